@@ -106,6 +106,12 @@ export const COMMANDS: readonly CommandEntry[] = [
     load: () => import('./run.js'),
   },
   {
+    name: 'valence',
+    group: 'Test algorithms',
+    summary: "find an algorithm's bivalent configurations",
+    load: () => import('./valence.js'),
+  },
+  {
     name: 'worksheet',
     group: 'Teach',
     summary: 'create a worksheet or its solution',

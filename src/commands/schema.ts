@@ -7,6 +7,7 @@ import { proofSchema } from '../lower-bound/proof/format/schema.js';
 import { replicationSchema } from '../replication/story/story-schema.js';
 import { replicationTraceSchema } from '../replication/trace/schema.js';
 import { refutationSchema, runResultSchema } from '../report/refute/refutation-schema.js';
+import { valenceSchema } from '../report/valence/schema.js';
 import { scenarioSchema } from '../scenario/scenario.js';
 import { jsonDocument } from '../text/json.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
@@ -23,6 +24,7 @@ const SCHEMAS = {
   shard: shardSchema,
   refutation: refutationSchema,
   'run-result': runResultSchema,
+  valence: valenceSchema,
 } as const;
 
 const HELP = `
@@ -36,7 +38,8 @@ Formats:
   scenario           a command line and its expected result
   shard              the result of checking one shard of a chain
   refutation         the JSON output of "refute"
-  run-result         the JSON output of "run"`;
+  run-result         the JSON output of "run"
+  valence            the JSON output of "valence"`;
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Print the schema for chains', 'schema chain'],

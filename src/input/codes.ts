@@ -289,6 +289,7 @@ export const CODES = {
   'algorithm.refuted': 'the algorithm violates a property in some execution',
   'algorithm.not-reached': 'no execution satisfies one of the algorithm\'s "sometimes" checks',
   'algorithm.not-proven': 'no counterexample was found, but the search was not exhaustive',
+  'algorithm.too-large': 'the algorithm has too many configurations to compute their valences',
   'algorithm.time': 'the algorithm exceeds the time limit for loading or for one execution',
   'algorithm.memory': 'the algorithm exceeds the memory limit',
   'algorithm.exited': 'the algorithm terminates the process that it runs in',

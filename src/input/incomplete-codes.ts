@@ -7,6 +7,7 @@ export function isIncomplete(code: Code): boolean {
 
 /** The key type makes the compiler reject a list that omits a code with one of these suffixes. */
 const INCOMPLETE: Record<Extract<Code, `${string}.${'too-large' | 'unchecked'}`>, true> = {
+  'algorithm.too-large': true,
   'chain.too-large': true,
   'picture.too-large': true,
   'proof.too-large': true,

@@ -45,6 +45,7 @@ function plainDrawing(
     case 'recover':
     case 'replicate':
     case 'run':
+    case 'valence':
     case 'draw':
       return [...before, [name, ...rest]];
     case 'similar':

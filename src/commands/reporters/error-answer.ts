@@ -1,13 +1,17 @@
 import { isIncomplete } from '../../input/incomplete-codes.js';
 import type { Answer } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
-import { REFUTATION, RUN_RESULT } from '../../report/refute/formats.js';
+import { REFUTATION, RUN_RESULT, VALENCE } from '../../report/refute/formats.js';
 import type { CommandError } from '../framework/command-error.js';
 import type { Answered } from '../framework/question.js';
 import { isReporter, type Reporter } from './report.js';
 
 /** The JSON headers of the commands for which `--json` is short for `--reporter json`. */
-const HEADERS: Readonly<Record<string, object>> = { refute: REFUTATION, run: RUN_RESULT };
+const HEADERS: Readonly<Record<string, object>> = {
+  refute: REFUTATION,
+  run: RUN_RESULT,
+  valence: VALENCE,
+};
 
 /**
  * Turns a `CommandError` into an answer for the requested reporter. The reporter is read from the

@@ -107,7 +107,7 @@ function markWords({ kind, text, changed }: Mark): string {
  * Replaces anything that could end a statement, block or code fence with a Mermaid entity code.
  * This covers all special characters and the word `end`.
  */
-function escapeMermaid(text: string): string {
+export function escapeMermaid(text: string): string {
   return visible(text).replace(
     /\be(?=nd\b)|[^\p{L}\p{N} .,()/+=^~≁→·_-]/giu,
     (character) => `#${character.codePointAt(0)};`,

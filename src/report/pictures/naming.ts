@@ -1,6 +1,7 @@
 import type { Ring } from '../../draw/layout/ring.js';
 import type { Diagram, Row } from '../../draw/model/diagram.js';
 import type { Picture, PictureCell } from '../../draw/model/picture.js';
+import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 
 /** Custom names for processes (from p0) and values (from 0). The rest keep their defaults. */
 export interface Naming {
@@ -88,5 +89,25 @@ export function renameRing({ title, nodes, windows }: Ring, naming: Naming): Rin
       value: valueName(naming, it.value),
     })),
     windows: windows.map((it) => ({ ...it, title: renamed(it.title), note: renamed(it.note) })),
+  };
+}
+
+export function renameTree(tree: ConfigurationTree, naming: Naming): ConfigurationTree {
+  const renamed = (text: string) =>
+    renameProcesses(text, naming).replace(/(?<=decides )\d|\d(?=-valent)/g, (it) =>
+      valueName(naming, it),
+    );
+  return {
+    title: tree.title,
+    caption: renamed(tree.caption),
+    relation: tree.relation && renamed(tree.relation),
+    levels: tree.levels.map((level) => ({
+      ...level,
+      nodes: level.nodes.map((it) => ({
+        ...it,
+        lines: it.lines.map(renamed),
+        valence: renamed(it.valence),
+      })),
+    })),
   };
 }

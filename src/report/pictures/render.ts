@@ -15,7 +15,10 @@ import { tikz, UNIT } from '../../draw/render/tikz.js';
 import { slotFigure, slotFrames } from '../../draw/slots/slot-figure.js';
 import { renameServers, type SlotTables } from '../../draw/slots/slot-tables.js';
 import { slotText } from '../../draw/slots/slot-text.js';
-import { type Naming, renamePicture, renameProcesses, renameRing } from './naming.js';
+import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
+import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
+import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
+import { type Naming, renamePicture, renameProcesses, renameRing, renameTree } from './naming.js';
 import { type PictureWidth, pixels, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
 
 /** The formats of every command that draws. */
@@ -42,10 +45,11 @@ export interface Rendering {
 }
 
 /** Everything that can be written in all of these formats. */
-export type Drawable = Picture | ChainOutline | Ring | SlotTables;
+export type Drawable = Picture | ChainOutline | Ring | SlotTables | ConfigurationTree;
 
 export function render(it: Drawable, how: Rendering): string {
   if ('windows' in it) return renderRing(it, how);
+  if ('levels' in it) return renderTree(it, how);
   if ('tables' in it) return renderSlots(it, how);
   return 'parts' in it ? renderOutline(it, how) : renderPicture(it, how);
 }
@@ -83,6 +87,17 @@ function renderRing(original: Ring, how: Rendering): string {
   return format === 'beamer'
     ? slides(ring.title, ({ width }) => ringSlides(ring, width), how)
     : renderFigure((width) => ringFigure(ring, width), how);
+}
+
+function renderTree(original: ConfigurationTree, how: Rendering): string {
+  const { format, naming = {} } = how;
+  const tree = renameTree(original, naming);
+  if (format === 'text' || format === 'ascii') return treeText(tree, format === 'ascii');
+  if (format === 'mermaid') return treeMermaid(tree);
+  const drawn = how.legend === false ? { ...tree, caption: '' } : tree;
+  return format === 'beamer'
+    ? slides(tree.title, ({ width }) => treeSlides(drawn, width), how)
+    : renderFigure((width) => treeFigure(drawn, width), how);
 }
 
 /** A table this much wider than a slide still has 8-point text once it is scaled to fit. */

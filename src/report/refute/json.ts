@@ -152,7 +152,7 @@ function coverageData(coverage: NotFound['looked']): object {
   }
 }
 
-function counterexampleData(counterexample: Counterexample): object {
+export function counterexampleData(counterexample: Counterexample): object {
   const explanation = explainViolation(counterexample);
   return { ...outcomeData(counterexample), violation: violationData(counterexample), explanation };
 }
@@ -164,7 +164,7 @@ function violationData(counterexample: Counterexample): object {
 }
 
 /** The decision is null for a process that does not decide. */
-function outcomeData({ execution, decisions }: Outcome): object {
+export function outcomeData({ execution, decisions }: Outcome): object {
   return { execution: formatExecution(execution), decisions: decisions.map((it) => it ?? null) };
 }
 

@@ -22,7 +22,7 @@ const SEND_CHANGES_STATE =
 
 /** What a verdict assumes about side effects, or why they prevent a proof. */
 export function sideEffectWords(
-  { kind, sideEffects = {} }: Judgement,
+  { kind, sideEffects = {} }: Pick<Judgement, 'kind' | 'sideEffects'>,
   waiver: string = WAIVERS.command,
 ): readonly string[] {
   const { changes, isShared, unchecked, unrepeatable, program } = sideEffects;

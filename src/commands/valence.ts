@@ -1,0 +1,155 @@
+import { diagnosticOf } from '../input/diagnostic.js';
+import { valenceIsolated } from '../isolation/isolate.js';
+import { sourceOf } from '../isolation/load/reference.js';
+import type { Execution } from '../kernel/model/execution.js';
+import { isByzantine } from '../lower-bound/failures/adversary.js';
+import { MOST_CONFIGURATIONS, type Valences } from '../refute/valence/valence.js';
+import { PICTURE_FORMATS } from '../report/pictures/render.js';
+import { runCommand } from '../report/refute/again.js';
+import { valenceAnswer } from '../report/valence/answer.js';
+import { valenceTree } from '../report/valence/picture.js';
+import { groupedCount } from '../text/count.js';
+import { performIsolated, refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
+import { CommandError, usageError } from './framework/command-error.js';
+import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
+import type { Declare, Reply } from './framework/question.js';
+import {
+  algorithmArgument,
+  coinOption,
+  type LimitOptions,
+  referenceOf,
+  TAKES_NO_COIN,
+  withLanguages,
+  withLimits,
+} from './options/algorithm.js';
+import { parseArgument } from './options/execution.js';
+import {
+  type AlgorithmModelOptions,
+  algorithmFailuresOption,
+  faultyOption,
+  processesOption,
+  roundsOption,
+  valuesOption,
+} from './options/model.js';
+import { wholeNumber } from './options/number.js';
+import { withPicture } from './options/picture.js';
+import { jsonReporterOption, reporterOption } from './reporters/report.js';
+
+const HELP = `
+With --format or -o, the output is the tree of configurations instead of the report.
+
+The algorithm is not sandboxed: it runs with your permissions.
+
+Exit code: 1 if the report ends in a violation, 3 if the limit was reached, otherwise 0. Exit code
+0 does not mean that the algorithm is correct; use "sameview refute" to check that.
+`;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ["Find FloodSet's bivalent inputs", 'valence floodset -n 3 -f 1'],
+  ['Show the valence after each round', "valence floodset '0111 p0@1:p1 p1@2:p2' -f 2"],
+  ['Apply the bivalence proof to an algorithm that is too fast', 'valence floodset -n 4 -f 2 -r 2'],
+  ['Draw the tree of configurations', 'valence floodset -n 4 -f 2 -o tree.svg'],
+];
+
+export const declare: Declare = (command, context, answering) => {
+  const ofAlgorithm = withExamples(command, EXAMPLES)
+    .description(
+      "Shows which of an algorithm's configurations are bivalent, meaning that correct processes " +
+        'can still decide either value, and how long the adversary can keep them bivalent. If ' +
+        'the algorithm has too few rounds, the bivalence proof leads to a counterexample.',
+    )
+    .usage('[options] (<algorithm> | --exec <command>) [execution]')
+    .addArgument(algorithmArgument())
+    .argument('[execution]', 'show the valence after each round of this execution')
+    .addOption(processesOption("number of processes (default: the execution's)"))
+    .addOption(faultyOption().makeOptionMandatory())
+    .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
+    .addOption(algorithmFailuresOption())
+    .addOption(valuesOption())
+    .addOption(coinOption('0.5'))
+    .option(
+      '--limit <count>',
+      'maximum number of configurations',
+      wholeNumber,
+      MOST_CONFIGURATIONS,
+    );
+  withPicture(withLimits(withLanguages(ofAlgorithm)), PICTURE_FORMATS)
+    .addOption(reporterOption())
+    .addOption(jsonReporterOption())
+    .addHelpText('after', HELP)
+    .action(
+      answering(async (one, two, options): Promise<Reply> => {
+        const { format, output, reporter } = options;
+        const isDrawn = format !== undefined || output !== '-';
+        if (isDrawn && reporter !== 'human' && output === '-')
+          throw usageError(
+            'the diagram and the report cannot both go to standard output',
+            'add -o FILE',
+          );
+        // With --exec, the only argument is the execution.
+        const [name, text] = options.exec !== undefined && !two ? [undefined, one] : [one, two];
+        const reference = referenceOf(name, options);
+        const valences = await valencesOf(context, reference, text, options);
+        const { model, coin } = valences;
+        const again = (execution: Execution) =>
+          runCommand(reference, { execution, model, coin }, context.shell, options);
+        const answer = valenceAnswer(valences, sourceOf(reference, context.files.directory), again);
+        const drawn: Reply = {
+          outcome: answer.outcome,
+          picture: () => valenceTree(valences),
+          form: { ...options, reporter: 'human', json: undefined },
+        };
+        if (isDrawn && reporter === 'human') return drawn;
+        return { ...answer, form: { reporter }, ...(isDrawn && { attachment: drawn }) };
+      }),
+    );
+};
+
+interface ValenceOptions extends Omit<AlgorithmModelOptions, 'processes'>, LimitOptions {
+  readonly processes?: number | undefined;
+  readonly coin?: number | undefined;
+  readonly limit: number;
+  readonly assumeStateless?: true | undefined;
+}
+
+async function valencesOf(
+  context: Context,
+  reference: string,
+  text: string | undefined,
+  options: ValenceOptions,
+): Promise<Valences> {
+  const { faulty: f, rounds, failures, values, coin, limit, assumeStateless } = options;
+  if (isByzantine(options))
+    throw usageError(
+      'valence does not support Byzantine failures',
+      'use --failures send-omission, or "sameview refute" to test the algorithm',
+    );
+  const given = text === undefined ? undefined : parseArgument(text, 'the execution');
+  const execution = given?.execution;
+  const n = options.processes ?? execution?.inputs.length;
+  if (n === undefined)
+    throw usageError('the number of processes is missing', 'add -n 3, or give an execution');
+  const request = { n, f, rounds, failures, values, coin, limit, assumeStateless, execution };
+  const { directory } = context.files;
+  const result = await performIsolated(context, reference, options, (limits) =>
+    valenceIsolated(reference, directory, request, limits),
+  );
+  switch (result.kind) {
+    case 'no-model':
+      throw refusedSetting(result, request);
+    case 'no-execution':
+      throw given!.errorAt(result.fault, result.model);
+    case 'faulty':
+      throw refusedAlgorithm(context, reference, result, options);
+    case 'no-valences': {
+      const message = `the algorithm has more than ${groupedCount(limit, 'configuration')}`;
+      const hint = 'use fewer processes, failures or rounds, or raise --limit';
+      const diagnostic = diagnosticOf('algorithm.too-large', undefined, message, hint);
+      throw new CommandError(diagnostic, sourceOf(reference, directory));
+    }
+    default:
+      if (coin !== undefined && result.coin === undefined) await context.note(TAKES_NO_COIN);
+      return result;
+  }
+}

@@ -1,0 +1,46 @@
+import { COLOURS } from '../layout/looks.js';
+import { ASCII, UNICODE } from '../render/glyphs.js';
+import { escapeMermaid } from '../render/mermaid.js';
+import { type ConfigurationTree, nodeWords } from './configuration-tree.js';
+
+/** The tree as an indented list. The followed node comes last, so that its children are next. */
+export function treeText({ caption, levels, relation }: ConfigurationTree, ascii: boolean): string {
+  const glyphs = ascii ? ASCII : UNICODE;
+  const lines = levels.flatMap(({ name, nodes, followed }, level) => {
+    const ordered = [
+      ...nodes.filter((_, i) => i !== followed),
+      ...nodes.filter((_, i) => i === followed),
+    ];
+    return ordered.map((node, i) => {
+      const words = glyphs.text(nodeWords(node));
+      if (level === 0) return words;
+      const branch = glyphs.line(i === nodes.length - 1 ? '└─' : '├─');
+      return `${'   '.repeat(level - 1)}${branch} ${name}, ${words}`;
+    });
+  });
+  const related = relation === undefined ? [] : [`The last two are related by ${relation}.`];
+  return [...lines, '', ...[...related, caption].map(glyphs.text), ''].join('\n');
+}
+
+/** The tree as a Mermaid flowchart. */
+export function treeMermaid({ title, levels, relation }: ConfigurationTree): string {
+  const lines = levels.flatMap(({ name, nodes, followed }, level) =>
+    nodes.map(({ lines, valence, tone }, i) => {
+      const node = `c${level}_${i}["${[...lines, valence].map(escapeMermaid).join('<br>')}"]:::${tone}`;
+      if (level === 0) return node;
+      const parent = `c${level - 1}_${levels[level - 1]!.followed}`;
+      return `${parent} ${i === followed ? '==>' : '-->'}|${name}| ${node}`;
+    }),
+  );
+  const last = levels.length - 1;
+  const { band, lit, change, lost, ink, paper } = COLOURS;
+  const body = [
+    `accTitle: ${escapeMermaid(title)}`,
+    ...lines,
+    ...(relation ? [`c${last}_0 -.-|"${escapeMermaid(relation)}"| c${last}_1`] : []),
+    `classDef zero fill:${band[0]},color:${ink[0]}`,
+    `classDef one fill:${lit[0]},color:${paper[0]}`,
+    `classDef bivalent fill:${change[0]},color:${ink[0]},stroke:${lost[0]},stroke-width:3px`,
+  ];
+  return `flowchart TB\n${body.map((it) => `  ${it}\n`).join('')}`;
+}

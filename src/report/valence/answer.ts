@@ -1,0 +1,60 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import type { RoundConfiguration } from '../../refute/valence/graph.js';
+import type { Valences } from '../../refute/valence/valence.js';
+import type { Answer, Finding } from '../answer.js';
+import { VALENCE } from '../refute/formats.js';
+import { counterexampleData, modelData, outcomeData } from '../refute/json.js';
+import { modelWords } from '../refute/judgement.js';
+import { sideEffectWords } from '../refute/side-effects.js';
+import { renderValences } from './text.js';
+import { summaryOf, violationShown } from './words.js';
+
+/**
+ * The answer of `valence`.
+ * @param source the algorithm, as the user named it
+ * @param again returns the command that runs an execution
+ */
+export function valenceAnswer(
+  valences: Valences,
+  source: string,
+  again: (execution: Execution) => string,
+): Answer {
+  const { algorithm, model, coin, states, bivalentInputs, proof } = valences;
+  const { verdict, words } = summaryOf(valences);
+  const shown = violationShown(valences);
+  // Valences cover all executions, so they rest on the same assumptions as a proof.
+  const notes = sideEffectWords({ ...valences, kind: 'proven' });
+  const message = `${words} (${modelWords(model)})`;
+  const finding: Finding = shown
+    ? { source, diagnostic: { code: 'algorithm.refuted', at: undefined, message } }
+    : { source, verdict, conclusion: `${message}.` };
+  return {
+    outcome: shown ? 'fails' : 'holds',
+    text: ({ style }) => renderValences(valences, style, again, notes),
+    findings: [finding],
+    data: {
+      ...VALENCE,
+      verdict,
+      algorithm,
+      model: modelData(model),
+      coin,
+      notes,
+      states: String(states),
+      bivalentInputs,
+      initial: valences.initial.map(configurationData),
+      adversary: valences.adversary.map(configurationData),
+      along: valences.along?.map(configurationData),
+      proof: proof && {
+        path: proof.path.map(configurationData),
+        similar: proof.similar && { ...outcomeData(proof.similar), witness: proof.similar.witness },
+        counterexample: counterexampleData(proof.counterexample),
+      },
+      again: shown && again(shown.execution),
+    },
+  };
+}
+
+function configurationData({ execution, round, valence }: RoundConfiguration): object {
+  return { execution: formatExecution(execution), round, valence };
+}

@@ -1,0 +1,36 @@
+import type { ConfigurationTree, TreeNode } from '../../draw/tree/configuration-tree.js';
+import type { RoundConfiguration } from '../../refute/valence/graph.js';
+import type { Valences } from '../../refute/valence/valence.js';
+import { coinNote, modelWords } from '../refute/judgement.js';
+import { roundName, stepWords, valenceWords, witnessWords } from './words.js';
+
+/** The pruned tree of configurations, ready to be drawn. */
+export function valenceTree(valences: Valences): ConfigurationTree {
+  const { algorithm, model, tree, proof, initial } = valences;
+  const shown = tree[0]!.configurations.length;
+  const sentences = [
+    `Valences of ${algorithm} in ${modelWords(model)}${coinNote(valences)}.`,
+    proof && model.failures !== 'one-per-round' && 'The proof allows one crash per round.',
+    shown < initial.length && `Only ${shown} of ${initial.length} inputs are shown.`,
+    witnessWords(valences) ?? (tree.length > 1 && 'One successor of each valence is shown.'),
+  ];
+  return {
+    title: `Valences of ${algorithm}`,
+    caption: sentences.filter(Boolean).join(' '),
+    levels: tree.map(({ configurations, followed }, round) => ({
+      name: roundName(round),
+      followed,
+      nodes: configurations.map((it) => ({
+        lines: stepWords(it),
+        valence: valenceWords(it, valences),
+        tone: toneOf(it),
+      })),
+    })),
+    relation: proof?.similar && `~p${proof.similar.witness}`,
+  };
+}
+
+function toneOf({ valence }: RoundConfiguration): TreeNode['tone'] {
+  if (valence.length !== 1) return valence.length === 0 ? 'none' : 'bivalent';
+  return (['zero', 'one'] as const)[valence[0]!] ?? 'other';
+}

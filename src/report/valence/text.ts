@@ -1,0 +1,130 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import type { Outcome } from '../../refute/algorithm/outcome.js';
+import { correct } from '../../refute/algorithm/property.js';
+import { brokenProperty, explainViolation } from '../../refute/explanation.js';
+import { isBivalent, type RoundConfiguration } from '../../refute/valence/graph.js';
+import type { BivalenceProof } from '../../refute/valence/proof.js';
+import type { Valences } from '../../refute/valence/valence.js';
+import { grouped } from '../../text/count.js';
+import { coinNote, modelWords } from '../refute/judgement.js';
+import type { Style } from '../style.js';
+import { type Cell, columns } from '../table.js';
+import {
+  roundName,
+  stepWords,
+  summaryOf,
+  valenceWords,
+  violationShown,
+  witnessWords,
+} from './words.js';
+
+/** The inputs of one valence are cut off after this many characters. */
+const MOST_CHARACTERS = 64;
+
+/**
+ * The text report: the summary, the initial configurations, and then the given execution, or the
+ * adversary and the proof.
+ * @param again returns the command that runs an execution
+ */
+export function renderValences(
+  valences: Valences,
+  style: Style,
+  again: (execution: Execution) => string,
+  notes: readonly string[],
+): string {
+  const { model, along, proof } = valences;
+  const { verdict, words } = summaryOf(valences);
+  const executions = [proof?.similar?.execution, violationShown(valences)?.execution];
+  const paragraphs = [
+    `${(verdict === 'refuted' ? style.bad : style.strong)(verdict)}: ${words}\n` +
+      `The model has ${modelWords(model)}${coinNote(valences)}.\n`,
+    `Initial configurations:\n${initialTable(valences, style)}`,
+    along
+      ? `The valence after each round:\n${pathTable(along, valences, style)}`
+      : adversaryWords(valences, style),
+    proof ? proofWords(proof, valences, style) : '',
+    executions.map((it) => (it ? `Reproduce: ${again(it)}\n` : '')).join(''),
+    notes.map((it) => `${it}\n`).join(''),
+  ];
+  return paragraphs.filter((it) => it !== '').join('\n');
+}
+
+function initialTable(valences: Valences, style: Style): string {
+  const groups = new Map<string, RoundConfiguration[]>();
+  for (const it of valences.initial) {
+    const key = String(it.valence);
+    if (!groups.get(key)?.push(it)) groups.set(key, [it]);
+  }
+  const most = Math.floor(MOST_CHARACTERS / (valences.model.n + 1));
+  const rows = [...groups.values()].map((all) => {
+    const inputs = all.slice(0, most).map((it) => it.execution.inputs.join(''));
+    const more = all.length > most ? [`and ${grouped(all.length - most)} more`] : [];
+    return [valenceCell(all[0]!, valences), [...inputs, ...more].join(' ')];
+  });
+  return columns(rows, style);
+}
+
+function valenceCell(it: RoundConfiguration, valences: Valences): Cell {
+  const words = valenceWords(it, valences);
+  return isBivalent(it) ? { words, meaning: 'warning' } : words;
+}
+
+function pathTable(path: readonly RoundConfiguration[], valences: Valences, style: Style): string {
+  return columns(
+    path.map((it) => [roundName(it.round), valenceCell(it, valences), stepWords(it).join('; ')]),
+    style,
+  );
+}
+
+/** Empty if the proof shows a bivalent execution of full length itself. */
+function adversaryWords(valences: Valences, style: Style): string {
+  const { adversary, model, proof } = valences;
+  if (adversary.length === 0 || proof?.similar) return '';
+  const table = pathTable(adversary, valences, style);
+  const end =
+    adversary.length > model.rounds
+      ? 'The last configuration is final and bivalent, so two correct processes disagree.'
+      : `Whatever the adversary does, round ${adversary.length} ends the bivalence.`;
+  return `The adversary's longest bivalent execution:\n${table}${end}\n`;
+}
+
+function proofWords(proof: BivalenceProof, valences: Valences, style: Style): string {
+  const { similar, counterexample } = proof;
+  const outcomes = similar ? [similar, counterexample] : [counterexample];
+  const broken = style.bad(brokenProperty(counterexample.violation));
+  return (
+    'The bivalence proof (Aguilera and Toueg), with at most one crash per round:\n' +
+    `${proofSteps(proof, valences, style).join('\n')}\n${columns(outcomes.map(outcomeRow))}` +
+    `${witnessWords(valences) ?? `${broken}: ${explainViolation(counterexample)}.`}\n`
+  );
+}
+
+/** The steps of the proof, as far as they hold. */
+function proofSteps({ path }: BivalenceProof, valences: Valences, style: Style): readonly string[] {
+  const { rounds } = valences.model;
+  const [start, ...later] = path;
+  if (start === undefined)
+    return ['Step 1 fails: no input is bivalent, which contradicts validity or termination.'];
+  const first = `Step 1. The initial configuration ${start.execution.inputs.join('')} is bivalent.`;
+  if (rounds === 0) return [`${first} With no rounds, it is also final:`];
+  if (path.length < rounds)
+    return [
+      first,
+      `Step 2 fails: round ${path.length} always ends the bivalence, which contradicts termination.`,
+    ];
+  const second =
+    later.length === 0
+      ? 'Step 2. Round 1 is the last, so the configuration is still bivalent before the last round.'
+      : `Step 2. The adversary keeps it bivalent until the last round begins:\n` +
+        pathTable(later, valences, style).trimEnd();
+  return [first, second, 'Step 3. One more round cannot settle a bivalent configuration:'];
+}
+
+function outcomeRow(outcome: Outcome): readonly string[] {
+  const decisions = correct(outcome).map((p) => {
+    const value = outcome.decisions[p]?.value;
+    return `p${p} ${value === undefined ? 'is undecided' : `decides ${value}`}`;
+  });
+  return [formatExecution(outcome.execution), decisions.join(', ')];
+}

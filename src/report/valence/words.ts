@@ -1,0 +1,108 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { compareOmissions, formatExecution } from '../../lower-bound/chain/notation.js';
+import { nameOfProperty } from '../../refute/algorithm/property.js';
+import { isBivalent, type RoundConfiguration } from '../../refute/valence/graph.js';
+import type { Valences } from '../../refute/valence/valence.js';
+import { count } from '../../text/count.js';
+import { list, processNames } from '../../text/list.js';
+
+/** For example, "0-valent". With more than two possible values, "bivalent" lists its values. */
+export function valenceWords({ valence }: RoundConfiguration, { model }: Valences): string {
+  if (valence.length < 2) return valence.length === 0 ? 'no decision' : `${valence[0]}-valent`;
+  return (model.values ?? 2) > 2 ? `bivalent (${valence.join(', ')})` : 'bivalent';
+}
+
+export function roundName(round: number): string {
+  return round === 0 ? 'inputs' : `round ${round}`;
+}
+
+/** What leads to a configuration: its inputs, or the failures in its last round. */
+export function stepWords({ execution, round }: RoundConfiguration): readonly string[] {
+  const { inputs, crashes, omissions = [] } = execution;
+  if (round === 0) return [inputs.join('')];
+  const running = [...inputs.keys()].filter((p) => crashes.every((it) => it.process !== p));
+  const crashing = crashes
+    .filter((it) => it.round === round)
+    .toSorted((a, b) => a.process - b.process)
+    .map(({ process, reaches }) => {
+      const reached = running.filter((p) => reaches.includes(p));
+      if (reached.length === 0) return `p${process} crashes before sending`;
+      if (reached.length === running.length) return `p${process} crashes after sending`;
+      return `p${process} crashes, reaching only ${processNames(reached)}`;
+    });
+  const omitting = omissions
+    .filter((it) => it.round === round && (it.kind !== 'network' || it.peers.length > 0))
+    .toSorted(compareOmissions)
+    .map(({ process, kind, peers }) => {
+      const names = processNames(peers);
+      if (peers.length === 0) return `p${process} becomes faulty`;
+      if (kind !== 'network')
+        return `p${process} fails to ${kind === 'send' ? 'send to' : 'receive from'} ${names}`;
+      return peers.length === 1
+        ? `p${process}'s message to ${names} is lost`
+        : `p${process}'s messages to ${names} are lost`;
+    });
+  return crashing.length + omitting.length === 0 ? ['no failure'] : [...crashing, ...omitting];
+}
+
+/** The violation that the valences reveal, if any. A bivalent final configuration is one. */
+export function violationShown({
+  model,
+  proof,
+  along,
+  adversary,
+}: Valences): { readonly property: string; readonly execution: Execution } | undefined {
+  if (proof) {
+    const { violation, execution } = proof.counterexample;
+    return { property: nameOfProperty(violation), execution };
+  }
+  const last = (along ?? adversary)[model.rounds];
+  return last && isBivalent(last)
+    ? { property: 'agreement', execution: last.execution }
+    : undefined;
+}
+
+/** The first word of the report, and the rest of its first line. */
+export function summaryOf(valences: Valences): {
+  readonly verdict: 'refuted' | 'bivalent' | 'univalent';
+  readonly words: string;
+} {
+  const { algorithm, model, along, adversary } = valences;
+  const shown = violationShown(valences);
+  if (shown) {
+    const words = `${algorithm} violates ${shown.property} in ${formatExecution(shown.execution)}`;
+    return { verdict: 'refuted', words };
+  }
+  const path = along?.filter(isBivalent) ?? adversary;
+  const until = path.length === 1 ? 'only before round 1' : `through round ${path.length - 1}`;
+  const rounds = `${until} of ${model.rounds}`;
+  if (along) {
+    const subject = `${algorithm} in ${formatExecution(along.at(-1)!.execution)}`;
+    return path.length === 0
+      ? { verdict: 'univalent', words: `${subject} is never bivalent` }
+      : { verdict: 'bivalent', words: `${subject} is bivalent ${rounds}` };
+  }
+  if (path.length === 0)
+    return { verdict: 'univalent', words: `${algorithm} has no bivalent initial configuration` };
+  const starts = count(valences.bivalentInputs.length, 'bivalent input');
+  const then =
+    path.length === 1
+      ? 'but no bivalent configuration after round 1'
+      : `and can stay bivalent ${rounds}`;
+  return { verdict: 'bivalent', words: `${algorithm} has ${starts}, ${then}` };
+}
+
+/** Step 3 of the proof: why the witness's view forces a disagreement. */
+export function witnessWords({ proof }: Valences): string | undefined {
+  if (!proof?.similar) return undefined;
+  const { similar, counterexample } = proof;
+  const { witness, decisions } = similar;
+  const value = decisions[witness]!.value;
+  const changed = counterexample.decisions.flatMap((it, p) =>
+    it && it.value !== decisions[p]?.value ? [`p${p} decides ${it.value}`] : [],
+  );
+  return (
+    `p${witness} cannot distinguish the last two executions, so it decides ${value} in both. ` +
+    `In the second, ${list(changed)}.`
+  );
+}
