@@ -9,8 +9,8 @@ import {
   type ProgramExit,
 } from './program.js';
 import {
+  type GreetingOption,
   PROTOCOL_VERSION,
-  type ProgramGreeting,
   ProgramTurn,
   ProtocolError,
   parseGreeting,
@@ -30,7 +30,7 @@ export class ExecSession {
   #exchanged: string[] = [];
   #previous: readonly string[] = [];
   #deadline = 0;
-  #greeting: ProgramGreeting | undefined;
+  #greeting: readonly GreetingOption[] | undefined;
   #fatal: NoAnswer | undefined;
 
   constructor(
@@ -46,8 +46,8 @@ export class ExecSession {
   }
 
   /** Whether the program's greeting has this option. Known after the first turn. */
-  declares(option: keyof ProgramGreeting): boolean {
-    return this.#greeting?.[option] === true;
+  declares(option: GreetingOption): boolean {
+    return this.#greeting?.includes(option) === true;
   }
 
   /** Sends several commands at once, which saves a round trip for each. */
@@ -67,7 +67,7 @@ export class ExecSession {
       if (this.#greeting === undefined) this.#greeting = parseGreeting(this.#line(command));
       else if (isReset) [this.#previous, this.#exchanged] = [this.#exchanged, []];
       this.#exchanged.push(`>${command}`);
-      const turn = new ProgramTurn(n, isReset);
+      const turn = new ProgramTurn(n, isReset && this.declares('byzantine'));
       for (let line = this.#line(); line.trim() !== 'end'; line = this.#line()) turn.add(line);
       return turn;
     } catch (error) {

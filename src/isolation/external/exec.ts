@@ -50,11 +50,12 @@ function setupOf(views: ViewCache, problem: ProblemParameters | undefined): Prob
         hint: 'answer "reset" with a line such as "rounds 3"',
       });
     },
-    supportsSize: () => true,
     init: (p, n, f, input) => views.reset({ p, n, f, input, problem }),
-    byzantineMessages: (p, n, f, round) =>
-      firstTurn(p, n, f)
-        .byzantine.filter((it) => it.round === 'all' || it.round === round)
-        .map((it) => it.message),
+    ...(views.session.declares('byzantine') && {
+      byzantineMessages: (p, n, f, round) =>
+        firstTurn(p, n, f)
+          .byzantine.filter((it) => it.round === 'all' || it.round === round)
+          .map((it) => it.message),
+    }),
   };
 }

@@ -1,13 +1,14 @@
 import type { Algorithm, ProblemParameters } from '../../refute/algorithm/algorithm.js';
 
 /** An adapter's functions that may depend on k and the number of values. */
-export type ProblemSetup<State = unknown> = Required<
-  Pick<Algorithm<State>, 'rounds' | 'init' | 'supportsSize' | 'byzantineMessages'>
+export type ProblemSetup<State = unknown> = Pick<
+  Algorithm<State>,
+  'rounds' | 'init' | 'supportsSize' | 'byzantineMessages'
 >;
 
 const BINARY_CONSENSUS: ProblemParameters = { agreement: 1, values: 2 };
 
-/** The functions for binary consensus, and a `forProblem` that selects those for another problem. */
+/** The functions for binary consensus, and a `forProblem` that selects those for a problem. */
 export function forAnyProblem<State>(
   setupFor: (problem: ProblemParameters) => ProblemSetup<State>,
 ): ProblemSetup<State> & Pick<Algorithm<State>, 'forProblem'> {
@@ -19,7 +20,9 @@ export function forAnyProblem<State>(
       return { rounds: latest.rounds, init: latest.init };
     },
     // `forProblem` can only replace the functions that every algorithm has.
-    supportsSize: (...size) => latest.supportsSize(...size),
-    byzantineMessages: (...given) => latest.byzantineMessages(...given),
+    ...(latest.supportsSize && { supportsSize: (...size) => latest.supportsSize!(...size) }),
+    ...(latest.byzantineMessages && {
+      byzantineMessages: (...given) => latest.byzantineMessages!(...given),
+    }),
   };
 }

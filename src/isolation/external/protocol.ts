@@ -54,18 +54,15 @@ export const LINE_TEXT = {
   },
 };
 
-/** The options that a program can list after the protocol version. */
-export interface ProgramGreeting {
-  readonly early: boolean;
-  readonly problem: boolean;
-}
+/** A word that a program can list after the protocol version. */
+export type GreetingOption = 'early' | 'problem' | 'byzantine';
 
 /** @throws ProtocolError */
-export function parseGreeting(line: string): ProgramGreeting {
+export function parseGreeting(line: string): readonly GreetingOption[] {
   const [, version, options = ''] =
-    /^\s*sameview\s+(\d+)((?:\s+(?:early|problem))*)\s*$/.exec(line) ?? [];
+    /^\s*sameview\s+(\d+)((?:\s+(?:early|problem|byzantine))*)\s*$/.exec(line) ?? [];
   if (Number(version) === PROTOCOL_VERSION)
-    return { early: options.includes('early'), problem: options.includes('problem') };
+    return (options.match(/\w+/g) ?? []) as GreetingOption[];
   const hint = `print "sameview ${PROTOCOL_VERSION}" first, and other output to standard error`;
   throw new ProtocolError(
     version === undefined
@@ -89,7 +86,7 @@ export class ProgramTurn {
 
   constructor(
     readonly n: number,
-    readonly isReset = true,
+    readonly allowsByzantine = true,
   ) {}
 
   /** A message to one process takes precedence over a message to all. */
@@ -117,12 +114,15 @@ export class ProgramTurn {
   }
 
   #addByzantine(round: string, message: string): void {
-    if (!this.isReset || !/^(all|[1-9]\d*)$/.test(round))
+    if (!this.allowsByzantine)
       throw new ProtocolError(
-        this.isReset
-          ? `the program printed ${brief(round)} after "byzantine", which is not a round`
-          : 'the program printed "byzantine" in its answer to a round',
-        'answer "reset" with "byzantine ROUND MESSAGE" or "byzantine all MESSAGE"',
+        'the program printed an unexpected "byzantine" line',
+        `greet with "sameview ${PROTOCOL_VERSION} byzantine", and print the line only after "reset"`,
+      );
+    if (!/^(all|[1-9]\d*)$/.test(round))
+      throw new ProtocolError(
+        `the program printed ${brief(round)} after "byzantine", which is not a round`,
+        'write "byzantine ROUND MESSAGE" or "byzantine all MESSAGE"',
       );
     this.byzantine.push({ round: round === 'all' ? round : Number(round), message });
   }

@@ -79,7 +79,7 @@ function setupOf(
     rounds: (...size) => fromPython(session.ask(request('rounds', size)), 'None') as number,
     supportsSize: (...size) => session.ask(request('supports_size', size)),
     init: (...given) => ({ id: askOnce('init', given.slice(0, usesCoin ? 5 : 4)) }),
-    byzantineMessages: (...given) => (addsMessages ? askOnce('byzantine_messages', given) : []),
+    ...(addsMessages && { byzantineMessages: (...given) => askOnce('byzantine_messages', given) }),
   };
 }
 

@@ -16,26 +16,46 @@ export async function performConfirmed(
   perform: (task: Task, limits: Limits) => Promise<TaskResult>,
 ): Promise<TaskResult> {
   const answer = await perform(task, limits);
-  if (answer.kind !== 'refuted' || task.isBundled) return answer;
-  const begun = { executions: answer.runs, states: 0, unit: 'executions', isFound: true } as const;
+  if (task.isBundled) return answer;
+  const executions = answer.kind === 'refuted' ? answer.runs : 0;
+  const begun = { executions, states: 0, unit: 'executions', isFound: true } as const;
   const quiet = { ...limits, progress: () => limits.progress?.(begun), log: () => undefined };
   const { assumeStateless } = task.job.setting;
-  const sizes = typeof answer.smallest === 'string' ? [answer] : [answer, answer.smallest];
-  for (const refuted of sizes)
-    for (const outcome of counterexamplesOf(refuted)) {
+  for (const { outcomes, model, agreement, coin, sideEffects } of claimsIn(answer))
+    for (const outcome of outcomes) {
       const { execution } = outcome;
-      const setting = { ...refuted.model, coin: refuted.coin, assumeStateless };
+      const setting = { ...model, values: model.values ?? 2, agreement, coin, assumeStateless };
       const again = await perform({ ...task, job: { kind: 'replay', execution, setting } }, quiet);
       if (again.kind !== 'replayed') return again;
       const fault = nondeterminism(outcome, { ...again.outcome, execution });
-      if (fault) return unconfirmed(refuted, fault);
+      if (!fault) continue;
+      // A search merges a program's views by its printed state, but a single execution does not.
+      return {
+        kind: 'faulty',
+        fault: sideEffects?.program === 'states' ? INCOMPLETE_STATE : fault,
+      };
     }
   return answer;
 }
 
-/** A search merges a program's views by its printed state, but a single execution does not. */
-function unconfirmed({ sideEffects }: Refuted, fault: AlgorithmFault): TaskResult {
-  return { kind: 'faulty', fault: sideEffects?.program === 'states' ? INCOMPLETE_STATE : fault };
+/** The outcomes that a result shows, and everything needed to run them again. */
+interface ClaimedOutcomes extends Pick<Refuted, 'model' | 'coin' | 'sideEffects'> {
+  readonly outcomes: readonly Outcome[];
+  readonly agreement: number;
+}
+
+function claimsIn(answer: TaskResult): readonly ClaimedOutcomes[] {
+  if (answer.kind === 'valences' && answer.proof) {
+    const { counterexample, similar } = answer.proof;
+    return [{ ...answer, agreement: 1, outcomes: [counterexample, similar ?? []].flat() }];
+  }
+  if (answer.kind !== 'refuted') return [];
+  const sizes = typeof answer.smallest === 'string' ? [answer] : [answer, answer.smallest];
+  return sizes.map((it) => ({
+    ...it,
+    agreement: it.problem.agreement,
+    outcomes: counterexamplesOf(it),
+  }));
 }
 
 const INCOMPLETE_STATE: AlgorithmFault = {

@@ -69,9 +69,9 @@ test.each([
 });
 
 test('the greeting has a version, and may declare early decisions', () => {
-  expect(parseGreeting('sameview 1')).toEqual({ early: false, problem: false });
-  expect(parseGreeting('sameview 1 early')).toEqual({ early: true, problem: false });
-  expect(parseGreeting('sameview 1 problem early')).toEqual({ early: true, problem: true });
+  expect(parseGreeting('sameview 1')).toEqual([]);
+  expect(parseGreeting('sameview 1 early')).toEqual(['early']);
+  expect(parseGreeting('sameview 1 problem early')).toEqual(['problem', 'early']);
   expect(() => parseGreeting('sameview 1 late')).toThrow('not the greeting');
 });
 
@@ -80,8 +80,8 @@ test('a round command counts its messages, including empty ones', () => {
   expect(roundCommand(2, inbox)).toBe('round 2 2\n0  a b\n1 \n');
 });
 
-test('"byzantine" is only allowed in the answer to a reset', () => {
-  expect(() => new ProgramTurn(N, false).add('byzantine 1 x')).toThrow('answer to a round');
+test('an undeclared "byzantine" line is rejected', () => {
+  expect(() => new ProgramTurn(N, false).add('byzantine 1 x')).toThrow('unexpected');
 });
 
 const awkward = fc.string({ unit: fc.constantFrom(...'[](), \'"\\a', 'nothing') });

@@ -2,15 +2,16 @@
 #include <stdio.h>
 
 int main(int argc, char **argv) {
+    (void)argv;
     int p = 0, n = 0, f = 0, value = 0, sure = 0;
     char line[80];
-    puts("sameview 1");
+    puts(argc > 1 ? "sameview 1 byzantine" : "sameview 1");
     while (fgets(line, sizeof line, stdin)) {
         int round = 0, count = 0;
         if (sscanf(line, "reset %d %d %d %d", &p, &n, &f, &value) == 4) {
             sure = 0;
             printf("rounds %d\n", 2 * (f + 1));
-            if (argc > 1 && argv[1]) puts("byzantine 3 vote 9");
+            if (argc > 1) puts("byzantine 3 vote 9");
         } else {
             int ones = value, king = 0, from, vote;
             if (sscanf(line, "round %d %d", &round, &count) != 2) return 1;
