@@ -3,9 +3,8 @@ import { usageError } from '../commands/framework/command-error.js';
 import { loadForDebugger } from '../isolation/load/load.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { COINS, withCoin } from '../refute/algorithm/coin.js';
-import { guarded } from '../refute/algorithm/guarded.js';
-import { modelOf } from '../refute/algorithm/judged-model.js';
-import type { ReplaySetting } from '../refute/replay.js';
+import { originOf } from '../refute/algorithm/guarded.js';
+import { prepareReplay, type ReplaySetting } from '../refute/replay.js';
 import { Simulator } from '../refute/simulator/simulator.js';
 import type { Io } from './io.js';
 
@@ -22,14 +21,14 @@ export async function inspect(
 ): Promise<void> {
   const loaded = await loadForDebugger(reference, process.cwd());
   if (loaded.kind === 'faulty') return;
-  const algorithm = withCoin(guarded(loaded.algorithm), () => setting.coin ?? COINS[0]);
-  const model = modelOf(algorithm, { ...setting, n: execution.inputs.length });
+  const { its, model } = prepareReplay(loaded.algorithm, execution, setting);
+  const algorithm = withCoin(its, () => setting.coin ?? COINS[0]);
   if ('kind' in model) return;
   const simulator = new Simulator(algorithm, model);
   if (!simulator.allows(execution)) return;
   // In an editor's debug terminal, a debugger is already attached.
   if (inspector.url() === undefined) await awaitDebugger(io, port);
-  const session = breakOnceAt(loaded.algorithm.init);
+  const session = breakOnceAt(originOf(its).replaced?.init ?? loaded.algorithm.init);
   simulator.observe(execution);
   session.disconnect();
 }

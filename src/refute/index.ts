@@ -27,6 +27,7 @@ export type {
   Algorithm,
   AnyAlgorithm,
   Predicate,
+  ProblemParameters,
   Received,
   Summary,
 } from './algorithm/algorithm.js';

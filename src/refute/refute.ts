@@ -3,7 +3,7 @@ import { runToEnd, type Work } from '../work.js';
 import type { Algorithm, AnyAlgorithm, Reachability } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, NoAnswer, outcomeOf, type Unjudged } from './algorithm/fault.js';
-import { guarded } from './algorithm/guarded.js';
+import { adapted } from './algorithm/guarded.js';
 import { modelOf, type Setting } from './algorithm/judged-model.js';
 import { CONSENSUS, type Counterexample, type Problem } from './algorithm/property.js';
 import type { Recorder } from './algorithm/recorder.js';
@@ -98,7 +98,7 @@ export function* refuting(
   request: Request,
   recorder?: Recorder,
 ): Work<Refutation> {
-  const its = guarded(algorithm);
+  const its = adapted(algorithm, request);
   const model = modelOf(its, request);
   if ('kind' in model) return model;
   const found = yield* withModuleState(new Simulator(its, model, recorder), request, (simulator) =>

@@ -1,5 +1,5 @@
 import type { Execution } from '../kernel/model/execution.js';
-import type { Model } from '../kernel/model/model.js';
+import { isWithin, MAX_ROUNDS, type Model } from '../kernel/model/model.js';
 import { PackedExecution } from '../kernel/model/packed-execution.js';
 import { type AlgorithmExecutionFault, uncleanCrash } from '../lower-bound/failures/clean-crash.js';
 import type { MessageSlot } from '../lower-bound/failures/delivery.js';
@@ -7,7 +7,7 @@ import { runToEnd, type Work } from '../work.js';
 import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from './algorithm/fault.js';
-import { guarded } from './algorithm/guarded.js';
+import { adapted } from './algorithm/guarded.js';
 import { modelOf, type NoModel, type Setting } from './algorithm/judged-model.js';
 import type { Outcome } from './algorithm/outcome.js';
 import { counterexample, type Violation } from './algorithm/property.js';
@@ -33,6 +33,8 @@ export interface Replayed {
   readonly uncounted: UncountedAnswer | undefined;
   /** The round-by-round trace, if `isTraced` was set. */
   readonly trace: readonly TracedRound[] | undefined;
+  /** The algorithm's own number of rounds, if the execution names a later round and ran longer. */
+  readonly ownRounds?: number;
   /** The common coin of this outcome, if the algorithm uses one. */
   readonly coin?: number;
   /** With trials, the outcome is that of the first failing trial, or of the last if none fails. */
@@ -83,15 +85,38 @@ export function* replaying(
   setting: ReplaySetting,
   recorder?: Recorder,
 ): Work<Replay> {
-  const its = guarded(algorithm);
-  const model = modelOf(its, { ...setting, n: execution.inputs.length });
+  const { its, model, ownRounds } = prepareReplay(algorithm, execution, setting);
   if ('kind' in model) return model;
   const fault = new PackedExecution(model).load(execution) ?? uncleanCrash(model, execution);
   if (fault) return { kind: 'no-execution', model, fault };
   const given = new Simulator(its, model, recorder);
-  return yield* withModuleState(given, { ...setting, n: model.n }, (simulator) =>
+  const result = yield* withModuleState(given, { ...setting, n: model.n }, (simulator) =>
     answered(replayIn(simulator, execution, setting)),
   );
+  return result.kind === 'replayed' && ownRounds !== undefined ? { ...result, ownRounds } : result;
+}
+
+/**
+ * The adapted algorithm and its model. The rounds of an algorithm with `forProblem` may depend on
+ * the problem, so by default they are extended to the last round that the execution names.
+ */
+export function prepareReplay(
+  algorithm: Algorithm,
+  { inputs, crashes, omissions = [] }: Execution,
+  setting: ReplaySetting,
+): {
+  readonly its: Algorithm;
+  readonly model: ReturnType<typeof modelOf>;
+  readonly ownRounds?: number;
+} {
+  const its = adapted(algorithm, setting);
+  const model = modelOf(its, { ...setting, n: inputs.length });
+  if ('kind' in model || setting.rounds !== undefined || !algorithm.forProblem)
+    return { its, model };
+  const rounds = [...crashes, ...omissions].reduce((last, it) => Math.max(last, it.round), 0);
+  return isWithin(rounds, model.rounds + 1, MAX_ROUNDS)
+    ? { its, model: { ...model, rounds }, ownRounds: model.rounds }
+    : { its, model };
 }
 
 function* replayIn(given: Simulator, execution: Execution, setting: ReplaySetting): Work<Replay> {

@@ -4,6 +4,7 @@ import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import { describeAtLength } from '../../refute/algorithm/describe.js';
+import { adapted } from '../../refute/algorithm/guarded.js';
 import { diagnose } from '../../refute/diagnose.js';
 import { failureAfter, MOST_AFTER } from '../../refute/exhaustive/failure-after.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
@@ -53,7 +54,11 @@ function* run(
 ): Work<ShownRun> {
   const { execution } = place;
   const coin = coinOf(algorithm, place);
-  const rounds = trace(simulatorOf(algorithm, model, coin), execution, describeAtLength);
+  const rounds = trace(
+    simulatorOf(adapted(algorithm, { ...demands, ...model }), model, coin),
+    execution,
+    describeAtLength,
+  );
   const sent = rounds
     .flatMap(({ round, steps }) =>
       steps.flatMap(({ process: from, sends }) =>
@@ -92,7 +97,7 @@ function* fromHere(
 ): Work<SearchReply> {
   const { execution, round } = place;
   const coin = coinOf(algorithm, place);
-  const simulator = simulatorOf(algorithm, model, coin);
+  const simulator = simulatorOf(adapted(algorithm, { ...demands, ...model }), model, coin);
   const found = yield* failureAfter(simulator, problemFor(simulator, demands), execution, round);
   const past = round === 0 ? 'has these inputs' : `matches this one up to round ${round}`;
   if (found === 'none')

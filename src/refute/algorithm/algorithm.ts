@@ -20,6 +20,14 @@ export interface Summary<Decided = Value> {
 /** A custom property. Returns true if it holds, or false or a reason if it is violated. */
 export type Predicate<Decided = Value> = (summary: Summary<Decided>) => boolean | string;
 
+/** What an algorithm can learn about the problem that it must solve. */
+export interface ProblemParameters {
+  /** Maximum number of distinct decisions: k for k-set agreement, and 1 for consensus. */
+  readonly agreement: number;
+  /** The number of possible inputs, which range from 0 to `values` − 1. */
+  readonly values: number;
+}
+
 /**
  * A synchronous consensus algorithm, written as plain functions. Processes count from 0 and rounds
  * from 1. Every function must be deterministic and depend only on its arguments, so that equal
@@ -71,6 +79,13 @@ export interface Algorithm<State = unknown, Message = unknown, Decided = Value> 
     | AlgorithmCheck<State, Decided>
     | Pick<AlgorithmCheck, 'kind' | 'name'>
   )[];
+  /**
+   * Adapts the algorithm to the problem, before any other call. The functions that it returns
+   * replace those of the same name.
+   */
+  forProblem?(
+    problem: ProblemParameters,
+  ): Partial<Pick<Algorithm<State, Message, Decided>, (typeof FUNCTIONS)[number]>>;
   /** Returns true if this size is supported, or else false or a requirement such as "n > 3f". */
   supportsSize?(n: number, f: number): boolean | string;
   /**

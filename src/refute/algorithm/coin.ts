@@ -25,7 +25,13 @@ export function checkedCoin(coin: number): number {
  * Whether `init` takes the coin, or undefined if it is variadic. For compatibility, a fifth
  * parameter with a default value and a different name keeps its default.
  */
-export function takesCoin({ usesCoin, init }: Algorithm): boolean | undefined {
+export function takesCoin({
+  usesCoin,
+  init,
+}: {
+  readonly usesCoin?: boolean | undefined;
+  readonly init: Algorithm['init'];
+}): boolean | undefined {
   if (usesCoin !== undefined) return usesCoin;
   const source = Function.prototype.toString.call(init).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '');
   const [parameters = ''] = source.split(/\)|=>/, 1);

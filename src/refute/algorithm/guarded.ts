@@ -1,13 +1,16 @@
 import { types } from 'node:util';
-import type { Algorithm, AlgorithmCheck } from './algorithm.js';
+import { type Algorithm, type AlgorithmCheck, FUNCTIONS } from './algorithm.js';
 import { NO_COIN, takesCoin } from './coin.js';
 import { describe, framesAbove, GivesPromise, safeSnippet, ThrownByAlgorithm } from './describe.js';
+import { NoAnswer } from './fault.js';
 import type { SideEffects } from './side-effects.js';
 
 /** Where a guarded algorithm comes from. */
 export interface AlgorithmOrigin {
   /** The user's own object. */
   readonly original: Algorithm;
+  /** The functions that its `forProblem` returned. */
+  readonly replaced?: Partial<Algorithm>;
   /** Runs its module again and returns the new object. Missing if only the object was given. */
   readonly instantiate?: (() => Algorithm) | undefined;
   /**
@@ -32,9 +35,7 @@ export function originOf(algorithm: Algorithm): AlgorithmOrigin {
 export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Algorithm {
   if (origins.has(algorithm)) return algorithm;
   const { early, properties, checks, supportsSize, showState, showMessage } = algorithm;
-  const { byzantineMessages, messageText } = algorithm;
-  const usesCoin = takesCoin(algorithm);
-  const init = guard(algorithm, algorithm.init);
+  const { byzantineMessages, messageText, forProblem } = algorithm;
   const its: Algorithm = {
     ...(early === undefined ? {} : { early }),
     ...(properties === undefined ? {} : { properties }),
@@ -48,16 +49,85 @@ export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Al
       byzantineMessages: guard(algorithm, byzantineMessages),
     }),
     ...(typeof messageText?.read === 'function' && { messageText }),
+    ...(typeof forProblem === 'function' && { forProblem: guard(algorithm, forProblem) }),
     name: safeSnippet(() => algorithm.name),
     rounds: guard(algorithm, algorithm.rounds),
-    usesCoin: usesCoin === true,
-    init: usesCoin === undefined ? (p, n, f, input) => init(p, n, f, input, NO_COIN) : init,
+    ...guardedInit(algorithm, algorithm.init),
     send: guard(algorithm, algorithm.send),
     receive: guard(algorithm, algorithm.receive),
     decide: guard(algorithm, algorithm.decide),
   };
   origins.set(its, { original: algorithm, instantiate });
   return its;
+}
+
+function guardedInit(algorithm: Algorithm, own: Algorithm['init']) {
+  const usesCoin = takesCoin({ usesCoin: algorithm.usesCoin, init: own });
+  const init = guard(algorithm, own);
+  const withoutCoin: Algorithm['init'] = (p, n, f, input) => init(p, n, f, input, NO_COIN);
+  return { usesCoin: usesCoin === true, init: usesCoin === undefined ? withoutCoin : init };
+}
+
+/**
+ * The guarded algorithm, with the functions that its `forProblem` returns. If that call fails,
+ * `modelOf` reports the fault.
+ */
+export function adapted(
+  algorithm: Algorithm,
+  setting: { readonly agreement?: number | undefined; readonly values?: number | undefined },
+): Algorithm {
+  const general = guarded(algorithm);
+  const { forProblem, ...rest } = general;
+  if (forProblem === undefined) return general;
+  const { agreement = 1, values = agreement + 1 } = setting;
+  const origin = originOf(general);
+  const { original, instantiate, prepare } = origin;
+  let replaced: Partial<Algorithm> = {};
+  let its: Algorithm;
+  try {
+    replaced = functionsIn(forProblem.call(general, { agreement, values }));
+    its = { ...rest, ...(prepare ? replaced : guardedFunctions(original, replaced)) };
+  } catch (error) {
+    const reason = `forProblem failed: ${describe(error)}`;
+    const hint = `return an object with some of the functions ${FUNCTIONS.join(', ')}`;
+    const refusal =
+      error instanceof NoAnswer ? error : new NoAnswer({ code: 'algorithm.shape', reason, hint });
+    its = {
+      ...rest,
+      supportsSize() {
+        throw refusal;
+      },
+    };
+  }
+  origins.set(its, {
+    ...origin,
+    replaced,
+    instantiate: instantiate && (() => adapted(instantiate(), setting)),
+  });
+  return its;
+}
+
+function functionsIn(answer: unknown): Partial<Algorithm> {
+  if (typeof answer !== 'object' || answer === null)
+    throw new ThrownByAlgorithm(`it returned ${describe(answer)}`);
+  const fields = Object.entries(answer);
+  for (const [name, it] of fields)
+    if (typeof it !== 'function' || !FUNCTIONS.some((known) => known === name))
+      throw new ThrownByAlgorithm(`it cannot set "${name}" to ${describe(it)}`);
+  return Object.fromEntries(fields);
+}
+
+function guardedFunctions(
+  original: Algorithm,
+  { init, rounds, send, receive, decide }: Partial<Algorithm>,
+): Partial<Algorithm> {
+  return {
+    ...(init && guardedInit(original, init)),
+    ...(rounds && { rounds: guard(original, rounds) }),
+    ...(send && { send: guard(original, send) }),
+    ...(receive && { receive: guard(original, receive) }),
+    ...(decide && { decide: guard(original, decide) }),
+  };
 }
 
 /** Registers an adapter for code in another language. The adapter reports its own errors. */

@@ -23,7 +23,7 @@ export interface NoModel {
   readonly fault: ModelFault;
 }
 
-/** The setting in which an algorithm is checked. The algorithm only learns `n` and `f`. */
+/** The setting in which an algorithm is checked. */
 export interface Setting {
   readonly n: number;
   readonly f: number;

@@ -1,5 +1,5 @@
 import type { Value } from '../../kernel/model/execution.js';
-import type { Algorithm } from '../algorithm/algorithm.js';
+import type { Algorithm, ProblemParameters } from '../algorithm/algorithm.js';
 
 /**
  * Every process sends the smallest value it has seen, and finally decides it. After ⌊f/k⌋ + 1
@@ -18,3 +18,10 @@ export const floodmin: Algorithm<Value, Value> = {
   },
   decide: (least) => least,
 };
+
+// Not enumerable, so that a copy such as `{ ...floodmin, rounds: () => 1 }` keeps its own rounds.
+Object.defineProperty(floodmin, 'forProblem', {
+  value: ({ agreement }: ProblemParameters) => ({
+    rounds: (_n: number, f: number) => Math.floor(f / agreement) + 1,
+  }),
+});

@@ -46,7 +46,7 @@ export function* withModuleState<T>(
   if ([...bundled.values()].includes(original)) return yield* job(using(given, algorithm, {}));
   if (setting.assumeStateless) return yield* job(using(given, algorithm, { unchecked: 'waived' }));
   const inspector = threadInspector();
-  const snapshot = inspector && snapshotOf(inspector, original, given);
+  const snapshot = inspector && snapshotOf(inspector, algorithm, given);
   if (!snapshot) {
     const unchecked = inspector ? 'module' : 'host';
     return yield* job(using(given, algorithm, { unchecked }));
@@ -153,7 +153,7 @@ function* inOwnInstances<T>(
 ): Work<Attempt<T> | undefined> {
   let snapshot: ModuleSnapshot | undefined;
   try {
-    snapshot = snapshotOf(inspector, originOf(fresh()).original, given);
+    snapshot = snapshotOf(inspector, fresh(), given);
   } catch {
     // The module may use top-level await, for example.
   }
@@ -203,10 +203,11 @@ function snapshotOf(
   algorithm: Algorithm,
   { recorder }: Simulator,
 ): ModuleSnapshot | undefined {
+  const { original, replaced } = originOf(algorithm);
   const snapshot = new ModuleSnapshot();
   try {
     // Report progress, or this time would count against the algorithm's time limit.
-    snapshot.take(inspector, algorithm, () => recorder.noteStep());
+    snapshot.take(inspector, original, () => recorder.noteStep(), replaced);
     return snapshot;
   } catch {
     snapshot.dispose();

@@ -50,8 +50,9 @@ export class ModuleSnapshot {
   #functions = 0;
 
   /** @throws if the module is too large or partly unreadable, in which case call `dispose` */
-  take(inspector: Inspector, algorithm: object, onProgress: () => void): void {
+  take(inspector: Inspector, algorithm: object, onProgress: () => void, replaced?: object): void {
     this.#reach(algorithm, 'this');
+    this.#reach(replaced, 'this');
     for (const { name, prototype } of PROTOTYPES) this.#reach(prototype, name);
     const pending = this.#objects.entries();
     for (let visited = 1; visited <= this.#objects.size; visited++) {

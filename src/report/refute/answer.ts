@@ -6,6 +6,7 @@ import { brokenProperty, explainUncounted, explainViolation } from '../../refute
 import { unreached } from '../../refute/reach.js';
 import type { Judgement, Refuted } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
+import { count } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import { renameProcesses } from '../pictures/naming.js';
 import type { Style } from '../style.js';
@@ -98,7 +99,7 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
 /** The answer of `run`. Text numbers the processes from `first`; JSON always numbers from 0. */
 export function replayAnswer(replayed: Replayed, source: string, first = 0): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
-  const notes = uncountedNote(replayed);
+  const notes = [...extensionNote(replayed), ...uncountedNote(replayed)];
   const notation = renameProcesses(formatExecution(outcome.execution), { first });
   const where = `in execution ${notation}${coinWords(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
@@ -123,6 +124,14 @@ function failure(source: string, code: Diagnostic['code'], message: string): Fin
 
 function uncountedNote({ uncounted }: { readonly uncounted: UncountedAnswer | undefined }) {
   return uncounted === undefined ? [] : [explainUncounted(uncounted)];
+}
+
+function extensionNote({ algorithm, model, ownRounds }: Replayed): readonly string[] {
+  if (ownRounds === undefined) return [];
+  return [
+    `${algorithm} takes ${count(ownRounds, 'round')} here, but ran for ${model.rounds} because ` +
+      `the execution names round ${model.rounds}.`,
+  ];
 }
 
 function notesText(notes: readonly string[]): string {
