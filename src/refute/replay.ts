@@ -41,6 +41,8 @@ export interface Replayed {
   readonly trials?: Trials;
   /** The messages that were sent, including lost ones. Omitted for very large executions. */
   readonly sent?: readonly MessageSlot[];
+  /** The number of messages sent, including lost ones, but not those of Byzantine processes. */
+  readonly messages?: number;
   /** With `explain`: why the first violation happens, in sentences. */
   readonly causes?: readonly string[];
 }
@@ -130,6 +132,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
   const simulator = given.of(withCoin(its, () => coin));
   const problem = problemFor(simulator, setting);
   const { trial, sent } = runNotingSent(simulator, execution);
+  const messages = simulator.sent.latest;
   yield 1;
   if (trial.kind === 'faulty') return faultWithCoin(trial, coin);
   const outcome = outcomeOf(trial);
@@ -149,6 +152,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
     problem: named(problem),
     outcome,
     violations,
+    messages,
     ...(sent && { sent }),
     ...(causes && { causes }),
     ...(coin !== undefined && { coin }),

@@ -17,6 +17,8 @@ export interface MergedExtent {
   readonly transitions: number;
   /** Whether the algorithm ignores process numbers, so that processes were treated as symmetric. */
   readonly isAnonymous: boolean;
+  /** The maximum number of messages sent in any execution, if the search is complete. */
+  readonly mostMessages?: number;
 }
 
 /**
@@ -119,7 +121,8 @@ export function* conclusionOf(search: MergedSearch): Work<Exhausted> {
     if (error instanceof LimitReached) return { kind: 'limit', extent: extent() };
     throw error;
   }
-  return { kind: 'through', extent: extent(), lastDecisions: search.lastDecisions };
+  const { lastDecisions, mostMessages } = search;
+  return { kind: 'through', extent: { ...extent(), mostMessages }, lastDecisions };
 }
 
 /** Returns undefined if the work was paused. It can be resumed. */

@@ -24,7 +24,13 @@ import { exhausting, type MergedExtent } from './exhaust.js';
 /** How the executions were covered: merged by state, or one by one if they cannot be merged. */
 export type SearchExtent =
   | ({ readonly kind: 'merged' } & MergedExtent)
-  | { readonly kind: 'each'; readonly executions: number; readonly because: string };
+  | {
+      readonly kind: 'each';
+      readonly executions: number;
+      readonly because: string;
+      /** As in `MergedExtent`. */
+      readonly mostMessages?: number;
+    };
 
 /** The result of checking all executions of a model, as far as the search got. */
 export type JudgedAll =
@@ -163,7 +169,10 @@ function* judgeEach(
   const coverage: SearchExtent = { kind: 'each', executions: result.tried, because };
   if (result.kind === 'found') return { ...result, coverage };
   if (result.kind === 'through' && !canRunEach(model, problem)) return notComparable(because);
-  return { kind: result.kind, coverage, lastDecisions: undefined };
+  // Making an execution canonical never removes a message, so the maximum is exact.
+  const mostMessages = simulator.sent.most;
+  const counted = result.kind === 'through' && !Number.isNaN(mostMessages) && { mostMessages };
+  return { kind: result.kind, coverage: { ...coverage, ...counted }, lastDecisions: undefined };
 }
 
 /** A custom property may hold in the canonical executions and fail in others. */

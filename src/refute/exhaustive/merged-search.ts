@@ -24,6 +24,11 @@ const STEPS_PER_YIELD = 64;
 export class MergedSearch {
   readonly #states: Rows;
   readonly #parents = new IntList();
+  /**
+   * For each state, the maximum number of messages on any path to it. It is final when the state
+   * is visited, because every predecessor has fewer rounds and no more faulty processes.
+   */
+  readonly #messages = new IntList();
   /** The states, grouped by number of faulty processes and by round. */
   readonly #layers: readonly (readonly IntList[])[];
   readonly #choices: FailureChoices;
@@ -44,6 +49,8 @@ export class MergedSearch {
   readonly #mostLost: number;
   /** The number of transitions. Several may lead to the same state. */
   transitions = 0;
+  /** The maximum number of messages sent in any execution so far. See `Simulator.sent`. */
+  mostMessages = 0;
 
   constructor(
     readonly tables: StepTables,
@@ -126,26 +133,34 @@ export class MergedSearch {
       if (tables.isAnonymous) places.sort((p, q) => members[p]! - members[q]!);
       const { size } = this.#states;
       const row = Int32Array.of(0, this.judge.begin(inputs), ...places.map((p) => members[p]!));
-      this.#put(row, 0, -1);
+      this.#put(row, 0, -1, 0);
       if (this.#states.size > size) this.#starts.push({ inputs, places });
     }
   }
 
   #goOn(state: number, faulty: number): void {
+    let messages: number | undefined;
     for (const branch of this.#branches(state, faulty)) {
+      // Crashing processes send too, so all branches have the same messages.
+      messages ??= this.#messages.at(state) + branch.reception.sent;
+      this.mostMessages = Math.max(this.mostMessages, messages);
       for (const picks of this.#picks(branch))
-        this.#put(this.#next(branch, picks), faulty + branch.failing.cost, state);
+        this.#put(this.#next(branch, picks), faulty + branch.failing.cost, state, messages);
     }
   }
 
-  #put(row: Int32Array, faulty: number, parent: number): void {
+  #put(row: Int32Array, faulty: number, parent: number, messages: number): void {
     this.transitions++;
     this.tables.recorder.noteStep();
     const { size } = this.#states;
     const state = this.#states.intern(row);
-    if (state < size) return;
+    if (state < size) {
+      if (messages > this.#messages.at(state)) this.#messages.set(state, messages);
+      return;
+    }
     if (size === this.limit) throw new LimitReached();
     this.#parents.push(parent);
+    this.#messages.push(messages);
     this.#layers[faulty]![row[ROUND]!]!.push(state);
   }
 

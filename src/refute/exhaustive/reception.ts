@@ -55,6 +55,14 @@ export class Reception {
     this.#ways = cohorts.map(() => []);
   }
 
+  /** The number of messages that are sent in this round, whether or not they arrive. */
+  get sent(): number {
+    let sent = 0;
+    for (const { count, outbox, position } of this.cohorts)
+      sent += count * this.tables.sizeOf(outbox, position);
+    return sent;
+  }
+
   /** The processes that take a step despite these failures, and their possible standings. */
   receivers({ crashing, omitting, silent }: Failing): readonly Receivers[] {
     const { cohorts } = this;

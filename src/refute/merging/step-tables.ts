@@ -55,6 +55,14 @@ export abstract class StepTables {
     return this.#outboxes.at(outbox + 1 + to);
   }
 
+  /** The number of messages that `sender` sends to the other processes. */
+  sizeOf(outbox: Outbox, sender: number): number {
+    let size = 0;
+    for (let to = 0; to < this.model.n; to++)
+      if (to !== sender && this.messageIn(outbox, to) !== 0) size++;
+    return size;
+  }
+
   protected addOutbox(standing: number, messages: Int32Array): Outbox {
     const outbox = this.#outboxes.size;
     this.#outboxes.push(standing);

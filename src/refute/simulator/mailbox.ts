@@ -21,9 +21,10 @@ export class Mailbox {
   /**
    * Gets the message from `from` to every other process, and keeps those addressed to `reached`, a
    * subset of the receivers. Processes must send in increasing order.
+   * @returns the number of messages, whether or not they arrive
    * @throws NotData if a message is not plain data, or changes from one receiver to the next
    */
-  send(from: number, reached: readonly number[], messageTo: (to: number) => unknown): void {
+  send(from: number, reached: readonly number[], messageTo: (to: number) => unknown): number {
     const first = from === 0 ? 1 : 0;
     const message = first < this.n ? messageTo(first) : undefined;
     const sent = packed(from, message);
@@ -35,8 +36,10 @@ export class Mailbox {
       if (next !== message) break;
     }
     checkUnchanged(sent, message);
-    if (to < this.n) this.#sendApart(from, reached, messageTo, { sent, to, next });
-    else if (sent !== undefined) this.#put(sent, reached);
+    if (to < this.n) return this.#sendApart(from, reached, messageTo, { sent, to, next });
+    if (sent === undefined) return 0;
+    this.#put(sent, reached);
+    return this.n - 1;
   }
 
   /** Continues `send` when `to` is the first receiver to get a different message. */
@@ -49,7 +52,7 @@ export class Mailbox {
       readonly to: number;
       readonly next: unknown;
     },
-  ): void {
+  ): number {
     const all = new Array<Received<unknown> | undefined>(this.n).fill(start.sent);
     let message = start.next;
     let sent = packed(from, message);
@@ -63,6 +66,7 @@ export class Mailbox {
     }
     checkUnchanged(sent, message);
     for (const to of reached) if (all[to] !== undefined) this.#putOne(all[to], to);
+    return all.reduce((count, it, to) => (it === undefined || to === from ? count : count + 1), 0);
   }
 
   #put(sent: Received<unknown>, reached: readonly number[]): void {

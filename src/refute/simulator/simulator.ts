@@ -4,6 +4,7 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
 import { isByzantine, withForgeriesDelivered } from '../../lower-bound/failures/adversary.js';
 import { uncleanCrash } from '../../lower-bound/failures/clean-crash.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { decidedValue } from '../algorithm/decided-value.js';
 import { describe, GivesPromise, ThrownByAlgorithm } from '../algorithm/describe.js';
@@ -42,6 +43,10 @@ export class Simulator {
   #pattern: PackedExecution;
   readonly #states: unknown[];
   #runs = 0;
+  /** The message counts of the latest run, and their maximum. Shared with watched simulators. */
+  #sent = { latest: 0, most: 0 };
+  /** The Byzantine processes of the current execution. */
+  #uncounted: ReadonlySet<number> = new Set();
   #tables: TableRunner | undefined;
   #watch = (algorithm: Algorithm): Algorithm => algorithm;
   /** The functions to call in the current execution. */
@@ -69,6 +74,7 @@ export class Simulator {
   watchedBy(watch: (algorithm: Algorithm) => Algorithm): Simulator {
     const simulator = this.of(this.algorithm);
     simulator.#watch = watch;
+    simulator.#sent = this.#sent;
     return simulator;
   }
 
@@ -85,6 +91,15 @@ export class Simulator {
   /** The number of executions run, not counting repetitions. */
   get runs(): number {
     return this.#runs;
+  }
+
+  /**
+   * How many messages were sent in the latest run, and the maximum over all runs. A message counts
+   * when `send` returns it, even if it is lost or its sender crashes in that round. Messages of
+   * Byzantine processes do not count. The numbers are NaN if a run used tables.
+   */
+  get sent(): { readonly latest: number; readonly most: number } {
+    return this.#sent;
   }
 
   /** Whether the execution is valid in the model. */
@@ -109,6 +124,7 @@ export class Simulator {
       this.#tables = undefined;
       return this.#try(execution, 'frozen');
     }
+    this.#sent.latest = this.#sent.most = Number.NaN;
     return { kind: 'ran', execution, decisions };
   }
 
@@ -183,8 +199,10 @@ export class Simulator {
     this.#calls = this.#watch(
       isByzantine(model) ? forging(algorithm, execution, recorder) : algorithm,
     );
+    if (isByzantine(model)) this.#uncounted = faultyIn(execution);
     const decisions: (Decision | undefined)[] = new Array(model.n).fill(undefined);
     this.#init(execution);
+    this.#sent.latest = 0;
     for (let round = 0; round <= model.rounds; round++) {
       const computing = this.#computing(round);
       if (round > 0) this.#receive(round, computing, this.#deliver(round, computing), inboxes);
@@ -195,6 +213,7 @@ export class Simulator {
         decisions,
       );
     }
+    this.#sent.most = Math.max(this.#sent.most, this.#sent.latest);
     return decisions;
   }
 
@@ -223,7 +242,8 @@ export class Simulator {
         ? computing.toSpliced(computing.indexOf(q), 1)
         : computing.filter((p) => pattern.hears(p, q, round));
       recorder.enter('send', q, round);
-      mailbox.send(q, others, (to) => algorithm.send(state, round, to));
+      const count = mailbox.send(q, others, (to) => algorithm.send(state, round, to));
+      if (!this.#uncounted.has(q)) this.#sent.latest += count;
     }
     return mailbox;
   }

@@ -1,12 +1,13 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { nameOfProperty } from '../../refute/algorithm/property.js';
 import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import { unreached } from '../../refute/reach.js';
 import type { Judgement, Refuted } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
-import { count } from '../../text/count.js';
+import { count, groupedCount } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import { renameProcesses } from '../pictures/naming.js';
 import type { Style } from '../style.js';
@@ -126,6 +127,11 @@ function uncountedNote({ uncounted }: { readonly uncounted: UncountedAnswer | un
   return uncounted === undefined ? [] : [explainUncounted(uncounted)];
 }
 
+function sentLine({ model, messages = 0 }: Replayed): string {
+  const senders = isByzantine(model) ? 'The correct processes' : 'The processes';
+  return `${senders} send ${groupedCount(messages, 'message')}.\n`;
+}
+
 function extensionNote({ algorithm, model, ownRounds }: Replayed): readonly string[] {
   if (ownRounds === undefined) return [];
   return [
@@ -156,7 +162,8 @@ function renderReplay(replayed: Replayed, style: Style, first: number): string {
   ];
   const shown = violations.length === 0 ? 'last trial' : 'first failure';
   const paragraphs = [
-    `${verdict} in this execution\nThe execution has ${modelWords(model)}${coinNote(replayed)}.\n`,
+    `${verdict} in this execution\nThe execution has ${modelWords(model)}${coinNote(replayed)}.\n` +
+      sentLine(replayed),
     renderDecisions(outcome, { ...replayed, first }, violations[0], style),
     ...(trace === undefined ? [] : [renderTrace(trace, first)]),
     ...(reasons.length === 0 ? [] : [`${reasons.join('\n')}\n`]),

@@ -45,6 +45,7 @@ export function judgementData(
   return {
     ...searched,
     coverage: coverageData(judgement.coverage),
+    mostMessages: judgement.coverage.mostMessages,
     lastDecisions,
     scope: scopeOf(model),
     ...(judgement.overview && overviewData(judgement.overview)),
@@ -79,6 +80,7 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
     notes,
     ...outcomeData(outcome),
     violations: violations.map((violation) => violationData({ ...outcome, violation })),
+    messages: replayed.messages,
     causes: replayed.causes,
     trace,
     coin: replayed.coin,
@@ -144,7 +146,7 @@ function coverageData(coverage: NotFound['looked']): object {
       return { kind, states: String(states), transitions: String(transitions) };
     }
     case 'each':
-      return { ...coverage, executions: String(coverage.executions) };
+      return { kind: 'each', executions: String(coverage.executions), because: coverage.because };
     case 'random': {
       const { kind, tried, seed } = coverage;
       return { kind, executions: String(tried), seed };

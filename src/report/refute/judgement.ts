@@ -98,6 +98,7 @@ function renderProven(proven: Proven, style: Style, { waiver }: Extras): string 
   return (
     `${style.good('proven')}: ${algorithm} satisfies ${propertyNames(problem)}\n` +
     `This covers ${executionScope(model)}.\n\n${coverageWords(proven)}\n` +
+    messagesLine(proven) +
     `${scope.join('\n')}\n${renderSometimes(proven)}` +
     (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`) +
     (overview === undefined ? '' : renderOverview(overview, model, style))
@@ -121,6 +122,11 @@ export function scopeOf(model: Model): readonly string[] {
       : `In this model, a faulty process may crash, even partway through sending${omitting}.`,
     'Messages between correct processes always arrive, on time, once and unchanged.',
   ];
+}
+
+function messagesLine({ coverage: { mostMessages } }: Proven): string {
+  if (mostMessages === undefined) return '';
+  return `An execution sends at most ${groupedCount(mostMessages, 'message')}.\n`;
 }
 
 function coverageWords({ coverage, executions, sideEffects }: Proven): string {

@@ -113,7 +113,7 @@ export const refutationSchema = {
   title: 'sameview/refutation 1',
   description:
     'The result of checking an algorithm: refuted, proven, no counterexample found ' +
-    '(not-found), or could not be checked (invalid). Every count is a string.',
+    '(not-found), or could not be checked (invalid). Counts of executions, links and states are strings.',
   oneOf: [
     object(
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
@@ -146,6 +146,7 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'proven' }, ...judged, coverage },
       {
         executions,
+        mostMessages: { ...number, description: 'Maximum number of messages in any execution.' },
         lastDecisions,
         sometimes,
         decisionRounds,
@@ -168,6 +169,12 @@ export const refutationSchema = {
 const messages = {
   type: 'array',
   items: object({ message: text, peers: { type: 'array', items: number } }),
+};
+
+const sent = {
+  ...number,
+  description:
+    'Number of messages sent, including lost ones, but not those of Byzantine processes.',
 };
 
 const trace = {
@@ -203,7 +210,7 @@ export const runResultSchema = {
         ...outcome,
         violations: { type: 'array', items: violation },
       },
-      { causes, trace, coin, trials: object(trials) },
+      { messages: sent, causes, trace, coin, trials: object(trials) },
     ),
     invalid(RUN_RESULT),
   ],

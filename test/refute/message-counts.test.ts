@@ -1,0 +1,60 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Execution } from '../../src/kernel/model/execution.js';
+import { failureFields } from '../../src/lower-bound/failures/adversary.js';
+import { FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
+import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
+import { floodset } from '../../src/refute/bundled/floodset.js';
+import { everyExecution } from '../../src/refute/executions/every-execution.js';
+import { judgeAll } from '../../src/refute/exhaustive/judge-all.js';
+import { replay } from '../../src/refute/replay.js';
+import { Simulator } from '../../src/refute/simulator/simulator.js';
+import { runToEnd } from '../../src/work.js';
+import { law } from '../law.js';
+import { x } from '../notation.js';
+
+const aTable = fc.array(fc.nat(2), { minLength: 27, maxLength: 27 });
+const aFailures = fc.constantFrom(...FAILURES, 'clean-crash' as const);
+
+law([aTable, aFailures, fc.boolean(), fc.boolean()], { numRuns: 40 })(
+  'message counts equal the number of messages that send returns, and their maximum',
+  (table, failures, isBroadcast, isMerged) => {
+    let returned = 0;
+    const algorithm: Algorithm<number, number> = {
+      name: 'table',
+      rounds: () => 3,
+      init: (_p, _n, _f, input) => input,
+      send(state, round, to) {
+        if (table[9 * (round - 1) + 3 * state + (isBroadcast ? 0 : to)] === 0) return undefined;
+        returned++;
+        return state;
+      },
+      receive: (state, round, inbox) => table[9 * (round - 1) + 3 * state + inbox.length]!,
+      decide: () => 0,
+    };
+    const rounds = /crash|one/.test(failures) ? 3 : 2;
+    const model = { n: 3, f: 1, rounds, ...failureFields(failures) };
+    const single = new Simulator(algorithm, model);
+    const counts = (execution: Execution) => {
+      returned = 0;
+      single.observe(execution);
+      return [returned, single.sent.latest] as const;
+    };
+    const all = [...everyExecution(model)].map(counts);
+    expect(all.filter(([naive, counted]) => naive !== counted)).toEqual([]);
+    const simulator = new Simulator(algorithm, model, undefined, isMerged ? {} : { changes: 'x' });
+    const problem = { properties: ['termination'], agreement: 1, validity: 'proposed' } as const;
+    expect(runToEnd(judgeAll(simulator, problem, 1e6))).toMatchObject({
+      coverage: { mostMessages: Math.max(...all.map(([naive]) => naive)) },
+    });
+  },
+);
+
+test('a crashing process counts until the end of its last round', () => {
+  expect(replay(floodset, x('011 p0@1'), { f: 1 })).toMatchObject({ messages: 6 + 4 });
+});
+
+test('Byzantine processes do not count', () => {
+  const result = replay(floodset, x('011 p0!2'), { f: 1, failures: 'byzantine' });
+  expect(result).toMatchObject({ messages: 4 + 4 });
+});
