@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../../cli/sameview.js';
+import { sameview } from '../../cli/sameview.js';
 import { sharedFolder } from '../../folder.js';
 import { posixTest } from '../../law.js';
 import { floodset, inShell, refuteProgram } from './commands.js';
@@ -87,6 +88,21 @@ test.each(['', ' --exhaustive', ' --random --seed 1'])(
     expect(exit).toBe(2);
   },
 );
+
+test('valence states its assumption, and rejects an incomplete state', async () => {
+  const valence = (it: string) => sameview(['valence', '--exec', floodset(it), '-n3', '-f1']);
+  expect((await valence('state')).stdout).toMatch(/011[\s\S]*its printed state is complete/);
+  for (const it of ['hidden state', 'silent'])
+    expect((await valence(it)).stderr).toContain('the printed state is incomplete');
+});
+
+test('only a program that asks for the problem learns k', async () => {
+  const roundsOf = async (it: string) => {
+    const { output } = await refuteProgram(floodset(it), '-n 2 -f 2 --agreement 2 --json');
+    return JSON.parse(output).model.rounds;
+  };
+  expect([await roundsOf('problem state'), await roundsOf('state')]).toEqual([2, 3]);
+});
 
 posixTest('the "Reproduce" line reproduces the violation', async () => {
   const found = await refuteProgram(floodset('state'), '-n 3 -f 1 -r 1');

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 
 const has = (word) => process.argv.includes(word);
 let [seen, f, inbox, waiting, round, buffered, lonely] = [new Set(), 0, [], 0, 0, '', false];
-let [n, input] = [0, 0];
+let [n, input, k] = [0, 0, 1];
 
 function print(line) {
   const text = has('crlf') ? `${line}\r\n\r\n` : `${line}\n`;
@@ -44,7 +44,7 @@ function answerLate(values) {
 function answer() {
   if (round === 1) for (const word of process.argv) MISTAKES[word]?.();
   const values = [...seen].sort().join(',');
-  if (round === 0 && !has('no-rounds')) print(`rounds ${f + (has('silent') ? 2 : 1)}`);
+  if (round === 0 && !has('no-rounds')) print(`rounds ${Math.floor(f / k) + (has('silent') ? 2 : 1)}`);
   // With "hidden", the printed state omits the input and whether a round-1 message was missing.
   const isWrong = has('hidden') && lonely && input === 1 && round === f + 1;
   // With "silent", the algorithm is correct, but the answer to a reset does not show the input.
@@ -61,10 +61,15 @@ if (has('child')) {
   writeFileSync(process.argv.at(-1), `${process.pid} ${child.pid}`);
 }
 if (has('debug')) console.error('starting up');
-if (!has('no-greeting')) print(`${has('bom') ? '\uFEFF' : ''}sameview ${has('version') ? 2 : 1}`);
+const greeting = `sameview ${has('version') ? 2 : 1}${has('problem') ? ' problem' : ''}`;
+if (!has('no-greeting')) print(`${has('bom') ? '\uFEFF' : ''}${greeting}`);
 
 for await (const line of createInterface({ input: process.stdin })) {
   const [word, ...rest] = line.split(' ');
+  if (word === 'problem') {
+    k = Number(rest[0]);
+    continue;
+  }
   if (word === 'reset') {
     if (!has('no-clear')) seen = new Set();
     input = Number(rest[3]);
