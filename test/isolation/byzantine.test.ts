@@ -53,6 +53,6 @@ posixTest('a message from byzantine_messages can make a correct process raise', 
 
 posixTest('a "byzantine" line adds a message', (context) => {
   const found = refute(c(' trusting', context), 5);
-  expect(found.output).toMatch(/^refuted: [\s\S]*\*3[^ ]*="vote 9"/);
+  expect(found.output).toMatch(/^refuted: [\s\S]*\*3[^ ]*='vote 9'/);
   expect(reproduce(found.output).exit).toBe(1);
 });

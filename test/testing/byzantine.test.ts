@@ -21,7 +21,7 @@ const quoting: Algorithm<number, string> = {
   send: () => undefined,
   receive: (_value, _round, inbox) => inbox.length,
   decide: (value) => value,
-  byzantineMessages: () => ["it's\\"],
+  byzantineMessages: () => [['a b', '\\']],
 };
 
 const failureOf = (check: Promise<void>) =>
@@ -38,7 +38,7 @@ test('expectCorrect proves phase king, and FloodSet in one round of clean crashe
 test('the options in a Byzantine failure reproduce it', async () => {
   const { again, counterexample } = await failureOf(expectCorrect(quoting, AGREEMENT));
   const execution = new Function(`return ${/execution: ('.*')/.exec(again!)![1]}`)();
-  expect(execution).toContain("it's");
+  expect(execution).toContain("'a b'");
   const repeated = await failureOf(expectCorrect(quoting, { ...AGREEMENT, execution }));
   expect(repeated.counterexample).toBe(counterexample);
 });

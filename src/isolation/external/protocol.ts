@@ -1,6 +1,6 @@
 import { endOfMessage, NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
 import type { ProblemParameters, Received } from '../../refute/algorithm/algorithm.js';
-import { readData } from '../../refute/algorithm/message-text.js';
+import { readData, writeData } from '../../refute/algorithm/message-text.js';
 import { quote } from '../../text/json.js';
 
 /*
@@ -43,8 +43,8 @@ export function roundCommand(round: number, inbox: readonly Received<string>[]):
 /** A program's message in an execution: the line itself, in quotes if it could be misread. */
 export const LINE_TEXT = {
   write(line: string): string {
-    const isPlain = /^[ -~]+$/.test(line) && !/["']/.test(line) && line !== NO_MESSAGE;
-    return isPlain && endOfMessage(line, 0) === line.length ? line : JSON.stringify(line);
+    const isPlain = /^[ -~]+$/.test(line) && !/["'%]/.test(line) && line !== NO_MESSAGE;
+    return isPlain && endOfMessage(line, 0) === line.length ? line : writeData(line);
   },
   read(text: string): string {
     const line = /^["']/.test(text) ? String(readData(text)) : text;

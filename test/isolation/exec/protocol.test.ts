@@ -94,7 +94,7 @@ law([fc.oneof(text, awkward)])('any line survives as a message in an execution',
 });
 
 test('a message is quoted only if necessary, and cannot add a line', () => {
-  expect(['1', '[0, 1]', '0,1', ''].map(LINE_TEXT.write)).toEqual(['1', '[0, 1]', '"0,1"', '""']);
+  expect(['1', '[0, 1]', '0,1', ''].map(LINE_TEXT.write)).toEqual(['1', '[0, 1]', "'0,1'", "''"]);
   for (const it of ['"1\\nreset"', '"1\\rreset"', '[1\n]'])
     expect(() => LINE_TEXT.read(it)).toThrow('line break');
 });

@@ -55,10 +55,10 @@ def short_forms():
         ({(0,): 1}, "{(0,):1}"),
         (("vote", -1), "(vote,-1)"),
         ([True, None], "[True,None]"),
-        ("nothing", '"nothing"'),
-        ("WORD", '"WORD"'),
-        ("1", '"1"'),
-        ("a\n'\"", '"a\\n\'\\""'),
+        ("nothing", "'nothing'"),
+        ("WORD", "'WORD'"),
+        ("1", "'1'"),
+        ("a\n'\"", r"'a\n\'\x22'"),
         (Vote.ABORT, "Vote.ABORT"),
         (Rights.READ | Rights.WRITE, "Rights(3)"),
         (BOTTOM, "BOTTOM"),
@@ -78,7 +78,15 @@ def messages():
     dice = random.Random(SEED)
     shrunk = set(range(64)) - set(range(60))
     exotic = [vote([1]), vote, Letter("a").show, Bag([1]), TABLE["a"][0], SimpleNamespace(a=1)]
-    exotic += [shrunk, float("nan"), 1 << 20_000, 1j, "\ud800", bytearray(b"'"), Fraction(1, 3)]
+    exotic += [
+        shrunk,
+        float("nan"),
+        1 << 20_000,
+        1j,
+        "\ud800",
+        bytearray(range(256)),
+        Fraction(1, 3),
+    ]
     exotic += [defaultdict(lambda: 0), deque([1], 2), object(), Letter, random.Random(1)]
     return [*exotic, *(draw(dice, 1 + i % 4, []) for i in range(500))]
 

@@ -23,6 +23,8 @@ from .values import Constants, Freezer, Thawer, Tree
 
 RAW, NO_MESSAGE = "raw", "nothing"
 LITERAL_TAGS = (values.PURE, values.PURE_DICT, values.BOOL, values.FLOAT, values.ALIAS)
+ESCAPES = {"'": r"\'", '"': r"\x22", "%": r"\x25", "“": r"\u201c", "”": r"\u201d", "„": r"\u201e"}
+"""A single quote, and the characters that cmd or PowerShell change even in a quoted argument."""
 
 
 class NoText(Exception):
@@ -68,7 +70,7 @@ class MessageText:
             return repr(parts[0])
         if tag == values.FLOAT:
             number = float.fromhex(parts[0])
-            return repr(number) if math.isfinite(number) else f'float("{number}")'
+            return repr(number) if math.isfinite(number) else f"float('{number}')"
         if tag in (values.DICT, values.PURE_DICT):
             return self.dictionary(pairs_of(tree))
         if tag in (values.NAMED_TUPLE, values.INSTANCE):
@@ -197,10 +199,12 @@ def parenthesised(items: list[str]) -> str:
 
 
 def literal(value: object) -> str:
-    """Like `repr`, but without spaces. Double quotes need no escaping in a quoted execution."""
+    """Like `repr`, but without spaces, and always with single quotes."""
     if isinstance(value, tuple):
         return parenthesised([literal(it) for it in value])
     if isinstance(value, str):
-        return '"' + "".join('\\"' if it == '"' else repr(it)[1:-1] for it in value) + '"'
+        return f"'{''.join(ESCAPES.get(it, repr(it)[1:-1]) for it in value)}'"
+    if isinstance(value, bytes):
+        return f"b'{''.join(ESCAPES.get(chr(it), ascii(chr(it))[1:-1]) for it in value)}'"
     # Python limits the length of decimal numbers.
     return hex(value) if isinstance(value, int) and value.bit_length() > 2000 else repr(value)

@@ -44,7 +44,8 @@ function answerLate(values) {
 function answer() {
   if (round === 1) for (const word of process.argv) MISTAKES[word]?.();
   const values = [...seen].sort().join(',');
-  if (round === 0 && !has('no-rounds')) print(`rounds ${Math.floor(f / k) + (has('silent') ? 2 : 1)}`);
+  if (round === 0 && !has('no-rounds'))
+    print(`rounds ${Math.floor(f / k) + (has('silent') ? 2 : 1)}`);
   // With "hidden", the printed state omits the input and whether a round-1 message was missing.
   const isWrong = has('hidden') && lonely && input === 1 && round === f + 1;
   // With "silent", the algorithm is correct, but the answer to a reset does not show the input.
