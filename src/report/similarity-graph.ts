@@ -16,7 +16,7 @@ type Row = readonly [name: string, figure: string, meaning: string];
 
 /** The statistics of a similarity graph, and its verdict. */
 export function graphText(survey: Survey, style: Style, withCorollaries = false): string {
-  const rows = [...sizeRows(survey), ...distanceRows(survey)];
+  const rows = [...sizeRows(survey), ...distanceRows(survey), ...approximateRows(survey)];
   const searched = survey.kept.states === 0 ? '' : `${searchWords(survey)}\n`;
   const { model, shortest } = survey;
   const meaning = shortest === undefined || !withCorollaries ? [] : shortestWords(model, shortest);
@@ -51,6 +51,13 @@ function distanceRows({ model, components, own, shortest, eccentricity }: Survey
   return eccentricity === undefined
     ? rows
     : [...rows, ['eccentricity', grouped(eccentricity), meaning]];
+}
+
+/** In a chain of L links, the L witnesses' decisions lead from 0 to 1 in L−1 steps. */
+function approximateRows({ shortestUnanimous: links }: Survey): readonly Row[] {
+  if (links === undefined) return [];
+  const meaning = 'lower bound on ε for approximate agreement on [0, 1]';
+  return [['approximate', links === 2 ? '1' : `1/${links - 1}`, meaning]];
 }
 
 function textbookWords(model: Model): string {
@@ -88,7 +95,7 @@ export function graphJson(survey: Survey): string {
     components: exactNumber(components),
     component: sizesData(own),
     shortest: shortest ?? null,
-    ...(shortest === undefined ? {} : shortestData(model, shortest)),
+    ...(shortest === undefined ? {} : shortestData(model, shortest, survey.shortestUnanimous)),
     eccentricity,
     symmetry: isRenamed ? 'renaming' : 'none',
     kept,

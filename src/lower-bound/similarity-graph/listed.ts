@@ -3,8 +3,16 @@ import { LimitReached, type Work } from '../../work.js';
 import type { Step } from '../chain/chain.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import { historyOf, NONE, statesInTree } from './execution-tree.js';
+import { knownValues, ONLY_ONE, ONLY_ZERO } from './known-values.js';
 import type { PseudosphereSurvey } from './pseudospheres/survey.js';
-import { componentsOf, distancesFrom, shortestPath, similarityGraph } from './similarity-graph.js';
+import {
+  componentsOf,
+  distancesFrom,
+  type SimilarityGraph,
+  seenIn,
+  shortestPath,
+  similarityGraph,
+} from './similarity-graph.js';
 
 /*
  * The search that lists every facet. The faster searches treat the last round as a product of what
@@ -42,9 +50,25 @@ export function* surveyListed(
     components: BigInt(componentsOf(graph).sets),
     own: { facets: own(facetCount, (x) => x), views: own(viewCount, (v) => facets[first[v]!]!) },
     shortest: distances[one] === NONE ? undefined : distances[one],
+    shortestUnanimous: distances[one] === NONE ? undefined : shortestUnanimous(graph),
     eccentricity: isFarWanted ? distances.reduce((most, it) => Math.max(most, it)) : undefined,
     kept: { states: tree.levels.at(-1)!.states.size, views: viewCount },
   };
+}
+
+function shortestUnanimous(graph: SimilarityGraph): number {
+  const known = knownValues(graph.tree);
+  const [zeros, ones]: [number[], number[]] = [[], []];
+  for (let x = 0; x < graph.facetCount; x++) {
+    const values = seenIn(graph, x).reduce((all, view) => all | known[view]!, 0);
+    if (values === ONLY_ZERO) zeros.push(x);
+    if (values === ONLY_ONE) ones.push(x);
+  }
+  const distances = distancesFrom(graph, zeros);
+  return ones.reduce(
+    (least, x) => (distances[x] === NONE ? least : Math.min(least, distances[x]!)),
+    Number.POSITIVE_INFINITY,
+  );
 }
 
 export function* shortestListed(model: Model, limit: number): Work<readonly Step[] | undefined> {

@@ -1,7 +1,7 @@
 import { membersOf } from '../../collections/bits.js';
 import type { UnionFind } from '../../collections/union-find.js';
 import type { Value } from '../../kernel/model/execution.js';
-import { type ExecutionTree, NONE } from './execution-tree.js';
+import { knownValues } from './known-values.js';
 import { componentsOf, type SimilarityGraph, seenIn } from './similarity-graph.js';
 
 /**
@@ -66,18 +66,4 @@ function commonValues(
   const common = new Int32Array(facetCount).fill(-1);
   for (let v = 0; v < viewCount; v++) common[components.find(facets[first[v]!]!)]! &= knowing[v]!;
   return common;
-}
-
-/** For each final view, the set of input values that it knows. */
-function knownValues({ model: { n, values = 2 }, views }: ExecutionTree): Int32Array {
-  let knows = Int32Array.from({ length: values * n }, (_, view) => 1 << (view % values));
-  for (const level of views) {
-    const before = knows;
-    knows = new Int32Array(level.size);
-    for (let v = 0; v < level.size; v++) {
-      for (let q = 0; q < n; q++)
-        if (level.cell(v, q) !== NONE) knows[v]! |= before[level.cell(v, q)]!;
-    }
-  }
-  return knows;
 }

@@ -75,18 +75,22 @@ export function componentsOf({ facetCount, viewCount, first, facets }: Similarit
 }
 
 /**
- * Each facet's distance from `start`, or NONE if it is unreachable. The breadth-first search visits
- * each view once.
+ * Each facet's distance from the nearest start, or NONE if it is unreachable. The breadth-first
+ * search visits each view once.
  */
-export function distancesFrom(graph: SimilarityGraph, start: number): Int32Array {
+export function distancesFrom(
+  graph: SimilarityGraph,
+  start: number | readonly number[],
+): Int32Array {
   const { views, first, facets } = graph;
   const { n } = graph.tree.model;
   const distances = new Int32Array(graph.facetCount).fill(NONE);
   const isUsed = new Uint8Array(graph.viewCount);
   const queue = new Int32Array(graph.facetCount);
-  queue[0] = start;
-  distances[start] = 0;
-  for (let [head, tail] = [0, 1]; head < tail; head++) {
+  const starts = [start].flat();
+  queue.set(starts);
+  for (const facet of starts) distances[facet] = 0;
+  for (let [head, tail] = [0, starts.length]; head < tail; head++) {
     const facet = queue[head]!;
     for (let i = facet * n; i < (facet + 1) * n; i++) {
       const view = views[i]!;

@@ -53,6 +53,11 @@ export interface Survey extends Omit<Sizes, 'executions'> {
   readonly own: Extent;
   /** The distance from α^0 to α^n in links, or undefined if they are not connected. */
   readonly shortest: number | undefined;
+  /**
+   * The number of links in a shortest chain from any execution in which all inputs are 0 to any in
+   * which all are 1, with or without failures. Undefined if `shortest` is.
+   */
+  readonly shortestUnanimous?: number | undefined;
   /** The distance from α^0 to the farthest reachable facet, or undefined if not requested. */
   readonly eccentricity: number | undefined;
   /** The number of states and views stored. */
@@ -146,15 +151,17 @@ export function* survey(model: Model, options: SurveyOptions = {}): Work<Survey>
   const components = yield* scaleProgress(componentCount(states, joined), 0.82, 0.96);
   const own = yield* scaleProgress(extentOf(states, joined, search.zero), 0.96, 0.98);
   const eccentricity = options.eccentricity
-    ? yield* scaleProgress(search.eccentricity(), 0.98, 1)
+    ? yield* scaleProgress(search.eccentricity(), 0.98, 0.99)
     : undefined;
+  const { shortest } = search;
   return {
     ...sizesByFormula(model),
     model,
     isRenamed: states.isRenamed,
     components,
     own,
-    shortest: search.shortest,
+    shortest,
+    shortestUnanimous: shortest && (yield* scaleProgress(search.shortestUnanimous(), 0.99, 1)),
     eccentricity,
     kept: { states: states.last.big + states.last.small, views: search.distances.length },
   };
@@ -221,6 +228,7 @@ function trivialSurvey(model: Model, options: SurveyOptions): Survey {
     components: rounds === 0 ? (isJoined ? 1n : sizes.facets) : unjoinedComponents(model),
     own: { facets: own.facets, views: own.views },
     shortest: isJoined ? 2 : undefined,
+    shortestUnanimous: isJoined ? 2 : undefined,
     eccentricity: options.eccentricity ? farthest : undefined,
     kept: { states: 0, views: 0 },
   };

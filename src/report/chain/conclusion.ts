@@ -130,11 +130,15 @@ export function shortestWords(model: Model, links: number): readonly string[] {
   ];
 }
 
-export function shortestData(model: Model, links: number): object {
+export function shortestData(model: Model, links: number, unanimous?: number): object {
   const exactForWeakValidity = isExact(model);
   return {
     chance: { ...chanceData(links), exactForWeakValidity },
-    approximateAgreement: { apartOneIn: links - 1, exactForWeakValidity },
+    approximateAgreement: {
+      apartOneIn: links - 1,
+      exactForWeakValidity,
+      ...(unanimous !== undefined && { standardValidity: { apartOneIn: unanimous - 1 } }),
+    },
   };
 }
 

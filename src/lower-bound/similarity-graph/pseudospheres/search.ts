@@ -5,6 +5,7 @@ import { scaleProgress, type Work } from '../../../work.js';
 import type { Step } from '../../chain/chain.js';
 import { allPropose, withFailures } from '../../failures/omissions.js';
 import { NONE, pastOf, situationOf, unanimousViews } from '../execution-tree.js';
+import { knownFrom, knownValues, ONLY_ONE, ONLY_ZERO } from '../known-values.js';
 import type { Pseudospheres } from './pseudospheres.js';
 
 /** The number of views to visit between progress reports. */
@@ -49,7 +50,7 @@ export class PseudosphereSearch {
 
   *run(): Work<void> {
     yield* scaleProgress(this.#index(), 0, 0.3);
-    yield* scaleProgress(this.#spread(), 0.3, 1);
+    yield* scaleProgress(this.#spread(this.zero), 0.3, 1);
   }
 
   /** A counting sort of the pseudospheres by excerpt. */
@@ -66,7 +67,26 @@ export class PseudosphereSearch {
     }
   }
 
-  *#spread(): Work<void> {
+  /** See `Survey.shortestUnanimous`. Call it last, because it overwrites the distances. */
+  *shortestUnanimous(): Work<number | undefined> {
+    const {
+      tree,
+      excerpts,
+      hearers,
+      model: { n },
+    } = this.found;
+    const known = knownFrom(knownValues(tree), excerpts, n);
+    const zeros: number[] = [];
+    for (let excerpt = 0; excerpt < excerpts.size; excerpt++)
+      if (known[excerpt] === ONLY_ZERO)
+        for (const p of membersOf(hearers.at(excerpt))) zeros.push(excerpt * n + p);
+    this.distances.fill(NONE);
+    const end = yield* this.#spread(zeros, (view) => known[Math.floor(view / n)] === ONLY_ONE);
+    return end === undefined ? undefined : this.distances[end]! + 1;
+  }
+
+  /** Searches from these views. Returns the nearest view that is an end, if there is one. */
+  *#spread(starts: readonly number[], isEnd?: (view: number) => boolean): Work<number | undefined> {
     const { n } = this.found.model;
     const touched = new Int8Array(this.found.size).fill(UNTOUCHED);
     const queue = new Int32Array(this.distances.length);
@@ -76,9 +96,10 @@ export class PseudosphereSearch {
       this.distances[view] = distance;
       queue[tail++] = view;
     };
-    for (const view of this.zero) reach(view, 0);
+    for (const view of starts) reach(view, 0);
     for (let head = 0; head < tail; head++) {
       const view = queue[head]!;
+      if (isEnd?.(view)) return view;
       const process = view % n;
       for (const sphere of this.spheresWith(view)) {
         const before = touched[sphere]!;
@@ -91,6 +112,7 @@ export class PseudosphereSearch {
       }
       if (head % PIECE === 0) yield head / this.distances.length;
     }
+    return undefined;
   }
 
   *spheresWith(view: number): Iterable<number> {

@@ -10,6 +10,7 @@ import { PseudosphereSearch, shortestChain } from './search.js';
 /** The statistics computed from pseudospheres, for a model with at least one round. */
 export interface PseudosphereSurvey extends Figures {
   readonly shortest: number | undefined;
+  readonly shortestUnanimous: number | undefined;
   readonly eccentricity: number | undefined;
   /** The number of states and excerpts stored. */
   readonly kept: { readonly states: number; readonly views: number };
@@ -36,9 +37,11 @@ export function* surveyPseudospheres(
       ? yield* scaleProgress(search.eccentricity(), 0.9, 1)
       : 0;
   const kept = { states: found.tree.levels.at(-1)!.states.size, views: found.excerpts.size };
+  const { shortest } = search;
   return {
     ...figures,
-    shortest: search.shortest,
+    shortest,
+    shortestUnanimous: shortest && (yield* scaleProgress(search.shortestUnanimous(), 1, 1)),
     eccentricity: isFarWanted ? farthest : undefined,
     kept,
   };

@@ -1,5 +1,6 @@
 import { fullSet, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
 import { scaleProgress, type Work } from '../../../work.js';
+import { ONLY_ONE, ONLY_ZERO } from '../known-values.js';
 import { Links } from './links.js';
 import { placeIn } from './round-codes.js';
 import type { States } from './states.js';
@@ -75,6 +76,24 @@ export class QuotientSearch {
       if (head % PIECE === 0) yield 0.5 + head / total / 2;
       this.#expand(this.#states[head]!, this.#positions[head]!);
     }
+  }
+
+  /** See `Survey.shortestUnanimous`. Call it last, because it overwrites the distances. */
+  *shortestUnanimous(): Work<number | undefined> {
+    const { sizes } = this.states.last;
+    const known = this.states.knownValues();
+    this.distances.fill(UNREACHED);
+    this.#tail = 0;
+    for (let state = 0; state < known.length; state++)
+      if (known[state] === ONLY_ZERO)
+        for (let p = 0; p < sizes[state]!; p++) this.#reach(state, p, 0);
+    for (let head = 0; head < this.#tail; head++) {
+      if (head % PIECE === 0) yield head / this.distances.length;
+      const [state, position] = [this.#states[head]!, this.#positions[head]!];
+      if (known[state] === ONLY_ONE) return this.distance(state, position) + 1;
+      this.#expand(state, position);
+    }
+    return undefined;
   }
 
   #expand(state: number, position: number): void {

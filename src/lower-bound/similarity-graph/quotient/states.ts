@@ -4,6 +4,7 @@ import { Rows } from '../../../collections/rows.js';
 import type { Value } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { LimitReached, runToEnd, scaleProgress, type Work } from '../../../work.js';
+import { ONLY_ONE, ONLY_ZERO } from '../known-values.js';
 import { Groups, TRIVIAL } from './group.js';
 import { Forgetting, type QuotientLevel } from './level.js';
 import { type CodeSymmetries, Orbits, symmetriesOf } from './orbits.js';
@@ -83,6 +84,22 @@ export class States {
     for (const level of this.levels.slice(1))
       state = level.parents.subarray(0, level.big).indexOf(state);
     return state;
+  }
+
+  /**
+   * For each state before the last round, the bit set of input values that its processes know. A
+   * state knows as much as its parent, because every crash in a code reaches some process.
+   */
+  knownValues(): Uint8Array {
+    const { sizes, codes } = this.levels[0]!;
+    let known = sizes.map(
+      (size, u) => (codes[u] === 2 ** size - 1 ? 0 : ONLY_ZERO) | (codes[u] === 0 ? 0 : ONLY_ONE),
+    );
+    for (const level of this.levels.slice(1)) {
+      const before = known;
+      known = level.sizes.map((_, u) => before[level.parents[u]!]!);
+    }
+    return known;
   }
 
   /** The stabiliser of a code within a group. Cached, since many states share both. */
