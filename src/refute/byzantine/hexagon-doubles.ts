@@ -1,5 +1,6 @@
 import type { Double } from '../../kernel/lying/checker.js';
 import type { Received } from '../algorithm/algorithm.js';
+import { decidedValue } from '../algorithm/decided-value.js';
 import { NoAnswer } from '../algorithm/fault.js';
 import { copyMessage } from '../algorithm/message.js';
 import type { Decision } from '../algorithm/outcome.js';
@@ -15,7 +16,7 @@ export interface DoublesRun {
   /** The outboxes of each round in which all doubles finished sending, round 1 first. */
   readonly sent: readonly (readonly Outbox[])[];
   readonly decisions: readonly (Decision | undefined)[];
-  /** The double whose code threw or sent an invalid message, which ended the run. */
+  /** The double whose code threw or returned something invalid, which ended the run. */
   readonly failed?: number;
 }
 
@@ -57,8 +58,11 @@ export function runDoubles(
   const decide = (round: number): void => {
     if (earlier || !(algorithm.early || round === model.rounds)) return;
     each('decide', round, (i) => {
-      const value = decisions[i] ? undefined : algorithm.decide(states[i]);
-      if (value !== undefined) decisions[i] = { value, round };
+      const answer = decisions[i] ? undefined : algorithm.decide(states[i]);
+      if (answer === undefined) return;
+      const value = decidedValue(answer, model);
+      if (value === undefined) throw new TypeError('not a decision');
+      decisions[i] = { value, round };
     });
   };
   recorder.beginState();

@@ -1,8 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { plural } from '../../text/count.js';
 import { list, processNames } from '../../text/list.js';
-import { safeSnippet } from '../algorithm/describe.js';
-import { writeData } from '../algorithm/message-text.js';
+import { valueText } from '../algorithm/decided-value.js';
 import type { HexagonRun, HexagonWindow } from './hexagon.js';
 
 /** Explains why one of the hexagon's windows had to fail, one sentence per line. */
@@ -26,8 +25,7 @@ function windowWords(n: number, { correct, inputs, decisions }: HexagonWindow): 
   const byzantine = Array.from({ length: n }, (_, p) => p).filter((p) => !correct.includes(p));
   const groups = new Map<string, { input: number; decision: string; processes: number[] }>();
   for (const [i, p] of correct.entries()) {
-    const [input, decided] = [inputs[i]!, decisions[i]];
-    const decision = decided ? safeSnippet(() => writeData(decided.value)) : 'nothing';
+    const [input, decision] = [inputs[i]!, valueText(decisions[i]?.value)];
     const key = `${input} ${decision}`;
     if (!groups.has(key)) groups.set(key, { input, decision, processes: [] });
     groups.get(key)!.processes.push(p);

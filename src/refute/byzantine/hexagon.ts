@@ -68,9 +68,7 @@ export function refuteOnHexagon(
   const found = counterexample(outcome, problem);
   const windows = outcomes.with(violated, outcome).map(windowOf);
   if (found) return { counterexample: found, hexagon: { windows, violated } };
-  // With custom properties, only the simulator knows which answers are the same decision.
-  const isStandard = problem.properties.length === asked.properties.length;
-  const fault = isStandard && nondeterminism({ ...outcomes[violated]!, execution }, outcome);
+  const fault = nondeterminism({ ...outcomes[violated]!, execution }, outcome);
   if (fault) throw new NoAnswer(fault);
   return notFound('the violation in the proof for n ≤ 3f could not be reproduced');
 }

@@ -276,6 +276,7 @@ function shrinkingWords({ shrunk: { minimal, runs, counterexample } }: Refuted):
   const tried = `(${count(runs, 'execution')} tried)`;
   if (execution.crashes.length === 0 && !execution.omissions?.length)
     return 'The counterexample has no failures.';
+  if (!minimal && runs === 0) return 'The counterexample was not shrunk.';
   if (!minimal) return `The search for a simpler counterexample reached its limit ${tried}.`;
   if (byzantineIn(execution).size > 0)
     return `The counterexample is minimal: no forged or withheld message can be undone ${tried}.`;
