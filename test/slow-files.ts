@@ -19,7 +19,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/docs/{architecture,trust}.test.ts',
   // These start many processes, or send them signals.
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
-  'test/commands/{again,merge,refute,refute-schemas,scenarios}.test.ts',
+  'test/commands/{again,merge,refute,refute-schemas,scenarios,valence}.test.ts',
   'test/commands/shard/result-file.test.ts',
   'test/isolation/{isolate,misbehaving}.test.ts',
   'test/isolation/exec/{languages,mistakes}.test.ts',

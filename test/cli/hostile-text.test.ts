@@ -186,6 +186,7 @@ const LINES: Readonly<Record<string, readonly Line[]>> = {
   algorithms: [
     ...reported('refute', right, '-n', '3', '-f', '1'),
     ...reported('run', right, '000', '-f', '1'),
+    ...reported('valence', right, '-n', '3', '-f', '1'),
     ['run', right, '000', '-f', '1', '--trace'],
     ['refute', right, '-n', '3', '-f', '1', '--property', HOSTILE],
     ...wrong.map((it) => ['refute', it, '-n', '3', '-f', '1']),

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FORMATS, type Format } from '../../src/input/format.js';
-import { REFUTATION, RUN_RESULT } from '../../src/report/refute/formats.js';
+import { REFUTATION, RUN_RESULT, VALENCE } from '../../src/report/refute/formats.js';
 
 test('the page on compatibility has every format with its latest version', () => {
   const page = readFileSync(
@@ -12,7 +12,7 @@ test('the page on compatibility has every format with its latest version', () =>
   const formats = Object.entries(FORMATS as Readonly<Record<string, Format>>).flatMap(
     ([name, { latest }]) => (latest === undefined ? [] : [[`sameview/${name}`, latest]]),
   );
-  const results = [REFUTATION, RUN_RESULT].map(({ format, version }) => [format, version]);
+  const results = [REFUTATION, RUN_RESULT, VALENCE].map(({ format, version }) => [format, version]);
   expect(Object.fromEntries(rows.map(([, name, latest]) => [name, Number(latest)]))).toEqual(
     Object.fromEntries([...formats, ...results]),
   );

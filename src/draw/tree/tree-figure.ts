@@ -21,7 +21,7 @@ const ROLES: Readonly<Record<TreeNode['tone'], Role>> = {
 };
 
 /** Draws the tree from the top down. Initial configurations wrap to fit `width`. */
-export function treeFigure(tree: ConfigurationTree, width = 1100): Figure {
+export function treeFigure(tree: ConfigurationTree, width = 1280): Figure {
   return figureOf(tree, levelBlocks(tree, width));
 }
 
@@ -84,10 +84,18 @@ function levelBlocks({ levels, relation }: ConfigurationTree, most: number): rea
   });
 }
 
-/** The row of the followed node comes last, so that its arrows cross no other row. */
+/**
+ * Nodes that do not fit in one row are grouped by valence. The followed node's row comes last, so
+ * that its arrows cross no other row.
+ */
 function wrapped(nodes: readonly SizedNode[], width: number): SizedLevel['rows'] {
+  if (spanOf(nodes, TIGHT) <= width) return [nodes];
+  const tone = nodes.find((it) => it.isFollowed)?.node.tone;
+  const groups = [false, true].map((isSame) =>
+    nodes.filter((it) => (it.node.tone === tone) === isSame),
+  );
   const isLast = (row: readonly SizedNode[]) => Number(row.some((it) => it.isFollowed));
-  return flow(nodes, width, TIGHT).toSorted((a, b) => isLast(a) - isLast(b));
+  return groups.flatMap((it) => flow(it, width, TIGHT)).toSorted((a, b) => isLast(a) - isLast(b));
 }
 
 function spanOf(row: readonly SizedNode[], gap: number): number {

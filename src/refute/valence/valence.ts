@@ -8,11 +8,15 @@
  *   tree.ts         the part of the tree of configurations that is worth drawing
  */
 
-import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { provableRounds } from '../../lower-bound/chain/provable.js';
 import { failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
+import {
+  type AlgorithmExecutionFault,
+  uncleanCrash,
+} from '../../lower-bound/failures/clean-crash.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { LimitReached, runToEnd, type Work } from '../../work.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
@@ -73,7 +77,11 @@ export interface Valences {
 export type ValenceResult =
   | Valences
   | { readonly kind: 'no-valences'; readonly model: Model; readonly because: 'limit' | 'byzantine' }
-  | { readonly kind: 'no-execution'; readonly model: Model; readonly fault: ExecutionFault }
+  | {
+      readonly kind: 'no-execution';
+      readonly model: Model;
+      readonly fault: AlgorithmExecutionFault;
+    }
   | NoModel
   | Unjudged;
 
@@ -98,7 +106,9 @@ export function* findingValences(
   const model = modelOf(its, request);
   if ('kind' in model) return model;
   if (isByzantine(model)) return { kind: 'no-valences', model, because: 'byzantine' };
-  const fault = request.execution && new PackedExecution(model).load(request.execution);
+  const { execution } = request;
+  const fault =
+    execution && (new PackedExecution(model).load(execution) ?? uncleanCrash(model, execution));
   if (fault) return { kind: 'no-execution', model, fault };
   const coin = its.usesCoin ? checkedCoin(request.coin ?? COINS[0]) : undefined;
   return yield* withModuleState(new Simulator(its, model, recorder), request, job);

@@ -118,7 +118,7 @@ function proofSteps({ path }: BivalenceProof, valences: Valences, style: Style):
       ? 'Step 2. Round 1 is the last, so the configuration is still bivalent before the last round.'
       : `Step 2. The adversary keeps it bivalent until the last round begins:\n` +
         pathTable(later, valences, style).trimEnd();
-  return [first, second, 'Step 3. One more round cannot settle a bivalent configuration:'];
+  return [first, second, 'Step 3. A configuration that is bivalent so late leads to a violation:'];
 }
 
 function outcomeRow(outcome: Outcome): readonly string[] {

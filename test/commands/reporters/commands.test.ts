@@ -42,6 +42,8 @@ const COMMANDS: readonly (readonly [line: string, codes: readonly string[]])[] =
   [`check ${right} ${wrong}`, ['link.view-differs']],
   [`check ${file('right.proof', proof)} ${file('wrong.proof', slip)}`, ['proof.still-speaks']],
   [`merge ${shard}`, ['merge.missing']],
+  ['valence floodset -n 3 -f 1', []],
+  ['valence floodset -n 3 -f 1 -r 1', ['algorithm.refuted']],
   ['refute floodset -n 4 -f 1', []],
   ['refute floodset -n 4 -f 2 -r 2', ['algorithm.refuted']],
   ["run floodset '0111 p0@1:p1' -f 1 -r 1", ['algorithm.refuted']],

@@ -1,0 +1,88 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import { expect, test } from 'vitest';
+import { valenceSchema } from '../../src/report/valence/schema.js';
+import { sameview } from '../cli/sameview.js';
+import { sharedFolder } from '../folder.js';
+import { algorithmFile } from './algorithm-files.js';
+
+const ajv = new Ajv2020({ strict: true, strictRequired: false, allowUnionTypes: true });
+const validate = ajv.compile(valenceSchema);
+
+const folder = sharedFolder();
+algorithmFile(folder, 'throws', "decide: () => { throw new Error('no'); }");
+algorithmFile(
+  folder,
+  'hides',
+  'init: (p, n, f, input) => new (class { #own = input; })(), send: () => 0, decide: () => 0',
+);
+writeFileSync(
+  join(folder, 'remembers.mjs'),
+  `let last = 0;
+export default { name: 'remembers', rounds: () => 1, init: (p, n, f, input) => (last = input),
+  send: (state) => state, receive: (state) => state, decide: () => last };`,
+);
+
+async function dataOf(line: string) {
+  const { stdout, exit } = await sameview(`valence ${line.replace('FOLDER', folder)} --json`);
+  const data = JSON.parse(stdout);
+  expect(validate(data), ajv.errorsText(validate.errors)).toBe(true);
+  return { ...data, exit };
+}
+
+test.each([
+  ['floodset -n 3 -f 1', { exit: 0, verdict: 'bivalent', bivalentInputs: ['011', '101', '110'] }],
+  ['floodset -n 3 -f 0', { exit: 0, verdict: 'univalent', bivalentInputs: [], adversary: [] }],
+  ['floodset -n 2 -f 1 --values 3', { bivalentInputs: ['01', '02', '10', '12', '20', '21'] }],
+  ['floodset -n 2 -f 1 --failures message-loss', { exit: 1, verdict: 'refuted' }],
+  ['floodset -n 3 -f 1 -r 1 --failures clean-crash', { exit: 0, adversary: [{ round: 0 }] }],
+  ["floodset '011 p0@1' -f 1", { along: [[0, 1], [1], [1]].map((valence) => ({ valence })) }],
+  ['random-threshold -n 2 -f 1 --failures message-loss --coin 0.25', { coin: 0.25 }],
+  [
+    'waits-for-all -n 3 -f 1 -r 1',
+    { exit: 1, proof: { path: [], counterexample: { violation: { property: 'termination' } } } },
+  ],
+])('valence %s', async (line, expected) => {
+  expect(await dataOf(line)).toMatchObject(expected);
+});
+
+test.each([
+  ['floodset -f 1', 2, 'usage'],
+  ['floodset -n 4 -f 1 --failures byzantine', 2, 'usage'],
+  ['floodset 011 -n 4 -f 1', 2, 'execution.inputs-length'],
+  ["floodset '011 p0@1:p1' -f 1 --failures clean-crash", 2, 'execution.unclean-crash'],
+  ['floodset -n 3 -f 1 --limit 10', 3, 'algorithm.too-large'],
+  ['floodset -n 100 -f 1', 3, 'algorithm.too-large'],
+  ['FOLDER/throws.mjs -n 3 -f 1', 2, 'algorithm.threw'],
+  ['FOLDER/hides.mjs -n 3 -f 1', 2, 'algorithm.not-comparable'],
+  ['FOLDER/remembers.mjs -n 3 -f 1', 2, 'algorithm.not-comparable'],
+])('valence %s gives no valences', async (line, exit, code) => {
+  expect(await dataOf(line)).toMatchObject({ exit, diagnostics: [{ code }] });
+});
+
+test('the proof ends in two executions that "run" and "similar" confirm', async () => {
+  const line = 'floodset -n 5 -f 3 -r 3';
+  const { similar, counterexample, path } = (await dataOf(line)).proof;
+  expect(path).toHaveLength(3);
+  const compared = await sameview(
+    `similar '${similar.execution}' '${counterexample.execution}' -f 3`,
+  );
+  expect(compared.stdout).toContain(`p${similar.witness}  witness`);
+  const { stdout } = await sameview(`valence ${line}`);
+  const commands = [...stdout.matchAll(/^Reproduce: sameview (.*)/gm)].map(([, it]) => it!);
+  const runs = await Promise.all(commands.map((it) => sameview(it)));
+  expect(runs.map((it) => it.exit)).toEqual([0, 1]);
+});
+
+test.each(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid'])(
+  'the tree in %s format names each valence, with the chosen names',
+  async (format) => {
+    const names = '--process-names Ann,Bob,Cy,Di --value-names no,yes';
+    const { stdout } = await sameview(
+      `valence floodset -n 4 -f 2 -r 2 --format ${format} ${names}`,
+    );
+    for (const words of ['no-valent', 'yes-valent', 'bivalent', 'Ann crashes, reaching only Bob'])
+      expect(stdout.replaceAll('{-}', '-')).toContain(words);
+  },
+);
