@@ -33,6 +33,7 @@ export const SLOW_FILES: readonly string[] = [
   // These compare long searches with slow oracles, or measure memory.
   'test/lower-bound/chain/format/{fuzz,memory,ndjson}.test.ts',
   'test/refute/module-state/generated.test.ts',
+  'test/refute/byzantine/search.test.ts',
   'test/refute/**/{histories,merging,rare-states}.test.ts',
   'test/refute/**/{bundled,check,coin,literature,message-loss,table-runner}.test.ts',
   'test/lower-bound/similarity-graph/{exports,failures,pseudospheres,survey,table}.test.ts',

@@ -17,6 +17,7 @@ import { fullTree, search } from './spin.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const FLOODSET = 'examples/floodset/floodset';
+const BYZANTINE = '--failures byzantine';
 const [SECONDS, MEBIBYTES] = [900, 8192];
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -30,6 +31,14 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
   eig: () => eigWith(2),
   'eig-3': () => eigWith(3),
   floodset: () => sameview('refute floodset -n 100 -f 98 -r 98'.split(' '), 'refuted'),
+  king: () => phaseKing('phase-king', 9, 2, 2),
+  'king-3': () => phaseKing('phase-king-3', 7, 2, 3),
+  hexagon: () => [
+    ...sameview(`refute phase-king-3 -n 99 -f 33 ${BYZANTINE}`.split(' '), 'refuted'),
+    ...sameview(`run phase-king-3 ${'0'.repeat(99)} -f 33 ${BYZANTINE}`.split(' '), 'decides').map(
+      ([title, ...rest]): Runner => [`${title}, one run`, ...rest],
+    ),
+  ],
   python: () => [
     ...example('Python', [`${FLOODSET}.py`], '-n 5 -f 3', 'proven'),
     ...example('TypeScript', [`${FLOODSET}.ts`], '-n 5 -f 3', 'proven'),
@@ -98,6 +107,14 @@ function eigWith(f: number): readonly Runner[] {
   );
   const model = { file: 'eig-reduced.pml', compile: ['-DHC4'], treeSize: fullTree };
   return [...own, ['Spin', 'errors: 0', () => search(model, 5, f + 1, SECONDS, MEBIBYTES, f)]];
+}
+
+function phaseKing(name: string, n: number, f: number, perPhase: number): readonly Runner[] {
+  const model = { file: 'phase-king.pml', compile: [], treeSize: () => 1 };
+  return [
+    ...sameview(`refute ${name} -n ${n} -f ${f} ${BYZANTINE}`.split(' '), 'proven'),
+    ['Spin', 'errors: 0', () => search(model, n, perPhase * (f + 1), SECONDS, MEBIBYTES, f)],
+  ];
 }
 
 async function compare(name: string, runners: readonly Runner[]): Promise<void> {

@@ -1,4 +1,4 @@
-import { Rows, Sequences } from '../../collections/rows.js';
+import { doubled, Rows, Sequences } from '../../collections/rows.js';
 
 /**
  * A set of configurations in which the correct processes vary independently. Cell p identifies the
@@ -13,11 +13,15 @@ export const BYZANTINE = -1;
 export class StandingSets {
   readonly #sets = new Sequences();
   readonly #members: (readonly number[])[] = [];
+  /** A reusable buffer, since allocating typed arrays is slow. */
+  #cells = new Int32Array(64);
 
   numberOf(standings: Iterable<number>): number {
-    const sorted = Int32Array.from(new Set(standings)).sort();
-    const set = this.#sets.intern(sorted, 0, sorted.length);
-    this.#members[set] ??= [...sorted];
+    const sorted = [...standings].sort((a, b) => a - b).filter((it, i, all) => it !== all[i + 1]);
+    while (sorted.length > this.#cells.length) this.#cells = doubled(this.#cells);
+    for (let i = 0; i < sorted.length; i++) this.#cells[i] = sorted[i]!;
+    const set = this.#sets.intern(this.#cells, 0, sorted.length);
+    this.#members[set] ??= sorted;
     return set;
   }
 

@@ -9,6 +9,8 @@ export interface SendingClass {
   readonly messages: Int32Array;
   /** The set of these standings, before sending. */
   readonly set: number;
+  /** Each member's standing afterwards, since `send` may change the state. */
+  readonly afterSending: readonly number[];
 }
 
 /** The messages that the Byzantine process `from` may send to `to`. 0 means no message. */
@@ -27,7 +29,9 @@ export class RoundSending {
   ) {
     const { n } = tables.model;
     this.sent = Array.from({ length: n }, () => new Set());
-    const forging = [{ messages: new Int32Array(n).fill(BYZANTINE), set: BYZANTINE }];
+    const forging = [
+      { messages: new Int32Array(n).fill(BYZANTINE), set: BYZANTINE, afterSending: [] },
+    ];
     this.#classes = Array.from({ length: n }, () => new Map([[BYZANTINE, forging]]));
   }
 
@@ -52,7 +56,11 @@ export class RoundSending {
       classes.get(key)!.standings.push(standing);
       for (const message of messages) if (message !== 0) this.sent[p]!.add(message);
     }
-    return Array.from(classes.values(), (it) => ({ ...it, set: sets.numberOf(it.standings) }));
+    return Array.from(classes.values(), ({ messages, standings }) => ({
+      messages,
+      set: sets.numberOf(standings),
+      afterSending: standings.map((it) => tables.standingAfter(tables.send(it, p, this.round))),
+    }));
   }
 }
 
@@ -70,6 +78,7 @@ export class RoundReceiving {
   /** A key is a receiver's inbox, followed by the receiver and its set. */
   readonly #keys: Rows;
   readonly #key: Int32Array;
+  readonly #inbox: Int32Array;
   readonly #nextSets: number[] = [];
 
   /** @param step is called for every step of a receiver, and returns whether it is time to yield */
@@ -79,7 +88,9 @@ export class RoundReceiving {
     readonly choices: MessageChoices,
     readonly step: () => boolean,
   ) {
-    this.#key = new Int32Array(sending.tables.model.n + 2);
+    const { n } = sending.tables.model;
+    this.#inbox = new Int32Array(n);
+    this.#key = new Int32Array(n + 2);
     this.#keys = new Rows(this.#key.length);
   }
 
@@ -87,42 +98,47 @@ export class RoundReceiving {
   *successors(classes: readonly SendingClass[], next: StateProduct): Work<void> {
     const [key, n] = [this.#key, classes.length];
     for (let p = 0; p < n; p++) {
-      if (classes[p]!.set === BYZANTINE) continue;
+      const { set, afterSending } = classes[p]!;
+      if (set === BYZANTINE) continue;
       for (let q = 0; q < n; q++) key[q] = classes[q]!.messages[p]!;
       key[n] = p;
-      key[n + 1] = classes[p]!.set;
+      key[n + 1] = set;
       const index = this.#keys.intern(key);
-      if (index === this.#nextSets.length) {
-        const reached = new Set<number>();
-        for (const step of this.#steps(classes, p)) {
-          reached.add(this.#after(step, p));
-          if (this.step()) yield 0;
-        }
-        this.#nextSets.push(this.sending.sets.numberOf(reached));
-      }
+      if (index === this.#nextSets.length)
+        this.#nextSets.push(yield* this.#reached(afterSending, this.#inboxes(classes, p), p));
       next[p] = this.#nextSets[index]!;
     }
   }
 
   /** A step that takes `p` to `target`, which must be among its successors. */
   stepTo(classes: readonly SendingClass[], p: number, target: number): ReceiverStep {
-    for (const step of this.#steps(classes, p)) if (this.#after(step, p) === target) return step;
+    const { tables, sets, round } = this.sending;
+    const { set, afterSending } = classes[p]!;
+    for (const inbox of this.#inboxes(classes, p)) {
+      const i = afterSending.findIndex((it) => tables.receive(it, round, inbox, p) === target);
+      if (i >= 0) return { standing: sets.members(set)[i]!, inbox: inbox.slice() };
+    }
     throw new Error('no step leads from a state to its successor');
   }
 
-  /** The inbox is reused. */
-  *#steps(classes: readonly SendingClass[], p: number): Generator<ReceiverStep> {
-    const { byzantine } = this;
-    const inbox = new Int32Array(classes.length).map((_, q) => classes[q]!.messages[p]!);
-    const standings = this.sending.sets.members(classes[p]!.set);
-    for (const forged of combinations(byzantine.map((q) => this.choices(q, p)))) {
-      for (let i = 0; i < forged.length; i++) inbox[byzantine[i]!] = forged[i]!;
-      for (const standing of standings) yield { standing, inbox };
-    }
+  *#reached(standings: readonly number[], inboxes: Iterable<Int32Array>, p: number): Work<number> {
+    const { tables, sets, round } = this.sending;
+    const reached = new Set<number>();
+    for (const inbox of inboxes)
+      for (let i = 0; i < standings.length; i++) {
+        reached.add(tables.receive(standings[i]!, round, inbox, p));
+        if (this.step()) yield 0;
+      }
+    return sets.numberOf(reached);
   }
 
-  #after({ standing, inbox }: ReceiverStep, p: number): number {
-    const { tables, round } = this.sending;
-    return tables.receive(tables.standingAfter(tables.send(standing, p, round)), round, inbox, p);
+  /** Every inbox that the adversary can give `p`. The array is reused. */
+  *#inboxes(classes: readonly SendingClass[], p: number): Generator<Int32Array> {
+    const [byzantine, inbox] = [this.byzantine, this.#inbox];
+    for (let q = 0; q < inbox.length; q++) inbox[q] = classes[q]!.messages[p]!;
+    for (const forged of combinations(byzantine.map((q) => this.choices(q, p)))) {
+      for (let i = 0; i < forged.length; i++) inbox[byzantine[i]!] = forged[i]!;
+      yield inbox;
+    }
   }
 }

@@ -47,6 +47,7 @@ type Time = 0 | 1;
  */
 export class Behaviour extends StepTables {
   readonly #standings = new Rows(2);
+  readonly #standingKey = new Int32Array(2);
   readonly #begun: { readonly p: number; readonly input: Value; readonly standing: number }[] = [];
   readonly #sends = new Rows(3);
   readonly #sendKey = new Int32Array(3);
@@ -97,7 +98,9 @@ export class Behaviour extends StepTables {
   }
 
   #intern(state: number, decision: PackedDecision): number {
-    return this.#standings.intern(Int32Array.of(state, decision));
+    this.#standingKey[0] = state;
+    this.#standingKey[1] = decision;
+    return this.#standings.intern(this.#standingKey);
   }
 
   /** The standing for a newly created state. `make` returns a fresh one on each call. */
@@ -246,8 +249,11 @@ export class Behaviour extends StepTables {
 
   /** A message as delivered from a process. The entry is frozen, so it can be cached. */
   #entry(message: number, from: number, time: Time): Received<unknown> {
-    const entries = this.#entries[time].get(message) ?? [];
-    this.#entries[time].set(message, entries);
+    let entries = this.#entries[time].get(message);
+    if (entries === undefined) {
+      entries = [];
+      this.#entries[time].set(message, entries);
+    }
     entries[from] ??= this.#newEntry(this.values.copyOf(message), from);
     return entries[from];
   }

@@ -58,6 +58,7 @@ export class Values {
   numberOfAnswer(answer: unknown, again: unknown): number {
     const number = this.numberOf(answer);
     const objects = this.#met;
+    if (isObject(answer) && objects.size === 1 && isShallowCopy(answer, again)) return number;
     const other = this.numberOf(again);
     const constants = isObject(answer) ? [...this.#met.keys()].filter((it) => objects.has(it)) : [];
     if (constants.length > 0) {
@@ -144,6 +145,20 @@ export class Values {
 
 const MINUS_ZERO = Symbol('-0');
 const UNFINISHED = {};
+
+/** Whether `copy` is another plain object with identical fields. This is cheaper than numbering. */
+function isShallowCopy(object: object, copy: unknown): boolean {
+  if (copy === object || !isObject(copy)) return false;
+  const plain = Object.prototype;
+  if (Object.getPrototypeOf(object) !== plain || Object.getPrototypeOf(copy) !== plain)
+    return false;
+  const [keys, others] = [Object.keys(object), Object.keys(copy)];
+  const [a, b] = [object as Record<string, unknown>, copy as Record<string, unknown>];
+  return (
+    keys.length === others.length &&
+    keys.every((key, i) => key === others[i] && Object.is(a[key], b[key]))
+  );
+}
 
 export function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
