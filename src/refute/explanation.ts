@@ -1,10 +1,14 @@
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { omittingWords } from '../lower-bound/chain/explain-standing.js';
-import { formatExecution } from '../lower-bound/chain/notation.js';
+import { quotedExecution } from '../lower-bound/chain/notation.js';
+import { byzantineIn, isByzantine } from '../lower-bound/failures/adversary.js';
+import { CRASH_IS_BYZANTINE } from '../lower-bound/failures/bounds.js';
+import { faultyIn } from '../lower-bound/failures/omissions.js';
 import { abbreviated, grouped, groupedCount } from '../text/count.js';
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
+import { valueText } from './algorithm/decided-value.js';
 import { safeSnippet } from './algorithm/describe.js';
 import { describeDecision, type Outcome } from './algorithm/outcome.js';
 import {
@@ -14,17 +18,24 @@ import {
   type Validity,
   type Violation,
 } from './algorithm/property.js';
+import { explainHexagon } from './byzantine/hexagon-explanation.js';
 import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { Refuted, SearchExtent } from './refutation.js';
 import type { Tipping } from './search/tipping.js';
 
-/** Describes the violation in a counterexample as a clause. */
-export function explainViolation({ execution, decisions, violation }: Counterexample): string {
+/** Describes the violation in a counterexample as a clause. Processes count from `first`. */
+export function explainViolation(
+  { execution, decisions, violation }: Counterexample,
+  first = 0,
+): string {
   switch (violation.property) {
     case 'validity':
-      return `p${violation.process} decides ${violation.value}, ${NOT_ALLOWED[violation.validity]}`;
+      return (
+        `p${violation.process + first} decides ${valueText(violation.value)}, ` +
+        whyInvalid(violation, execution)
+      );
     case 'termination':
-      return `p${violation.process} is correct but has not decided by the end of the last round`;
+      return `p${violation.process + first} is correct but has not decided by the end of the last round`;
     case 'own': {
       const { round, reason = 'the property does not hold' } = violation;
       const when = round === 0 ? 'initially, ' : `after round ${round}, `;
@@ -32,7 +43,8 @@ export function explainViolation({ execution, decisions, violation }: Counterexa
     }
     default: {
       const deciding = violation.processes.map(
-        (p) => `p${p} decides ${decisions[p]?.value}${failingWords(p, execution)}`,
+        (p) =>
+          `p${p + first} decides ${valueText(decisions[p]?.value)}${failingWords(p, execution)}`,
       );
       const all = violation.processes.length === 2 ? 'both' : 'all of them';
       const words = list(deciding);
@@ -47,6 +59,21 @@ const NOT_ALLOWED: Readonly<Record<Validity, string>> = {
   commit: 'which the votes do not allow',
   weak: 'although the inputs are unanimous for another value and nothing fails',
 };
+
+/** A decision that all inputs together would allow is invalid because faulty inputs do not count. */
+function whyInvalid(
+  { validity, value }: Extract<Violation, { readonly property: 'validity' }>,
+  execution: Execution,
+): string {
+  const { inputs } = execution;
+  const faulty = faultyIn(execution);
+  const hasByzantine = byzantineIn(execution).size > 0;
+  if (validity === 'proposed' && (hasByzantine || inputs.some((it) => it === value)))
+    return "which is not any correct process's input";
+  if (validity === 'unanimous' && (hasByzantine || new Set(inputs).size > 1))
+    return `although every correct process has input ${inputs.find((_, p) => !faulty.has(p))}`;
+  return NOT_ALLOWED[validity];
+}
 
 function failingWords(process: number, execution: Execution): string {
   const crash = execution.crashes.find((it) => it.process === process);
@@ -70,14 +97,17 @@ function explainSearch(refuted: Refuted): readonly string[] {
   if (found.method === 'random')
     return [`It is random execution number ${grouped(found.tried)} for seed ${found.seed}.`];
   if (found.method === 'exhaustive') return [explainCoverage(found.coverage)];
+  if (found.hexagon) return explainHexagon(model, found.hexagon);
   if (problem.agreement > 1)
     return [
       'It is one of the executions that prove the lower bound for ' +
         `${problem.agreement}-set agreement.`,
     ];
-  return found.tipping === undefined
-    ? explainEnd(model, counterexample)
-    : explainTipping(model, found.tipping, runs, counterexample);
+  if (found.tipping === undefined) return explainEnd(model, counterexample);
+  return [
+    ...(isByzantine(model) ? [CRASH_IS_BYZANTINE] : []),
+    ...explainTipping(model, found.tipping, runs, counterexample),
+  ];
 }
 
 function explainCoverage(coverage: SearchExtent): string {
@@ -117,8 +147,7 @@ function explainTipping(
 }
 
 function decided({ decisions }: Outcome, process: number): string {
-  const decision = decisions[process];
-  return decision === undefined ? 'decides nothing' : `decides ${decision.value}`;
+  return `decides ${valueText(decisions[process]?.value)}`;
 }
 
 /** The display name of the violated property. */
@@ -133,9 +162,10 @@ export function propertyName(property: string): string {
 }
 
 /** Explains which result of `decide` was ignored, and why. */
-export function explainUncounted(uncounted: UncountedAnswer): string {
-  const { process, answer, counts, execution } = uncounted;
-  const where = `in execution ${formatExecution(execution)}`;
+export function explainUncounted(uncounted: UncountedAnswer, first = 0): string {
+  const { answer, counts, execution } = uncounted;
+  const process = uncounted.process + first;
+  const where = `in execution ${quotedExecution(execution, first)}`;
   const words = describeDecision(answer);
   return counts === undefined
     ? `The algorithm decides before its last round: p${process} would decide ${words} ${where}. ` +

@@ -8,10 +8,15 @@ import {
 } from '../../kernel/model/model.js';
 import { MAX_AGREEMENT } from '../../kernel/set-agreement/model.js';
 import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
+import { notProvable } from '../../lower-bound/chain/provable.js';
 import { normalizeModel } from '../../lower-bound/chain/variant.js';
-import type { AlgorithmFailures } from '../../lower-bound/failures/adversary.js';
+import {
+  type AlgorithmFailures,
+  failureFields,
+  failuresName,
+} from '../../lower-bound/failures/adversary.js';
 import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
-import { CommandError } from '../framework/command-error.js';
+import { CommandError, usageError } from '../framework/command-error.js';
 import { processCount, wholeNumber } from './number.js';
 
 /** The model options from the command line. */
@@ -31,7 +36,7 @@ export function withModel<A extends unknown[], O extends OptionValues, G extends
     .addOption(processesOption().makeOptionMandatory())
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption())
-    .addOption(failuresOption())
+    .addOption(failuresAmong([...FAILURES, 'clean-crash']))
     .addOption(valuesOption());
 }
 
@@ -63,7 +68,22 @@ export function roundsOption(description = 'number of rounds (default: same as -
 }
 
 export function failuresOption() {
-  return new Option('--failures <kind>', 'failure model (default: crash)').choices(FAILURES);
+  return failuresAmong(FAILURES);
+}
+
+/** The `--failures` option with these choices. If `clean-crash` is missing, the error says why. */
+export function failuresAmong<Name extends AlgorithmFailures>(names: readonly Name[]) {
+  const option = new Option('--failures <kind>', 'failure model (default: crash)').choices(names);
+  const parseChoice = option.parseArg!;
+  return option.argParser((text): Name => {
+    if (text !== 'clean-crash' || names.includes(text as Name))
+      return parseChoice(text, undefined) as never;
+    throw usageError(
+      'this command does not support --failures clean-crash',
+      'one round solves consensus with clean crashes, so there is no chain; ' +
+        'use refute, run, valence or graph',
+    );
+  });
 }
 
 /**
@@ -71,7 +91,7 @@ export function failuresOption() {
  * name in files and JSON and remains a hidden alias.
  */
 export function failuresOrLyingOption() {
-  const option = failuresOption().choices([...FAILURES, 'byzantine']);
+  const option = failuresAmong([...FAILURES, 'byzantine']);
   const parseChoice = option.parseArg!;
   return option.argParser((text): Failures | 'lying' =>
     text === 'byzantine' || text === 'lying' ? 'lying' : (parseChoice(text, undefined) as never),
@@ -80,7 +100,7 @@ export function failuresOrLyingOption() {
 
 /** Like `failuresOption`, with the additional failure models that an algorithm can be run in. */
 export function algorithmFailuresOption() {
-  const option = failuresOption().choices([...FAILURES, 'clean-crash', 'byzantine']);
+  const option = failuresAmong([...FAILURES, 'clean-crash', 'byzantine']);
   const parseChoice = option.parseArg!;
   return option.argParser(
     (text): AlgorithmFailures =>
@@ -97,11 +117,21 @@ export type OrLying<O> = Omit<O, 'failures'> & {
   readonly failures?: Failures | 'lying' | undefined;
 };
 
-/** The options for a chain, or undefined if they select Byzantine failures. */
-export function withoutLying<O extends OrLying<object>>({ failures, ...others }: O) {
-  return failures === 'lying'
-    ? undefined
-    : { ...others, failures: failures as Failures | undefined };
+/**
+ * The options for a chain, or undefined if they select the Byzantine proof with windows. With
+ * n > 3f there is no such proof, but the crash chain still bounds a given number of rounds.
+ * @throws CommandError if that many rounds are enough for Byzantine failures
+ */
+export function withoutLying<O extends OrLying<Partial<ModelOptions>>>(given: O) {
+  const { failures, ...others } = given;
+  if (failures !== 'lying') return { ...others, failures: failures as Failures | undefined };
+  const { processes, faulty, rounds } = given;
+  if (processes === undefined || faulty === undefined || rounds === undefined) return undefined;
+  if (processes <= 3 * faulty || 'algorithm' in given || 'agreement' in given) return undefined;
+  const model = modelOf({ processes, faulty, rounds });
+  const refused = notProvable({ ...model, ...failureFields('byzantine') });
+  if (refused) throw new CommandError(refused);
+  return { ...others, failures: undefined };
 }
 
 export function valuesOption() {
@@ -133,11 +163,13 @@ export function refusedModel(fault: ModelFault, model: Model): CommandError {
 }
 
 /** The options that describe a model, as in `-n 4 -f 2 --values 3`. Defaults are left out. */
-export function modelArguments({ n, f, rounds, failures, values }: Model): string {
+export function modelArguments(model: Model): string {
+  const { n, f, rounds, values } = model;
+  const failures = failuresName(model);
   return [
     `-n ${n} -f ${f}`,
     ...(rounds === f ? [] : [`-r ${rounds}`]),
-    ...(failures === undefined || failures === 'crash' ? [] : [`--failures ${failures}`]),
+    ...(failures === 'crash' ? [] : [`--failures ${failures}`]),
     ...(values === undefined || values === 2 ? [] : [`--values ${values}`]),
   ].join(' ');
 }

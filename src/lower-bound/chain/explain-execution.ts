@@ -12,7 +12,9 @@ import {
 } from '../../kernel/model/model.js';
 import { count, ordinal, range } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { isByzantine } from '../failures/adversary.js';
 import { crashesAtMost } from '../failures/bounds.js';
+import type { AlgorithmExecutionFault } from '../failures/clean-crash.js';
 import { FAILURES, failuresOf } from '../failures/failure-kinds.js';
 import { isFault } from '../failures/omissions.js';
 
@@ -75,7 +77,7 @@ export function explainExecution(
  * @param first the number to print for the first process
  */
 export function explainExecutionFault(
-  fault: ExecutionFault,
+  fault: AlgorithmExecutionFault,
   model: Partial<Model> | undefined,
   first = 0,
 ): Explanation {
@@ -108,6 +110,11 @@ export function explainExecutionFault(
     case 'execution.reaches-itself':
       return { message: `p${fault.process + first} does not send messages to itself` };
     case 'execution.reached-twice':
+      if (isByzantine(model ?? {}) && !isCrash(fault))
+        return {
+          message: `p${fault.process + first} sends p${fault.reached + first} two messages in one round`,
+          hint: 'list each receiver once per round',
+        };
       return {
         message:
           `p${fault.reached + first} is listed twice in ` +
@@ -115,6 +122,15 @@ export function explainExecutionFault(
       };
     case 'execution.crash-round-taken':
       return crashRoundTaken(`p${fault.process + first}`, fault.round, model);
+    case 'execution.unclean-crash': {
+      const crash = `p${fault.process + first}@${fault.round}`;
+      return {
+        message:
+          `p${fault.process + first}'s crash reaches p${fault.reached + first} but not ` +
+          `p${fault.missed + first}, so it is not clean`,
+        hint: `write "${crash}" to reach no process, or "${crash}-" to reach all`,
+      };
+    }
     case 'execution.omission-kind':
       return {
         message: `${omissionWords(fault, first)}, but ${allowedFailures(first, model)}`,
@@ -140,8 +156,8 @@ export function explainExecutionFault(
     case 'execution.too-many-faulty':
       return {
         message:
-          `${count(fault.found, 'process is', 'processes are')} faulty, ` +
-          `but f=${model?.f} is the maximum`,
+          `${count(fault.found, 'process is', 'processes are')} ` +
+          `${isByzantine(model ?? {}) ? 'Byzantine' : 'faulty'}, but f=${model?.f} is the maximum`,
       };
   }
 }
@@ -152,6 +168,7 @@ function failureWords(
   model: Partial<Model> = {},
 ): string {
   if (isCrash(fault)) return `p${fault.process + first} crashes`;
+  if (isByzantine(model)) return `p${fault.process + first} deviates from the algorithm`;
   return failuresOf(model).blamesProcesses
     ? `p${fault.process + first} omits messages`
     : `p${fault.process + first}'s messages are lost`;

@@ -18,6 +18,8 @@ export type AlgorithmFailures = Failures | Adversary;
 /** A model in which an algorithm runs. With an `adversary`, `failures` is the closest kernel model. */
 export interface AlgorithmModel extends Model {
   readonly adversary?: Adversary;
+  /** A selected custom property, if there is one. A decision may then be any plain data. */
+  readonly customProperty?: string;
 }
 
 const KERNEL_FAILURES: Readonly<Record<Adversary, Failures>> = {
@@ -45,6 +47,10 @@ export function isByzantine(model: Parameters<typeof failuresName>[0]): boolean 
   return failuresName(model) === 'byzantine';
 }
 
+export function isCleanCrash(model: Parameters<typeof failuresName>[0]): boolean {
+  return failuresName(model) === 'clean-crash';
+}
+
 /**
  * What a Byzantine process does in one round: a send omission in which some of the `peers` get a
  * forged message instead of none. In all other respects the process follows the algorithm.
@@ -57,6 +63,11 @@ export interface Forgery extends Omission {
 /** The forgeries and plain omissions of an execution. */
 export function forgeriesIn({ omissions = [] }: Execution): readonly Forgery[] {
   return omissions;
+}
+
+/** The processes that an execution marks as Byzantine, rather than as crashing or omitting. */
+export function byzantineIn(execution: Execution): ReadonlySet<number> {
+  return new Set(forgeriesIn(execution).flatMap((it) => (it.forged ? it.process : [])));
 }
 
 /** The execution in which every forged message counts as delivered. */

@@ -1,11 +1,13 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { type Counterexample, nameOfProperty } from '../../refute/algorithm/property.js';
+import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { nameOfProperty } from '../../refute/algorithm/property.js';
 import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import { unreached } from '../../refute/reach.js';
 import type { Judgement, Refuted } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
+import { count, groupedCount } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import { renameProcesses } from '../pictures/naming.js';
 import type { Style } from '../style.js';
@@ -13,6 +15,7 @@ import { againLine } from './again.js';
 import { renderDecisions } from './decisions.js';
 import { judgementData, replayData } from './json.js';
 import {
+  byzantineScope,
   coinNote,
   coinWords,
   executionScope,
@@ -27,6 +30,7 @@ import {
   setting,
 } from './judgement.js';
 import { sideEffectWords } from './side-effects.js';
+import { whoToldWhat } from './told.js';
 import { renderTrace } from './trace.js';
 import { trialsWords } from './trials.js';
 
@@ -36,8 +40,8 @@ export interface JudgementRemarks {
   readonly source: string;
   /** Sentences for the end of the report. */
   readonly notes: readonly string[];
-  /** Returns the command that reproduces a counterexample. */
-  readonly again: (refuted: Refuted) => string;
+  /** Returns the command that reproduces a counterexample. `isPiped`: from standard input. */
+  readonly again: (refuted: Refuted, isPiped?: boolean) => string;
   /** Whether finding no counterexample counts as success, even without a proof. */
   readonly acceptUnproven: boolean;
   /** Whether the text says how a counterexample was found. */
@@ -48,7 +52,7 @@ export function judgementAnswer(
   judgement: Judgement,
   { source, notes, again, acceptUnproven, why }: JudgementRemarks,
 ): Answer {
-  const remark = (refuted: Refuted) => againLine(again(refuted), refuted);
+  const remark = (refuted: Refuted) => againLine(again, refuted);
   const all = [...notes, ...uncountedNote(judgement)];
   const effects = sideEffectWords(judgement);
   const isEnough =
@@ -69,8 +73,9 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
   if (judgement.kind === 'refuted') {
     const { counterexample } = judgement.shrunk;
     const message =
-      `${refutedWords(judgement)}: in execution ${formatExecution(counterexample.execution)}, ` +
-      explainViolation(counterexample);
+      `${refutedWords(judgement)}: in execution ${quotedExecution(counterexample.execution)}, ` +
+      explainViolation(counterexample) +
+      toldWords(whoToldWhat(counterexample.execution, judgement.sent));
     return failure(source, 'algorithm.refuted', message);
   }
   const satisfies = `${algorithm} satisfies ${propertyNames(problem)}`;
@@ -79,14 +84,17 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
     return {
       source,
       verdict: 'proven',
-      conclusion: [`${satisfies} in ${executionScope(model)}.`, ...scopeOf(model), ...effects].join(
-        ' ',
-      ),
+      conclusion: [
+        `${satisfies} in ${executionScope(model)}.`,
+        ...scopeOf(judgement),
+        ...effects,
+      ].join(' '),
     };
   const conclusion = [
     `No counterexample was found ${setting(model)}.`,
     `${satisfies} ${lookedWords(judgement)}.`,
     missingWords(judgement),
+    ...byzantineScope(judgement),
     ...effects,
   ].join(' ');
   if (isVacuous(judgement)) return failure(source, 'algorithm.not-reached', conclusion);
@@ -98,37 +106,52 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
 /** The answer of `run`. Text numbers the processes from `first`; JSON always numbers from 0. */
 export function replayAnswer(replayed: Replayed, source: string, first = 0): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
-  const notes = uncountedNote(replayed);
-  const notation = renameProcesses(formatExecution(outcome.execution), { first });
+  const notes = [...extensionNote(replayed), ...uncountedNote(replayed)];
+  const notation = quotedExecution(outcome.execution, first);
   const where = `in execution ${notation}${coinWords(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
+  const told = toldWords(whoToldWhat(outcome.execution, replayed.sent, first));
   const broken = violations.map((violation) => {
-    const how = violationWords({ ...outcome, violation }, first);
-    const message = `${algorithm} violates ${brokenProperty(violation)} ${where}: ${how}`;
+    const how = explainViolation({ ...outcome, violation }, first);
+    const message = `${algorithm} violates ${brokenProperty(violation)} ${where}: ${how}${told}`;
     return failure(source, 'algorithm.refuted', message);
   });
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
     text: ({ style }) =>
-      renderReplay(replayed, style, first) +
-      notesText(notes.map((it) => renameProcesses(it, { first }))),
+      renderReplay(replayed, style, first) + notesText(uncountedNote(replayed, first)),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };
 }
 
-/** A custom property's reason is the user's own text, so it is never renumbered. */
-function violationWords(counterexample: Counterexample, first: number): string {
-  const words = explainViolation(counterexample);
-  return counterexample.violation.property === 'own' ? words : renameProcesses(words, { first });
+/** Continues a diagnostic's message, which has no final full stop. */
+function toldWords(told: readonly string[]): string {
+  return told.map((sentence) => `. ${sentence.slice(0, -1)}`).join('');
 }
 
 function failure(source: string, code: Diagnostic['code'], message: string): Finding {
   return { source, diagnostic: { code, at: undefined, message } };
 }
 
-function uncountedNote({ uncounted }: { readonly uncounted: UncountedAnswer | undefined }) {
-  return uncounted === undefined ? [] : [explainUncounted(uncounted)];
+function uncountedNote(
+  { uncounted }: { readonly uncounted: UncountedAnswer | undefined },
+  first = 0,
+) {
+  return uncounted === undefined ? [] : [explainUncounted(uncounted, first)];
+}
+
+function sentLine({ model, messages = 0 }: Replayed): string {
+  const senders = isByzantine(model) ? 'The correct processes' : 'The processes';
+  return `${senders} send ${groupedCount(messages, 'message')}.\n`;
+}
+
+function extensionNote({ algorithm, model, ownRounds }: Replayed): readonly string[] {
+  if (ownRounds === undefined) return [];
+  return [
+    `${algorithm} takes ${count(ownRounds, 'round')} here, but ran for ${model.rounds} because ` +
+      `the execution names round ${model.rounds}.`,
+  ];
 }
 
 function notesText(notes: readonly string[]): string {
@@ -147,13 +170,14 @@ function renderReplay(replayed: Replayed, style: Style, first: number): string {
     ...violations.map(
       (violation) =>
         `${style.bad(brokenProperty(violation))}: ` +
-        `${violationWords({ ...outcome, violation }, first)}.`,
+        `${explainViolation({ ...outcome, violation }, first)}.`,
     ),
     ...causes.map((it) => renameProcesses(it, { first })),
   ];
   const shown = violations.length === 0 ? 'last trial' : 'first failure';
   const paragraphs = [
-    `${verdict} in this execution\nThe execution has ${modelWords(model)}${coinNote(replayed)}.\n`,
+    `${verdict} in this execution\nThe execution has ${modelWords(model)}${coinNote(replayed)}.\n` +
+      sentLine(replayed),
     renderDecisions(outcome, { ...replayed, first }, violations[0], style),
     ...(trace === undefined ? [] : [renderTrace(trace, first)]),
     ...(reasons.length === 0 ? [] : [`${reasons.join('\n')}\n`]),

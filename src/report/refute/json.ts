@@ -6,6 +6,7 @@ import {
   nameOfProperty,
   type Violation,
 } from '../../refute/algorithm/property.js';
+import type { HexagonRun } from '../../refute/byzantine/hexagon.js';
 import { explainRefutation, explainViolation } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Refuted, SearchExtent } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
@@ -15,6 +16,7 @@ import { exactNumber } from '../../text/json.js';
 import { earliestGoal } from './coverage.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 import { scopeOf } from './judgement.js';
+import { whoToldWhat } from './told.js';
 
 /*
  * Builds the `sameview/refutation` and `sameview/run-result` documents. Executions are written in
@@ -45,14 +47,15 @@ export function judgementData(
   return {
     ...searched,
     coverage: coverageData(judgement.coverage),
+    mostMessages: judgement.coverage.mostMessages,
     lastDecisions,
-    scope: scopeOf(model),
+    scope: scopeOf(judgement),
     ...(judgement.overview && overviewData(judgement.overview)),
   };
 }
 
 /** `failures` is the name that the user chose, even if the kernel does not know it. */
-export function modelData({ adversary, ...model }: AlgorithmModel): object {
+export function modelData({ adversary, customProperty: _, ...model }: AlgorithmModel): object {
   return adversary ? { ...model, failures: adversary } : model;
 }
 
@@ -79,6 +82,8 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
     notes,
     ...outcomeData(outcome),
     violations: violations.map((violation) => violationData({ ...outcome, violation })),
+    told: toldData(outcome, replayed.sent),
+    messages: replayed.messages,
     causes: replayed.causes,
     trace,
     coin: replayed.coin,
@@ -96,6 +101,7 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
       method: found.method,
       runs: String(runs),
       coverage: foundAfter(found),
+      hexagon: found.method === 'proof' ? found.hexagon && hexagonData(found.hexagon) : undefined,
       ...earlierFound(found),
     },
     tipping: tipping && {
@@ -109,6 +115,7 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
       runs: String(shrunk.runs),
       minimal: shrunk.minimal,
     },
+    told: toldData(shrunk.counterexample, refuted.sent),
     causes: refuted.causes,
     unsettled: refuted.unsettled,
     again: again(refuted),
@@ -128,6 +135,16 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
   };
 }
 
+function toldData({ execution }: Outcome, sent: Refuted['sent']): readonly string[] | undefined {
+  const told = whoToldWhat(execution, sent);
+  return told.length === 0 ? undefined : told;
+}
+
+function hexagonData({ windows, violated }: HexagonRun): object {
+  const listed = windows.map((it) => ({ ...it, decisions: it.decisions.map((d) => d ?? null) }));
+  return { windows: listed, violated };
+}
+
 function trialsData({ count, seed, failures }: Trials): object {
   return { count: String(count), seed, failures: String(failures) };
 }
@@ -144,7 +161,7 @@ function coverageData(coverage: NotFound['looked']): object {
       return { kind, states: String(states), transitions: String(transitions) };
     }
     case 'each':
-      return { ...coverage, executions: String(coverage.executions) };
+      return { kind: 'each', executions: String(coverage.executions), because: coverage.because };
     case 'random': {
       const { kind, tried, seed } = coverage;
       return { kind, executions: String(tried), seed };
@@ -152,7 +169,7 @@ function coverageData(coverage: NotFound['looked']): object {
   }
 }
 
-function counterexampleData(counterexample: Counterexample): object {
+export function counterexampleData(counterexample: Counterexample): object {
   const explanation = explainViolation(counterexample);
   return { ...outcomeData(counterexample), violation: violationData(counterexample), explanation };
 }
@@ -164,7 +181,7 @@ function violationData(counterexample: Counterexample): object {
 }
 
 /** The decision is null for a process that does not decide. */
-function outcomeData({ execution, decisions }: Outcome): object {
+export function outcomeData({ execution, decisions }: Outcome): object {
   return { execution: formatExecution(execution), decisions: decisions.map((it) => it ?? null) };
 }
 

@@ -1,4 +1,3 @@
-import { modelSchema } from '../../lower-bound/chain/format/schema.js';
 import {
   causes,
   coin,
@@ -7,11 +6,13 @@ import {
   header,
   invalid,
   judged,
+  model,
   number,
   object,
   outcome,
   text,
   texts,
+  told,
   trials,
   violation,
 } from './common-schema.js';
@@ -48,6 +49,24 @@ const executions = {
   description: 'How many executions the model has. Omitted if they were not counted.',
 };
 
+const numbers = { type: 'array', items: number };
+
+const hexagon = object(
+  {
+    windows: {
+      type: 'array',
+      items: object({ correct: numbers, inputs: numbers, decisions: outcome.decisions }),
+    },
+    violated: { ...number, description: 'The index of the window that is the counterexample.' },
+  },
+  {},
+  {
+    description:
+      'For Byzantine failures with n ≤ 3f, the three executions of the proof. Inputs and ' +
+      'decisions are listed for the correct processes only.',
+  },
+);
+
 const refuted = {
   property: { ...text, description: 'The violated property.' },
   explanation: texts,
@@ -56,7 +75,7 @@ const refuted = {
       method: { enum: ['proof', 'exhaustive', 'random'] },
       runs: { ...counted, description: 'Number of executions run individually.' },
     },
-    { coverage, ...earlierFound },
+    { coverage, hexagon, ...earlierFound },
   ),
   counterexample: object({ ...outcome, violation }, { explanation: { ...text, deprecated } }),
   shrunk: object(
@@ -113,12 +132,13 @@ export const refutationSchema = {
   title: 'sameview/refutation 1',
   description:
     'The result of checking an algorithm: refuted, proven, no counterexample found ' +
-    '(not-found), or could not be checked (invalid). Every count is a string.',
+    '(not-found), or could not be checked (invalid). Counts of executions, links and states are strings.',
   oneOf: [
     object(
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
       {
         tipping,
+        told,
         causes,
         unsettled: {
           type: 'array',
@@ -136,8 +156,8 @@ export const refutationSchema = {
           { description: 'The failures in the worst execution of the chain, and in each one.' },
         ),
         smallest: object(
-          { model: modelSchema, ...refuted },
-          { algorithm: text, tipping, coin, causes },
+          { model, ...refuted },
+          { algorithm: text, tipping, coin, told, causes },
           { description: 'The counterexample for the smallest n and f.' },
         ),
       },
@@ -146,6 +166,7 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'proven' }, ...judged, coverage },
       {
         executions,
+        mostMessages: { ...number, description: 'Maximum number of messages in any execution.' },
         lastDecisions,
         sometimes,
         decisionRounds,
@@ -168,6 +189,12 @@ export const refutationSchema = {
 const messages = {
   type: 'array',
   items: object({ message: text, peers: { type: 'array', items: number } }),
+};
+
+const sent = {
+  ...number,
+  description:
+    'Number of messages sent, including lost ones, but not those of Byzantine processes.',
 };
 
 const trace = {
@@ -203,7 +230,7 @@ export const runResultSchema = {
         ...outcome,
         violations: { type: 'array', items: violation },
       },
-      { causes, trace, coin, trials: object(trials) },
+      { told, messages: sent, causes, trace, coin, trials: object(trials) },
     ),
     invalid(RUN_RESULT),
   ],

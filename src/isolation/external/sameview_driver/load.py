@@ -21,6 +21,9 @@ METHODS = {
 }
 STARTER = '"sameview new python" prints a starter file'
 
+Problem = dict[str, int]
+"""`k` and `values`, which the user's functions can take as additional parameters."""
+
 
 class Definition:
     """A class with the four methods, and the settings in that class or in its module."""
@@ -37,6 +40,7 @@ class Definition:
             hint = 'add "def rounds(n, f): return f + 1" after the class'
             raise Failure("shape", "the file has no function rounds(n, f)", hint)
         self.supports_size = self.function("supports_size")
+        self.byzantine_messages = self.function("byzantine_messages", "p, n, f, round")
         self.early = self.setting("early", False)
         if not isinstance(self.early, bool):
             raise Failure("shape", '"early" is not True or False', 'write "early = True"')
@@ -45,13 +49,16 @@ class Definition:
     def setting(self, name: str, default: object = None) -> Any:
         return getattr(self.kind, name, getattr(self.module, name, default))
 
-    def function(self, name: str) -> Any:
-        """A function of n and f. The class may use the same name for a field."""
+    def function(self, name: str, parameters: str = "n, f") -> Any:
+        """A function without `self`. The class may use the same name for a field."""
         found = [getattr(owner, name, None) for owner in (self.kind, self.module)]
-        fitting = [it for it in found if accepts(it, 2)]
+        fitting = [it for it in found if accepts(it, parameters.count(",") + 1)]
         if not fitting and any(it is not None for it in found):
-            hint = f'write "def {name}(n, f):" outside the class, or make it a @staticmethod'
-            raise Failure("shape", f'"{name}" is not a function of n and f', hint)
+            hint = (
+                f'write "def {name}({parameters}):" outside the class, or make it a @staticmethod'
+            )
+            listed = " and ".join(parameters.rsplit(", ", 1))
+            raise Failure("shape", f'"{name}" is not a function of {listed}', hint)
         return fitting[0] if fitting else None
 
     def table(self, name: str) -> dict[str, Callable[[object], object]]:
@@ -132,7 +139,7 @@ def check_method(kind: type, name: str, parameters: str) -> None:
         reason = f"{kind.__name__}.{name} is async or a generator"
         raise Failure("shape", reason, "remove async, await and yield")
     is_ordinary = isinstance(inspect.getattr_static(kind, name), types.FunctionType)
-    if not accepts(method, parameters.count(",") + is_ordinary) and (
+    if not accepts(method, parameters.count(",") + is_ordinary, name == "__init__") and (
         is_ordinary or not callable(method)
     ):
         raise Failure("shape", f"{kind.__name__}.{name} has the wrong parameters", hint)
@@ -145,9 +152,27 @@ def takes_coin(kind: Any) -> bool:
         return False
 
 
-def accepts(function: Any, count: int) -> bool:
+def with_problem(function: Any, problem: Problem) -> Callable[..., Any]:
+    """The function, with `k` and `values` filled in if it has those parameters."""
+    return lambda *given: function(
+        *given, **{name: problem[name] for name in problem_parameters(function, len(given))}
+    )
+
+
+def problem_parameters(function: Any, given: int) -> list[str]:
+    """The required parameters named `k` or `values` that follow the first `given` ones."""
     try:
-        inspect.signature(function, follow_wrapped=False).bind(*range(count))
+        parameters = inspect.signature(function).parameters.values()
+    except (TypeError, ValueError):
+        return []
+    named = [it for it in list(parameters)[given:] if it.name in ("k", "values")]
+    return [it.name for it in named if it.default is it.empty]
+
+
+def accepts(function: Any, count: int, may_learn: bool = True) -> bool:
+    wanted = dict.fromkeys(problem_parameters(function, count) if may_learn else ())
+    try:
+        inspect.signature(function, follow_wrapped=False).bind(*range(count), **wanted)
     except (TypeError, ValueError):
         return False
     return True
