@@ -22,7 +22,7 @@ import { LimitReached, runToEnd, type Work } from '../../work.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from '../algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from '../algorithm/fault.js';
-import { guarded } from '../algorithm/guarded.js';
+import { adapted } from '../algorithm/guarded.js';
 import { modelOf, type NoModel, type Setting } from '../algorithm/judged-model.js';
 import type { Recorder } from '../algorithm/recorder.js';
 import { reportedEffects, type SideEffects } from '../algorithm/side-effects.js';
@@ -102,7 +102,7 @@ export function* findingValences(
   request: ValenceRequest,
   recorder?: Recorder,
 ): Work<ValenceResult> {
-  const its = guarded(algorithm);
+  const its = adapted(algorithm, request);
   const model = modelOf(its, request);
   if ('kind' in model) return model;
   if (isByzantine(model)) return { kind: 'no-valences', model, because: 'byzantine' };

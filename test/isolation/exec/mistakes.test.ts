@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sameview, sameview } from '../../cli/sameview.js';
+import { sameview } from '../../cli/sameview.js';
 import { sharedFolder } from '../../folder.js';
 import { posixTest } from '../../law.js';
 import { floodset, inShell, refuteProgram } from './commands.js';
