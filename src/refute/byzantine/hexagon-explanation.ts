@@ -1,6 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { plural } from '../../text/count.js';
 import { list, processNames } from '../../text/list.js';
+import { valueText } from '../algorithm/decided-value.js';
 import type { HexagonRun, HexagonWindow } from './hexagon.js';
 
 /** Explains why one of the hexagon's windows had to fail, one sentence per line. */
@@ -24,7 +25,7 @@ function windowWords(n: number, { correct, inputs, decisions }: HexagonWindow): 
   const byzantine = Array.from({ length: n }, (_, p) => p).filter((p) => !correct.includes(p));
   const groups = new Map<string, { input: number; decision: string; processes: number[] }>();
   for (const [i, p] of correct.entries()) {
-    const [input, decision] = [inputs[i]!, String(decisions[i]?.value ?? 'nothing')];
+    const [input, decision] = [inputs[i]!, valueText(decisions[i]?.value)];
     const key = `${input} ${decision}`;
     if (!groups.has(key)) groups.set(key, { input, decision, processes: [] });
     groups.get(key)!.processes.push(p);

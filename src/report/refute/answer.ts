@@ -1,11 +1,13 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { nameOfProperty } from '../../refute/algorithm/property.js';
 import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import { unreached } from '../../refute/reach.js';
 import type { Judgement, Refuted } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
+import { count, groupedCount } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import { renameProcesses } from '../pictures/naming.js';
 import type { Style } from '../style.js';
@@ -104,7 +106,7 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
 /** The answer of `run`. Text numbers the processes from `first`; JSON always numbers from 0. */
 export function replayAnswer(replayed: Replayed, source: string, first = 0): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
-  const notes = uncountedNote(replayed);
+  const notes = [...extensionNote(replayed), ...uncountedNote(replayed)];
   const notation = quotedExecution(outcome.execution, first);
   const where = `in execution ${notation}${coinWords(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
@@ -139,6 +141,19 @@ function uncountedNote(
   return uncounted === undefined ? [] : [explainUncounted(uncounted, first)];
 }
 
+function sentLine({ model, messages = 0 }: Replayed): string {
+  const senders = isByzantine(model) ? 'The correct processes' : 'The processes';
+  return `${senders} send ${groupedCount(messages, 'message')}.\n`;
+}
+
+function extensionNote({ algorithm, model, ownRounds }: Replayed): readonly string[] {
+  if (ownRounds === undefined) return [];
+  return [
+    `${algorithm} takes ${count(ownRounds, 'round')} here, but ran for ${model.rounds} because ` +
+      `the execution names round ${model.rounds}.`,
+  ];
+}
+
 function notesText(notes: readonly string[]): string {
   return notes.map((note) => `\n${note}\n`).join('');
 }
@@ -161,7 +176,8 @@ function renderReplay(replayed: Replayed, style: Style, first: number): string {
   ];
   const shown = violations.length === 0 ? 'last trial' : 'first failure';
   const paragraphs = [
-    `${verdict} in this execution\nThe execution has ${modelWords(model)}${coinNote(replayed)}.\n`,
+    `${verdict} in this execution\nThe execution has ${modelWords(model)}${coinNote(replayed)}.\n` +
+      sentLine(replayed),
     renderDecisions(outcome, { ...replayed, first }, violations[0], style),
     ...(trace === undefined ? [] : [renderTrace(trace, first)]),
     ...(reasons.length === 0 ? [] : [`${reasons.join('\n')}\n`]),

@@ -47,6 +47,7 @@ export function judgementData(
   return {
     ...searched,
     coverage: coverageData(judgement.coverage),
+    mostMessages: judgement.coverage.mostMessages,
     lastDecisions,
     scope: scopeOf(judgement),
     ...(judgement.overview && overviewData(judgement.overview)),
@@ -82,6 +83,7 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
     ...outcomeData(outcome),
     violations: violations.map((violation) => violationData({ ...outcome, violation })),
     told: toldData(outcome, replayed.sent),
+    messages: replayed.messages,
     causes: replayed.causes,
     trace,
     coin: replayed.coin,
@@ -159,7 +161,7 @@ function coverageData(coverage: NotFound['looked']): object {
       return { kind, states: String(states), transitions: String(transitions) };
     }
     case 'each':
-      return { ...coverage, executions: String(coverage.executions) };
+      return { kind: 'each', executions: String(coverage.executions), because: coverage.because };
     case 'random': {
       const { kind, tried, seed } = coverage;
       return { kind, executions: String(tried), seed };
@@ -167,7 +169,7 @@ function coverageData(coverage: NotFound['looked']): object {
   }
 }
 
-function counterexampleData(counterexample: Counterexample): object {
+export function counterexampleData(counterexample: Counterexample): object {
   const explanation = explainViolation(counterexample);
   return { ...outcomeData(counterexample), violation: violationData(counterexample), explanation };
 }
@@ -179,7 +181,7 @@ function violationData(counterexample: Counterexample): object {
 }
 
 /** The decision is null for a process that does not decide. */
-function outcomeData({ execution, decisions }: Outcome): object {
+export function outcomeData({ execution, decisions }: Outcome): object {
   return { execution: formatExecution(execution), decisions: decisions.map((it) => it ?? null) };
 }
 

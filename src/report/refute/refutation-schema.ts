@@ -132,7 +132,7 @@ export const refutationSchema = {
   title: 'sameview/refutation 1',
   description:
     'The result of checking an algorithm: refuted, proven, no counterexample found ' +
-    '(not-found), or could not be checked (invalid). Every count is a string.',
+    '(not-found), or could not be checked (invalid). Counts of executions, links and states are strings.',
   oneOf: [
     object(
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
@@ -166,6 +166,7 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'proven' }, ...judged, coverage },
       {
         executions,
+        mostMessages: { ...number, description: 'Maximum number of messages in any execution.' },
         lastDecisions,
         sometimes,
         decisionRounds,
@@ -188,6 +189,12 @@ export const refutationSchema = {
 const messages = {
   type: 'array',
   items: object({ message: text, peers: { type: 'array', items: number } }),
+};
+
+const sent = {
+  ...number,
+  description:
+    'Number of messages sent, including lost ones, but not those of Byzantine processes.',
 };
 
 const trace = {
@@ -223,7 +230,7 @@ export const runResultSchema = {
         ...outcome,
         violations: { type: 'array', items: violation },
       },
-      { told, causes, trace, coin, trials: object(trials) },
+      { told, messages: sent, causes, trace, coin, trials: object(trials) },
     ),
     invalid(RUN_RESULT),
   ],

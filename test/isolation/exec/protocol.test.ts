@@ -69,8 +69,9 @@ test.each([
 });
 
 test('the greeting has a version, and may declare early decisions', () => {
-  expect(parseGreeting('sameview 1')).toEqual({ early: false });
-  expect(parseGreeting('sameview 1 early')).toEqual({ early: true });
+  expect(parseGreeting('sameview 1')).toEqual([]);
+  expect(parseGreeting('sameview 1 early')).toEqual(['early']);
+  expect(parseGreeting('sameview 1 problem early')).toEqual(['problem', 'early']);
   expect(() => parseGreeting('sameview 1 late')).toThrow('not the greeting');
 });
 
@@ -79,8 +80,8 @@ test('a round command counts its messages, including empty ones', () => {
   expect(roundCommand(2, inbox)).toBe('round 2 2\n0  a b\n1 \n');
 });
 
-test('"byzantine" is only allowed in the answer to a reset', () => {
-  expect(() => new ProgramTurn(N, false).add('byzantine 1 x')).toThrow('answer to a round');
+test('an undeclared "byzantine" line is rejected', () => {
+  expect(() => new ProgramTurn(N, false).add('byzantine 1 x')).toThrow('unexpected');
 });
 
 const awkward = fc.string({ unit: fc.constantFrom(...'[](), \'"\\a', 'nothing') });
@@ -93,7 +94,7 @@ law([fc.oneof(text, awkward)])('any line survives as a message in an execution',
 });
 
 test('a message is quoted only if necessary, and cannot add a line', () => {
-  expect(['1', '[0, 1]', '0,1', ''].map(LINE_TEXT.write)).toEqual(['1', '[0, 1]', '"0,1"', '""']);
+  expect(['1', '[0, 1]', '0,1', ''].map(LINE_TEXT.write)).toEqual(['1', '[0, 1]', "'0,1'", "''"]);
   for (const it of ['"1\\nreset"', '"1\\rreset"', '[1\n]'])
     expect(() => LINE_TEXT.read(it)).toThrow('line break');
 });
