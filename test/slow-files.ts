@@ -24,6 +24,9 @@ export const SLOW_FILES: readonly string[] = [
   'test/isolation/{isolate,misbehaving}.test.ts',
   'test/isolation/exec/{languages,mistakes}.test.ts',
   'test/testing/other-languages.test.ts',
+  // These compare with oracles that run every execution.
+  'test/lower-bound/similarity-graph/approximate.test.ts',
+  'test/refute/{clean-crash,message-counts}.test.ts',
   // These try every command or every format with many inputs.
   'test/cli/{formats,help,hostile-text,line-ends,refusals}.test.ts',
   'test/commands/reporters/commands.test.ts',

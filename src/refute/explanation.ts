@@ -24,11 +24,16 @@ export function explainViolation(
   { execution, decisions, violation }: Counterexample,
   first = 0,
 ): string {
+  const name = (p: number) => `p${p + first}`;
   switch (violation.property) {
-    case 'validity':
-      return `p${violation.process + first} decides ${valueText(violation.value)}, ${NOT_ALLOWED[violation.validity]}`;
-    case 'termination':
-      return `p${violation.process + first} is correct but has not decided by the end of the last round`;
+    case 'validity': {
+      const { process, value, validity } = violation;
+      return `${name(process)} decides ${valueText(value)}, ${NOT_ALLOWED[validity]}`;
+    }
+    case 'termination': {
+      const process = name(violation.process);
+      return `${process} is correct but has not decided by the end of the last round`;
+    }
     case 'own': {
       const { round, reason = 'the property does not hold' } = violation;
       const when = round === 0 ? 'initially, ' : `after round ${round}, `;
@@ -36,8 +41,7 @@ export function explainViolation(
     }
     default: {
       const deciding = violation.processes.map(
-        (p) =>
-          `p${p + first} decides ${valueText(decisions[p]?.value)}${failingWords(p, execution)}`,
+        (p) => `${name(p)} decides ${valueText(decisions[p]?.value)}${failingWords(p, execution)}`,
       );
       const all = violation.processes.length === 2 ? 'both' : 'all of them';
       const words = list(deciding);

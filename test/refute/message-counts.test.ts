@@ -16,7 +16,7 @@ import { x } from '../notation.js';
 const aTable = fc.array(fc.nat(2), { minLength: 27, maxLength: 27 });
 const aFailures = fc.constantFrom(...FAILURES, 'clean-crash' as const);
 
-law([aTable, aFailures, fc.boolean(), fc.boolean()], { numRuns: 40 })(
+law([aTable, aFailures, fc.boolean(), fc.boolean()], { numRuns: 25 })(
   'message counts equal the number of messages that send returns, and their maximum',
   (table, failures, isBroadcast, isMerged) => {
     let returned = 0;

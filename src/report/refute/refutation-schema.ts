@@ -113,7 +113,8 @@ export const refutationSchema = {
   title: 'sameview/refutation 1',
   description:
     'The result of checking an algorithm: refuted, proven, no counterexample found ' +
-    '(not-found), or could not be checked (invalid). Counts of executions, links and states are strings.',
+    '(not-found), or could not be checked (invalid). Counts of executions, links and states ' +
+    'are strings.',
   oneOf: [
     object(
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
