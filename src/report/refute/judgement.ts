@@ -4,6 +4,7 @@ import { briefExecution, formatExecution } from '../../lower-bound/chain/notatio
 import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { type Counterexample, correct, nameOfProperty } from '../../refute/algorithm/property.js';
@@ -97,6 +98,7 @@ function renderProven(proven: Proven, style: Style, { waiver }: Extras): string 
   return (
     `${style.good('proven')}: ${algorithm} satisfies ${propertyNames(problem)}\n` +
     `This covers ${executionScope(model)}.\n\n${coverageWords(proven)}\n` +
+    messagesLine(proven) +
     `${scope.join('\n')}\n${renderSometimes(proven)}` +
     (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`) +
     (overview === undefined ? '' : renderOverview(overview, model, style))
@@ -120,6 +122,11 @@ export function scopeOf(model: Model): readonly string[] {
       : `In this model, a faulty process may crash, even partway through sending${omitting}.`,
     'Messages between correct processes always arrive, on time, once and unchanged.',
   ];
+}
+
+function messagesLine({ coverage: { mostMessages } }: Proven): string {
+  if (mostMessages === undefined) return '';
+  return `An execution sends at most ${groupedCount(mostMessages, 'message')}.\n`;
 }
 
 function coverageWords({ coverage, executions, sideEffects }: Proven): string {
@@ -234,7 +241,7 @@ function renderLink({ before, after }: Tipping, { execution }: Counterexample): 
   const row = (side: string, outcome: Outcome): readonly string[] => {
     const decisions = correct(outcome)
       .slice(0, 8)
-      .map((p) => `p${p}:${outcome.decisions[p]?.value ?? '-'}`);
+      .map((p) => `p${p}:${valueText(outcome.decisions[p]?.value, '-')}`);
     const mark = outcome.execution === execution ? '← violation' : '';
     return [side, briefExecution(outcome.execution), decisions.join(' '), mark];
   };
