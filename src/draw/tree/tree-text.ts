@@ -26,7 +26,8 @@ export function treeText({ caption, levels, relation }: ConfigurationTree, ascii
 export function treeMermaid({ title, levels, relation }: ConfigurationTree): string {
   const lines = levels.flatMap(({ name, nodes, followed }, level) =>
     nodes.map(({ lines, valence, tone }, i) => {
-      const node = `c${level}_${i}["${[...lines, valence].map(escapeMermaid).join('<br>')}"]:::${tone}`;
+      const label = [...lines, valence].map(escapeMermaid).join('<br>');
+      const node = `c${level}_${i}["${label}"]:::${tone}`;
       if (level === 0) return node;
       const parent = `c${level - 1}_${levels[level - 1]!.followed}`;
       return `${parent} ${i === followed ? '==>' : '-->'}|${name}| ${node}`;

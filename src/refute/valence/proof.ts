@@ -9,12 +9,12 @@ import { assertPredicted } from './build-graph.js';
 import { isBivalent, type Prospect, type RoundConfiguration, type ValenceGraph } from './graph.js';
 
 /**
- * The proof of Aguilera and Toueg (1999), applied to an algorithm with r ≤ min(f, n−2) rounds. Its
+ * Aguilera and Toueg's proof (1999), applied to an algorithm with r ≤ min(f, n−2) rounds. Its
  * valences are those of the model with at most one crash per round.
  */
 export interface BivalenceProof {
   /**
-   * Steps 1 and 2: a bivalent configuration after each of the rounds 0 to r−1. The path is shorter
+   * Steps 1 and 2: a bivalent configuration for each round from 0 to r−1. The path is shorter
    * if a step fails, which is only possible if validity or termination is violated.
    */
   readonly path: readonly RoundConfiguration[];

@@ -1,7 +1,7 @@
 /*
  * Valence: which values can still be decided from a configuration. Start at `valence`.
  *
- *   graph.ts        the valence of every configuration, by a backward pass over the merged search
+ *   graph.ts        the valence of every configuration, computed backwards from the last round
  *   build-graph.ts  builds that graph, and rejects algorithms for which merging is unsound
  *   adversary.ts    the failures that keep an algorithm bivalent longest
  *   proof.ts        the bivalence proof of the f+1 bound, applied to a too-fast algorithm

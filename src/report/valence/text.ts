@@ -111,7 +111,7 @@ function proofSteps({ path }: BivalenceProof, valences: Valences, style: Style):
   if (path.length < rounds)
     return [
       first,
-      `Step 2 fails: round ${path.length} always ends the bivalence, which contradicts termination.`,
+      `Step 2 fails: round ${path.length} ends all bivalence, which contradicts termination.`,
     ];
   const second =
     later.length === 0
