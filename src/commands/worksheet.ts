@@ -47,8 +47,8 @@ const EXAMPLES: readonly HelpExample[] = [
 
 export const declare: Declare = (command, context, answering) => {
   withExamples(command, EXAMPLES).description(
-    'Creates a worksheet or its solution, with exercises on chains, views, rollback-recovery ' +
-      'and Multi-Paxos. Use "sameview grade" to grade the answers.',
+    'Creates a worksheet or its solution, with exercises on chains, views, valence, ' +
+      'rollback-recovery and Multi-Paxos. Use "sameview grade" to grade the answers.',
   );
   for (const option of OPTIONS()) command.addOption(option);
   command

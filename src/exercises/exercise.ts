@@ -87,6 +87,12 @@ export interface Question {
   readonly answers: readonly string[];
   /** True if all of `answers` must be named, in any order; otherwise one is enough. */
   readonly needsAll?: boolean;
+  /** The choice that a student means by naming both of the other two. */
+  readonly both?: string;
+  /** Feedback for a wrong answer that does not give away the correct one. */
+  readonly hint?: string;
+  /** Feedback that explains the correct answer. */
+  readonly reason?: string;
 }
 
 /** A question that asks for all choices with some property. There may be none. */

@@ -72,6 +72,7 @@ export function preface(
   return [
     ...(hasRounds ? [words.model(model)] : []),
     ...(isAbout(names, 'chain') ? [withNames(style)(words.similar), words.notation(model.n)] : []),
+    ...(isAbout(names, 'valence') ? [withNames(style)(words.valence)] : []),
   ];
 }
 

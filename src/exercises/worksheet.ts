@@ -1,6 +1,7 @@
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import { Random } from '../random.js';
+import { bivalent } from './bivalent.js';
 import { brokenRule } from './broken-rule.js';
 import type { Student } from './class/student.js';
 import type { Difficulty, Disguise, Exercise, ExerciseSource, MakeExercise } from './exercise.js';
@@ -34,6 +35,7 @@ export const EXERCISES = {
   proposals: { subject: 'paxos', make: proposals },
   chosen: { subject: 'paxos', make: mayBeChosen },
   rule: { subject: 'paxos', make: brokenRule },
+  bivalent: { subject: 'valence', make: bivalent },
 } as const satisfies Record<string, { subject: keyof SheetTexts['subjects']; make: MakeExercise }>;
 
 export type ExerciseName = keyof typeof EXERCISES;
@@ -66,6 +68,7 @@ export const SUBJECTS: Readonly<Record<string, readonly ExerciseName[]>> = {
   views: ['view'],
   recovery: ['orphans', 'line', 'useless', 'dominoes'],
   paxos: ['proposals', 'chosen', 'rule'],
+  valence: ['bivalent'],
 };
 
 /**

@@ -44,7 +44,7 @@ test('each question stands for itself, and a list is a multiple response', () =>
     const text = textOf(it, 'questiontext');
     expect(it.attributes['type']).toBe(questions.length > 0 ? 'cloze' : 'essay');
     expect(text.includes('n=4 processes')).toBe(
-      /chain|views/.test(EXERCISES[sheet.names[i]!].subject),
+      /chain|views|valence/.test(EXERCISES[sheet.names[i]!].subject),
     );
     const files = below(below(it, 'questiontext')[0]!, 'file').map(
       (file) => file.attributes['name'],

@@ -47,7 +47,8 @@ async function ofWorksheet(
   roster: Roster | undefined,
 ): Promise<Assignment> {
   const { processes, faulty, exercises = USUAL, variants = 1, edition } = options;
-  if ((processes === undefined || faulty === undefined) && isAbout(exercises, 'chain', 'views'))
+  const needsSize = isAbout(exercises, 'chain', 'views', 'valence');
+  if ((processes === undefined || faulty === undefined) && needsSize)
     throw usageError(
       'a worksheet seed requires -n and -f',
       'use the values that created the worksheet',

@@ -1,4 +1,5 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { MOST_BIVALENT_PROCESSES } from '../../exercises/bivalent.js';
 import type { Roster } from '../../exercises/class/roster.js';
 import { MOST_STUDENTS } from '../../exercises/class/table.js';
 import { type SheetVariants, variantsOf } from '../../exercises/class/variants.js';
@@ -144,6 +145,11 @@ function firstSheet(chain: Chain, seed: number, options: SheetChoice): Worksheet
   const names = repeated(exercises, count);
   if (![1, exercises.length, names.length].includes(points.length))
     throw usageError(`--points has ${points.length} numbers, but needs 1 or ${names.length}`);
+  if (names.includes('bivalent') && chain.model.n > MOST_BIVALENT_PROCESSES)
+    throw usageError(
+      `the "bivalent" exercise is limited to ${MOST_BIVALENT_PROCESSES} processes`,
+      'use a smaller -n',
+    );
   const sheet = worksheet(chain, seed, { ...options, names, texts: LANGUAGES[language] });
   const missing = names.find((name) => !sheet.names.includes(name));
   if (missing !== undefined)

@@ -3,6 +3,7 @@ import { once } from '../../collections/lazy.js';
 import { type Diagnostic, diagnosticOf, type Position } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
 import type { Hints } from '../../lower-bound/chain/explain-fault.js';
+import { renameProcesses } from '../../report/pictures/naming.js';
 import { quote } from '../../text/json.js';
 import { asMeant } from '../../text/lookalike.js';
 import { answerWords, isRight, lineLabel, type Question, shiftChoice } from '../exercise.js';
@@ -114,7 +115,10 @@ function faultOf(
   hints: Hints,
 ): Diagnostic {
   const { wrong, blank, unclear, solution, elsewhere } = texts.feedback;
-  const hint = hints === 'all' ? solution(answerWords(question, texts, first)) : undefined;
+  const answer = solution(answerWords(question, texts, first));
+  const reason = question.reason ? `. ${renameProcesses(question.reason, { first })}` : '';
+  const nudge = hints === 'few' && named?.length ? question.hint : undefined;
+  const hint = hints === 'all' ? answer + reason : nudge;
   const message = entry?.written
     ? (named ? wrong : unclear)(label, quote(entry.written))
     : (named ? blank : elsewhere)(label);
@@ -136,7 +140,7 @@ const LONGEST = 200;
  */
 export function choicesIn(
   written: string,
-  { choices }: Question,
+  { choices, both }: Question,
   first = 0,
 ): readonly string[] | undefined {
   if (written.length > LONGEST) return undefined;
@@ -145,12 +149,13 @@ export function choicesIn(
     .toLowerCase()
     .replace(/\b([pm])[ _](?=\d)/g, '$1')
     .replace(/\bno[ _]op\b/g, 'no-op')
+    .replace(/\b(\d|bi)[ _-]*valent\b/g, (_, it) => (it === 'bi' ? 'bivalent' : `${it}-valent`))
     .split(/[\s,;&+/(){}[\]]|\.(?!\d)/)
     .filter((it) => !BETWEEN.has(it));
   const named = words.map((it) => choiceOf(shiftChoice(it, -first), choices));
-  return named.length > 0 && named.every((it) => it !== undefined)
-    ? [...new Set(named)].sort()
-    : undefined;
+  if (named.length === 0 || !named.every((it) => it !== undefined)) return undefined;
+  const isBoth = both !== undefined && choices.every((it) => it === both || named.includes(it));
+  return isBoth ? [both] : [...new Set(named)].sort();
 }
 
 /** A non-existent process such as `p7` is understood, and so counts as wrong. */

@@ -16,6 +16,9 @@ export const de: SheetTexts = {
     'no-op': ['no-op'],
     crash: ['Absturz', 'abgestürzt'],
     input: ['Eingabe'],
+    '0-valent': ['0-valent', 'null', 'nullvalent'],
+    '1-valent': ['1-valent', 'eins', 'einsvalent'],
+    bivalent: ['bivalent', 'beide', 'beides'],
   },
   exercise: ['antwort', 'aufgabe', 'frage', 'lösung', 'loesung'],
   columns: {
@@ -31,6 +34,7 @@ export const de: SheetTexts = {
     views: 'Sichten',
     recovery: 'Rollback-Recovery',
     paxos: 'Multi-Paxos',
+    valence: 'Valenz',
   },
   head: {
     title: 'Aufgaben',
@@ -57,6 +61,10 @@ export const de: SheetTexts = {
       `In einer Datei steht ${'1'.padEnd(n, '0')} p0@1-p2 für die Ausführung mit diesen ` +
       'Eingaben, in der p0 in Runde 1 abstürzt und alle außer p2 erreicht. Bei p0@1:p2 ' +
       'erreicht er nur p2, bei p0@1 niemanden.',
+    valence:
+      'Eine Anfangskonfiguration wird als Folge ihrer Eingaben geschrieben, beginnend mit der ' +
+      'von p0. Sie ist 0-valent, wenn die korrekten Prozesse von ihr aus in jeder Ausführung 0 ' +
+      'entscheiden, 1-valent, wenn sie immer 1 entscheiden, und bivalent, wenn beides möglich ist.',
   },
   round: 'Runde',
   signs: {
@@ -237,6 +245,43 @@ export const de: SheetTexts = {
       'small-quorums': 'die Hälfte der Server, abgerundet, gilt als Quorum',
       'unanswered-is-empty': 'ein Leader hält Slots für leer, bevor ein Quorum geantwortet hat',
     },
+  },
+  bivalent: {
+    title: 'Welche Eingaben sind bivalent?',
+    task: (n, f, rule) =>
+      `Dieser Algorithmus läuft ${f + 1} Runden lang mit n=${n} Prozessen und höchstens ` +
+      `${count(f, 'Absturz', 'Abstürzen')}. In jeder Runde teilt jeder Prozess allen anderen ` +
+      'mit, welche Eingaben er kennt und von wem sie stammen. Ein abstürzender Prozess erreicht ' +
+      `womöglich nur einige. Nach der letzten Runde entscheidet sich jeder Prozess für ${rule}. ` +
+      'Sind die folgenden Anfangskonfigurationen jeweils 0-valent, 1-valent oder bivalent?',
+    rules: {
+      extreme: (value) => `die ${value ? 'größte' : 'kleinste'} Eingabe, die er kennt`,
+      majority: (value) => `die häufigste ihm bekannte Eingabe, bei Gleichstand für ${value}`,
+      first: (_, order) => `die erste ihm bekannte Eingabe in der Reihenfolge ${order.join(', ')}`,
+      leader: (value, [leader]) =>
+        `die Eingabe von ${leader}, falls er sie kennt, und sonst für die ` +
+        `${value ? 'größte' : 'kleinste'} ihm bekannte Eingabe`,
+      chair: (_, order) =>
+        'die häufigste ihm bekannte Eingabe. Bei Gleichstand wählt er die erste ihm bekannte ' +
+        `Eingabe in der Reihenfolge ${order.join(', ')}`,
+      deputies: (value, [leader]) =>
+        `die Eingabe von ${leader}, falls er sie kennt. Sonst wählt er die häufigste ihm ` +
+        `bekannte Eingabe, bei Gleichstand ${value}`,
+    },
+    question: (inputs) => `Eingaben ${inputs}:`,
+    hint: (f) =>
+      `ändert sich die Entscheidung, wenn Abstürze bis zu ${count(f, 'Eingabe', 'Eingaben')} ` +
+      'verbergen?',
+    method: (f) =>
+      'In mindestens einer Runde stürzt niemand ab, also kennen am Ende alle korrekten Prozesse ' +
+      `dieselben Eingaben. Abstürze können bis zu ${count(f, 'Eingabe', 'Eingaben')} verbergen.`,
+    isBivalent: (inputs, value, silent) =>
+      `${inputs} ist bivalent: Ohne Absturz wird ${value} entschieden, aber ${1 - value}, wenn ` +
+      `${silent.join(', ').replace(/, (?=\w+$)/, ' und ')} vor dem ersten Senden ` +
+      `${plural(silent.length, 'abstürzt', 'abstürzen')}.`,
+    isUnivalent: (inputs, value, f) =>
+      `${inputs} ist ${value}-valent: Die Entscheidung bleibt gleich, auch wenn ` +
+      `${f > 1 ? `bis zu ${f} Eingaben fehlen` : 'eine Eingabe fehlt'}.`,
   },
   feedback: {
     earned: (points, most) =>

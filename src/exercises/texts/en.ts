@@ -25,6 +25,9 @@ export const en = {
     'no-op': ['no-op', 'noop', 'nop'],
     crash: ['crash', 'crashes', 'crashed', 'faulty'],
     input: ['input'],
+    '0-valent': ['0-valent', '0', 'zero', 'zero-valent'],
+    '1-valent': ['1-valent', '1', 'one', 'one-valent'],
+    bivalent: ['bivalent', 'bi', 'b', 'both'],
   },
   /** Words that precede an exercise number in headings and file names. */
   exercise: ['answer', 'exercise', 'task', 'question', 'solution'],
@@ -42,6 +45,7 @@ export const en = {
     views: 'Views',
     recovery: 'Rollback-recovery',
     paxos: 'Multi-Paxos',
+    valence: 'Valence',
   },
   head: {
     title: 'Exercises',
@@ -67,6 +71,10 @@ export const en = {
       `In files, ${'1'.padEnd(n, '0')} p0@1-p2 denotes the execution with these inputs in ` +
       `which p0 crashes in round 1 and its message reaches everyone except p2. With p0@1:p2 ` +
       `the message reaches only p2, and with p0@1 it reaches no one.`,
+    valence:
+      'An initial configuration is written as its inputs, starting with that of p0. It is ' +
+      '0-valent if the correct processes decide 0 in every execution that starts from it, ' +
+      '1-valent if they always decide 1, and bivalent if both decisions are possible.',
   },
   round: 'round',
   /** Overrides for diagram legends, which default to English. */
@@ -230,6 +238,42 @@ export const en = {
       'small-quorums': 'half of the servers, rounded down, count as a quorum',
       'unanswered-is-empty': 'a leader treats slots as empty before a quorum has replied',
     },
+  },
+  bivalent: {
+    title: 'Which inputs are bivalent?',
+    task: (n: number, f: number, rule: string) =>
+      `This algorithm runs for ${f + 1} rounds with n=${n} processes and up to ` +
+      `${count(f, 'crash', 'crashes')}. In each round, every process tells all others every ` +
+      `input it knows, and whose input it is. A process that crashes may reach only some of ` +
+      `them. After the last round, each process decides ${rule}. Is each of these initial ` +
+      `configurations 0-valent, 1-valent or bivalent?`,
+    /** `order` lists all processes, starting with the one that the rule favours. */
+    rules: {
+      extreme: (value, _) => `the ${value ? 'largest' : 'smallest'} input it knows`,
+      majority: (value, _) => `the majority of the inputs it knows, or ${value} on a tie`,
+      first: (_, order) => `the first input it knows in the order ${order.join(', ')}`,
+      leader: (value, [leader]) =>
+        `${leader}'s input if it knows that input, and otherwise the ` +
+        `${value ? 'largest' : 'smallest'} input it knows`,
+      chair: (_, order) =>
+        `the majority of the inputs it knows. On a tie, it decides the first input it knows in ` +
+        `the order ${order.join(', ')}`,
+      deputies: (value, [leader]) =>
+        `${leader}'s input if it knows that input. Otherwise it decides the majority of the ` +
+        `inputs it knows, or ${value} on a tie`,
+    } satisfies Record<string, (value: number, order: readonly string[]) => string>,
+    question: (inputs: string) => `Inputs ${inputs}:`,
+    hint: (f: number) =>
+      `check whether the decision changes if crashes hide up to ${count(f, 'input')}`,
+    method: (f: number) =>
+      `At least one round has no crash, so all correct processes know the same inputs in the ` +
+      `end. Crashes can hide up to ${count(f, 'input')} from them.`,
+    isBivalent: (inputs: string, value: number, silent: readonly string[]) =>
+      `${inputs} is bivalent: the decision is ${value} without crashes, but ${1 - value} if ` +
+      `${list(silent)} ${plural(silent.length, 'crashes', 'crash')} before sending anything.`,
+    isUnivalent: (inputs: string, value: number, f: number) =>
+      `${inputs} is ${value}-valent: hiding ${f > 1 ? 'up to ' : ''}${count(f, 'input')} never ` +
+      `changes the decision.`,
   },
   feedback: {
     earned: (points: number | undefined, most: number) =>
