@@ -1,10 +1,11 @@
 import type { Model } from '../kernel/model/model.js';
-import type { MessageSlot } from '../lower-bound/failures/delivery.js';
+import type { SentMessage } from '../lower-bound/failures/delivery.js';
 import type { Reachability } from './algorithm/algorithm.js';
 import type { Unjudged } from './algorithm/fault.js';
 import type { NoModel } from './algorithm/judged-model.js';
 import type { Counterexample } from './algorithm/property.js';
 import type { SideEffects } from './algorithm/side-effects.js';
+import type { HexagonRun } from './byzantine/hexagon.js';
 import type { Shrunk } from './counterexample/shrink.js';
 import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { SearchExtent } from './exhaustive/judge-all.js';
@@ -23,6 +24,8 @@ export type WhereFound =
       readonly method: 'proof';
       readonly tipping: Tipping | undefined;
       readonly samples?: readonly Sample[];
+      /** Set if the proof is the one for n ≤ 3f with Byzantine failures, which has no chain. */
+      readonly hexagon?: HexagonRun;
     }
   | {
       readonly method: 'exhaustive';
@@ -68,7 +71,7 @@ export interface Refuted extends Judged {
   /** Sizes below the smallest that were neither refuted nor proven. */
   readonly unsettled?: readonly { readonly n: number; readonly f: number }[];
   /** With `explain`: the messages that are sent in the shrunk counterexample, and why it fails. */
-  readonly sent?: readonly MessageSlot[];
+  readonly sent?: readonly SentMessage[];
   readonly causes?: readonly string[];
   /** The common coin with which the algorithm fails, if it uses one. */
   readonly coin?: number;
