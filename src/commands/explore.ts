@@ -14,7 +14,8 @@ import { ALGORITHMS, coinOption, withLimits, withProblem } from './options/algor
 import { assertBuilt, strategyOption } from './options/chain.js';
 import { logOptionIn, withLogOptions } from './options/log.js';
 import {
-  failuresOrLyingOption,
+  type AlgorithmModelOptions,
+  algorithmFailuresOption,
   faultyOption,
   modelOf,
   type OrLying,
@@ -33,6 +34,10 @@ const EXAMPLES: readonly HelpExample[] = [
     'explore -n 4 -f 2 --failures send-omission -o omission.html',
   ],
   ['Step through an algorithm', 'explore --algorithm floodset -n 4 -f 2 -r 2'],
+  [
+    'Play a Byzantine process against phase king',
+    'explore --algorithm phase-king -n 4 -f 1 --failures byzantine',
+  ],
 ];
 
 const HELP = `
@@ -56,7 +61,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(processesOption('number of processes in the generated chain or the proof'))
     .addOption(faultyOption())
     .addOption(roundsOption())
-    .addOption(failuresOrLyingOption())
+    .addOption(algorithmFailuresOption())
     .addOption(strategyOption())
     .addOption(
       offering(
@@ -99,32 +104,43 @@ function formOf(output: string, given: readonly string[], isLesson: boolean): Fo
   return { output: isLesson ? 'sameview.html' : output, afterWriting: 'open' };
 }
 
+type Given = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'failures'>;
+
+/** The options for a page without an algorithm. @throws CommandError */
+function ofProof({ failures, ...others }: Given): OrLying<SubjectOptions> {
+  if (failures === 'clean-crash')
+    throw usageError(
+      '--failures clean-crash requires --algorithm',
+      'one round solves consensus with clean crashes, so there is no chain to show',
+    );
+  return { ...others, failures: failures === 'byzantine' ? 'lying' : failures };
+}
+
 async function subjectPage(
   context: Context,
   file: string | undefined,
-  options: OrLying<SubjectOptions>,
+  options: Given,
 ): Promise<string> {
   if (file === undefined) return generatedPage(context, options, 'proof');
-  return explorerPage(await fileSubject(context, file, options), await context.pageAssets());
+  const subject = await fileSubject(context, file, ofProof(options));
+  return explorerPage(subject, await context.pageAssets());
 }
 
 /** The page for a generated chain or an algorithm. @throws CommandError */
 export async function generatedPage(
   context: Context,
-  given: OrLying<SubjectOptions>,
+  given: Given,
   opensOn: GeneratedChain['opensOn'] = 'lesson',
 ): Promise<string> {
-  const options = withoutLying(given);
+  if (given.algorithm !== undefined) {
+    const { algorithmPage } = await import('./explore/algorithm-page.js');
+    return algorithmPage(context, given.algorithm, withSize(context, given));
+  }
+  const options = withoutLying(ofProof(given));
   if (options === undefined)
-    return explorerPage(await windowsSubject(given), await context.pageAssets());
-  const { processes, faulty, strategy = 'textbook', algorithm, crash } = options;
-  if (processes === undefined || faulty === undefined) throw missingSize(context, options);
-  const ofRun = logOptionIn(options) ?? (crash === undefined ? undefined : '--crash');
-  if (ofRun !== undefined) throw usageError(`${ofRun} requires a run file`);
-  const size = { ...options, processes, faulty };
-  if (algorithm !== undefined)
-    return (await import('./explore/algorithm-page.js')).algorithmPage(context, algorithm, size);
-  const model = modelOf(size);
+    return explorerPage(await windowsSubject(ofProof(given)), await context.pageAssets());
+  const { strategy = 'textbook' } = options;
+  const model = modelOf(withSize(context, options));
   assertBuilt(strategy, model);
   return explorerPage(
     { ...generatedChainSubject(model, strategy, undefined), opensOn },
@@ -132,8 +148,17 @@ export async function generatedPage(
   );
 }
 
+/** Requires -n and -f, and rejects the options for a run file. @throws CommandError */
+function withSize<O extends Given>(context: Context, options: O) {
+  const { processes, faulty, crash } = options;
+  if (processes === undefined || faulty === undefined) throw missingSize(context, options);
+  const ofRun = logOptionIn(options) ?? (crash === undefined ? undefined : '--crash');
+  if (ofRun !== undefined) throw usageError(`${ofRun} requires a run file`);
+  return { ...options, processes, faulty };
+}
+
 /** Names whichever of -n and -f is missing, and completes the command with a size that works. */
-function missingSize({ shell }: Context, options: SubjectOptions): CommandError {
+function missingSize({ shell }: Context, options: Given): CommandError {
   const { processes, faulty, rounds, failures = 'crash', algorithm } = options;
   const missing = [processes === undefined && '-n', faulty === undefined && '-f'].filter(Boolean);
   const f = faulty ?? Math.max(1, (processes ?? 4) - 2);

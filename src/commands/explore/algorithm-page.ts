@@ -12,6 +12,8 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { isByzantine, isCleanCrash } from '../../lower-bound/failures/adversary.js';
+import { uncleanCrash } from '../../lower-bound/failures/clean-crash.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import type { Refuted } from '../../refute/refutation.js';
 import { ordinaryExecution } from '../../refute/search/overview.js';
@@ -23,10 +25,10 @@ import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { demandsOf } from '../options/algorithm.js';
 import { parseArgument } from '../options/execution.js';
-import type { ModelOptions } from '../options/model.js';
+import type { AlgorithmModelOptions } from '../options/model.js';
 import type { SubjectOptions } from './options.js';
 
-type Options = SubjectOptions & ModelOptions;
+type Options = Omit<SubjectOptions, 'failures'> & AlgorithmModelOptions;
 
 /** The number of executions along the chain in which the algorithm runs. */
 const SAMPLES = 160;
@@ -90,7 +92,8 @@ async function firstLook(
   const demands = demandsOf(options);
   const isConsensus =
     !demands.properties && (demands.agreement ?? 1) === 1 && (demands.values ?? 2) === 2;
-  const method = isConsensus
+  const hasChain = isConsensus && !isByzantine(options) && !isCleanCrash(options);
+  const method = hasChain
     ? ({ kind: 'proof', samples: SAMPLES } as const)
     : ({ kind: 'random', limit: 20 } as const);
   const found = await judge(
@@ -100,7 +103,7 @@ async function firstLook(
     options,
   );
   if (found.kind === 'refuted')
-    return { ...repetitionOf(found), ...(isConsensus && { refuted: found }) };
+    return { ...repetitionOf(found), ...(hasChain && { refuted: found }) };
   if (found.kind !== 'faulty')
     return { model: found.model, execution: ordinaryExecution(found.model) };
   const { fault } = found;
@@ -109,8 +112,8 @@ async function firstLook(
 }
 
 function executionIn(model: Model, text: string): Execution {
-  const { execution, errorAt } = parseArgument(text, 'the execution');
-  const fault = new PackedExecution(model).load(execution);
+  const { execution, errorAt } = parseArgument(text, 'the execution', 0, isByzantine(model));
+  const fault = new PackedExecution(model).load(execution) ?? uncleanCrash(model, execution);
   if (fault) throw errorAt(fault, model);
   return execution;
 }

@@ -10,7 +10,7 @@ import { type BoardLayout, spotsOf } from './board-layout.js';
 
 /** The diagram of a board's execution. A lost message extends past its bead. */
 export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
-  const { comparison, viewer, handles = [], round: now } = board;
+  const { comparison, viewer, handles = [], round: now, tampering } = board;
   const { second, witnesses } = comparison;
   const { diagram } = layout.geometry;
   const marks = second.execution.crashes.map(({ process, round }): Mark => {
@@ -27,6 +27,7 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
         board.marks === 'step' && witnesses.includes(p) && (viewer ?? p) === p ? 'lit' : 'plain',
       crash: marks.find(({ at }) => at.row === p)?.at,
       sign: lineEnd(board, p).sign || undefined,
+      ...(tampering && { isByzantine: second.pattern.isFaulty(p) }),
     }),
   );
   const beads = new Set(handles.map(handleName));
@@ -42,6 +43,7 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
       emphasis: it.round > (now ?? it.round) ? 'muted' : 'plain',
       label: undefined,
       cut: undefined,
+      ...tampering?.(it),
     };
   });
   const cut =
@@ -53,7 +55,7 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
 
 /** A board's legend also counts the crashes, and explains beads and decisions. */
 export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntry[] {
-  const { comparison, handles, wrong, decisions } = board;
+  const { comparison, handles, wrong, decisions, tampering } = board;
   const signs = legendOf([diagram], {
     message: diagram.arrows.some(({ fate }) => fate === 'lost') ? '' : 'message',
     crash: `${diagram.marks.length} of ${count(comparison.model.f, 'crash', 'crashes')}`,
@@ -61,7 +63,7 @@ export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntr
     changed: board.marks === 'zero' ? 'carries the 0' : 'differs from before',
   });
   if (handles?.some(({ kind }) => kind === 'message'))
-    signs.unshift({ items: [dot(MIDDLE, 6)], words: 'tap to drop or restore' });
+    signs.unshift({ items: [dot(MIDDLE, 6)], words: `tap to ${tampering ? 'change' : 'drop or restore'}` });
   if (wrong) signs.push({ items: equality(MIDDLE, '≠', 5), words: `must be ${wrong.demanded}` });
   if (decisions.includes('?'))
     signs.push({ items: [text(MIDDLE, 'middle', '?', 16, 'bold')], words: 'unknown' });

@@ -95,7 +95,7 @@ function circle(kind: string, { x, y }: Point, r: number): string {
   return tag('circle', { class: kind, cx: x, cy: y, r });
 }
 
-function button({ comparison }: Board, layout: BoardLayout, handle: Handle): string {
+function button({ comparison, tampering }: Board, layout: BoardLayout, handle: Handle): string {
   const { process } = handle;
   const spot = layout.spot(handle);
   const named = (name: string, sign: string): string =>
@@ -108,6 +108,12 @@ function button({ comparison }: Board, layout: BoardLayout, handle: Handle): str
   if (handle.kind !== 'message') {
     const name = handle.kind === 'input' ? `Change p${process}’s input` : `Choose p${process}`;
     return named(name, circle('hoop', spot, 18));
+  }
+  if (tampering) {
+    const own = tampering(handle);
+    const now = own ? ` (now ${own.label ?? 'nothing'})` : '';
+    const bead = own && own.label === undefined ? 'bead' : 'bead solid';
+    return named(`Change ${messageWords(handle)}${now}`, circle(bead, spot, 7));
   }
   return comparison.second.pattern.hears(handle.to, process, handle.round)
     ? named(`Drop ${messageWords(handle)}`, circle('bead solid', spot, 7))

@@ -1,4 +1,5 @@
 import type { Comparison } from '../../lower-bound/link/comparison.js';
+import type { Arrow } from '../model/diagram.js';
 
 /** One execution, with its differences from the previous one and its interactive handles. */
 export interface Board {
@@ -13,10 +14,15 @@ export interface Board {
   readonly viewer?: number | undefined;
   /** Which messages an algorithm sends. Defaults to all of them. */
   readonly isSent?: (message: MessageHandle) => boolean;
+  /** Set if the faulty processes are Byzantine. Returns undefined for a correct sender. */
+  readonly tampering?: ((message: MessageHandle) => Tampering | undefined) | undefined;
   /** The reader is at the end of this round, and later messages are faint. 0 is the start. */
   readonly round?: number;
   readonly handles?: readonly Handle[];
 }
+
+/** What a Byzantine process sends, and how that differs from the algorithm's own message. */
+export type Tampering = Pick<Arrow, 'label' | 'tampered'>;
 
 /** The processes whose decision violates a rule, and the value that the rule requires. */
 export interface WrongDecisions {
@@ -84,11 +90,11 @@ export interface LineEnd {
   readonly words: string;
 }
 
-export function lineEnd({ comparison, marks, wrong }: Board, p: number): LineEnd {
+export function lineEnd({ comparison, marks, wrong, tampering }: Board, p: number): LineEnd {
   const { first, second, standings } = comparison;
   const { faulty, witness } = standings[p]!;
   if (second.pattern.isFaulty(p))
-    return { sign: '', words: second.crashOf(p) ? 'crashed' : 'faulty' };
+    return { sign: '', words: second.crashOf(p) ? 'crashed' : tampering ? 'Byzantine' : 'faulty' };
   if (wrong?.processes.includes(p)) return { sign: '', words: `must be ${wrong.demanded}` };
   if (marks === 'none') return { sign: '', words: '' };
   if (marks === 'zero') return { sign: '', words: witness ? 'knows only 1' : 'knows the 0' };

@@ -1,6 +1,11 @@
-import { type Handle, handleName } from '../../draw/board/board.js';
+import { type Handle, handleName, type MessageHandle } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { failuresName, isByzantine, withForgeriesDelivered } from '../../lower-bound/failures/adversary.js';
+import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
+import { ByzantineControls } from './byzantine-controls.js';
+import { withOnlyForgeries } from './forgeries.js';
+import { ValenceLine } from './valence-line.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { runCommand } from '../../report/refute/again.js';
@@ -15,12 +20,24 @@ import type { ShownRun } from './questions.js';
 import { RoundTable } from './round-table.js';
 import { AlgorithmRunner } from './runner.js';
 
+const HOW: Readonly<Record<string, string>> = {
+  byzantine:
+    'Pick the Byzantine processes, then click their messages to change them. You can also ' +
+    'choose from the menus in the table, or type any message into the execution.',
+  'clean-crash':
+    'Click a message to crash or revive its sender, or an input to change it. A crash loses ' +
+    'all messages of the round.',
+};
+const USUAL_HOW = 'Click a message to drop or deliver it, or an input to change it.';
+
 /** Shows an algorithm running in one execution, which the reader can step through and edit. */
 export class AlgorithmPage {
   readonly element: HTMLElement;
   readonly #runner: AlgorithmRunner;
   readonly #searcher: AlgorithmRunner;
   readonly #table: RoundTable;
+  readonly #valence: ValenceLine;
+  readonly #byzantine: ByzantineControls | undefined;
   readonly #board = new BoardView((name) => this.#touch(this.#handles.get(name ?? '')));
   readonly #title = h('h1');
   readonly #verdict = h('div', { class: 'outcome', role: 'status' });
@@ -44,9 +61,14 @@ export class AlgorithmPage {
     readonly onMove: (place: RunPlace, isEdit: boolean) => void,
   ) {
     const { model } = subject;
-    this.#runner = new AlgorithmRunner(subject, worker);
-    this.#searcher = new AlgorithmRunner(subject, worker);
-    this.#table = new RoundTable(model, (execution) => this.#edit(execution));
+    const runner = () => new AlgorithmRunner(subject, worker);
+    const edit = (execution: Execution) => this.#edit(execution);
+    this.#runner = runner();
+    this.#searcher = runner();
+    this.#valence = new ValenceLine(runner());
+    if (isByzantine(model))
+      this.#byzantine = new ByzantineControls(runner(), edit, () => this.#drawRound());
+    this.#table = new RoundTable(model, edit, this.#byzantine);
     Object.assign(this.#board.element.style, {
       minWidth: `${10 + model.rounds * Math.max(7, 2 * model.n)}em`,
       height: `${3 + 4 * model.n}em`,
@@ -68,7 +90,8 @@ export class AlgorithmPage {
     const scrolling = (name: string, content: HTMLElement) =>
       h('section', { 'aria-label': name, tabindex: 0 }, content);
     const board = [
-      h('p', { class: 'how' }, 'Click a message to drop or deliver it, or an input to change it.'),
+      h('p', { class: 'how' }, HOW[failuresName(this.subject.model)] ?? USUAL_HOW),
+      this.#byzantine?.element,
       scrolling('The execution', this.#board.element),
       this.#board.legend,
     ];
@@ -89,6 +112,7 @@ export class AlgorithmPage {
       this.#verdict,
       this.subject.model.rounds > 0 ? board : undefined,
       controls,
+      this.#valence.element,
       scrolling('This round', this.#table.element),
       h('label', {}, 'Execution', this.#notation),
       h('p', { class: 'how' }, 'To reproduce this execution, share the URL or run ', this.#command),
@@ -96,7 +120,11 @@ export class AlgorithmPage {
   }
 
   /** Runs the algorithm in the execution at `place`, and shows the result. */
-  open(place: RunPlace): void {
+  open(given: RunPlace): void {
+    const { execution } = given;
+    const place = this.#byzantine
+      ? { ...given, execution: withOnlyForgeries(execution, this.subject.model) }
+      : given;
     this.place = place;
     this.#shown = undefined;
     this.tell('');
@@ -107,8 +135,11 @@ export class AlgorithmPage {
       this.#shown = 'answer' in reply ? reply.answer : this.#failed(reply.error);
       set(this.element, 'aria-busy', undefined);
       this.#drawVerdict(this.#shown);
-      this.#drawRound(this.#shown);
+      this.#byzantine?.show(this.#shown);
+      this.#drawRound();
     });
+    this.#valence.open(place);
+    this.#byzantine?.open(place);
   }
 
   /** Shows a notice next to the buttons, and stops any running search. */
@@ -143,18 +174,25 @@ export class AlgorithmPage {
     );
   }
 
-  #drawRound({ decisions, sent, trace }: ShownRun): void {
+  #drawRound(): void {
+    if (this.#shown === undefined) return;
+    const { decisions, sent, trace } = this.#shown;
+    const byzantine = this.#byzantine;
     const { model } = this.subject;
     const { execution, round } = this.place;
     const handles: readonly Handle[] = [
       ...execution.inputs.map((_, process) => ({ kind: 'input', process }) as const),
-      ...sent.map(({ from: process, ...it }) => ({ kind: 'message', process, ...it }) as const),
+      ...(byzantine?.changeable() ?? sent).map(handleOf),
     ];
     this.#handles = new Map(handles.map((it) => [handleName(it), it]));
-    const isSent = (it: Handle) => this.#handles.has(handleName(it));
-    const comparison = compare(model, execution, execution);
+    const tampering = byzantine && ((it: MessageHandle) => byzantine.tamperingAt(slotOf(it)));
+    const names = new Set(sent.map((it) => handleName(handleOf(it))));
+    const isSent = (it: MessageHandle) =>
+      names.has(handleName(it)) || tampering?.(it)?.tampered !== undefined;
+    const delivered = withForgeriesDelivered(execution);
+    const comparison = compare(model, delivered, delivered);
     if (model.rounds > 0)
-      this.#board.show({ comparison, marks: 'none', decisions, handles, isSent, round });
+      this.#board.show({ comparison, marks: 'none', decisions, handles, isSent, tampering, round });
     this.#round.textContent = round === 0 ? 'Initial state' : `Round ${round} of ${model.rounds}`;
     this.#table.show(execution, trace[round] ?? { round, steps: [] });
   }
@@ -164,7 +202,8 @@ export class AlgorithmPage {
     const round = Math.max(0, Math.min(rounds, this.place.round + by));
     this.place = { ...this.place, round };
     this.onMove(this.place, false);
-    if (this.#shown) this.#drawRound(this.#shown);
+    this.#drawRound();
+    this.#valence.show(round);
     const frame = this.#board.element.parentElement;
     if (frame) frame.scrollLeft = ((frame.scrollWidth - frame.clientWidth) * round) / rounds;
   }
@@ -172,11 +211,10 @@ export class AlgorithmPage {
   #touch(handle: Handle | undefined): void {
     const [{ execution }, { model }] = [this.place, this.subject];
     if (handle?.kind === 'input') this.#edit(withNextInput(execution, handle.process, model));
-    if (handle?.kind === 'message')
-      this.#edit(
-        withMessageToggled(execution, { ...handle, from: handle.process }, model),
-        handle.round,
-      );
+    if (handle?.kind !== 'message') return;
+    const slot = slotOf(handle);
+    const next = this.#byzantine?.cycled(slot) ?? withMessageToggled(execution, slot, model);
+    this.#edit(next, handle.round);
   }
 
   #edit(wanted: Execution | string, round = this.place.round): void {
@@ -187,7 +225,7 @@ export class AlgorithmPage {
 
   #go(place: RunPlace): void {
     this.open(place);
-    this.onMove(place, true);
+    this.onMove(this.place, true);
   }
 
   #search(question: 'fromHere' | 'anywhere'): void {
@@ -203,4 +241,12 @@ export class AlgorithmPage {
       }
     });
   }
+}
+
+function handleOf({ from, to, round }: MessageSlot): MessageHandle {
+  return { kind: 'message', process: from, to, round };
+}
+
+function slotOf({ process, to, round }: MessageHandle): MessageSlot {
+  return { from: process, to, round };
 }

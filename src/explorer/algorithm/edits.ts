@@ -1,5 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../kernel/model/model.js';
+import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
+import { withCleanCrashes } from '../../lower-bound/failures/clean-crash.js';
 import {
   crashRound,
   delivering,
@@ -30,8 +32,20 @@ export function withCrash(
   };
 }
 
-/** Delivers a lost message or drops a delivered one, avoiding a new faulty process if possible. */
+/** Removes a crash. With clean crashes, the others must then treat this process like the rest. */
+export function withRevived(run: Execution, process: number, model: Model): Execution {
+  return withCrash(isCleanCrash(model) ? withCleanCrashes(run) : run, process);
+}
+
+/**
+ * Delivers a lost message or drops a delivered one, avoiding a new faulty process if possible. With
+ * clean crashes, the sender's other messages in that round share its fate.
+ */
 export function withMessageToggled(run: Execution, slot: MessageSlot, model: Model): Execution {
+  if (isCleanCrash(model)) {
+    const revived = withRevived(run, slot.from, model);
+    return lossAt(run, slot) ? revived : withCrash(revived, slot.from, slot.round);
+  }
   if (lossAt(run, slot)) return withoutIdleFailures(delivering(run, slot), slot);
   const { from, to, round } = slot;
   const { lossOf } = failuresOf(model);

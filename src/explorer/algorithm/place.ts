@@ -3,7 +3,9 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
-import { formatExecution, parseExecution } from '../../lower-bound/chain/notation.js';
+import { formatExecution, parseByzantineExecution, parseExecution } from '../../lower-bound/chain/notation.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { uncleanCrash } from '../../lower-bound/failures/clean-crash.js';
 import type { Demands } from '../../refute/simulator/problem.js';
 
 /** The largest model whose board is still readable and clickable. */
@@ -34,7 +36,9 @@ export interface RunPlace {
 
 /** The URL fragment for a position, such as `#run=0111+p0@1:p1&round=2`. */
 export function hashOf({ execution, round, coin }: RunPlace): string {
-  const run = formatExecution(execution).replaceAll(' ', '+');
+  const run = formatExecution(execution).replace(/[^\w@:,!?/*=-]+/g, (it) =>
+    new URLSearchParams({ '': it }).toString().slice(1),
+  );
   return `#run=${run}&round=${round}${coin === undefined ? '' : `&coin=${coin}`}`;
 }
 
@@ -52,13 +56,14 @@ export function placeAt(hash: string, model: Model): RunPlace | string {
 }
 
 export function readRun(text: string, model: Model): Execution | string {
-  const read = parseExecution(text.trim());
+  const read = (isByzantine(model) ? parseByzantineExecution : parseExecution)(text.trim());
   if (read.kind === 'parsed') return inModel(read.execution, model);
-  return `syntax error at column ${read.fault.column}; write an execution such as "0111 p0@1:p1"`;
+  const example = isByzantine(model) ? '0111 p0*1:p1=0,p2=nothing' : '0111 p0@1:p1';
+  return `syntax error at column ${read.fault.column}; write an execution such as "${example}"`;
 }
 
 /** Returns the execution if the model allows it, or else the reason why not. */
 export function inModel(execution: Execution, model: Model): Execution | string {
-  const fault = new PackedExecution(model).load(execution);
+  const fault = new PackedExecution(model).load(execution) ?? uncleanCrash(model, execution);
   return fault ? explainExecutionFault(fault, model).message : execution;
 }

@@ -1,3 +1,7 @@
+import type { Value } from '../../kernel/model/execution.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { findingValences } from '../../refute/valence/valence.js';
+import { honestMessages, knownMessages, type MessageTable } from './messages.js';
 import type { Model } from '../../kernel/model/model.js';
 import { crashRound, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
@@ -34,7 +38,20 @@ export interface ShownRun {
   readonly trace: readonly TracedRound[];
   /** The messages that are sent to a running process. */
   readonly sent: readonly MessageSlot[];
+  /** With Byzantine failures: the message to each receiver if it is not forged. */
+  readonly honest?: MessageTable<readonly (string | undefined)[]>;
 }
+
+/** The valences that the page shows for an execution. */
+export interface ShownValences {
+  /** The values that can still be decided after each round, starting with round 0. */
+  readonly along: readonly (readonly Value[])[];
+  /** The last round after which any execution is bivalent, or −1 if none ever is. */
+  readonly longest: number;
+}
+
+/** Valences are recomputed after every edit, so this is lower than the command's limit. */
+const MOST_CONFIGURATIONS = 50_000;
 
 /** A search's result message, and the position to jump to. */
 export interface SearchReply {
@@ -43,7 +60,7 @@ export interface SearchReply {
 }
 
 /** The requests that the page can send to its worker. Each takes a guarded algorithm. */
-export const QUESTIONS = { run, fromHere, anywhere };
+export const QUESTIONS = { run, messages, valences, fromHere, anywhere };
 
 function* run(
   algorithm: Algorithm,
@@ -52,7 +69,8 @@ function* run(
 ): Work<ShownRun> {
   const { execution } = place;
   const coin = coinOf(algorithm, place);
-  const rounds = trace(simulatorOf(algorithm, model, coin), execution, describeAtLength);
+  const simulator = simulatorOf(algorithm, model, coin);
+  const rounds = trace(simulator, execution, describeAtLength);
   const sent = rounds
     .flatMap(({ round, steps }) =>
       steps.flatMap(({ process: from, sends }) =>
@@ -60,7 +78,8 @@ function* run(
       ),
     )
     .filter(({ to, round }) => round < crashRound(execution, to));
-  const shown = { name: algorithm.name, coin, trace: rounds, sent };
+  const forgeable = isByzantine(model) && { honest: honestMessages(simulator, execution) };
+  const shown = { name: algorithm.name, coin, trace: rounds, sent, ...forgeable };
   yield 1;
   const result = replay(algorithm, execution, { ...demands, ...model, coin, explain: true });
   if (result.kind === 'faulty') {
@@ -82,6 +101,37 @@ function* run(
       : [...broken, ...causes],
     decisions: outcome.decisions.map((it) => String(it?.value ?? '–')),
   };
+}
+
+function* messages(
+  algorithm: Algorithm,
+  { model }: AlgorithmSubject,
+  place: RunPlace,
+): Work<MessageTable<readonly string[]>> {
+  yield 0;
+  return knownMessages(simulatorOf(algorithm, model, coinOf(algorithm, place)));
+}
+
+/** Returns the reason if there are no valences. */
+function* valences(
+  algorithm: Algorithm,
+  { model }: AlgorithmSubject,
+  { execution, coin }: RunPlace,
+): Work<ShownValences | string> {
+  const request = { ...model, execution, coin, limit: MOST_CONFIGURATIONS };
+  const result = yield* findingValences(algorithm, request);
+  switch (result.kind) {
+    case 'valences':
+      return { along: result.along!.map((it) => it.valence), longest: result.adversary.length - 1 };
+    case 'no-valences':
+      return result.because === 'limit'
+        ? `the model has more than ${grouped(MOST_CONFIGURATIONS)} configurations`
+        : 'Byzantine failures are not supported';
+    case 'faulty':
+      return diagnose(result.fault).message;
+    default:
+      throw new RangeError('not an execution of the model');
+  }
 }
 
 function* fromHere(

@@ -5,21 +5,27 @@ import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { TracedRound } from '../../refute/simulator/trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
 import { textButton } from '../browser/controls.js';
-import { each, fill, h, headRow } from '../browser/dom.js';
-import { withCrash, withMessageToggled, withNextInput } from './edits.js';
+import { type Child, each, fill, h, headRow } from '../browser/dom.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import type { ByzantineControls } from './byzantine-controls.js';
+import { withCrash, withMessageToggled, withNextInput, withRevived } from './edits.js';
 
-const HEADS = ['Process', 'Sends', 'Receives', 'New state', 'Decides', 'Reaches', 'Change'];
+const HEADS = ['Process', 'Sends', 'Receives', 'New state', 'Decides'];
 
 /** Shows what each process does in one round. Expanded values stay expanded in the next round. */
 export class RoundTable {
   readonly #body = h('tbody');
   readonly #opened = new Set<string>();
-  readonly element = h('table', {}, h('thead', {}, headRow(HEADS)), this.#body);
+  readonly element: HTMLElement;
 
   constructor(
     readonly model: Model,
     readonly onEdit: (execution: Execution) => void,
-  ) {}
+    readonly byzantine?: ByzantineControls,
+  ) {
+    const heads = [...HEADS, ...(byzantine ? [] : ['Reaches']), 'Change'];
+    this.element = h('table', {}, h('thead', {}, headRow(heads)), this.#body);
+  }
 
   show(run: Execution, { round, steps }: TracedRound): void {
     const focused = document.activeElement?.id;
@@ -41,7 +47,8 @@ export class RoundTable {
         [decides ?? ''],
       ].map((texts, column) => texts.map((text, i) => this.#value(text, `${p} ${column} ${i}`)));
       const deliveries = receivers.map((to) => this.#delivery(run, { from: p, to, round }));
-      const all = each('td', [...cells, deliveries, this.#change(run, p, round)]);
+      const controls = [...(this.byzantine ? [] : [deliveries]), this.#change(run, p, round)];
+      const all = each('td', [...cells, ...controls]);
       return h('tr', {}, h('th', { scope: 'row' }, `p${p}`), all);
     });
     fill(this.#body, rows);
@@ -71,14 +78,17 @@ export class RoundTable {
     });
   }
 
-  #change(run: Execution, p: number, round: number): HTMLElement | undefined {
+  #change(run: Execution, p: number, round: number): Child {
     const offer = (words: string, next: Execution) =>
       textButton(words, () => this.onEdit(next), { id: `change-${p}` });
     const other = withNextInput(run, p, this.model);
     if (round === 0) return offer(`Give p${p} input ${other.inputs[p]}`, other);
+    const { byzantine } = this;
+    if (byzantine)
+      return faultyIn(run).has(p) ? byzantine.slotsOf(p, round).map((it) => byzantine.menu(it)) : [];
     if (failuresOf(this.model).mostFailing(this.model) === 0) return undefined;
     return crashRound(run, p) <= round
-      ? offer(`Revive p${p}`, withCrash(run, p))
-      : offer(`Crash p${p}`, withCrash(run, p, round));
+      ? offer(`Revive p${p}`, withRevived(run, p, this.model))
+      : offer(`Crash p${p}`, withCrash(withRevived(run, p, this.model), p, round));
   }
 }

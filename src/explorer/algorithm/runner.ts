@@ -1,7 +1,11 @@
+import type { Work } from '../../work.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
-import type { QUESTIONS, SearchReply, ShownRun } from './questions.js';
+import type { QUESTIONS } from './questions.js';
 
 type Question = keyof typeof QUESTIONS;
+type AnswerTo<Q extends Question> = ReturnType<(typeof QUESTIONS)[Q]> extends Work<infer A> ? A : never;
+
+const SEARCHES: readonly Question[] = ['fromHere', 'anywhere'];
 
 export interface RunnerRequest {
   readonly question: Question;
@@ -9,7 +13,7 @@ export interface RunnerRequest {
   readonly place: RunPlace;
 }
 
-export type RunnerReply<Answer = ShownRun | SearchReply> =
+export type RunnerReply<Answer = AnswerTo<Question>> =
   | { readonly answer: Answer }
   | { readonly error: string }
   | { readonly steps: number };
@@ -34,11 +38,11 @@ export class AlgorithmRunner {
     this.#address = URL.createObjectURL(new Blob(parts, { type: 'text/javascript' }));
   }
 
-  /** A run has a time limit; a search goes on until it is stopped. */
+  /** A search goes on until it is stopped. Every other request has a time limit. */
   ask<Q extends Question>(
     question: Q,
     place: RunPlace,
-    hear: (reply: RunnerReply<Q extends 'run' ? ShownRun : SearchReply>) => void,
+    hear: (reply: RunnerReply<AnswerTo<Q>>) => void,
   ): void {
     this.stop();
     const { subject } = this;
@@ -52,7 +56,7 @@ export class AlgorithmRunner {
     worker.onerror = ({ message }) => end({ error: message });
     worker.postMessage({ question, subject, place } satisfies RunnerRequest);
     const error = `it did not finish within ${subject.timeout} s`;
-    if (question === 'run')
+    if (!SEARCHES.includes(question))
       this.#timer = window.setTimeout(end, Math.min(1000 * subject.timeout, 2 ** 31 - 1), {
         error,
       });

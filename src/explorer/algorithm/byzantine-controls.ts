@@ -1,0 +1,138 @@
+import type { Tampering } from '../../draw/board/board.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import { NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
+import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { textButton } from '../browser/controls.js';
+import { h, set } from '../browser/dom.js';
+import {
+  choiceAt,
+  choicesFor,
+  type ForgeryChoice,
+  nextChoice,
+  withByzantineToggled,
+  withChoice,
+} from './forgeries.js';
+import type { MessageTable } from './messages.js';
+import type { RunPlace } from './place.js';
+import type { ShownRun } from './questions.js';
+import type { AlgorithmRunner } from './runner.js';
+
+/** The maximum number of characters of a message on the board, and in a menu. */
+const LONGEST = { label: 9, option: 80 };
+
+/** Lets the reader pick the Byzantine processes and choose their messages. */
+export class ByzantineControls {
+  readonly element: HTMLElement;
+  readonly #buttons: readonly HTMLElement[];
+  #run: Execution = { inputs: [], crashes: [] };
+  #honest: ShownRun['honest'];
+  #known: MessageTable<readonly string[]> = [];
+  /** The coin for which the known messages were requested, or null before the first request. */
+  #coin: number | undefined | null = null;
+
+  /** `onKnown` is called when there are more messages to choose from. */
+  constructor(
+    readonly runner: AlgorithmRunner,
+    readonly onEdit: (execution: Execution) => void,
+    readonly onKnown: () => void,
+  ) {
+    const { model } = runner.subject;
+    this.#buttons = Array.from({ length: model.n }, (_, p) =>
+      textButton(`p${p}`, () => onEdit(withByzantineToggled(this.#run, p, model)), {
+        'aria-label': `p${p} is Byzantine`,
+      }),
+    );
+    this.element = h('div', { class: 'controls byzantine' }, 'Byzantine:', this.#buttons);
+  }
+
+  open(place: RunPlace): void {
+    this.#run = place.execution;
+    const byzantine = faultyIn(this.#run);
+    for (const [p, it] of this.#buttons.entries())
+      set(it, 'aria-pressed', String(byzantine.has(p)));
+    if (this.#coin === place.coin) return;
+    this.#coin = place.coin;
+    this.runner.ask('messages', place, (reply) => {
+      if (!('answer' in reply)) return;
+      this.#known = reply.answer;
+      this.onKnown();
+    });
+  }
+
+  show({ honest }: ShownRun): void {
+    this.#honest = honest;
+  }
+
+  /** The messages that a click can change. A correct sender turns Byzantine, if f allows that. */
+  changeable(): readonly MessageSlot[] {
+    const { n, f, rounds } = this.runner.subject.model;
+    const byzantine = faultyIn(this.#run);
+    const senders = byzantine.size < f ? [...Array(n).keys()] : [...byzantine];
+    return Array.from({ length: rounds }, (_, i) =>
+      senders.flatMap((from) => this.slotsOf(from, i + 1)),
+    )
+      .flat()
+      .filter((it) => byzantine.has(it.from) || this.#honestAt(it) !== undefined);
+  }
+
+  /** A process's messages in one round for which there is a choice. */
+  slotsOf(from: number, round: number): readonly MessageSlot[] {
+    return [...this.#run.inputs.keys()]
+      .map((to) => ({ from, to, round }))
+      .filter((it) => it.to !== from && this.#choicesAt(it).length > 1);
+  }
+
+  /** How a message looks on the board, or undefined if its sender is correct. */
+  tamperingAt(slot: MessageSlot): Tampering | undefined {
+    if (!faultyIn(this.#run).has(slot.from)) return undefined;
+    const [choice, honest] = [choiceAt(this.#run, slot), this.#honestAt(slot)];
+    const text = choice === NO_MESSAGE ? undefined : (choice ?? honest);
+    const label = text && shortened(text, LONGEST.label);
+    if (text === honest) return { label };
+    return { label, tampered: text === undefined ? 'withheld' : 'forged' };
+  }
+
+  /** The execution after a click on a message. */
+  cycled(slot: MessageSlot): Execution {
+    const current = choiceAt(this.#run, slot);
+    return this.#with(slot, nextChoice(current, this.#honestAt(slot), this.#knownAt(slot)));
+  }
+
+  /** A menu with every choice for a message. */
+  menu(slot: MessageSlot): HTMLElement {
+    const { from, to } = slot;
+    const [current, choices] = [choiceAt(this.#run, slot), this.#choicesAt(slot)];
+    const options = choices.map((it) => {
+      const words = it ?? `honest: ${this.#honestAt(slot) ?? NO_MESSAGE}`;
+      return h('option', { selected: it === current }, shortened(words, LONGEST.option));
+    });
+    const onchange = () => this.onEdit(this.#with(slot, choices[list.selectedIndex]));
+    const name = { id: `reach-${from}-${to}`, 'aria-label': `p${from}’s message to p${to}` };
+    const list: HTMLSelectElement = h('select', { ...name, onchange }, options);
+    return h('label', {}, `to p${to}`, list);
+  }
+
+  /** Includes a message that the reader has typed. */
+  #choicesAt(slot: MessageSlot): readonly ForgeryChoice[] {
+    const usual = choicesFor(this.#honestAt(slot), this.#knownAt(slot));
+    return [...new Set([...usual, choiceAt(this.#run, slot)])];
+  }
+
+  #with(slot: MessageSlot, choice: ForgeryChoice): Execution {
+    return withChoice(this.#run, slot, choice, this.runner.subject.model);
+  }
+
+  #honestAt({ from, to, round }: MessageSlot): string | undefined {
+    return this.#honest?.[round]?.[from]?.[to];
+  }
+
+  #knownAt({ from, round }: MessageSlot): readonly string[] {
+    return this.#known[round]?.[from] ?? [];
+  }
+}
+
+function shortened(text: string, most: number): string {
+  const characters = [...text];
+  return characters.length > most ? `${characters.slice(0, most - 1).join('')}…` : text;
+}

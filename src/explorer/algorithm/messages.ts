@@ -1,0 +1,64 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { copyMessage } from '../../refute/algorithm/message.js';
+import { writeMessage } from '../../refute/algorithm/message-text.js';
+import { declaredMessages } from '../../refute/byzantine/declared-messages.js';
+import { randomAttacks } from '../../refute/byzantine/random-attacks.js';
+import type { Simulator } from '../../refute/simulator/simulator.js';
+import { runWatched } from '../../refute/simulator/watched.js';
+
+/* The messages that the page offers for a Byzantine process, as they are written in an execution. */
+
+/** Indexed by round and then by sender. */
+export type MessageTable<T> = readonly (readonly T[])[];
+
+/** The number of executions that are sampled, and the maximum number of messages in a menu. */
+const [SAMPLES, MOST_OFFERED] = [200, 40];
+
+/** What the algorithm would send to each receiver in an execution, before anything is forged. */
+export function honestMessages(
+  simulator: Simulator,
+  execution: Execution,
+): MessageTable<readonly (string | undefined)[]> {
+  const { algorithm, recorder } = simulator;
+  const texts = tableOf(simulator, (): (string | undefined)[] => []);
+  const send: typeof algorithm.send = (state, round, to) => {
+    const message = algorithm.send(state, round, to);
+    if (message !== undefined)
+      texts[round]![recorder.process]![to] = writeMessage(algorithm, copyMessage(message));
+    return message;
+  };
+  simulator.of({ ...algorithm, send }).run(execution);
+  return texts;
+}
+
+/**
+ * The messages that each process declares for a round, or sends in it in some random executions.
+ * Sampling stops if the algorithm misbehaves, which runs and searches report.
+ */
+export function knownMessages(simulator: Simulator): MessageTable<readonly string[]> {
+  const found = tableOf(simulator, () => new Set<string>());
+  const note = (from: number, round: number, message: unknown): void => {
+    const texts = found[round]![from]!;
+    if (message !== undefined && texts.size < MOST_OFFERED)
+      texts.add(writeMessage(simulator.algorithm, copyMessage(message)));
+  };
+  try {
+    for (let round = 1; round < found.length; round++)
+      for (const from of found[round]!.keys())
+        for (const message of declaredMessages(simulator, from, round)) note(from, round, message);
+    const attacks = randomAttacks(simulator, 1);
+    for (let i = 0; i < SAMPLES; i++)
+      runWatched(simulator, attacks.next().value, {
+        sent: (from, round, _, message) => note(from, round, message),
+      });
+  } catch (error) {
+    if (!(error instanceof NoAnswer)) throw error;
+  }
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  return found.map((senders) => senders.map((texts) => [...texts].sort(compare)));
+}
+
+function tableOf<T>({ model }: Simulator, cell: () => T): MessageTable<T> {
+  return Array.from({ length: model.rounds + 1 }, () => Array.from({ length: model.n }, cell));
+}
