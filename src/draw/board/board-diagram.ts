@@ -63,7 +63,10 @@ export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntr
     changed: board.marks === 'zero' ? 'carries the 0' : 'differs from before',
   });
   if (handles?.some(({ kind }) => kind === 'message'))
-    signs.unshift({ items: [dot(MIDDLE, 6)], words: `tap to ${tampering ? 'change' : 'drop or restore'}` });
+    signs.unshift({
+      items: [dot(MIDDLE, 6)],
+      words: `tap to ${tampering ? 'change' : 'drop or restore'}`,
+    });
   if (wrong) signs.push({ items: equality(MIDDLE, '≠', 5), words: `must be ${wrong.demanded}` });
   if (decisions.includes('?'))
     signs.push({ items: [text(MIDDLE, 'middle', '?', 16, 'bold')], words: 'unknown' });

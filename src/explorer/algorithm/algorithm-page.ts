@@ -1,11 +1,12 @@
 import { type Handle, handleName, type MessageHandle } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { failuresName, isByzantine, withForgeriesDelivered } from '../../lower-bound/failures/adversary.js';
+import {
+  failuresName,
+  isByzantine,
+  withForgeriesDelivered,
+} from '../../lower-bound/failures/adversary.js';
 import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
-import { ByzantineControls } from './byzantine-controls.js';
-import { withOnlyForgeries } from './forgeries.js';
-import { ValenceLine } from './valence-line.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { runCommand } from '../../report/refute/again.js';
@@ -14,11 +15,14 @@ import { BoardView } from '../browser/board-view.js';
 import { button, textButton } from '../browser/controls.js';
 import { each, fill, h, set } from '../browser/dom.js';
 import { arrowKeys, listenTo } from '../browser/keys.js';
+import { ByzantineControls } from './byzantine-controls.js';
 import { withMessageToggled, withNextInput } from './edits.js';
+import { withOnlyForgeries } from './forgeries.js';
 import { type AlgorithmSubject, inModel, type RunPlace, readRun } from './place.js';
 import type { ShownRun } from './questions.js';
 import { RoundTable } from './round-table.js';
 import { AlgorithmRunner } from './runner.js';
+import { ValenceLine } from './valence-line.js';
 
 const HOW: Readonly<Record<string, string>> = {
   byzantine:

@@ -3,7 +3,11 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
-import { formatExecution, parseByzantineExecution, parseExecution } from '../../lower-bound/chain/notation.js';
+import {
+  formatExecution,
+  parseByzantineExecution,
+  parseExecution,
+} from '../../lower-bound/chain/notation.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { uncleanCrash } from '../../lower-bound/failures/clean-crash.js';
 import type { Demands } from '../../refute/simulator/problem.js';

@@ -1,8 +1,6 @@
 import type { Value } from '../../kernel/model/execution.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import { findingValences } from '../../refute/valence/valence.js';
-import { honestMessages, knownMessages, type MessageTable } from './messages.js';
 import type { Model } from '../../kernel/model/model.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { crashRound, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';
@@ -15,6 +13,7 @@ import { replay } from '../../refute/replay.js';
 import { problemFor } from '../../refute/simulator/problem.js';
 import { Simulator } from '../../refute/simulator/simulator.js';
 import { type TracedRound, trace } from '../../refute/simulator/trace.js';
+import { findingValences } from '../../refute/valence/valence.js';
 import {
   coinWords,
   lookedWords,
@@ -24,6 +23,7 @@ import {
 import { sideEffectWords } from '../../report/refute/side-effects.js';
 import { grouped } from '../../text/count.js';
 import type { Work } from '../../work.js';
+import { honestMessages, knownMessages, type MessageTable } from './messages.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
 
 /** What an algorithm does in an execution, as the page shows it. */

@@ -2,11 +2,11 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { crashRound, lossAt, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { TracedRound } from '../../refute/simulator/trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
 import { textButton } from '../browser/controls.js';
 import { type Child, each, fill, h, headRow } from '../browser/dom.js';
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { ByzantineControls } from './byzantine-controls.js';
 import { withCrash, withMessageToggled, withNextInput, withRevived } from './edits.js';
 
@@ -85,7 +85,9 @@ export class RoundTable {
     if (round === 0) return offer(`Give p${p} input ${other.inputs[p]}`, other);
     const { byzantine } = this;
     if (byzantine)
-      return faultyIn(run).has(p) ? byzantine.slotsOf(p, round).map((it) => byzantine.menu(it)) : [];
+      return faultyIn(run).has(p)
+        ? byzantine.slotsOf(p, round).map((it) => byzantine.menu(it))
+        : [];
     if (failuresOf(this.model).mostFailing(this.model) === 0) return undefined;
     return crashRound(run, p) <= round
       ? offer(`Revive p${p}`, withRevived(run, p, this.model))

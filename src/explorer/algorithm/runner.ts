@@ -3,7 +3,8 @@ import type { AlgorithmSubject, RunPlace } from './place.js';
 import type { QUESTIONS } from './questions.js';
 
 type Question = keyof typeof QUESTIONS;
-type AnswerTo<Q extends Question> = ReturnType<(typeof QUESTIONS)[Q]> extends Work<infer A> ? A : never;
+type AnswerTo<Q extends Question> =
+  ReturnType<(typeof QUESTIONS)[Q]> extends Work<infer A> ? A : never;
 
 const SEARCHES: readonly Question[] = ['fromHere', 'anywhere'];
 

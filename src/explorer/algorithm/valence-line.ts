@@ -38,8 +38,10 @@ export class ValenceLine {
     if (this.#valences === undefined) return;
     const { along, longest } = this.#valences;
     const values = along[round]!;
-    const subject = round === 0 ? 'The initial configuration' : `After round ${round}, the configuration`;
-    const name = values.length > 1 ? 'bivalent' : values.map((it) => `${it}-valent`).join() || 'stuck';
+    const subject =
+      round === 0 ? 'The initial configuration' : `After round ${round}, the configuration`;
+    const name =
+      values.length > 1 ? 'bivalent' : values.map((it) => `${it}-valent`).join() || 'stuck';
     const kept = along.findLastIndex((it) => it.length > 1);
     fill(this.element, [
       `${subject} is `,
@@ -64,6 +66,7 @@ function meaning(values: readonly Value[]): string {
 function score(kept: number, longest: number): string {
   if (longest < 0) return 'No initial configuration is bivalent.';
   if (longest === 0) return 'No execution is still bivalent after round 1.';
-  if (kept === longest) return `This execution stays bivalent as long as possible: through round ${kept}.`;
+  if (kept === longest)
+    return `This execution stays bivalent as long as possible: through round ${kept}.`;
   return `Can you keep an execution bivalent through round ${longest}?`;
 }

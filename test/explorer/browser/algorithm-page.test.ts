@@ -38,3 +38,42 @@ test('a reader changes a run of a module, finds a failure, and passes it on', as
     await again.page.getByText('Violates agreement').waitFor();
   }
 });
+
+test('a reader plays a Byzantine process with the mouse, the keyboard and the menus', async () => {
+  const line = 'explore --algorithm phase-king -n 4 -f 1 --failures byzantine --run 0011';
+  const visit = await chromium.visit(await chromium.write(line));
+  const { page } = visit;
+  const shows = (run: string) =>
+    expect.poll(() => page.getByLabel('Execution', { exact: true }).inputValue()).toBe(run);
+  await visit.sees('Byzantine failures are not supported');
+  await visit.click('p0 is Byzantine');
+  await shows('0011 p0*');
+  await visit.click('p1 is Byzantine');
+  await visit.sees('Not possible');
+  await page.keyboard.press('ArrowRight');
+  await page.getByLabel('p0’s message to p2', { exact: true }).selectOption('1');
+  await shows('0011 p0*1:p2=1');
+  await page.getByLabel('message to p2 (now 1)').first().press('Enter');
+  await shows('0011 p0*1:p2=nothing');
+  await page.getByLabel('round-1 message to p2 (now nothing)').locator('.bead').click();
+  await shows('0011 p0*');
+  await visit.click('Search all executions');
+  await visit.sees('Violates');
+  expect(await visit.violations()).toEqual([]);
+  const again = await chromium.visit(page.url());
+  await again.sees('Violates');
+  expect(await again.text('.outcome')).toBe(await visit.text('.outcome'));
+});
+
+test('the valence follows the round and the crashes', async () => {
+  const line = 'explore --algorithm floodset -n 4 -f 2 --run 0111';
+  const visit = await chromium.visit(await chromium.write(line));
+  await visit.sees('The initial configuration is bivalent');
+  await visit.click('Next round');
+  await visit.sees('After round 1, the configuration is 0-valent');
+  await visit.click('Crash p0');
+  await visit.sees('After round 1, the configuration is 1-valent');
+  await visit.click('p0 reaches p1');
+  await visit.sees('stays bivalent as long as possible: through round 1');
+  expect(await visit.violations()).toEqual([]);
+});
