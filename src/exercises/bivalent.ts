@@ -1,8 +1,9 @@
 import { groupBy } from '../collections/groups.js';
 import type { Value } from '../kernel/model/execution.js';
-import type { Random } from '../random.js';
+import { Random } from '../random.js';
 import { allInputs } from '../refute/executions/canonical.js';
 import { type MakeExercise, type Question, sizeFor } from './exercise.js';
+import { saltedSeed } from './salted-seed.js';
 import type { SheetTexts } from './texts/en.js';
 
 /*
@@ -44,7 +45,11 @@ const RULES_BY_DIFFICULTY = [
 ] as const;
 
 /** Describes an algorithm, and asks for the valence of some initial configurations. */
-export const bivalent: MakeExercise = ({ model: { n, f }, random, difficulty, texts }) => {
+export const bivalent: MakeExercise = (source) => {
+  const { difficulty, texts } = source;
+  const { n, f } = source.model;
+  // The first draws from nearby seeds are correlated, and they select the algorithm.
+  const random = new Random(saltedSeed(source.random.below(2 ** 30), 'bivalent'));
   const words = texts.bivalent;
   const name = random.pick<RuleName>(
     sizeFor<readonly RuleName[]>(difficulty, RULES_BY_DIFFICULTY),

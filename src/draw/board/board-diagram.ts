@@ -27,7 +27,6 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
         board.marks === 'step' && witnesses.includes(p) && (viewer ?? p) === p ? 'lit' : 'plain',
       crash: marks.find(({ at }) => at.row === p)?.at,
       sign: lineEnd(board, p).sign || undefined,
-      ...(tampering && { isByzantine: second.pattern.isFaulty(p) }),
     }),
   );
   const beads = new Set(handles.map(handleName));

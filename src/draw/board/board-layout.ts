@@ -30,9 +30,11 @@ export class BoardLayout {
   /** The geometry of the empty diagram. */
   readonly geometry: Geometry;
 
-  constructor(model: Model, width: number, height: number) {
+  /** The names of the `byzantine` processes have a mark, which needs room. */
+  constructor(model: Model, width: number, height: number, byzantine: readonly number[] = []) {
     this.isWide = width > 620;
-    const [diagram, base] = [emptyDiagram(model), { ...LARGE, tail: this.isWide ? 190 : 60 }];
+    const diagram = emptyDiagram(model, byzantine);
+    const base = { ...LARGE, tail: this.isWide ? 190 : 60 };
     const limits = { row: [36, 110], column: [20, width] } as const;
     this.geometry = new Geometry(diagram, stretched(diagram, base, { width, height }, limits));
   }
@@ -77,11 +79,16 @@ export function spotsOf({ process, to, round }: MessageHandle): Record<'from' | 
   return { from: { row: process, column, side: 'start' }, to: { row: to, column, side: 'end' } };
 }
 
-function emptyDiagram({ n, rounds }: Model): Diagram {
+function emptyDiagram({ n, rounds }: Model, byzantine: readonly number[]): Diagram {
   const row = { value: '', changed: false, lit: undefined, crash: undefined };
   return {
     columns: Array.from({ length: rounds }, (_, k) => ({ kind: 'round', round: k + 1 })),
-    rows: Array.from({ length: n }, (_, process) => ({ ...row, process, emphasis: 'plain' })),
+    rows: Array.from({ length: n }, (_, process) => ({
+      ...row,
+      process,
+      emphasis: 'plain',
+      isByzantine: byzantine.includes(process),
+    })),
     arrows: [],
     marks: [],
     labels: true,

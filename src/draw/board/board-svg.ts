@@ -6,7 +6,15 @@ import { layOutPanel } from '../layout/layout.js';
 import { legendBlock } from '../layout/legend.js';
 import { disc, equality } from '../layout/signs.js';
 import { elements } from '../render/svg.js';
-import { type Board, boardWords, type Handle, handleName, lineEnd, messageWords } from './board.js';
+import {
+  type Board,
+  boardWords,
+  byzantineOn,
+  type Handle,
+  handleName,
+  lineEnd,
+  messageWords,
+} from './board.js';
 import { boardDiagram, boardLegend } from './board-diagram.js';
 import { BoardLayout } from './board-layout.js';
 import { tag } from './strip-svg.js';
@@ -72,6 +80,8 @@ function decision(board: Board, layout: BoardLayout, p: number): readonly Item[]
   const { comparison, decisions, wrong } = board;
   const at = (shift: number) => layout.after(p, shift);
   const { words } = lineEnd(board, p);
+  if (byzantineOn(board).includes(p))
+    return [layout.isWide ? note(at(46), words) : note(at(38), 'faulty')];
   if (comparison.second.pattern.isFaulty(p)) return [note(at(38), words)];
   const value = (shift: number, it: string, pill: number) =>
     disc(at(shift), it, { pill, small: 15 });

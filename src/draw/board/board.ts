@@ -84,6 +84,10 @@ export function boardMessages({
     .filter(isSent);
 }
 
+export function byzantineOn({ comparison: { processes, second }, tampering }: Board): number[] {
+  return tampering ? processes.filter((p) => second.pattern.isFaulty(p)) : [];
+}
+
 /** The label at the end of a process's line. */
 export interface LineEnd {
   readonly sign: '' | '=' | '≠';

@@ -1,4 +1,4 @@
-import { type Board, handleName } from '../../draw/board/board.js';
+import { type Board, byzantineOn, handleName } from '../../draw/board/board.js';
 import { boardDiagram, boardLegend } from '../../draw/board/board-diagram.js';
 import { BoardLayout } from '../../draw/board/board-layout.js';
 import { boardFigure, boardSvg } from '../../draw/board/board-svg.js';
@@ -35,7 +35,7 @@ export class BoardView {
   show(board: Board, motion?: 'pulse' | 'spread' | 'shake'): void {
     this.#board = board;
     // Fill the legend first, because the board gets the remaining space.
-    const diagram = boardDiagram(board, new BoardLayout(board.comparison.model, 0, 0));
+    const diagram = boardDiagram(board, layoutOf(board, 0, 0));
     fill(this.legend, boardLegend(board, diagram).map(legendItem));
     set(this.element, 'data-motion', motion);
     this.#draw();
@@ -50,7 +50,7 @@ export class BoardView {
     const { element } = this;
     if (this.#board === undefined || element.clientWidth === 0) return;
     const focused = nameOf(document.activeElement);
-    this.#layout = new BoardLayout(this.#board.comparison.model, ...roomIn(element));
+    this.#layout = layoutOf(this.#board, ...roomIn(element));
     element.innerHTML = boardSvg(this.#board, this.#layout);
     if (element.matches('[data-motion=spread]')) this.#delay(this.#layout);
     const buttons = this.#buttons();
@@ -82,6 +82,10 @@ export class BoardView {
     for (const it of this.#buttons()) set(it, 'data-near', nameOf(it) === name);
     set(this.element, 'data-near', name !== undefined);
   }
+}
+
+function layoutOf(board: Board, width: number, height: number): BoardLayout {
+  return new BoardLayout(board.comparison.model, width, height, byzantineOn(board));
 }
 
 function nameOf(target: EventTarget | null): string | undefined {
