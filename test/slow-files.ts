@@ -21,7 +21,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
   'test/commands/{again,merge,refute,refute-schemas,scenarios}.test.ts',
   'test/commands/shard/result-file.test.ts',
-  'test/isolation/{isolate,misbehaving}.test.ts',
+  'test/isolation/{byzantine,isolate,misbehaving}.test.ts',
   'test/isolation/exec/{languages,mistakes}.test.ts',
   'test/testing/other-languages.test.ts',
   // These try every command or every format with many inputs.
@@ -33,6 +33,7 @@ export const SLOW_FILES: readonly string[] = [
   // These compare long searches with slow oracles, or measure memory.
   'test/lower-bound/chain/format/{fuzz,memory,ndjson}.test.ts',
   'test/refute/module-state/generated.test.ts',
+  'test/refute/byzantine/search.test.ts',
   'test/refute/**/{histories,merging,rare-states}.test.ts',
   'test/refute/**/{bundled,check,coin,literature,message-loss,table-runner}.test.ts',
   'test/lower-bound/similarity-graph/{exports,failures,pseudospheres,survey,table}.test.ts',

@@ -24,7 +24,14 @@ export type {
 } from '../lower-bound/failures/adversary.js';
 export type { AlgorithmExecutionFault, UncleanCrash } from '../lower-bound/failures/clean-crash.js';
 export type { MessageSlot } from '../lower-bound/failures/delivery.js';
-export type { Algorithm, Predicate, Received, Summary } from './algorithm/algorithm.js';
+export type {
+  Algorithm,
+  AnyAlgorithm,
+  Predicate,
+  ProblemParameters,
+  Received,
+  Summary,
+} from './algorithm/algorithm.js';
 export {
   type AlgorithmCheck,
   always,
@@ -55,8 +62,8 @@ export type {
 } from './algorithm/property.js';
 export type { Recorder } from './algorithm/recorder.js';
 export type { SideEffects } from './algorithm/side-effects.js';
-export type { HexagonRun, HexagonWindow } from './byzantine/hexagon.js';
 export { bundled } from './bundled/bundled.js';
+export type { HexagonRun, HexagonWindow } from './byzantine/hexagon.js';
 export type { Shrunk } from './counterexample/shrink.js';
 export type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 export { diagnose } from './diagnose.js';

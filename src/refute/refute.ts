@@ -2,10 +2,10 @@ import type { Model } from '../kernel/model/model.js';
 import { textbook } from '../lower-bound/chain/textbook.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { runToEnd, type Work } from '../work.js';
-import type { Algorithm, Reachability } from './algorithm/algorithm.js';
+import type { Algorithm, AnyAlgorithm, Reachability } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, NoAnswer, outcomeOf, type Unjudged } from './algorithm/fault.js';
-import { guarded } from './algorithm/guarded.js';
+import { adapted } from './algorithm/guarded.js';
 import { modelOf, type Setting } from './algorithm/judged-model.js';
 import { CONSENSUS, type Counterexample, type Problem } from './algorithm/property.js';
 import type { Recorder } from './algorithm/recorder.js';
@@ -92,7 +92,7 @@ export interface Request extends Setting, Demands {
  * Searches for an execution with `n` processes and up to `f` failures in which `algorithm` violates
  * consensus, or the properties in the request.
  */
-export function refute(algorithm: Algorithm, request: Request, recorder?: Recorder): Refutation {
+export function refute(algorithm: AnyAlgorithm, request: Request, recorder?: Recorder): Refutation {
   return runToEnd(refuting(algorithm, request, recorder));
 }
 
@@ -102,7 +102,7 @@ export function* refuting(
   request: Request,
   recorder?: Recorder,
 ): Work<Refutation> {
-  const its = guarded(algorithm);
+  const its = adapted(algorithm, request);
   const model = modelOf(its, request);
   if ('kind' in model) return model;
   const found = yield* withModuleState(new Simulator(its, model, recorder), request, (simulator) =>
@@ -223,9 +223,9 @@ function isMethodFirst({ simulator: { algorithm, model }, request }: Inquiry): b
   return method?.samples !== undefined || isSmall(model);
 }
 
-/** Whether a thousand executions take about a second. */
+/** Whether a few hundred executions take no longer than starting the program. */
 function isSmall({ n, rounds }: Model): boolean {
-  return n * n * rounds <= 5000;
+  return n * n * rounds <= 1500;
 }
 
 function* refuteByMethod(inquiry: Inquiry): Work<Searched> {
@@ -331,7 +331,9 @@ function judgedIn(inquiry: Inquiry, counterexample?: Counterexample) {
   const { simulator, problem } = inquiry;
   const some = counterexample ? [counterexample.execution] : sampledExecutions(simulator, 1);
   const uncounted = uncountedAnswer(simulator, problem, some);
-  return { ...subjectOf(inquiry), uncounted, ...reportedEffects(simulator.effects) };
+  const { model, algorithm } = simulator;
+  const own = isByzantine(model) && algorithm.byzantineMessages && { addsMessages: true };
+  return { ...subjectOf(inquiry), uncounted, ...own, ...reportedEffects(simulator.effects) };
 }
 
 function refutedIn(inquiry: Inquiry, found: WhereFound, counterexample: Counterexample): Refuted {

@@ -1,5 +1,5 @@
 import { endOfMessage, NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
-import type { Received } from '../../refute/algorithm/algorithm.js';
+import type { ProblemParameters, Received } from '../../refute/algorithm/algorithm.js';
 import { readData } from '../../refute/algorithm/message-text.js';
 import { quote } from '../../text/json.js';
 
@@ -26,10 +26,13 @@ export interface PlayedProcess {
   readonly n: number;
   readonly f: number;
   readonly input: number;
+  /** Set if the program asked for it in its greeting. */
+  readonly problem?: ProblemParameters | undefined;
 }
 
-export function resetCommand({ p, n, f, input }: PlayedProcess): string {
-  return `reset ${p} ${n} ${f} ${input}\n`;
+export function resetCommand({ p, n, f, input, problem }: PlayedProcess): string {
+  const before = problem ? `problem ${problem.agreement} ${problem.values}\n` : '';
+  return `${before}reset ${p} ${n} ${f} ${input}\n`;
 }
 
 export function roundCommand(round: number, inbox: readonly Received<string>[]): string {
@@ -51,10 +54,15 @@ export const LINE_TEXT = {
   },
 };
 
+/** A word that a program can list after the protocol version. */
+export type GreetingOption = 'early' | 'problem' | 'byzantine';
+
 /** @throws ProtocolError */
-export function parseGreeting(line: string): { readonly early: boolean } {
-  const [, version, early] = /^\s*sameview\s+(\d+)(\s+early)?\s*$/.exec(line) ?? [];
-  if (Number(version) === PROTOCOL_VERSION) return { early: early !== undefined };
+export function parseGreeting(line: string): readonly GreetingOption[] {
+  const [, version, options = ''] =
+    /^\s*sameview\s+(\d+)((?:\s+(?:early|problem|byzantine))*)\s*$/.exec(line) ?? [];
+  if (Number(version) === PROTOCOL_VERSION)
+    return (options.match(/\w+/g) ?? []) as GreetingOption[];
   const hint = `print "sameview ${PROTOCOL_VERSION}" first, and other output to standard error`;
   throw new ProtocolError(
     version === undefined
@@ -78,7 +86,7 @@ export class ProgramTurn {
 
   constructor(
     readonly n: number,
-    readonly isReset = true,
+    readonly allowsByzantine = true,
   ) {}
 
   /** A message to one process takes precedence over a message to all. */
@@ -106,12 +114,15 @@ export class ProgramTurn {
   }
 
   #addByzantine(round: string, message: string): void {
-    if (!this.isReset || !/^(all|[1-9]\d*)$/.test(round))
+    if (!this.allowsByzantine)
       throw new ProtocolError(
-        this.isReset
-          ? `the program printed ${brief(round)} after "byzantine", which is not a round`
-          : 'the program printed "byzantine" in its answer to a round',
-        'answer "reset" with "byzantine ROUND MESSAGE" or "byzantine all MESSAGE"',
+        'the program printed an unexpected "byzantine" line',
+        `greet with "sameview ${PROTOCOL_VERSION} byzantine", and print the line only after "reset"`,
+      );
+    if (!/^(all|[1-9]\d*)$/.test(round))
+      throw new ProtocolError(
+        `the program printed ${brief(round)} after "byzantine", which is not a round`,
+        'write "byzantine ROUND MESSAGE" or "byzantine all MESSAGE"',
       );
     this.byzantine.push({ round: round === 'all' ? round : Number(round), message });
   }

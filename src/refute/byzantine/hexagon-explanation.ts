@@ -1,12 +1,15 @@
 import type { Model } from '../../kernel/model/model.js';
 import { plural } from '../../text/count.js';
 import { list, processNames } from '../../text/list.js';
+import { safeSnippet } from '../algorithm/describe.js';
+import { writeData } from '../algorithm/message-text.js';
 import type { HexagonRun, HexagonWindow } from './hexagon.js';
 
 /** Explains why one of the hexagon's windows had to fail, one sentence per line. */
 export function explainHexagon({ n }: Model, { windows, violated }: HexagonRun): readonly string[] {
   const [first, middle, last] = windows.map(({ correct }) => correct);
-  const shared = (others: readonly number[]) => processNames(others.filter((p) => middle!.includes(p)));
+  const shared = (others: readonly number[]) =>
+    processNames(others.filter((p) => middle!.includes(p)));
   return [
     'With n ≤ 3f, no algorithm without signatures solves consensus (the hexagon argument).',
     'The algorithm was run in one larger system of copies of the processes. Each window of that',
@@ -23,7 +26,8 @@ function windowWords(n: number, { correct, inputs, decisions }: HexagonWindow): 
   const byzantine = Array.from({ length: n }, (_, p) => p).filter((p) => !correct.includes(p));
   const groups = new Map<string, { input: number; decision: string; processes: number[] }>();
   for (const [i, p] of correct.entries()) {
-    const [input, decision] = [inputs[i]!, String(decisions[i]?.value ?? 'nothing')];
+    const [input, decided] = [inputs[i]!, decisions[i]];
+    const decision = decided ? safeSnippet(() => writeData(decided.value)) : 'nothing';
     const key = `${input} ${decision}`;
     if (!groups.has(key)) groups.set(key, { input, decision, processes: [] });
     groups.get(key)!.processes.push(p);

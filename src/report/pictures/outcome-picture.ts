@@ -2,11 +2,15 @@ import { type Picture, single } from '../../draw/model/picture.js';
 import type { Message, Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Model } from '../../kernel/model/model.js';
+import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/simulator/trace.js';
+import { renamePicture } from './naming.js';
 
 /** With more processes or longer text, there is no room to label arrows with their messages. */
 const [MOST_LABELLED, LONGEST_LABEL] = [5, 12];
+
+const LONGEST_DECISION = 16;
 
 /** With more or longer lines than this, the states are left to a table instead of the picture. */
 const [LONGEST_LINE, MOST_LINES] = [160, 10];
@@ -18,16 +22,24 @@ const [LONGEST_LINE, MOST_LINES] = [160, 10];
 export function outcomePicture(
   outcome: Outcome,
   { rounds }: Model,
-  { name, trace, run: sent }: OutcomeDetails = {},
+  { name, trace, run: sent, first }: OutcomeDetails = {},
 ): Picture {
   const run = decided(sent ?? unfold(outcome.execution, rounds), outcome);
-  return trace === undefined
-    ? single({ run, name })
-    : single({ run: labelled(run, trace), name }, { remarks: statesOf(trace) });
+  const drawn = single({ run: trace ? labelled(run, trace) : run });
+  // The name and the states contain the user's text, so they are added after renaming.
+  const { title, cells, notes, ...rest } = first ? renamePicture(drawn, { first }) : drawn;
+  return {
+    ...rest,
+    title: name ?? title,
+    cells: cells.map((cell) => ({ ...cell, name })),
+    notes: [...(trace ? statesOf(trace, first) : []), ...notes],
+  };
 }
 
 interface OutcomeDetails {
   readonly name?: string;
+  /** The number shown for the first process. Default: 0. */
+  readonly first?: number | undefined;
   readonly trace?: Trace | undefined;
   /** The messages that were sent. By default, every process sends to all others. */
   readonly run?: Run | undefined;
@@ -47,9 +59,17 @@ function decided(run: Run, { decisions }: Outcome): Run {
     const after = log.findIndex((event) =>
       round === 0 ? event.kind === 'init' : event.kind === 'compute' && event.round === round,
     );
-    return log.toSpliced(after + 1, 0, { kind: 'decide', value: String(value) });
+    return log.toSpliced(after + 1, 0, { kind: 'decide', value: shortened(valueText(value)) });
   });
   return { ...run, events };
+}
+
+/** Cuts a decision to the room that a diagram has for it. The table shows more. */
+function shortened(text: string): string {
+  const characters = [...text];
+  return characters.length > LONGEST_DECISION
+    ? `${characters.slice(0, LONGEST_DECISION - 1).join('')}…`
+    : text;
 }
 
 /** Labels the run's messages with their contents. */
@@ -68,10 +88,10 @@ function textOf({ from, to, round = 0 }: Message, trace: Trace): string | undefi
 }
 
 /** One line of states per round, or no lines if they do not fit. */
-function statesOf(trace: Trace): readonly string[] {
+function statesOf(trace: Trace, first = 0): readonly string[] {
   const lines = trace.map(({ round, steps }) => {
     const states = steps.flatMap(({ process, state }) =>
-      state === undefined ? [] : [`p${process} ${state}`],
+      state === undefined ? [] : [`p${process + first} ${state}`],
     );
     return `after round ${round}: ${states.join(' · ')}`;
   });

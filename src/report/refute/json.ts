@@ -16,6 +16,7 @@ import { exactNumber } from '../../text/json.js';
 import { earliestGoal } from './coverage.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 import { scopeOf } from './judgement.js';
+import { whoToldWhat } from './told.js';
 
 /*
  * Builds the `sameview/refutation` and `sameview/run-result` documents. Executions are written in
@@ -46,14 +47,15 @@ export function judgementData(
   return {
     ...searched,
     coverage: coverageData(judgement.coverage),
+    mostMessages: judgement.coverage.mostMessages,
     lastDecisions,
-    scope: scopeOf(model),
+    scope: scopeOf(judgement),
     ...(judgement.overview && overviewData(judgement.overview)),
   };
 }
 
 /** `failures` is the name that the user chose, even if the kernel does not know it. */
-export function modelData({ adversary, ...model }: AlgorithmModel): object {
+export function modelData({ adversary, customProperty: _, ...model }: AlgorithmModel): object {
   return adversary ? { ...model, failures: adversary } : model;
 }
 
@@ -80,6 +82,8 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
     notes,
     ...outcomeData(outcome),
     violations: violations.map((violation) => violationData({ ...outcome, violation })),
+    told: toldData(outcome, replayed.sent),
+    messages: replayed.messages,
     causes: replayed.causes,
     trace,
     coin: replayed.coin,
@@ -111,6 +115,7 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
       runs: String(shrunk.runs),
       minimal: shrunk.minimal,
     },
+    told: toldData(shrunk.counterexample, refuted.sent),
     causes: refuted.causes,
     unsettled: refuted.unsettled,
     again: again(refuted),
@@ -128,6 +133,11 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
         ? undefined
         : { algorithm, model: modelData(smallest.model), ...refutedData(smallest, again) },
   };
+}
+
+function toldData({ execution }: Outcome, sent: Refuted['sent']): readonly string[] | undefined {
+  const told = whoToldWhat(execution, sent);
+  return told.length === 0 ? undefined : told;
 }
 
 function hexagonData({ windows, violated }: HexagonRun): object {
@@ -151,7 +161,7 @@ function coverageData(coverage: NotFound['looked']): object {
       return { kind, states: String(states), transitions: String(transitions) };
     }
     case 'each':
-      return { ...coverage, executions: String(coverage.executions) };
+      return { kind: 'each', executions: String(coverage.executions), because: coverage.because };
     case 'random': {
       const { kind, tried, seed } = coverage;
       return { kind, executions: String(tried), seed };
