@@ -6,7 +6,15 @@ import { layOutPanel } from '../layout/layout.js';
 import { legendBlock } from '../layout/legend.js';
 import { disc, equality } from '../layout/signs.js';
 import { elements } from '../render/svg.js';
-import { type Board, boardWords, type Handle, handleName, lineEnd, messageWords } from './board.js';
+import {
+  type Board,
+  boardWords,
+  byzantineOn,
+  type Handle,
+  handleName,
+  lineEnd,
+  messageWords,
+} from './board.js';
 import { boardDiagram, boardLegend } from './board-diagram.js';
 import { BoardLayout } from './board-layout.js';
 import { tag } from './strip-svg.js';
@@ -72,6 +80,8 @@ function decision(board: Board, layout: BoardLayout, p: number): readonly Item[]
   const { comparison, decisions, wrong } = board;
   const at = (shift: number) => layout.after(p, shift);
   const { words } = lineEnd(board, p);
+  if (byzantineOn(board).includes(p))
+    return [layout.isWide ? note(at(46), words) : note(at(38), 'faulty')];
   if (comparison.second.pattern.isFaulty(p)) return [note(at(38), words)];
   const value = (shift: number, it: string, pill: number) =>
     disc(at(shift), it, { pill, small: 15 });
@@ -95,7 +105,7 @@ function circle(kind: string, { x, y }: Point, r: number): string {
   return tag('circle', { class: kind, cx: x, cy: y, r });
 }
 
-function button({ comparison }: Board, layout: BoardLayout, handle: Handle): string {
+function button({ comparison, tampering }: Board, layout: BoardLayout, handle: Handle): string {
   const { process } = handle;
   const spot = layout.spot(handle);
   const named = (name: string, sign: string): string =>
@@ -108,6 +118,12 @@ function button({ comparison }: Board, layout: BoardLayout, handle: Handle): str
   if (handle.kind !== 'message') {
     const name = handle.kind === 'input' ? `Change p${process}’s input` : `Choose p${process}`;
     return named(name, circle('hoop', spot, 18));
+  }
+  if (tampering) {
+    const own = tampering(handle);
+    const now = own ? ` (now ${own.label ?? 'nothing'})` : '';
+    const bead = own && own.label === undefined ? 'bead' : 'bead solid';
+    return named(`Change ${messageWords(handle)}${now}`, circle(bead, spot, 7));
   }
   return comparison.second.pattern.hears(handle.to, process, handle.round)
     ? named(`Drop ${messageWords(handle)}`, circle('bead solid', spot, 7))

@@ -1,4 +1,6 @@
+import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { crashRound, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';
@@ -13,6 +15,7 @@ import { replay } from '../../refute/replay.js';
 import { problemFor } from '../../refute/simulator/problem.js';
 import { Simulator } from '../../refute/simulator/simulator.js';
 import { type TracedRound, trace } from '../../refute/simulator/trace.js';
+import { findingValences } from '../../refute/valence/valence.js';
 import {
   coinWords,
   lookedWords,
@@ -22,6 +25,7 @@ import {
 import { sideEffectWords } from '../../report/refute/side-effects.js';
 import { grouped } from '../../text/count.js';
 import type { Work } from '../../work.js';
+import { honestMessages, knownMessages, type MessageTable } from './messages.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
 
 /** What an algorithm does in an execution, as the page shows it. */
@@ -36,7 +40,20 @@ export interface ShownRun {
   readonly trace: readonly TracedRound[];
   /** The messages that are sent to a running process. */
   readonly sent: readonly MessageSlot[];
+  /** With Byzantine failures: the message to each receiver if it is not forged. */
+  readonly honest?: MessageTable<readonly (string | undefined)[]>;
 }
+
+/** The valences that the page shows for an execution. */
+export interface ShownValences {
+  /** The values that can still be decided after each round, starting with round 0. */
+  readonly along: readonly (readonly Value[])[];
+  /** The last round after which any execution is bivalent, or −1 if none ever is. */
+  readonly longest: number;
+}
+
+/** Valences are recomputed after every edit, so this is lower than the command's limit. */
+const MOST_CONFIGURATIONS = 50_000;
 
 /** A search's result message, and the position to jump to. */
 export interface SearchReply {
@@ -45,7 +62,7 @@ export interface SearchReply {
 }
 
 /** The requests that the page can send to its worker. Each takes a guarded algorithm. */
-export const QUESTIONS = { run, fromHere, anywhere };
+export const QUESTIONS = { run, messages, valences, fromHere, anywhere };
 
 function* run(
   algorithm: Algorithm,
@@ -54,11 +71,8 @@ function* run(
 ): Work<ShownRun> {
   const { execution } = place;
   const coin = coinOf(algorithm, place);
-  const rounds = trace(
-    simulatorOf(adapted(algorithm, { ...demands, ...model }), model, coin),
-    execution,
-    describeAtLength,
-  );
+  const simulator = simulatorOf(adapted(algorithm, { ...demands, ...model }), model, coin);
+  const rounds = trace(simulator, execution, describeAtLength);
   const sent = rounds
     .flatMap(({ round, steps }) =>
       steps.flatMap(({ process: from, sends }) =>
@@ -66,7 +80,8 @@ function* run(
       ),
     )
     .filter(({ to, round }) => round < crashRound(execution, to));
-  const shown = { name: algorithm.name, coin, trace: rounds, sent };
+  const forgeable = isByzantine(model) && { honest: honestMessages(simulator, execution) };
+  const shown = { name: algorithm.name, coin, trace: rounds, sent, ...forgeable };
   yield 1;
   const result = replay(algorithm, execution, { ...demands, ...model, coin, explain: true });
   if (result.kind === 'faulty') {
@@ -88,6 +103,37 @@ function* run(
       : [...broken, ...causes],
     decisions: outcome.decisions.map((it) => valueText(it?.value, '–')),
   };
+}
+
+function* messages(
+  algorithm: Algorithm,
+  { model }: AlgorithmSubject,
+  place: RunPlace,
+): Work<MessageTable<readonly string[]>> {
+  yield 0;
+  return knownMessages(simulatorOf(algorithm, model, coinOf(algorithm, place)));
+}
+
+/** Returns the reason if there are no valences. */
+function* valences(
+  algorithm: Algorithm,
+  { model }: AlgorithmSubject,
+  { execution, coin }: RunPlace,
+): Work<ShownValences | string> {
+  const request = { ...model, execution, coin, limit: MOST_CONFIGURATIONS };
+  const result = yield* findingValences(algorithm, request);
+  switch (result.kind) {
+    case 'valences':
+      return { along: result.along!.map((it) => it.valence), longest: result.adversary.length - 1 };
+    case 'no-valences':
+      return result.because === 'limit'
+        ? `the model has more than ${grouped(MOST_CONFIGURATIONS)} configurations`
+        : 'Byzantine failures are not supported';
+    case 'faulty':
+      return diagnose(result.fault).message;
+    default:
+      throw new RangeError('not an execution of the model');
+  }
 }
 
 function* fromHere(
