@@ -20,6 +20,7 @@ export const SLOW_FILES: readonly string[] = [
   // These start many processes, or send them signals.
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
   'test/commands/{again,merge,refute,refute-schemas,scenarios,valence}.test.ts',
+  'test/commands/byzantine-reports.test.ts',
   'test/commands/shard/result-file.test.ts',
   'test/isolation/{byzantine,isolate,misbehaving}.test.ts',
   'test/isolation/exec/{languages,mistakes}.test.ts',
