@@ -61,7 +61,7 @@ const NOT_ALLOWED: Readonly<Record<Validity, string>> = {
   weak: 'although the inputs are unanimous for another value and nothing fails',
 };
 
-/** A decision that all inputs together would allow is invalid because faulty inputs do not count. */
+/** If all inputs together allow the decision, it is invalid because only correct ones count. */
 function whyInvalid(
   { validity, value }: Extract<Violation, { readonly property: 'validity' }>,
   execution: Execution,

@@ -112,7 +112,9 @@ export function explainExecutionFault(
     case 'execution.reached-twice':
       if (isByzantine(model ?? {}) && !isCrash(fault))
         return {
-          message: `p${fault.process + first} sends p${fault.reached + first} two messages in one round`,
+          message:
+            `p${fault.process + first} sends p${fault.reached + first} ` +
+            'two messages in one round',
           hint: 'list each receiver once per round',
         };
       return {

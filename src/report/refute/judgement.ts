@@ -119,8 +119,8 @@ export function byzantineScope({ model, addsMessages }: Judgement): readonly str
   if (!isByzantine(model)) return ['Byzantine failures were not tried; use --failures byzantine.'];
   if (model.f === 0) return [];
   return [
-    'In each round, a Byzantine process sends each receiver nothing, or any message that it sends ' +
-      'to anyone in that round of an execution in which it is correct.',
+    'In each round, a Byzantine process sends each receiver nothing, or any message that it ' +
+      'sends to anyone in that round of an execution in which it is correct.',
     addsMessages
       ? 'It may also send the messages that the algorithm adds. No others were tried.'
       : 'The algorithm adds no messages of its own, so malformed messages were not tried.',
