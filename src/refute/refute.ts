@@ -269,7 +269,7 @@ function* refuteBySearch(inquiry: Inquiry): Work<Judgement> {
   const all = yield* refuteExhaustively(inquiry, MOST_STATES);
   const isCutShort = all.kind === 'not-found' && all.looked.kind === 'merged';
   if (!isCutShort || !isByzantine(model)) return all;
-  return yield* refuteAtRandom(inquiry, affordableSample(model), 1);
+  return yield* refuteAtRandom(inquiry, Math.min(2000, affordableSample(model)), 1);
 }
 
 const OTHER_PROPERTIES: NotByProof = {

@@ -53,6 +53,8 @@ export class ProductSearch {
   readonly lastDecisions: number[];
   /** The number of steps of receivers and products. Several may lead to the same state. */
   transitions = 0;
+  /** Not counted, because a product joins executions with different numbers of messages. */
+  readonly mostMessages = undefined;
   #states = 0;
   readonly #judge: Judge;
   readonly #sets = new StandingSets();

@@ -20,7 +20,7 @@ export interface MergedExtent {
   /** Whether the algorithm ignores process numbers, so that processes were treated as symmetric. */
   readonly isAnonymous: boolean;
   /** The maximum number of messages sent in any execution, if the search is complete. */
-  readonly mostMessages?: number;
+  readonly mostMessages?: number | undefined;
 }
 
 /**

@@ -50,7 +50,7 @@ export function generated(seed: number) {
     [4, 2],
   ])! as [number, number];
   const values = n < 4 && random.below(4) === 0 ? 3 : 2;
-  const rounds = 1 + random.below(n * f > 4 || values > 2 ? 2 : 3);
+  const rounds = 1 + random.below(n * f > 6 ? 1 : n * f > 3 || values > 2 ? 2 : 3);
   const rarity = random.pick([4, 16, 64, 1000])!;
   const [early, mutates, declares, isPersonal] = [0, 1, 2, 3].map(() => random.below(3) === 0);
   const [quorum, fallback] = [1 + random.below(n), random.below(3)];

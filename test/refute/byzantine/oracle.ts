@@ -11,6 +11,15 @@ function product<T>(lists: readonly (readonly T[])[]): T[][] {
   );
 }
 
+function cached<A extends unknown[], R>(compute: (...given: A) => R): (...given: A) => R {
+  const known = new Map<string, R>();
+  return (...given) => {
+    const key = given.join('|');
+    if (!known.has(key)) known.set(key, compute(...given));
+    return known.get(key)!;
+  };
+}
+
 /**
  * The results of all Byzantine executions, found by listing every configuration of every round.
  * States and messages must be JSON. It shares no code with the search.
@@ -31,13 +40,18 @@ export function naiveResults(algorithm: Algorithm, n: number, f: number, values 
   );
   let worlds = product(starts).filter((it) => it.filter(({ local }) => !local).length <= f);
   for (let round = 1; round <= rounds; round++) {
-    const sent = (local: string, p: number) => {
+    const sent = cached((local: string, p: number) => {
       const { state, decision }: Local = JSON.parse(local);
       const texts = all.map((to) =>
         to === p ? undefined : JSON.stringify(algorithm.send(state, round, to)),
       );
       return { texts, after: JSON.stringify({ state, decision }) };
-    };
+    });
+    const received = cached((local: string, ...texts: (string | undefined)[]) => {
+      const inbox = texts.flatMap((it, from) => (it ? [{ from, message: JSON.parse(it) }] : []));
+      const { state, decision }: Local = JSON.parse(local);
+      return settled(algorithm.receive(state, round, inbox), round, decision);
+    });
     const lies = all.map((p) => {
       const own = worlds.flatMap((it) => (it[p]!.local ? sent(it[p]!.local, p).texts : []));
       const declared = algorithm.byzantineMessages?.(p, n, f, round) ?? [];
@@ -47,17 +61,16 @@ export function naiveResults(algorithm: Algorithm, n: number, f: number, values 
       const sends = world.map(({ local }, p) => (local ? sent(local, p) : undefined));
       const stepsOf = ({ input }: Entry, p: number): Entry[] => {
         if (!sends[p]) return [{ input, local: null }];
-        const locals = product(sends.map((it, q) => (it ? [it.texts[p]] : lies[q]!))).map((row) => {
-          const inbox = row.flatMap((it, from) => (it ? [{ from, message: JSON.parse(it) }] : []));
-          const { state, decision }: Local = JSON.parse(sends[p]!.after);
-          return settled(algorithm.receive(state, round, inbox), round, decision);
-        });
+        const inboxes = product(sends.map((it, q) => (it ? [it.texts[p]] : lies[q]!)));
+        const locals = inboxes.map((texts) => received(sends[p]!.after, ...texts));
         return [...new Set(locals)].map((local) => ({ input, local }));
       };
       return product(world.map(stepsOf));
     };
     worlds = [
-      ...new Map(worlds.flatMap(successors).map((it) => [JSON.stringify(it), it])).values(),
+      ...new Map(
+        worlds.flatMap(successors).map((it) => [it.map((e) => `${e.input}${e.local}`).join(), it]),
+      ).values(),
     ];
   }
   return worlds.map((world) => ({

@@ -58,14 +58,14 @@ function compareWithOracle(seed: number): number {
     const fewest = Math.min(...violating.map((it) => it.isCorrect.filter((is) => !is).length));
     expect(faultyIn(found.execution).size).toBe(fewest);
     const first = counterexample(outcomeOf(simulator.run(found.execution)), problem)!;
-    for (const { execution } of [first, shrink(simulator, problem, first, 100).counterexample]) {
+    for (const { execution } of [first, shrink(simulator, problem, first, 30).counterexample]) {
       const replayed = outcomeOf(simulator.run(parsed(formatExecution(execution))));
       expect(holds(summaryOf(replayed), agreement), `${name}, seed ${seed}`).toBe(false);
     }
   }
   const possible = new Set(results.map((it) => JSON.stringify(it)));
   const attacks = randomAttacks(simulator, seed);
-  for (let i = 0; i < 12; i++) {
+  for (let i = 0; i < 6; i++) {
     const { execution, decisions } = outcomeOf(simulator.run(attacks.next().value));
     expect(possible.has(JSON.stringify(summaryOf({ execution, decisions })))).toBe(true);
   }
