@@ -12,8 +12,8 @@ byte proposal[N];
 byte faulty, phase, p, q, total[2], heard[2];
 
 /* Counts the correct processes' messages. */
-inline broadcast(sent) {
-  for (p : 0 .. N - 1) { if :: !byzantine[p] && sent[p] != NONE -> total[sent[p]]++ :: else fi }
+inline broadcast(message) {
+  for (p : 0 .. N - 1) { if :: !byzantine[p] && message != NONE -> total[message]++ :: else fi }
 }
 
 /* Adds the Byzantine processes' messages for one receiver. */
@@ -35,7 +35,7 @@ active proctype System() {
     }
   }
   for (phase : 0 .. F) {
-    d_step { broadcast(value); p = 0 }
+    atomic { broadcast(value[p]); p = 0 }
     do
     :: atomic { p < N ->
          if
@@ -54,7 +54,7 @@ active proctype System() {
     :: atomic { else -> total[0] = 0; total[1] = 0; break }
     od;
 #if PER_PHASE == 3
-    d_step { broadcast(proposal); for (p : 0 .. N - 1) { proposal[p] = 0 }; p = 0 }
+    atomic { broadcast(proposal[p]); for (p : 0 .. N - 1) { proposal[p] = 0 }; p = 0 }
     do
     :: atomic { p < N ->
          if
@@ -85,7 +85,7 @@ active proctype System() {
     }
   }
   atomic {
-    broadcast(value);
+    broadcast(value[p]);
     assert((total[0] == 0 && input[1]) || (total[1] == 0 && input[0]))
   }
 }
