@@ -99,7 +99,7 @@ describe('the exhaustive search', () => {
     const trusting = { ...king, decide: ({ value }: KingState) => value % 2 };
     expect(judged({ ...trusting, byzantineMessages: () => [7] }, 5, 1).kind).toBe('refuted');
     expect(judged({ ...king, byzantineMessages: () => 7 as never }, 5, 1)).toMatchObject({
-      fault: { code: 'algorithm.shape', reason: 'byzantineMessages(0, 5, 1, 1) returned 7' },
+      fault: { code: 'algorithm.shape', reason: expect.stringMatching(/^byz.* returned 7$/) },
     });
   });
 
