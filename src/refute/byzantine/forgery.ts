@@ -23,7 +23,8 @@ export function tidyForgeries(execution: Execution): readonly Forgery[] {
   const processes = [...new Set(all.map(({ process }) => process))].sort((p, q) => p - q);
   return processes.flatMap((process) => {
     const own = all.filter((it) => it.process === process && it.peers.length > 0);
-    return (own.length > 0 ? own : [{ round: 1, peers: [], forged: {} }])
+    if (own.length === 0) return forgeryTo(process, 1, [], () => undefined);
+    return own
       .map(({ round, peers, forged }) => forgeryTo(process, round, peers, (to) => forged?.[to]))
       .sort((a, b) => a.round - b.round);
   });

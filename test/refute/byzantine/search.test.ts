@@ -64,6 +64,11 @@ function compareWithOracle(seed: number): number {
     }
   }
   const possible = new Set(results.map((it) => JSON.stringify(it)));
+  const seen = new Set<string>();
+  const collect = { name: 'collect', holds: (it: object) => seen.add(JSON.stringify(it)).size > 0 };
+  const collecting = { ...problemFor(simulator, {}), properties: [collect] };
+  runToEnd(exhausting(simulator, collecting, Number.POSITIVE_INFINITY));
+  expect([...seen].sort(), `results, seed ${seed}`).toEqual([...possible].sort());
   const attacks = randomAttacks(simulator, seed);
   for (let i = 0; i < 6; i++) {
     const { execution, decisions } = outcomeOf(simulator.run(attacks.next().value));
