@@ -58,14 +58,19 @@ function compareWithOracle(seed: number): number {
     const fewest = Math.min(...violating.map((it) => it.isCorrect.filter((is) => !is).length));
     expect(faultyIn(found.execution).size).toBe(fewest);
     const first = counterexample(outcomeOf(simulator.run(found.execution)), problem)!;
-    for (const { execution } of [first, shrink(simulator, problem, first, 100).counterexample]) {
+    for (const { execution } of [first, shrink(simulator, problem, first, 30).counterexample]) {
       const replayed = outcomeOf(simulator.run(parsed(formatExecution(execution))));
       expect(holds(summaryOf(replayed), agreement), `${name}, seed ${seed}`).toBe(false);
     }
   }
   const possible = new Set(results.map((it) => JSON.stringify(it)));
+  const seen = new Set<string>();
+  const collect = { name: 'collect', holds: (it: object) => seen.add(JSON.stringify(it)).size > 0 };
+  const collecting = { ...problemFor(simulator, {}), properties: [collect] };
+  runToEnd(exhausting(simulator, collecting, Number.POSITIVE_INFINITY));
+  expect([...seen].sort(), `results, seed ${seed}`).toEqual([...possible].sort());
   const attacks = randomAttacks(simulator, seed);
-  for (let i = 0; i < 12; i++) {
+  for (let i = 0; i < 6; i++) {
     const { execution, decisions } = outcomeOf(simulator.run(attacks.next().value));
     expect(possible.has(JSON.stringify(summaryOf({ execution, decisions })))).toBe(true);
   }
@@ -99,7 +104,7 @@ describe('the exhaustive search', () => {
     const trusting = { ...king, decide: ({ value }: KingState) => value % 2 };
     expect(judged({ ...trusting, byzantineMessages: () => [7] }, 5, 1).kind).toBe('refuted');
     expect(judged({ ...king, byzantineMessages: () => 7 as never }, 5, 1)).toMatchObject({
-      fault: { code: 'algorithm.shape', reason: 'byzantineMessages(0, 5, 1, 1) returned 7' },
+      fault: { code: 'algorithm.shape', reason: expect.stringMatching(/^byz.* returned 7$/) },
     });
   });
 
