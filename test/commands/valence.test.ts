@@ -17,6 +17,14 @@ algorithmFile(
   'hides',
   'init: (p, n, f, input) => new (class { #own = input; })(), send: () => 0, decide: () => 0',
 );
+algorithmFile(folder, 'constant', 'decide: () => 0');
+algorithmFile(
+  folder,
+  'cautious',
+  `init: (p, n, f, input) => input, send: (state) => state, decide: (state) => state ?? undefined,
+  receive: (state, round, inbox) => round === 1 ? Math.min(state, ...inbox.map((it) => it.message))
+    : inbox.every((it) => it.message === state) ? state : null`,
+);
 writeFileSync(
   join(folder, 'remembers.mjs'),
   `let last = 0;
@@ -42,6 +50,19 @@ test.each([
   [
     'waits-for-all -n 3 -f 1 -r 1',
     { exit: 1, proof: { path: [], counterexample: { violation: { property: 'termination' } } } },
+  ],
+  [
+    'FOLDER/constant.mjs -n 3 -f 1 -r 1',
+    {
+      proof: {
+        path: [],
+        counterexample: { execution: '111', violation: { property: 'validity' } },
+      },
+    },
+  ],
+  [
+    'FOLDER/cautious.mjs -n 4 -f 2 -r 2',
+    { proof: { path: [{ round: 0 }], counterexample: { violation: { property: 'termination' } } } },
   ],
 ])('valence %s', async (line, expected) => {
   expect(await dataOf(line)).toMatchObject(expected);

@@ -19,7 +19,8 @@ export function treeText({ caption, levels, relation }: ConfigurationTree, ascii
     });
   });
   const related = relation === undefined ? [] : [`The last two are related by ${relation}.`];
-  return [...lines, '', ...[...related, caption].map(glyphs.text), ''].join('\n');
+  const sentences = [...related, ...caption.split(/(?<=\.) /)];
+  return [...lines, '', ...sentences.map(glyphs.text), ''].join('\n');
 }
 
 /** The tree as a Mermaid flowchart. */

@@ -74,8 +74,8 @@ export function summaryOf(valences: Valences): {
     return { verdict: 'refuted', words };
   }
   const path = along?.filter(isBivalent) ?? adversary;
-  const until = path.length === 1 ? 'only before round 1' : `through round ${path.length - 1}`;
-  const rounds = `${until} of ${model.rounds}`;
+  const rounds =
+    path.length === 1 ? 'only initially' : `through round ${path.length - 1} of ${model.rounds}`;
   if (along) {
     const subject = `${algorithm} in ${formatExecution(along.at(-1)!.execution)}`;
     return path.length === 0
