@@ -56,8 +56,8 @@ function distanceRows({ model, components, own, shortest, eccentricity }: Survey
 /** In a chain of L links, the L witnesses' decisions lead from 0 to 1 in L−1 steps. */
 function approximateRows({ shortestUnanimous: links }: Survey): readonly Row[] {
   if (links === undefined) return [];
-  const meaning = 'lower bound on ε for approximate agreement on [0, 1]';
-  return [['approximate', links === 2 ? '1' : `1/${links - 1}`, meaning]];
+  const meaning = 'lower bound on ε for decisions in [0, 1]';
+  return [['ε-agreement', links === 2 ? '1' : `1/${links - 1}`, meaning]];
 }
 
 function textbookWords(model: Model): string {

@@ -26,6 +26,26 @@ describe('graph', () => {
     expect(JSON.parse(await output(' --json')).chance.failsOneIn).toBe(9);
   });
 
+  test('gives the approximate-agreement bound under standard validity', async () => {
+    const line = 'graph -n 2 -f 1 -r 3 --failures message-loss';
+    expect((await sameview(line)).stdout).toMatch(/ε-agreement +1\/27 /);
+    expect(
+      JSON.parse((await sameview(`${line} --json`)).stdout).approximateAgreement,
+    ).toMatchObject({
+      apartOneIn: 53,
+      standardValidity: { apartOneIn: 27 },
+    });
+  });
+
+  test('supports clean crashes, which commands for chains reject', async () => {
+    const model = '-n 3 -f 1 --failures clean-crash';
+    expect(JSON.parse((await sameview(`graph ${model} --json`)).stdout)).toMatchObject({
+      verdict: 'disconnected',
+      model: { failures: 'clean-crash' },
+    });
+    expect((await sameview(`generate ${model}`)).stderr).toContain('one round solves consensus');
+  });
+
   test(
     'JSON has the same figures with and without symmetry; what is too large for a number ' +
       'is a string',

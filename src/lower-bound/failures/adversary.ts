@@ -15,7 +15,7 @@ export type Adversary = 'byzantine' | 'clean-crash';
 /** The name of any failure model that an algorithm can be run in. */
 export type AlgorithmFailures = Failures | Adversary;
 
-/** A model in which an algorithm runs. With an `adversary`, `failures` is the closest kernel model. */
+/** A model that an algorithm runs in. With an `adversary`, `failures` is the closest kernel one. */
 export interface AlgorithmModel extends Model {
   readonly adversary?: Adversary;
   /** A selected custom property, if there is one. A decision may then be any plain data. */
@@ -56,7 +56,7 @@ export function isCleanCrash(model: Parameters<typeof failuresName>[0]): boolean
  * forged message instead of none. In all other respects the process follows the algorithm.
  */
 export interface Forgery extends Omission {
-  /** The text of the message to each peer that gets one. Entries for other processes are ignored. */
+  /** The text of the message to each peer that gets one. Other entries are ignored. */
   readonly forged?: Readonly<Record<number, string>>;
 }
 

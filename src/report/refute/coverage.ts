@@ -50,7 +50,8 @@ function renderRounds({ isSample, executions, byRound }: DecisionRounds): string
 
 /**
  * The round by which an algorithm can decide if only f′ processes fail: min(f′ + 2, f + 1). This
- * also holds for uniform agreement (Charron-Bost and Schiper 2004). With clean crashes it is round 1.
+ * also holds for uniform agreement (Charron-Bost and Schiper 2004).
+ * With clean crashes it is round 1.
  */
 export function earliestGoal(faulty: number, model: Model): number {
   return isCleanCrash(model) ? 1 : Math.min(faulty + 2, model.f + 1);
