@@ -32,6 +32,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/rejects/generated.test.ts',
   // These compare long searches with slow oracles, or measure memory.
   'test/lower-bound/chain/format/{fuzz,memory,ndjson}.test.ts',
+  'test/refute/byzantine/hexagon.test.ts',
   'test/refute/module-state/generated.test.ts',
   'test/refute/**/{histories,merging,rare-states}.test.ts',
   'test/refute/**/{bundled,check,coin,literature,message-loss,table-runner}.test.ts',

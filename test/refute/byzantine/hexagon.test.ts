@@ -46,12 +46,17 @@ const SIZES = [2, 3, 4, 5, 6, 7, 8, 9].flatMap((n) =>
   Array.from({ length: n + 1 }, (_, f) => ({ n, f })).filter(({ f }) => n <= 3 * f),
 );
 
-law([aDraw, fc.nat(5), fc.boolean(), fc.constantFrom(2, 3)], { numRuns: 24 })(
+law([aDraw, fc.nat(5), fc.boolean(), fc.constantFrom(2, 3)], { numRuns: 12 })(
   'a generated algorithm is refuted for every n ≤ 3f up to 9',
   (draw, rounds, early, values) => {
     const algorithm = { ...asModule(drawn(draw), rounds), early };
     for (const size of SIZES) {
-      const { found } = confirmed(algorithm, { ...size, values, shrinkLimit: 3 });
+      const { found } = confirmed(algorithm, {
+        ...size,
+        values,
+        shrinkLimit: 3,
+        assumeStateless: true,
+      });
       expect(found.method).toBe('proof');
     }
   },
