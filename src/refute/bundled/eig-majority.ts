@@ -16,8 +16,8 @@ const MOST_LEAVES = 200_000;
 
 /**
  * Exponential information gathering for binary consensus with n > 3f and Byzantine failures. In
- * each round a process relays the values of all paths that it is not on, as a list. After f+1 rounds
- * it takes majorities from the leaves up. A tie and a missing or malformed value count as 0.
+ * each round a process relays the values of all paths that it is not on, as a list. After f+1
+ * rounds it takes majorities from the leaves up. Ties and missing or malformed values count as 0.
  */
 export const eigMajority: Algorithm<State, unknown> = {
   name: 'EIG with majorities',

@@ -12,8 +12,8 @@ export interface KingState {
 
 /**
  * Binary consensus with n > 4f and Byzantine failures, in f+1 phases of two rounds. First every
- * process broadcasts its value and adopts the majority. Then the king, p(k−1) in phase k, broadcasts
- * its value. A process adopts that value unless its majority had more than n/2 + f votes.
+ * process broadcasts its value and adopts the majority. Then the king, p(k−1) in phase k,
+ * broadcasts its value. A process adopts it unless its majority had more than n/2 + f votes.
  */
 export const phaseKing = twoRoundKing('phase king', (votes, n, f) => votes > n / 2 + f);
 

@@ -188,7 +188,10 @@ test.each([
 ])('two doubles of a process do not share module state (%s)', async (name, store) => {
   const source = `${store} export default { name: 'stateful', rounds: () => 2,
     init(p, n, f, input) { set(input); return p; }, send: () => get(), decide: () => get(),
-    receive(p, round, inbox) { set(inbox.find((it) => it.from === 1)?.message ?? get()); return p; },
+    receive(p, round, inbox) {
+      set(inbox.find((it) => it.from === 1)?.message ?? get());
+      return p;
+    },
   };`;
   writeFileSync(join(folder, `${name}.mjs`), source);
   const refuted = confirmed(await loaded(`./${name}.mjs`, folder), { n: 3, f: 1 });
