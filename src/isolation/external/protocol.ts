@@ -117,7 +117,7 @@ export class ProgramTurn {
     if (!this.allowsByzantine)
       throw new ProtocolError(
         'the program printed an unexpected "byzantine" line',
-        `greet with "sameview ${PROTOCOL_VERSION} byzantine", and print the line only after "reset"`,
+        `greet with "sameview ${PROTOCOL_VERSION} byzantine", and print it only after "reset"`,
       );
     if (!/^(all|[1-9]\d*)$/.test(round))
       throw new ProtocolError(

@@ -179,7 +179,7 @@ function predicatesOf(
 }
 
 /**
- * Converts a result. A value that JSON cannot hold is described, for an error message or a decision.
+ * Converts a result. A value that JSON cannot hold is described, for an error or a decision.
  * @param none how to describe None, where it is not a valid result
  */
 function fromPython(value: unknown, none?: string): unknown {
