@@ -83,11 +83,13 @@ test.each([
   ['chair', '010', 1, 1, 0],
   ['deputies', '01-1', 0, 2, 1],
   ['deputies', '1101', 1, 2, 0],
-] as const)('the rule %s on %s, favouring %d and p%d, decides %d', (name, text, ...numbers) => {
-  const [value, process, decision] = numbers;
-  const known = [...text].map((it) => (it === '-' ? undefined : Number(it)));
-  expect(DECISION_RULES[name](known, { value, process })).toBe(decision);
-});
+] as const)(
+  'the rule %s on %s, favouring %d and p%d, decides %d',
+  (name, text, value, process, decision) => {
+    const known = [...text].map((it) => (it === '-' ? undefined : Number(it)));
+    expect(DECISION_RULES[name](known, { value, process })).toBe(decision);
+  },
+);
 
 test.each([
   ['0', '0-valent'],
@@ -111,9 +113,9 @@ test('a seed keeps its exercise', async () => {
     "# (Valence: solutions)
 
     # answer1: Which inputs are bivalent?
-    1 code: 0679
+    1 code: 2021
     1a: 0-valent         # Inputs 001
-    1b: bivalent         # Inputs 101
+    1b: 0-valent         # Inputs 010
     1c: bivalent         # Inputs 110
     1d: 1-valent         # Inputs 111
     "

@@ -17,6 +17,7 @@ import { Simulator } from '../../refute/simulator/simulator.js';
 import { type TracedRound, trace } from '../../refute/simulator/trace.js';
 import { findingValences } from '../../refute/valence/valence.js';
 import {
+  byzantineScope,
   coinWords,
   lookedWords,
   missingWords,
@@ -71,7 +72,7 @@ function* run(
 ): Work<ShownRun> {
   const { execution } = place;
   const coin = coinOf(algorithm, place);
-  const simulator = simulatorOf(adapted(algorithm, { ...demands, ...model }), model, coin);
+  const simulator = simulatorOf(algorithm, { model, demands }, coin);
   const rounds = trace(simulator, execution, describeAtLength);
   const sent = rounds
     .flatMap(({ round, steps }) =>
@@ -107,21 +108,21 @@ function* run(
 
 function* messages(
   algorithm: Algorithm,
-  { model }: AlgorithmSubject,
+  subject: AlgorithmSubject,
   place: RunPlace,
 ): Work<MessageTable<readonly string[]>> {
   yield 0;
-  return knownMessages(simulatorOf(algorithm, model, coinOf(algorithm, place)));
+  return knownMessages(simulatorOf(algorithm, subject, coinOf(algorithm, place)));
 }
 
 /** Returns the reason if there are no valences. */
 function* valences(
   algorithm: Algorithm,
-  { model }: AlgorithmSubject,
+  { model, demands }: AlgorithmSubject,
   { execution, coin }: RunPlace,
 ): Work<ShownValences | string> {
   const request = { ...model, execution, coin, limit: MOST_CONFIGURATIONS };
-  const result = yield* findingValences(algorithm, request);
+  const result = yield* findingValences(adapted(algorithm, { ...demands, ...model }), request);
   switch (result.kind) {
     case 'valences':
       return { along: result.along!.map((it) => it.valence), longest: result.adversary.length - 1 };
@@ -143,13 +144,15 @@ function* fromHere(
 ): Work<SearchReply> {
   const { execution, round } = place;
   const coin = coinOf(algorithm, place);
-  const simulator = simulatorOf(adapted(algorithm, { ...demands, ...model }), model, coin);
+  const simulator = simulatorOf(algorithm, { model, demands }, coin);
   const found = yield* failureAfter(simulator, problemFor(simulator, demands), execution, round);
   const past = round === 0 ? 'has these inputs' : `matches this one up to round ${round}`;
-  if (found === 'none')
-    return {
-      words: `No execution that ${past} fails${coinWords(coin === undefined ? {} : { coin })}.`,
-    };
+  if (found === 'none') {
+    const none = `No execution that ${past} fails${coinWords(coin === undefined ? {} : { coin })}.`;
+    return { words: [none, ...messagesTried(algorithm, model)].join(' ') };
+  }
+  if (found === 'limit' && isByzantine(model))
+    return { words: 'There are too many executions to search, and none in a random sample fails.' };
   if (found === 'limit')
     return { words: `No counterexample in the first ${grouped(MOST_AFTER)} executions.` };
   return { words: `Found a counterexample that ${past}.`, place: { ...place, execution: found } };
@@ -172,6 +175,7 @@ function* anywhere(
       return {
         words: [
           `Proven: every execution satisfies ${propertyNames(result.problem)}.`,
+          ...messagesTried(algorithm, model),
           ...sideEffectWords(result),
         ].join(' '),
       };
@@ -190,8 +194,17 @@ function* anywhere(
   }
 }
 
-function simulatorOf(algorithm: Algorithm, model: Model, coin: number | undefined) {
-  const tossing = withCoin(algorithm, () => coin);
+function messagesTried({ byzantineMessages }: Algorithm, model: Model): readonly string[] {
+  if (!isByzantine(model)) return [];
+  return byzantineScope({ model, ...(byzantineMessages && { addsMessages: true }) });
+}
+
+function simulatorOf(
+  algorithm: Algorithm,
+  { model, demands }: Pick<AlgorithmSubject, 'model' | 'demands'>,
+  coin: number | undefined,
+) {
+  const tossing = withCoin(adapted(algorithm, { ...demands, ...model }), () => coin);
   return new Simulator(tossing, model);
 }
 

@@ -115,7 +115,10 @@ export function scopeOf(judgement: Judgement): readonly string[] {
 const RELIABLE = 'Messages between correct processes always arrive, on time, once and unchanged.';
 
 /** Which Byzantine messages a search has tried, if any. */
-export function byzantineScope({ model, addsMessages }: Judgement): readonly string[] {
+export function byzantineScope({
+  model,
+  addsMessages,
+}: Pick<Judgement, 'model' | 'addsMessages'>): readonly string[] {
   if (!isByzantine(model)) return ['Byzantine failures were not tried; use --failures byzantine.'];
   if (model.f === 0) return [];
   return [

@@ -57,6 +57,9 @@ test('a reader plays a Byzantine process with the mouse, the keyboard and the me
   await shows('0011 p0*1:p2=nothing');
   await page.getByLabel('round-1 message to p2 (now nothing)').locator('.bead').click();
   await shows('0011 p0*');
+  await page.getByLabel('Execution', { exact: true }).fill('0011 p0*1={a}');
+  await visit.press('Enter');
+  await expect.poll(() => visit.text('.outcome')).toContain('{a}');
   await visit.click('Search all executions');
   await visit.sees('Violates');
   expect(await visit.violations()).toEqual([]);

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { type AlgorithmSubject, readRun } from '../../../src/explorer/algorithm/place.js';
+import { QUESTIONS } from '../../../src/explorer/algorithm/questions.js';
+import type { Execution } from '../../../src/kernel/model/execution.js';
+import { type AlgorithmModel, failureFields } from '../../../src/lower-bound/failures/adversary.js';
+import { guarded } from '../../../src/refute/algorithm/guarded.js';
+import { bundled } from '../../../src/refute/bundled/bundled.js';
+import { runToEnd } from '../../../src/work.js';
+import { sameview } from '../../cli/sameview.js';
+
+function asking(name: string, model: AlgorithmModel, run: string, round = 0) {
+  const place = { execution: readRun(run, model) as Execution, round, coin: undefined };
+  return [guarded(bundled.get(name)!), { model, demands: {} } as AlgorithmSubject, place] as const;
+}
+
+test('a model with too many configurations has a reason instead of valences', () => {
+  const request = asking('floodmin', { n: 10, f: 1, rounds: 2, values: 3 }, '0'.repeat(10));
+  expect(runToEnd(QUESTIONS.valences(...request))).toContain('more than 50,000');
+});
+
+test('with clean crashes, one round ends bivalence', () => {
+  const model = { n: 4, f: 2, rounds: 1, ...failureFields('clean-crash') };
+  const valences = runToEnd(QUESTIONS.valences(...asking('floodset', model, '0111 p0@1')));
+  expect(valences).toEqual({ along: [[0, 1], [1]], longest: 0 });
+});
+
+test('a search from here keeps the forgeries so far', () => {
+  const model = { n: 4, f: 1, rounds: 2, ...failureFields('byzantine') };
+  const { place } = runToEnd(QUESTIONS.fromHere(...asking('floodmin', model, '1111 p0*1=1', 1)));
+  expect(place?.execution.omissions).toMatchObject([
+    { round: 1, forged: { 1: '1' } },
+    { round: 2 },
+  ]);
+});
+
+test.each(['fromHere', 'anywhere'] as const)('%s names the messages that it tried', (search) => {
+  const model = { n: 5, f: 1, rounds: 4, ...failureFields('byzantine') };
+  const { words } = runToEnd(QUESTIONS[search](...asking('phase-king', model, '00111 p0*', 1)));
+  expect(words).toMatch(/^(No execution|Proven).*Signatures are not modelled/);
+});
+
+test.each([
+  ['--failures clean-crash', 'requires --algorithm'],
+  ['--failures clean-crash --algorithm floodset --run 0011_p0@1:p1', 'execution.unclean-crash'],
+  ['--failures byzantine --algorithm floodset --run 0011_p0*_p1*', 'execution.'],
+])('explore rejects %s', async (options, reason) => {
+  const words = `explore -n 4 -f 1 ${options}`.split(' ').map((it) => it.replaceAll('_', ' '));
+  const { stderr, exit } = await sameview(words);
+  expect([stderr, exit]).toEqual([expect.stringContaining(reason), 2]);
+});
