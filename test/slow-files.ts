@@ -19,11 +19,14 @@ export const SLOW_FILES: readonly string[] = [
   'test/docs/{architecture,trust}.test.ts',
   // These start many processes, or send them signals.
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
-  'test/commands/{again,merge,refute,refute-schemas,scenarios}.test.ts',
+  'test/commands/{again,merge,refute,refute-schemas,scenarios,valence}.test.ts',
   'test/commands/shard/result-file.test.ts',
   'test/isolation/{byzantine,isolate,misbehaving}.test.ts',
   'test/isolation/exec/{languages,mistakes}.test.ts',
   'test/testing/other-languages.test.ts',
+  // These compare with oracles that run every execution.
+  'test/lower-bound/similarity-graph/approximate.test.ts',
+  'test/refute/{clean-crash,message-counts}.test.ts',
   // These try every command or every format with many inputs.
   'test/cli/{formats,help,hostile-text,line-ends,refusals}.test.ts',
   'test/commands/reporters/commands.test.ts',

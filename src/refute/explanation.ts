@@ -28,14 +28,16 @@ export function explainViolation(
   { execution, decisions, violation }: Counterexample,
   first = 0,
 ): string {
+  const name = (p: number) => `p${p + first}`;
   switch (violation.property) {
-    case 'validity':
-      return (
-        `p${violation.process + first} decides ${valueText(violation.value)}, ` +
-        whyInvalid(violation, execution)
-      );
-    case 'termination':
-      return `p${violation.process + first} is correct but has not decided by the end of the last round`;
+    case 'validity': {
+      const { process, value } = violation;
+      return `${name(process)} decides ${valueText(value)}, ${whyInvalid(violation, execution)}`;
+    }
+    case 'termination': {
+      const process = name(violation.process);
+      return `${process} is correct but has not decided by the end of the last round`;
+    }
     case 'own': {
       const { round, reason = 'the property does not hold' } = violation;
       const when = round === 0 ? 'initially, ' : `after round ${round}, `;
@@ -43,8 +45,7 @@ export function explainViolation(
     }
     default: {
       const deciding = violation.processes.map(
-        (p) =>
-          `p${p + first} decides ${valueText(decisions[p]?.value)}${failingWords(p, execution)}`,
+        (p) => `${name(p)} decides ${valueText(decisions[p]?.value)}${failingWords(p, execution)}`,
       );
       const all = violation.processes.length === 2 ? 'both' : 'all of them';
       const words = list(deciding);

@@ -1,24 +1,28 @@
 /*
  * Valence: which values can still be decided from a configuration. Start at `valence`.
  *
- *   graph.ts        the valence of every configuration, by a backward pass over the merged search
+ *   graph.ts        the valence of every configuration, computed backwards from the last round
  *   build-graph.ts  builds that graph, and rejects algorithms for which merging is unsound
  *   adversary.ts    the failures that keep an algorithm bivalent longest
  *   proof.ts        the bivalence proof of the f+1 bound, applied to a too-fast algorithm
  *   tree.ts         the part of the tree of configurations that is worth drawing
  */
 
-import type { Execution, ExecutionFault } from '../../kernel/model/execution.js';
+import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { provableRounds } from '../../lower-bound/chain/provable.js';
 import { failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
+import {
+  type AlgorithmExecutionFault,
+  uncleanCrash,
+} from '../../lower-bound/failures/clean-crash.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { LimitReached, runToEnd, type Work } from '../../work.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from '../algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from '../algorithm/fault.js';
-import { guarded } from '../algorithm/guarded.js';
+import { adapted } from '../algorithm/guarded.js';
 import { modelOf, type NoModel, type Setting } from '../algorithm/judged-model.js';
 import type { Recorder } from '../algorithm/recorder.js';
 import { reportedEffects, type SideEffects } from '../algorithm/side-effects.js';
@@ -73,7 +77,11 @@ export interface Valences {
 export type ValenceResult =
   | Valences
   | { readonly kind: 'no-valences'; readonly model: Model; readonly because: 'limit' | 'byzantine' }
-  | { readonly kind: 'no-execution'; readonly model: Model; readonly fault: ExecutionFault }
+  | {
+      readonly kind: 'no-execution';
+      readonly model: Model;
+      readonly fault: AlgorithmExecutionFault;
+    }
   | NoModel
   | Unjudged;
 
@@ -94,11 +102,13 @@ export function* findingValences(
   request: ValenceRequest,
   recorder?: Recorder,
 ): Work<ValenceResult> {
-  const its = guarded(algorithm);
+  const its = adapted(algorithm, request);
   const model = modelOf(its, request);
   if ('kind' in model) return model;
   if (isByzantine(model)) return { kind: 'no-valences', model, because: 'byzantine' };
-  const fault = request.execution && new PackedExecution(model).load(request.execution);
+  const { execution } = request;
+  const fault =
+    execution && (new PackedExecution(model).load(execution) ?? uncleanCrash(model, execution));
   if (fault) return { kind: 'no-execution', model, fault };
   const coin = its.usesCoin ? checkedCoin(request.coin ?? COINS[0]) : undefined;
   return yield* withModuleState(new Simulator(its, model, recorder), request, job);
