@@ -107,7 +107,7 @@ async function algorithmScript(): Promise<string> {
   });
   const style = await bundled('src/explorer/algorithm/page.css');
   const define = { ASSETS: JSON.stringify({ worker, style }) };
-  return bundled('src/explorer/algorithm/page-script.ts', { define });
+  return bundled('src/explorer/algorithm/page-script.ts', { define, plugins: [standIns] });
 }
 
 async function playground(explorer: Assets): Promise<string> {
