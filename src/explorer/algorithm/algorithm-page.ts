@@ -141,8 +141,9 @@ export class AlgorithmPage {
       this.#drawVerdict(this.#shown);
       this.#byzantine?.show(this.#shown);
       this.#drawRound();
+      this.#valence.open(this.place);
     });
-    this.#valence.open(place);
+    this.#valence.reset();
     this.#byzantine?.open(place);
   }
 

@@ -12,8 +12,11 @@ import { runWatched } from '../../refute/simulator/watched.js';
 /** Indexed by round and then by sender. */
 export type MessageTable<T> = readonly (readonly T[])[];
 
-/** The number of executions that are sampled, and the maximum number of messages in a menu. */
-const [SAMPLES, MOST_OFFERED] = [200, 40];
+/** Sampling ends after this many executions, or this many characters of messages. */
+const SAMPLE = { executions: 200, characters: 1_000_000 };
+
+/** The maximum number of messages in a menu. */
+const MOST_OFFERED = 40;
 
 /** What the algorithm would send to each receiver in an execution, before anything is forged. */
 export function honestMessages(
@@ -38,17 +41,22 @@ export function honestMessages(
  */
 export function knownMessages(simulator: Simulator): MessageTable<readonly string[]> {
   const found = tableOf(simulator, () => new Set<string>());
+  let characters = 0;
   const note = (from: number, round: number, message: unknown): void => {
-    const texts = found[round]![from]!;
-    if (message !== undefined && texts.size < MOST_OFFERED)
-      texts.add(writeMessage(simulator.algorithm, copyMessage(message)));
+    if (message === undefined) return;
+    const [text, texts] = [
+      writeMessage(simulator.algorithm, copyMessage(message)),
+      found[round]![from]!,
+    ];
+    characters += text.length;
+    if (texts.size < MOST_OFFERED) texts.add(text);
   };
   try {
     for (let round = 1; round < found.length; round++)
       for (const from of found[round]!.keys())
         for (const message of declaredMessages(simulator, from, round)) note(from, round, message);
     const attacks = randomAttacks(simulator, 1);
-    for (let i = 0; i < SAMPLES; i++)
+    for (let i = 0; i < SAMPLE.executions && characters < SAMPLE.characters; i++)
       runWatched(simulator, attacks.next().value, {
         sent: (from, round, _, message) => note(from, round, message),
       });

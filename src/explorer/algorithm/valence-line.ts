@@ -15,11 +15,16 @@ export class ValenceLine {
 
   constructor(readonly runner: AlgorithmRunner) {}
 
+  /** Marks the valence as outdated. */
+  reset(): void {
+    this.runner.stop();
+    this.#valences = undefined;
+    set(this.element, 'aria-busy', !this.#isUnavailable && 'true');
+  }
+
   open(place: RunPlace): void {
     if (this.#isUnavailable) return;
-    this.#valences = undefined;
     this.#round = place.round;
-    set(this.element, 'aria-busy', 'true');
     this.runner.ask('valences', place, (reply) => {
       if ('steps' in reply) return this.#note('Computing the valence …');
       set(this.element, 'aria-busy', undefined);
