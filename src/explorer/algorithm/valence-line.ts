@@ -26,8 +26,8 @@ export class ValenceLine {
     if (this.#isUnavailable) return;
     this.#round = place.round;
     this.runner.ask('valences', place, (reply) => {
-      if ('steps' in reply) return this.#note('Computing the valence …');
       set(this.element, 'aria-busy', undefined);
+      if ('steps' in reply) return this.#note('Computing the valence …');
       const answer = 'answer' in reply ? reply.answer : reply.error;
       if (typeof answer === 'string') {
         this.#isUnavailable = true;
