@@ -26,6 +26,7 @@ export type { MessageSlot } from '../lower-bound/failures/delivery.js';
 export type {
   Algorithm,
   AnyAlgorithm,
+  ForProblem,
   Predicate,
   ProblemParameters,
   Received,

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { Crash, Execution } from '../../src/kernel/model/execution.js';
 import type { AlgorithmModel } from '../../src/lower-bound/failures/adversary.js';
 import { survey } from '../../src/lower-bound/similarity-graph/survey.js';
+import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
 import { countExecutions, everyExecution } from '../../src/refute/executions/every-execution.js';
 import { randomExecutions } from '../../src/refute/executions/random.js';
@@ -47,12 +48,12 @@ law([aModel, fc.array(fc.nat(1), { minLength: 32, maxLength: 32 })], { numRuns: 
   'the merged search finds every combination of decisions that clean crashes allow, and no other',
   (model, wanted) => {
     const { rounds } = model;
-    const parity = {
+    const parity: Algorithm<number, number> = {
       name: 'parity',
       rounds: () => rounds,
-      init: (_p: number, _n: number, _f: number, input: number) => input,
+      init: (_p, _n, _f, input) => input,
       send: (bit: number) => bit,
-      receive: (bit: number, round: number, inbox: readonly { message: number }[]) =>
+      receive: (bit, round, inbox) =>
         wanted[
           8 * round + 4 * bit + (inbox.reduce((sum, it) => sum + it.message, inbox.length) % 4)
         ]!,

@@ -28,6 +28,10 @@ export interface ProblemParameters {
   readonly values: number;
 }
 
+export type ForProblem<State = unknown, Message = unknown, Decided = Value> = (
+  problem: ProblemParameters,
+) => Partial<Pick<Algorithm<State, Message, Decided>, (typeof FUNCTIONS)[number]>>;
+
 /**
  * A synchronous consensus algorithm, written as plain functions. Processes count from 0 and rounds
  * from 1. Every function must be deterministic and depend only on its arguments, so that equal
@@ -81,11 +85,9 @@ export interface Algorithm<State = unknown, Message = unknown, Decided = Value> 
   )[];
   /**
    * Adapts the algorithm to the problem, before any other call. The functions that it returns
-   * replace those of the same name.
+   * replace those of the same name. As with `checks`, the second type is for copies.
    */
-  forProblem?(
-    problem: ProblemParameters,
-  ): Partial<Pick<Algorithm<State, Message, Decided>, (typeof FUNCTIONS)[number]>>;
+  readonly forProblem?: ForProblem<State, Message, Decided> | CallableFunction;
   /** Returns true if this size is supported, or else false or a requirement such as "n > 3f". */
   supportsSize?(n: number, f: number): boolean | string;
   /**

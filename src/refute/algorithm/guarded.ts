@@ -1,5 +1,5 @@
 import { types } from 'node:util';
-import { type Algorithm, type AlgorithmCheck, FUNCTIONS } from './algorithm.js';
+import { type Algorithm, type AlgorithmCheck, type ForProblem, FUNCTIONS } from './algorithm.js';
 import { NO_COIN, takesCoin } from './coin.js';
 import { describe, framesAbove, GivesPromise, safeSnippet, ThrownByAlgorithm } from './describe.js';
 import { NoAnswer } from './fault.js';
@@ -49,7 +49,9 @@ export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Al
       byzantineMessages: guard(algorithm, byzantineMessages),
     }),
     ...(typeof messageText?.read === 'function' && { messageText }),
-    ...(typeof forProblem === 'function' && { forProblem: guard(algorithm, forProblem) }),
+    ...(typeof forProblem === 'function' && {
+      forProblem: guard(algorithm, forProblem as ForProblem),
+    }),
     name: safeSnippet(() => algorithm.name),
     rounds: guard(algorithm, algorithm.rounds),
     ...guardedInit(algorithm, algorithm.init),
@@ -85,7 +87,7 @@ export function adapted(
   let replaced: Partial<Algorithm> = {};
   let its: Algorithm;
   try {
-    replaced = functionsIn(forProblem.call(general, { agreement, values }));
+    replaced = functionsIn((forProblem as ForProblem).call(general, { agreement, values }));
     its = { ...rest, ...(prepare ? replaced : guardedFunctions(original, replaced)) };
   } catch (error) {
     const reason = `forProblem failed: ${describe(error)}`;
