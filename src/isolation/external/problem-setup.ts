@@ -11,7 +11,9 @@ const BINARY_CONSENSUS: ProblemParameters = { agreement: 1, values: 2 };
 /** The functions for binary consensus, and a `forProblem` that selects those for a problem. */
 export function forAnyProblem<State>(
   setupFor: (problem: ProblemParameters) => ProblemSetup<State>,
-): ProblemSetup<State> & Pick<Algorithm<State>, 'forProblem'> {
+): ProblemSetup<State> & {
+  forProblem(problem: ProblemParameters): Pick<ProblemSetup<State>, 'rounds' | 'init'>;
+} {
   let latest = setupFor(BINARY_CONSENSUS);
   return {
     ...latest,
