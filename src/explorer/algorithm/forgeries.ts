@@ -37,7 +37,7 @@ export function withByzantineToggled(run: Execution, p: number, model: Model): E
   return rebuilt(run, model, byzantine, (it) => choiceAt(run, it));
 }
 
-/** Turns crashes and omissions into withheld messages, which correct processes cannot distinguish. */
+/** Turns crashes and omissions into withheld messages. Correct processes see no difference. */
 export function withOnlyForgeries(run: Execution, model: Model): Execution {
   return rebuilt(run, model, faultyIn(run), (it) => choiceAt(run, it));
 }

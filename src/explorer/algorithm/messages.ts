@@ -7,7 +7,7 @@ import { randomAttacks } from '../../refute/byzantine/random-attacks.js';
 import type { Simulator } from '../../refute/simulator/simulator.js';
 import { runWatched } from '../../refute/simulator/watched.js';
 
-/* The messages that the page offers for a Byzantine process, as they are written in an execution. */
+/* The messages that the page offers for a Byzantine process, in the notation of executions. */
 
 /** Indexed by round and then by sender. */
 export type MessageTable<T> = readonly (readonly T[])[];
