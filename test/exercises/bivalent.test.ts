@@ -83,13 +83,10 @@ test.each([
   ['chair', '010', 1, 1, 0],
   ['deputies', '01-1', 0, 2, 1],
   ['deputies', '1101', 1, 2, 0],
-] as const)(
-  'the rule %s on %s, favouring %d and p%d, decides %d',
-  (name, text, value, process, decision) => {
-    const known = [...text].map((it) => (it === '-' ? undefined : Number(it)));
-    expect(DECISION_RULES[name](known, { value, process })).toBe(decision);
-  },
-);
+] as const)('%s on %s (%d, p%d) is %d', (name, text, value, process, decision) => {
+  const known = [...text].map((it) => (it === '-' ? undefined : Number(it)));
+  expect(DECISION_RULES[name](known, { value, process })).toBe(decision);
+});
 
 test.each([
   ['0', '0-valent'],
