@@ -17,7 +17,8 @@ interface State {
 
 /** Paxos in rounds. The coordinator must take the newest vote that it hears of. */
 export const newest = lastVoting('LastVoting', (a, b) => b.phase - a.phase);
-export default newest;
+/** The export that sameview uses unless another is named. */
+export const algorithm = newest;
 
 /** A bug that lost messages expose, but a single crash does not. */
 export const oldest = lastVoting('LastVoting with the oldest vote', (a, b) => a.phase - b.phase);

@@ -122,7 +122,7 @@ export type OrLying<O> = Omit<O, 'failures'> & {
  * n > 3f there is no such proof, but the crash chain still bounds a given number of rounds.
  * @throws CommandError if that many rounds are enough for Byzantine failures
  */
-export function withoutLying<O extends OrLying<Partial<ModelOptions>>>(given: O) {
+export function withoutLying<O extends OrLying<Partial<Omit<ModelOptions, 'values'>>>>(given: O) {
   const { failures, ...others } = given;
   if (failures !== 'lying') return { ...others, failures: failures as Failures | undefined };
   const { processes, faulty, rounds } = given;
