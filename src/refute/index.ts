@@ -23,7 +23,7 @@ export type {
   Forgery,
 } from '../lower-bound/failures/adversary.js';
 export type { AlgorithmExecutionFault, UncleanCrash } from '../lower-bound/failures/clean-crash.js';
-export type { MessageSlot } from '../lower-bound/failures/delivery.js';
+export type { MessageSlot, SentMessage } from '../lower-bound/failures/delivery.js';
 export type {
   Algorithm,
   AnyAlgorithm,
@@ -48,6 +48,7 @@ export type {
   ProgramFault,
   StoppedFault,
   Unjudged,
+  UnreadableMessageFault,
 } from './algorithm/fault.js';
 export type { NoModel, Setting } from './algorithm/judged-model.js';
 export type { Limits } from './algorithm/limits.js';

@@ -119,7 +119,7 @@ test('a seed keeps its exercise', async () => {
   `);
 });
 
-test('each correct line earns credit, and feedback explains as much as --hints allows', async () => {
+test('each correct line earns credit, and feedback follows --hints', async () => {
   const { stdout } = await graded({}, `worksheet --seed 7 ${SHEET} --solution --format form`);
   const files = { 'in/ada/answer1.txt': stdout.replace(': bivalent', ': 1') };
   const feedback = async (hints: string) => {

@@ -35,7 +35,7 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
   'king-3': () => phaseKing('phase-king-3', 7, 2, 3),
   hexagon: () => [
     ...sameview(`refute phase-king-3 -n 99 -f 33 ${BYZANTINE}`.split(' '), 'refuted'),
-    ...sameview(`run phase-king-3 ${'0'.repeat(99)} -f 33 ${BYZANTINE}`.split(' '), 'decides').map(
+    ...sameview(`run phase-king-3 ${'0'.repeat(99)} -f 33 ${BYZANTINE}`.split(' '), 'holds').map(
       ([title, ...rest]): Runner => [`${title}, one run`, ...rest],
     ),
   ],

@@ -67,12 +67,12 @@ export function roundsOption(description = 'number of rounds (default: same as -
   return new Option('-r, --rounds <count>', description).argParser(wholeNumber);
 }
 
-export function failuresOption() {
+function failuresOption() {
   return failuresAmong(FAILURES);
 }
 
 /** The `--failures` option with these choices. If `clean-crash` is missing, the error says why. */
-export function failuresAmong<Name extends AlgorithmFailures>(names: readonly Name[]) {
+function failuresAmong<Name extends AlgorithmFailures>(names: readonly Name[]) {
   const option = new Option('--failures <kind>', 'failure model (default: crash)').choices(names);
   const parseChoice = option.parseArg!;
   return option.argParser((text): Name => {

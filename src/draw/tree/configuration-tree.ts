@@ -8,7 +8,7 @@ export interface ConfigurationTree {
 }
 
 /** The configurations after one round. The next level holds the children of `nodes[followed]`. */
-export interface TreeLevel {
+interface TreeLevel {
   readonly name: string;
   readonly nodes: readonly TreeNode[];
   readonly followed: number | undefined;

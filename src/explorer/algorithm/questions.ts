@@ -57,7 +57,7 @@ export interface ShownValences {
 const MOST_CONFIGURATIONS = 50_000;
 
 /** A search's result message, and the position to jump to. */
-export interface SearchReply {
+interface SearchReply {
   readonly words: string;
   readonly place?: RunPlace;
 }

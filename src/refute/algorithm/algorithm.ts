@@ -30,7 +30,9 @@ export interface ProblemParameters {
 
 export type ForProblem<State = unknown, Message = unknown, Decided = Value> = (
   problem: ProblemParameters,
-) => Partial<Pick<Algorithm<State, Message, Decided>, (typeof FUNCTIONS)[number]>>;
+) => Partial<
+  Pick<Algorithm<State, Message, Decided>, 'rounds' | 'init' | 'send' | 'receive' | 'decide'>
+>;
 
 /**
  * A synchronous consensus algorithm, written as plain functions. Processes count from 0 and rounds

@@ -33,7 +33,7 @@ export type AlgorithmFault = { readonly coin?: number; readonly details?: readon
 );
 
 /** The text of a forged message is not a message. `path` locates it in the execution. */
-interface UnreadableMessageFault {
+export interface UnreadableMessageFault {
   readonly code: 'execution.message';
   readonly path: Path;
   readonly text: string;
