@@ -114,6 +114,10 @@ law([fc.constantFrom(...Object.keys(PATHS)), classes, submitted, fc.boolean()], 
   'no work is credited to the wrong student, and no author of unmatched work counts as absent',
   async (platform, all, hasSubmitted, hasIds) => {
     const authors = all.filter((_, i) => hasSubmitted[i]);
+    // A folder that spells out another student's login and number can only be taken for theirs.
+    const spellsOut = (author: Person, other: Person) =>
+      other !== author && PATHS[platform]!(author).startsWith(`${other.login}-${other.number}/`);
+    fc.pre(authors.every((author) => all.every((other) => !spellsOut(author, other))));
     const seats = await seatsOf(platform, all, authors, hasIds);
     for (const [i, { files, mayHaveMore }] of seats.entries()) {
       const own = hasSubmitted[i] ? [PATHS[platform]!(all[i]!)] : [];

@@ -102,7 +102,8 @@ describe.each(['Twins.java', 'twins.c'])('%s agrees with its TypeScript twins', 
     const command = `${compiled(`${PROGRAMS}/${source}`, context)} ${name}`;
     const [twin, options] = [`${PROGRAMS}/twins.ts#${name}`, model.split(' ')];
     expect(await verdictOf(['refute', twin, '-n3', ...options])).toMatchObject({ verdict });
-    for (const it of [command, `${command} state`]) {
+    // Java starts slowly, and printed states do not depend on the language.
+    for (const it of source.endsWith('.c') ? [command, `${command} state`] : [command]) {
       const found = await verdictOf(['refute', '--exec', it, '-n3', ...options]);
       expect(found.verdict, it).toBe(verdict);
       if (verdict === 'proven') continue;
