@@ -33,11 +33,11 @@ const STAND_INS: Readonly<Record<string, string>> = {
 };
 
 /** Any other built-in module fails the build, unless a package such as commander imports it. */
-const standIns: Plugin = {
+const standIns = (files = STAND_INS): Plugin => ({
   name: 'stand-ins for Node',
   setup: ({ onLoad, onResolve }) => {
     onResolve({ filter: /^node:/ }, ({ path, importer }) => {
-      const file = STAND_INS[path] ?? (importer.includes('node_modules') && 'nothing.ts');
+      const file = files[path] ?? (importer.includes('node_modules') && 'nothing.ts');
       if (!file) return { errors: [{ text: `${path} is not available in a browser` }] };
       return { path: resolve('src/playground/node', file), namespace: 'node' };
     });
@@ -46,7 +46,7 @@ const standIns: Plugin = {
       resolveDir: dirname(path),
     }));
   },
-};
+});
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
 
@@ -103,11 +103,12 @@ async function explorerAssets(): Promise<Assets> {
 async function algorithmScript(): Promise<string> {
   const worker = await bundled('src/explorer/algorithm/worker-script.ts', {
     define: { 'import.meta.url': '"/"' },
-    plugins: [standIns],
+    // This worker never calls `require`, so it does without the schema validator.
+    plugins: [standIns({ ...STAND_INS, 'node:module': 'nothing.ts' })],
   });
   const style = await bundled('src/explorer/algorithm/page.css');
   const define = { ASSETS: JSON.stringify({ worker, style }) };
-  return bundled('src/explorer/algorithm/page-script.ts', { define, plugins: [standIns] });
+  return bundled('src/explorer/algorithm/page-script.ts', { define });
 }
 
 async function playground(explorer: Assets): Promise<string> {
@@ -122,7 +123,7 @@ async function playground(explorer: Assets): Promise<string> {
         }),
         PAGE_ASSETS: JSON.stringify({ ...explorer, editor: undefined }),
       },
-      plugins: [standIns],
+      plugins: [standIns()],
     }),
     bundled('src/playground/page.ts'),
     bundled('src/playground/page.css'),

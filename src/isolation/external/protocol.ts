@@ -1,6 +1,6 @@
 import { endOfMessage, NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
 import type { ProblemParameters, Received } from '../../refute/algorithm/algorithm.js';
-import { readData, writeData } from '../../refute/algorithm/message-text.js';
+import { readData, writeData } from '../../refute/algorithm/data-text.js';
 import { quote } from '../../text/json.js';
 
 /*

@@ -1,9 +1,9 @@
 import type { Value } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
 import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
+import { writeData } from './data-text.js';
 import { Described, safeSnippet } from './describe.js';
 import { copyMessage, NotData } from './message.js';
-import { writeData } from './message-text.js';
 
 /*
  * With a custom property, a decision may be any data that a message may be. It keeps the type

@@ -92,12 +92,12 @@ export function adapted(
   } catch (error) {
     const reason = `forProblem failed: ${describe(error)}`;
     const hint = `return an object with some of the functions ${FUNCTIONS.join(', ')}`;
-    const refusal =
+    const failure =
       error instanceof NoAnswer ? error : new NoAnswer({ code: 'algorithm.shape', reason, hint });
     its = {
       ...rest,
       supportsSize() {
-        throw refusal;
+        throw failure;
       },
     };
   }

@@ -3,7 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
 import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
-import { valueKey } from './decided-value.js';
+import { writeData } from './data-text.js';
 import type { Outcome } from './outcome.js';
 
 /**
@@ -175,7 +175,7 @@ function disagreement(
   const deciding = new Map<Value | string, number>();
   for (const [p, value] of decisions.entries()) {
     if (value === undefined || !counts(p)) continue;
-    const key = typeof value === 'number' ? value : valueKey(value);
+    const key = typeof value === 'number' ? value : writeData(value);
     if (!deciding.has(key)) deciding.set(key, p);
   }
   if (deciding.size <= most) return undefined;

@@ -12,7 +12,7 @@ import { hashOf, inModel, placeAt, readRun } from '../../../src/explorer/algorit
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { failureFields } from '../../../src/lower-bound/failures/adversary.js';
-import { writeData } from '../../../src/refute/algorithm/message-text.js';
+import { writeData } from '../../../src/refute/algorithm/data-text.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
 import { Simulator } from '../../../src/refute/simulator/simulator.js';
 import { law } from '../../law.js';
