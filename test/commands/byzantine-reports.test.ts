@@ -61,7 +61,7 @@ test.each([
   ['111 p0*:p1=0', '1:8: format.syntax: expected a round number'],
   ['111 p0*1=[1', '1:10: format.syntax: expected a message'],
 ])('%s is rejected at %s', async (execution, error) => {
-  const { exit, stderr } = await run(execution);
+  const { exit, stderr } = await run(execution, '-r 2');
   expect(exit).toBe(2);
   expect(stderr).toContain(error);
 });

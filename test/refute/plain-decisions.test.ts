@@ -51,7 +51,7 @@ test('a value that is no input violates validity, and is shown and reproduced sa
   const result = refute(algorithm, { n: 3, f: 1, properties: ['validity', 'anything'] });
   if (result.kind !== 'refuted') throw new Error(result.kind);
   expect(explainViolation(result.counterexample)).toContain(
-    'decides "sender\\u001b faulty", which',
+    "decides 'sender\\u001b faulty', which",
   );
   expect(runCommand('./a.mjs', repetitionOf(result), undefined)).toContain(
     '--property validity --property anything',

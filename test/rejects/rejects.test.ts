@@ -58,6 +58,8 @@ const ELSEWHERE: readonly Code[] = [
   'format.too-long',
   'format.other',
   'bound.not-provable',
+  'execution.unclean-crash',
+  'execution.message',
   'chain.strategy',
   'chain.too-large',
   'picture.too-large',
