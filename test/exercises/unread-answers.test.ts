@@ -62,6 +62,11 @@ test('wrong answers are equal if their links are, whatever their spelling', asyn
 
 test.each<[string, FileTree, (number | null)[]]>([
   ['a wrong chain with greetings', { 'all.txt': `Ada, 2021001\n${WRONG}${TWO}Thanks!\n` }, [0, 1]],
+  [
+    'a chain in which all but one line are numbered with #',
+    { 'answer1.chain': ONE, 'answer2.txt': '#0 000\n~p1 000 p0@1-p2\n#2 ~p2 000 p0@1\n' },
+    [1, null],
+  ],
   ['notes on another exercise', { 'all.txt': `${WRONG}Exercise 2:\nmaybe p1?\n` }, [0, null]],
   [
     'a correction further down',

@@ -67,7 +67,8 @@ export function sectionsOf(text: string, names: PartNames): SplitText {
     owners[i]
       ? !chains.some((it) => it.part === `answer${owners[i]}`)
       : chains.some(({ from, to }) => from <= i && i <= to);
-  return { sections, skipped: sections.length > 0 ? skippedIn(meant, isRead, names) : [] };
+  // A text without sections is read as a whole, which only skips lines that look like comments.
+  return { sections, skipped: skippedIn(meant, sections.length > 0 ? isRead : () => true, names) };
 }
 
 function skippedIn(
