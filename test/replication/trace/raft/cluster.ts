@@ -295,7 +295,8 @@ class AsyncPeer extends Peer {
     const isCovered = disk.log[snapshot.length - 1]?.term === snapshot.at(-1)?.term;
     this.log = [...(isCovered ? disk.log : snapshot)];
     if (this.has('loses a durable entry')) this.log.pop();
-    this.enter(Math.max(disk.term, ballot.term));
+    // A snapshot can be newer than the rest of the disk, and a term never falls behind the log.
+    this.enter(Math.max(disk.term, ballot.term, this.log.at(-1)?.term ?? 0));
     if (this.term === ballot.term) this.votedFor = ballot.votedFor;
     this.disk = { log: this.log, term: this.term };
     [this.writes, this.deliveries, this.executed] = [[], [], 0];
