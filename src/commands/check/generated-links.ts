@@ -17,10 +17,15 @@ const TRIAL = 150;
 /** Threads are worth their start-up cost only if this many tasks remain. */
 const MIN_TASKS = 4n;
 
+/** Maximum time to wait for the pool at once, in milliseconds, so that Ctrl-C is not delayed. */
+const MAX_WAIT = 20;
+
 /** Checks a range of a generated chain, starting on this thread and moving to a pool if long. */
 export class GeneratedLinks {
   #check: StretchCheck | SplitStretchCheck;
   #pool: CheckPool | undefined;
+  /** The pool's next result, which may take several calls of `advance` to arrive. */
+  #pending: Promise<Rejected | undefined> | undefined;
   /** The time at which the single-threaded trial ends, or infinity once it has ended. */
   #deadline: number;
 
@@ -45,10 +50,10 @@ export class GeneratedLinks {
     return this.#check.left;
   }
 
-  /** Checks the next batch of links. */
+  /** Checks the next batch of links, or waits briefly for the pool to do so. */
   async advance(): Promise<Rejected | undefined> {
     const check = this.#check;
-    if (check instanceof SplitStretchCheck) return check.advance();
+    if (check instanceof SplitStretchCheck) return this.#poll(check);
     const rejected = check.advance(Math.ceil(BATCH / this.task.model.n ** 2));
     if (rejected || performance.now() < this.#deadline) return rejected;
     this.#deadline = Number.POSITIVE_INFINITY;
@@ -60,5 +65,14 @@ export class GeneratedLinks {
 
   async close(): Promise<void> {
     await this.#pool?.close();
+  }
+
+  async #poll(check: SplitStretchCheck): Promise<Rejected | undefined> {
+    this.#pending ??= check.advance();
+    const timeout = new Promise<'waiting'>((resolve) => setTimeout(resolve, MAX_WAIT, 'waiting'));
+    const result = await Promise.race([this.#pending, timeout]);
+    if (result === 'waiting') return undefined;
+    this.#pending = undefined;
+    return result;
   }
 }

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { GeneratedLinks } from '../../../src/commands/check/generated-links.js';
+import { length } from '../../../src/lower-bound/chain/derivation.js';
+import { type CheckPool, TaskRunner } from '../../../src/lower-bound/chain/parallel/task.js';
+import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+
+test('a check yields while its threads are busy, and uses their results afterwards', async () => {
+  const model = { n: 9, f: 7, rounds: 7 };
+  const chain = textbook(model);
+  const to = length(chain.derivation);
+  const finish: (() => void)[] = [];
+  const pool: CheckPool = {
+    size: 1,
+    run: (task) => new Promise((resolve) => finish.push(() => resolve(new TaskRunner().run(task)))),
+    close: async () => undefined,
+  };
+  const task = { kind: 'stretch', strategy: 'textbook', model, from: 0n, to } as const;
+  const check = new GeneratedLinks(chain, task, undefined, async () => pool);
+  while (finish.length === 0) await check.advance();
+  const { links } = check.known;
+  expect(await check.advance()).toBeUndefined();
+  expect(check.known.links).toBe(links);
+  finish[0]!();
+  await check.advance();
+  expect(check.known.links).toBe(2n * links);
+});
