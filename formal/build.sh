@@ -39,13 +39,11 @@ wrong() {
   local title=$1 file=$2 old=$3 new=$4 lemma=$5 text message line found
   rm -rf wrong
   mkdir wrong
-  cp ../{Model,Crashes,Views,Similarity,Difference,Checker}.v wrong
+  cp {Model,Crashes,Views,Similarity,Difference}.vo "../$file" wrong
   text=$(<"wrong/$file")
   [[ $text == *"$old"* ]] || { echo "$file does not contain: $old" >&2; exit 1; }
   echo "${text/"$old"/"$new"}" >"wrong/$file"
-  if message=$(cd wrong && for name in Model Crashes Views Similarity Difference Checker; do
-    coqc -Q . SameView "$name.v" 2>&1 || exit 1
-  done); then
+  if message=$(cd wrong && coqc -Q . SameView "$file" 2>&1); then
     echo "A checker with this error is still proven right: $title" >&2
     exit 1
   fi
