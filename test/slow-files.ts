@@ -6,6 +6,7 @@ export const SLOW_FILES: readonly string[] = [
   // These need a browser, TeX, Coq, Python, a SAT solver or a POSIX shell.
   'test/docs/{action,diagnostics,examples,limits,pages,pictures,site}.test.ts',
   'test/draw/{browser,render/tex}.test.ts',
+  'test/exercises/print.test.ts',
   'test/explorer/browser/**',
   'test/formal/**',
   'test/isolation/python/**',

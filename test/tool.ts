@@ -17,6 +17,7 @@ const TOOLS = {
   Fish: { commands: ['fish'], packages: 'fish' },
   mandoc: { commands: ['mandoc'], packages: 'mandoc' },
   LaTeX: { commands: ['pdflatex'], packages: 'texlive-pictures texlive-latex-base' },
+  pdftotext: { commands: ['pdftotext'], packages: 'poppler-utils' },
   Python: { commands: ['python3'], packages: 'python3' },
   pytest: { commands: ['pytest'], packages: 'python3-pytest' },
 } as const;

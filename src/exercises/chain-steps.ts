@@ -1,4 +1,4 @@
-import { type DrawnStep, strip } from '../draw/model/picture.js';
+import { type DrawnStep, type Picture, strip } from '../draw/model/picture.js';
 import { similarity } from '../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Execution } from '../kernel/model/execution.js';
@@ -37,6 +37,11 @@ export function executionsOf(steps: ExerciseSteps): string {
   return steps.map((it) => formatExecution(it.execution)).join(' ~ ');
 }
 
+/** Draws steps for a question. Marking their differences would point to the witnesses. */
+export function unmarked(steps: readonly DrawnStep[]): Picture {
+  return strip(steps, { marks: false });
+}
+
 /** On the worksheet, each witness is a question mark, and the steps listed in `blank` are empty. */
 export function askedSteps(model: Model, steps: ExerciseSteps, blank: readonly number[] = []) {
   const asked = (step: DrawnStep, i: number): DrawnStep => ({
@@ -45,7 +50,7 @@ export function askedSteps(model: Model, steps: ExerciseSteps, blank: readonly n
     relation: step.relation && { kind: 'asked' },
   });
   return (isSolved: boolean) =>
-    strip(isSolved ? shown(model, steps) : shown(model, steps).map(asked));
+    isSolved ? strip(shown(model, steps)) : unmarked(shown(model, steps).map(asked));
 }
 
 /** Formats a chain as text. The streaming writer would allocate 64 KiB per chain. */

@@ -55,13 +55,16 @@ export interface Exercise {
   readonly task: string;
   /** The task for a quiz, where students can only answer the questions. Defaults to `task`. */
   readonly quizTask?: string | undefined;
-  /** Lazy, because grading generates every student's worksheet without drawing any diagrams. */
+  /**
+   * Only the solution may highlight anything. Lazy, because grading generates every student's
+   * worksheet without drawing any diagrams.
+   */
   readonly picture?: (isSolved: boolean) => Picture;
   /** Rows of cells; the first row is the header. */
   readonly table?: readonly (readonly string[])[] | undefined;
   readonly questions: readonly Question[];
   readonly chain?: ChainForm | undefined;
-  /** The number of blank lines to write on. Defaults to 0. */
+  /** The minimum number of blank lines to write on. Defaults to 1. */
   readonly room?: number | undefined;
   /** The solution in words; default: the questions with their answers. */
   readonly answer?: string;
@@ -132,9 +135,12 @@ export function answerWords({ answers, needsAll }: Question, texts: SheetTexts, 
   return answers.map((it) => choiceWord(it, texts, first)).join(needsAll ? ', ' : ` ${texts.or} `);
 }
 
-/** The questions with their answers, as sentences. */
+/** The questions with their answers, as sentences. Answers other than processes are code. */
 export function answersOf(questions: readonly Question[], texts: SheetTexts): string {
-  return questions.map((it) => `${it.text} ${answerWords(it, texts)}.`).join(' ');
+  const typed = (it: string) => (/^p\d+$/.test(it) ? it : `\`${choiceWord(it, texts)}\``);
+  return questions
+    .map((it) => `${it.text} ${answerWords({ ...it, answers: it.answers.map(typed) }, texts)}.`)
+    .join(' ');
 }
 
 /** `p0`, `p1` … */

@@ -26,6 +26,8 @@ export const fillInWitness: MakeExercise = (source) => {
     task,
     picture: askedSteps(model, steps),
     questions,
+    // The figure has a blank for each answer.
+    room: 0,
     chain: {
       form: formWithoutWitnesses(model, steps),
       solution,

@@ -1,39 +1,36 @@
 import { labelParts } from '../draw/model/label.js';
-import { renderPicture } from '../report/pictures/render.js';
+import { svg } from '../draw/render/svg.js';
 import { escapeXml } from '../text/escape.js';
-import {
-  frameOf,
-  type PictureWords,
-  partsOf,
-  pictureWords,
-  type SheetPart,
-  type SheetStyle,
-} from './sheet-text.js';
+import { codeSize, type PrintedSection, pagesOf, RULED_LINE } from './pages.js';
+import { formatProse, type Prose } from './prose.js';
+import { frameOf, type SheetPart, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
-/** The text width in points, which fits both A4 and letter paper. */
-const WIDTH = 480;
-
-/** The print styles. Diagram height is capped so that an exercise fits on letter paper. */
+/** The print styles. `pages.ts` estimates the heights that they produce. */
 const STYLE = (paper: string) => `
-@page { size: ${paper}; margin: 14mm 18mm }
+@page { size: ${paper}; margin: 16mm 18mm }
 :root { color-scheme: light }
-body { max-width: 174mm; margin: auto; color: #000; background: #fff; font: 10.5pt/1.3 serif }
-section { break-inside: avoid; margin-top: 0.6em }
-p { margin: 0.6em 0 }
-h1 { font-size: 17pt } h2 { font-size: 12.5pt; margin-bottom: 0.3em }
-svg { display: block; max-width: 100%; max-height: 150mm; height: auto; margin: 0 auto }
-table { border-collapse: collapse; margin: 0.8em auto }
-th, td { border-bottom: 1px solid #999; padding: 0.2em 0.9em; text-align: left }
-pre { padding: 0.5em 0.8em; border: 1px solid #999; font-size: 9pt; white-space: pre-wrap }
+body { max-width: 174mm; margin: auto; color: #000; background: #fff }
+body { font: 14px/18px "Times New Roman", "Liberation Serif", serif }
+section { break-inside: avoid; padding-top: 14px }
+p { margin: 8px 0 0 }
+h1 { font-size: 17pt; line-height: 1.2; margin: 0 } h2 { font-size: 12.5pt; margin: 0 }
+svg { display: block; max-width: 100%; height: auto; margin: 8px auto 0 }
+table { border-collapse: collapse; margin: 8px auto 0 }
+th, td { border-bottom: 1px solid #999; padding: 3px 0.9em; text-align: left }
+code, pre { font-family: "Liberation Mono", Menlo, Consolas, monospace }
+code, pre { font-variant-ligatures: none }
+code { font-size: 0.9em; line-height: 1; white-space: pre }
+pre { margin: 8px 0 0; padding: 6px 8px; border: 1px solid #999; line-height: 16px }
 sub, sup { line-height: 0; font-size: 75% }
-.line { display: flex; gap: 0.6em; margin-top: 1em; min-height: 1em }
-.line::after { content: ""; flex: 1; min-width: 4cm; border-bottom: 1px solid #000 }
+.line { display: flex; align-items: end; gap: 0.6em; margin: 0; min-height: ${RULED_LINE}px }
+.line::after { content: ""; flex: 1; min-width: 4cm; border-bottom: 1px solid #999 }
 .row { display: flex; gap: 2em; justify-content: space-between; align-items: baseline }
-.row .line { flex: 1 } .row p { margin: 0.3em 0 }
-header { border-bottom: 1px solid #000; padding-bottom: 0.6em }
-article + article { break-before: page }
-footer { break-before: avoid; font-style: italic }
+.row .line { flex: 1 }
+header { border-bottom: 1px solid #000; padding-bottom: 10px }
+article + article, .page + .page { break-before: page }
+footer { break-before: avoid; margin-top: 8px; font-style: italic }
+@media screen { body { margin: 2em auto } pre { overflow-x: auto } }
 `;
 
 /** Formats worksheets as one self-contained HTML document. Each worksheet starts a new page. */
@@ -78,38 +75,38 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
     `<p>${escapeXml(facts)}</p>`,
     `<div class="row">${filled.join('')}</div></header>`,
     ...preface.map(paragraph),
-    ...partsOf(sheet, style).map((part) => partText(part, pictureWords(sheet, style))),
+    ...pagesOf(sheet, style).map(
+      (page) => `<div class="page">${page.map(sectionText).join('\n')}</div>`,
+    ),
     `<footer>${foot}</footer></article>`,
   ];
 }
 
-function partText(
-  { heading, margin, task, picture, table, lines, words, file }: SheetPart,
-  inPictures: PictureWords,
-): string {
-  const width = { kind: 'length', points: WIDTH } as const;
-  // One or two diagrams are laid out large, and more are laid out too small to draw in.
-  const scale = picture && picture.cells.length < 3 ? 0.85 : 1.15;
+function sectionText(section: PrintedSection): string {
+  const { heading, margin, task, figure, table, lines, words, file, room } = section;
   return [
     `<section><div class="row"><h2>${label(heading)}</h2><p>${escapeXml(margin)}</p></div>`,
     paragraph(task),
-    ...(picture === undefined
-      ? []
-      : [renderPicture(picture, { format: 'svg', width, scale, ...inPictures })]),
+    ...(figure ? [svg(figure.figure, { scale: figure.scale })] : []),
     ...(table.length === 0 ? [] : [tableText(table)]),
-    ...lines.map((line) => `<p class="line"><span>${label(line)}</span></p>`),
-    ...(words === '' ? [] : [paragraph(words)]),
+    ...lines.map((line) => `<p class="line"><span>${inline(line)}</span></p>`),
+    paragraph(words),
     ...(file === undefined ? [] : [preformatted(file)]),
+    ...Array<string>(room).fill('<p class="line"></p>'),
     '</section>',
   ].join('\n');
 }
 
-export function paragraph(text: string): string {
-  return `<p>${label(text)}</p>`;
+export function paragraph(spans: Prose): string {
+  return spans.length === 0 ? '' : `<p>${inline(spans)}</p>`;
+}
+
+export function inline(spans: Prose): string {
+  return formatProse(spans, label, (code) => `<code>${escapeXml(code)}</code>`);
 }
 
 /** Formats text, rendering names such as α_1^0 and p2 with subscripts and superscripts. */
-export function label(text: string): string {
+function label(text: string): string {
   return labelParts(text)
     .map((part) => {
       if (part.kind === 'plain') return escapeXml(part.text);
@@ -121,12 +118,13 @@ export function label(text: string): string {
 }
 
 export function tableText([head = [], ...rows]: SheetPart['table']): string {
-  const row = (cells: readonly string[], tag: string) =>
-    `<tr>${cells.map((cell) => `<${tag}>${escapeXml(cell)}</${tag}>`).join('')}</tr>`;
+  const row = (cells: readonly Prose[], tag: string) =>
+    `<tr>${cells.map((cell) => `<${tag}>${inline(cell)}</${tag}>`).join('')}</tr>`;
   return `<table>${row(head, 'th')}${rows.map((cells) => row(cells, 'td')).join('')}</table>`;
 }
 
 /** Escapes line by line, because `escapeXml` would make line breaks visible. */
 export function preformatted(text: string): string {
-  return `<pre>${text.trimEnd().split('\n').map(escapeXml).join('\n')}</pre>`;
+  const lines = text.trimEnd().split('\n').map(escapeXml);
+  return `<pre style="font-size: ${codeSize(text)}pt">${lines.join('\n')}</pre>`;
 }

@@ -1,29 +1,29 @@
 import { tex } from '../draw/render/tex.js';
-import { renderPicture } from '../report/pictures/render.js';
-import {
-  frameOf,
-  type PictureWords,
-  partsOf,
-  pictureWords,
-  type SheetPart,
-  type SheetStyle,
-} from './sheet-text.js';
+import { tikz, UNIT } from '../draw/render/tikz.js';
+import { codeSize, type PrintedSection, pagesOf, RULED_LINE, TEXT_HEIGHT } from './pages.js';
+import { formatProse, type Prose } from './prose.js';
+import { frameOf, type SheetPart, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
-
-/** The text width in points, which fits both A4 and letter paper. */
-const WIDTH = 450;
 
 /** Worksheets as one LaTeX document. It needs texlive-pictures and texlive-latex-base. */
 export function latex(sheets: Worksheet | readonly Worksheet[], style: SheetStyle): string {
   const { paper } = style;
+  const area = `textwidth=174mm,textheight=${TEXT_HEIGHT[paper]}mm,top=16mm,footskip=8mm`;
   return [
     `\\documentclass[${paper}paper]{article}`,
-    `\\usepackage[${paper}paper,textwidth=${WIDTH}pt,textheight=245mm]{geometry}`,
+    `\\usepackage[${paper}paper,${area}]{geometry}`,
     '\\usepackage{tikz}',
     '\\usetikzlibrary{arrows.meta}',
-    '\\setlength{\\parindent}{0pt}\\setlength{\\parskip}{1ex}\\raggedbottom\\sloppy',
-    // English hyphenation would split German words and file names incorrectly.
+    '\\setlength{\\parindent}{0pt}\\setlength{\\parskip}{1ex}\\raggedbottom\\raggedright',
+    // English hyphenation would split German words incorrectly.
     '\\hyphenpenalty=10000',
+    `\\newcommand{\\answerline}[1]{{\\parskip=0pt\\lineskip=0pt\\rule{0pt}{${RULED_LINE * UNIT}pt}%`,
+    '  #1\\textcolor{gray}{\\hrulefill}\\null\\par}}',
+    '\\newsavebox{\\formbox}\\setlength{\\fboxsep}{5pt}',
+    '\\newenvironment{form}[1]',
+    '  {\\begin{lrbox}{\\formbox}\\begin{minipage}[b]{\\dimexpr\\textwidth-11pt}',
+    '    \\fontsize{#1}{12}\\selectfont}',
+    '  {\\end{minipage}\\end{lrbox}\\smallskip\\fcolorbox{gray}{white}{\\usebox{\\formbox}}\\par}',
     '\\begin{document}',
     ...[sheets].flat().flatMap((sheet) => sheetLines(sheet, style)),
     '\\end{document}',
@@ -35,53 +35,70 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
   const { title, facts, fields, preface, foot } = frameOf(sheet, style);
   const filled = fields.map(
     ([name, value]) =>
-      `${tex(name)}: ${value === undefined ? '\\hrulefill' : `\\textbf{${tex(value)}}`}`,
+      `${tex(name)}: ${value === undefined ? '\\hrulefill\\null' : `\\textbf{${tex(value)}}`}`,
   );
+  const pages = pagesOf(sheet, style).map((page) => page.map(sectionText).join('\n'));
   return [
     '\\clearpage\\setcounter{page}{1}',
     `\\section*{${tex(title)}}`,
-    `${tex(facts)}\n`,
-    `${filled.join('\\qquad ')}\n`,
-    ...preface.map((paragraph) => `${tex(paragraph)}\n`),
-    '\\bigskip',
-    ...partsOf(sheet, style).map((part) => partText(part, pictureWords(sheet, style))),
-    `\\emph{${tex(foot)}}`,
+    `${tex(facts)}\\par\\medskip`,
+    `${filled.join('\\qquad ')}\\par\\medskip`,
+    ...preface.flatMap(paragraph),
+    pages.join('\n\\newpage\n'),
+    `\\medskip\\emph{${tex(foot)}}`,
   ];
 }
 
-/** Puts an exercise in a box, so that it is never split across pages. */
-function partText(part: SheetPart, inPictures: PictureWords): string {
-  const { heading, margin, task, picture, table, lines, words, file } = part;
-  const width = { kind: 'length', points: WIDTH } as const;
-  const drawn =
-    picture &&
-    renderPicture(picture, { format: 'tikz', width, ...inPictures, height: heightLeft(part) });
+/** Puts a section in a box, so that it is never split across pages. */
+function sectionText(section: PrintedSection): string {
+  const { heading, margin, task, figure, table, lines, words, file, room } = section;
   return [
-    '\\par\\noindent\\begin{minipage}{\\textwidth}\\setlength{\\parskip}{1ex}',
+    '\\par\\bigskip\\begin{minipage}{\\textwidth}\\setlength{\\parskip}{1ex}\\raggedright',
     `\\subsection*{${tex(heading)}\\hfill{\\normalfont\\small ${tex(margin)}}}`,
-    `${tex(task)}\n`,
-    ...(drawn === undefined ? [] : [`\\begin{center}\n${drawn}\\end{center}`]),
-    ...(table.length === 0 ? [] : [tableText(table)]),
-    ...lines.map((line) => `${tex(line)} \\hrulefill\\rule{0pt}{4ex}\n`),
-    ...(words === '' ? [] : [`${tex(words)}\n`]),
-    ...(file === undefined ? [] : [`\\begin{verbatim}\n${file.trimEnd()}\n\\end{verbatim}`]),
-    '\\end{minipage}\\par\\bigskip',
+    ...paragraph(task),
+    ...(figure ? [centred(tikz(figure.figure, { scale: figure.scale }))] : []),
+    ...(table.length === 0 ? [] : [centred(tableText(table))]),
+    ...lines.map((line) => `\\answerline{${inline(line)} }`),
+    ...paragraph(words),
+    ...(file === undefined ? [] : [verbatim(file)]),
+    ...Array<string>(room).fill('\\answerline{}'),
+    '\\end{minipage}\\par',
   ].join('\n');
 }
 
-/** The page height, in points, that the rest of an exercise leaves for its diagram. */
-function heightLeft({ table, lines, file = '' }: SheetPart): number {
-  const fileLines = file === '' ? 0 : file.split('\n').length + 1;
-  return 510 - 24 * lines.length - 13 * table.length - 12 * fileLines;
+function centred(content: string): string {
+  return `{\\centering\n${content}\\par}`;
+}
+
+function paragraph(spans: Prose): readonly string[] {
+  return spans.length === 0 ? [] : [`${inline(spans)}\n`];
+}
+
+function inline(spans: Prose): string {
+  return formatProse(spans, tex, code);
+}
+
+/**
+ * Uses the typewriter font's own ASCII glyphs, so that copied text is what was typed. Commands such
+ * as \textasciitilde would give accents, and a line break could be taken for part of the syntax.
+ */
+function code(text: string): string {
+  const glyphs = text.replace(/[\\{}$&#^_%~]/g, (it) => `\\symbol{${it.charCodeAt(0)}}`);
+  return `\\mbox{\\frenchspacing\\texttt{${glyphs}}}`;
+}
+
+function verbatim(file: string): string {
+  const lines = ['\\begin{verbatim}', file.trimEnd(), '\\end{verbatim}'];
+  return [`\\begin{form}{${codeSize(file)}}`, ...lines, '\\end{form}'].join('\n');
 }
 
 function tableText([head = [], ...rows]: SheetPart['table']): string {
-  const line = (cells: readonly string[]) => `${cells.map(tex).join(' & ')} \\\\`;
+  const line = (cells: readonly Prose[]) => `${cells.map(inline).join(' & ')} \\\\`;
   const columns = head.map((_, i) => (head.length === 2 && i === 1 ? 'p{14cm}' : 'l')).join('');
   return [
-    `\\begin{center}\\begin{tabular}{${columns}}`,
+    `\\renewcommand{\\arraystretch}{1.4}\\begin{tabular}{${columns}}`,
     `${line(head)}\\hline`,
     ...rows.map(line),
-    '\\end{tabular}\\end{center}',
+    '\\end{tabular}',
   ].join('\n');
 }

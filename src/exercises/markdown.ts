@@ -1,6 +1,7 @@
 import type { Picture } from '../draw/model/picture.js';
 import type { Naming } from '../report/pictures/naming.js';
 import { escapeMarkdown } from '../text/escape.js';
+import { formatProse, type Prose } from './prose.js';
 import { frameOf, partsOf, type SheetPart, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
@@ -19,7 +20,7 @@ export function markdown(
     `# ${escapeMarkdown(title)}`,
     escapeMarkdown(facts),
     ...fields.map(([name, value]) => `${name}: ${value ? escapeMarkdown(value) : BLANK}`),
-    ...preface,
+    ...preface.map(inline),
     ...parts,
     ...(foot === '' ? [] : [`_${foot}_`]),
   ];
@@ -32,22 +33,28 @@ function escapeNames({ processes, values, first }: Naming): Naming {
 }
 
 function partText(
-  { heading, margin, task, picture, table, lines, words, file }: SheetPart,
+  { heading, margin, task, picture, table, lines, words, file, room }: SheetPart,
   number: number,
   show: (picture: Picture, exercise: number) => string,
 ): string {
   return [
     `## ${heading} (${escapeMarkdown(margin)})`,
-    task,
+    inline(task),
     ...(picture === undefined ? [] : [show(picture, number)]),
     ...(table.length === 0 ? [] : [tableText(table)]),
-    ...lines.map((line) => `${line} ${BLANK}`),
-    ...(words === '' ? [] : [words]),
+    ...lines.map((line) => `${inline(line)} ${BLANK}`),
+    ...(words.length === 0 ? [] : [inline(words)]),
     ...(file === undefined ? [] : [fenced(file)]),
+    ...Array<string>(room).fill(BLANK),
   ].join('\n\n');
 }
 
-function tableText([head = [], ...rows]: SheetPart['table']): string {
+function inline(spans: Prose): string {
+  return formatProse(spans, String, (code) => `\`${code}\``);
+}
+
+function tableText(table: SheetPart['table']): string {
+  const [head = [], ...rows] = table.map((cells) => cells.map(inline));
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n');
 }

@@ -1,16 +1,18 @@
 import { bytesOf } from '../input/bytes.js';
-import { renderPicture } from '../report/pictures/render.js';
+import { renameProcesses } from '../report/pictures/naming.js';
 import { escapeXml } from '../text/escape.js';
 import { answersOf, choiceWord, type Question } from './exercise.js';
-import { label, paragraph, preformatted, tableText } from './html.js';
+import { inline, paragraph, preformatted, tableText } from './html.js';
+import { prose } from './prose.js';
 import { checkDigits } from './salted-seed.js';
+import { unpagedSvg } from './sheet-figure.js';
 import {
   namesInFiles,
   pictureWords,
   preface,
   type SheetStyle,
   sheetTitle,
-  withNames,
+  tableOf,
 } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
@@ -44,24 +46,26 @@ function questionText(sheet: Worksheet, index: number, style: SheetStyle): strin
   const { title, task, quizTask = task, table, questions, chain } = exercise;
   const asked = exercise.picture?.(false);
   const answer = exercise.answer ?? answersOf(questions, sheet.texts);
-  const named = withNames(style);
+  const named = (text: string) => prose(text, style.naming);
   const essay = questions.length === 0 ? chain : undefined;
   const id = checkDigits([sheet.variant, ...sheet.exercises.map((it) => it.given)].join(), 9);
   const file = `exercise-${index + 1}-${id}.svg`;
   const statement = [
     ...[...preface(sheet, [sheet.names[index]!], style), named(quizTask)].map(paragraph),
     ...(asked ? [`<p><img src="@@PLUGINFILE@@/${file}" alt="${escapeXml(title)}"></p>`] : []),
-    ...(table ? [tableText(table)] : []),
-    ...(essay ? [...namesInFiles(sheet, style).map(paragraph), preformatted(essay.form)] : []),
+    ...(table ? [tableText(tableOf(exercise))] : []),
+    ...(chain ? namesInFiles(sheet, style).map(named).map(paragraph) : []),
+    ...(essay ? [preformatted(essay.form)] : []),
   ];
-  const word = (choice: string) => named(choiceWord(choice, sheet.texts));
+  const word = (choice: string) =>
+    renameProcesses(choiceWord(choice, sheet.texts), style.naming ?? {});
   const body = [
     ...statement.map(withoutFields),
     ...questions.map(
-      (it) => `<div>${withoutFields(label(named(it.text)))} ${field(it, word)}</div>`,
+      (it) => `<div>${withoutFields(inline(named(it.text)))} ${field(it, word)}</div>`,
     ),
   ];
-  const svg = asked && renderPicture(asked, { format: 'svg', ...pictureWords(sheet, style) });
+  const svg = asked && unpagedSvg(asked, pictureWords(sheet, style));
   const picture = svg
     ? `<file name="${file}" path="/" encoding="base64">${base64(svg)}</file>`
     : '';

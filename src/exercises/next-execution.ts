@@ -28,7 +28,7 @@ export const nextExecution: MakeExercise = (source) => {
     given: executionsOf(steps),
     title: words.title,
     task: `${change} ${todo}`,
-    quizTask: `γ_1 = ${formatExecution(first)}. ${change}`,
+    quizTask: `γ_1 = \`${formatExecution(first)}\`. ${change}`,
     picture: askedSteps(model, steps, sizeFor(difficulty, [[], [1], [0, 1]])),
     questions,
     chain: {

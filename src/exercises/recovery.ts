@@ -1,5 +1,6 @@
-import { single } from '../draw/model/picture.js';
-import { rollback } from '../draw/model/rollback.js';
+import type { Diagram } from '../draw/model/diagram.js';
+import { type Picture, single } from '../draw/model/picture.js';
+import { stageDiagram } from '../draw/model/rollback.js';
 import type { Event, Run } from '../events/run.js';
 import type { Random } from '../random.js';
 import { recoveryPicture } from '../report/rollback-recovery/picture.js';
@@ -28,7 +29,7 @@ export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
   const run = smallRun(random, difficulty, (it) => orphansOf(patternOf(it)).length > 0);
   const pattern = patternOf(run);
   const kept = keptBy(pattern, cutOf(pattern));
-  const { title, task, question } = texts.orphans;
+  const { title, task, question, key } = texts.orphans;
   const names = run.messages.map((it) => it.label!);
   const found = orphansOf(pattern).map((m) => names[m]!);
   const questions = [listQuestion(question, names, found)];
@@ -36,7 +37,9 @@ export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
     given: eventsOf(withCrashes(run, [])),
     title,
     task,
-    picture: () => rollback(run, [{ kept }], title),
+    // Only the line is drawn, because shading the undone events would single out the orphans.
+    picture: (isSolved) =>
+      annotated(run, isSolved ? found : [], key, stageDiagram(run, { kept }).cut),
     questions,
   };
 };
@@ -78,15 +81,34 @@ function uselessAmong(
   const run = withCrashes(smallRun(random, difficulty, isMixed), []);
   const all = run.events.flatMap((log, p) => checkpointsIn(log).map((it) => `p${p}.${it}`));
   const found = uselessIn(run).map((it) => `p${it.process}.${it.checkpoint}`);
-  const { title, task, question } = texts.useless;
+  const { title, task, question, key } = texts.useless;
   const questions = [listQuestion(question, all, found)];
   return {
     given: eventsOf(run),
     title,
     task,
-    picture: () => single({ run }),
+    picture: (isSolved) => annotated(run, isSolved ? found : [], key),
     questions,
   };
+}
+
+/**
+ * Draws a run, highlighting the named messages (`m3`) and checkpoints (`p1.2`) as `key` explains.
+ * Checkpoints also get a star, because their colour is lost in greyscale.
+ */
+function annotated(run: Run, names: readonly string[], key: string, cut?: Diagram['cut']): Picture {
+  const plain = single({ run }, { remarks: names.length > 0 ? [key] : [] });
+  const emphasis = 'changed' as const;
+  const cells = plain.cells.map(({ diagram, ...cell }) => {
+    const arrows = diagram.arrows.map((it) =>
+      names.includes(it.label!) ? { ...it, emphasis } : it,
+    );
+    const marks = diagram.marks.map((it) =>
+      names.includes(`p${it.at.row}.${it.text}`) ? { ...it, emphasis, text: `${it.text}*` } : it,
+    );
+    return { ...cell, diagram: { ...diagram, arrows, marks, cut } };
+  });
+  return { ...plain, cells };
 }
 
 function checkpointsIn(log: readonly Event[]): readonly string[] {
@@ -122,7 +144,7 @@ function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exe
     picture: (isSolved) =>
       isSolved ? recoveryPicture({ run, names }, recovery, false) : single({ run }),
     questions,
-    room: kind === 'dominoes' ? 4 : 0,
+    room: kind === 'dominoes' ? 4 : 1,
     answer: fallen.join(' '),
   };
 }

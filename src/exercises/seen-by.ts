@@ -1,4 +1,4 @@
-import { single } from '../draw/model/picture.js';
+import { picture, single } from '../draw/model/picture.js';
 import type { Run } from '../events/run.js';
 import { unfold } from '../events/unfold.js';
 import { anyStretch, executionsOf } from './chain-steps.js';
@@ -27,7 +27,12 @@ export const seenBy: MakeExercise = (source) => {
     given: `${executionsOf(steps)} ${asked.join()}`,
     title: texts.view.title,
     task: texts.view.task,
-    picture: (isSolved) => single({ run, name: 'γ' }, isSolved ? { highlight: viewers[0] } : {}),
+    picture: (isSolved) => {
+      const plain = single({ run, name: 'γ' });
+      if (!isSolved) return plain;
+      const views = asked.flatMap((p) => single({ run, name: 'γ' }, { highlight: p }).cells);
+      return picture(plain.title, plain.description, views);
+    },
     questions,
   };
 };

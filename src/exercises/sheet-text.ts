@@ -1,6 +1,5 @@
 import type { Picture } from '../draw/model/picture.js';
 import { type Naming, processName, renameProcesses } from '../report/pictures/naming.js';
-import type { Rendering } from '../report/pictures/render.js';
 import { visible } from '../text/escape.js';
 import {
   answersOf,
@@ -9,8 +8,11 @@ import {
   formCode,
   isDivisible,
   lineLabel,
+  processChoices,
 } from './exercise.js';
 import { sumOf } from './points.js';
+import { firstInAnswers, type Prose, prose } from './prose.js';
+import type { PictureWords } from './sheet-figure.js';
 import type { SheetTexts } from './texts/en.js';
 import { type ExerciseName, FIRST_EDITION, isAbout, type Worksheet } from './worksheet.js';
 
@@ -32,7 +34,7 @@ interface SheetFrame {
   readonly facts: string;
   /** The student's name and number. A field without a value is printed as a blank line. */
   readonly fields: readonly (readonly [name: string, value: string | undefined])[];
-  readonly preface: readonly string[];
+  readonly preface: readonly Prose[];
   readonly foot: string;
 }
 
@@ -65,20 +67,15 @@ export function sheetTitle({ title, names, texts }: Worksheet): string {
 export function preface(
   { model, texts }: Worksheet,
   names: readonly ExerciseName[],
-  style: SheetStyle,
-): readonly string[] {
+  { naming }: SheetStyle,
+): readonly Prose[] {
   const words = texts.preface;
   const hasRounds = isAbout(names, 'chain', 'views');
   return [
     ...(hasRounds ? [words.model(model)] : []),
-    ...(isAbout(names, 'chain') ? [withNames(style)(words.similar), words.notation(model.n)] : []),
-    ...(isAbout(names, 'valence') ? [withNames(style)(words.valence)] : []),
-  ];
-}
-
-/** Renames the processes in a text to match the worksheet. */
-export function withNames({ naming }: SheetStyle): (text: string) => string {
-  return (text) => (naming ? renameProcesses(text, naming) : text);
+    ...(isAbout(names, 'chain') ? [words.similar, words.notation(model.n)] : []),
+    ...(isAbout(names, 'valence') ? [words.valence] : []),
+  ].map((it) => prose(it, naming));
 }
 
 /** The names and labels used in a worksheet's diagrams. */
@@ -86,20 +83,22 @@ export function pictureWords({ texts }: Worksheet, { naming }: SheetStyle): Pict
   return { naming: { ...naming, round: texts.round }, legend: texts.signs };
 }
 
-export type PictureWords = Pick<Rendering, 'naming' | 'legend'>;
-
 /** The format-independent content of one exercise. */
 export interface SheetPart {
   readonly heading: string;
+  /** The heading on later pages, if the exercise needs several. */
+  readonly continued: string;
   /** Printed next to the heading: the student's name and the points. */
   readonly margin: string;
-  readonly task: string;
+  readonly task: Prose;
   readonly picture: Picture | undefined;
-  readonly table: readonly (readonly string[])[];
+  readonly table: readonly (readonly Prose[])[];
   /** Questions followed by space for an answer. */
-  readonly lines: readonly string[];
+  readonly lines: readonly Prose[];
+  /** The number of blank lines to write on. */
+  readonly room: number;
   /** The closing text: the solution, or how to submit an answer. */
-  readonly words: string;
+  readonly words: Prose;
   /** A file to copy. */
   readonly file: string | undefined;
 }
@@ -116,26 +115,26 @@ function partOf(
 ): SheetPart {
   const { texts, points, student } = sheet;
   const { isSolved } = style;
-  const named = withNames(style);
+  const named = (text: string) => prose(text, style.naming);
   const isOnPaper = !hasForm(exercise, sheet);
-  const lines = [
-    ...(isOnPaper ? exercise.questions.map(({ text }) => named(text)) : []),
-    ...Array.from({ length: exercise.room ?? 0 }, () => ''),
-  ];
+  const heading = `${number}. ${exercise.title}`;
+  const request = isOnPaper ? '' : handIn(exercise, number, sheet, style);
   return {
-    heading: `${number}. ${exercise.title}`,
+    heading,
+    continued: texts.head.continued(heading),
     margin: [student?.name, texts.points(points[number - 1]!)].filter(Boolean).join(' · '),
     task: named(exercise.task),
     picture: exercise.picture?.(isSolved),
-    table: exercise.table ?? [],
-    lines: isSolved ? [] : lines,
-    words: isSolved
-      ? named(exercise.answer ?? answersOf(exercise.questions, texts))
-      : isOnPaper
-        ? ''
-        : handIn(exercise, number, sheet, style),
+    table: tableOf(exercise),
+    lines: isOnPaper && !isSolved ? exercise.questions.map(({ text }) => named(text)) : [],
+    room: isSolved ? 0 : (exercise.room ?? 1),
+    words: named(isSolved ? (exercise.answer ?? answersOf(exercise.questions, texts)) : request),
     file: isOnPaper ? undefined : answerForm(exercise, number, texts, style),
   };
+}
+
+export function tableOf({ table = [] }: Exercise): SheetPart['table'] {
+  return table.map((cells) => cells.map((it) => prose(it)));
 }
 
 /** Explains how to submit an answer and how it is scored. */
@@ -158,8 +157,9 @@ export function namesInFiles(
   { model, texts }: Worksheet,
   { naming = {} }: SheetStyle,
 ): readonly string[] {
-  const names = Array.from({ length: model.n }, (_, p) => processName(naming, p));
-  return names.every((name, p) => name === `p${p}`) ? [] : [texts.handIn.names(names)];
+  const names = processChoices(model.n);
+  const isRenamed = names.some((name, p) => name !== processName(naming, p));
+  return isRenamed ? [texts.handIn.names(names)] : [];
 }
 
 /** The forms for all exercises on a worksheet, as one text to fill in. */
@@ -182,7 +182,7 @@ function answerForm(
   { isSolved, naming }: SheetStyle,
 ): string {
   if (chain) return isSolved ? chain.solution : chain.form;
-  const first = naming?.processes ? 0 : (naming?.first ?? 0);
+  const first = firstInAnswers(naming);
   const lines = questions.map(({ text, answers, needsAll }, i) => {
     const right = (needsAll ? answers : answers.slice(0, 1)).map((it) =>
       choiceWord(it, texts, first),

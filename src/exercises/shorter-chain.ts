@@ -9,6 +9,7 @@ import {
   renamed,
   sameEnds,
   shown,
+  unmarked,
   witnesses,
 } from './chain-steps.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
@@ -30,13 +31,15 @@ export const shorterChain: MakeExercise = (source) => {
       given: executionsOf([given[0]!, given.at(-1)!]),
       title: texts.shorter.title,
       task: texts.shorter.task(links, mostLinks),
-      picture: (isSolved) => strip(shown(model, isSolved ? found : given)),
+      picture: (isSolved) =>
+        isSolved ? strip(shown(model, found)) : unmarked(shown(model, given)),
       questions: [],
       chain: {
         form: formWithEnds(model, found, 0),
         solution: chainFile(model, found),
         demands: { ...sameEnds(model, found), mostLinks },
       },
+      room: found.length,
       answer: texts.example,
     };
   }

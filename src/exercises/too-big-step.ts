@@ -2,7 +2,7 @@ import { strip } from '../draw/model/picture.js';
 import type { Run } from '../events/run.js';
 import { unfold } from '../events/unfold.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
-import { comparisons, executionsOf, renamed, shown } from './chain-steps.js';
+import { comparisons, executionsOf, renamed, shown, unmarked } from './chain-steps.js';
 import { type MakeExercise, processChoices, sizeFor } from './exercise.js';
 import { bridge } from './missing-execution.js';
 import { heardBy } from './seen-by.js';
@@ -33,7 +33,7 @@ export const tooBigStep: MakeExercise = ({ chain, random, difficulty, texts, dis
     picture: (isSolved) => {
       const drawn = shown(model, steps);
       const unlinked = drawn.map((step) => ({ ...step, relation: undefined }));
-      return isSolved ? strip(drawn) : strip(unlinked, { marks: false });
+      return isSolved ? strip(drawn) : unmarked(unlinked);
     },
     questions,
     answer: all.map((it) => texts.noWitness(it.process, all)).join(' '),

@@ -10,6 +10,7 @@ import {
   renamed,
   sameEnds,
   shown,
+  unmarked,
   witnesses,
 } from './chain-steps.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
@@ -37,7 +38,7 @@ export const wrongStep: MakeExercise = (source) => {
         ...step,
         relation: step.relation && ({ kind: 'similar', witness: wrong[i]?.witness } as const),
       }));
-      return strip(claimed, { marks: false });
+      return unmarked(claimed);
     },
     questions: [{ text, choices: wrong.slice(1).map((_, i) => `${i + 1}`), answers: [`${index}`] }],
     chain: {
@@ -45,6 +46,7 @@ export const wrongStep: MakeExercise = (source) => {
       solution: chainFile(model, renamed(right)),
       demands: { ...sameEnds(model, wrong), links: fewest },
     },
+    room: 3,
     answer: `${answer(index)} ${texts.noWitness(witness!, compared)}`,
   };
 };

@@ -13,7 +13,7 @@ const PAPER = { isSolved: false, paper: 'a4' } as const;
 test('a sheet has other names where they are asked for, and its files keep the notation', () => {
   const naming = { processes: ['λ', 'q', 'r', 's'], values: ['abort', 'commit'] };
   const page = html(worksheet(chain, 1), { ...PAPER, naming, hidesSeed: true });
-  expect(page.replace(/<.?(i|sub)>/g, '')).toContain('In the file, λ is p0, q is p1, r is p2');
+  expect(page.replace(/<.?(i|sub|code)>/g, '')).toContain('In the file, λ is p0, q is p1, r is p2');
   expect(page).not.toContain('similar for <i>p');
   expect(page).toContain('>abort</text>');
   expect(page).not.toContain('Sheet 1');
@@ -33,7 +33,9 @@ test('in Markdown, the name of a process is no markup', () => {
   const naming = { processes: ['*a*', '<b>', '`c`', '-'] };
   const sheet = worksheet(chain, 1, { names: ['missing', 'next', 'line'] });
   const text = markdown(sheet, { ...PAPER, naming }, () => 'picture');
-  expect(text).toContain('In the file, \\*a\\* is p0, \\<b\\> is p1, \\`c\\` is p2, \\- is p3.');
+  expect(text).toContain(
+    'In the file, \\*a\\* is `p0`, \\<b\\> is `p1`, \\`c\\` is `p2`, \\- is `p3`.',
+  );
   expect(text).not.toMatch(/(?<!\\)(?:\*a|<b|`c|^- )/m);
 });
 

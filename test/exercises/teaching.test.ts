@@ -25,7 +25,7 @@ function highest(table: readonly (readonly string[])[] = []) {
       (row) =>
         ['3', '2', '1']
           .flatMap((ballot) => row.filter((it) => it.endsWith(`ballot ${ballot}`)))[0]
-          ?.split(',')[0],
+          ?.split('`')[1],
     );
 }
 

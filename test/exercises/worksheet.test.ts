@@ -99,7 +99,7 @@ test('its solution can be printed again, and a note says how', async () => {
   const line = `worksheet --seed 11 ${OPTIONS} --count 5 --solution`;
   expect((await graded({}, line)).stderr).toContain('add --edition 1');
   expect((await graded({}, `${line} --edition 1`)).stdout).toContain(
-    'Slot 1: b1. Slot 2: c2. Slot 3: b3. Slot 4: c4. Slot 5: c5.',
+    'Slot 1: `b1`. Slot 2: `c2`. Slot 3: `b3`. Slot 4: `c4`. Slot 5: `c5`.',
   );
 });
 

@@ -3,6 +3,7 @@ import { html } from '../../exercises/html.js';
 import { latex } from '../../exercises/latex.js';
 import { fenced, markdown } from '../../exercises/markdown.js';
 import { moodle } from '../../exercises/moodle.js';
+import { unpagedSvg } from '../../exercises/sheet-figure.js';
 import { pictureWords, type SheetStyle, wholeForm } from '../../exercises/sheet-text.js';
 import type { Worksheet } from '../../exercises/worksheet.js';
 import { renderPicture } from '../../report/pictures/render.js';
@@ -58,10 +59,7 @@ function markdownFiles(
       if (output === '-') return fenced(renderPicture(picture, { format: 'text', ...inPictures }));
       const number = sheet.variant ? `${sheet.variant}-${exercise}` : exercise;
       const file = `${basename(output, extname(output))}-${number}.svg`;
-      pictures.set(
-        join(dirname(output), file),
-        renderPicture(picture, { format: 'svg', ...inPictures }),
-      );
+      pictures.set(join(dirname(output), file), unpagedSvg(picture, inPictures));
       return `![exercise ${exercise}](${encodeURI(file)})`;
     }),
   );

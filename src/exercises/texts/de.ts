@@ -39,6 +39,7 @@ export const de: SheetTexts = {
   head: {
     title: 'Aufgaben',
     solutions: (title) => `${title}: Lösungen`,
+    continued: (heading) => `${heading} (Fortsetzung)`,
     name: 'Name',
     number: 'Matrikelnummer',
     sheet: (seed) => `Blatt ${seed}`,
@@ -58,9 +59,10 @@ export const de: SheetTexts = {
       'erfährt von ihnen dasselbe. Dann ist p1 ein Zeuge dieses Schritts. Für die anderen ' +
       'Prozesse gilt das entsprechend.',
     notation: (n) =>
-      `In einer Datei steht ${'1'.padEnd(n, '0')} p0@1-p2 für die Ausführung mit diesen ` +
-      'Eingaben, in der p0 in Runde 1 abstürzt und alle außer p2 erreicht. Bei p0@1:p2 ' +
-      'erreicht er nur p2, bei p0@1 niemanden.',
+      `In einer Datei steht \`${'1'.padEnd(n, '0')} p0@1-p2\` für die Ausführung mit diesen ` +
+      'Eingaben, in der p0 in Runde 1 abstürzt und alle außer p2 erreicht. Bei `p0@1:p2` ' +
+      'erreicht er nur p2, bei `p0@1` niemanden. Beginnt eine Zeile mit `~p1`, so ist p1 der ' +
+      'Zeuge des Schritts von der vorigen Zeile zu dieser.',
     valence:
       'Eine Anfangskonfiguration wird als Folge ihrer Eingaben geschrieben, beginnend mit der ' +
       'von p0. Sie ist 0-valent, wenn die korrekten Prozesse von ihr aus in jeder Ausführung 0 ' +
@@ -85,13 +87,12 @@ export const de: SheetTexts = {
   },
   handIn: {
     chain: (file) =>
-      `Kopieren Sie zur Abgabe diese Vorlage in eine Datei ${file} und füllen Sie sie aus. So ` +
-      `prüfen Sie die Schritte: sameview check --claim similar --hints few ${file}`,
+      `Kopieren Sie zur Abgabe diese Vorlage in eine Datei \`${file}\` und füllen Sie sie aus. ` +
+      `So prüfen Sie die Schritte: \`sameview check --claim similar --hints few ${file}\``,
     lines: (file) =>
-      `Kopieren Sie zur Abgabe diese Vorlage in eine Datei ${file} und ersetzen Sie das ? nach ` +
-      'jedem Doppelpunkt.',
-    names: (names) =>
-      `In der Datei steht ${names.map((name, p) => `p${p} für ${name}`).join(', ')}.`,
+      `Kopieren Sie zur Abgabe diese Vorlage in eine Datei \`${file}\` und ersetzen Sie das ` +
+      '`?` nach jedem Doppelpunkt.',
+    names: (names) => `In der Datei steht ${names.map((it) => `\`${it}\` für ${it}`).join(', ')}.`,
     eachLink: 'Jeder richtige Schritt gibt Teilpunkte.',
     eachLine: 'Jede richtige Zeile gibt Teilpunkte.',
   },
@@ -113,7 +114,7 @@ export const de: SheetTexts = {
       'die Zeugen.',
     help: (first, second) =>
       `Tipp: Versuchen Sie ${first} für den ersten Schritt und ${second} für den zweiten.`,
-    answer: (execution) => `Zum Beispiel ${execution}.`,
+    answer: (execution) => `Zum Beispiel \`${execution}\`.`,
   },
   mistake: {
     title: 'Wo steckt der Fehler?',
@@ -142,8 +143,8 @@ export const de: SheetTexts = {
     title: 'Warum ist dieser Schritt zu groß?',
     task:
       'Diese beiden Ausführungen sind nicht ähnlich: Kein Prozess ist Zeuge. Geben Sie für ' +
-      'jeden Prozess unten den Grund an. Antworten Sie „Absturz“, wenn er in mindestens einer ' +
-      'der beiden abstürzt, sonst „Eingabe“, wenn sich seine eigene Eingabe unterscheidet. ' +
+      'jeden Prozess unten den Grund an. Antworten Sie `Absturz`, wenn er in mindestens einer ' +
+      'der beiden abstürzt, sonst `Eingabe`, wenn sich seine eigene Eingabe unterscheidet. ' +
       'Nennen Sie andernfalls einen Prozess, dessen Nachricht an ihn nur in einer der beiden ' +
       'ankommt oder etwas anderes mitteilt.',
     question: (process) => `Warum ist ${process} kein Zeuge?`,
@@ -176,6 +177,7 @@ export const de: SheetTexts = {
       'Nachricht ist verwaist, wenn sie vor der Linie empfangen, aber erst danach gesendet ' +
       'wird.',
     question: 'Die verwaisten Nachrichten:',
+    key: 'Dicke Pfeile sind verwaiste Nachrichten.',
   },
   recovery: {
     crash: (process) =>
@@ -184,7 +186,7 @@ export const de: SheetTexts = {
       'womöglich auch andere zurückgehen.',
     restart:
       'Bei welchem Checkpoint macht jeder Prozess schließlich weiter? Geben Sie die Nummer an ' +
-      '(0: Anfangszustand; -: der Prozess geht nicht zurück).',
+      '(`0` für den Anfangszustand, `-`, wenn der Prozess nicht zurückgeht).',
     question: (process) => `${process} macht weiter bei:`,
     step: (process, checkpoint, orphan) =>
       `${process} geht wegen ${orphan ?? 'seines Absturzes'} auf ${checkpoint} zurück.`,
@@ -202,17 +204,18 @@ export const de: SheetTexts = {
       'Ein Checkpoint ist nutzlos, wenn er in keiner konsistenten Menge von Checkpoints liegt. ' +
       'Eine solche Menge enthält von jedem Prozess einen Checkpoint, und keine Nachricht wird ' +
       'vor ihr empfangen, aber erst nach ihr gesendet. Auch Anfangs- und Endzustand eines ' +
-      'Prozesses zählen als Checkpoints. p1.2 ist der zweite Checkpoint von p1.',
+      'Prozesses zählen als Checkpoints. `p1.2` ist der zweite Checkpoint von p1.',
     question: 'Die nutzlosen Checkpoints:',
+    key: 'Nutzlose Checkpoints sind mit * markiert.',
   },
-  votes: { slot: 'Slot', vote: (value, ballot) => `${value}, Ballot ${ballot}` },
+  votes: { slot: 'Slot', vote: (value, ballot) => `\`${value}\`, Ballot ${ballot}` },
   proposals: {
     title: 'Was schlägt λ vor?',
     task:
       'λ ist neuer Leader von fünf Servern. Er hat die Zusagen zweier anderer, die mit seiner ' +
       'eigenen ein Quorum bilden. Die Tabelle zeigt, welchen Wert jeder für einen Slot mit ' +
       'welchem Ballot akzeptiert hat. Neue Anfragen von Clients gibt es nicht. Was schlägt λ ' +
-      'in jedem Slot vor: einen Wert, „no-op“ für eine Lücke oder „nichts“?',
+      'in jedem Slot vor: einen Wert, `no-op` für eine Lücke oder `nichts`?',
     question: (slot) => `Slot ${slot}:`,
   },
   chosen: {
@@ -220,7 +223,7 @@ export const de: SheetTexts = {
     task:
       'Es gibt fünf Server. Drei haben λ ein neues Ballot zugesagt und melden, was sie ' +
       'akzeptiert haben; die beiden anderen schweigen. Kann der Wert schon gewählt worden ' +
-      'sein? Antworten Sie mit ja oder nein.',
+      'sein? Antworten Sie mit `ja` oder `nein`.',
     question: (slot, value = 'irgendein Wert') => `Slot ${slot}, ${value}:`,
     reason:
       'Nur der Wert mit dem höchsten Ballot kann gewählt sein: Sein Leader hätte einen früher ' +
@@ -253,7 +256,7 @@ export const de: SheetTexts = {
       `${count(f, 'Absturz', 'Abstürzen')}. In jeder Runde teilt jeder Prozess allen anderen ` +
       'mit, welche Eingaben er kennt und von wem sie stammen. Ein abstürzender Prozess erreicht ' +
       `womöglich nur einige. Nach der letzten Runde entscheidet sich jeder Prozess für ${rule}. ` +
-      'Sind die folgenden Anfangskonfigurationen jeweils 0-valent, 1-valent oder bivalent?',
+      'Sind die folgenden Anfangskonfigurationen jeweils `0-valent`, `1-valent` oder `bivalent`?',
     rules: {
       extreme: (value) => `die ${value ? 'größte' : 'kleinste'} Eingabe, die er kennt`,
       majority: (value) => `die häufigste ihm bekannte Eingabe, bei Gleichstand für ${value}`,

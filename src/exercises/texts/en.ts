@@ -6,7 +6,10 @@ import { explainStanding, standingWords } from '../../lower-bound/chain/explain-
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
-/** All student-facing text in one language. */
+/**
+ * All student-facing text in one language. In tasks, tables and solutions, backticks enclose what
+ * students type or find in files (see `prose`).
+ */
 export type SheetTexts = typeof en;
 
 export const en = {
@@ -50,6 +53,7 @@ export const en = {
   head: {
     title: 'Exercises',
     solutions: (title: string) => `${title}: solutions`,
+    continued: (heading: string) => `${heading} (continued)`,
     name: 'Name',
     number: 'Student number',
     // Also the default assignment title, which selects the column in a Canvas gradebook.
@@ -68,9 +72,10 @@ export const en = {
       'the same view in both: it has the same input and receives the same messages in every ' +
       'round. We then call p1 a witness of the link. The same applies to every other process.',
     notation: (n: number) =>
-      `In files, ${'1'.padEnd(n, '0')} p0@1-p2 denotes the execution with these inputs in ` +
-      `which p0 crashes in round 1 and its message reaches everyone except p2. With p0@1:p2 ` +
-      `the message reaches only p2, and with p0@1 it reaches no one.`,
+      `In files, \`${'1'.padEnd(n, '0')} p0@1-p2\` denotes the execution with these inputs in ` +
+      'which p0 crashes in round 1 and its message reaches everyone except p2. With `p0@1:p2` ' +
+      'the message reaches only p2, and with `p0@1` it reaches no one. A line that starts with ' +
+      '`~p1` is linked to the previous line, with p1 as the witness.',
     valence:
       'An initial configuration is written as its inputs, starting with that of p0. It is ' +
       '0-valent if the correct processes decide 0 in every execution that starts from it, ' +
@@ -81,12 +86,14 @@ export const en = {
   signs: { cut: 'cut' } as LegendWords,
   handIn: {
     chain: (file: string) =>
-      `To submit your answer, copy this form into ${file} and fill it in. To check your ` +
-      `links, run: sameview check --claim similar --hints few ${file}`,
+      `To submit your answer, copy this form into \`${file}\` and fill it in. To check your ` +
+      `links, run \`sameview check --claim similar --hints few ${file}\``,
     lines: (file: string) =>
-      `To submit your answer, copy this form into ${file} and replace the ? after each colon.`,
+      `To submit your answer, copy this form into \`${file}\` and replace the \`?\` after ` +
+      'each colon.',
+    /** `names` are p0, p1 …, which are then renamed outside backticks. */
     names: (names: readonly string[]) =>
-      `In the file, ${names.map((name, p) => `${name} is p${p}`).join(', ')}.`,
+      `In the file, ${names.map((it) => `${it} is \`${it}\``).join(', ')}.`,
     eachLink: 'Each correct link earns partial credit.',
     eachLine: 'Each correct line earns partial credit.',
   },
@@ -108,7 +115,7 @@ export const en = {
       'view in both. Find an execution that is similar to each of them, and name the witnesses.',
     help: (first: string, second: string) =>
       `Hint: try ${first} for the first link, and ${second} for the second.`,
-    answer: (execution: string) => `One possible answer is ${execution}.`,
+    answer: (execution: string) => `One possible answer is \`${execution}\`.`,
   },
   mistake: {
     title: 'Find the mistake',
@@ -138,8 +145,8 @@ export const en = {
     title: 'Why is there no witness?',
     task:
       'These two executions are not similar, because no process is a witness. Give the ' +
-      'reason for each process below. Answer “crash” if it crashes in either execution. ' +
-      'Otherwise, answer “input” if its own input differs. Otherwise, name a process whose ' +
+      'reason for each process below. Answer `crash` if it crashes in either execution. ' +
+      'Otherwise, answer `input` if its own input differs. Otherwise, name a process whose ' +
       'message to it arrives in only one execution or has different contents.',
     question: (process: string) => `Why is ${process} not a witness?`,
   },
@@ -170,14 +177,15 @@ export const en = {
       'Every process rolls back to its last checkpoint, marked by the dashed line. An ' +
       'orphan is a message that is received before the line but sent after it.',
     question: 'The orphans:',
+    key: 'Thick arrows are orphans.',
   },
   recovery: {
     crash: (process: string) =>
       `${process} crashes at the end and rolls back to its last checkpoint. No process may ` +
       `keep a message whose send has been undone, so other processes may have to roll back too.`,
     restart:
-      'Which checkpoint does each process restart from? Give its number, 0 for the initial ' +
-      'state, or - if the process does not roll back.',
+      'Which checkpoint does each process restart from? Give its number, `0` for the initial ' +
+      'state, or `-` if the process does not roll back.',
     question: (process: string) => `${process} restarts from:`,
     step: (process: string, checkpoint: number, orphan: string | undefined) =>
       `${process} rolls back to checkpoint ${checkpoint} because of ${orphan ?? 'its crash'}.`,
@@ -194,18 +202,22 @@ export const en = {
     task:
       'A checkpoint is useless if it belongs to no consistent set of checkpoints. A ' +
       'consistent set has one checkpoint per process, and no message is received before the ' +
-      'set but sent after it. Initial and final states also count as checkpoints. p1.2 ' +
+      'set but sent after it. Initial and final states also count as checkpoints. `p1.2` ' +
       "denotes p1's second checkpoint.",
     question: 'The useless checkpoints:',
+    key: 'Useless checkpoints are marked with *.',
   },
-  votes: { slot: 'slot', vote: (value: string, ballot: number) => `${value}, ballot ${ballot}` },
+  votes: {
+    slot: 'slot',
+    vote: (value: string, ballot: number) => `\`${value}\`, ballot ${ballot}`,
+  },
   proposals: {
     title: 'What does λ propose?',
     task:
       'λ is the new leader in a cluster of five servers. It has promises from two other ' +
       'servers, which form a quorum together with its own. The table shows the value and ' +
       'ballot that each server has accepted for each slot. There are no new client requests. ' +
-      'What does λ propose in each slot: a value, “no-op” to fill a gap, or “nothing”?',
+      'What does λ propose in each slot: a value, `no-op` to fill a gap, or `nothing`?',
     question: (slot: number) => `Slot ${slot}:`,
   },
   chosen: {
@@ -213,7 +225,7 @@ export const en = {
     task:
       'There are five servers. Three have promised λ a new ballot and reported what they ' +
       'have accepted. The other two have not replied. Could the value already have been ' +
-      'chosen? Answer yes or no.',
+      'chosen? Answer `yes` or `no`.',
     question: (slot: number, value = 'any value') => `Slot ${slot}, ${value}:`,
     reason:
       'Only the value with the highest ballot can have been chosen, because its leader would ' +
@@ -246,7 +258,7 @@ export const en = {
       `${count(f, 'crash', 'crashes')}. In each round, every process tells all others every ` +
       `input it knows, and whose input it is. A process that crashes may reach only some of ` +
       `them. After the last round, each process decides ${rule}. Is each of these initial ` +
-      `configurations 0-valent, 1-valent or bivalent?`,
+      'configurations `0-valent`, `1-valent` or `bivalent`?',
     /** `order` lists all processes, starting with the one that the rule favours. */
     rules: {
       extreme: (value, _) => `the ${value ? 'largest' : 'smallest'} input it knows`,
