@@ -17,8 +17,8 @@ export function latex(sheets: Worksheet | readonly Worksheet[], style: SheetStyl
     '\\setlength{\\parindent}{0pt}\\setlength{\\parskip}{1ex}\\raggedbottom\\raggedright',
     // English hyphenation would split German words incorrectly.
     '\\hyphenpenalty=10000',
-    `\\newcommand{\\answerline}[1]{{\\parskip=0pt\\lineskip=0pt\\rule{0pt}{${RULED_LINE * UNIT}pt}%`,
-    '  #1\\textcolor{gray}{\\hrulefill}\\null\\par}}',
+    '\\newcommand{\\answerline}[1]{{\\parskip=0pt\\lineskip=0pt',
+    `  \\rule{0pt}{${RULED_LINE * UNIT}pt}#1\\textcolor{gray}{\\hrulefill}\\null\\par}}`,
     '\\newsavebox{\\formbox}\\setlength{\\fboxsep}{5pt}',
     '\\newenvironment{form}[1]',
     '  {\\begin{lrbox}{\\formbox}\\begin{minipage}[b]{\\dimexpr\\textwidth-11pt}',

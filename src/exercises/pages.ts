@@ -86,11 +86,11 @@ function sectionsOf(
       return { part, textHeight: text, figure, figureHeight };
     });
     const isLegible = sections.every((it) => it.figureHeight >= (it.figure?.minHeight ?? 0));
-    if (isLegible || count === diagrams) return sections;
+    if (isLegible || count > diagrams) return sections;
   }
 }
 
-/** The first piece has the task, the last has the form, and all have a share of the diagrams. */
+/** The first piece has the task and the last has the form. They share the diagrams. */
 function piece(part: SheetPart, index: number, count: number): SheetPart {
   return {
     ...part,
@@ -100,10 +100,14 @@ function piece(part: SheetPart, index: number, count: number): SheetPart {
   };
 }
 
-/** A share repeats the execution before it, so that both ends of a link are on the same page. */
-function share(picture: Picture, index: number, count: number): Picture {
+/**
+ * A share repeats the execution before it, so that both ends of a link are on the same page. With
+ * more pieces than diagrams, the last piece gets none.
+ */
+function share(picture: Picture, index: number, count: number): Picture | undefined {
   const { cells } = picture;
-  const start = (i: number) => Math.round((i * cells.length) / count);
+  if (index >= cells.length) return undefined;
+  const start = (i: number) => Math.round((i * cells.length) / Math.min(count, cells.length));
   const from = start(index);
   const repeated = cells[from]!.relation ? [{ ...cells[from - 1]!, relation: undefined }] : [];
   return { ...picture, cells: [...repeated, ...cells.slice(from, start(index + 1))] };

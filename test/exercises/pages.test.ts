@@ -57,3 +57,11 @@ test('a chain that needs several pages has both ends of each link on one page', 
   });
   expect(links).toEqual([1, 2, 3, 4, 5].map((i) => `γ_${i} γ_${i + 1}`));
 });
+
+test('questions that would leave no room for their diagram move to the next page', () => {
+  const chain = textbook({ n: 8, f: 6, rounds: 6 });
+  const sheet = worksheet(chain, 7, { names: ['view'], difficulty: 'hard', edition: 1 });
+  const [first, second] = pagesOf(sheet, ASKED).flat();
+  expect(first!.figure!.figure.width * first!.figure!.scale).toBeGreaterThan(14 * CENTIMETRE);
+  expect(second!.lines).toHaveLength(18);
+});
