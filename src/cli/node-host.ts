@@ -58,14 +58,15 @@ async function streamOf(io: Io, output: Output): Promise<Stream> {
 /** The page's built scripts and styles. They are also used when this file runs from source. */
 async function pageAssets(): Promise<PageAssets> {
   const { resolve } = createRequire(import.meta.url);
-  const [script, steps, style, editor, algorithm] = await Promise.all([
+  const [script, steps, style, editor, algorithm, algorithmWorker] = await Promise.all([
     readFile(resolve('#explore-script'), 'utf8'),
     readFile(resolve('#explore-steps'), 'utf8'),
     readFile(resolve('#explore-style'), 'utf8'),
     readFile(resolve('#explore-editor'), 'utf8'),
     readFile(resolve('#explore-algorithm'), 'utf8'),
+    readFile(resolve('#explore-algorithm-worker'), 'utf8'),
   ]);
-  return { script, steps, style, editor, algorithm };
+  return { script, steps, style, editor, algorithm, algorithmWorker };
 }
 
 /** Not available to scenarios, because both tools are interactive and one opens a port. */

@@ -12,15 +12,18 @@ export interface PageAssets {
   readonly style: string;
   /** The editor script, which the page runs when the user starts editing. */
   readonly editor: string;
-  /** The script that runs an algorithm. */
+  /** The script for an algorithm, and the one for the worker in which the algorithm runs. */
   readonly algorithm: string;
+  readonly algorithmWorker: string;
 }
 
 /**
- * An alternative entry script. It reads its data from #front, and may run the script in #behind.
+ * An alternative entry script. It reads its data from #front and its worker's script from #worker,
+ * and may run the script in #behind.
  */
 interface Front {
   readonly script: string;
+  readonly worker: string;
   readonly data: object;
 }
 
@@ -43,6 +46,7 @@ export function explorerPage(
     ...inert('application/json', 'subject', subject && embedded(subject)),
     ...inert('application/json', 'front', front && embedded(front.data)),
     ...inert('text/plain', 'editor', editor),
+    ...inert('text/plain', 'worker', front && escapedScript(front.worker)),
     ...inert('text/plain', 'behind', behind),
     `<script>${script}</script>`,
   ]);

@@ -1,6 +1,6 @@
 import { packText } from '../editor/packed-text.js';
-import type { PageAssets } from '../explorer/html.js';
 import { colours, escapedScript, htmlPage, inert, named } from '../explorer/html.js';
+import type { EmbeddedAssets } from './program.js';
 import type { Example } from './session.js';
 
 /** The page's contents: the built scripts and style sheet, and the examples. */
@@ -9,7 +9,7 @@ export interface PlaygroundParts {
   readonly program: string;
   readonly page: string;
   /** The assets for the explorer, which opens in a frame. The playground shares its editor. */
-  readonly explorer: PageAssets;
+  readonly explorer: EmbeddedAssets;
   readonly style: string;
   readonly examples: readonly Example[];
 }
@@ -30,7 +30,9 @@ export function playgroundPage(parts: PlaygroundParts): string {
     '<noscript>Enable JavaScript to use the playground. It works offline.</noscript>',
     ...inert('text/plain', 'examples', packText(JSON.stringify(parts.examples))),
     ...inert('text/plain', 'program', escapedScript(parts.program)),
-    ...inert('text/plain', 'editor', escapedScript(editor)),
+    ...Object.entries(parts.explorer).flatMap(([id, it]) =>
+      inert('text/plain', id, escapedScript(it)),
+    ),
     `<script>${scripts[0]}</script>`,
   ]);
 }

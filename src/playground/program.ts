@@ -1,5 +1,6 @@
 import type { Remark } from '../editor/editor.js';
 import { embeddedText } from '../explorer/browser/embedded.js';
+import type { PageAssets } from '../explorer/html.js';
 
 /** A command pipeline: each command's arguments, and the files available to the commands. */
 export interface ProgramInput {
@@ -10,11 +11,14 @@ export interface ProgramInput {
 
 /** The scripts that a worker gets from the page. */
 export interface ProgramScripts {
-  /** The worker's own script, which it uses to start other workers. */
+  /** The worker's own script, which also runs in the workers of its searches and its pages. */
   readonly script: string;
-  /** The editor script, for the pages that the worker writes. */
-  readonly editor: string;
+  /** The assets for the pages that the worker writes. */
+  readonly assets: EmbeddedAssets;
 }
+
+/** The explorer's assets that the playground stores in elements, whose IDs are these keys. */
+export type EmbeddedAssets = Omit<PageAssets, 'algorithmWorker'>;
 
 /** A pipeline's output, and the exit code of its last command. */
 export interface ProgramOutput {
@@ -41,7 +45,13 @@ export const LONGEST = 30;
 export class PlaygroundProgram {
   readonly #scripts: ProgramScripts = {
     script: embeddedText('program'),
-    editor: embeddedText('editor'),
+    assets: {
+      script: embeddedText('script'),
+      steps: embeddedText('steps'),
+      style: embeddedText('style'),
+      editor: embeddedText('editor'),
+      algorithm: embeddedText('algorithm'),
+    },
   };
   readonly #address = URL.createObjectURL(
     new Blob([this.#scripts.script], { type: 'text/javascript' }),

@@ -1,20 +1,21 @@
 import { type Captured, capture, type QuietHost } from '../commands/framework/capture.js';
 import { EXIT } from '../commands/framework/host.js';
 import { MemoryFiles } from '../commands/framework/memory-files.js';
-import type { PageAssets } from '../explorer/html.js';
+import { serveQuestion } from '../explorer/algorithm/serve-question.js';
 import { serveAlgorithm } from '../isolation/browser/algorithm-worker.js';
 import { place } from '../isolation/browser/place.js';
 import type { FileRemark, ProgramInput, ProgramOutput, ProgramScripts } from './program.js';
 
-/* The script for every playground worker. It either checks an algorithm or runs a pipeline. */
+/*
+ * The script for every playground worker. It checks an algorithm, runs a pipeline, or answers an
+ * algorithm's page. A separate script for that page would be a second copy of all the searches.
+ */
 
 self.onmessage = async ({ data }: MessageEvent) => {
   if ('task' in data) await serveAlgorithm(data);
+  else if ('question' in data) serveQuestion(data);
   else self.postMessage(await serveProgram(data));
 };
-
-/** Injected by the build. */
-declare const PAGE_ASSETS: Omit<PageAssets, 'editor'>;
 
 const nothing = async (): Promise<void> => undefined;
 
@@ -27,7 +28,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
     signal: new AbortController().signal,
     progress: () => ({ at: nothing, end: nothing }),
     holdInterrupts: () => nothing,
-    pageAssets: async () => ({ ...PAGE_ASSETS, editor: input.editor }),
+    pageAssets: async () => ({ ...input.assets, algorithmWorker: input.script }),
   };
   try {
     const result = await capture(input.commands, () => host);

@@ -90,12 +90,17 @@ test('explains that it cannot run Python', async () => {
   expect(await visit.text('.result pre')).toContain('can only run JavaScript and TypeScript');
 });
 
-test('refutes an algorithm that is too fast, and draws the counterexample', async () => {
+test('refutes an algorithm that is too fast, draws the counterexample, and explores it', async () => {
   const visit = await open();
   await visit.click('Algorithm');
   await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
   await visit.page.locator('.picture svg').waitFor();
   expect(await visit.text('.picture svg title')).toContain('two rounds of voting');
+  await visit.click('Explore');
+  const explorer = visit.page.frameLocator('iframe');
+  await explorer.getByText('Violates agreement').waitFor();
+  await explorer.getByRole('link', { name: 'Why it must fail' }).click();
+  await explorer.locator('h2.link-title:not(:empty)').waitFor();
 });
 
 test('an address holds all that the user wrote', async () => {

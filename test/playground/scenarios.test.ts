@@ -48,8 +48,8 @@ async function programIn(its: Browser) {
 
 /** Runs on the page. One worker answers all command lines. */
 function startProgram(texts: readonly (readonly [path: string, bytes: string])[]) {
-  const [script, editor] = ['program', 'editor'].map(
-    (id) => document.getElementById(id)!.textContent,
+  const { program: script, ...assets } = Object.fromEntries(
+    [...document.querySelectorAll('script[id]')].map((it) => [it.id, it.textContent]),
   );
   const worker = new Worker(URL.createObjectURL(new Blob([script!])));
   const files = texts.map(([path, text]) => [
@@ -60,6 +60,6 @@ function startProgram(texts: readonly (readonly [path: string, bytes: string])[]
     new Promise((resolve, reject) => {
       worker.onerror = ({ message }) => reject(new Error(message));
       worker.onmessage = ({ data }) => resolve(data);
-      worker.postMessage({ ...input, script, editor, files });
+      worker.postMessage({ ...input, script, assets, files });
     });
 }

@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { dirname, join, resolve, sep } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { playgroundPage } from '../../src/playground/html.js';
+import type { EmbeddedAssets } from '../../src/playground/program.js';
 import type { Example } from '../../src/playground/session.js';
 import { CHOSEN, STARTS } from '../../src/playground/starts.js';
 import { licensesIn } from './licenses.js';
@@ -76,20 +77,19 @@ const glossary: Plugin = {
 };
 
 export async function buildPages({ withPlayground }: { withPlayground: boolean }): Promise<void> {
-  const explorer = await explorerAssets();
+  const [explorer, worker] = await Promise.all([explorerAssets(), algorithmWorker()]);
   mkdirSync('dist/explorer/browser', { recursive: true });
   writeFileSync('dist/explorer/browser/page.js', explorer.script);
   writeFileSync('dist/explorer/browser/steps.js', explorer.steps);
   writeFileSync('dist/explorer/browser/page.css', explorer.style);
   writeFileSync('dist/explorer/browser/editor.js', explorer.editor);
   writeFileSync('dist/explorer/browser/algorithm.js', explorer.algorithm);
+  writeFileSync('dist/explorer/browser/algorithm-worker.js', worker);
   if (withPlayground) writeFileSync('dist/playground.html', await playground(explorer));
   writeFileSync('dist/licenses-of-pages.txt', licensesIn(bundles));
 }
 
-type Assets = Readonly<Record<'script' | 'steps' | 'style' | 'editor' | 'algorithm', string>>;
-
-async function explorerAssets(): Promise<Assets> {
+async function explorerAssets(): Promise<EmbeddedAssets> {
   const [script, steps, style, editor, algorithm] = await Promise.all([
     bundled('src/explorer/browser/page.ts', { plugins: [glossary] }),
     bundled('src/explorer/browser/steps-script.ts', { plugins: [glossary] }),
@@ -101,17 +101,19 @@ async function explorerAssets(): Promise<Assets> {
 }
 
 async function algorithmScript(): Promise<string> {
-  const worker = await bundled('src/explorer/algorithm/worker-script.ts', {
+  const define = { STYLE: JSON.stringify(await bundled('src/explorer/algorithm/page.css')) };
+  return bundled('src/explorer/algorithm/page-script.ts', { define });
+}
+
+function algorithmWorker(): Promise<string> {
+  return bundled('src/explorer/algorithm/worker-script.ts', {
     define: { 'import.meta.url': '"/"' },
     // This worker never calls `require`, so it does without the schema validator.
     plugins: [standIns({ ...STAND_INS, 'node:module': 'nothing.ts' })],
   });
-  const style = await bundled('src/explorer/algorithm/page.css');
-  const define = { ASSETS: JSON.stringify({ worker, style }) };
-  return bundled('src/explorer/algorithm/page-script.ts', { define });
 }
 
-async function playground(explorer: Assets): Promise<string> {
+async function playground(explorer: EmbeddedAssets): Promise<string> {
   const [program, page, style] = await Promise.all([
     bundled('src/playground/worker.ts', {
       define: {
@@ -121,7 +123,6 @@ async function playground(explorer: Assets): Promise<string> {
           'sameview/package.json': { version },
           '#build': origin(),
         }),
-        PAGE_ASSETS: JSON.stringify({ ...explorer, editor: undefined }),
       },
       plugins: [standIns()],
     }),

@@ -79,7 +79,8 @@ export async function algorithmPage(
     coin,
     timeout,
   };
-  return explorerPage(chain, assets, { script: assets.algorithm, data });
+  const front = { script: assets.algorithm, worker: assets.algorithmWorker, data };
+  return explorerPage(chain, assets, front);
 }
 
 /** Finds the model and an initial execution. Any longer search is left to the reader. */

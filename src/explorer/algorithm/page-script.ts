@@ -13,7 +13,7 @@ import { type AlgorithmSubject, hashOf, placeAt, readRun } from './place.js';
  */
 
 /** Injected by the build. */
-declare const ASSETS: { readonly worker: string; readonly style: string };
+declare const STYLE: string;
 
 const TIPPING_POINT = '#tour=tipping-point';
 
@@ -31,13 +31,13 @@ const tools = [
   textButton('Save this execution', saveCopy),
   themeButton(),
 ];
-const page = new AlgorithmPage(subject, ASSETS.worker, start, tools, (place, isEdit) =>
+const page = new AlgorithmPage(subject, embeddedText('worker'), start, tools, (place, isEdit) =>
   addressBar[isEdit ? 'push' : 'write'](hashOf(place)),
 );
 let showsChain = false;
 
 const sheet = new CSSStyleSheet();
-sheet.replaceSync(ASSETS.style);
+sheet.replaceSync(STYLE);
 document.adoptedStyleSheets = [sheet];
 // Avoid `AddressBar.follow`, which would intercept links meant for the chain page's address bar.
 window.addEventListener('hashchange', () => {

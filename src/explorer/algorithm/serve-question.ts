@@ -1,0 +1,48 @@
+import { chooseAlgorithm } from '../../isolation/load/choose-algorithm.js';
+import { type ModuleFactory, runModules } from '../../isolation/load/link.js';
+import { isSameview } from '../../isolation/load/modules.js';
+import { type Algorithm, always, sometimes } from '../../refute/algorithm/algorithm.js';
+import { describe } from '../../refute/algorithm/describe.js';
+import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { guarded } from '../../refute/algorithm/guarded.js';
+import { bundled } from '../../refute/bundled/bundled.js';
+import { diagnose } from '../../refute/diagnose.js';
+import { assertModule } from './assert.js';
+import type { AlgorithmSubject } from './place.js';
+import { QUESTIONS } from './questions.js';
+import type { RunnerReply, RunnerRequest } from './runner.js';
+
+/** The user's modules as functions. The runner prepends them to the worker's script. */
+declare const MODULES: readonly ModuleFactory[];
+
+const REPORT_EVERY_MS = 200;
+
+const say: (reply: RunnerReply) => void = self.postMessage.bind(self);
+
+/** Runs the algorithm in this worker, and posts the progress and the answer to the page. */
+export function serveQuestion({ question, subject, place }: RunnerRequest): void {
+  try {
+    const work = QUESTIONS[question](guarded(algorithmOf(subject)), subject, place);
+    let step = work.next();
+    for (let [steps, told] = [0, Date.now()]; !step.done; steps++, step = work.next()) {
+      if (Date.now() - told < REPORT_EVERY_MS) continue;
+      told = Date.now();
+      say({ steps });
+    }
+    say({ answer: step.value });
+  } catch (error) {
+    say({ error: error instanceof NoAnswer ? diagnose(error.fault).message : describe(error) });
+  }
+}
+
+function algorithmOf({ reference, exported, modules }: AlgorithmSubject): Algorithm {
+  if (modules[0] === undefined) return bundled.get(reference)!;
+  const exports = runModules(modules, MODULES, (name) => {
+    const found = isSameview(name) ? { always, sometimes, bundled } : assertModule(name);
+    if (found) return found;
+    throw new Error(`the module ${name} is not bundled with this page`);
+  });
+  const choice = chooseAlgorithm(exports, exported, modules[0].file);
+  if ('reason' in choice) throw new Error(choice.reason);
+  return choice.algorithm;
+}
