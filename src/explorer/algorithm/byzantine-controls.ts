@@ -13,7 +13,7 @@ import {
   withByzantineToggled,
   withChoice,
 } from './forgeries.js';
-import type { MessageTable } from './messages.js';
+import type { MessageLabels, MessageTable } from './messages.js';
 import type { RunPlace } from './place.js';
 import type { ShownRun } from './questions.js';
 import type { AlgorithmRunner } from './runner.js';
@@ -28,6 +28,7 @@ export class ByzantineControls {
   #run: Execution = { inputs: [], crashes: [] };
   #honest: ShownRun['honest'];
   #known: MessageTable<readonly string[]> = [];
+  #labels: MessageLabels = new Map();
   /** The coin for which the known messages were requested, or null before the first request. */
   #coin: number | undefined | null = null;
 
@@ -55,13 +56,15 @@ export class ByzantineControls {
     this.#coin = place.coin;
     this.runner.ask('messages', place, (reply) => {
       if (!('answer' in reply)) return;
-      this.#known = reply.answer;
+      this.#known = reply.answer.known;
+      this.#addLabels(reply.answer.labels);
       this.onKnown();
     });
   }
 
-  show({ honest }: ShownRun): void {
+  show({ honest, labels }: ShownRun): void {
     this.#honest = honest;
+    if (labels) this.#addLabels(labels);
   }
 
   /** The messages that a click can change. A correct sender turns Byzantine, if f allows that. */
@@ -88,7 +91,7 @@ export class ByzantineControls {
     if (!faultyIn(this.#run).has(slot.from)) return undefined;
     const [choice, honest] = [choiceAt(this.#run, slot), this.#honestAt(slot)];
     const text = choice === NO_MESSAGE ? undefined : (choice ?? honest);
-    const label = text && shortened(text, LONGEST.label);
+    const label = text && shortened(this.#labelOf(text), LONGEST.label);
     if (text === honest) return { label };
     return { label, tampered: text === undefined ? 'withheld' : 'forged' };
   }
@@ -103,8 +106,9 @@ export class ByzantineControls {
   menu(slot: MessageSlot): HTMLElement {
     const { from, to } = slot;
     const [current, choices] = [choiceAt(this.#run, slot), this.#choicesAt(slot)];
+    const honest = this.#labelOf(this.#honestAt(slot) ?? NO_MESSAGE);
     const options = choices.map((it) => {
-      const words = it ?? `honest: ${this.#honestAt(slot) ?? NO_MESSAGE}`;
+      const words = it === undefined ? `honest: ${honest}` : this.#labelOf(it);
       return h('option', { selected: it === current }, shortened(words, LONGEST.option));
     });
     const onchange = () => this.onEdit(this.#with(slot, choices[list.selectedIndex]));
@@ -117,6 +121,14 @@ export class ByzantineControls {
   #choicesAt(slot: MessageSlot): readonly ForgeryChoice[] {
     const usual = choicesFor(this.#honestAt(slot), this.#knownAt(slot));
     return [...new Set([...usual, choiceAt(this.#run, slot)])];
+  }
+
+  #addLabels(labels: MessageLabels): void {
+    this.#labels = new Map([...this.#labels, ...labels]);
+  }
+
+  #labelOf(text: string): string {
+    return this.#labels.get(text) ?? text;
   }
 
   #with(slot: MessageSlot, choice: ForgeryChoice): Execution {

@@ -1,7 +1,8 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
 import { copyMessage } from '../../refute/algorithm/message.js';
-import { writeMessage } from '../../refute/algorithm/message-text.js';
+import { readMessage, shownMessage, writeMessage } from '../../refute/algorithm/message-text.js';
 import { declaredMessages } from '../../refute/byzantine/declared-messages.js';
 import { randomAttacks } from '../../refute/byzantine/random-attacks.js';
 import type { Simulator } from '../../refute/simulator/simulator.js';
@@ -11,6 +12,9 @@ import { runWatched } from '../../refute/simulator/watched.js';
 
 /** Indexed by round and then by sender. */
 export type MessageTable<T> = readonly (readonly T[])[];
+
+/** The text that the page shows for a message, keyed by its notation. */
+export type MessageLabels = ReadonlyMap<string, string>;
 
 /** Sampling ends after this many executions, or this many characters of messages. */
 const SAMPLE = { executions: 200, characters: 1_000_000 };
@@ -65,6 +69,20 @@ export function knownMessages(simulator: Simulator): MessageTable<readonly strin
   }
   const { compare } = new Intl.Collator('en', { numeric: true });
   return found.map((senders) => senders.map((texts) => [...texts].sort(compare)));
+}
+
+export function labelsOf(
+  algorithm: Algorithm,
+  texts: readonly (string | undefined)[],
+): MessageLabels {
+  const labels = new Map<string, string>();
+  for (const text of new Set(texts))
+    try {
+      if (text) labels.set(text, shownMessage(algorithm, readMessage(algorithm, text)));
+    } catch {
+      // The run reports a message that cannot be read.
+    }
+  return labels;
 }
 
 function tableOf<T>({ model }: Simulator, cell: () => T): MessageTable<T> {

@@ -1,6 +1,6 @@
-import type { Value } from '../../kernel/model/execution.js';
+import type { Execution, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { forgeriesIn, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { crashRound, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';
@@ -23,10 +23,17 @@ import {
   missingWords,
   propertyNames,
 } from '../../report/refute/judgement.js';
+import { shownTrace } from '../../report/refute/shown-trace.js';
 import { sideEffectWords } from '../../report/refute/side-effects.js';
 import { grouped } from '../../text/count.js';
 import type { Work } from '../../work.js';
-import { honestMessages, knownMessages, type MessageTable } from './messages.js';
+import {
+  honestMessages,
+  knownMessages,
+  labelsOf,
+  type MessageLabels,
+  type MessageTable,
+} from './messages.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
 
 /** What an algorithm does in an execution, as the page shows it. */
@@ -43,6 +50,8 @@ export interface ShownRun {
   readonly sent: readonly MessageSlot[];
   /** With Byzantine failures: the message to each receiver if it is not forged. */
   readonly honest?: MessageTable<readonly (string | undefined)[]>;
+  /** With Byzantine failures: the labels of the honest and the forged messages. */
+  readonly labels?: MessageLabels;
 }
 
 /** The valences that the page shows for an execution. */
@@ -73,7 +82,7 @@ function* run(
   const { execution } = place;
   const coin = coinOf(algorithm, place);
   const simulator = simulatorOf(algorithm, { model, demands }, coin);
-  const rounds = trace(simulator, execution, describeAtLength);
+  const rounds = shownTrace(trace(simulator, execution, describeAtLength));
   const sent = rounds
     .flatMap(({ round, steps }) =>
       steps.flatMap(({ process: from, sends }) =>
@@ -81,7 +90,7 @@ function* run(
       ),
     )
     .filter(({ to, round }) => round < crashRound(execution, to));
-  const forgeable = isByzantine(model) && { honest: honestMessages(simulator, execution) };
+  const forgeable = isByzantine(model) && forgeableIn(simulator, execution);
   const shown = { name: algorithm.name, coin, trace: rounds, sent, ...forgeable };
   yield 1;
   const result = replay(algorithm, execution, { ...demands, ...model, coin, explain: true });
@@ -106,13 +115,21 @@ function* run(
   };
 }
 
+function forgeableIn(simulator: Simulator, execution: Execution): Partial<ShownRun> {
+  const honest = honestMessages(simulator, execution);
+  const forged = forgeriesIn(execution).flatMap((it) => Object.values(it.forged ?? {}));
+  return { honest, labels: labelsOf(simulator.algorithm, [...honest.flat(2), ...forged]) };
+}
+
 function* messages(
   algorithm: Algorithm,
   subject: AlgorithmSubject,
   place: RunPlace,
-): Work<MessageTable<readonly string[]>> {
+): Work<{ readonly known: MessageTable<readonly string[]>; readonly labels: MessageLabels }> {
   yield 0;
-  return knownMessages(simulatorOf(algorithm, subject, coinOf(algorithm, place)));
+  const simulator = simulatorOf(algorithm, subject, coinOf(algorithm, place));
+  const known = knownMessages(simulator);
+  return { known, labels: labelsOf(simulator.algorithm, known.flat(2)) };
 }
 
 /** Returns the reason if there are no valences. */

@@ -101,7 +101,8 @@ function stepsOf(
     if (method === 'send' && after !== id) noteChange();
     return fromPython(result) as number | undefined;
   };
-  const show = (id: number) => session.askOnce<string>(`show ${id}`, () => ['show', id]);
+  const show = (kind: 'state' | 'message', id: number) =>
+    session.askOnce<string>(`show ${kind} ${id}`, () => ['show', kind, id]);
   return {
     name,
     early,
@@ -123,8 +124,8 @@ function stepsOf(
       return state;
     },
     decide: (state) => step(state, '', 'decide'),
-    showState: ({ id }: PythonState) => show(id),
-    showMessage: show,
+    showState: ({ id }: PythonState) => show('state', id),
+    showMessage: (id: number) => show('message', id),
   };
 }
 

@@ -103,9 +103,9 @@ export interface Algorithm<State = unknown, Message = unknown, Decided = Value> 
    */
   readonly messageText?: { write(message: unknown): string; read(text: string): unknown };
   // As with `checks`, the second type lets a copy of an algorithm use different types.
-  /** How traces display a state. By default it is printed like `console.log` would. */
+  /** The text of a state in traces, diagrams and pages. By default it is like `console.log`'s. */
   readonly showState?: ((state: State) => string) | CallableFunction;
-  /** How traces display a message. */
+  /** The text of a message in traces, diagrams, pages and reports of Byzantine messages. */
   readonly showMessage?: ((message: Message) => string) | CallableFunction;
 }
 

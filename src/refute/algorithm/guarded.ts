@@ -2,6 +2,7 @@ import { types } from 'node:util';
 import { type Algorithm, type AlgorithmCheck, type ForProblem, FUNCTIONS } from './algorithm.js';
 import { NO_COIN, takesCoin } from './coin.js';
 import { describe, framesAbove, GivesPromise, safeSnippet, ThrownByAlgorithm } from './describe.js';
+import { displayField } from './display.js';
 import { NoAnswer } from './fault.js';
 import type { SideEffects } from './side-effects.js';
 
@@ -52,6 +53,7 @@ export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Al
     ...(typeof forProblem === 'function' && {
       forProblem: guard(algorithm, forProblem as ForProblem),
     }),
+    ...displayField(algorithm),
     name: safeSnippet(() => algorithm.name),
     rounds: guard(algorithm, algorithm.rounds),
     ...guardedInit(algorithm, algorithm.init),
@@ -88,7 +90,11 @@ export function adapted(
   let its: Algorithm;
   try {
     replaced = functionsIn((forProblem as ForProblem).call(general, { agreement, values }));
-    its = { ...rest, ...(prepare ? replaced : guardedFunctions(original, replaced)) };
+    its = {
+      ...rest,
+      ...(prepare ? replaced : guardedFunctions(original, replaced)),
+      ...displayField(original, replaced),
+    };
   } catch (error) {
     const reason = `forProblem failed: ${describe(error)}`;
     const hint = `return an object with some of the functions ${FUNCTIONS.join(', ')}`;

@@ -1,6 +1,7 @@
 import type { Algorithm } from './algorithm.js';
 import { readData, writeData } from './data-text.js';
 import { safeSnippet } from './describe.js';
+import { displayed } from './display.js';
 
 /* The text of a Byzantine message in an execution, in the algorithm's notation if it has one. */
 
@@ -22,7 +23,9 @@ export function shownMessage(algorithm: Algorithm, message: unknown): string {
     } catch {
       // The notation below can show any message.
     }
-    return writeMessage(algorithm, message);
+    const text = displayed(algorithm, 'message', message);
+    // Reports cannot renumber the processes in this text, so it must not name any.
+    return text === undefined || /\bp\d/.test(text) ? writeMessage(algorithm, message) : text;
   });
 }
 

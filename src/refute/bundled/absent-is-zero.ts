@@ -1,5 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { votesText } from './texts.js';
 
 /** The input of each process. */
 type Votes = readonly Value[];
@@ -17,3 +19,5 @@ export const absentIsZero: Algorithm<Votes, Votes> = {
     ),
   decide: (votes) => (votes.includes(0) ? 0 : 1),
 };
+
+setDisplay(absentIsZero, { state: votesText, message: votesText });

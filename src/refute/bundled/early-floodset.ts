@@ -1,4 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { type Display, setDisplay } from '../algorithm/display.js';
+import { maskText, setText } from './texts.js';
 
 /**
  * `seen` has bit v set for value v. `heard` and `before` are the senders heard in this round and
@@ -41,6 +43,16 @@ export const earlyFloodset: Algorithm<State, number> = {
     return isStable || round === last ? smallest(seen) : undefined;
   },
 };
+
+export const EARLY_DISPLAY: Display<State> = {
+  state({ seen, round, heard = [] }) {
+    const senders = round === 0 ? '' : `, heard ${setText(heard.map((p) => `p${p}`))}`;
+    return `${maskText(seen)}${senders}`;
+  },
+  message: maskText,
+};
+
+setDisplay(earlyFloodset, EARLY_DISPLAY);
 
 function smallest(seen: number): 0 | 1 {
   return (seen & 1) === 1 ? 0 : 1;

@@ -1,4 +1,5 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
 
 /**
  * `leaves` has one digit for each path of `depth` distinct processes, in lexicographic order. The
@@ -62,6 +63,10 @@ export const eigMajority: Algorithm<State, unknown> = {
     return resolve(0);
   },
 };
+
+setDisplay(eigMajority, {
+  state: ({ leaves }) => `leaves [${[...leaves].join(', ')}]`,
+});
 
 function isComplete({ n, f, depth }: State): boolean {
   return depth > f || depth === n;

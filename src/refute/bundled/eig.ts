@@ -1,4 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { setText } from './texts.js';
 
 /**
  * A relayed value with its path: `/2/0=1` means "p2 told me that p0 has input 1". A path never
@@ -40,3 +42,16 @@ export const eig: Algorithm<State, readonly Heard[]> = {
   },
   decide: ({ all }) => (all.some((it) => it.endsWith('=0')) ? 0 : 1),
 };
+
+setDisplay(eig, { state: ({ all }) => heardText(all), message: heardText });
+
+/** For example, `{own: 0, p0 via p2: 1}` for `=0` and `/2/0=1`. */
+function heardText(all: unknown): string | undefined {
+  const isHeard = (it: unknown) => typeof it === 'string' && /^(\/\d+)*=\d+$/.test(it);
+  if (!Array.isArray(all) || !all.every(isHeard)) return undefined;
+  const entries = all.map((heard: Heard) => {
+    const [value, ...path] = heard.match(/\d+/g)!.reverse();
+    return `${path.map((p) => `p${p}`).join(' via ') || 'own'}: ${value}`;
+  });
+  return setText(entries);
+}

@@ -1,4 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { maskText } from './texts.js';
 
 /** The set of values seen so far, with bit v set for value v. */
 type Seen = number;
@@ -19,3 +21,5 @@ export const floodset: Algorithm<Seen, Seen> = {
   },
   decide: (seen) => 31 - Math.clz32(seen & -seen),
 };
+
+setDisplay(floodset, { state: maskText, message: maskText });

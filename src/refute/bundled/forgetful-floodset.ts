@@ -1,4 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { maskText } from './texts.js';
 
 /** Buggy: keeps only the values received in the last round, and forgets its own. */
 export const forgetfulFloodset: Algorithm<number, number> = {
@@ -9,3 +11,5 @@ export const forgetfulFloodset: Algorithm<number, number> = {
   receive: (_seen, _round, inbox) => inbox.reduce((all, { message }) => all | message, 0),
   decide: (seen) => ((seen & 1) === 1 ? 0 : 1),
 };
+
+setDisplay(forgetfulFloodset, { state: maskText, message: maskText });

@@ -1,4 +1,5 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
 
 interface State {
   readonly others: number;
@@ -25,3 +26,8 @@ export const handshake: Algorithm<State, string> = {
   }),
   decide: ({ isReady }) => (isReady ? 1 : 0),
 };
+
+setDisplay(handshake, {
+  state: ({ isReady }) => (isReady ? 'ready' : 'not ready'),
+  message: (it) => (it === 'ready' || it === 'confirmed' ? it : undefined),
+});

@@ -1,4 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { maskText } from './texts.js';
 
 /** `seen` has bit v set for value v. `isNews` is true if the last round brought a new value. */
 interface State {
@@ -27,3 +29,8 @@ export const hastyFloodset: Algorithm<State, number> = {
     return (seen & 1) === 1 ? 0 : 1;
   },
 };
+
+setDisplay(hastyFloodset, {
+  state: ({ seen, isNews }) => `${maskText(seen)}, ${isNews ? 'new value' : 'nothing new'}`,
+  message: maskText,
+});

@@ -1,5 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { named, votesText } from './texts.js';
 
 /** The inputs received so far. */
 type Votes = readonly Value[];
@@ -13,3 +15,5 @@ export const majority: Algorithm<Votes, Value> = {
   receive: (votes, _round, inbox) => [...votes, ...inbox.map(({ message }) => message)],
   decide: (votes) => (2 * votes.filter((vote) => vote === 1).length > votes.length ? 1 : 0),
 };
+
+setDisplay(majority, { state: (votes) => named('votes', votesText(votes)) });

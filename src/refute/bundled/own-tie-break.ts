@@ -1,5 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { named, votesText } from './texts.js';
 
 /** The input of each process, or null if it is not known yet. */
 type Votes = readonly (Value | null)[];
@@ -33,3 +35,8 @@ export const ownTieBreak: Algorithm<State, Votes> = {
     return lead === 0 ? own : lead > 0 ? 1 : 0;
   },
 };
+
+setDisplay(ownTieBreak, {
+  state: ({ own, votes }) => named(`input ${own}, votes`, votesText(votes)),
+  message: votesText,
+});

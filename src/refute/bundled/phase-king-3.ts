@@ -1,6 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
-import { afterKing, type KingState, votesFor } from './phase-king.js';
+import { setDisplay } from '../algorithm/display.js';
+import { afterKing, type KingState, kingText, votesFor } from './phase-king.js';
 
 /** `proposal` is set only between the first and second round of a phase. */
 interface State extends KingState {
@@ -36,3 +37,7 @@ export const phaseKing3: Algorithm<State, unknown> = {
   },
   decide: ({ value }) => value,
 };
+
+setDisplay(phaseKing3, {
+  state: (it) => `${kingText(it)}${it.proposal === undefined ? '' : `, proposes ${it.proposal}`}`,
+});

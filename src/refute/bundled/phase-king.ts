@@ -1,5 +1,6 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm, Received } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
 
 /** `isFirm` means that the process ignores the king of the current phase. */
 export interface KingState {
@@ -26,6 +27,13 @@ export const shortPhaseKing: Algorithm<KingState, unknown> = {
 
 /** Buggy: keeps any majority, although Byzantine votes can give two processes opposite ones. */
 export const stubbornPhaseKing = twoRoundKing('stubborn phase king', (votes, n) => votes > n / 2);
+
+setDisplay(phaseKing, { state: kingText });
+setDisplay(stubbornPhaseKing, { state: kingText });
+
+export function kingText({ value, isFirm }: KingState): string {
+  return `value ${value}${isFirm ? ', ignores the king' : ''}`;
+}
 
 function twoRoundKing(
   name: string,

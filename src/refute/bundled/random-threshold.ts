@@ -1,4 +1,5 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
 
 /** The chain for the rounds so far has `links` links, and the view witnesses link `distance`. */
 interface State {
@@ -30,6 +31,11 @@ export const randomThreshold: Algorithm<State, bigint> = {
   decide: ({ distance, links, coin }) =>
     distance * BigInt(PRECISION) > BigInt(Math.floor(coin * PRECISION)) * (links + 1n) ? 1 : 0,
 };
+
+setDisplay(randomThreshold, {
+  state: ({ distance, links }) => `distance ${distance} of ${links}`,
+  message: (it) => (typeof it === 'bigint' ? String(it) : undefined),
+});
 
 /**
  * Each round splits an execution into three. A message moves a view two links towards its sender.

@@ -1,5 +1,6 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
 
 interface State {
   readonly process: number;
@@ -21,3 +22,7 @@ export const rotatingCoordinator: Algorithm<State, Value> = {
   }),
   decide: ({ estimate }) => estimate,
 };
+
+setDisplay(rotatingCoordinator, {
+  state: ({ estimate }) => (typeof estimate === 'number' ? `estimate ${estimate}` : undefined),
+});

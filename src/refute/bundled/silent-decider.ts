@@ -1,5 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
-import { earlyFloodset } from './early-floodset.js';
+import { setDisplay } from '../algorithm/display.js';
+import { EARLY_DISPLAY, earlyFloodset } from './early-floodset.js';
 
 /**
  * Buggy: early-deciding FloodSet that stops sending once it has decided. To the others it appears
@@ -11,3 +12,5 @@ export const silentDecider: Algorithm<ReturnType<typeof earlyFloodset.init>, num
   send: (state, round, to) =>
     earlyFloodset.decide(state) === undefined ? earlyFloodset.send(state, round, to) : undefined,
 };
+
+setDisplay(silentDecider, EARLY_DISPLAY);

@@ -1,4 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { maskText } from './texts.js';
 
 /** The values seen before this round and after it, with bit v set for value v. */
 interface State {
@@ -18,3 +20,8 @@ export const staleFloodset: Algorithm<State, number> = {
   }),
   decide: ({ before }) => ((before & 1) === 1 ? 0 : 1),
 };
+
+setDisplay(staleFloodset, {
+  state: ({ seen, before }) => `${maskText(seen)}, previously ${maskText(before)}`,
+  message: maskText,
+});

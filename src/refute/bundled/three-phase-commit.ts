@@ -1,4 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { named } from './texts.js';
 
 /**
  * What a process knows about the outcome. `ready` means that every process has voted yes and none
@@ -12,6 +14,13 @@ interface State {
   readonly vote: number;
   readonly status: Status;
 }
+
+const STATUSES = new Map<unknown, string>([
+  ['uncertain', 'uncertain'],
+  ['ready', 'ready'],
+  [0, 'abort'],
+  [1, 'commit'],
+]);
 
 const [COLLECT, PREPARE] = [0, 1];
 
@@ -45,6 +54,11 @@ export const threePhaseCommit: Algorithm<State, Status> = {
   },
   decide: ({ status }) => (typeof status === 'number' ? status : undefined),
 };
+
+setDisplay(threePhaseCommit, {
+  state: ({ vote, status }) => named(`vote ${vote},`, STATUSES.get(status)),
+  message: (status) => STATUSES.get(status),
+});
 
 /** The coordinator of a round, and which of its three steps it is in. */
 function placeOf(round: number): { readonly coordinator: number; readonly step: number } {

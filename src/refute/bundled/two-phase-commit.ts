@@ -1,5 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { named } from './texts.js';
 
 /** `decision` is undefined until it is known. Values are votes: 1 is yes, 0 is no. */
 interface State {
@@ -8,6 +10,12 @@ interface State {
   readonly vote: Value;
   readonly decision: Value | undefined;
 }
+
+const OUTCOMES = new Map([
+  [undefined, 'uncertain'],
+  [0, 'abort'],
+  [1, 'commit'],
+]);
 
 /**
  * Every process sends its vote to p0, which broadcasts the outcome. If p0 crashes in between, the
@@ -31,3 +39,7 @@ export const twoPhaseCommit: Algorithm<State, Value> = {
   },
   decide: ({ decision }) => decision,
 };
+
+setDisplay(twoPhaseCommit, {
+  state: ({ vote, decision }) => named(`vote ${vote},`, OUTCOMES.get(decision)),
+});

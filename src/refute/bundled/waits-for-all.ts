@@ -1,5 +1,7 @@
 import type { Value } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { setDisplay } from '../algorithm/display.js';
+import { votesText } from './texts.js';
 
 /** The input of each process, or null if it is not known yet. */
 type Votes = readonly (Value | null)[];
@@ -17,3 +19,5 @@ export const waitsForAll: Algorithm<Votes, Votes> = {
     return votes.includes(0) ? 0 : 1;
   },
 };
+
+setDisplay(waitsForAll, { state: votesText, message: votesText });

@@ -1,11 +1,15 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import type { Algorithm } from '../algorithm/algorithm.js';
 import { describeFully, safeSnippet } from '../algorithm/describe.js';
+import { type Display, displayed } from '../algorithm/display.js';
 import type { Simulator } from './simulator.js';
 import { runWatched } from './watched.js';
 
 /** A message, and the processes that it is sent to or comes from, in increasing order. */
 export interface TracedMessage {
   readonly message: string;
+  /** A more readable text, such as {0, 1} for a bundled algorithm's bit mask 3. */
+  readonly shown?: string;
   readonly peers: readonly number[];
 }
 
@@ -18,6 +22,8 @@ export interface TracedStep {
   readonly sends: readonly TracedMessage[];
   readonly receives: readonly TracedMessage[];
   readonly state: string | undefined;
+  /** A more readable text for the state of a bundled algorithm. */
+  readonly shownState?: string;
   /** The result of `decide`, or undefined if it was not called. */
   readonly decides: string | undefined;
 }
@@ -35,10 +41,9 @@ export function trace(
   describe = describeFully,
 ): readonly TracedRound[] {
   const { n, rounds } = simulator.model;
-  const { showState, showMessage } = simulator.algorithm;
-  const shown = (show: CallableFunction | undefined) =>
-    show ? (it: unknown) => safeSnippet(() => String(show(it)), 4000) : describe;
-  const [stateText, messageText] = [shown(showState), shown(showMessage)];
+  const { algorithm } = simulator;
+  const stateText = (it: unknown) => textsOf(algorithm, 'state', it, describe);
+  const messageText = (it: unknown) => textsOf(algorithm, 'message', it, describe);
   const notes = Array.from({ length: rounds + 1 }, () => Array.from({ length: n }, emptyNotes));
   runWatched(simulator, execution, {
     sent: (p, round, to, message) => {
@@ -56,13 +61,43 @@ export function trace(
   return notes.map((its, round) => ({ round, steps: its.flatMap(stepOf) }));
 }
 
+/** Maximum number of characters in a state or message that an algorithm displays itself. */
+const LONGEST = 4000;
+
+interface Texts {
+  readonly text: string;
+  readonly shown: string | undefined;
+}
+
+function textsOf(
+  algorithm: Algorithm,
+  kind: keyof Display,
+  value: unknown,
+  describe: (value: unknown) => string,
+): Texts {
+  const show = kind === 'state' ? algorithm.showState : algorithm.showMessage;
+  const own = () => {
+    try {
+      return String(show!(value));
+    } catch {
+      // The function need not cope with what a Byzantine process sends.
+      return describe(value);
+    }
+  };
+  const shown = displayed(algorithm, kind, value);
+  return {
+    text: show ? safeSnippet(own, LONGEST) : describe(value),
+    shown: shown && safeSnippet(() => shown, LONGEST),
+  };
+}
+
 /** Message texts, keyed by the other process. */
-type ByPeer = (string | undefined)[];
+type ByPeer = (Texts | undefined)[];
 
 interface Notes {
   readonly sends: ByPeer;
   readonly receives: ByPeer;
-  state: string | undefined;
+  state: Texts | undefined;
   decides: string | undefined;
 }
 
@@ -72,14 +107,25 @@ function emptyNotes(): Notes {
 
 /** Empty if the process crashed in an earlier round. */
 function stepOf({ sends, receives, state, decides }: Notes, process: number): TracedStep[] {
-  const step = { process, sends: grouped(sends), receives: grouped(receives), state, decides };
+  const step = {
+    process,
+    sends: grouped(sends),
+    receives: grouped(receives),
+    state: state?.text,
+    ...(state?.shown && { shownState: state.shown }),
+    decides,
+  };
   return state === undefined && step.sends.length === 0 ? [] : [step];
 }
 
 /** Groups equal messages, and lists all their peers. */
 function grouped(messages: ByPeer): readonly TracedMessage[] {
-  const peers = new Map<string, number[]>();
-  for (const [peer, message] of messages.entries())
-    if (message !== undefined) peers.set(message, [...(peers.get(message) ?? []), peer]);
-  return [...peers].map(([message, its]) => ({ message, peers: its }));
+  const groups = new Map<string, TracedMessage>();
+  for (const [peer, texts] of messages.entries()) {
+    if (texts === undefined) continue;
+    const { text: message, shown } = texts;
+    const peers = [...(groups.get(message)?.peers ?? []), peer];
+    groups.set(message, { message, ...(shown && { shown }), peers });
+  }
+  return [...groups.values()];
 }

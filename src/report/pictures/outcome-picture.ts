@@ -5,6 +5,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/simulator/trace.js';
+import { shownTrace } from '../refute/shown-trace.js';
 import { renamePicture } from './naming.js';
 
 /** With more processes or longer text, there is no room to label arrows with their messages. */
@@ -22,8 +23,9 @@ const [LONGEST_LINE, MOST_LINES] = [160, 10];
 export function outcomePicture(
   outcome: Outcome,
   { rounds }: Model,
-  { name, trace, run: sent, first }: OutcomeDetails = {},
+  { name, trace: traced, run: sent, first }: OutcomeDetails = {},
 ): Picture {
+  const trace = traced && shownTrace(traced, first);
   const run = decided(sent ?? unfold(outcome.execution, rounds), outcome);
   const drawn = single({ run: trace ? labelled(run, trace) : run });
   // The name and the states contain the user's text, so they are added after renaming.

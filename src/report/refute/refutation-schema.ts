@@ -187,9 +187,11 @@ export const refutationSchema = {
   ],
 };
 
+const shown = { ...text, description: 'The same value as reports show it, if it has such a text.' };
+
 const messages = {
   type: 'array',
-  items: object({ message: text, peers: { type: 'array', items: number } }),
+  items: object({ message: text, peers: { type: 'array', items: number } }, { shown }),
 };
 
 const sent = {
@@ -209,7 +211,7 @@ const trace = {
       type: 'array',
       items: object(
         { process: number, sends: messages, receives: messages },
-        { state: text, decides: text },
+        { state: text, shownState: shown, decides: text },
       ),
     },
   }),

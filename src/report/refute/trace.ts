@@ -1,6 +1,7 @@
 import type { TracedMessage, TracedRound, TracedStep } from '../../refute/simulator/trace.js';
 import { count } from '../../text/count.js';
 import { columns } from '../table.js';
+import { shownTrace } from './shown-trace.js';
 
 /** Maximum number of processes shown per round. */
 const MOST_ROWS = 20;
@@ -13,10 +14,12 @@ const LINE = /\S.{0,79}(?= |$)|\S{80}/gu;
 /** Renders one table per round with the messages and state of each process. */
 export function renderTrace(rounds: readonly TracedRound[], first = 0): string {
   const n = rounds[0]?.steps.length ?? 0;
-  return rounds.map((it) => roundText(numberedFrom(first, it), n)).join('\n');
+  return shownTrace(rounds, first)
+    .map((it) => roundText(numberedFrom(first, it), n))
+    .join('\n');
 }
 
-/** Shifts process numbers for display. States and messages are user data, so they are kept. */
+/** Shifts the numbers of the processes and their peers for display. */
 function numberedFrom(first: number, { round, steps }: TracedRound): TracedRound {
   const shift = (messages: readonly TracedMessage[]) =>
     messages.map((it) => ({ ...it, peers: it.peers.map((p) => p + first) }));

@@ -41,6 +41,7 @@ class Definition:
             raise Failure("shape", "the file has no function rounds(n, f)", hint)
         self.supports_size = self.function("supports_size")
         self.byzantine_messages = self.function("byzantine_messages", "p, n, f, round")
+        self.show = {it: self.function(f"show_{it}", it) for it in ("state", "message")}
         self.early = self.setting("early", False)
         if not isinstance(self.early, bool):
             raise Failure("shape", '"early" is not True or False', 'write "early = True"')

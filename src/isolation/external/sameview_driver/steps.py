@@ -100,7 +100,12 @@ class Steps:
         self._check_shared(f'"{name}"')
         return answer if isinstance(answer, bool) else self._plain(answer)
 
-    def show(self, number: int) -> str:
+    def show(self, kind: str, number: int) -> str:
+        """The user's function need not cope with what a Byzantine process sends."""
+        function = self._algorithm.show[kind]
+        if function is not None:
+            with contextlib.suppress(Exception):
+                return str(function(self._copy(number)))[:10_000]
         return self._repr(self._copy(number))
 
     def byzantine_messages(self, problem: Problem, *arguments: int) -> list[int]:

@@ -1,0 +1,54 @@
+import type { Algorithm } from './algorithm.js';
+
+/*
+ * Readable text for the states and messages of bundled algorithms. These algorithms do not use
+ * `showState` and `showMessage`, because a copy such as `{ ...floodset, init, receive }` would
+ * inherit them although its states may mean something else, and because JSON traces would change.
+ */
+
+/** Each function returns undefined for a value that it does not know, such as a forged message. */
+export interface Display<State = never> {
+  readonly state?: (state: State) => string | undefined;
+  readonly message?: (message: unknown) => string | undefined;
+}
+
+/** The functions that determine what states and messages mean. */
+const STEPS = ['init', 'send', 'receive'] as const;
+
+type Steps = Partial<Pick<Algorithm, (typeof STEPS)[number]>>;
+
+/** The algorithms that have a display, keyed by their `send`. */
+const registered = new WeakMap<object, { readonly steps: Steps; readonly display: Display }>();
+
+/** A guarded algorithm keeps its display under this key, which the simulator's wrappers copy. */
+const DISPLAY = Symbol('display');
+
+/** Gives a display to an algorithm, and to every copy with the same `init`, `send` and `receive`. */
+export function setDisplay<State, Message>(
+  algorithm: Algorithm<State, Message>,
+  display: Display<State>,
+): void {
+  registered.set(algorithm.send, { steps: { ...algorithm }, display });
+}
+
+/** The field that gives an algorithm's display, if it has one, to its guarded version. */
+export function displayField(algorithm: Algorithm, replaced: Steps = {}): object {
+  const found = registered.get(algorithm.send);
+  const applies = STEPS.every((it) => (replaced[it] ?? algorithm[it]) === found?.steps[it]);
+  return { [DISPLAY]: applies ? found?.display : undefined };
+}
+
+/** A guarded algorithm's state or message according to its display, or else undefined. */
+export function displayed(
+  algorithm: Algorithm & { readonly [DISPLAY]?: Display<unknown> },
+  kind: keyof Display,
+  value: unknown,
+): string | undefined {
+  const own = kind === 'state' ? algorithm.showState : algorithm.showMessage;
+  try {
+    return own ? undefined : algorithm[DISPLAY]?.[kind]?.(value);
+  } catch {
+    // A Byzantine message can put anything into a state.
+    return undefined;
+  }
+}
