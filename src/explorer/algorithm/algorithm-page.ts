@@ -18,6 +18,7 @@ import { arrowKeys, listenTo } from '../browser/keys.js';
 import { ByzantineControls } from './byzantine-controls.js';
 import { withMessageToggled, withNextInput } from './edits.js';
 import { withOnlyForgeries } from './forgeries.js';
+import { pinnedDecisions } from './pinned-decisions.js';
 import { type AlgorithmSubject, inModel, type RunPlace, readRun } from './place.js';
 import type { ShownRun } from './questions.js';
 import { RoundTable } from './round-table.js';
@@ -74,7 +75,7 @@ export class AlgorithmPage {
       this.#byzantine = new ByzantineControls(runner(), edit, () => this.#drawRound());
     this.#table = new RoundTable(model, edit, this.#byzantine);
     Object.assign(this.#board.element.style, {
-      minWidth: `${10 + model.rounds * Math.max(7, 2 * model.n)}em`,
+      minWidth: `${10 + model.rounds * Math.max(6.5, 2 * model.n - 1.5)}em`,
       height: `${3 + 4 * model.n}em`,
     });
     const condition = failuresOf(model).condition(model.f);
@@ -91,12 +92,12 @@ export class AlgorithmPage {
   }
 
   #main(): HTMLElement {
-    const scrolling = (name: string, content: HTMLElement) =>
+    const scrolling = (name: string, ...content: HTMLElement[]) =>
       h('section', { 'aria-label': name, tabindex: 0 }, content);
     const board = [
       h('p', { class: 'how' }, HOW[failuresName(this.subject.model)] ?? USUAL_HOW),
       this.#byzantine?.element,
-      scrolling('The execution', this.#board.element),
+      scrolling('The execution', this.#board.element, pinnedDecisions(this.#board.element)),
       this.#board.legend,
     ];
     const controls = h(

@@ -6,7 +6,7 @@ import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { TracedRound } from '../../refute/simulator/trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
 import { textButton } from '../browser/controls.js';
-import { type Child, each, fill, h, headRow } from '../browser/dom.js';
+import { type Child, fill, h, headRow } from '../browser/dom.js';
 import type { ByzantineControls } from './byzantine-controls.js';
 import { withCrash, withMessageToggled, withNextInput, withRevived } from './edits.js';
 
@@ -16,6 +16,7 @@ const HEADS = ['Process', 'Sends', 'Receives', 'New state', 'Decides'];
 export class RoundTable {
   readonly #body = h('tbody');
   readonly #opened = new Set<string>();
+  readonly #heads: readonly string[];
   readonly element: HTMLElement;
 
   constructor(
@@ -23,8 +24,8 @@ export class RoundTable {
     readonly onEdit: (execution: Execution) => void,
     readonly byzantine?: ByzantineControls,
   ) {
-    const heads = [...HEADS, ...(byzantine ? [] : ['Reaches']), 'Change'];
-    this.element = h('table', {}, h('thead', {}, headRow(heads)), this.#body);
+    this.#heads = [...HEADS, ...(byzantine ? [] : ['Reaches']), 'Change'];
+    this.element = h('table', {}, h('thead', {}, headRow(this.#heads)), this.#body);
   }
 
   show(run: Execution, { round, steps }: TracedRound): void {
@@ -45,10 +46,14 @@ export class RoundTable {
         messageTexts(receives, this.model.n),
         [state ?? (crash <= round ? `crashed in round ${crash}` : '')],
         [decides ?? ''],
-      ].map((texts, column) => texts.map((text, i) => this.#value(text, `${p} ${column} ${i}`)));
+      ].map((texts, column) =>
+        texts.filter(Boolean).map((text, i) => this.#value(text, `${p} ${column} ${i}`)),
+      );
       const deliveries = receivers.map((to) => this.#delivery(run, { from: p, to, round }));
       const controls = [...(this.byzantine ? [] : [deliveries]), this.#change(run, p, round)];
-      const all = each('td', [...cells, ...controls]);
+      const all = [...cells, ...controls].map((it, i) =>
+        h('td', { 'data-head': this.#heads[i + 1] }, it),
+      );
       return h('tr', {}, h('th', { scope: 'row' }, `p${p}`), all);
     });
     fill(this.#body, rows);

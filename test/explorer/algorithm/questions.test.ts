@@ -48,3 +48,12 @@ test.each([
   const { stderr, exit } = await sameview(words);
   expect([stderr, exit]).toEqual([expect.stringContaining(reason), 2]);
 });
+
+test('Byzantine messages keep their notation, and are labelled as reports show them', () => {
+  const model = { n: 3, f: 1, rounds: 2, ...failureFields('byzantine') };
+  const request = asking('floodset', model, '111 p0*1:p1=5', 1);
+  const { honest, labels } = runToEnd(QUESTIONS.run(...request));
+  expect(honest?.[1]?.[0]?.[2]).toBe('2');
+  expect([labels?.get('2'), labels?.get('5')]).toEqual(['{1}', '{0, 2}']);
+  expect(runToEnd(QUESTIONS.messages(...request)).labels.get('1')).toBe('{0}');
+});

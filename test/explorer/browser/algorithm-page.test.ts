@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sharedFolder } from '../../folder.js';
-import { sharedChromium } from './chromium.js';
+import { sharedChromium, type Visit } from './chromium.js';
 
 const chromium = sharedChromium();
 const folder = sharedFolder();
@@ -68,7 +68,7 @@ test('a reader plays a Byzantine process with the mouse, the keyboard and the me
   expect(await again.text('.outcome')).toBe(await visit.text('.outcome'));
 });
 
-test('the valence follows the round and the crashes', async () => {
+test('the valence follows the round and the crashes, and a phone shows the decisions', async () => {
   const line = 'explore --algorithm floodset -n 4 -f 2 --run 0111';
   const visit = await chromium.visit(await chromium.write(line));
   await visit.sees('The initial configuration is bivalent');
@@ -79,4 +79,24 @@ test('the valence follows the round and the crashes', async () => {
   await visit.click('p0 reaches p1');
   await visit.sees('stays bivalent as long as possible: through round 1');
   expect(await visit.violations()).toEqual([]);
+  expect(await visit.text('[data-head=Sends]')).toBe('all: {0}');
+  expect(await visit.count('.pinned svg')).toBe(0);
+  await visit.page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(() => inView(visit, '.pinned .decided')).toEqual([true, true, true, true]);
+  await visit.press('ArrowRight', 'ArrowRight');
+  expect(await inView(visit, '[data-head=Decides] code')).toEqual([true, true, true]);
+  expect(await visit.overflow()).toBeLessThanOrEqual(0);
+  expect(await visit.violations()).toEqual([]);
 });
+
+/** Whether a tap on each match would hit it, without any horizontal scrolling. */
+function inView({ page }: Visit, selector: string): Promise<boolean[]> {
+  return page.locator(selector).evaluateAll((all) =>
+    all.map((it) => {
+      window.scrollBy(0, it.getBoundingClientRect().top - 100);
+      const { left, right, top, bottom } = it.getBoundingClientRect();
+      const hit = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
+      return right <= window.innerWidth && it.contains(hit);
+    }),
+  );
+}
