@@ -1,4 +1,4 @@
-/** Each tab's initial content: a bundled scenario, and a hint about what to try. */
+/** Each tab's initial content: a bundled scenario, and a task whose outcome is certain. */
 export const STARTS: readonly {
   readonly tab: string;
   readonly example: string;
@@ -9,31 +9,35 @@ export const STARTS: readonly {
     example: 'slides-n3-by-hand',
     hint:
       'This chain proves that one round is not enough to tolerate a crash. Hover over a word to ' +
-      'see what it means. Try deleting a line to see which link breaks.',
+      'see what it means. Delete any line that ends in -p1 or -p2, and see which link breaks.',
   },
   {
     tab: 'Algorithm',
     example: 'refute-my-module',
     hint:
-      'This algorithm decides too early. Try to fix it, but remember that with n ≥ f+2, every ' +
-      'algorithm that takes at most f rounds fails in some execution.',
+      'This algorithm violates agreement. To fix it, keep the smallest vote instead of the ' +
+      'majority, and add a round: with n ≥ f+2, every algorithm needs f+1 rounds.',
   },
   {
     tab: 'Proof',
     example: 'proof-by-hand-shorter',
-    hint: 'A few lemmas describe a chain of any length. Try deleting a step or changing n.',
+    hint:
+      'One lemma describes a chain of any length. Delete any line that starts with “remove” or ' +
+      '“restore” to see why it is needed, or raise -n to 100.',
   },
   {
     tab: 'Checkpoints',
     example: 'recover-domino',
     hint:
-      'a! sends a message, a? receives it, [] is a checkpoint and x is a crash. Move a ' +
-      'checkpoint to stop the domino effect.',
+      'a! sends a message, a? receives it, [] is a checkpoint and x is a crash. Move any ' +
+      'checkpoint one event to the right to stop the domino effect.',
   },
   {
     tab: 'Multi-Paxos',
     example: 'replicate-slides',
-    hint: 'A new leader takes over from these accepted values. Try changing a ballot or a slot.',
+    hint:
+      'A new leader takes over from these chosen and accepted values. Delete the line for any ' +
+      'slot from 1 to 10, and see the leader fill the gap with a no-op.',
   },
 ];
 

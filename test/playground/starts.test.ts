@@ -1,0 +1,69 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { sameview } from '../../src/cli/index.js';
+import { STARTS } from '../../src/playground/starts.js';
+import { bundled } from '../../src/refute/bundled/bundled.js';
+import { refute } from '../../src/refute/refute.js';
+
+/** A tab's hint and file, and a function that runs its command line on an edited file. */
+function tab(name: string, file: string) {
+  const { example, hint } = STARTS.find((it) => it.tab === name)!;
+  const read = (path: string) =>
+    readFileSync(new URL(`../../scenarios/${example}/${path}`, import.meta.url), 'utf8');
+  const { run: line } = JSON.parse(read('scenario.json')) as { readonly run: string };
+  const run = (text: string, options = '') =>
+    sameview(`${line} ${options}`, { files: { [file]: text } });
+  return { hint, text: read(file), run };
+}
+
+/** Every text that results from replacing one match of the pattern. */
+function edits(text: string, pattern: RegExp, replacement = ''): readonly string[] {
+  const once = new RegExp(pattern.source, 'm');
+  return [...text.matchAll(pattern)].map(
+    ({ index }) => text.slice(0, index) + text.slice(index).replace(once, replacement),
+  );
+}
+
+test('deleting any line of the chain that ends in -p1 or -p2 breaks a link', async () => {
+  const { hint, text, run } = tab('Chain', 'homework.chain');
+  expect(hint).toContain('Delete any line that ends in -p1 or -p2');
+  const all = edits(text, /^.*-p[12]\n/gm);
+  expect(all).toHaveLength(6);
+  for (const edited of all)
+    expect((await run(edited)).findings).toMatchObject([
+      { diagnostic: { code: 'link.view-differs' } },
+    ]);
+});
+
+test('the proof needs every remove and restore, and holds for n=100', async () => {
+  const { hint, text, run } = tab('Proof', 'shorter.proof');
+  expect(hint).toMatch(/Delete any line that starts with “remove” or “restore”.* to 100/);
+  const all = edits(text, /^ *(remove|restore) .*\n/gm);
+  expect(all).toHaveLength(9);
+  for (const edited of all) expect((await run(edited)).exit).toBe(1);
+  expect((await run(text, '-n 100')).exit).toBe(0);
+});
+
+test('moving any checkpoint one event to the right stops the domino effect', async () => {
+  const { hint, text, run } = tab('Checkpoints', 'domino.run');
+  expect(hint).toContain('Move any checkpoint one event to the right');
+  const all = edits(text, /\[\] (\S+)/g, '$1 []');
+  expect(all).toHaveLength(8);
+  expect((await run(text)).exit).toBe(1);
+  for (const edited of all) expect((await run(edited)).exit).toBe(0);
+});
+
+test('the leader fills any deleted slot from 1 to 10 with a no-op', async () => {
+  const { hint, text, run } = tab('Multi-Paxos', 'slides.json');
+  expect(hint).toContain('Delete the line for any slot from 1 to 10');
+  const all = edits(text, /^ *"(\d|10)":.*\n/gm);
+  expect(all).toHaveLength(10);
+  for (const [i, edited] of all.entries())
+    expect((await run(edited)).stdout).toContain(`slot ${i + 1}: no-op`);
+});
+
+test('the algorithm can be fixed by keeping the smallest vote for f+1 rounds', () => {
+  expect(STARTS.find((it) => it.tab === 'Algorithm')!.hint).toContain('keep the smallest vote');
+  const verdict = (rounds: number) => refute(bundled.get('floodmin')!, { n: 5, f: 2, rounds }).kind;
+  expect([verdict(2), verdict(3)]).toEqual(['refuted', 'proven']);
+});
