@@ -13,8 +13,8 @@ const LINE = "run floodset '011 p0@1:p1' -f 1";
 
 test('a trace diagram labels the arrows with messages and lists the states', async () => {
   const { stdout } = await sameview(`${LINE} --trace --format text`);
-  expect(stdout).toMatch(/│1 /);
-  expect(stdout).toContain('after round 1: p1 3 · p2 2');
+  expect(stdout).toMatch(/│\{0\}/);
+  expect(stdout).toContain('after round 1: p1 {0, 1} · p2 {1}');
 });
 
 test('a report and a diagram can be combined if the diagram goes to a file', async () => {

@@ -91,6 +91,17 @@ test('a trace shows Python values, in an order that does not depend on the hash 
   expect(two).toBe(one);
 });
 
+test('show_state and show_message replace repr where they work', () => {
+  const file = source(`
+class Process(FloodSet):
+    def show_state(self):
+        return f"least {min(self.seen)}"
+def show_message(message):
+    return f"inverse {1 // min(message)}"`);
+  const { stdout } = sameview(`run ${file} 01 -f 0 --trace`);
+  expect(stdout).toMatch(/p0 +p1: \{0\} +p1: inverse 1 +0 +least 0/);
+});
+
 test('a missing or old interpreter is named', () => {
   chmodSync(write('old', '#!/bin/sh\necho sameview 3.8\n'), 0o755);
   const using = (python: string) =>

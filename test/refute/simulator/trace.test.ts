@@ -34,3 +34,8 @@ test('showMessage formats sent and received messages, but not the states', () =>
     decides: '0',
   });
 });
+
+test('a value that showMessage cannot handle is printed as usual', () => {
+  const step = stepOf({ ...minimum, showMessage: (list: number[]) => list.join() });
+  expect(step).toEqual(stepOf(minimum));
+});

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { parseByzantineExecution } from '../../../src/lower-bound/chain/notation.js';
+import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
+import { bundled } from '../../../src/refute/bundled/bundled.js';
+import { type ReplaySetting, replay } from '../../../src/refute/replay.js';
+import { shownTrace } from '../../../src/report/refute/shown-trace.js';
+import { x } from '../../notation.js';
+
+const floodset = bundled.get('floodset')!;
+
+function replayed(algorithm: Algorithm, execution = x('01'), setting: ReplaySetting = { f: 0 }) {
+  const result = replay(algorithm, execution, { ...setting, isTraced: true });
+  if (result.kind !== 'replayed') throw new Error(result.kind);
+  return { ...result, trace: result.trace! };
+}
+
+/** What p0 sends in round 1, and its state afterwards, as reports show them. */
+function shownFor(algorithm: Algorithm, first = 0) {
+  const { sends, state } = shownTrace(replayed(algorithm).trace, first)[1]!.steps[0]!;
+  return [sends[0]?.message, state];
+}
+
+test.each([...bundled])('%s shows no JavaScript object, and no set as a number', (name, its) => {
+  const steps = shownTrace(replayed(its).trace).flatMap((it) => it.steps);
+  const texts = steps.flatMap(({ state, sends }) => [state, ...sends.map((it) => it.message)]);
+  for (const text of texts) {
+    expect(text).not.toMatch(/\{ |'|null|undefined|\dn\b/);
+    if (/floodset|silent/.test(name)) expect(text).toMatch(/^\{(0|1|0, 1)\}/);
+  }
+});
+
+test('the data of a trace keeps the actual values next to the readable ones', () => {
+  expect(replayed(floodset, x('02'), { f: 0, values: 3 }).trace[1]?.steps[0]).toMatchObject({
+    sends: [{ message: '1', shown: '{0}' }],
+    state: '5',
+    shownState: '{0, 2}',
+  });
+});
+
+test('a copy keeps the display only if it keeps init, send and receive', () => {
+  expect(shownFor({ ...floodset, name: 'copy', rounds: () => 1 })).toEqual(['{0}', '{0, 1}']);
+  const init = () => 2;
+  expect(shownFor({ ...floodset, init })).toEqual(['2', '2']);
+  expect(shownFor({ ...floodset, forProblem: () => ({ init }) })).toEqual(['2', '2']);
+  expect(shownFor(Object.assign(Object.create(floodset), { init }))).toEqual(['2', '2']);
+  expect(shownFor({ ...floodset, send: () => 4 })).toEqual(['4', '5']);
+  expect(shownFor({ ...floodset, receive: () => 2 })).toEqual(['1', '2']);
+});
+
+test("a copy's own showState takes precedence, and is not renumbered", () => {
+  expect(shownFor({ ...floodset, showState: () => 'p0' }, 1)).toEqual(['{0}', 'p0']);
+});
+
+test('the processes in a bundled state are numbered like those in the report', () => {
+  expect(shownFor(bundled.get('eig')!, 1)).toEqual(['{own: 0}', '{own: 0, p2: 1}']);
+});
+
+test('a forged message is shown as a set only if it is a bit mask', () => {
+  const forged = parseByzantineExecution('011 p0*1:p1=0.5,p2=3');
+  if (forged.kind !== 'parsed') throw new Error(forged.kind);
+  const { sent } = replayed(floodset, forged.execution, { f: 1, failures: 'byzantine' });
+  expect(sent?.slice(0, 2).map((it) => it.text)).toEqual(['0.5', '{0, 1}']);
+});
