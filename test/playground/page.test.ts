@@ -90,7 +90,7 @@ test('explains that it cannot run Python', async () => {
   expect(await visit.text('.result pre')).toContain('can only run JavaScript and TypeScript');
 });
 
-test('refutes an algorithm that is too fast, draws the counterexample, and explores it', async () => {
+test('refutes an algorithm that is too fast, and draws and explores the failure', async () => {
   const visit = await open();
   await visit.click('Algorithm');
   await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();

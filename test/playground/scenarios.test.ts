@@ -32,9 +32,20 @@ test.each(found.map((it) => [it.name, it] as const))(
     const commands = commandsOf(scenario.run);
     const input = { commands, folder: join('/scenarios', relative(ROOT, folder)) };
     const here = await pipeline(commands, folder);
-    expect(await program!.evaluate((run, it) => run(it), input)).toMatchObject(here);
+    const expected = { ...here, stdout: withPlaygroundWorker(here.stdout) };
+    expect(await program!.evaluate((run, it) => run(it), input)).toMatchObject(expected);
   },
 );
+
+/** An algorithm's page from the playground has the playground's program as its worker. */
+function withPlaygroundWorker(output: string): string {
+  const script = (id: string) =>
+    new RegExp(`(?<=<script type="text/plain" id="${id}">).*?(?=</script>)`, 's');
+  return output.replace(
+    script('worker'),
+    () => script('program').exec(readFileSync(new URL(PAGE), 'utf8'))![0],
+  );
+}
 
 async function programIn(its: Browser) {
   const page = await its.newPage();

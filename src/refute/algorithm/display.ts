@@ -23,7 +23,7 @@ const registered = new WeakMap<object, { readonly steps: Steps; readonly display
 /** A guarded algorithm keeps its display under this key, which the simulator's wrappers copy. */
 const DISPLAY = Symbol('display');
 
-/** Gives a display to an algorithm, and to every copy with the same `init`, `send` and `receive`. */
+/** Gives a display to an algorithm, and to copies with the same `init`, `send` and `receive`. */
 export function setDisplay<State, Message>(
   algorithm: Algorithm<State, Message>,
   display: Display<State>,
