@@ -47,14 +47,14 @@ const SUCCESSORS = new Map([
   ...['view', 'second-run', 'similar', 'agreement', 'first-message', 'witness'].map(
     (name) => [name, 'witness'] as const,
   ),
-  ['chain', 'noticed'],
+  ['chain', 'witness'],
   ['message', 'first-value'],
   ['flip', 'first-value'],
   ['earlier-message', 'trick'],
   ['others', 'chain'],
   ['contradiction', 'contradiction'],
-  ['one-round-more', 'third-round'],
-  ['round', 'third-round'],
+  ['one-round-more', 'second-round'],
+  ['round', 'second-round'],
 ]);
 
 /**
@@ -65,6 +65,6 @@ export function currentAddress(hash: string, caught: string | undefined): string
   const [, mode, name = '', rest] = /^#(tour|try)(?:=([^&]*))?(&.*)?$/.exec(hash) ?? [];
   if (mode === undefined) return hash;
   if (caught !== undefined && ['algorithm', 'tipping-point'].includes(name)) return caught;
-  const scene = SUCCESSORS.get(name) ?? (mode === 'try' ? 'witness' : 'validity');
+  const scene = SUCCESSORS.get(name) ?? (mode === 'try' ? 'witness' : 'one-round');
   return `#lesson=${scene}${rest ?? ''}`;
 }

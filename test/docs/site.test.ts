@@ -90,13 +90,23 @@ test('indices and exponents are set as such, and names with an underscore stay',
   expect(page('trust')).toContain('>n_minus_one<');
 });
 
-test('the first page shows the lesson, and leads into it', async (context) => {
+test('the first page shows the lesson above the fold, and leads into it', async (context) => {
   await chromium.start(context);
-  const { page, complaints } = await chromium.visit(home);
-  await page.frameLocator('iframe').getByRole('button', { name: 'Change p1’s input' }).waitFor();
+  const viewport = { width: 1280, height: 640 };
+  const { page, complaints } = await chromium.visit(home, { viewport });
+  const skip = await page
+    .frameLocator('iframe')
+    .getByRole('button', { name: 'Skip' })
+    .boundingBox();
+  expect(skip!.y + skip!.height).toBeLessThan(viewport.height);
   await page.getByRole('link', { name: 'Start', exact: true }).click();
   await page.getByRole('button', { name: 'Change p1’s input' }).click();
-  await page.getByText('so the processes must decide 0').waitFor();
+  await page.getByText('They still agree on 0').waitFor();
+  await page.keyboard.press('End');
+  const links = await page
+    .locator('.ending a[target]')
+    .evaluateAll((all) => all.map((it) => it.getAttribute('href')!));
+  expect(links.map((it) => fileOf(it) !== undefined)).toEqual([true, true, true]);
   expect(complaints).toEqual([]);
 });
 

@@ -25,7 +25,7 @@ const PICTURES: readonly Picture[] = [
     hash: '#lesson=chain&trick=&chain=6',
     colorScheme: 'light',
     viewport: { width: 1280, height: 760 },
-    complete: '.board svg',
+    complete: '.current .board svg',
   },
   {
     name: 'explorer-link',

@@ -15,12 +15,12 @@ run(
   join(ROOT, 'tools/node_modules/typedoc/bin/typedoc'),
   ...['--options', join(ROOT, 'tools/build'), '--out', join(DIST, 'api'), '--logLevel', 'Warn'],
 );
-const playground = readFileSync(join(ROOT, 'dist/playground.html'), 'utf8');
-writeFileSync(
-  join(DIST, 'playground.html'),
-  playground.replace('</title>', '</title><link rel="help" href="docs/">'),
-);
-run('bin/sameview.js', 'explore', '-o', join(DIST, 'lesson.html'));
+const sameview = (line: string, page: string): void =>
+  run('bin/sameview.js', ...line.split(' '), '-o', join(DIST, page));
+sameview('lesson', 'lesson.html');
+sameview('explore --algorithm floodset -n 4 -f 2', 'bivalence.html');
+linkToDocs(join(ROOT, 'dist/playground.html'), 'playground.html');
+linkToDocs(join(DIST, 'lesson.html'), 'lesson.html');
 for (const path of linkedSources()) {
   mkdirSync(join(DIST, 'source', dirname(path)), { recursive: true });
   writeFileSync(join(DIST, 'source', `${path}.txt`), textOf(path));
@@ -29,6 +29,15 @@ for (const path of linkedSources()) {
 /** Runs a script with Node. The programs in node_modules/.bin need a shell on Windows. */
 function run(...words: readonly string[]): void {
   execFileSync(process.execPath, words, { cwd: ROOT, stdio: 'inherit' });
+}
+
+/** Copies a page into the site, and tells it where the documentation is. */
+function linkToDocs(source: string, page: string): void {
+  const html = readFileSync(source, 'utf8');
+  writeFileSync(
+    join(DIST, page),
+    html.replace('</title>', '</title><link rel="help" href="docs/">'),
+  );
 }
 
 /** The files and folders of the repository to which pages lead. */

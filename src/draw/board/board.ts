@@ -19,6 +19,10 @@ export interface Board {
   /** The reader is at the end of this round, and later messages are faint. 0 is the start. */
   readonly round?: number;
   readonly handles?: readonly Handle[];
+  /** A label that points the reader to one handle. */
+  readonly cue?: { readonly handle: Handle; readonly words: string };
+  /** Omits = and ≠ from the ends of the lines, for a page that shows them next to the views. */
+  readonly omitsSigns?: boolean;
 }
 
 /** What a Byzantine process sends, and how that differs from the algorithm's own message. */
@@ -94,7 +98,12 @@ export interface LineEnd {
   readonly words: string;
 }
 
-export function lineEnd({ comparison, marks, wrong, tampering }: Board, p: number): LineEnd {
+export function lineEnd(board: Board, p: number): LineEnd {
+  const end = signedEnd(board, p);
+  return board.omitsSigns ? { ...end, sign: '' } : end;
+}
+
+function signedEnd({ comparison, marks, wrong, tampering }: Board, p: number): LineEnd {
   const { first, second, standings } = comparison;
   const { faulty, witness } = standings[p]!;
   if (second.pattern.isFaulty(p))

@@ -13,29 +13,22 @@ import { properties } from '../render/svg-style.js';
 export interface ChainStrip {
   readonly model: Model;
   readonly executions: readonly Execution[];
-  /** There is room for at least this many executions. */
-  readonly columns?: number;
   /** The reader's position, from 0 to 1. */
   readonly place?: number;
-  /** True if every process notices the change that follows the last execution. */
-  readonly isTorn?: boolean;
   readonly words: string;
 }
 
 /** How to read a strip. */
 export const STRIP_KEY =
-  'Each column shows the inputs of one execution: faint for 0, filled for 1. ' +
-  'A thinner bar means lost messages.';
+  'Each column is one execution. A process’s bar is faint for input 0 and solid for input 1, ' +
+  'and thins as its messages are lost.';
 
 /** Why a whole chain is a proof. */
-export const CONTRADICTION =
+const CONTRADICTION =
   'Every link has a witness, so the decision stays 0. But in the last execution all ' +
   'inputs are 1, so it must be 1.';
 
 const [LEFT, RIGHT] = [48, 28];
-
-/** Narrower columns have no gap between them. */
-const LEAST_COLUMN = 12;
 
 /** Renders the strip as a page element. `row` is the row height. */
 export function stripSvg(strip: ChainStrip, width: number, row: number): string {
@@ -65,16 +58,14 @@ export function stripPoster(strip: ChainStrip, title: string): string {
 }
 
 function shapes(strip: ChainStrip, width: number, row: number): readonly string[] {
-  const { model, executions, columns = 0, place, isTorn, words } = strip;
-  const step = (width - LEFT - RIGHT) / Math.max(columns, executions.length);
+  const { model, executions, place, words } = strip;
+  const step = (width - LEFT - RIGHT) / executions.length;
   const [end, base] = [LEFT + step * executions.length, model.n * row + 5];
-  const gap = step < LEAST_COLUMN ? 0 : 2 / step;
   const rows = Array.from({ length: model.n }, (_, p) => {
     const y = (p + 0.5) * row;
-    const parts = gap > 0 ? executions.map((_, i) => [i]) : stretches(executions, p);
-    const outlines = parts.map((indices) => {
+    const outlines = stretches(executions, p).map((indices) => {
       const upper = indices.flatMap((i) =>
-        [i + gap, i + 1 - gap].map(
+        [i, i + 1].map(
           (at): BoardSpot => [LEFT + at * step, y - voice(model, executions[i]!, p) * row * 0.4],
         ),
       );
@@ -92,7 +83,6 @@ function shapes(strip: ChainStrip, width: number, row: number): readonly string[
   return [
     ...rows,
     stroke('held', [LEFT, base], [end, base]),
-    isTorn ? stroke('torn', [end, base - 7], [end, base + 7]) : '',
     place === undefined ? '' : stroke('held', [x, 0], [x, base]),
     caption('quiet', [LEFT, base + 16], words),
   ];

@@ -2,7 +2,9 @@ import { type Board, byzantineOn, handleName } from '../../draw/board/board.js';
 import { boardDiagram, boardLegend } from '../../draw/board/board-diagram.js';
 import { BoardLayout } from '../../draw/board/board-layout.js';
 import { boardFigure, boardSvg } from '../../draw/board/board-svg.js';
+import { tag } from '../../draw/board/strip-svg.js';
 import type { Figure } from '../../draw/layout/figure.js';
+import { escapeXml } from '../../text/escape.js';
 import { fill, h, pointIn, set } from './dom.js';
 import { legendItem, legendList } from './drawing.js';
 import { arrowKeys, onKeys } from './keys.js';
@@ -27,7 +29,11 @@ export class BoardView {
   #board: Board | undefined;
   #layout: BoardLayout | undefined;
 
-  constructor(readonly onTouch?: (handle: string | undefined) => void) {
+  /** `onLayout` is called after each redraw, so that a neighbour can align with the lines. */
+  constructor(
+    readonly onTouch?: (handle: string | undefined) => void,
+    readonly onLayout?: (layout: BoardLayout) => void,
+  ) {
     new ResizeObserver(() => this.#draw()).observe(this.element);
   }
 
@@ -52,6 +58,10 @@ export class BoardView {
     const focused = nameOf(document.activeElement);
     this.#layout = layoutOf(this.#board, ...roomIn(element));
     element.innerHTML = boardSvg(this.#board, this.#layout);
+    const { cue } = this.#board;
+    const label = cue ? cueSvg(cue, this.#layout) : '';
+    element.firstElementChild!.insertAdjacentHTML('beforeend', label);
+    this.onLayout?.(this.#layout);
     if (element.matches('[data-motion=spread]')) this.#delay(this.#layout);
     const buttons = this.#buttons();
     if (focused)
@@ -82,6 +92,21 @@ export class BoardView {
     for (const it of this.#buttons()) set(it, 'data-near', nameOf(it) === name);
     set(this.element, 'data-near', name !== undefined);
   }
+}
+
+/** A ring around a handle, with a label below it. A message is also traced from end to end. */
+function cueSvg({ handle, words }: NonNullable<Board['cue']>, layout: BoardLayout): string {
+  const { x, y } = layout.spot(handle);
+  const ends = handle.kind === 'message' ? layout.ends(handle) : [];
+  const width = 8 * words.length + 10;
+  return tag(
+    'g',
+    { class: 'cue', transform: `translate(${x} ${y})` },
+    tag('polyline', { points: ends.map((it) => `${it.x - x},${it.y - y}`).join(' ') }),
+    tag('circle', { r: 18 }),
+    tag('rect', { x: -width / 2, y: 17, width, height: 18, rx: 9 }),
+    tag('text', { y: 30.5 }, escapeXml(words)),
+  );
 }
 
 function layoutOf(board: Board, width: number, height: number): BoardLayout {

@@ -2,6 +2,7 @@ import { type Board, type Handle, handleName } from '../../draw/board/board.js';
 import { isSame } from '../../lower-bound/chain/same-execution.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { moved } from './move.js';
+import { type BoardPair, chainBoard, contradictionPair, pairOf } from './pair.js';
 import type { Play, Puzzle, Scene, SceneReply, Solutions } from './scene.js';
 import { SCENES } from './scenes.js';
 
@@ -66,15 +67,30 @@ export class Game {
     return next && isSame(next, back.run, model.rounds) ? back : this.act(back, action);
   }
 
+  /** The board of the current execution. */
   board(play: Play): Board {
     const { comparison, run, isBroken } = play;
+    const { model, draw, board } = this.puzzle;
     return {
-      comparison,
-      marks: comparison.first.execution === run ? 'none' : 'step',
-      decisions: run.inputs.map(() => (isBroken ? '?' : '0')),
+      ...chainBoard(model, run, comparison.first.execution),
+      ...(isBroken && { decisions: run.inputs.map(() => '?') }),
       handles: this.#handles(play),
-      ...this.puzzle.board?.(play),
+      ...draw?.(run, model),
+      ...board?.(play),
     };
+  }
+
+  pair(play: Play): BoardPair {
+    const { model, start, draw, isWholeChain } = this.puzzle;
+    const { run, comparison, isDone, moves } = play;
+    if (isDone && isWholeChain) return contradictionPair(model, start, run, moves.length);
+    const previous = comparison.first.execution;
+    const after = this.board(play);
+    const before = { ...chainBoard(model, previous, run), marks: after.marks };
+    const pair = pairOf({ ...before, ...draw?.(previous, model) }, after, problemOf(play, after));
+    return previous === run
+      ? { ...pair, captions: ['Starting execution', 'Your copy: make your move here'] }
+      : pair;
   }
 
   #handles(play: Play): readonly Handle[] {
@@ -109,6 +125,12 @@ export class Game {
     const { retry } = this.puzzle;
     return play.isBroken && retry ? { ...back, words: retry(back) } : back;
   }
+}
+
+function problemOf({ isBroken }: Play, { decisions, comparison }: Board): string | undefined {
+  if (isBroken) return 'there is no witness';
+  const decided = new Set(decisions.filter((_, p) => !comparison.second.crashOf(p)));
+  return decided.size > 1 ? 'the processes disagree' : undefined;
 }
 
 function replied(play: Play, reply: SceneReply): Play {

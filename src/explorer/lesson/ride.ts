@@ -1,24 +1,28 @@
-import type { Board } from '../../draw/board/board.js';
 import type { ChainStrip } from '../../draw/board/strip-svg.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
-import { compare } from '../../lower-bound/link/comparison.js';
 import { count, grouped } from '../../text/count.js';
 import { type IndexedChain, indexChain } from '../indexed-chain.js';
 import { purposeOf } from '../purpose.js';
+import { type BoardPair, chainBoard, contradictionPair, pairOf } from './pair.js';
 import { firstToNotice, newsOf, stillZero } from './step-words.js';
 
 /** For longer chains, the strip shows only a sample of the executions. */
 const MOST_COLUMNS = 600;
 
-/** A whole chain, with a board and a sentence for each of its steps. */
+/**
+ * A whole chain, with two executions and a sentence for each position. Position 0 is the first
+ * execution, 1 to `steps` are the links, and `end` is the contradiction.
+ */
 export class ChainRide {
   readonly steps: number;
+  readonly end: number;
   readonly strip: ChainStrip;
   readonly #indexed: IndexedChain;
 
   constructor(readonly chain: Chain) {
     this.#indexed = indexChain(chain);
     this.steps = Number(this.#indexed.last);
+    this.end = this.steps + 1;
     const last = Math.min(this.steps, MOST_COLUMNS);
     const executions = Array.from({ length: last + 1 }, (_, i) =>
       this.#run(Math.round((i * this.steps) / last)),
@@ -30,24 +34,28 @@ export class ChainRide {
     };
   }
 
-  board(step: number): Board {
-    const comparison = compare(this.chain.model, this.#run(Math.max(0, step - 1)), this.#run(step));
-    const { processes } = comparison;
-    const wrong = step === this.steps ? { processes, demanded: '1' } : undefined;
-    const marks = step === 0 || wrong ? 'none' : 'step';
-    return { comparison, marks, wrong, decisions: processes.map(() => '0') };
+  pair(step: number): BoardPair {
+    const { model } = this.chain;
+    if (step === this.end)
+      return contradictionPair(model, this.#run(0), this.#run(this.steps), this.steps);
+    const run = this.#run(step);
+    const previous = step === 0 ? run : this.#run(step - 1);
+    const pair = pairOf(chainBoard(model, previous, run), chainBoard(model, run, previous));
+    return step === 0 ? { ...pair, captions: ['First execution', 'Current execution'] } : pair;
   }
 
-  /** Steps count from 1. */
+  /** `step` is at least 1. */
   words(step: number): string {
     const { model, lemmas } = this.#indexed;
-    if (step === this.steps) {
+    if (step === this.end) {
       return (
-        'The decision is still 0, but all inputs are 1: a contradiction. No algorithm ' +
-        `tolerates ${count(model.f, 'crash', 'crashes')} in ${count(model.rounds, 'round')}.`
+        `The last execution must decide both 0 and 1. So no algorithm solves consensus in ` +
+        `${count(model.rounds, 'round')} with up to ${count(model.f, 'crash', 'crashes')}.`
       );
     }
-    const { comparison } = this.board(step);
+    const { comparison } = this.pair(step).after;
+    if (step === this.steps)
+      return `${stillZero(comparison)} But every input is now 1! Go one step further.`;
     const isLate = firstToNotice(comparison)?.round === model.rounds;
     const purpose = isLate ? purposeOf(lemmas!, BigInt(step)) : undefined;
     return `${stillZero(comparison)} ${purpose ?? newsOf(comparison)}`;

@@ -11,6 +11,9 @@ interface SceneWords {
   /** The scene's name in the URL. */
   readonly name: string;
   readonly title: string;
+  /** Paragraphs that stay on screen throughout the scene. `*` encloses a key term. */
+  readonly lead?: readonly string[];
+  /** The first instruction. Replies to the reader's moves replace it. */
   readonly task: string;
   /** The text that the "More" button reveals. */
   readonly more: string;
@@ -30,8 +33,8 @@ export interface Puzzle extends SceneWords {
   readonly start: Execution;
   /** The puzzle whose solution this one continues. */
   readonly continues?: Puzzle;
-  /** The number of columns in the strip. If omitted, there is no strip. */
-  readonly columns?: number;
+  /** True if the solution is a whole chain, so that the scene ends in a contradiction. */
+  readonly isWholeChain?: boolean;
   /** True if a step needs no witness. */
   readonly isFree?: boolean;
   /** True if the reader must repair a move that everyone notices, instead of undoing it. */
@@ -46,7 +49,9 @@ export interface Puzzle extends SceneWords {
   readonly retry?: (play: Play) => string;
   /** A move towards the goal. */
   readonly hint: (play: Play) => Handle;
-  /** Overrides for a board that differs from the usual diagram of a step. */
+  /** Overrides for both boards, in a scene whose executions do not form a chain. */
+  readonly draw?: (run: Execution, model: Model) => Partial<Board>;
+  /** Overrides for the board of the current execution. */
   readonly board?: (play: Play) => Partial<Board>;
 }
 

@@ -4,26 +4,28 @@ import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { Ride, Scene } from './scene.js';
 import { breakIt, enough } from './scenes/flooding.js';
 import { generals } from './scenes/generals.js';
-import { contradiction, firstValue, noticed, validity, witness } from './scenes/one-crash.js';
-import { secondRound, thirdRound } from './scenes/one-round-more.js';
+import { contradiction, firstValue, validity, witness } from './scenes/one-crash.js';
+import { opening } from './scenes/opening.js';
+import { secondRound } from './scenes/second-round.js';
 import { shortcut, trick, wholeChain } from './scenes/two-crashes.js';
 
 export const ENDING: Ride = {
   name: 'end',
-  title: 'Your proof',
+  title: 'The theorem and your proof',
   task:
-    'Tolerating one crash takes two rounds, and two crashes take three. Each crash hides a ' +
-    'change for one more round, so f crashes take f + 1 rounds.',
+    'With up to f crashes among at least f + 2 processes, every deterministic consensus ' +
+    'algorithm needs f + 1 rounds in some execution.',
   more:
-    'The theorem: with n ≥ f + 2 processes and up to f crashes, every deterministic consensus ' +
-    'algorithm takes at least f + 1 rounds in some execution.',
+    'The proof needs f + 2 processes because f may crash, one more notices the change, and ' +
+    'another is the witness. It covers every deterministic algorithm, because no algorithm can ' +
+    'learn more than one in which each process reports all it knows in every round.',
   chain: wholeChain.chain,
 };
 
 /** The lesson's scenes, in order. */
 export const SCENES: readonly Scene[] = [
+  opening,
   validity,
-  noticed,
   witness,
   firstValue,
   contradiction,
@@ -31,23 +33,50 @@ export const SCENES: readonly Scene[] = [
   trick,
   shortcut,
   wholeChain,
-  thirdRound,
   breakIt,
   enough,
-  generals,
   ENDING,
 ];
 
-/** Extra scenes after the ending: textbook chains for models too large to solve by hand. */
+/** Textbook chains for models too large to solve by hand. */
 export const LARGER: readonly Ride[] = [3, 4].map((f) => ({
   name: `crashes-${f}`,
-  title: `Why ${f} rounds fail with ${f} crashes`,
+  title: `Bonus: ${f} crashes, ${f} rounds`,
   task:
     `With ${f} rounds the trick is nested: to silence a process, first silence its ` +
     'receivers, one at a time. Play the chain to see how.',
   more: 'Each level of the recursion starts one round later and needs one more crash.',
   chain: () => textbook({ n: f + 2, f, rounds: f }),
 }));
+
+/** The optional scenes that the ending links to. */
+export const BONUS: readonly Scene[] = [generals, ...LARGER];
+
+/** The names and numbers that URLs used in version 1.0, with the scenes that have that content. */
+const RELEASED: readonly (readonly [name: string, scene: Scene])[] = [
+  ['validity', validity],
+  ['noticed', witness],
+  ['witness', witness],
+  ['first-value', firstValue],
+  ['contradiction', contradiction],
+  ['second-round', secondRound],
+  ['trick', trick],
+  ['shortcut', shortcut],
+  ['chain', wholeChain],
+  ['third-round', secondRound],
+  ['break', breakIt],
+  ['enough', enough],
+  ['generals', generals],
+  ['end', ENDING],
+];
+
+/** The scene that `#lesson=NAME` selects. */
+export function sceneNamed(name: string): Scene | undefined {
+  return (
+    [...SCENES, ...BONUS].find((it) => it.name === name) ??
+    RELEASED.find(([old], i) => old === name || i + 1 === Number(name))?.[1]
+  );
+}
 
 /** The lesson uses the crash proof, which applies to every model with faulty processes. */
 export function hasLesson(model: Model): boolean {

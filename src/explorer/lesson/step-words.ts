@@ -10,7 +10,8 @@ export function subjectAnd(processes: readonly number[], verb: string): string {
 }
 
 export function stillZero({ witnesses }: Comparison): string {
-  return `${names(witnesses)} ${plural(witnesses.length, 'has', 'have')} the same view: still 0.`;
+  const have = plural(witnesses.length, 'has', 'have');
+  return `${names(witnesses)} ${have} the same view, so all still decide 0.`;
 }
 
 /** The process that notices a step first, and after which round. */

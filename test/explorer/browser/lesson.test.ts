@@ -1,6 +1,6 @@
 import { parseXml } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
-import { SCENES } from '../../../src/explorer/lesson/scenes.js';
+import { BONUS, SCENES } from '../../../src/explorer/lesson/scenes.js';
 import { sameview } from '../../cli/sameview.js';
 import { sharedChromium } from './chromium.js';
 
@@ -17,6 +17,12 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   await tap('Drop p0’s round-1 message to p3');
   await tap('Undo');
   await tap('Drop p3’s round-2 message to p1');
+  // Both executions, the marked message and the views are on the screen at once.
+  const footer = (await page.locator('.lesson footer').boundingBox())!;
+  for (const part of ['.previous svg', '.current .cue', '.between table']) {
+    const { y, height } = (await page.locator(part).boundingBox())!;
+    expect([part, y >= 0 && y + height <= footer.y]).toEqual([part, true]);
+  }
   visit.requests.length = 0;
   await page.reload();
   await tap('Drop p0’s round-1 message to p3');
@@ -33,6 +39,19 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   expect(await friend.text('.ending')).toContain('shared proof, rechecked: 100 links');
 });
 
+test('the commands that the ending suggests work', async () => {
+  const visit = await chromium.visit(await lesson('#lesson=end'));
+  await visit.sees('Next steps');
+  const lines = await visit.page.locator('.ending code').allTextContents();
+  expect(lines).toHaveLength(5);
+  // A bundled algorithm stands in for the reader's file, so that Python is not needed.
+  for (const line of lines) {
+    const words = line.replace(/^npx sameview | > .*/g, '').replace('mine.py', 'floodset');
+    const { exit } = await sameview(words.startsWith('explore') ? `${words} -o -` : words);
+    expect([line, exit]).toEqual([line, 0]);
+  }
+});
+
 test('a page opens on the proof, or on the lesson if explore had no arguments', async () => {
   expect(await (await chromium.visit(await lesson(''))).title()).toBe('Link 1');
   await (await chromium.visit(await chromium.write('explore -o -'))).sees('1. How many rounds');
@@ -40,7 +59,7 @@ test('a page opens on the proof, or on the lesson if explore had no arguments', 
 
 test('the keyboard alone plays a scene, and the focus is never lost', async () => {
   const visit = await chromium.visit(await lesson('#lesson=witness'));
-  await visit.press('Tab', 'Tab', 'Enter', 'Enter');
+  await visit.press('Tab', 'Tab', 'ArrowRight', 'Enter', 'Enter');
   expect(await visit.text('.sentence')).toMatch(/^p1 misses p0’s message/);
   await visit.press('ArrowRight', 'Space');
   expect(
@@ -51,9 +70,9 @@ test('the keyboard alone plays a scene, and the focus is never lost', async () =
 });
 
 test('a remote control plays the lesson while it is presented', async () => {
-  const visit = await chromium.visit(await lesson('#lesson=2&present'));
+  const visit = await chromium.visit(await lesson('#lesson=validity&present'));
   expect(await visit.page.getByRole('navigation').count()).toBe(0);
-  await visit.press('PageDown', 'PageDown');
+  await visit.press('PageDown', 'PageDown', 'PageDown', 'PageDown', 'PageDown');
   expect(new URL(visit.page.url()).hash).toBe('#lesson=witness&present');
   await visit.press('Escape');
   await visit.click('Full proof', 'link');
@@ -64,7 +83,8 @@ test('the addresses of the tour and the exercises lead to their successors', asy
   const address = await chromium.write('explore --algorithm floodset -n 4 -f 2 -r 2');
   const visit = await chromium.visit(address);
   for (const [hash, words] of [
-    ['#try=round', '10. A third round'],
+    ['#try=round', '6. Does the proof work'],
+    ['#lesson=11', '10. Break a real algorithm'],
     ['#tour', '1. How many rounds'],
     ['#tour=earlier-message&present', 'A second crash'],
     ['#tour=tipping-point', 'which violates agreement'],
@@ -90,6 +110,11 @@ test.each([
       if ('model' in scene) await visit.press('s');
       expect([await visit.violations(), await visit.overflow()], scene.name).toEqual([[], 0]);
       await visit.press('ArrowRight');
+    }
+    for (const place of [BONUS[0]!.name, 'contradiction&trick=&contradiction=15-done']) {
+      await visit.page.goto(visit.page.url().replace(/#.*/, `#lesson=${place}`));
+      await visit.page.locator(place.endsWith('done') ? '.contradiction' : '.both').waitFor();
+      expect([await visit.violations(), await visit.overflow()], place).toEqual([[], 0]);
     }
   },
 );

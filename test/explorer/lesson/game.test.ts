@@ -1,10 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type Board, boardMessages, handleName, lineEnd } from '../../../src/draw/board/board.js';
+import { boardMessages, handleName, lineEnd } from '../../../src/draw/board/board.js';
 import { BoardLayout } from '../../../src/draw/board/board-layout.js';
 import { distance } from '../../../src/draw/layout/plane.js';
+import { currentAddress } from '../../../src/explorer/address.js';
 import { LessonProgress } from '../../../src/explorer/lesson/game.js';
 import { chainFile } from '../../../src/explorer/lesson/own-chain.js';
+import type { BoardPair } from '../../../src/explorer/lesson/pair.js';
 import { ChainRide } from '../../../src/explorer/lesson/ride.js';
 import type { Play, Puzzle } from '../../../src/explorer/lesson/scene.js';
 import { breakIt, enough } from '../../../src/explorer/lesson/scenes/flooding.js';
@@ -13,15 +15,16 @@ import {
   firstValue,
   witness,
 } from '../../../src/explorer/lesson/scenes/one-crash.js';
-import { secondRound } from '../../../src/explorer/lesson/scenes/one-round-more.js';
+import { opening } from '../../../src/explorer/lesson/scenes/opening.js';
+import { secondRound } from '../../../src/explorer/lesson/scenes/second-round.js';
 import { trick, wholeChain } from '../../../src/explorer/lesson/scenes/two-crashes.js';
-import { LARGER, SCENES } from '../../../src/explorer/lesson/scenes.js';
+import { BONUS, LARGER, SCENES, sceneNamed } from '../../../src/explorer/lesson/scenes.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { sameview } from '../../cli/sameview.js';
 import { IN_CI, law } from '../../law.js';
 import { disagreements } from '../../text/agreement.js';
 
-const PUZZLES = SCENES.filter((scene) => 'model' in scene);
+const PUZZLES = [...SCENES, ...BONUS].filter((scene) => 'model' in scene);
 const touches = fc.array(fc.nat(100), { maxLength: 25, size: 'max' });
 
 /** A reader touches this and that, and then follows the hints. */
@@ -42,7 +45,8 @@ function stumble(progress: LessonProgress, puzzle: Puzzle, picks: readonly numbe
 const compared = new Set<string>();
 
 /** Compares what a sentence says with the arrows and signs that are drawn. */
-function expectTrueOf(board: Board, words: string): void {
+function expectTrueOf(pair: BoardPair, words: string): void {
+  const board = pair.after;
   const { model, first, second } = board.comparison;
   const key = JSON.stringify([
     words,
@@ -54,6 +58,7 @@ function expectTrueOf(board: Board, words: string): void {
   ]);
   if (compared.has(key)) return;
   compared.add(key);
+  expectViewsOf(pair);
   const named = (text = ''): number[] => Array.from(text.match(/\d/g) ?? [], Number);
   const messages = boardMessages(board);
   expect([words, words.split(' ').length <= 27, disagreements(words)]).toEqual([words, true, []]);
@@ -71,6 +76,15 @@ function expectTrueOf(board: Board, words: string): void {
   expect(named(news[5])).toEqual(told.map((it) => it.to));
 }
 
+/** The left board is the previous execution, and views look equal just if the kernel says so. */
+function expectViewsOf({ before, after, between }: BoardPair): void {
+  if ('links' in between || after.marks === 'zero') return;
+  const { first, standings } = after.comparison;
+  expect(before.comparison.second.execution).toEqual(first.execution);
+  const equal = between.rows.map((it) => it.before && String(it.before) === String(it.after));
+  expect(equal.map(Boolean)).toEqual(standings.map(({ witness }) => witness));
+}
+
 function played(puzzle: Puzzle, actions: string): Play {
   return new LessonProgress(`${puzzle.name}=${actions}`).play(puzzle);
 }
@@ -83,7 +97,7 @@ describe('whatever the reader touches', () => {
       for (const puzzle of PUZZLES) {
         const game = progress.game(puzzle);
         const plays = stumble(progress, puzzle, picks);
-        for (const play of plays) expectTrueOf(game.board(play), play.words);
+        for (const play of plays) expectTrueOf(game.pair(play), play.words);
         expect([puzzle.name, new LessonProgress(String(progress)).play(puzzle).isDone]).toEqual([
           puzzle.name,
           true,
@@ -101,7 +115,7 @@ describe('whatever the reader touches', () => {
         const ride = new ChainRide(scene.chain(progress.solutions));
         const { stdout } = await sameview('check - --strict', { stdin: chainFile(ride.chain) });
         expect(stdout).toContain(`accepted: a valid chain of ${ride.steps} links`);
-        for (let i = 1; i <= ride.steps; i++) expectTrueOf(ride.board(i), ride.words(i));
+        for (let i = 1; i <= ride.end; i++) expectTrueOf(ride.pair(i), ride.words(i));
       }
     },
   );
@@ -122,7 +136,7 @@ describe('whatever the reader touches', () => {
 
 test('the sentences about a chain of three rounds are true of their pictures', () => {
   const ride = new ChainRide(LARGER[0]!.chain(() => []));
-  for (let i = 1; i <= ride.steps / 5; i++) expectTrueOf(ride.board(i), ride.words(i));
+  for (let i = 1; i <= ride.steps / 5; i++) expectTrueOf(ride.pair(i), ride.words(i));
 });
 
 test.each([
@@ -132,6 +146,46 @@ test.each([
   ['trick=031-nonsense-999', 148],
 ])('the progress "%s" gives a chain of %d steps', (text, steps) => {
   expect(new ChainRide(wholeChain.chain(new LessonProgress(text).solutions)).steps).toBe(steps);
+});
+
+test('three taps break the one-round algorithm, whichever message is dropped', () => {
+  expect(played(opening, 'i1-i2-021').words).toContain('p1 decides 0 while p2 decides 1');
+  expect(played(opening, '011-i2-i1').words).toContain('p1 decides 1 while p2 decides 0');
+  expect(played(opening, 'i1-i2-021').isDone).toBe(true);
+  expect(played(opening, '011-021-i1-i2').isDone).toBe(false);
+});
+
+test('a chain ends with its first and last executions side by side', () => {
+  const ride = new ChainRide(contradiction.chain(new LessonProgress().solutions));
+  const { before, after, between } = ride.pair(ride.end);
+  const ends = [before, after].map((it) => formatExecution(it.comparison.second.execution));
+  expect([ends, between, after.wrong?.demanded]).toEqual([['000', '111'], { links: 15 }, '1']);
+});
+
+test('every scene name and number of version 1.0 opens the scene with that content', () => {
+  const released =
+    'validity noticed witness first-value contradiction second-round trick shortcut chain ' +
+    'third-round break enough generals end';
+  const merged: Record<string, string> = { noticed: 'witness', 'third-round': 'second-round' };
+  for (const [i, name] of released.split(' ').entries())
+    for (const old of [name, `${i + 1}`])
+      expect([old, sceneNamed(old)?.name]).toEqual([old, merged[name] ?? name]);
+  for (const name of ['crashes-3', 'crashes-4']) expect(sceneNamed(name)?.name).toBe(name);
+  for (const old of ['view', 'chain', 'flip', 'others', 'one-round-more', 'round', ''])
+    expect(sceneNamed(currentAddress(`#tour=${old}`, undefined).slice(8))).toBeDefined();
+});
+
+test('progress that version 1.0 stored still solves every scene', () => {
+  const progress = new LessonProgress(
+    'validity=i1-i0-i1-i2&noticed=i0&witness=021-d1&first-value=011-i0-011-021&' +
+      'contradiction=15-done&second-round=021-212&trick=031-undo-322-031-322&shortcut=021-011-i0&' +
+      'chain=100-done&third-round=322-213&break=031-021-132&enough=031-021-132-233&' +
+      'generals=011-i0-011-101-i1-101',
+  );
+  expect([...SCENES, BONUS[0]!].filter((it) => !progress.isDone(it)).map((it) => it.name)).toEqual([
+    'one-round',
+    'end',
+  ]);
 });
 
 test('a scene goes on with the message that the reader took away in the one before', () => {
@@ -158,7 +212,7 @@ test('a touch after a step that everybody notices takes that step back, and coun
 
 test.each(PUZZLES)('on a phone the handles of $name are a finger apart', (puzzle) => {
   const game = new LessonProgress().game(puzzle);
-  const layout = new BoardLayout(puzzle.model, 364, 380);
+  const layout = new BoardLayout(puzzle.model, 354, puzzle.model.n === 4 ? 336 : 208);
   const handles = game.board(game.start).handles!;
   for (const one of handles) {
     expect(layout.nearest(handles, layout.spot(one))).toBe(one);

@@ -1,18 +1,27 @@
 import { handleName } from '../../../draw/board/board.js';
-import { CONTRADICTION, stripPoster } from '../../../draw/board/strip-svg.js';
+import { stripPoster } from '../../../draw/board/strip-svg.js';
 import type { LessonProgress } from '../../lesson/game.js';
 import { chainFile } from '../../lesson/own-chain.js';
 import { ChainRide } from '../../lesson/ride.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
-import { ENDING, LARGER } from '../../lesson/scenes.js';
+import { BONUS, ENDING } from '../../lesson/scenes.js';
 import { textButton } from '../controls.js';
-import { type Child, h } from '../dom.js';
+import { type Child, each, h } from '../dom.js';
 import { save, svgBlob } from '../download.js';
 import { type LessonStage, type SceneView, StripView } from './stage.js';
 
 const CLAIM = 'No algorithm solves consensus in 2 rounds with 4 processes and up to 2 crashes';
 
-/** The final scene: the reader's proof to view, save and share, and suggested next steps. */
+const ARGUMENT = [
+  'Suppose that f rounds are enough. By validity, all-0 inputs decide 0 and all-1 inputs decide 1.',
+  'If a correct process has the same view in two executions, it decides the same value in both. ' +
+    'By agreement, so do all the others.',
+  'A chain of such links leads from all-0 to all-1 inputs. To hide a change, crash the process ' +
+    'that would report it in the next round. That takes one crash per round, f in all.',
+  'So the all-1 execution decides 0, which is a contradiction.',
+];
+
+/** The final scene: the argument, the reader's proof to save and share, and the next steps. */
 export function endingView(
   progress: LessonProgress,
   isShared: boolean,
@@ -20,7 +29,7 @@ export function endingView(
 ): SceneView {
   const { chain, strip, steps } = new ChainRide(ENDING.chain(progress.solutions));
   const moves = `${trick.name}=${progress.solutions(trick).map(handleName).join('-')}`;
-  const poster = new StripView(30);
+  const poster = new StripView();
   const note = h('p', { role: 'status' });
   const tools = h(
     'div',
@@ -31,9 +40,23 @@ export function endingView(
     link(`lesson=chain&${moves}`, 'Walk through it'),
   );
   const summary = `${origin(progress, isShared)}: ${steps} links, each with a witness. ${CLAIM}.`;
-  const proof = [h('p', {}, summary), poster.element, h('p', {}, CONTRADICTION)];
+  const proof = h(
+    'section',
+    {},
+    h('h2', {}, 'Your proof'),
+    h('p', {}, summary),
+    poster.element,
+    tools,
+    note,
+  );
+  const argument = h('section', {}, h('h2', {}, 'The argument'), h('ol', {}, each('li', ARGUMENT)));
+  const bonus = h(
+    'p',
+    { class: 'row' },
+    BONUS.map(({ name, title }) => link(`lesson=${name}`, title)),
+  );
   return {
-    content: [h('div', { class: 'ending' }, proof, tools, note, waysOn(steps))],
+    content: [h('div', { class: 'ending' }, argument, proof, nextSteps(), bonus)],
     buttons: [],
     open() {
       stage.say(ENDING.task, false);
@@ -62,35 +85,44 @@ async function copy(hash: string, note: HTMLElement): Promise<void> {
   if (!address.startsWith('http')) note.append(' (It works only on this computer.)');
 }
 
-function waysOn(steps: number): HTMLElement {
-  const way = (title: string, ...rest: readonly Child[]): HTMLElement =>
-    h('li', {}, h('b', {}, title), ' ', rest);
-  return h(
-    'ul',
-    {},
-    way(
-      'More crashes.',
-      'The chain gets longer, but the trick is the same.',
-      LARGER.map(({ name, title }) => link(`lesson=${name}`, title)),
+/** Commands work everywhere. Only the copy on the website can link to other pages. */
+function nextSteps(): HTMLElement {
+  const docs = document.querySelector<HTMLLinkElement>('link[rel=help]')?.href;
+  const page = (path: string, words: string): Child =>
+    docs && h('a', { href: new URL(path, docs).href, target: '_top' }, words);
+  const command = (line: string): Child => h('code', {}, `npx sameview ${line}`);
+  const step = (title: string, words: string, ...rest: readonly Child[]): HTMLElement =>
+    h('li', {}, h('h3', {}, title), h('p', {}, words), rest);
+  const steps = [
+    step(
+      'The full proof',
+      'Explore the textbook chain, with its lemmas and every view.',
+      link('proof', 'Open the proof, link by link'),
+      command('explore -n 5 -f 3'),
     ),
-    way(
-      'Shorter?',
-      `The textbook chain has 148 links, and ${steps > 100 ? 'the best' : 'this'} trick gives ` +
-        '100. The shortest chain has 43, because its links change several things at once.',
-      steps > 100 ? link('lesson=trick', 'Try another trick') : undefined,
-      h('code', {}, 'sameview generate -n 4 -f 2 --strategy shortest'),
+    step(
+      'The bivalence view',
+      'In this second proof, one crash per round keeps both decisions possible.',
+      page('../bivalence.html', 'Play it against FloodSet'),
+      command('explore --algorithm floodset -n 4 -f 2'),
     ),
-    way(
-      'As in the lecture.',
-      'Explore the textbook chain, with its lemmas and the view of every process.',
-      link('proof', 'The proof, link by link'),
+    step(
+      'Your own algorithm',
+      'Write it in Python, and sameview looks for an execution that breaks it.',
+      page('how-to/python.html', 'Test an algorithm in Python'),
+      command('new python > mine.py'),
+      command('refute mine.py -f 2'),
     ),
-    way(
-      'Your own algorithm.',
-      'sameview can find an execution in which it fails. In a clone of the repository, run:',
-      h('code', {}, 'npm ci && npx sameview help refute'),
+    step(
+      'The documentation',
+      docs
+        ? 'Tutorials, how-to guides and the reference.'
+        : 'Start with docs/README.md in the sameview package, or list the commands.',
+      page('./', 'Read the documentation'),
+      command('help'),
     ),
-  );
+  ];
+  return h('section', {}, h('h2', {}, 'Next steps'), h('ul', {}, steps));
 }
 
 function link(address: string, words: string): HTMLElement {

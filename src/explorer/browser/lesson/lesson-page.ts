@@ -2,10 +2,10 @@ import { LessonProgress } from '../../lesson/game.js';
 import { ChainRide } from '../../lesson/ride.js';
 import type { Scene } from '../../lesson/scene.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
-import { ENDING, LARGER, SCENES } from '../../lesson/scenes.js';
+import { ENDING, SCENES, sceneNamed } from '../../lesson/scenes.js';
 import type { AddressBar } from '../address-bar.js';
 import { textButton, themeButton } from '../controls.js';
-import { type Child, fill, h, set } from '../dom.js';
+import { type Child, each, fill, h, set } from '../dom.js';
 import { helpButton } from '../help.js';
 import { listenTo, presenterKeys } from '../keys.js';
 import type { Mode } from '../page-frame.js';
@@ -14,11 +14,12 @@ import { PuzzleView } from './puzzle-view.js';
 import { RideView } from './ride-view.js';
 import type { LessonStage, SceneView } from './stage.js';
 
-/** The lesson: one scene at a time, with one sentence. */
+/** The lesson, one scene at a time. */
 export class LessonPage implements Mode, LessonStage {
   readonly element = h('div', { class: 'lesson' });
   readonly #scenes = h('nav', { 'aria-label': 'Scenes' });
   readonly #title = h('h1', { tabindex: -1 });
+  readonly #lead = h('div', { class: 'premise' });
   readonly #sentence = h('p', { class: 'sentence', role: 'status' });
   readonly #more = h('p', { class: 'explanation' });
   readonly #ask = textButton('More', () => this.#explain(Boolean(this.#more.hidden)));
@@ -47,8 +48,9 @@ export class LessonPage implements Mode, LessonStage {
         'main',
         {},
         h('div', { class: 'row' }, this.#title, this.#ask),
-        this.#sentence,
         this.#more,
+        this.#lead,
+        this.#sentence,
         this.#content,
       ),
       this.#footer,
@@ -74,8 +76,7 @@ export class LessonPage implements Mode, LessonStage {
   readonly follow = (): void => {
     const address = new URLSearchParams(this.addressBar.read().slice(1));
     const name = address.get('lesson');
-    const named = [...SCENES, ...LARGER].find((it) => it.name === name) ?? SCENES[Number(name) - 1];
-    this.#scene = named ?? (name === '' ? this.#scene : SCENES[0]!);
+    this.#scene = name === '' ? this.#scene : (sceneNamed(name ?? '') ?? SCENES[0]!);
     this.#shared = address.has(trick.name) ? new LessonProgress(String(address)) : undefined;
     set(this.element, 'data-presented', address.has('present'));
     this.#showHead();
@@ -85,15 +86,17 @@ export class LessonPage implements Mode, LessonStage {
     fill(this.#content, this.#view.content);
     fill(this.#footer, this.#view.buttons, this.#next);
     this.#view.open();
+    window.scrollTo(0, 0);
   };
 
   say(words: string, isDone: boolean): void {
     window.clearTimeout(this.#timer);
-    if (words !== this.#sentence.textContent) fill(this.#sentence, withNames(words));
+    if (words !== this.#sentence.textContent) fill(this.#sentence, emphasised(words));
     this.#isDone = isDone;
     const onward = isDone ? 'Next' : 'Skip';
     const restart = this.#shared ? 'Do it yourself' : 'Start again';
-    this.#next.textContent = this.#scene === ENDING ? restart : onward;
+    const leave = SCENES.includes(this.#scene) ? onward : 'Back';
+    this.#next.textContent = this.#scene === ENDING ? restart : leave;
     set(this.#next, 'data-main', isDone);
     // Move the focus, because the focused handle is about to be removed.
     if (isDone && document.activeElement?.closest('.board')) this.#next.focus();
@@ -118,11 +121,12 @@ export class LessonPage implements Mode, LessonStage {
   }
 
   #showHead(): void {
-    const { title, more } = this.#scene;
+    const { title, lead = [], more } = this.#scene;
     const number = SCENES.indexOf(this.#scene) + 1;
     document.title = `sameview: ${title}`;
     fill(this.#title, number > 0 ? `${number}. ${title}` : title);
-    fill(this.#more, withNames(more));
+    fill(this.#more, emphasised(more));
+    fill(this.#lead, each('p', lead.map(emphasised)));
     this.#explain(false);
     const links = SCENES.map((it, i) =>
       h('a', {
@@ -168,8 +172,12 @@ export class LessonPage implements Mode, LessonStage {
   }
 }
 
-function withNames(words: string): readonly Child[] {
-  return words.split(/\b(p\d)\b/).map((part, i) => (i % 2 === 1 ? h('b', {}, part) : part));
+/** Sets process names and `*key terms*` in bold, and keeps formulas on one line. */
+function emphasised(words: string): readonly Child[] {
+  return words
+    .replace(/ ([+=]) /g, '\u00a0$1\u00a0')
+    .split(/(\bp\d\b|\*[^*]+\*)/)
+    .map((part, i) => (i % 2 === 1 ? h('b', {}, part.replaceAll('*', '')) : part));
 }
 
 /** Stores `text`, if given, and returns the stored progress. Local storage may be unavailable. */

@@ -1,22 +1,22 @@
 import type { Game } from '../../lesson/game.js';
 import type { Play } from '../../lesson/scene.js';
-import { BoardView } from '../board-view.js';
+import type { BoardView } from '../board-view.js';
 import { textButton } from '../controls.js';
 import { set } from '../dom.js';
-import { type LessonStage, type SceneView, StripView } from './stage.js';
+import { PairView } from './pair-view.js';
+import type { LessonStage, SceneView } from './stage.js';
 
 /** How long each intermediate step of a shortcut is shown, in milliseconds. */
-const SMALL_STEP = 800;
+const SMALL_STEP = 1000;
 
 /** A scene in which the reader changes the execution on the board. */
 export class PuzzleView implements SceneView {
-  readonly #board = new BoardView((name) =>
+  readonly #pair = new PairView((name) =>
     name ? this.#act(name) : this.#draw(this.#play, 'pulse'),
   );
-  readonly #strip = new StripView();
   readonly #undo = textButton('Undo', () => this.undo());
   readonly #help = textButton('', () => this.showMe());
-  readonly content = [this.#board.element, this.#board.legend, this.#strip.element];
+  readonly content = [this.#pair.element, this.#pair.legend];
   readonly buttons = [this.#undo, this.#help];
   #actions: readonly string[];
   #play: Play;
@@ -61,6 +61,7 @@ export class PuzzleView implements SceneView {
 
   #run([frame, ...rest]: readonly Play[]): void {
     this.#draw(frame!, undefined);
+    set(this.#pair.element, 'aria-busy', rest.length > 0 && 'true');
     if (rest.length > 0) this.stage.later(() => this.#run(rest), SMALL_STEP);
   }
 
@@ -74,10 +75,7 @@ export class PuzzleView implements SceneView {
   }
 
   #draw(play: Play, motion: Parameters<BoardView['show']>[1]): void {
-    const { model, columns } = this.game.puzzle;
-    const words = 'The decision is 0 in every execution.';
-    if (columns)
-      this.#strip.show({ model, columns, executions: play.runs, isTorn: play.isBroken, words });
-    this.#board.show(this.game.board(play), motion);
+    set(this.#pair.element, 'aria-busy', false);
+    this.#pair.show(this.game.pair(play), motion);
   }
 }

@@ -1,17 +1,21 @@
 import { grouped } from '../../../text/count.js';
 import type { ChainRide } from '../../lesson/ride.js';
-import { BoardView } from '../board-view.js';
 import { button, textButton } from '../controls.js';
-import { h } from '../dom.js';
+import { h, set } from '../dom.js';
+import { PairView } from './pair-view.js';
 import { type LessonStage, type SceneView, StripView } from './stage.js';
+import { TrailView } from './trail-view.js';
 
 /** The maximum number of frames when playing a chain, and the milliseconds per frame. */
-const [PICTURES, PAUSE] = [24, 350];
+const [PICTURES, PAUSE] = [24, 450];
+
+/** Longer chains are shown as a strip instead of execution by execution. */
+const LONGEST_TRAIL = 30;
 
 /** A scene in which the reader carries the decision along a chain. */
 export class RideView implements SceneView {
-  readonly #board = new BoardView(() => this.#go(this.#step + 1));
-  readonly #strip = new StripView();
+  readonly #pair = new PairView(() => this.#go(this.#step + 1));
+  readonly #overview: StripView | TrailView;
   readonly #slider: HTMLInputElement = h('input', {
     type: 'range',
     'aria-label': 'Carry the decision 0 along the chain',
@@ -19,12 +23,7 @@ export class RideView implements SceneView {
   });
   readonly #knob = h('span', { 'aria-hidden': 'true' }, '0');
   readonly #player = textButton('', () => this.showMe());
-  readonly content = [
-    this.#board.element,
-    this.#board.legend,
-    this.#strip.element,
-    h('div', { class: 'carry' }, this.#slider, this.#knob),
-  ];
+  readonly content: readonly HTMLElement[];
   readonly buttons = [
     button('‹', 'Previous link', () => this.undo()),
     button('›', 'Next link', () => this.#go(this.#step + 1)),
@@ -36,11 +35,14 @@ export class RideView implements SceneView {
   constructor(
     readonly ride: ChainRide,
     readonly task: string,
-    [step = '']: readonly string[],
+    [step = '', done]: readonly string[],
     readonly stage: LessonStage,
   ) {
-    this.#step = Number.parseInt(step, 10) || 0;
-    this.#slider.max = String(ride.steps);
+    this.#step = done ? ride.end : Number.parseInt(step, 10) || 0;
+    this.#slider.max = String(ride.end);
+    this.#overview = ride.steps > LONGEST_TRAIL ? new StripView() : new TrailView(ride.chain);
+    const carry = h('div', { class: 'carry' }, this.#slider, this.#knob);
+    this.content = [this.#pair.element, this.#pair.legend, this.#overview.element, carry];
   }
 
   open(): void {
@@ -48,7 +50,7 @@ export class RideView implements SceneView {
   }
 
   showMe(): void {
-    if (this.#step === this.ride.steps) this.#go(0);
+    if (this.#step === this.ride.end) this.#go(0);
     else this.#go(this.#step, !this.#isPlaying);
   }
 
@@ -58,32 +60,31 @@ export class RideView implements SceneView {
 
   #go(to: number, playsOn = false): void {
     const { ride, stage } = this;
-    const step = Math.max(0, Math.min(ride.steps, to));
-    const isDone = step === ride.steps;
+    const step = Math.max(0, Math.min(ride.end, to));
+    const isDone = step === ride.end;
     this.#step = step;
     this.#isPlaying = playsOn && !isDone;
     stage.keep([String(step), ...(isDone ? ['done'] : [])]);
     if (this.#isPlaying) {
       this.#player.textContent = 'Pause';
-      stage.say('Every link has a witness, so the decision is still 0, still 0, still 0 …', false);
+      stage.say('Every link has a witness, so the decision stays 0 …', false);
       stage.later(() => this.#go(step + Math.ceil(ride.steps / PICTURES), true), PAUSE);
     } else {
-      this.#player.textContent = isDone ? 'Replay' : 'Play the rest';
+      this.#player.textContent = isDone ? 'Replay' : 'Play';
       stage.say(step === 0 ? this.task : ride.words(step), isDone);
     }
     this.#draw(step);
   }
 
   #draw(step: number): void {
-    const { steps, strip } = this.ride;
-    const place = step / steps;
+    const { steps, end, strip } = this.ride;
+    const link = Math.min(step, steps);
     this.#slider.value = String(step);
-    this.#knob.style.setProperty('--place', String(place));
-    this.#strip.show({
-      ...strip,
-      place,
-      words: `Link ${grouped(step)} of ${grouped(steps)}. The decision is 0 in every execution.`,
-    });
-    this.#board.show(this.ride.board(step));
+    this.#knob.style.setProperty('--place', String(step / end));
+    const words = `Link ${grouped(link)} of ${grouped(steps)}. Every execution so far decides 0.`;
+    if (this.#overview instanceof TrailView) this.#overview.show(step);
+    else this.#overview.show({ ...strip, place: link / steps, words });
+    set(this.#pair.element, 'aria-busy', this.#isPlaying && 'true');
+    this.#pair.show(this.ride.pair(step));
   }
 }

@@ -37,6 +37,6 @@ export class StripView {
     this.#strip = strip;
     if (strip === undefined || this.element.clientWidth === 0) return;
     this.element.innerHTML = stripSvg(strip, roomIn(this.element)[0], this.row);
-    this.element.prepend(h('p', {}, STRIP_KEY));
+    this.element.append(h('p', {}, STRIP_KEY));
   }
 }

@@ -1,4 +1,6 @@
 import { type Board, type BoardMessage, boardMessages } from '../../../draw/board/board.js';
+import type { Execution } from '../../../kernel/model/execution.js';
+import type { Model } from '../../../kernel/model/model.js';
 import { compare } from '../../../lower-bound/link/comparison.js';
 import { crashIn, moved } from '../move.js';
 import type { Play, Puzzle } from '../scene.js';
@@ -9,7 +11,7 @@ import { subjectAnd } from '../step-words.js';
 const FLOODING = {
   start: { inputs: [0, 1, 1, 1], crashes: [] },
   isFree: true,
-  board,
+  draw,
   handles: (play) => boardMessages(board(play)).filter(({ arrives, isNews }) => isNews || !arrives),
   reply(play) {
     const { decisions, comparison } = board(play);
@@ -28,7 +30,8 @@ const FLOODING = {
     if (one.length === 0)
       return second
         ? 'Every correct process still learns of the 0. Let p0 reach only one process in round 1.'
-        : `Good: only p${first!.to} receives the 0 in round 1. Now let it reach just one more.`;
+        : `Only p${first!.to} receives the 0 in round 1. Now crash p${first!.to} in round 2, so ` +
+            'that it tells only one process.';
     return {
       done:
         `${subjectAnd(zero, 'decide')} 0 but ${subjectAnd(one, 'decide')} 1. One crash per ` +
@@ -53,8 +56,12 @@ function carriers(play: Play): readonly BoardMessage[] {
   return boardMessages(board(play)).filter(({ isNews }) => isNews);
 }
 
+function board({ run, comparison }: Play): Board {
+  return draw(run, comparison.model);
+}
+
 /** A process learns of the 0 if it can distinguish the execution from the all-1 execution. */
-function board({ run, comparison: { model } }: Play): Board {
+function draw(run: Execution, model: Model): Board {
   const comparison = compare(model, { ...run, inputs: run.inputs.with(0, 1) }, run);
   const decisions = comparison.standings.map(({ difference }) => (difference ? '0' : '1'));
   return { comparison, marks: 'zero', decisions };
@@ -63,14 +70,14 @@ function board({ run, comparison: { model } }: Play): Board {
 export const breakIt: Puzzle = {
   ...FLOODING,
   name: 'break',
-  title: 'A real algorithm, two rounds',
+  title: 'Break a real algorithm',
+  lead: ['In *FloodSet*, processes forward every value they know, then decide the smallest.'],
   task:
-    'Forget witnesses. Processes that learn of a 0 forward it and decide 0; the rest ' +
-    'decide 1. Use two crashes to make correct processes disagree.',
+    'Your chain says that FloodSet must fail in two rounds. Use two crashes to make correct ' +
+    'processes disagree. You need no witnesses here.',
   more:
-    'This is FloodSet: each process broadcasts every value it knows and finally decides the ' +
-    'smallest. Here it stops after two rounds, so your chain shows that it must fail. Orange ' +
-    'traces the path of the 0.',
+    'This is the algorithm from the first scene, with a second round. Orange traces the path ' +
+    'of the 0. Each crash keeps the 0 hidden from some process for one more round.',
   model: { n: 4, f: 2, rounds: 2 },
   whenForbidden: () =>
     'Only two crashes are allowed. Let p0 reach just one process in round 1, then crash that ' +
@@ -80,7 +87,7 @@ export const breakIt: Puzzle = {
 export const enough: Puzzle = {
   ...FLOODING,
   name: 'enough',
-  title: 'The same algorithm, three rounds',
+  title: 'One more round is enough',
   task: 'FloodSet now gets a third round. Can two crashes still make correct processes disagree?',
   more:
     'With f crashes, one of f + 1 rounds is crash-free. After that round, every process knows ' +
@@ -89,7 +96,7 @@ export const enough: Puzzle = {
   model: { n: 4, f: 2, rounds: 3 },
   whenForbidden: () => ({
     done:
-      'You have no third crash! In the crash-free round, any process that knows the 0 tells ' +
-      'everyone. So three rounds are enough.',
+      'You have no third crash. One of the three rounds is crash-free, and after it everyone ' +
+      'knows the same values. So f + 1 rounds suffice.',
   }),
 };

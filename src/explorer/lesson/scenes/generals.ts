@@ -7,18 +7,20 @@ import { newsOf, stillZero } from '../step-words.js';
 export const generals: Puzzle = {
   name: 'generals',
   title: 'Bonus: two generals',
-  task:
-    'Two generals must agree to wait (0) or attack (1). Each round may lose one message. ' +
-    'Make both inputs 1, with nothing lost. Links need witnesses.',
+  lead: [
+    'Two generals must agree to wait (0) or attack (1). Neither crashes, but one message may ' +
+      'be lost in each round.',
+  ],
+  task: 'Make both inputs 1, with no message lost. Every move needs a witness.',
   more:
     'Crashes run out, but here a message can be lost in every round. So the trick works for ' +
     'any number of rounds, and the generals can never be sure of agreeing.',
   model: { n: 2, f: 1, rounds: 1, failures: 'message-loss' },
   start: { inputs: [0, 0], crashes: [] },
-  columns: 7,
+  isWholeChain: true,
   handles: () => [input(0), input(1), message(0, 1, 1), message(1, 0, 1)],
   reply({ run, comparison, isBroken }) {
-    if (isBroken) return `${newsOf(comparison)} Both notice, so this move is undone.`;
+    if (isBroken) return `${newsOf(comparison)} Both notice, so undo this move.`;
     return isUnanimous(run, 1)
       ? {
           done:
@@ -33,6 +35,4 @@ export const generals: Puzzle = {
     const p = unheard ?? inputs.indexOf(0);
     return unheard !== undefined && inputs[p] === 0 ? input(p) : message(p, 1 - p, 1);
   },
-  board: ({ isDone }) =>
-    isDone ? { marks: 'none', wrong: { processes: [0, 1], demanded: '1' } } : {},
 };

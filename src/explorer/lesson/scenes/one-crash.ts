@@ -1,5 +1,5 @@
 import type { Handle } from '../../../draw/board/board.js';
-import { isUnanimous } from '../../../kernel/model/execution.js';
+import { type Execution, isUnanimous } from '../../../kernel/model/execution.js';
 import { failureCount, input, isSent, message, messagesOf } from '../move.js';
 import { ownChain } from '../own-chain.js';
 import type { Play, Puzzle, Ride } from '../scene.js';
@@ -13,14 +13,16 @@ const MESSAGES = messagesOf(start, 0, 1);
 
 export const validity: Puzzle = {
   name: 'validity',
-  title: 'How many rounds to agree?',
-  task:
-    'Three processes exchange messages for one round. Then they must agree on one of their ' +
-    'inputs. Change the inputs until only one decision is possible.',
+  title: 'What every algorithm must do',
+  lead: [
+    'No one-round algorithm survives. To prove it, take an unknown algorithm and use only the ' +
+      'rules of consensus. *Agreement:* all *correct* processes (those that do not crash) decide ' +
+      'the same value. *Validity:* if all inputs are equal, they decide that value.',
+  ],
+  task: 'With mixed inputs, you cannot know the decision. Change the inputs until the rules force one.',
   more:
-    'All processes must decide the same value (agreement), and it must be some process’s input ' +
-    '(validity). You play the adversary against an unknown algorithm, and will prove that ' +
-    'tolerating f crashes takes f + 1 rounds.',
+    'Without validity, an algorithm could ignore its inputs and always decide 0. The third ' +
+    'rule is termination: every correct process must decide, here after one round.',
   model,
   start: { inputs: [0, 1, 0], crashes: [] },
   isFree: true,
@@ -29,82 +31,71 @@ export const validity: Puzzle = {
     if (hasSeenAll(play, 0) && hasSeenAll(play, 1))
       return {
         done:
-          'All-0 inputs force 0, and all-1 inputs force 1. With mixed inputs, the decision ' +
-          'depends on the algorithm.',
+          'All-0 inputs force 0, and all-1 inputs force 1. Your plan: get from one to the other ' +
+          'in steps too small to change the decision.',
       };
-    const value = forcedValue(play);
+    const value = forcedValue(play.run);
     return value === undefined
       ? 'The inputs are mixed, so either decision is allowed. Tap until all inputs are equal.'
       : `All inputs are ${value}, so the processes must decide ${value}. Now force them to ` +
           `decide ${1 - value}.`;
   },
   hint: (play) => input(play.run.inputs.indexOf(hasSeenAll(play, 0) ? 0 : 1)),
-  board: (play) => ({
-    marks: 'none',
-    decisions: start.inputs.map(() => `${forcedValue(play) ?? '?'}`),
-  }),
+  draw: (run) => ({ marks: 'none', decisions: run.inputs.map(() => `${forcedValue(run) ?? '?'}`) }),
 };
 
 function hasSeenAll({ runs }: Play, value: number): boolean {
   return runs.some((run) => isUnanimous(run, value));
 }
 
-function forcedValue({ run }: Play): number | undefined {
+function forcedValue(run: Execution): number | undefined {
   return [0, 1].find((value) => isUnanimous(run, value));
 }
 
-export const noticed: Puzzle = {
-  name: 'noticed',
-  title: 'Everyone notices',
-  task:
-    'Someone claims that one round is enough, even with a crash. Your plan: make all inputs 1 ' +
-    'while the processes still decide 0. First, tap p0’s input.',
-  more:
-    'Each diagram shows a whole execution. A move leads to another execution, and orange marks ' +
-    'the difference. A process notices if its input or the messages it receives change.',
-  model,
-  start,
-  handles: () => [input(0)],
-  reply: () => ({
-    done:
-      'Everyone notices, so they could all switch to 1. You need a smaller change, because a ' +
-      'process that does not notice must still decide 0.',
-  }),
-  hint: () => input(0),
-};
-
 export const witness: Puzzle = {
   name: 'witness',
-  title: 'One process does not notice',
-  task:
-    'One process may crash while sending, so that some of its messages are lost. ' +
-    'Tap one of p0’s messages to drop it.',
+  title: 'Hide a change from one process',
+  lead: [
+    'A process decides from its *view* alone: its input and the messages it receives. If a ' +
+      'correct process has the same view in two executions, they are *indistinguishable* to it, ' +
+      'so it decides the same value in both. That process is a *witness*.',
+  ],
+  task: 'All inputs are 0, so the decision is 0. Try the obvious step first: change p0’s input.',
   more:
-    'A crashed process stops for good and need not decide; the others are correct. A process’s ' +
-    'view is its input and the messages it receives. A witness is correct in both executions ' +
-    'and has the same view in both. Two executions with a witness are similar, and form a ' +
-    'link. The inputs will soon be mixed, so from now on only a witness tells you the decision.',
+    'A witness must be correct in both executions, because a crashed process decides nothing. ' +
+    'Textbooks call two executions with a witness similar, and write ~ between them. The ' +
+    'inputs will soon be mixed, and then only a witness can tell you the decision.',
   model,
   start,
-  handles: ({ moves }) => (moves.length === 0 ? MESSAGES : [1, 2].map(decision)),
+  handles: ({ moves }) => (moves.length === 0 ? [input(0), ...MESSAGES] : [1, 2].map(decision)),
   reply({ comparison }, { kind, process }) {
+    if (kind === 'input')
+      return (
+        'Everyone notices, so the decision could change. Undo this and try a smaller step: ' +
+        'crash p0 so that one message is lost.'
+      );
     if (kind === 'message')
       return (
-        'This is a new execution, without that message. Which process receives exactly what it ' +
-        'did before? Tap its question mark.'
+        'Compare the views before and after. Which correct process cannot distinguish the two ' +
+        'executions? Tap its question mark.'
       );
     return comparison.witnesses.includes(process)
       ? {
           done:
-            `p${process} is the witness: it has the same view, so it still decides 0. ` +
-            `p${3 - process} notices, but must agree with p${process}.`,
+            `p${process} is the witness, so it still decides 0. p${3 - process} notices the ` +
+            `change, but agreement forces it to decide 0 too.`,
         }
-      : `p${process} misses p0’s message, so it notices. Which process does not?`;
+      : `p${process} misses p0’s message, so its view differs. Whose view is the same?`;
   },
-  hint: ({ moves, comparison }) =>
-    moves.length === 0 ? message(0, 2, 1) : decision(comparison.witnesses[0]!),
-  board: ({ moves, isDone }) =>
-    moves.length === 0 || isDone ? {} : { marks: 'none', decisions: ['?', '?', '?'] },
+  retry: () => 'Crash p0 while it is sending: tap a dot to drop one of its messages.',
+  hint({ moves, mistakes, comparison }) {
+    if (moves.length > 0) return decision(comparison.witnesses[0]!);
+    return mistakes === 0 ? input(0) : message(0, 2, 1);
+  },
+  board({ moves, mistakes, isDone }) {
+    if (moves.length + mistakes === 0) return { cue: { handle: input(0), words: 'tap' } };
+    return moves.length === 0 || isDone ? {} : { marks: 'none', decisions: ['?', '?', '?'] };
+  },
 };
 
 function decision(process: number): Handle {
@@ -113,27 +104,31 @@ function decision(process: number): Handle {
 
 export const firstValue: Puzzle = {
   name: 'first-value',
-  title: 'The first input changes',
-  task:
-    'Now change p0’s input to 1, and finish with no messages lost. After each tap, at least ' +
-    'one correct process must have the same view as before.',
-  more: 'Each execution is compared only with the previous one, so the witness may change.',
+  title: 'Change one input',
+  lead: [
+    'Two executions with a witness form a *link*, and have the same decision. Links form a ' +
+      '*chain*, and each link may have a different witness.',
+  ],
+  task: 'Reach the execution in which p0 has input 1 and nothing crashes. Every move needs a witness.',
+  more:
+    'A move does not continue an execution. It gives you a different execution, from start to ' +
+    'finish, which is why you can restore a message and undo a crash. Each execution is ' +
+    'compared only with the previous one.',
   model,
   start,
   continues: witness,
-  columns: 8,
   handles: () => [input(0), ...MESSAGES],
   reply({ run, comparison, isBroken, moves }) {
     if (isBroken)
-      return `${newsOf(comparison)} Everyone notices, so this move is undone. Drop a message.`;
+      return `${newsOf(comparison)} Everyone notices. Undo this move, and drop a message first.`;
     if (run.inputs[0] === 0)
-      return `${stillZero(comparison)} Can you change p0’s input now without everyone noticing?`;
+      return `${stillZero(comparison)} Can you change p0’s input now and keep a witness?`;
     return failureCount(run) > 0
-      ? `${stillZero(comparison)} p0 has input 1. Now restore the lost messages.`
+      ? `${stillZero(comparison)} p0 has input 1. Now remove the crash by restoring p0’s messages.`
       : {
           done:
-            'p0 has input 1, nothing is lost, and they still decide 0. Not counting detours, ' +
-            `that took ${moves.length} links.`,
+            `After ${moves.length} links, p0 has input 1, nothing crashes, and the decision is ` +
+            'still 0. The crash hid the change from a witness.',
         };
   },
   hint: ({ run }) => MESSAGES.find((it) => isSent(run, it) === (run.inputs[0] === 0)) ?? input(0),
@@ -141,10 +136,12 @@ export const firstValue: Puzzle = {
 
 export const contradiction: Ride = {
   name: 'contradiction',
-  title: 'A contradiction',
-  task:
-    'Repeating your moves for p1 and p2 makes all inputs 1. Drag the slider at the bottom to ' +
-    'carry the decision 0 along the chain.',
+  title: 'Change every input',
+  lead: [
+    'Repeat your moves for p1 and then p2, and you have a chain from all-0 inputs to all-1 ' +
+      'inputs. No execution in it has more than one crash.',
+  ],
+  task: 'Validity forces the first execution to decide 0. Drag the 0 along the chain, or press Play.',
   more:
     'You never looked at how the algorithm works. So this chain defeats every deterministic ' +
     'one-round algorithm: it must fail in one of these executions.',

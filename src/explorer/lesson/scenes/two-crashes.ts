@@ -15,34 +15,30 @@ const TARGET = message(0, 3, 1);
 export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
-  task:
-    'Here is the key idea. Two of the four processes may crash. Try to drop p0’s round-1 ' +
-    'message to p3. What must happen first?',
+  lead: ['Two of the four processes may crash, so f = 2. Again, start with p0 silent in round 2.'],
+  task: 'Drop the marked message, from p0 to p3 in round 1, and keep a witness at every move.',
   more:
     'A last-round message can be dropped safely, because its receiver has no time to tell ' +
     'anyone. To drop an earlier message, first silence its receiver. This takes four ' +
     'processes: two crash, one notices, and one is the witness.',
   model,
   start,
-  columns: 8,
   handles: ({ run }) => [TARGET, ...[1, 2, 3].flatMap((p) => messagesOf(run, p, 2))],
   reply(play) {
     const { run, comparison, isBroken, moves } = play;
     if (isBroken)
-      return (
-        `${newsOf(comparison)} Everyone notices, so this move is undone. Who must be ` +
-        'silenced first?'
-      );
+      return `${newsOf(comparison)} Everyone notices. Undo this move, then stop that report.`;
     if (isSent(run, TARGET) || run.crashes.length > 1)
       return `${stillZero(comparison)} ${advice(play)}`;
     return {
       done:
-        'The message is gone and p3 is correct, so you can use the second crash ' +
-        `again. That is your trick, in ${moves.length} links.`,
+        `That is the trick, in ${moves.length} links: crash the receiver, drop the message, then ` +
+        'undo the crash. The second crash is free to use again.',
     };
   },
   whenForbidden: (play) => `No third crash is allowed. ${advice(play)}`,
   retry: advice,
+  board: ({ run }) => (isSent(run, TARGET) ? { cue: { handle: TARGET, words: 'drop this' } } : {}),
   hint({ run, mistakes, moves }) {
     if (mistakes + moves.length === 0) return TARGET;
     const helper = run.crashes[1]?.process ?? 3;
@@ -54,21 +50,20 @@ export const trick: Puzzle = {
 function advice({ run, mistakes }: Play): string {
   const helper = run.crashes[1]?.process;
   if (!isSent(run, TARGET))
-    return `You will need the second crash again, so restore p${helper}’s messages.`;
-  if (helper === 3) return 'Now p3 cannot tell everyone. Drop p0’s message to p3.';
-  if (helper !== undefined) return `It is p3 that will notice. Restore p${helper}’s messages.`;
+    return `Now restore p${helper}’s messages, because you will need that crash again.`;
+  if (helper === 3) return 'Now p3 cannot tell everyone. Drop the marked message.';
+  if (helper !== undefined)
+    return `But p3 is the one to silence, so restore p${helper}’s messages.`;
   return mistakes > 1
-    ? 'First drop one of p3’s round-2 messages, then p0’s message to p3.'
-    : 'You need to drop p0’s message to p3. Who would tell the others in round 2? Silence that ' +
-        'process first.';
+    ? 'First drop one of p3’s round-2 messages, then the marked message.'
+    : 'Who would report the marked message missing? Crash that process in round 2 first.';
 }
 
 export const shortcut: Puzzle = {
   name: 'shortcut',
-  title: 'Your trick in one tap',
-  task:
-    'Each tap now performs your whole trick. Drop p0’s other round-1 messages, then ' +
-    'change its input.',
+  title: 'Silence p0 completely',
+  lead: ['One tap on a message now plays your whole trick, link by link.'],
+  task: 'Drop p0’s other round-1 messages. Once no process hears from p0, change its input.',
   more:
     'This is the recursion: to silence p0 from round 1, you temporarily silence other ' +
     'processes from round 2. With more rounds the trick is nested, and each level needs one ' +
@@ -76,23 +71,24 @@ export const shortcut: Puzzle = {
   model,
   start,
   continues: trick,
-  columns: 17,
   handles: (play) => [...remaining(play), input(0)],
   shortcut: (move, given) => (move.kind === 'message' ? trickFor(move.to, given) : [move]),
   reply(play, move) {
     if (play.isBroken)
       return (
-        `${newsOf(play.comparison)} After round 2 everyone knows, so this move is ` +
-        'undone. Silence p0 first.'
+        `${newsOf(play.comparison)} Everyone notices by round 2. Undo this move, and silence ` +
+        'p0 first.'
       );
     if (move.kind !== 'message')
       return {
-        done: 'p0 is silent, so no other process notices. Its input is 1, and they still decide 0.',
+        done:
+          'No process hears from p0, so all the others are witnesses. p0 has input 1, and the ' +
+          'decision is still 0.',
       };
     const next =
       crashIn(play.run, 0)!.reaches.length > 0 ? 'drop p0’s last message' : 'change p0’s input';
     return (
-      `Your trick silences p${move.to}, drops p0’s message to it, then undoes its crash. ` +
+      `Your trick crashes p${move.to}, drops p0’s message to it, and ends by undoing the crash. ` +
       `Next, ${next}.`
     );
   },
@@ -112,9 +108,8 @@ function trickFor(receiver: number, moves: readonly Handle[]): readonly Handle[]
 export const wholeChain: Ride = {
   name: 'chain',
   title: 'The whole chain',
-  task:
-    'The chain starts with all inputs 0. Your trick silences p0 and brings it back with ' +
-    'input 1, then does the same for the others. Drag the slider to the right.',
+  lead: ['Silence p0, change its input, and bring it back. Then do the same for the others.'],
+  task: 'The strip below shows the whole chain. Drag the 0 along it, or press Play.',
   more:
     'In the strip, each process fades out as 0 and comes back as 1. The small dips are your ' +
     'trick, in which a process crashes temporarily to hide a change. No execution has more ' +

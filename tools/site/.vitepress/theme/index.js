@@ -12,7 +12,7 @@ const Start = {
       ['index.md', 'docs/tutorials/lesson.md'].includes(page.value.relativePath) &&
       h('section', { class: 'start', 'aria-label': 'The lesson' }, [
         h('strong', 'Why do f crashes cost f + 1 rounds?'),
-        h('p', 'Find the proof yourself, here in the browser. There is nothing to install.'),
+        h('p', 'Find the proof yourself, in your browser.'),
         h('a', { href: withBase('/lesson.html'), target: '_self' }, 'Start'),
         h('iframe', { src: withBase('/lesson.html'), title: 'The lesson, to play here' }),
       ]);

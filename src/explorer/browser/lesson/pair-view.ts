@@ -1,0 +1,95 @@
+import type { BoardLayout } from '../../../draw/board/board-layout.js';
+import { grouped } from '../../../text/count.js';
+import type { BoardPair } from '../../lesson/pair.js';
+import type { ViewsRow, ViewsTable } from '../../lesson/views.js';
+import { BoardView } from '../board-view.js';
+import { type Child, each, fill, h, set } from '../dom.js';
+
+const VERDICTS = { '': '', '=': 'witness', '≠': 'notices' } as const;
+
+/** The previous and the current execution, with every process's view in both between them. */
+export class PairView {
+  readonly #before: BoardView;
+  readonly #after: BoardView;
+  readonly #captions = [h('figcaption'), h('figcaption')] as const;
+  readonly #between = h('div', { class: 'between' });
+  readonly #key = h('p');
+  readonly element: HTMLElement;
+  readonly legend: HTMLElement;
+
+  /** `onTouch` gets undefined for a touch that misses the handles of the current execution. */
+  constructor(onTouch: (handle: string | undefined) => void) {
+    this.#before = new BoardView(onTouch);
+    this.#after = new BoardView(onTouch, (layout) => this.#align(layout));
+    this.element = h(
+      'div',
+      { class: 'both' },
+      h('figure', { class: 'previous' }, this.#captions[0], this.#before.element),
+      this.#between,
+      h('figure', { class: 'current' }, this.#captions[1], this.#after.element),
+    );
+    this.legend = h('div', { class: 'keys' }, this.#key, this.#after.legend);
+  }
+
+  show(pair: BoardPair, motion?: Parameters<BoardView['show']>[1]): void {
+    const { before, after, captions, isAlarming, between } = pair;
+    const { n, rounds } = after.comparison.model;
+    const isEnd = 'links' in between;
+    for (const [i, it] of this.#captions.entries()) fill(it, captions[i]);
+    fill(this.#between, isEnd ? contradiction(between.links) : table(between));
+    fill(this.#key, isEnd ? undefined : between.key);
+    set(this.element, 'data-alarming', isAlarming);
+    set(this.element, 'data-end', isEnd);
+    set(this.element, 'data-deep', !isEnd && rounds > 1 && between.senders.length > 0);
+    set(this.element, 'data-playable', after.handles && n);
+    this.element.style.setProperty('--n', String(n));
+    this.#after.show({ ...after, omitsSigns: true }, motion);
+    this.#before.show({ ...before, omitsSigns: true });
+  }
+
+  /** Puts each row of the table at the height of its process's line. */
+  #align({ geometry }: BoardLayout): void {
+    const lengths = { top: geometry.y(0), row: geometry.rowHeight, height: geometry.height };
+    for (const [name, pixels] of Object.entries(lengths))
+      this.#between.style.setProperty(`--${name}`, `${pixels / 16}em`);
+  }
+}
+
+function table({ subject, senders, rows }: ViewsTable): HTMLElement {
+  const from = h('span', { class: 'boxes', 'aria-hidden': 'true' }, each('span', senders));
+  const head = (...content: readonly Child[]) => h('th', { scope: 'col' }, content);
+  const unseen = (words: string) => head(h('span', { class: 'hidden' }, words));
+  const side = (when: string) => head(h('small', {}, `${subject} ${when}`), from.cloneNode(true));
+  const heads = h('tr', {}, unseen('process'), side('before'), unseen('result'), side('after'));
+  return h('table', {}, h('thead', {}, heads), h('tbody', {}, rows.map(row)));
+}
+
+function row({ before, after, sign }: ViewsRow, p: number): HTMLElement {
+  return h(
+    'tr',
+    { 'data-verdict': (before ?? after) ? VERDICTS[sign] : 'crashed' },
+    h('th', { scope: 'row' }, `p${p}`),
+    view(before, after),
+    h('td', {}, h('b', {}, sign), h('small', {}, VERDICTS[sign])),
+    view(after, before),
+  );
+}
+
+/** Marks the boxes that differ from the other view. */
+function view(own: ViewsRow['before'], other: ViewsRow['after']): HTMLElement {
+  if (own === undefined) return h('td', {}, h('small', {}, 'crashed'));
+  const boxes = own.map((box, i) => h(other && other[i] !== box ? 'mark' : 'span', {}, box));
+  return h('td', {}, h('span', { class: 'boxes' }, boxes));
+}
+
+function contradiction(links: number): HTMLElement {
+  const side = (value: string, why: string) => h('p', {}, h('strong', {}, value), why);
+  return h(
+    'div',
+    { class: 'contradiction' },
+    h('h2', {}, 'Contradiction'),
+    side('0', `is carried along all ${grouped(links)} links`),
+    h('strong', {}, '≠'),
+    side('1', 'is required by validity'),
+  );
+}

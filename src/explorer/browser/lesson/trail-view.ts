@@ -1,0 +1,36 @@
+import { type Chain, stepsFrom } from '../../../lower-bound/chain/chain.js';
+import { fill, h } from '../dom.js';
+
+const KEY =
+  'Each box is one execution, with its inputs above its decision. A dashed box has a crash, ' +
+  'and each ~ is a link, labelled with its witness.';
+
+/** A short chain, with each execution's decision filled in as the reader reaches it. */
+export class TrailView {
+  readonly #list = h('ol', { 'aria-label': 'The chain' });
+  readonly element = h('div', { class: 'chain-strip trail' }, this.#list, h('p', {}, KEY));
+
+  constructor(readonly chain: Chain) {}
+
+  /** `position` is the index of the current execution, or one past the last for the contradiction. */
+  show(position: number): void {
+    const steps = [...stepsFrom(this.chain)];
+    const items = steps.map(({ execution, witness }, i) => {
+      const isWrong = position === steps.length && i === position - 1;
+      const known = isWrong ? '0≠1' : '0';
+      const state = {
+        'data-crash': execution.crashes.length > 0,
+        'data-reached': i <= position,
+        'data-wrong': isWrong,
+        'aria-current': i === position && 'step',
+      };
+      return h(
+        'li',
+        {},
+        witness === undefined ? undefined : h('span', {}, '~', h('small', {}, `p${witness}`)),
+        h('div', state, execution.inputs.join(''), h('b', {}, i <= position ? known : '?')),
+      );
+    });
+    fill(this.#list, items);
+  }
+}

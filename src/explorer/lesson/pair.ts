@@ -1,0 +1,53 @@
+import type { Board } from '../../draw/board/board.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { compare } from '../../lower-bound/link/comparison.js';
+import { knownValues, type ViewsTable, viewsTable } from './views.js';
+
+/** The two executions that a scene shows. */
+export interface BoardPair {
+  readonly before: Board;
+  readonly after: Board;
+  readonly captions: readonly [before: string, after: string];
+  /** True if something is wrong with the second execution. Its caption says what. */
+  readonly isAlarming: boolean;
+  /** Their views, or the length of the chain between them if they are its two ends. */
+  readonly between: ViewsTable | { readonly links: number };
+}
+
+/** A board next to the execution that it is compared with. */
+export function pairOf(before: Board, after: Board, problem?: string): BoardPair {
+  return {
+    before,
+    after,
+    captions: ['Previous execution', `Current execution${problem ? `: ${problem}` : ''}`],
+    isAlarming: problem !== undefined,
+    between: after.marks === 'zero' ? knownValues(before, after) : viewsTable(after),
+  };
+}
+
+/** The board of `run` as part of a chain, marked where it differs from `other`. */
+export function chainBoard(model: Model, run: Execution, other = run): Board {
+  return {
+    comparison: compare(model, other, run),
+    marks: other === run ? 'none' : 'step',
+    decisions: run.inputs.map(() => '0'),
+  };
+}
+
+/** The two ends of a chain, where the decision 0 meets the inputs 1. */
+export function contradictionPair(
+  model: Model,
+  first: Execution,
+  last: Execution,
+  links: number,
+): BoardPair {
+  const wrong = { processes: [...last.inputs.keys()], demanded: '1' };
+  return {
+    before: chainBoard(model, first),
+    after: { ...chainBoard(model, last), wrong },
+    captions: ['First execution: must decide 0', 'Last execution: must decide 1, but decides 0'],
+    isAlarming: true,
+    between: { links },
+  };
+}

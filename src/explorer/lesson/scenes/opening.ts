@@ -1,0 +1,67 @@
+import type { Handle } from '../../../draw/board/board.js';
+import type { Execution } from '../../../kernel/model/execution.js';
+import { input, isSent, message } from '../move.js';
+import type { Puzzle } from '../scene.js';
+
+const MESSAGES = [message(0, 1, 1), message(0, 2, 1)];
+
+/** The inputs with which p0's crash matters. */
+const LONE_ZERO = [0, 1, 1];
+
+/** The reader breaks one algorithm, before the proof breaks all of them. */
+export const opening: Puzzle = {
+  name: 'one-round',
+  title: 'How many rounds to agree?',
+  lead: [
+    'In *consensus*, each process has an input, 0 or 1, and all must decide the same value. They ' +
+      'exchange messages in rounds, but up to *f* of them may *crash*, even halfway through ' +
+      'sending. Your goal is to prove that every algorithm needs *f + 1 rounds*.',
+    'Start with f = 1 and a one-round algorithm: each process sends its input to the others, ' +
+      'then decides the smallest value it knows.',
+  ],
+  task: 'Break this algorithm in three taps. First, change the inputs of p1 and p2 to 1.',
+  more:
+    'A diagram shows one execution: time runs from left to right, each line is a process, and ' +
+    'each arrow is a message. A process that crashes reaches only some of the others in that ' +
+    'round, then stops for good and need not decide. No other message is ever lost.',
+  model: { n: 3, f: 1, rounds: 1 },
+  start: { inputs: [0, 0, 0], crashes: [] },
+  isFree: true,
+  handles: () => [...[0, 1, 2].map(input), ...MESSAGES],
+  reply({ run }) {
+    const [, p1, p2] = decisionsIn(run);
+    if (p1 !== p2)
+      return {
+        done:
+          `p0 crashed, and p1 decides ${p1} while p2 decides ${p2}. You broke the algorithm! ` +
+          'Could a cleverer one-round algorithm survive a crash?',
+      };
+    const wrong = wrongInput(run);
+    if (wrong >= 0)
+      return (
+        `They still agree on ${p1}. Make p0 the only process with input 0: change ` +
+        `p${wrong}’s input.`
+      );
+    return p1 === '0'
+      ? 'Only p0 has the 0. Now crash p0 while it is sending: tap a dot to drop one of its messages.'
+      : 'Neither p1 nor p2 receives the 0, so they agree on 1. Restore one of p0’s messages.';
+  },
+  hint: ({ run }) => nextTap(run),
+  draw: (run) => ({ marks: 'none', decisions: decisionsIn(run) }),
+  board: ({ run, isDone }) => (isDone ? {} : { cue: { handle: nextTap(run), words: 'tap' } }),
+};
+
+function decisionsIn(run: Execution): readonly string[] {
+  return run.inputs.map((_, p) => {
+    const known = run.inputs.filter((_, q) => q === p || isSent(run, message(q, p, 1)));
+    return String(Math.min(...known));
+  });
+}
+
+function wrongInput({ inputs }: Execution): number {
+  return inputs.findIndex((value, p) => value !== LONE_ZERO[p]);
+}
+
+function nextTap(run: Execution): Handle {
+  return wrongInput(run) < 0 ? MESSAGES[1]! : input(wrongInput(run));
+}

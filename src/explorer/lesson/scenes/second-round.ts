@@ -1,0 +1,40 @@
+import { messagesOf } from '../move.js';
+import type { Play, Puzzle } from '../scene.js';
+import { firstToNotice, newsOf } from '../step-words.js';
+
+/** The proof fails, as it must, when there is one more round than there are crashes. */
+export const secondRound: Puzzle = {
+  name: 'second-round',
+  title: 'Does the proof work for two rounds?',
+  lead: [
+    'There is still one crash, but now a second round, in which each process reports all it ' +
+      'knows. p0’s round-2 messages can be dropped as before, so start without them.',
+  ],
+  task: 'To hide p0’s input, you must also drop its round-1 messages. Try one.',
+  more:
+    'A last-round message is easy to drop, because its receiver has no time to tell anyone. ' +
+    'Each earlier round costs one more crash, so f crashes hide a change for only f rounds. ' +
+    'In the same way, the proof for two crashes fails with three rounds.',
+  model: { n: 3, f: 1, rounds: 2 },
+  start: { inputs: [0, 0, 0], crashes: [{ process: 0, round: 2, reaches: [] }] },
+  insists: true,
+  handles: ({ run, isBroken }) =>
+    isBroken ? [1, 2].flatMap((p) => messagesOf(run, p, 2)) : messagesOf(run, 0, 1),
+  reply: (play) =>
+    `${newsOf(play.comparison)} Everyone notices. Can you drop p${teller(play)}’s report in ` +
+    'round 2?',
+  whenForbidden: (play, { process }) =>
+    process === teller(play)
+      ? {
+          done:
+            `You are stuck, and rightly so: silencing p${process} needs a second crash. With ` +
+            'only one crash, two rounds are enough. What if two processes may crash?',
+        }
+      : `p${process} has nothing new to report. Try p${teller(play)}’s orange message in round 2.`,
+  hint: (play) =>
+    (play.isBroken ? messagesOf(play.run, teller(play), 2) : messagesOf(play.run, 0, 1)).at(-1)!,
+};
+
+function teller({ comparison }: Play): number {
+  return firstToNotice(comparison)!.process;
+}
