@@ -17,12 +17,11 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   await tap('Drop p0’s round-1 message to p3');
   await tap('Undo');
   await tap('Drop p3’s round-2 message to p1');
-  // Both executions, the marked message and the views are on the screen at once.
-  const footer = (await page.locator('.lesson footer').boundingBox())!;
-  for (const part of ['.previous svg', '.current .cue', '.between table']) {
-    const { y, height } = (await page.locator(part).boundingBox())!;
-    expect([part, y >= 0 && y + height <= footer.y]).toEqual([part, true]);
-  }
+  // The sentence, both executions, the views and the buttons fit on the screen together.
+  const parts = await page.locator('.sentence, .both, .lesson footer').all();
+  const boxes = await Promise.all(parts.map((it) => it.boundingBox()));
+  expect(boxes.reduce((sum, it) => sum + it!.height, 0)).toBeLessThan(phone.viewport.height);
+  expect(await visit.text('.current .cue')).toBe('drop this');
   visit.requests.length = 0;
   await page.reload();
   await tap('Drop p0’s round-1 message to p3');
@@ -44,7 +43,7 @@ test('the commands that the ending suggests work', async () => {
   await visit.sees('Next steps');
   const lines = await visit.page.locator('.ending code').allTextContents();
   expect(lines).toHaveLength(5);
-  // A bundled algorithm stands in for the reader's file, so that Python is not needed.
+  // A bundled algorithm replaces the reader's file, so that Python is not needed.
   for (const line of lines) {
     const words = line.replace(/^npx sameview | > .*/g, '').replace('mine.py', 'floodset');
     const { exit } = await sameview(words.startsWith('explore') ? `${words} -o -` : words);
@@ -62,9 +61,10 @@ test('the keyboard alone plays a scene, and the focus is never lost', async () =
   await visit.press('Tab', 'Tab', 'ArrowRight', 'Enter', 'Enter');
   expect(await visit.text('.sentence')).toMatch(/^p1 misses p0’s message/);
   await visit.press('ArrowRight', 'Space');
+  // One for the previous execution, and one for the current.
   expect(
     await visit.page.getByRole('img', { name: 'p2 has input 0, decides 0, same view' }).count(),
-  ).toBe(1);
+  ).toBe(2);
   await visit.press('Enter');
   expect(await visit.text('h1:focus')).toMatch(/^4\. /);
 });

@@ -76,7 +76,7 @@ function expectTrueOf(pair: BoardPair, words: string): void {
   expect(named(news[5])).toEqual(told.map((it) => it.to));
 }
 
-/** The left board is the previous execution, and views look equal just if the kernel says so. */
+/** The left board is the previous execution, and only witnesses have equal views. */
 function expectViewsOf({ before, after, between }: BoardPair): void {
   if ('links' in between || after.marks === 'zero') return;
   const { first, standings } = after.comparison;
@@ -212,7 +212,9 @@ test('a touch after a step that everybody notices takes that step back, and coun
 
 test.each(PUZZLES)('on a phone the handles of $name are a finger apart', (puzzle) => {
   const game = new LessonProgress().game(puzzle);
-  const layout = new BoardLayout(puzzle.model, 354, puzzle.model.n === 4 ? 336 : 208);
+  // The minimum sizes in lesson-pair.css.
+  const { n, rounds } = puzzle.model;
+  const layout = new BoardLayout(puzzle.model, 354, 16 * (rounds > 1 ? 0.6 + 5.1 * n : 13));
   const handles = game.board(game.start).handles!;
   for (const one of handles) {
     expect(layout.nearest(handles, layout.spot(one))).toBe(one);

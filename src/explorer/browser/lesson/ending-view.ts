@@ -18,7 +18,7 @@ const ARGUMENT = [
     'By agreement, so do all the others.',
   'A chain of such links leads from all-0 to all-1 inputs. To hide a change, crash the process ' +
     'that would report it in the next round. That takes one crash per round, f in all.',
-  'So the all-1 execution decides 0, which is a contradiction.',
+  'So the all-1 execution decides 0, a contradiction. FloodSet shows that f + 1 rounds suffice.',
 ];
 
 /** The final scene: the argument, the reader's proof to save and share, and the next steps. */
@@ -111,7 +111,7 @@ function nextSteps(): HTMLElement {
       'Write it in Python, and sameview looks for an execution that breaks it.',
       page('how-to/python.html', 'Test an algorithm in Python'),
       command('new python > mine.py'),
-      command('refute mine.py -f 2'),
+      command('refute mine.py -n 4 -f 2'),
     ),
     step(
       'The documentation',

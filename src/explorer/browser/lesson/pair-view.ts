@@ -41,7 +41,7 @@ export class PairView {
     set(this.element, 'data-alarming', isAlarming);
     set(this.element, 'data-end', isEnd);
     set(this.element, 'data-deep', !isEnd && rounds > 1 && between.senders.length > 0);
-    set(this.element, 'data-playable', after.handles && n);
+    set(this.element, 'data-playable', after.handles && (rounds > 1 ? 'crowded' : true));
     this.element.style.setProperty('--n', String(n));
     this.#after.show({ ...after, omitsSigns: true }, motion);
     this.#before.show({ ...before, omitsSigns: true });

@@ -12,7 +12,7 @@ export class TrailView {
 
   constructor(readonly chain: Chain) {}
 
-  /** `position` is the index of the current execution, or one past the last for the contradiction. */
+  /** `position` is the current execution's index, or one past the last for the contradiction. */
   show(position: number): void {
     const steps = [...stepsFrom(this.chain)];
     const items = steps.map(({ execution, witness }, i) => {

@@ -71,7 +71,7 @@ export const breakIt: Puzzle = {
   ...FLOODING,
   name: 'break',
   title: 'Break a real algorithm',
-  lead: ['In *FloodSet*, processes forward every value they know, then decide the smallest.'],
+  lead: ['*FloodSet* forwards all values and picks the smallest.'],
   task:
     'Your chain says that FloodSet must fail in two rounds. Use two crashes to make correct ' +
     'processes disagree. You need no witnesses here.',
@@ -96,7 +96,7 @@ export const enough: Puzzle = {
   model: { n: 4, f: 2, rounds: 3 },
   whenForbidden: () => ({
     done:
-      'You have no third crash. One of the three rounds is crash-free, and after it everyone ' +
-      'knows the same values. So f + 1 rounds suffice.',
+      'You have no third crash. One round is always crash-free, and after it everyone ' +
+      'knows the same values. So three rounds are enough.',
   }),
 };

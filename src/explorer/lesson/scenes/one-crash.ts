@@ -19,7 +19,9 @@ export const validity: Puzzle = {
       'rules of consensus. *Agreement:* all *correct* processes (those that do not crash) decide ' +
       'the same value. *Validity:* if all inputs are equal, they decide that value.',
   ],
-  task: 'With mixed inputs, you cannot know the decision. Change the inputs until the rules force one.',
+  task:
+    'With mixed inputs, you cannot know the decision. Change the inputs until the rules ' +
+    'force one.',
   more:
     'Without validity, an algorithm could ignore its inputs and always decide 0. The third ' +
     'rule is termination: every correct process must decide, here after one round.',
@@ -109,7 +111,9 @@ export const firstValue: Puzzle = {
     'Two executions with a witness form a *link*, and have the same decision. Links form a ' +
       '*chain*, and each link may have a different witness.',
   ],
-  task: 'Reach the execution in which p0 has input 1 and nothing crashes. Every move needs a witness.',
+  task:
+    'Reach the execution in which p0 has input 1 and nothing crashes. Every move needs a ' +
+    'witness.',
   more:
     'A move does not continue an execution. It gives you a different execution, from start to ' +
     'finish, which is why you can restore a message and undo a crash. Each execution is ' +
@@ -141,7 +145,9 @@ export const contradiction: Ride = {
     'Repeat your moves for p1 and then p2, and you have a chain from all-0 inputs to all-1 ' +
       'inputs. No execution in it has more than one crash.',
   ],
-  task: 'Validity forces the first execution to decide 0. Drag the 0 along the chain, or press Play.',
+  task:
+    'Validity forces the first execution to decide 0. Drag the 0 along the chain, or ' +
+    'press Play.',
   more:
     'You never looked at how the algorithm works. So this chain defeats every deterministic ' +
     'one-round algorithm: it must fail in one of these executions.',

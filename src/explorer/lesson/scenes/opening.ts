@@ -43,7 +43,8 @@ export const opening: Puzzle = {
         `p${wrong}’s input.`
       );
     return p1 === '0'
-      ? 'Only p0 has the 0. Now crash p0 while it is sending: tap a dot to drop one of its messages.'
+      ? 'Only p0 has the 0. Now crash p0 while it is sending: tap a dot to drop one of ' +
+          'its messages.'
       : 'Neither p1 nor p2 receives the 0, so they agree on 1. Restore one of p0’s messages.';
   },
   hint: ({ run }) => nextTap(run),

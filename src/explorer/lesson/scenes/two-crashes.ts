@@ -15,8 +15,10 @@ const TARGET = message(0, 3, 1);
 export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
-  lead: ['Two of the four processes may crash, so f = 2. Again, start with p0 silent in round 2.'],
-  task: 'Drop the marked message, from p0 to p3 in round 1, and keep a witness at every move.',
+  lead: ['Two of the four processes may crash, so f = 2.'],
+  task:
+    'Again p0 is already silent in round 2. Now drop its marked round-1 message to p3, and ' +
+    'keep a witness at every move.',
   more:
     'A last-round message can be dropped safely, because its receiver has no time to tell ' +
     'anyone. To drop an earlier message, first silence its receiver. This takes four ' +
@@ -62,7 +64,7 @@ function advice({ run, mistakes }: Play): string {
 export const shortcut: Puzzle = {
   name: 'shortcut',
   title: 'Silence p0 completely',
-  lead: ['One tap on a message now plays your whole trick, link by link.'],
+  lead: ['One tap on a message now plays your whole trick.'],
   task: 'Drop p0’s other round-1 messages. Once no process hears from p0, change its input.',
   more:
     'This is the recursion: to silence p0 from round 1, you temporarily silence other ' +
