@@ -11,7 +11,7 @@ const Start = {
     return () =>
       ['index.md', 'docs/tutorials/lesson.md'].includes(page.value.relativePath) &&
       h('section', { class: 'start', 'aria-label': 'The lesson' }, [
-        h('strong', 'Why do f crashes cost f + 1 rounds?'),
+        h('strong', 'Why do f crashes cost f\u00a0+\u00a01 rounds?'),
         h('p', 'Find the proof yourself, in your browser.'),
         h('a', { href: withBase('/lesson.html'), target: '_self' }, 'Start'),
         h('iframe', { src: withBase('/lesson.html'), title: 'The lesson, to play here' }),
