@@ -63,7 +63,7 @@ test('explains the notation, offers examples, and opens the lesson', async () =>
   await page.getByRole('button', { name: 'Lesson' }).click();
   const lesson = page.frameLocator('iframe');
   await lesson.getByRole('button', { name: 'Skip' }).click();
-  await lesson.getByText('2. Everyone notices').waitFor();
+  await lesson.getByText('2. What every algorithm must do').waitFor();
   await lesson.getByRole('link', { name: '7. A second crash' }).click();
   await lesson.getByText('Two of the four processes may crash').waitFor();
   await page.locator('.verdict', { hasText: 'Rejected' }).waitFor();
