@@ -17,8 +17,8 @@ export const ENDING: Ride = {
     'algorithm needs f + 1 rounds in some execution.',
   more:
     'The proof needs f + 2 processes because f may crash, one more notices the change, and ' +
-    'another is the witness. It covers every deterministic algorithm, because no algorithm can ' +
-    'learn more than one in which each process reports all it knows in every round.',
+    'another is the witness. Deterministic means that the algorithm makes no random choices, so ' +
+    'the same view always leads to the same decision.',
   chain: wholeChain.chain,
 };
 

@@ -21,7 +21,7 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   const parts = await page.locator('.sentence, .both, .lesson footer').all();
   const boxes = await Promise.all(parts.map((it) => it.boundingBox()));
   expect(boxes.reduce((sum, it) => sum + it!.height, 0)).toBeLessThan(phone.viewport.height);
-  expect(await visit.text('.current .cue')).toBe('drop this');
+  expect(await visit.text('.current .cue')).toBe('goal');
   visit.requests.length = 0;
   await page.reload();
   await tap('Drop p0’s round-1 message to p3');

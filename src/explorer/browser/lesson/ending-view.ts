@@ -16,8 +16,9 @@ const ARGUMENT = [
   'Suppose that f rounds are enough. By validity, all-0 inputs decide 0 and all-1 inputs decide 1.',
   'If a correct process has the same view in two executions, it decides the same value in both. ' +
     'By agreement, so do all the others.',
-  'A chain of such links leads from all-0 to all-1 inputs. To hide a change, crash the process ' +
-    'that would report it in the next round. That takes one crash per round, f in all.',
+  'A chain of such links leads from all-0 to all-1 inputs. To drop p0’s round-1 message to p3, ' +
+    'first silence p3 from round 2. To drop p3’s round-2 message to p1, first silence p1 from ' +
+    'round 3, and so on up to round f. That takes one crash per round, f in all.',
   'So the all-1 execution decides 0, a contradiction. FloodSet shows that f + 1 rounds suffice.',
 ];
 
@@ -102,7 +103,7 @@ function nextSteps(): HTMLElement {
     ),
     step(
       'The bivalence view',
-      'In this second proof, one crash per round keeps both decisions possible.',
+      'A second proof keeps the execution bivalent, which means that both decisions are possible.',
       page('../bivalence.html', 'Play it against FloodSet'),
       command('explore --algorithm floodset -n 4 -f 2'),
     ),

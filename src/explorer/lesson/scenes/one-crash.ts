@@ -60,13 +60,13 @@ export const witness: Puzzle = {
   lead: [
     'A process decides from its *view* alone: its input and the messages it receives. If a ' +
       'correct process has the same view in two executions, they are *indistinguishable* to it, ' +
-      'so it decides the same value in both. That process is a *witness*.',
+      'so it decides the same value in both. That process is a *witness*. Witnesses will tell ' +
+      'you the decision when the inputs are mixed and validity does not.',
   ],
   task: 'All inputs are 0, so the decision is 0. Try the obvious step first: change p0’s input.',
   more:
     'A witness must be correct in both executions, because a crashed process decides nothing. ' +
-    'Textbooks call two executions with a witness similar, and write ~ between them. The ' +
-    'inputs will soon be mixed, and then only a witness can tell you the decision.',
+    'Textbooks call two executions with a witness similar, and write ~ between them.',
   model,
   start,
   handles: ({ moves }) => (moves.length === 0 ? [input(0), ...MESSAGES] : [1, 2].map(decision)),
@@ -109,15 +109,15 @@ export const firstValue: Puzzle = {
   title: 'Change one input',
   lead: [
     'Two executions with a witness form a *link*, and have the same decision. Links form a ' +
-      '*chain*, and each link may have a different witness.',
+      '*chain*, and each link may have a different witness. Every move gives a new execution, ' +
+      'replayed from the start, so you can also take a crash back.',
   ],
   task:
     'Reach the execution in which p0 has input 1 and nothing crashes. Every move needs a ' +
     'witness.',
   more:
-    'A move does not continue an execution. It gives you a different execution, from start to ' +
-    'finish, which is why you can restore a message and undo a crash. Each execution is ' +
-    'compared only with the previous one.',
+    'Each execution is compared only with the previous one. A process may notice one change and ' +
+    'still be the witness of the next.',
   model,
   start,
   continues: witness,

@@ -14,16 +14,16 @@ export const opening: Puzzle = {
   title: 'How many rounds to agree?',
   lead: [
     'In *consensus*, each process has an input, 0 or 1, and all must decide the same value. They ' +
-      'exchange messages in rounds, but up to *f* of them may *crash*, even halfway through ' +
-      'sending. Your goal is to prove that every algorithm needs *f + 1 rounds*.',
+      'exchange messages in rounds, but up to *f* of them may *crash*: stop for good, even ' +
+      'halfway through sending. Your goal is to prove that every algorithm needs *f + 1 rounds*.',
     'Start with f = 1 and a one-round algorithm: each process sends its input to the others, ' +
-      'then decides the smallest value it knows.',
+      'then decides the smallest value it knows. Each diagram shows one possible *execution*.',
   ],
   task: 'Break this algorithm in three taps. First, change the inputs of p1 and p2 to 1.',
   more:
-    'A diagram shows one execution: time runs from left to right, each line is a process, and ' +
-    'each arrow is a message. A process that crashes reaches only some of the others in that ' +
-    'round, then stops for good and need not decide. No other message is ever lost.',
+    'Time runs from left to right, each line is a process, and each arrow is a message. A ' +
+    'process that crashes reaches only some of the others in that round. It receives nothing ' +
+    'more, so no arrows lead to it, and it need not decide.',
   model: { n: 3, f: 1, rounds: 1 },
   start: { inputs: [0, 0, 0], crashes: [] },
   isFree: true,
@@ -43,8 +43,8 @@ export const opening: Puzzle = {
         `p${wrong}’s input.`
       );
     return p1 === '0'
-      ? 'Only p0 has the 0. Now crash p0 while it is sending: tap a dot to drop one of ' +
-          'its messages.'
+      ? 'Only p0 has the 0. A message is lost only if its sender crashes, so drop one of p0’s ' +
+          'messages to crash p0.'
       : 'Neither p1 nor p2 receives the 0, so they agree on 1. Restore one of p0’s messages.';
   },
   hint: ({ run }) => nextTap(run),

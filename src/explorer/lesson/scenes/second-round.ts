@@ -7,8 +7,9 @@ export const secondRound: Puzzle = {
   name: 'second-round',
   title: 'Does the proof work for two rounds?',
   lead: [
-    'There is still one crash, but now a second round, in which each process reports all it ' +
-      'knows. p0’s round-2 messages can be dropped as before, so start without them.',
+    'There is still one crash, but now a second round. Assume that each process reports all it ' +
+      'knows, because no algorithm can learn more than that. p0’s round-2 messages can be ' +
+      'dropped as before, so start without them.',
   ],
   task: 'To hide p0’s input, you must also drop its round-1 messages. Try one.',
   more:
@@ -27,8 +28,8 @@ export const secondRound: Puzzle = {
     process === teller(play)
       ? {
           done:
-            `You are stuck, and rightly so: silencing p${process} needs a second crash. With ` +
-            'only one crash, two rounds are enough. What if two processes may crash?',
+            `You are stuck, and rightly so: silencing p${process} needs a second crash. ` +
+            'Each extra round costs the proof one more crash. What if two processes may crash?',
         }
       : `p${process} has nothing new to report. Try p${teller(play)}’s orange message in round 2.`,
   hint: (play) =>

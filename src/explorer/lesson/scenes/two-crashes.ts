@@ -15,10 +15,10 @@ const TARGET = message(0, 3, 1);
 export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
-  lead: ['Two of the four processes may crash, so f = 2.'],
+  lead: ['Two of the four processes may crash, so f = 2. p0 is already silent in round 2.'],
   task:
-    'Again p0 is already silent in round 2. Now drop its marked round-1 message to p3, and ' +
-    'keep a witness at every move.',
+    'Your goal is to drop the marked message with a witness at every move. First try dropping ' +
+    'it directly, and see who notices.',
   more:
     'A last-round message can be dropped safely, because its receiver has no time to tell ' +
     'anyone. To drop an earlier message, first silence its receiver. This takes four ' +
@@ -35,12 +35,12 @@ export const trick: Puzzle = {
     return {
       done:
         `That is the trick, in ${moves.length} links: crash the receiver, drop the message, then ` +
-        'undo the crash. The second crash is free to use again.',
+        'take the crash back, so that you can use it again.',
     };
   },
   whenForbidden: (play) => `No third crash is allowed. ${advice(play)}`,
   retry: advice,
-  board: ({ run }) => (isSent(run, TARGET) ? { cue: { handle: TARGET, words: 'drop this' } } : {}),
+  board: ({ run }) => (isSent(run, TARGET) ? { cue: { handle: TARGET, words: 'goal' } } : {}),
   hint({ run, mistakes, moves }) {
     if (mistakes + moves.length === 0) return TARGET;
     const helper = run.crashes[1]?.process ?? 3;
@@ -90,7 +90,7 @@ export const shortcut: Puzzle = {
     const next =
       crashIn(play.run, 0)!.reaches.length > 0 ? 'drop p0’s last message' : 'change p0’s input';
     return (
-      `Your trick crashes p${move.to}, drops p0’s message to it, and ends by undoing the crash. ` +
+      `Your trick crashes p${move.to}, drops p0’s message to it, and then takes the crash back. ` +
       `Next, ${next}.`
     );
   },
@@ -110,12 +110,14 @@ function trickFor(receiver: number, moves: readonly Handle[]): readonly Handle[]
 export const wholeChain: Ride = {
   name: 'chain',
   title: 'The whole chain',
-  lead: ['Silence p0, change its input, and bring it back. Then do the same for the others.'],
+  lead: [
+    'Silence p0, change its input, and bring it back. Then do the same for the others. In the ' +
+      'strip, a bar narrows as its process loses messages, and each small dip is your trick.',
+  ],
   task: 'The strip below shows the whole chain. Drag the 0 along it, or press Play.',
   more:
-    'In the strip, each process fades out as 0 and comes back as 1. The small dips are your ' +
-    'trick, in which a process crashes temporarily to hide a change. No execution has more ' +
-    'than two crashes.',
+    'In the strip, each process fades out as 0 and comes back as 1. No execution has more than ' +
+    'two crashes.',
   chain(solutions) {
     const receivers = [3, 2, 1];
     const moves = solutions(trick);
