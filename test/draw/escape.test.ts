@@ -97,12 +97,16 @@ law([anyName])(
     expect(lines.length).toBe(
       mermaid(named('x')).split('\n').length - (visible(name).trim() === '' ? 1 : 0),
     );
-    const title = lines
-      .find((line) => line.startsWith('  accTitle: '))!
-      .slice('  accTitle: '.length);
-    expect(title.replace(/#\d+;/g, '')).not.toMatch(/[;#`"'<>%&{}[\]|\\:]/);
-    const read = title.replace(/#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)));
-    expect(read).toBe(visible(name));
+    const after = (start: string) => lines.find((it) => it.startsWith(start))?.slice(start.length);
+    const title = after('  accTitle: ')!;
+    const shown = visible(name).trim();
+    expect(title).not.toMatch(/[#`<>%&]/);
+    expect(title.normalize('NFKD')).toBe((shown || 'Diagram').normalize('NFKD'));
+    if (shown === '') return;
+    const note = after('  Note over p0,p2: ')!;
+    expect(note.replace(/#\d+;/g, '')).not.toMatch(/[;#`"'<>%&{}[\]|\\:]/);
+    const read = note.replace(/#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)));
+    expect(read).toBe(shown);
   },
 );
 

@@ -124,9 +124,11 @@ export interface ShownOmissions {
   readonly hides?: boolean | undefined;
 }
 
-/** `omits to send and to receive`. */
+/** `omits to send and to receive`, or `correct` if there are no omissions. */
 export function omissionWords(kinds: readonly OmissionKind[]): string {
-  return `omits ${kinds.map((kind) => `to ${kind}`).join(' and ')}`;
+  return kinds.length === 0
+    ? 'correct'
+    : `omits ${kinds.map((kind) => `to ${kind}`).join(' and ')}`;
 }
 
 /** Legend entries for the symbols that follow process names in the diagrams. */

@@ -7,23 +7,34 @@ import type { Arrow, Diagram, Mark, Row } from '../model/diagram.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
 import { type Picture, type PictureCell, signOf } from '../model/picture.js';
 
+/** A zero-width space, for places where Mermaid requires text. */
+const BLANK = '#8203;';
+
 /**
  * Renders a picture as a Mermaid sequence diagram. Time runs downwards, so executions are stacked
  * vertically. Highlights and changes are described in words.
  */
 export function mermaid({ title, description, cells, caption, notes }: Picture): string {
-  const processes = Math.max(0, ...cells.map((cell) => cell.diagram.rows.length));
-  const allProcesses = processes > 1 ? `p0,p${processes - 1}` : 'p0';
+  const rows = cells.flatMap((cell) => cell.diagram.rows).sort((a, b) => a.process - b.process);
+  const participants = new Map(rows.map(({ process, name }) => [`p${process}`, name]));
+  const ids = [...participants.keys()];
+  const allProcesses = ids.length > 1 ? `${ids[0]},${ids.at(-1)}` : (ids[0] ?? 'p0');
   const remarks = caption === undefined ? notes : [caption, ...notes];
   return [
     'sequenceDiagram',
-    `  accTitle: ${escapeMermaid(title)}`,
-    `  accDescr: ${escapeMermaid(description)}`,
-    ...Array.from({ length: processes }, (_, p) => `  participant p${p}`),
+    `  ${accessible('accTitle', title)}`,
+    `  ${accessible('accDescr', description)}`,
+    ...[...participants].map(([id, name]) => participant(id, name)),
     ...cells.flatMap((cell) => cellLines(cell, allProcesses)),
     ...remarks.map((line) => note(allProcesses, escapeMermaid(line))),
     '',
   ].join('\n');
+}
+
+function participant(id: string, name = id): string {
+  return name === id
+    ? `  participant ${id}`
+    : `  participant ${id} as ${escapeMermaid(name) || BLANK}`;
 }
 
 function note(processes: string, words: string): string {
@@ -40,16 +51,16 @@ function cellLines(
     ...(heading === '' ? [] : [note(allProcesses, escapeMermaid(heading))]),
     ...diagram.rows.flatMap(rowLines),
     ...diagram.columns.flatMap((column, i) => [
-      ...headerWords(column).map((words) => note(allProcesses, words)),
+      ...headerWords(column, diagram.roundWord).map((words) => note(allProcesses, words)),
       ...columnLines(diagram, i),
     ]),
   ];
 }
 
-function headerWords(column: Column): readonly string[] {
+function headerWords(column: Column, word = 'round'): readonly string[] {
   if (column.kind === 'event') return [];
   return column.kind === 'round'
-    ? [`round ${column.round}`]
+    ? [`${escapeMermaid(word)} ${column.round}`]
     : [`rounds ${column.from} to ${column.to} not shown`];
 }
 
@@ -80,7 +91,6 @@ function arrowSign({ fate, tampered }: Arrow): string {
   return { received: '->>', lost: '--x', unseen: '--)' }[fate];
 }
 
-/** Mermaid does not allow a message without text. */
 function arrowWords({ label, fate, omitted, tampered, emphasis, changed }: Arrow): string {
   const loss = isFault(omitted) ? `not ${{ send: 'sent', receive: 'received' }[omitted]}` : 'lost';
   const words = [
@@ -90,7 +100,7 @@ function arrowWords({ label, fate, omitted, tampered, emphasis, changed }: Arrow
     ...(emphasis === 'lit' ? ['seen'] : []),
     ...(changed ? ['changed'] : []),
   ];
-  return words.length === 0 ? '#8203;' : words.join(', ');
+  return words.length === 0 ? BLANK : words.join(', ');
 }
 
 const VERBS = {
@@ -116,6 +126,17 @@ export function escapeMermaid(text: string): string {
   );
 }
 
+/**
+ * A title or description for screen readers. Mermaid reads it to the end of the line and does not
+ * decode entity codes there, so characters that could start markup get their full-width forms.
+ */
+export function accessible(key: 'accTitle' | 'accDescr', text: string): string {
+  const plain = visible(text).replace(/[#%&<>`]/g, (it) =>
+    String.fromCharCode(it.charCodeAt(0) + 0xfee0),
+  );
+  return `${key}: ${plain.trim() || 'Diagram'}`;
+}
+
 /** Renders a chain's lemmas as a Mermaid flowchart. */
 export function mermaidOutline(outline: ChainOutline): string {
   const lines = outlineLines(outline, 5);
@@ -129,7 +150,7 @@ export function mermaidOutline(outline: ChainOutline): string {
   );
   return [
     'flowchart LR',
-    `  accTitle: ${escapeMermaid(outline.title)}`,
+    `  ${accessible('accTitle', outline.title)}`,
     ...nodes,
     ...edges,
     `  note["${OPENED_NOTE}; at most five levels"]`,
@@ -151,7 +172,7 @@ export function mermaidRing(ring: Ring): string {
     '  end',
   ]);
   const lit = '  classDef lit stroke:#005f9e,stroke-width:4px';
-  return ['flowchart TB', `  accTitle: ${escapeMermaid(ring.title)}`, ...windows, lit, ''].join(
+  return ['flowchart TB', `  ${accessible('accTitle', ring.title)}`, ...windows, lit, ''].join(
     '\n',
   );
 }

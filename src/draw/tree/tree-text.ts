@@ -1,6 +1,6 @@
 import { COLOURS } from '../layout/looks.js';
 import { ASCII, UNICODE } from '../render/glyphs.js';
-import { escapeMermaid } from '../render/mermaid.js';
+import { accessible, escapeMermaid } from '../render/mermaid.js';
 import { type ConfigurationTree, nodeWords } from './configuration-tree.js';
 
 /** The tree as an indented list. The followed node comes last, so that its children are next. */
@@ -37,7 +37,7 @@ export function treeMermaid({ title, levels, relation }: ConfigurationTree): str
   const last = levels.length - 1;
   const { band, lit, change, lost, ink, paper } = COLOURS;
   const body = [
-    `accTitle: ${escapeMermaid(title)}`,
+    accessible('accTitle', title),
     ...lines,
     ...(relation ? [`c${last}_0 -.-|"${escapeMermaid(relation)}"| c${last}_1`] : []),
     `classDef zero fill:${band[0]},color:${ink[0]}`,

@@ -44,9 +44,11 @@ export function renamePicture(picture: Picture, naming: Naming): Picture {
   };
 }
 
-function renameCell({ diagram, name, relation }: PictureCell, naming: Naming): PictureCell {
+function renameCell(cell: PictureCell, naming: Naming): PictureCell {
+  const { diagram, name, relation } = cell;
   const witness = relation?.kind === 'asked' ? undefined : relation?.witness;
   return {
+    ...cell,
     diagram: renameDiagram(diagram, naming),
     name: name === undefined ? undefined : renameProcesses(name, naming),
     relation:

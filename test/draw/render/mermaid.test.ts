@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { linkPicture } from '../../../src/report/pictures/chain-picture.js';
+import { renderPicture } from '../../../src/report/pictures/render.js';
+import { x } from '../../notation.js';
+import { PICTURES } from '../examples.js';
+
+test('participants have their custom names and numbers, and the title has no entity codes', () => {
+  const naming = { processes: ['Ann; end'], first: 1 };
+  const lines = renderPicture(PICTURES.link, { format: 'mermaid', naming }).split('\n');
+  expect(lines[1]).toBe('  accTitle: α_1^0 ~p2 α_2^0: p2 has the same view; p3 does not');
+  expect(lines.slice(3, 5)).toEqual([
+    '  participant p0 as Ann#59; #101;nd',
+    '  participant p1 as p2',
+  ]);
+});
+
+test('if only some processes are drawn, exactly those are participants', () => {
+  const inputs = '0'.repeat(30);
+  const picture = linkPicture({
+    model: { n: 30, f: 1, rounds: 1 },
+    executions: [x(inputs), x(`${inputs} p0@1-p29`)],
+    names: ['a', 'b'],
+    relation: { kind: 'similar', witness: 1 },
+  });
+  const drawn = renderPicture(picture, { format: 'mermaid' });
+  expect(drawn).toContain('  participant p29\n');
+  expect(drawn).toContain('Note over p0,p29: round 1');
+});
