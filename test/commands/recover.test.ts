@@ -94,12 +94,20 @@ describe('pictures', () => {
     const texts = Array.from(stdout.matchAll(/<text.*?<\/text>/gs), ([text]) =>
       text.replace(/<[^>]*>/g, ''),
     );
-    expect(texts).toEqual(['m1', 'p0', 'p1', 'message', 'crash', 'p0 is bank, p1 is shop']);
+    expect(texts).toEqual([
+      'm1',
+      'p0',
+      'p1',
+      'message',
+      'crash',
+      'not kept',
+      'p0 is bank, p1 is shop',
+    ]);
   });
 
   test.each(['', ' --first-process 1'])('processes may count from 1%s', async (option) => {
     const { stdout } = await recover(`- --steps --crash P1${option}`, 'P1: [] a!\nP2: a? b!P1');
-    expect(stdout).toMatch(/1\. p1 rolls back.*^p1 .*╳.*^p2 /ms);
+    expect(stdout).toMatch(/1\. p1 rolls back.*^p1 .*─X.*^p2 /ms);
     expect(stdout).not.toMatch(/p[03]/);
   });
 

@@ -1,14 +1,15 @@
 import { count } from '../../text/count.js';
-import { text } from '../layout/items.js';
+import type { Item } from '../layout/figure.js';
+import { box, line, text } from '../layout/items.js';
 import { type LegendEntry, legendOf, MIDDLE } from '../layout/legend.js';
-import { distance } from '../layout/plane.js';
-import { dot, equality } from '../layout/signs.js';
+import { moved } from '../layout/plane.js';
+import { equality } from '../layout/signs.js';
 import type { Arrow, Diagram, Mark, Row } from '../model/diagram.js';
 import { comparedRows } from '../model/execution-diagram.js';
 import { type Board, boardMessages, handleName, lineEnd } from './board.js';
 import { type BoardLayout, spotsOf } from './board-layout.js';
 
-/** The diagram of a board's execution. A lost message extends past its bead. */
+/** The diagram of a board's execution. A lost message still passes through its bead. */
 export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
   const { comparison, viewer, handles = [], round: now, tampering } = board;
   const { second, witnesses } = comparison;
@@ -31,12 +32,11 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
   );
   const beads = new Set(handles.map(handleName));
   const arrows = boardMessages(board).map((it, message): Arrow => {
-    const bead = layout.share(it) + 16 / distance(...layout.ends(it));
     return {
       ...spotsOf(it),
       message,
       fate: it.arrives ? 'received' : 'lost',
-      reach: Math.max(0.4, beads.has(handleName(it)) ? bead : 0),
+      reach: beads.has(handleName(it)) ? layout.share(it) : undefined,
       changed: it.isNews,
       control: false,
       emphasis: it.round > (now ?? it.round) ? 'muted' : 'plain',
@@ -55,19 +55,37 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
 /** A board's legend also counts the crashes, and explains beads and decisions. */
 export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntry[] {
   const { comparison, handles, wrong, decisions, tampering } = board;
+  // A board fades only the messages of later rounds.
+  const faded = diagram.arrows.some((it) => it.emphasis === 'muted') ? 'not sent yet' : '';
   const signs = legendOf([diagram], {
+    input: '',
     message: diagram.arrows.some(({ fate }) => fate === 'lost') ? '' : 'message',
     crash: `${diagram.marks.length} of ${count(comparison.model.f, 'crash', 'crashes')}`,
     cut: 'now',
+    unchanged: faded,
+    outside: faded,
     changed: board.marks === 'zero' ? 'carries the 0' : 'differs from before',
   });
   if (handles?.some(({ kind }) => kind === 'message'))
     signs.unshift({
-      items: [dot(MIDDLE, 6)],
+      items: tampering
+        ? beadKey(0, [])
+        : [...beadKey(-6.5, [MINUS]), ...beadKey(6.5, [MINUS, UPRIGHT])],
       words: `tap to ${tampering ? 'change' : 'drop or restore'}`,
     });
   if (wrong) signs.push({ items: equality(MIDDLE, '≠', 5), words: `must be ${wrong.demanded}` });
   if (decisions.includes('?'))
     signs.push({ items: [text(MIDDLE, 'middle', '?', 16, 'bold')], words: 'unknown' });
   return signs;
+}
+
+const [MINUS, UPRIGHT] = [
+  [3, 0],
+  [0, 3],
+] as const;
+
+function beadKey(shift: number, strokes: readonly (readonly [number, number])[]): readonly Item[] {
+  const at = moved(MIDDLE, shift);
+  const signs = strokes.map(([x, y]) => line(moved(at, -x, -y), moved(at, x, y), 'blank'));
+  return [box(at, 10, 10, 0, 'blank'), ...signs];
 }

@@ -105,6 +105,13 @@ function circle(kind: string, { x, y }: Point, r: number): string {
   return tag('circle', { class: kind, cx: x, cy: y, r });
 }
 
+const BEAD_SIGNS = { change: '', drop: 'm3 7h8', restore: 'm3 7h8m-4-4v8' };
+
+/** A message's handle is a square, because discs are values. */
+function bead({ x, y }: Point, action: keyof typeof BEAD_SIGNS): string {
+  return tag('path', { class: 'bead', d: `M${x - 7} ${y - 7}h14v14h-14z${BEAD_SIGNS[action]}` });
+}
+
 function button({ comparison, tampering }: Board, layout: BoardLayout, handle: Handle): string {
   const { process } = handle;
   const spot = layout.spot(handle);
@@ -122,10 +129,9 @@ function button({ comparison, tampering }: Board, layout: BoardLayout, handle: H
   if (tampering) {
     const own = tampering(handle);
     const now = own ? ` (now ${own.label ?? 'nothing'})` : '';
-    const bead = own && own.label === undefined ? 'bead' : 'bead solid';
-    return named(`Change ${messageWords(handle)}${now}`, circle(bead, spot, 7));
+    return named(`Change ${messageWords(handle)}${now}`, bead(spot, 'change'));
   }
   return comparison.second.pattern.hears(handle.to, process, handle.round)
-    ? named(`Drop ${messageWords(handle)}`, circle('bead solid', spot, 7))
-    : named(`Restore ${messageWords(handle)}`, circle('bead', spot, 7));
+    ? named(`Drop ${messageWords(handle)}`, bead(spot, 'drop'))
+    : named(`Restore ${messageWords(handle)}`, bead(spot, 'restore'));
 }

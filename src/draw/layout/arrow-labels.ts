@@ -1,3 +1,5 @@
+import { isFault, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
+import type { Arrow, Row } from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import type { CentredBox, Item, Point, Role } from './figure.js';
 import type { Geometry } from './geometry.js';
@@ -15,7 +17,8 @@ interface Writing extends Label {
  */
 export function arrowLabels(geometry: Geometry): readonly Item[] {
   const { rows, arrows, marks } = geometry.diagram;
-  if (arrows.every(({ label, cut }) => label === undefined && cut === undefined)) return [];
+  const contents = arrows.map((it) => it.label ?? omissionSign(it, rows));
+  if (arrows.every(({ cut }, i) => contents[i] === undefined && cut === undefined)) return [];
   const { small, dot } = geometry.metrics;
   const height = 1.1 * small;
   const stretches = arrows.map((arrow) => {
@@ -27,10 +30,10 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
     return [{ arrow: stretches[i]!, content, hidden, near: cut, width, height }];
   });
   const names = arrows.flatMap((it, i): readonly Writing[] => {
-    const { label: content, cut, hidden, from, tampered } = it;
+    const [content, { cut, hidden, from, tampered }] = [contents[i], it];
     if (content === undefined || cut === 'from') return [];
     const name = { arrow: stretches[i]!, content, hidden, width: measure(content, small), height };
-    if (!rows[from.row]?.isByzantine) return [name];
+    if (it.label !== undefined && !rows[from.row]?.isByzantine) return [name];
     const frame = tampered ? 'change' : 'value';
     return [{ ...name, frame, width: name.width + 0.7 * small, height: 1.3 * small }];
   });
@@ -38,13 +41,24 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
   const decisions = marks.filter(({ kind }) => kind === 'decide');
   const boxes = [...geometry.margins(), ...decisions.map((mark) => geometry.decision(mark))];
   const letterPlaces = placeLabels(letters, { boxes, lines, arrows: stretches });
-  const heads = stretches.map(({ to }) => ({ at: to, width: 3 * dot, height: 3 * dot }));
+  const heads = stretches.map(({ to }) => ({ at: to, width: 3 * dot, height: 4 * dot }));
   const taken = [...boxes, ...letterPlaces, ...heads];
   const namePlaces = placeLabels(names, { boxes: taken, lines, arrows: stretches });
   return [
     ...letters.flatMap((it, i) => written(it, letterPlaces[i]!, small)),
     ...names.flatMap((it, i) => written(it, namePlaces[i]!, small)),
   ];
+}
+
+/** Says which end omits a message, if the symbols after the process names allow both. */
+function omissionSign({ from, to, fate, omitted }: Arrow, rows: readonly Row[]) {
+  if (fate !== 'lost' || !isFault(omitted)) return undefined;
+  const [sender, receiver] = [rows[from.row], rows[to.row]];
+  const isCrashing = typeof sender?.crash === 'object' && sender.crash.column === from.column;
+  const isUnclear =
+    (isCrashing || sender?.omits?.kinds.includes('send')) &&
+    receiver?.omits?.kinds.includes('receive');
+  return isUnclear ? OMISSION_SIGNS[omitted] : undefined;
 }
 
 /** A single letter is circled, and a longer name hides the lines underneath it. */

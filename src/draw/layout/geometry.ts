@@ -25,6 +25,8 @@ export class Geometry {
   readonly width: number;
   readonly height: number;
   readonly #top: number;
+  /** For each event column, the rows in which lost messages end. */
+  readonly #losses: readonly ReadonlySet<number>[];
 
   constructor(
     readonly diagram: Diagram,
@@ -39,6 +41,7 @@ export class Geometry {
     this.height = this.#top + (rows.length - 1) * this.rowHeight + half + edge;
     this.valueWidth = valueWidthOf(diagram, metrics);
     this.start = edge + nameWidthOf(diagram, metrics) + this.valueWidth;
+    this.#losses = lossesOf(diagram);
     this.edges = this.#edgesFrom(this.start + pad / 2 + this.#roomAt('from'));
     this.end = this.edges.at(-1)! + this.#roomAt('to') + pad + this.#lastTextWidth();
     const signs = rows.some((row) => row.sign) ? 4 * metrics.cross : 0;
@@ -54,7 +57,8 @@ export class Geometry {
   get key(): string {
     const { font } = this.metrics;
     const rows = this.diagram.rows.length;
-    return [font, rows, this.rowHeight, this.#top, this.start, this.end, ...this.edges].join(' ');
+    const edges = this.edges.map((x, column) => `${x}+${this.#lead(column)}`);
+    return [font, rows, this.rowHeight, this.#top, this.start, this.end, ...edges].join(' ');
   }
 
   /** Splits the columns into panels that each fit within `width`. */
@@ -96,7 +100,7 @@ export class Geometry {
     const places = {
       left: this.start + pad / 2,
       start: left + 2 * dot,
-      middle: left + this.metrics.event / 2,
+      middle: left + this.#lead(column) + this.metrics.event / 2,
       end: right - 2 * dot,
       right: this.end - pad,
     };
@@ -116,18 +120,31 @@ export class Geometry {
     return { x: this.x(spot), y: this.y(spot.row) };
   }
 
-  /** Where an arrow ends: before its target, and earlier if the message is lost. */
+  /** Where an arrow ends. A lost message ends on its receiver's line, before the arrowheads. */
   tip(arrow: Arrow): Point {
     const { fate, cut } = arrow;
     const [from, to] = [this.point(arrow.from), this.point(arrow.to)];
     if (cut === 'to' || fate === 'unseen') return to;
-    const { dot, cross } = this.metrics;
-    const before = (way: number): Point => along(to, from, way / distance(from, to));
-    if (fate === 'received') return before(dot / 2);
-    // A message that its receiver omits is drawn almost all the way to the receiver.
-    if (arrow.omitted === 'receive') return before(3 * cross);
-    if (arrow.omitted === 'send') return along(from, to, 0.3);
-    return along(from, to, arrow.reach ?? (arrow.to.side === 'end' ? 0.64 : 0.8));
+    if (fate === 'lost') return { x: this.#lossX(arrow.to), y: to.y };
+    return along(to, from, this.metrics.dot / 2 / distance(from, to));
+  }
+
+  /**
+   * The messages that a process misses in one round share a bar. If the round is wide enough, even
+   * an arrow from the next row passes clear of it.
+   */
+  #lossX(to: Spot): number {
+    if (to.side === 'middle') return this.edges[to.column]! + 0.65 * this.#lead(to.column);
+    const { cross } = this.metrics;
+    const end = this.x(to);
+    const width = end - this.x({ ...to, side: 'start' });
+    const clear = Math.min(0.22, (1.8 * cross) / this.rowHeight) * width;
+    return end - Math.max(2.8 * cross, clear);
+  }
+
+  /** The space before a column's events that is reserved for the ends of lost messages. */
+  #lead(column: number): number {
+    return this.#losses[column]?.size ? 4 * this.metrics.cross : 0;
   }
 
   /** A crash is drawn after the last messages that the process sends. */
@@ -170,11 +187,13 @@ export class Geometry {
     for (const { row, column, side } of spots) if (side === 'middle') busy[column]?.add(row);
     const decided = marks.filter(({ kind, at }) => kind === 'decide' && at.side === 'middle');
     const decisions = groupBy(decided, ({ at }) => at.column);
-    const free = rows.map(() => 0);
+    const free = rows.map(() => Number.NEGATIVE_INFINITY);
     const edges = [start];
     for (const [i, column] of columns.entries()) {
-      const left = Math.max(edges[i]!, ...[...busy[i]!].map((row) => free[row]!));
-      edges[i] = left;
+      const overhang = (row: number) => (this.#losses[i]!.has(row) ? this.metrics.event / 2 : 0);
+      const limits = [...busy[i]!].map((row) => free[row]! + overhang(row));
+      edges[i] = Math.max(edges[i]!, ...limits);
+      const left = edges[i] + this.#lead(i);
       for (const mark of decisions.get(i) ?? [])
         free[mark.at.row] = left + this.#decisionWidth(mark);
       edges.push(left + this.#widthOf(column));
@@ -196,6 +215,13 @@ export class Geometry {
     const texts = this.diagram.marks.filter((mark) => mark.at.column === last);
     return Math.max(0, ...texts.map(({ text = '' }) => measure(text, this.metrics.small)));
   }
+}
+
+function lossesOf({ columns, arrows }: Diagram): readonly ReadonlySet<number>[] {
+  const losses = columns.map((): Set<number> => new Set());
+  for (const { fate, to } of arrows)
+    if (fate === 'lost' && to.side === 'middle') losses[to.column]?.add(to.row);
+  return losses;
 }
 
 /** A small diagram with a single round needs no round number. */

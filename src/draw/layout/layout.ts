@@ -1,4 +1,12 @@
-import { type Arrow, type Diagram, type Mark, type Row, rowName } from '../model/diagram.js';
+import { groupBy } from '../../collections/groups.js';
+import {
+  type Arrow,
+  type Diagram,
+  type Emphasis,
+  type Mark,
+  type Row,
+  rowName,
+} from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import { arrowLabels } from './arrow-labels.js';
 import type { Block, Item, Role } from './figure.js';
@@ -7,8 +15,8 @@ import type { Column } from './grid.js';
 import { box, group, line, text } from './items.js';
 import type { Metrics } from './metrics.js';
 import { slice, withLetters } from './panels.js';
-import { moved } from './plane.js';
-import { arrow, cross, disc, dot, equality, halo, stub } from './signs.js';
+import { along, moved } from './plane.js';
+import { arrow, bar, cross, disc, dot, equality, halo } from './signs.js';
 
 /**
  * Laid-out items, keyed by what they show. The executions of a chain repeat the same few rounds
@@ -46,14 +54,31 @@ export function panelsOf(whole: Diagram, metrics: Metrics, width: number): reado
 
 /**
  * Omits what is implicit in a run with rounds: that a process computes, and that it receives
- * nothing after crashing.
+ * nothing after crashing. If anything is marked as changed, the other messages are faded.
  */
 export function drawnPart(diagram: Diagram): Diagram {
+  const arrows = diagram.arrows.filter(({ fate, to }) => fate !== 'unseen' || to.side !== 'end');
+  const isFaded = arrows.some(isNews) || hasHalo(diagram);
+  const faded = (it: Arrow): Arrow =>
+    it.emphasis === 'plain' && !it.tampered ? { ...it, emphasis: 'muted' } : it;
   return {
     ...diagram,
-    arrows: diagram.arrows.filter(({ fate, to }) => fate !== 'unseen' || to.side !== 'end'),
-    marks: diagram.marks.filter(({ kind, at }) => kind !== 'compute' || at.side !== 'end'),
+    arrows: isFaded ? arrows.map(faded) : arrows,
+    marks: diagram.marks.filter((it) => !isImplicit(it)),
   };
+}
+
+/** Every running process computes at the end of a round, so that needs no symbol. */
+export function isImplicit({ kind, at }: Mark): boolean {
+  return kind === 'compute' && at.side === 'end';
+}
+
+/** Whether an input, a crash or a process's omissions are marked as changed. */
+export function hasHalo({ rows, marks, labels }: Diagram): boolean {
+  return (
+    marks.some((it) => it.changed) ||
+    rows.some((it) => (it.changed && it.value !== undefined) || (labels && it.omits?.changed))
+  );
 }
 
 /** A message that spans more than two columns per row is hard to follow. */
@@ -79,15 +104,19 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
   const sent = columns.map((): Arrow[] => []);
   for (const it of diagram.arrows) if (!it.hidden && !isNews(it)) sent[it.from.column]!.push(it);
   const news = diagram.arrows.filter((it) => !it.hidden && isNews(it));
+  const lost = diagram.arrows.filter((it) => !it.hidden && it.fate === 'lost' && it.cut !== 'to');
+  const stops = [...groupBy(barred(lost), ({ to }) => to.column).values()];
+  const [name, draw] = isCrowded(diagram) ? ['crowd', messageInCrowd] : ['arrows', message];
   const items = [
     group(rows.flatMap((row, y) => band(geometry, row, y))),
     layer('columns', columns, heading),
-    ...sent.map((arrows) => layer('arrows', arrows.sort(byWeight), message, arrowKey)),
+    ...sent.map((arrows) => layer(name, arrows.sort(byWeight), draw, arrowKey)),
     layer('lines', rows, lifeline, (it) => JSON.stringify({ ...it, value: 0, changed: 0 })),
     layer('news', news, message, arrowKey),
     ...recoveryLine(geometry),
     layer('marks', marks, mark),
     group(arrowLabels(geometry)),
+    ...stops.map((ends) => layer('bars', ends, stop, barKey)),
     layer('starts', rows, start, (it) => JSON.stringify({ ...it, crash: 0 })),
   ];
   return { width, height, items };
@@ -109,13 +138,14 @@ export function hasCut({ cut = [] }: Diagram): boolean {
 }
 
 function arrowKey(arrow: Arrow): string {
-  const { from, to, fate, omitted, tampered, control, emphasis, cut, reach } = arrow;
+  const { from, to, fate, tampered, control, cut, reach } = arrow;
   const ends = `${from.row}${from.side}${from.column} ${to.row}${to.side}${to.column}`;
-  return ends + fate + omitted + tampered + control + emphasis + cut + reach;
+  return ends + fate + tampered + control + shownEmphasis(arrow) + cut + reach;
 }
 
 function byWeight(a: Arrow, b: Arrow): number {
-  const weight = (it: Arrow) => Number(it.emphasis === 'lit' || it.tampered === 'forged');
+  const weight = (it: Arrow) =>
+    Number(it.emphasis === 'lit' || it.tampered === 'forged' || it.fate === 'lost');
   return weight(a) - weight(b);
 }
 
@@ -151,16 +181,44 @@ function heading(geometry: Geometry, column: Column, i: number): readonly Item[]
   ];
 }
 
-/** A dotted line leads from the bar to a process that misses a message only in this execution. */
+export function shownEmphasis(it: Arrow): Emphasis {
+  if (isNews(it) || it.tampered === 'withheld') return 'changed';
+  return it.fate === 'unseen' ? 'plain' : it.emphasis;
+}
+
 function message(geometry: Geometry, it: Arrow): readonly Item[] {
   const [from, tip] = [geometry.point(it.from), geometry.tip(it)];
-  const isMarked = isNews(it) || it.tampered === 'withheld';
-  const emphasis = isMarked ? 'changed' : it.fate === 'received' ? it.emphasis : 'plain';
-  const role = roleOf(it);
-  if (it.cut === 'to' || role === 'unseen') return [line(from, tip, role, emphasis)];
-  if (role !== 'lost') return [arrow(from, tip, emphasis, role)];
-  const dots = isMarked ? [line(tip, geometry.point(it.to), 'unseen', emphasis)] : [];
-  return [...stub(from, tip, geometry.metrics.cross, emphasis), ...dots];
+  const [role, emphasis] = [roleOf(it), shownEmphasis(it)];
+  if (it.fate === 'received' && it.cut !== 'to') return [arrow(from, tip, emphasis, role)];
+  if (role !== 'lost' || !it.reach) return [line(from, tip, role, emphasis)];
+  const bend = along(from, geometry.point(it.to), it.reach);
+  return [line(from, bend, role, emphasis), line(bend, tip, role, emphasis)];
+}
+
+/** Whether the rounds have so many messages that they would hide the lost ones. */
+export function isCrowded({ rows, columns, arrows }: Diagram): boolean {
+  return rows.length > 7 && columns[0]?.kind !== 'event' && arrows.length > 3 * rows.length;
+}
+
+function messageInCrowd(geometry: Geometry, it: Arrow): readonly Item[] {
+  if (roleOf(it) !== 'message' || it.emphasis === 'lit') return message(geometry, it);
+  return [arrow(geometry.point(it.from), geometry.tip(it), 'plain', 'crowded')];
+}
+
+/** One lost message for each bar. A changed message takes precedence. */
+function barred(lost: readonly Arrow[]): readonly Arrow[] {
+  const bars = groupBy(lost, ({ to }) => `${to.row} ${to.column}`);
+  return [...bars.values()].map(
+    (all) => all.find((it) => shownEmphasis(it) === 'changed') ?? all[0]!,
+  );
+}
+
+function barKey(it: Arrow): string {
+  return `${it.to.row}${it.to.side}${it.to.column}${shownEmphasis(it)}`;
+}
+
+function stop(geometry: Geometry, it: Arrow): readonly Item[] {
+  return [bar(geometry.tip(it), 1.15 * geometry.metrics.cross, shownEmphasis(it))];
 }
 
 function lifeline(geometry: Geometry, row: Row, index: number): readonly Item[] {
@@ -191,13 +249,13 @@ function start(geometry: Geometry, row: Row, y: number): readonly Item[] {
   const emphasis = row.lit ? 'lit' : row.emphasis === 'muted' ? 'muted' : 'plain';
   const [name, end] = [rowName(row), moved(at, -valueWidth / 2 - 0.7 * pill)];
   const items: Item[] = [];
-  if (diagram.labels) items.push(text(end, 'end', name, font, names, emphasis));
   if (diagram.labels && row.omits?.changed) {
     const width = measure(name, font);
-    items.push(halo(moved(end, -0.45 * width, 0.15 * font), width, 1.2 * font));
+    items.push(halo(moved(end, -0.45 * width, 0.15 * font), 0.9 * width, 1.05 * font));
   }
-  if (row.value !== undefined) items.push(...disc(at, row.value, metrics, emphasis, valueWidth));
   if (row.value !== undefined && row.changed) items.push(halo(at, valueWidth, 2 * pill));
+  if (diagram.labels) items.push(text(end, 'end', name, font, names, emphasis));
+  if (row.value !== undefined) items.push(...disc(at, row.value, metrics, emphasis, valueWidth));
   const step = Math.min(0.45 * pill, (rowHeight - 2 * pill) / 4);
   if (row.dots)
     items.push(...[-step, 0, step].map((it) => dot(moved(at, 0, rowHeight / 2 + it), pill / 8)));
@@ -225,7 +283,7 @@ function mark(geometry: Geometry, it: Mark): readonly Item[] {
   if (kind === 'compute') return [dot(at, metrics.dot, emphasis)];
   if (kind === 'crash') {
     const end = geometry.crash(it.at);
-    return [cross(end, radius), ...(it.changed ? [halo(end, 3 * radius, 3 * radius)] : [])];
+    return [...(it.changed ? [halo(end, 3 * radius, 3 * radius)] : []), cross(end, radius)];
   }
   if (kind === 'decide') {
     const place = geometry.decision(it);

@@ -1,11 +1,12 @@
+import { FORGERY_SIGN } from '../../lower-bound/chain/forgery-notation.js';
 import { omissionLegend } from '../model/describe.js';
-import type { Diagram } from '../model/diagram.js';
+import type { Diagram, Emphasis } from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import { flowedRows, stack } from './arrange.js';
 import type { Block, Item } from './figure.js';
 import { box, group, line, text } from './items.js';
-import { drawnPart, hasCut, isNews, roleOf } from './layout.js';
-import { arrow, cross, disc, dot, equality, halo, stub } from './signs.js';
+import { drawnPart, hasCut, hasHalo, isCrowded, isNews, roleOf, shownEmphasis } from './layout.js';
+import { arrow, bar, cross, disc, dot, equality, halo } from './signs.js';
 
 /** The size of a legend symbol. */
 export const KEY = { width: 24, height: 16 } as const;
@@ -14,25 +15,36 @@ export const MIDDLE = { x: 12, y: 8 };
 const LEFT = { x: 1, y: 8 };
 const RIGHT = { x: 22, y: 8 };
 
+const DISC = { pill: 5.5, small: 0 };
+
 const SIGNS = {
+  input: ['input', ...disc({ x: 6, y: 8 }, '', DISC), box({ x: 18.5, y: 8 }, 11, 11, 5.5, 'one')],
   message: ['message', arrow(LEFT, RIGHT)],
   control: ['control message', arrow(LEFT, RIGHT, 'plain', 'control')],
-  lost: ['lost', ...stub(LEFT, RIGHT, 5)],
+  lost: ['lost', ...lost('plain')],
   forged: ['forged', arrow(LEFT, RIGHT, 'plain', 'forged')],
-  withheld: ['withheld', ...stub(LEFT, RIGHT, 5, 'changed')],
+  withheld: ['withheld', ...lost('changed')],
   unseen: ['not received', line(LEFT, RIGHT, 'unseen')],
-  crash: ['crash', cross(MIDDLE, 4.5)],
+  crash: ['crash', line(MIDDLE, RIGHT, 'dead'), cross({ x: 6, y: 8 }, 4.5)],
   compute: ['local step', dot(MIDDLE, 3)],
   checkpoint: ['checkpoint', box(MIDDLE, 8, 13, 1, 'checkpoint')],
-  decided: ['decision (right)', ...disc(MIDDLE, '', { pill: 6.5, small: 0 })],
+  decide: ['decision', box(MIDDLE, 18, 13, 3, 'decide')],
+  decided: ['decision (right)', ...disc(MIDDLE, '', DISC)],
   changed: ['differs', line(LEFT, RIGHT, 'process', 'changed')],
+  unchanged: ['unchanged', arrow(LEFT, RIGHT, 'muted')],
   cause: ['causes this step', arrow(LEFT, RIGHT, 'changed')],
-  seen: ['seen by', line(LEFT, RIGHT, 'process', 'lit')],
+  seen: ['seen by', box(MIDDLE, 24, 14, 3, 'witness'), line(LEFT, RIGHT, 'process', 'lit')],
+  outside: ['not seen', arrow(LEFT, RIGHT, 'muted')],
   kept: ['kept', line(LEFT, RIGHT, 'process', 'lit')],
+  undone: ['not kept', arrow(LEFT, RIGHT, 'muted')],
   cut: ['recovery line', line(LEFT, RIGHT, 'cut')],
   same: ['same view', ...equality(MIDDLE, '=', 5)],
   notices: ['notices', ...equality(MIDDLE, '≠', 5)],
 } satisfies Record<string, [string, ...Item[]]>;
+
+function lost(emphasis: Emphasis): readonly Item[] {
+  return [line(LEFT, RIGHT, 'lost', emphasis), bar(RIGHT, 5.5, emphasis)];
+}
 
 /** Custom labels for legend symbols. An empty label omits the symbol. */
 export type LegendWords = Readonly<Record<string, string>>;
@@ -47,16 +59,33 @@ export function legendOf(diagrams: readonly Diagram[], own: LegendWords = {}): L
   const found = new Set(diagrams.flatMap((it) => [...signsIn(drawnPart(it))]));
   const viewers = diagrams.flatMap(({ rows }) => rows.filter((it) => it.emphasis === 'lit'));
   const names = [...new Set(viewers.map((it) => it.name ?? `p${it.process}`))].join(', ');
-  const hasLines = diagrams.some(
-    (it) => it.arrows.some(isNews) || it.rows.some((it) => it.notices),
-  );
   const entries = Object.entries(SIGNS)
     .filter(([name]) => found.has(name) && own[name] !== '')
     .map(([name, [words, ...items]]) => ({
-      items: name === 'changed' && !hasLines ? [halo(MIDDLE, 9, 9)] : items,
+      items: keyOf(name, diagrams, items),
       words: (own[name] ?? words) + (name === 'seen' ? ` ${names}` : ''),
     }));
-  return [...entries, ...omissionLegend(diagrams).map((words) => ({ items: [], words }))];
+  const faults = omissionLegend(diagrams).map((words) => ({
+    items: words.startsWith(FORGERY_SIGN) ? [box(MIDDLE, 24, 14, 3, 'tint5')] : [],
+    words,
+  }));
+  return [...entries, ...faults];
+}
+
+/** Adapts a symbol to the way these diagrams draw it. A change is a line, a ring or both. */
+function keyOf(
+  name: string,
+  diagrams: readonly Diagram[],
+  usual: readonly Item[],
+): readonly Item[] {
+  if (name === 'message' && diagrams.every(isCrowded))
+    return [arrow(LEFT, RIGHT, 'plain', 'crowded')];
+  if (name !== 'changed' || !diagrams.some(hasHalo)) return usual;
+  return [...(diagrams.some(hasChangedLine) ? usual : []), halo(MIDDLE, 8, 8)];
+}
+
+function hasChangedLine({ arrows, rows }: Diagram): boolean {
+  return arrows.some(isNews) || rows.some((it) => it.notices);
 }
 
 function signsIn(diagram: Diagram): ReadonlySet<string> {
@@ -65,13 +94,18 @@ function signsIn(diagram: Diagram): ReadonlySet<string> {
   const isLit = rows.some((it) => it.lit);
   const isRollback =
     !hasViewer &&
-    arrows.some((it) => it.changed && it.emphasis !== 'plain' && it.from.side === 'middle');
+    (isLit || diagram.cut !== undefined) &&
+    rows.some((it) => it.emphasis === 'muted');
+  const isCause = isRollback && arrows.some((it) => it.changed && it.from.side === 'middle');
+  const faded = isRollback ? 'undone' : 'unchanged';
   const others = {
-    [isRollback ? 'cause' : 'changed']:
-      arrows.some(isNews) ||
-      marks.some((it) => it.changed) ||
-      rows.some((it) => it.notices || (it.changed && it.value) || it.omits?.changed),
+    input: rows.some((it) => it.value),
+    [isCause ? 'cause' : 'changed']: hasChangedLine(diagram) || hasHalo(diagram),
+    [hasViewer ? 'outside' : faded]:
+      (isRollback && hasCut(diagram)) ||
+      arrows.some((it) => it.fate === 'received' && shownEmphasis(it) === 'muted'),
     [hasViewer ? 'seen' : 'kept']: isLit,
+    decide: marks.some((it) => it.kind === 'decide' && it.at.side === 'middle'),
     decided: marks.some((it) => it.kind === 'decide' && it.at.side !== 'middle'),
     cut: hasCut(diagram),
     same: rows.some((it) => it.sign === '='),
@@ -79,7 +113,7 @@ function signsIn(diagram: Diagram): ReadonlySet<string> {
   };
   return new Set([
     ...arrows.map((it) => it.tampered ?? roleOf(it)),
-    ...marks.map((it) => it.kind),
+    ...marks.map((it) => it.kind).filter((kind) => kind !== 'decide'),
     ...Object.keys(others).filter((name) => others[name]),
   ]);
 }

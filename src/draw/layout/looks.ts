@@ -1,4 +1,4 @@
-import type { Role, SimpleItem, TextItem } from './figure.js';
+import type { LineItem, Role, SimpleItem, TextItem } from './figure.js';
 
 /**
  * Every colour, for the light and dark themes. Black shows what happens, blue (`lit`, `band`) shows
@@ -41,12 +41,13 @@ const THICK = 2.5;
 const LOOKS: Readonly<Record<Role, ItemLook>> = {
   process: { pen: 'ink', width: 1.4 },
   dead: DOTTED,
-  boundary: DOTTED,
+  boundary: { pen: 'faint', width: 0.5 },
   unseen: DOTTED,
   message: { pen: 'line' },
+  crowded: { pen: 'faint', width: 0.6 },
   control: { pen: 'line', dash: [2, 2.5] },
   forged: { pen: 'lost', width: THICK },
-  cut: { pen: 'ink', width: 1.5, dash: [7, 4] },
+  cut: { pen: 'ink', width: 1.8, dash: [11, 4] },
   reason: { pen: 'lost', width: THICK },
   witness: { fill: 'band' },
   compute: { fill: 'line' },
@@ -58,9 +59,10 @@ const LOOKS: Readonly<Record<Role, ItemLook>> = {
   checkpoint: HOLLOW,
   blank: { pen: 'ink' },
   lemma: { pen: 'line', fill: 'band' },
-  link: SOLID,
+  link: { pen: 'line', fill: 'paper' },
   more: { pen: 'faint', fill: 'paper', dash: [4, 3] },
-  lost: { pen: 'line', dash: [4, 3] },
+  lost: { pen: 'ink', width: 1.2, dash: [4, 3] },
+  stop: { pen: 'ink', width: THICK },
   change: { pen: 'lost', fill: 'change', width: THICK },
   paper: { fill: 'paper' },
   tint0: { fill: 'tint0' },
@@ -86,15 +88,28 @@ export function lookOf(item: SimpleItem): ItemLook {
 function shapeLook(item: Exclude<SimpleItem, TextItem>): ItemLook {
   const [look, emphasis] = [LOOKS[item.role], EMPHASES[item.emphasis]];
   const pen = look.pen && (emphasis?.colour ?? look.pen);
-  if (item.kind === 'line') {
-    const width = (item.role === 'sign' ? look : (emphasis ?? look)).width ?? 1;
-    return { ...look, pen, width, fill: item.head ? pen : undefined };
-  }
+  if (item.kind === 'line') return lineLook(item, { ...look, pen });
   if (item.kind === 'cross') return { ...look, pen, dash: undefined };
   if (item.kind === 'dot') return { fill: emphasis?.colour ?? look.fill };
   if (look.fill !== 'ink') return { ...look, pen };
   // The digit on a muted disc must remain readable.
   return { ...look, pen, fill: pen === 'muted' ? 'line' : pen };
+}
+
+/** Exceptions to `EMPHASES`. They keep a change and a lost message distinct in greyscale. */
+const LINES: Readonly<Record<string, ItemLook>> = {
+  'message muted': { pen: 'faint' },
+  'message changed': { width: 3 },
+  'lost muted': { pen: 'line', width: 1 },
+  'stop muted': { pen: 'line', width: 2 },
+  'lost changed': { width: 2.8, dash: [7, 3] },
+  'stop changed': { width: 3.8 },
+};
+
+function lineLook({ role, emphasis, head }: LineItem, look: ItemLook): ItemLook {
+  const { width = 1 } = role === 'sign' ? look : (EMPHASES[emphasis] ?? look);
+  const own = { ...look, width, ...LINES[`${role} ${emphasis}`] };
+  return { ...own, fill: head ? own.pen : undefined };
 }
 
 function textColour({ role, emphasis }: TextItem): ColourName {

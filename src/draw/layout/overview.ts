@@ -11,6 +11,7 @@ import {
 import { padded, stack } from './arrange.js';
 import type { Block, Figure, Item, Point } from './figure.js';
 import { box, line, text } from './items.js';
+import { legendBlock, MIDDLE } from './legend.js';
 
 export interface OverviewOptions {
   /** The width in pixels (default 900). */
@@ -24,6 +25,8 @@ const HEIGHT = 60;
 const GAP = 14;
 const FONT = 12;
 const LINE = 1.5 * FONT;
+
+const MEANINGS = { lemma: 'lemma', link: 'single link', more: 'parts not shown' } as const;
 
 /**
  * Draws a long chain as rows of bars. The first row is the whole chain, and each further row
@@ -42,7 +45,14 @@ export function overview(
   ];
   const whole: BarRow = { entries: [outline], opened: 0 };
   const chart = chartOf([whole, ...rows], width - 2 * MARGIN);
-  const block = stack([chart, ...notes.map(noteBlock)], 6, 'left');
+  const roles = new Set([whole, ...rows].flatMap(({ entries }) => entries.map(roleOf)));
+  const keys = [...roles].map((it) => ({
+    items: [box(MIDDLE, 22, 13, 2, it)],
+    words: MEANINGS[it],
+  }));
+  const zoom = { items: [zoomLine({ x: 2, y: 3 }, { x: 22, y: 13 })], words: 'expanded below' };
+  const legend = legendBlock(rows.length > 0 ? [...keys, zoom] : keys, chart.width, FONT - 1);
+  const block = stack([chart, legend, ...notes.map(noteBlock)], 6, 'left');
   return {
     title: `${outline.title}: ${linkCount(outline.length)}`,
     description:
@@ -104,20 +114,23 @@ function weight(length: bigint): number {
   return Math.min(12, 5 + String(length).length);
 }
 
+function roleOf({ isRest, length }: OutlineEntry): keyof typeof MEANINGS {
+  if (isRest) return 'more';
+  return length === 1n ? 'link' : 'lemma';
+}
+
 function bar(entry: OutlineEntry, left: number, right: number, top: number): readonly Item[] {
-  const { title, length, isRest } = entry;
-  const isLink = !isRest && length === 1n;
+  const { title, length } = entry;
   const [at, width] = [{ x: (left + right) / 2, y: top + HEIGHT / 2 }, right - left - 4];
-  const role = isLink ? 'link' : isRest ? 'more' : 'lemma';
   const names = lines(title, width - 8, FONT).slice(0, 2);
-  const words = [...names, ...(isLink ? [] : [linkCount(length)])];
+  const words = [...names, linkCount(length)];
   const labels = words.map((it, i) => {
     const y = at.y + (i - (words.length - 1) / 2) * LINE;
-    const wordRole = isLink ? 'inverse' : i < names.length ? 'name' : 'round';
+    const wordRole = i < names.length ? 'name' : 'round';
     const fitting = measure(it, FONT) < width ? it : abbreviated(length);
     return text({ x: at.x, y }, 'middle', fitting, FONT, wordRole);
   });
-  return [box(at, width, HEIGHT, 3, role), ...labels];
+  return [box(at, width, HEIGHT, 3, roleOf(entry)), ...labels];
 }
 
 function noteBlock(note: string): Block {

@@ -14,7 +14,7 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** The two points on either side of a line's end, perpendicular to the line. */
-export function across(from: Point, end: Point, half: number): readonly [Point, Point] {
+function across(from: Point, end: Point, half: number): readonly [Point, Point] {
   const scale = half / (distance(from, end) || 1);
   const [x, y] = [(from.y - end.y) * scale, (end.x - from.x) * scale];
   return [moved(end, x, y), moved(end, -x, -y)];

@@ -39,7 +39,9 @@ export function edgesOf({ nodes }: Ring): { from: number; to: number; isMutual: 
     .filter(({ from, to, isMutual }) => !isMutual || from < to);
 }
 
-const RING_LEGEND = 'Blue: the correct processes, with their inputs. Dashed: Byzantine messages.';
+const RING_LEGEND =
+  'Blue: the correct processes, with their inputs. Thick orange: Byzantine messages. ' +
+  'Grey: the rest of the ring.';
 
 const [MARGIN, NODE, GAP] = [16, 24, 20];
 
@@ -99,7 +101,7 @@ export function ringDrawing({ nodes }: Ring, members: readonly number[]): Block 
     hears.map((from) => {
       const ends = arrowEnds(points[from]!, points[to]!, size / 2 + 5);
       if (!members.includes(to)) return arrow(...ends, 'muted');
-      return members.includes(from) ? arrow(...ends, 'lit') : arrow(...ends, 'plain', 'cut');
+      return members.includes(from) ? arrow(...ends, 'lit') : arrow(...ends, 'plain', 'forged');
     }),
   );
   const boxes = nodes.flatMap((it, i) =>

@@ -2,7 +2,7 @@ import type { Emphasis } from '../model/diagram.js';
 import type { Item, Point, Role } from './figure.js';
 import { box, line, text } from './items.js';
 import type { Metrics } from './metrics.js';
-import { across, moved } from './plane.js';
+import { moved } from './plane.js';
 
 /* The symbols that make up every diagram and its legend. */
 
@@ -11,9 +11,9 @@ export function arrow(from: Point, to: Point, emphasis?: Emphasis, role: Role = 
   return { ...line(from, to, role, emphasis), head: true };
 }
 
-/** A lost message ends at a bar. */
-export function stub(from: Point, end: Point, half: number, emphasis?: Emphasis): Item[] {
-  return [line(from, end, 'lost', emphasis), line(...across(from, end, half), 'message', emphasis)];
+/** The bar across a process's line at which a lost message stops. */
+export function bar(at: Point, half: number, emphasis?: Emphasis): Item {
+  return line(moved(at, 0, -half), moved(at, 0, half), 'stop', emphasis);
 }
 
 export function cross(at: Point, radius: number): Item {
@@ -40,9 +40,9 @@ export function disc(
     : [frame, text(at, 'middle', value, size, isOne ? 'inverse' : 'value')];
 }
 
-/** The ring that marks an item of this size as changed. */
+/** The ring that marks an item of this size as changed. It is filled, so draw it first. */
 export function halo(at: Point, width: number, height: number): Item {
-  return box(at, width + 0.3 * height, 1.3 * height, 0.65 * height, 'sign', 'changed');
+  return box(at, width + 0.44 * height, 1.44 * height, 0.72 * height, 'change', 'changed');
 }
 
 /**

@@ -64,7 +64,7 @@ const DOUBLES =
 
 const WINDOW =
   'This is a real execution whose correct processes are the blue doubles. The Byzantine ' +
-  'processes simulate all the other doubles and send what those would send (dashed).';
+  'processes simulate all the other doubles and send what those would send (orange).';
 
 export function ringView({ ring }: RingSubject): StepView {
   const picture = h('figure');
