@@ -25,7 +25,7 @@ test('a report says who told what to whom, including the ordinary messages', asy
 });
 
 test.each([
-  ['text', [/p0\* 1/, /p1 .*◆0/, /p2 .*×/, /p3 .*▼1/, /\* Byzantine +◆ forged +× withheld/]],
+  ['text', [/p0\* 1/, /p1 .*◊0/, /p2 .*ø/, /p3 .*▼1/, /ø withheld +\* Byzantine +◊ forged/]],
   ['mermaid', [/p0: Byzantine/, /p0-->>p1: 0, forged/, /p0--xp2: withheld/, /p0->>p3: 1/]],
   ['svg', [/class="sv forged head"/, /withholds its round-2 message to p2/, />forged</]],
   ['tikz', [/\\draw\[sv forged head line\]/, /withheld/, /Byzantine/]],

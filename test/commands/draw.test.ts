@@ -97,7 +97,7 @@ describe('formats and options', () => {
 
   test('options for handouts', async () => {
     expect(await drawn('000 p0@1', '--format', 'ascii')).toMatch(/^[\n -~]*$/);
-    expect(await drawn('000 p0@1', '--lost', 'hide')).not.toMatch(/×|◦/);
+    expect(await drawn('000 p0@1', '--lost', 'hide')).not.toMatch(/ø|◦/);
     expect(await drawn('000 p0@1', '--no-labels')).not.toMatch(/p1|round/);
     expect(await drawn('000 p0@1', '--no-values')).toMatch(/^p1 +──/m);
     expect(await drawn('000 p0@1', '--highlight', 'p2')).toContain('━━ seen by p2');
@@ -147,7 +147,7 @@ describe('a chain in a file that cannot be drawn is rejected', () => {
 test('a terminal shows the picture in colour, unless NO_COLOR is set', async () => {
   const line = ['draw', '0000', '0000 p0@1-p3'];
   const { stdout } = await sameview(line, { stdoutIsTerminal: true });
-  expect(stdout).toContain('\u001b[31m×\u001b[39m');
+  expect(stdout).toContain('\u001b[31mø\u001b[39m');
   const plain = await sameview(line, { stdoutIsTerminal: true, env: { NO_COLOR: '1' } });
   expect(stripVTControlCharacters(stdout)).toBe(plain.stdout);
 });

@@ -94,7 +94,9 @@ test('a diagram shows only the messages that were sent, even when it wraps', asy
   const { trace } = JSON.parse(
     (await sameview('run rotating-coordinator 01111 -f 4 -r 14 --trace --json')).stdout,
   );
-  expect(stdout.match(/●/g)).toHaveLength(JSON.stringify(trace).match(/"sends":\[\{/g)!.length);
+  expect(stdout.match(/●(?! sent)/g)).toHaveLength(
+    JSON.stringify(trace).match(/"sends":\[\{/g)!.length,
+  );
 });
 
 test('an unreachable check fails even with --accept-unproven', async () => {

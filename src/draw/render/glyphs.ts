@@ -24,17 +24,18 @@ export interface Glyphs {
   readonly line: (line: string) => string;
 }
 
+/** Apart from the heavy line, these are in WGL4, the character set of the Windows core fonts. */
 export const UNICODE: Glyphs = {
   send: '●',
   down: '▼',
   up: '▲',
-  lost: '×',
-  forged: '◆',
-  crash: '╳',
+  lost: 'ø',
+  forged: '◊',
+  crash: 'X',
   compute: '•',
-  checkpoint: '▮',
+  checkpoint: '□',
   unseen: '◦',
-  dashed: '┆',
+  dashed: '¦',
   changed: '*',
   hides: '†',
   tells: '+',
@@ -47,7 +48,7 @@ export const ASCII: Glyphs = {
   send: 'o',
   down: 'v',
   up: '^',
-  lost: 'x',
+  lost: '/',
   forged: '@',
   crash: 'X',
   compute: '.',

@@ -1,6 +1,7 @@
 import stringWidth from 'fast-string-width';
 import { isFault, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
 import type { Column } from '../layout/grid.js';
+import { isImplicit } from '../layout/layout.js';
 import { type Arrow, type Diagram, type Mark, type Row, rowName } from '../model/diagram.js';
 import { Canvas } from './canvas.js';
 import type { Glyphs } from './glyphs.js';
@@ -76,7 +77,7 @@ export class TextDiagram {
     for (const arrow of arrows) if (arrow.fate === 'received') this.#arrowLine(arrow);
     for (const arrow of arrows) if (arrow.fate !== 'received') this.#dashedLine(arrow);
     for (const arrow of arrows) this.#arrowEnds(arrow);
-    for (const mark of marks) this.#mark(mark);
+    for (const mark of marks) if (!isImplicit(mark)) this.#mark(mark);
   }
 
   #label(canvas: Canvas, row: Row, y: number, isFirst: boolean): void {
@@ -138,20 +139,17 @@ export class TextDiagram {
 
   #arrowEnds(arrow: Arrow): void {
     const { glyphs } = this;
-    const { fate, label } = arrow;
+    const { label } = arrow;
     const [x, target] = [this.#lanes.x(arrow.from), this.#targetX(arrow)];
     const [from, to] = [this.#y(arrow.from.row), this.#y(arrow.to.row)];
     const isDown = to > from;
-    // In a run without rounds, another event can occupy the end of an unreceived message.
-    const isBeside = fate !== 'received' && arrow.to.side === 'middle';
-    const end = isBeside ? to + (isDown ? -1 : 1) : to;
     this.#canvas.put(x, from, glyphs.send);
-    this.#canvas.put(target, end, endOf(arrow, isDown, glyphs));
-    this.#canvas.put(target + 1, end, markOf(arrow, glyphs));
+    this.#canvas.put(target, to, endOf(arrow, isDown, glyphs));
+    this.#canvas.put(target + 1, to, markOf(arrow, glyphs));
     if (label === undefined) return;
     // A Byzantine process's messages differ by receiver, so each is labelled where it arrives.
     if (this.diagram.rows[arrow.from.row]?.isByzantine)
-      this.#canvas.put(target + 1, end, glyphs.text(label));
+      this.#canvas.put(target + 1, to, glyphs.text(label));
     else this.#canvas.put((isDown ? target : x) + 1, Math.max(from, to) - 1, glyphs.text(label));
   }
 
@@ -176,7 +174,10 @@ export class TextDiagram {
 
 /** A process name with its omission symbols, and a marker if the omissions changed. */
 function nameOf(row: Row, glyphs: Glyphs): string {
-  return `${glyphs.text(rowName(row))}${row.omits === undefined ? '' : markOf(row.omits, glyphs)}`;
+  const name = glyphs.text(rowName(row));
+  if (row.omits === undefined) return name;
+  // A star directly after a name would mean that the process is Byzantine.
+  return name + (row.omits.kinds.length === 0 ? ' ' : '') + markOf(row.omits, glyphs);
 }
 
 /** The marker for a change, or for whatever spreads or hides it. */

@@ -4,8 +4,8 @@ import type { Meaning, Style } from '../style.js';
 const SIGNS: readonly (readonly [RegExp, Exclude<Meaning, 'strong'>])[] = [
   [/[*†+](?= |[─━◦]|$)/gmu, 'warning'],
   [/[━┃┏┓┗┛┣┫┳┻╋╂┿╀╁╃╄╅╆╇╈╉╊]+/gu, 'hint'],
-  [/[×╳]/gu, 'bad'],
-  [/[┆◦]/gu, 'faint'],
+  [/(?<![\p{L}\p{N}])ø(?![\p{L}\p{N}])|(?<=[─━●])X|\bX(?= crash\b)/gu, 'bad'],
+  [/[¦◦]/gu, 'faint'],
 ];
 
 /** Colours a text diagram. The legend uses the same symbols, so it gets the same colours. */

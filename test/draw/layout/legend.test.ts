@@ -1,14 +1,21 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import type { SimpleItem } from '../../../src/draw/layout/figure.js';
 import { layOut } from '../../../src/draw/layout/layout.js';
 import { legendOf } from '../../../src/draw/layout/legend.js';
 import { METRICS } from '../../../src/draw/layout/metrics.js';
+import { overview } from '../../../src/draw/layout/overview.js';
+import { ASCII, UNICODE } from '../../../src/draw/render/glyphs.js';
 import { elements } from '../../../src/draw/render/svg.js';
+import { TextDiagram } from '../../../src/draw/render/text-diagram.js';
+import { textLegend } from '../../../src/draw/render/text-legend.js';
 import { linkPicture } from '../../../src/report/pictures/chain-picture.js';
 import { renderPicture } from '../../../src/report/pictures/render.js';
 import { type Pair, pairs, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
 import { firstDifferences } from '../../oracle/similar.js';
-import { PICTURES } from '../examples.js';
+import { anyDiagram, flattened } from '../any-diagram.js';
+import { OUTLINES, PICTURES } from '../examples.js';
 
 function diagramsOf({ model, a, b }: Pair) {
   const relation = { kind: 'different', witness: undefined } as const;
@@ -17,10 +24,12 @@ function diagramsOf({ model, a, b }: Pair) {
 }
 
 const DRAWN_AS = {
+  input: /<rect class="sv (value|one)/,
   message: / head"/,
   lost: /"sv lost/,
   crash: /"sv crash/,
   differs: / changed/,
+  unchanged: /message muted head/,
   'same view': /"sv sign lit"/,
   notices: /<path class="sv sign changed"/,
 };
@@ -33,6 +42,54 @@ law([pairs(smallVariant)])('a legend has the signs that are drawn, and no others
   expect(explained.map((it) => it.words)).toEqual(
     Object.entries(DRAWN_AS).flatMap(([words, sign]) => (sign.test(drawn) ? [words] : [])),
   );
+});
+
+/** Process lines and round boundaries are labelled in place. `paper` is behind labels. */
+const SELF_EXPLANATORY = ['process', 'boundary', 'paper'];
+
+law([anyDiagram])('every symbol in a diagram is in its legend', (diagram) => {
+  const symbols = (items: readonly SimpleItem[]) =>
+    items
+      .filter((it) => it.kind !== 'text' && !SELF_EXPLANATORY.includes(it.role))
+      .map((it) => `${it.kind} ${it.role}`);
+  const drawn = flattened(layOut(diagram, METRICS.full, Number.POSITIVE_INFINITY)[0]!.items);
+  const keys = flattened(legendOf([diagram]).flatMap((it) => it.items));
+  expect(symbols(keys)).toEqual(expect.arrayContaining([...new Set(symbols(drawn))]));
+});
+
+law([anyDiagram, fc.constantFrom(UNICODE, ASCII)])(
+  'every symbol in a text diagram is in its legend',
+  (diagram, glyphs) => {
+    const wordless = {
+      ...diagram,
+      labels: false,
+      arrows: diagram.arrows.map((it) => ({ ...it, label: undefined })),
+      marks: diagram.marks.map((it) => ({ ...it, text: undefined })),
+      rows: diagram.rows.map((it) => ({ ...it, value: it.value && '0' })),
+    };
+    const lines = new TextDiagram(wordless, glyphs, 200)
+      .panels()
+      .flatMap((it) => it.canvas.lines());
+    const drawn = new Set(lines.join('').replace(/[\u2500-\u257f 0…]/g, ''));
+    drawn.delete(glyphs.dashed);
+    const keys = textLegend([wordless], glyphs).map((it) => it.replace(/(?<=\S) [a-zB].*/, ''));
+    expect([...keys.join('')]).toEqual(expect.arrayContaining([...drawn]));
+  },
+);
+
+test.each([UNICODE, ASCII])('no two text symbols differ only in case or size', (glyphs) => {
+  const signs = Object.values(glyphs).filter((it) => typeof it === 'string');
+  const shapes = signs.map((it) => it.toLowerCase().replace(/[×╳]/, 'x'));
+  expect(new Set(shapes).size).toBe(signs.length);
+});
+
+test('every kind of bar in an overview is in its legend', () => {
+  const boxes = flattened(overview(OUTLINES['outline-of-hundreds']!).items).filter(
+    (it) => it.kind === 'box',
+  );
+  const roles = (isKey: boolean) =>
+    new Set(boxes.filter((it) => it.height < 20 === isKey).map((it) => it.role));
+  expect(roles(true)).toEqual(roles(false));
 });
 
 law([pairs(smallVariant)])(

@@ -224,7 +224,7 @@ test('a run of a thousand steps is drawn in panels, with all of its messages', (
   expect(svg(figure).match(/class="sv message head"|<use/g)?.length).toBeGreaterThanOrEqual(40);
   const lines = text(picture).split('\n');
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
-  expect(text(picture).match(/[▼▲]/g)?.length).toBe(500);
+  expect(text(picture, { legend: false }).match(/[▼▲]/g)?.length).toBe(500);
 });
 
 slowTest.each([{ count: 200, bytes: 270_000 }, ...largest({ count: 1806, bytes: 1_500_000 })])(

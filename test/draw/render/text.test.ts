@@ -12,7 +12,7 @@ test.each(tried(SIZES))(
     const execution = run(`${'0'.repeat(n)} p0@1-p${n - 1}`, rounds);
     const drawn = text(single({ run: execution, name: 'α_1^0' }), { legend: false });
     expect(drawn).not.toMatch(/^.{81}/m);
-    expect(drawn.match(/[▼▲×◦]/g)).toHaveLength(execution.messages.length);
+    expect(drawn.match(/[▼▲ø◦]/g)).toHaveLength(execution.messages.length);
   },
 );
 

@@ -1,0 +1,41 @@
+import { isFault } from '../../lower-bound/failures/omissions.js';
+import { isImplicit } from '../layout/layout.js';
+import { omissionLegend } from '../model/describe.js';
+import type { Diagram } from '../model/diagram.js';
+import type { Glyphs } from './glyphs.js';
+
+/** The meaning of each symbol in these text diagrams. */
+export function textLegend(diagrams: readonly Diagram[], glyphs: Glyphs): readonly string[] {
+  const rows = diagrams.flatMap((it) => it.rows);
+  const arrows = diagrams.flatMap((it) => it.arrows);
+  const marks = diagrams.flatMap((it) => it.marks).filter((it) => !isImplicit(it));
+  const faults = [...marks, ...rows.flatMap((row) => row.omits ?? [])];
+  const lost = arrows.filter((it) => it.fate === 'lost' && !isFault(it.omitted));
+  const losses = new Set(lost.map((it) => it.tampered ?? 'lost'));
+  const kinds = new Set(marks.map((it) => it.kind));
+  const viewers = new Set(
+    rows.filter((it) => it.emphasis === 'lit').map((it) => it.name ?? `p${it.process}`),
+  );
+  const heavy = viewers.size > 0 ? `seen by ${[...viewers].join(' and ')}` : 'kept';
+  const entries: readonly (readonly [isUsed: boolean, ...parts: string[]])[] = [
+    [arrows.length > 0, glyphs.send, 'sent'],
+    [
+      arrows.some((it) => it.fate === 'received' && !it.tampered),
+      glyphs.up + glyphs.down,
+      'received',
+    ],
+    [losses.size > 0, glyphs.lost, [...losses].join(' or ')],
+    ...omissionLegend(diagrams).map((entry) => [true, entry] as const),
+    [arrows.some((it) => it.tampered === 'forged'), glyphs.forged, 'forged'],
+    [arrows.some((it) => it.fate === 'unseen'), glyphs.unseen, 'never received'],
+    [kinds.has('crash'), glyphs.crash, 'crash'],
+    [kinds.has('compute'), glyphs.compute, 'local step'],
+    [kinds.has('checkpoint'), glyphs.checkpoint, 'checkpoint'],
+    [kinds.has('decide'), '[ ]', 'decision'],
+    [[...rows, ...arrows, ...faults].some((it) => it.changed), glyphs.changed, 'changed'],
+    [faults.some((it) => it.hides && !it.changed), glyphs.hides, 'hides the change'],
+    [arrows.some((it) => it.tells && !it.changed), glyphs.tells, 'reveals the change'],
+    [viewers.size > 0 || rows.some((it) => it.lit), glyphs.heavy.repeat(2), heavy],
+  ];
+  return entries.flatMap(([isUsed, ...parts]) => (isUsed ? parts.join(' ') : []));
+}

@@ -1,0 +1,111 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { type Board, boardMessages } from '../../../src/draw/board/board.js';
+import { boardDiagram } from '../../../src/draw/board/board-diagram.js';
+import { BoardLayout } from '../../../src/draw/board/board-layout.js';
+import type { Point, SimpleItem } from '../../../src/draw/layout/figure.js';
+import { Geometry, stretched } from '../../../src/draw/layout/geometry.js';
+import { layOut, layOutPanel, panelsOf } from '../../../src/draw/layout/layout.js';
+import { METRICS } from '../../../src/draw/layout/metrics.js';
+import { arrowHead, distance } from '../../../src/draw/layout/plane.js';
+import { diagram } from '../../../src/draw/model/diagram.js';
+import { strip } from '../../../src/draw/model/picture.js';
+import { UNICODE } from '../../../src/draw/render/glyphs.js';
+import { TextDiagram } from '../../../src/draw/render/text-diagram.js';
+import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { pairs, smallVariant } from '../../arbitraries.js';
+import { law } from '../../law.js';
+import { anyDiagram, flattened } from '../any-diagram.js';
+import { run, stretch } from '../examples.js';
+
+const room = fc.record({
+  width: fc.integer({ min: 300, max: 1300 }),
+  height: fc.integer({ min: 150, max: 700 }),
+});
+
+const isAt = (a: Point, b: Point) => distance(a, b) < 0.01;
+
+/** Whether a shape or an arrowhead is on or next to a point of a process's line. */
+function covers(item: SimpleItem, point: Point): boolean {
+  if (item.kind === 'text' || item.role === 'witness') return false;
+  if (item.kind === 'line')
+    return item.head && arrowHead(item, 1).some((corner) => distance(corner, point) < 2);
+  const [width, height] =
+    item.kind === 'box' ? [item.width, item.height] : [2 * item.radius, 2 * item.radius];
+  return Math.abs(item.at.x - point.x) < width / 2 && Math.abs(item.at.y - point.y) < height / 2;
+}
+
+function expectLossesAtReceivers(geometry: Geometry): void {
+  const items = flattened(layOutPanel(geometry).items);
+  const lines = items.filter((it) => it.kind === 'line');
+  const dashed = lines.filter((it) => it.role === 'lost');
+  const bars = lines.filter((it) => it.role === 'stop');
+  const lost = geometry.diagram.arrows.filter((it) => it.fate === 'lost' && it.cut !== 'to');
+  for (const arrow of lost) {
+    const [start, end] = [geometry.point(arrow.from), geometry.tip(arrow)];
+    expect(end.y).toBe(geometry.y(arrow.to.row));
+    expect(end.x).toBeGreaterThan(start.x);
+    const first = dashed.filter((it) => isAt(it.from, start));
+    const rest = dashed.filter((it) => first.some(({ to }) => isAt(to, it.from)));
+    expect([...first, ...rest].some((it) => isAt(it.to, end))).toBe(true);
+    const own = bars.filter(({ from, to }) => isAt({ x: from.x, y: (from.y + to.y) / 2 }, end));
+    expect(own).toHaveLength(1);
+    expect(items.filter((it) => covers(it, end))).toEqual([]);
+  }
+  expect(bars).toHaveLength(new Set(lost.map(({ to }) => `${to.row} ${to.column}`)).size);
+}
+
+law([anyDiagram, fc.constantFrom(METRICS.full, METRICS.compact), room, fc.boolean()])(
+  'a lost message ends in an uncovered bar on its receiver’s line',
+  (any, base, space, isStretched) => {
+    const column = [any.columns[0]?.kind === 'event' ? 12 : 60, 220] as const;
+    const metrics = isStretched ? stretched(any, base, space, { row: [16, 72], column }) : base;
+    for (const panel of panelsOf(any, metrics, space.width)) expectLossesAtReceivers(panel);
+  },
+);
+
+law([pairs(smallVariant), room])(
+  'on a board, a lost message passes through its bead and ends on its receiver’s line',
+  ({ model, a, b }, { width, height }) => {
+    const shown: Board = { comparison: compare(model, a, b), marks: 'step', decisions: [] };
+    const handles = boardMessages(shown);
+    const layout = new BoardLayout(model, width + 20 * model.rounds, height);
+    const drawn = boardDiagram({ ...shown, handles }, layout);
+    const geometry = new Geometry(drawn, layout.geometry.metrics);
+    expectLossesAtReceivers(geometry);
+    const lines = flattened(layOutPanel(geometry).items).filter((it) => it.kind === 'line');
+    for (const handle of handles.filter((it) => !it.arrives))
+      expect(lines.some((it) => isAt(it.to, layout.spot(handle)))).toBe(true);
+  },
+);
+
+law([anyDiagram])('in text, a lost message ends on its receiver’s line', (any) => {
+  const lines = new TextDiagram({ ...any, labels: true }, UNICODE, Number.POSITIVE_INFINITY)
+    .panels()[0]!
+    .canvas.lines()
+    .filter((line) => /^[p…]/.test(line));
+  expect(lines.map((line) => line.replace(/^\S+/, '').match(/[ø!?]/g)?.length ?? 0)).toEqual(
+    any.rows.map(
+      (_, row) => any.arrows.filter((it) => it.fate === 'lost' && it.to.row === row).length,
+    ),
+  );
+});
+
+test('in each execution of a chain, only the change is emphasised, also across panels', () => {
+  for (const { diagram: cell } of strip(stretch(4, 2, 40)).cells.slice(1)) {
+    const items = flattened(layOut(cell, METRICS.compact, 100).flatMap((it) => it.items));
+    const messages = items.filter((it) => it.role === 'message' || it.role === 'lost');
+    expect(messages.filter((it) => it.emphasis === 'plain')).toEqual([]);
+    expect(items.some((it) => it.emphasis === 'changed')).toBe(true);
+  }
+});
+
+test('a lost message is labelled if either end could have omitted it', () => {
+  const labels = (execution: string) =>
+    flattened(layOut(diagram(run(execution, 1)), METRICS.full, 900)[0]!.items).flatMap((it) =>
+      it.kind === 'text' && it.role === 'label' ? it.text : [],
+    );
+  expect(labels('000 p0!1-p2 p2?1-p1')).toEqual(['!']);
+  expect(labels('000 p0!1-p1 p2?1-p0')).toEqual(['?']);
+  expect(labels('000 p0!1-p2')).toEqual([]);
+});
