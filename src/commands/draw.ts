@@ -1,4 +1,5 @@
 import { Option } from '@commander-js/extra-typings';
+import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
@@ -11,6 +12,7 @@ import {
 } from '../report/pictures/chain-picture.js';
 import { type Drawable, PICTURE_FORMATS } from '../report/pictures/render.js';
 import { range } from '../text/count.js';
+import { animationOf, assertAnimatable, assertShort, drawAnimation } from './draw/animation.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
 import { type DrawOptions, selectionOf } from './draw/options.js';
 import { usageError } from './framework/command-error.js';
@@ -37,6 +39,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Draw one execution with two rounds', 'draw "0110 p0@1-p3" -r 2'],
   ['Compare two executions', 'draw "0000 p0@1-p3" "0000 p0@1:p1"'],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
+  ['Animate a short chain', 'draw -n 3 -f 1 --animate -o proof.svg'],
   ['Draw one link of a long chain', 'draw -n 6 -f 4 --link 20000'],
 ];
 
@@ -72,6 +75,14 @@ export const declare: Declare = (command, context, answering) => {
         'at',
         'link',
       ]),
+    )
+    .addOption(
+      new Option('--animate', 'write an animated SVG that shows a chain link by link').conflicts([
+        'at',
+        'link',
+        'ends',
+        'blank',
+      ]),
     );
   withPicture(ofChain, PICTURE_FORMATS)
     .option(
@@ -84,6 +95,15 @@ export const declare: Declare = (command, context, answering) => {
         .choices(['show', 'hide'] as const)
         .default('show' as const),
     )
+    .addOption(
+      new Option(
+        '--messages <which>',
+        'draw all messages, or only those of the process being silenced',
+      )
+        .choices(['all', 'silenced'] as const)
+        .default('all' as const),
+    )
+    .option('--no-decisions', 'omit the forced decisions below a chain')
     .option('--no-labels', 'omit process and round labels')
     .option('--no-values', 'omit the inputs')
     .option('--no-marks', 'do not mark what changes from one execution to the next')
@@ -91,18 +111,22 @@ export const declare: Declare = (command, context, answering) => {
 
     .action(
       answering(async (what, options) => {
-        const { picture, first } = await draw(context, what, options);
-        const form = { ...options, firstProcess: options.firstProcess ?? (first || undefined) };
-        return { outcome: 'holds', picture: () => picture, form };
+        if (options.animate) assertAnimatable(options);
+        const drawn = await draw(context, what, options);
+        const firstProcess = options.firstProcess ?? (drawn.first || undefined);
+        const form = { ...options, firstProcess };
+        if ('animation' in drawn)
+          return { outcome: 'holds', document: drawAnimation(drawn.animation, form), form };
+        if (options.animate) throw usageError('--animate requires a chain');
+        return { outcome: 'holds', picture: () => drawn.picture, form };
       }),
     );
 };
 
 /** A diagram numbers processes from `first`, as its input does. */
-interface Drawn {
-  readonly picture: Drawable;
+type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimation }) & {
   readonly first?: number | undefined;
-}
+};
 
 async function draw(
   context: Context,
@@ -155,6 +179,7 @@ async function drawGenerated(
   const selection = selectionOf(options);
   const chain = chainFor(strategy, modelOf({ processes, faulty, rounds, failures }));
   const last = length(chain.derivation);
+  if (options.animate) assertShort((selection?.to ?? last) - (selection?.from ?? 0n));
   if (selection === undefined && !options.ends && last > LONGEST_STRIP)
     return { picture: lemmasOf(chain.derivation) };
   const { arrangement, from, to } = selection ?? { arrangement: 'strip', from: 0n, to: last };
@@ -188,8 +213,9 @@ async function drawGiven(
   if (file.input.format?.name === 'windows') return drawWindows(context, options, file);
   const { reading } = file.input;
   reading.first = options.first ?? 0;
-  const excerpt = await fileExcerpt(file, selection?.from ?? 0n, selection?.to);
-  return drawExcerpt(context, excerpt, selection?.arrangement ?? 'strip', {
+  const { arrangement = 'strip', from = 0n, to } = selection ?? {};
+  const excerpt = await fileExcerpt(file, from, to, arrangement === 'strip');
+  return drawExcerpt(context, excerpt, arrangement, {
     ...options,
     first: reading.first,
   });
@@ -211,6 +237,7 @@ async function drawExcerpt(
   const highlight = named === undefined ? undefined : named - first;
   if (highlight !== undefined && (highlight < 0 || highlight >= n))
     throw usageError(`--highlight p${named}: ${range('process', first, first + n - 1)}`);
+  if (options.animate) return { animation: animationOf(excerpt, { ...options, highlight }), first };
   if (options.ends) {
     const broken = brokenLink(excerpt);
     if (broken !== undefined)

@@ -37,8 +37,9 @@ export async function fileExcerpt(
   { name, input }: InputFile,
   from: bigint,
   to: bigint | undefined,
+  findsDecision: boolean,
 ): Promise<Excerpt> {
-  const read = await readExcerpt(input, from, to, MOST_EXECUTIONS);
+  const read = await readExcerpt(input, from, to, MOST_EXECUTIONS, findsDecision);
   switch (read.kind) {
     case 'invalid':
       throw new CommandError(read.diagnostic, name);

@@ -10,6 +10,7 @@ export interface DrawOptions
     SelectionOptions,
     ChainPictureOptions,
     PictureSize {
+  readonly animate?: true | undefined;
   readonly ends?: true | undefined;
   readonly first?: number | undefined;
   readonly strategy?: Strategy | undefined;

@@ -26,6 +26,11 @@ export function row(blocks: readonly Block[], gap: number): Block {
   return { width: Math.max(0, x - gap), height, items };
 }
 
+/** An empty block. */
+export function space(width: number): Block {
+  return { width, height: 0, items: [] };
+}
+
 /** A block with a margin on all sides. */
 export function padded({ width, height, items }: Block, margin: number): Block {
   const inner = group(items, { x: margin, y: margin });
@@ -54,6 +59,18 @@ export function flow<B extends { readonly width: number }>(
     rows.at(-1)?.push(block);
   }
   return rows;
+}
+
+/** Like `flow`, but spreads the blocks evenly over the rows if they then still fit. */
+export function evenFlow<B extends { readonly width: number }>(
+  blocks: readonly B[],
+  width: number,
+  gap: number,
+): readonly (readonly B[])[] {
+  const rows = flow(blocks, width, gap);
+  const size = Math.ceil(blocks.length / rows.length);
+  const even = rows.map((_, i) => blocks.slice(i * size, (i + 1) * size));
+  return even.every((it) => flow(it, width, gap).length === 1) ? even : rows;
 }
 
 /** Centred text, wrapped to `width`. */

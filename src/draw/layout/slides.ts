@@ -2,11 +2,12 @@ import { grouped } from '../../text/count.js';
 import type { Diagram } from '../model/diagram.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
 import { type Picture, type PictureCell, signOf } from '../model/picture.js';
-import { row, stack, textBlock } from './arrange.js';
+import { row, space, stack, textBlock } from './arrange.js';
+import { carryBlock, decisionBlock, relationBlock, slotWidth } from './cells.js';
 import type { Block, Figure } from './figure.js';
 import { type Geometry, type Room, stretched } from './geometry.js';
 import { group, text } from './items.js';
-import { relationBlock, remarks, type SheetOptions } from './lay-out-picture.js';
+import { remarks, type SheetOptions } from './lay-out-picture.js';
 import { layOutPanel, panelsOf } from './layout.js';
 import { METRICS, type Metrics } from './metrics.js';
 import { SlidesTooLarge } from './slides-too-large.js';
@@ -24,7 +25,7 @@ const SLIDE: Metrics = {
   cross: 4.2,
   gap: 20,
 };
-const [FONT, GAP, SIGN, LEAST_ROW] = [12, 2, 44, 16];
+const [FONT, GAP, LEAST_ROW] = [12, 2, 16];
 
 /** Each step of a growing diagram lays out the whole diagram again, so the time is quadratic. */
 const MAX_STEPS = 400;
@@ -39,28 +40,48 @@ export function pictureSlides(
   room: Room,
   legend?: SheetOptions['legend'],
 ): readonly Figure[] {
-  const steps = frames(picture);
-  const isGrowing = picture.cells.length === 1 && steps.length > 1;
+  return stepSlides(frames(picture), room, legend, picture.cells.length === 1).flat();
+}
+
+/** The figures for each step. `isSingle` says that the steps show parts of the same diagram. */
+export function stepSlides(
+  steps: readonly Picture[],
+  room: Room,
+  legend: SheetOptions['legend'],
+  isSingle = false,
+): readonly (readonly Figure[])[] {
+  const isGrowing = isSingle && steps.length > 1;
   const cells = steps.flatMap((it) => it.cells);
-  const half = (room.width - SIGN) / 2;
+  const slot = slotWidth(cells, 'full');
+  const half = (room.width - slot) / 2;
   const isBeside =
     cells.length > steps.length &&
     cells.every(({ diagram }) => panels(diagram, { ...room, width: half }).length === 1);
   const width = isBeside ? half : room.width;
   const headingOf = (cell: PictureCell): Block => heading(cell, width, isBeside);
+  const footOf = (cell: PictureCell): Block => decisionBlock(cell.diagram.decision, width, FONT);
   const words = steps.map((it) => wordsBlock(it, room.width, legend));
   // Each part has the same height in every step, so that the diagrams do not move.
   const [top, bottom] = [highest(cells.map(headingOf)), highest(words) + GAP];
+  const foot = highest(cells.map(footOf));
   const rows = Math.max(...cells.map(({ diagram }) => diagram.rows.length));
-  const areWordsApart = top + SLIDE.header + SLIDE.edge + rows * LEAST_ROW + bottom > room.height;
-  const height = room.height - top - (areWordsApart ? 0 : bottom);
-  const draw = (cell: PictureCell): readonly Block[] =>
-    panels(cell.diagram, { width, height })
+  const free = room.height - top - foot;
+  const areWordsApart = SLIDE.header + SLIDE.edge + rows * LEAST_ROW + bottom > free;
+  const height = free - (areWordsApart ? 0 : bottom);
+  const draw = (cell: PictureCell): readonly Block[] => {
+    const above = { ...headingOf(cell), height: top };
+    const below = foot > 0 ? [{ ...footOf(cell), height: foot }] : [];
+    return panels(cell.diagram, { width, height })
       .slice(isGrowing ? -1 : 0)
-      .map((it) => stack([{ ...headingOf(cell), height: top }, layOutPanel(it)], 0, 'centre'));
-  return steps.flatMap((step, i) => {
+      .map((it) => stack([above, layOutPanel(it), ...below], 0, 'centre'));
+  };
+  const between = (cell: PictureCell, high: number): Block => {
+    const sign = cell.relation ? relationBlock(cell.relation, 'full', slot, high) : space(slot);
+    return stack([sign, { ...carryBlock(cell, slot, FONT), height: foot }], 0, 'left');
+  };
+  return steps.map((step, i) => {
     const all = step.cells.flatMap(draw);
-    const sign = isBeside && relationBlock(step.cells[1]!.relation!, 'full', all[1]!.height - top);
+    const sign = isBeside && between(step.cells[1]!, all[1]!.height - top - foot);
     const pages = sign ? [row([all[0]!, sign, all[1]!], 0)] : all;
     const blocks = areWordsApart
       ? [
@@ -152,7 +173,8 @@ export function frames(picture: Picture): readonly Picture[] {
   const isRelated = cells.some((cell) => cell.relation !== undefined);
   if (!isRelated) return cells.map((cell) => ({ ...picture, cells: [cell] }));
   if (cells.length === 2) return [picture];
-  return cells.slice(1).map((cell, i) => {
+  return cells.slice(1).flatMap((cell, i) => {
+    if (cell.relation === undefined) return [];
     const before = cells[i]!;
     const unmarked = { ...before, diagram: withoutChanges(before.diagram), relation: undefined };
     return { ...picture, cells: [unmarked, cell] };

@@ -2,6 +2,7 @@ import { causalPast, type Prefix } from '../../events/causal.js';
 import { crashRounds, type Fate, fates } from '../../events/fates.js';
 import type { Event, Message, Run } from '../../events/run.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
+import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
 import { FORGERY_SIGN } from '../../lower-bound/chain/forgery-notation.js';
 import { OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
 import { type Column, type Grid, grid, type Spot } from '../layout/grid.js';
@@ -91,6 +92,8 @@ export interface Diagram {
   readonly roundWord?: string | undefined;
   /** The recovery line. In each row it crosses after a given spot, or before or after all spots. */
   readonly cut: readonly (Spot | 'before' | 'after')[] | undefined;
+  /** The decision that a chain forces in this execution, which is drawn below the diagram. */
+  readonly decision?: ForcedDecision<string> | undefined;
   /** What the diagram leaves out. */
   readonly notes: readonly string[];
 }

@@ -1,4 +1,5 @@
 import stringWidth from 'fast-string-width';
+import { FAILURE_SIGN } from '../../lower-bound/failures/omissions.js';
 import { visible } from '../../text/escape.js';
 
 /** A part of a label: plain text, or a mathematical symbol with its subscript and superscript. */
@@ -19,12 +20,16 @@ function scripts(bare: string): string {
   return `(?:_${script}(?:\\^${script})?|\\^${script}(?:_${script})?)`;
 }
 
+/** A failure in the notation of chain files, such as `p0@1-p2,p3`, which is not mathematics. */
+const FAILURE = `p[0-9]+${FAILURE_SIGN}[0-9]+(?:[-:]p[0-9]+(?:,p[0-9]+)*)?`;
+
 /**
  * Matches a Greek letter with optional scripts, a Latin letter with short scripts (so that `a_name`
- * stays a word), or a process. A relation symbol may precede it, as in ~p2.
+ * stays a word), or a process. A relation symbol may precede it, as in ~p2. A failure is matched
+ * without groups, so that the processes in it are skipped.
  */
 const SYMBOL = new RegExp(
-  '(?<![\\p{L}\\p{N}])([~≁]?)' +
+  `${FAILURE}|(?<![\\p{L}\\p{N}])([~≁]?)` +
     `([α-ωΑ-Ω]${scripts('[0-9A-Za-z]+')}?|` +
     `(?<!_)[A-Za-z]${scripts('[0-9]+|[A-Za-z]')}(?!_)|p[0-9]+)` +
     '(?![\\p{L}\\p{N}])',
@@ -37,6 +42,7 @@ export function labelParts(label: string): readonly LabelPart[] {
   const parts: LabelPart[] = [];
   let end = 0;
   for (const match of text.matchAll(SYMBOL)) {
+    if (match[2] === undefined) continue;
     if (match.index > end) parts.push({ kind: 'plain', text: text.slice(end, match.index) });
     parts.push(...symbolsOf(match));
     end = match.index + match[0].length;

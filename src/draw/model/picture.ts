@@ -1,8 +1,10 @@
 import type { Run } from '../../events/run.js';
+import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
 import { count, plural } from '../../text/count.js';
 import { changes } from './changes.js';
 import { describe, processWords } from './describe.js';
 import { type Diagram, type DiagramOptions, diagram, type Row } from './diagram.js';
+import { SILENCED_NOTE, sentBy, silencedIn } from './silenced.js';
 
 /** A run to draw, with its name. */
 export interface DrawnRun {
@@ -28,6 +30,8 @@ export interface Picture {
   readonly caption: string | undefined;
   /** Notes that list everything the picture omits. */
   readonly notes: readonly string[];
+  /** Whether to set the cells as a proof: in even rows, which name the processes only once. */
+  readonly isChain?: boolean | undefined;
   /** For part of a chain: one briefly captioned picture per link, for slides. */
   readonly links?: (() => readonly Picture[]) | undefined;
 }
@@ -37,13 +41,16 @@ export interface PictureOptions
   extends Pick<DiagramOptions, 'labels' | 'values' | 'highlight' | 'lost'> {
   /** Whether to mark differences from the previous execution (default true). */
   readonly marks?: boolean | undefined;
+  /** `silenced` draws only the messages of the processes being silenced (default `all`). */
+  readonly messages?: 'all' | 'silenced' | undefined;
   /** Extra lines of text below the picture. */
   readonly remarks?: readonly string[] | undefined;
 }
 
 /** A picture of a single run. */
 export function single({ run, name, blank }: DrawnRun, options: PictureOptions = {}): Picture {
-  const cell = { diagram: diagram(run, { ...options, blank }), name, relation: undefined };
+  const drawn = styled(diagram(run, { ...options, blank }), [run], options);
+  const cell = { diagram: drawn, name, relation: undefined };
   return picture(name ?? 'A run', describe(run), [cell], undefined, options);
 }
 
@@ -70,12 +77,13 @@ export function link(
   };
   const draw = ({ run, blank }: DrawnRun, other: DrawnRun): Diagram => {
     const changed = options.marks === false ? undefined : changes(run, other.run);
-    const drawn = diagram(run, {
+    const whole = diagram(run, {
       highlight: relation.witness,
       ...options,
       blank,
       changes: changed,
     });
+    const drawn = styled(whole, [run, other.run], options);
     if (blank || changed === undefined) return drawn;
     return { ...drawn, rows: drawn.rows.map((row) => ({ ...row, sign: signAt(row.process) })) };
   };
@@ -88,6 +96,15 @@ export function link(
   const caption = `${names}: ${judgement(relation, differ)}`;
   const description = `First: ${describe(first.run)} Second: ${describe(second.run)}`;
   return picture(caption, description, cells, caption, options);
+}
+
+/** Keeps only the messages of the processes silenced in `runs`, if the options ask for that. */
+function styled(drawn: Diagram, runs: readonly Run[], { messages }: PictureOptions): Diagram {
+  if (messages !== 'silenced') return drawn;
+  return sentBy(
+    drawn,
+    runs.flatMap((run) => silencedIn(diagram(run))),
+  );
 }
 
 function judgement({ kind, witness }: DrawnLink['relation'], differ: readonly number[]): string {
@@ -104,7 +121,10 @@ function judgement({ kind, witness }: DrawnLink['relation'], differ: readonly nu
 
 /** An execution in a chain, with its relation to the previous one. */
 export interface DrawnStep extends DrawnRun {
+  /** In a chain, an execution without a relation starts a new row. */
   readonly relation: DrawnRelation | undefined;
+  /** The forced decision to show below the execution. It is drawn as given, without a check. */
+  readonly decision?: ForcedDecision<string> | undefined;
 }
 
 /**
@@ -112,19 +132,22 @@ export interface DrawnStep extends DrawnRun {
  * one.
  */
 export function strip(steps: readonly DrawnStep[], options: PictureOptions = {}): Picture {
-  const cells = steps.map((step, i) => stripCell(step, steps[i - 1], options));
+  const cells = steps.map((step, i) => stripCell(step, steps[i - 1], steps[i + 1], options));
   return stripOf(steps, cells, options);
 }
 
-/** The diagram of one execution in a strip; `before` is the previous execution. */
+/** The diagram of one execution in a strip, between the executions `before` and `after`. */
 export function stripCell(
-  { run, name, relation, blank }: DrawnStep,
+  { run, name, relation, blank, decision }: DrawnStep,
   before: DrawnStep | undefined,
+  after: DrawnStep | undefined,
   options: PictureOptions,
 ): PictureCell {
   const isMarked = options.marks !== false && !blank && !before?.blank;
   const changed = isMarked && before ? changes(run, before.run) : undefined;
-  return { diagram: diagram(run, { ...options, blank, changes: changed }), name, relation };
+  const whole = diagram(run, { ...options, blank, changes: changed });
+  const drawn = styled(whole, [run, (before ?? after)?.run ?? run], options);
+  return { diagram: decision ? { ...drawn, decision } : drawn, name, relation };
 }
 
 /** Builds a strip from diagrams that have already been made. */
@@ -140,20 +163,30 @@ export function stripOf(
   return picture(title, description, cells, undefined, options);
 }
 
+/** Splits a chain before each cell that has no relation. Other pictures have a single stage. */
+export function stagesOf(cells: readonly PictureCell[]): readonly (readonly PictureCell[])[] {
+  const isRelated = cells.some(({ relation }) => relation);
+  const starts = cells.flatMap(({ relation }, i) =>
+    i === 0 || (isRelated && !relation) ? [i] : [],
+  );
+  return starts.map((start, i) => cells.slice(start, starts[i + 1]));
+}
+
 /** Builds a picture from cells, with a note for everything that their diagrams omit. */
 export function picture(
   title: string,
   description: string,
   cells: readonly PictureCell[],
   caption?: string,
-  { remarks = [] }: PictureOptions = {},
+  { remarks = [], messages }: PictureOptions = {},
 ): Picture {
   const isCommon = (note: string): boolean =>
     cells.every(({ diagram }) => diagram.notes.includes(note));
   const notes = cells.flatMap(({ diagram: { notes: own }, name }) =>
     own.map((note) => (isCommon(note) || !name ? note : `${name}: ${note}`)),
   );
-  const all = [...new Set([...remarks, ...notes])];
+  const style = messages === 'silenced' ? [SILENCED_NOTE] : [];
+  const all = [...new Set([...remarks, ...style, ...notes])];
   return { kind: 'diagrams', title, description, cells, caption, notes: all };
 }
 
@@ -175,7 +208,7 @@ export type DrawnRelation =
 
 const SIGNS = { similar: '~', different: '≁', connected: '≈' } as const;
 
-/** The symbol between two executions, and the process below it. */
+/** The symbol between two executions, and the process in its subscript. */
 export function signOf(relation: DrawnRelation): {
   readonly sign: '~' | '≁' | '≈';
   readonly witness: string;

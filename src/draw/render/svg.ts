@@ -26,23 +26,38 @@ export interface SvgOptions {
  * groups are defined once and reused, because a chain repeats the same few rounds. Ids are content
  * hashes, so several documents can share a page.
  */
-export function svg(figure: Figure, { scale = 1, theme = 'light' }: SvgOptions = {}): string {
+export function svg(figure: Figure, options: SvgOptions = {}): string {
+  return layeredSvg(figure, options, [], []);
+}
+
+/** Like `svg`, with extra style rules, and layers that each get a `<g>` with these attributes. */
+export function layeredSvg(
+  figure: Figure,
+  { scale = 1, theme = 'light' }: SvgOptions,
+  layers: readonly { readonly items: readonly Item[]; readonly attributes: string }[],
+  rules: readonly string[],
+): string {
   const id = fingerprint(figure.title + figure.description);
   const [width, height] = [Math.ceil(figure.width), Math.ceil(figure.height)];
   const paper = box({ x: width / 2, y: height / 2 }, width, height, 0, 'paper');
   const writer = new Writer(figure.stroke);
-  const body = writer.body([paper, ...figure.items]);
+  const [body, ...others] = writer.bodies([
+    [paper, ...figure.items],
+    ...layers.map((it) => it.items),
+  ]);
+  const sheet = [style([...writer.samples.values()], figure.stroke, theme), ...rules];
   const size = `width="${decimal(width * scale)}" height="${decimal(height * scale)}"`;
   return [
     '<svg xmlns="http://www.w3.org/2000/svg" xml:space="preserve" role="img" ' +
       `aria-labelledby="t${id} d${id}" ${size} viewBox="0 0 ${width} ${height}">`,
     `<title id="t${id}">${escapeXml(figure.title)}</title>`,
     `<desc id="d${id}">${escapeXml(figure.description)}</desc>`,
-    `<style>${style([...writer.samples.values()], figure.stroke, theme)}</style>`,
+    `<style>${sheet.join('\n')}</style>`,
     '<defs>',
     ...writer.definitions(),
     '</defs>',
-    ...body,
+    ...body!,
+    ...others.map((lines, i) => `<g ${layers[i]!.attributes}>${lines.join('')}</g>`),
     '</svg>',
     '',
   ].join('\n');
@@ -91,12 +106,12 @@ class Writer implements Pen {
     return `class="${name}"`;
   }
 
-  /** The SVG lines of a figure. Afterwards, `definitions` returns the groups that they refer to. */
-  body(items: readonly Item[]): readonly string[] {
-    const parts = this.#parts(items);
-    for (const group of [{ parts }, ...this.#groups.values()])
+  /** The SVG lines of each layer. Afterwards, `definitions` returns the groups that they use. */
+  bodies(layers: readonly (readonly Item[])[]): readonly (readonly string[])[] {
+    const all = layers.map((items) => ({ parts: this.#parts(items) }));
+    for (const group of [...all, ...this.#groups.values()])
       for (const part of group.parts) if ('group' in part) part.group.uses++;
-    return this.#lines(parts, ORIGIN);
+    return all.map(({ parts }) => this.#lines(parts, ORIGIN));
   }
 
   definitions(): readonly string[] {
@@ -251,7 +266,7 @@ function point({ x, y }: Point): string {
  * A short hash of a text. Two different texts collide with probability 2^−52 (FNV-1a twice, after
  * Fowler, Noll and Vo).
  */
-function fingerprint(text: string): string {
+export function fingerprint(text: string): string {
   let [low, high] = [0x811c9dc5, 0x01000193];
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);

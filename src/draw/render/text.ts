@@ -1,8 +1,9 @@
 import stringWidth from 'fast-string-width';
 import { isFault } from '../../lower-bound/failures/omissions.js';
 import { abbreviated } from '../../text/count.js';
-import { flow } from '../layout/arrange.js';
+import { evenFlow, flow } from '../layout/arrange.js';
 import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
+import { decisionPhrases } from '../model/decision.js';
 import { omissionLegend } from '../model/describe.js';
 import type { Diagram } from '../model/diagram.js';
 import {
@@ -12,7 +13,7 @@ import {
   type OutlineLine,
   outlineLines,
 } from '../model/outline.js';
-import { type Picture, type PictureCell, signOf } from '../model/picture.js';
+import { type Picture, type PictureCell, signOf, stagesOf } from '../model/picture.js';
 import { Canvas } from './canvas.js';
 import { ASCII, type Glyphs, UNICODE } from './glyphs.js';
 import { type TextBlock, TextDiagram } from './text-diagram.js';
@@ -36,8 +37,10 @@ const NARROWEST_NAME = 16;
 export function text(picture: Picture, options: TextOptions = {}): string {
   const { width = 80, ascii = false } = options;
   const glyphs = ascii ? ASCII : UNICODE;
-  const cells = picture.cells.map((cell) => cellBlock(cell, glyphs, width));
-  const rows = flow(cells, width, GAP).map((row) => beside(row).lines());
+  const wrap = picture.isChain ? evenFlow : flow;
+  const rows = stagesOf(picture.cells)
+    .map((stage) => stage.map((cell) => cellBlock(cell, glyphs, width)))
+    .flatMap((blocks) => wrap(blocks, width, GAP).map((row) => beside(row).lines()));
   const notes = [
     ...(picture.caption === undefined ? [] : [picture.caption]),
     ...picture.notes.map((note) => `(${note})`),
@@ -52,7 +55,10 @@ export function text(picture: Picture, options: TextOptions = {}): string {
   return lines.map((line) => `${glyphs.line(line).trimEnd()}\n`).join('');
 }
 
-/** A diagram below its name, with its relation to the previous diagram on the left. */
+/**
+ * A diagram between its name and its decision, with its relation to the previous diagram on the
+ * left. The height does not include the decision.
+ */
 function cellBlock(
   { diagram, name, relation }: PictureCell,
   glyphs: Glyphs,
@@ -64,15 +70,22 @@ function cellBlock(
   const panelWidth = Math.max(...panels.map((panel) => panel.width));
   const nameWidth = Math.min(room, Math.max(panelWidth, NARROWEST_NAME));
   const heading = name === undefined ? [] : wrapped(wordsOf(glyphs.text(name)), ' ', nameWidth);
-  const inner = Math.max(panelWidth, ...heading.map((line) => stringWidth(line)));
+  const { decision } = diagram;
+  const foot = decision ? wrapped(decisionPhrases(decision).map(glyphs.text), ' ', nameWidth) : [];
+  const inner = Math.max(panelWidth, ...[...heading, ...foot].map((line) => stringWidth(line)));
   const canvas = new Canvas();
-  for (const [y, line] of heading.entries())
-    canvas.put(sign.length + Math.floor((inner - stringWidth(line)) / 2), y, line);
+  const centre = (lines: readonly string[], top: number): void => {
+    for (const [y, line] of lines.entries())
+      canvas.put(sign.length + Math.floor((inner - stringWidth(line)) / 2), top + y, line);
+  };
+  centre(heading, 0);
   let y = heading.length;
   for (const panel of panels) {
     canvas.place(sign.length, y, panel.canvas);
     y += panel.height + 1;
   }
+  centre(foot, y - 1);
+  if (relation && decision?.reason === 'link') canvas.put(0, y - 1, glyphs.text('→'));
   const middle = heading.length + panels[0]!.middle;
   canvas.put(0, middle, sign);
   return { canvas, width: sign.length + inner, height: y - 1, middle };

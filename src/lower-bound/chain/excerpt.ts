@@ -1,10 +1,13 @@
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, type Step, Walk } from './chain.js';
+import { type ForcedDecision, validDecision } from './forced-decision.js';
 
 /** Consecutive executions of a chain. */
 export interface Excerpt {
   readonly model: Model;
   readonly steps: readonly NumberedStep[];
+  /** The decision that the chain up to the first execution forces in it, if that is known. */
+  readonly forced?: ForcedDecision | undefined;
 }
 
 /**
@@ -25,5 +28,8 @@ export function excerpt(chain: Chain, from: bigint, to: bigint): Excerpt {
     if (step === undefined) throw new RangeError(`the chain has no execution ${index}`);
     steps.push({ index, ...step, name: walk.name });
   }
-  return { model: chain.model, steps };
+  // The links of a generated chain are valid by construction, and there can be too many to check.
+  const value = validDecision(chain.start);
+  const reason = from > 0n ? 'link' : 'validity';
+  return { model: chain.model, steps, forced: value === undefined ? undefined : { value, reason } };
 }

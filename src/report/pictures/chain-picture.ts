@@ -16,6 +16,7 @@ import {
   stripCell,
   stripOf,
 } from '../../draw/model/picture.js';
+import { sentBy, silencedIn } from '../../draw/model/silenced.js';
 import { defaultZoom, viewportOf } from '../../draw/model/viewport.js';
 import { unfold } from '../../events/unfold.js';
 import { similarity } from '../../kernel/chain/similarity.js';
@@ -28,14 +29,14 @@ import { executionSummary } from '../../lower-bound/link/execution-summary.js';
 import { linkReason } from '../../lower-bound/link/link-reason.js';
 import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
 import type { Work } from '../../work.js';
+import { impossibility } from '../chain/conclusion.js';
+import { type ChainDecisions, chainDecisions, type DecisionOptions } from './chain-decisions.js';
 
 /** How a chain's executions are arranged: a single one, a pair to compare, or a row. */
 export type Arrangement = 'single' | 'link' | 'strip';
 
 /** `blank` draws only the lines, so that the executions can be filled in by hand. */
-export interface ChainPictureOptions extends PictureOptions {
-  readonly blank?: boolean | undefined;
-}
+export interface ChainPictureOptions extends PictureOptions, DecisionOptions {}
 
 /**
  * Longer names, such as lemma paths, move below the diagram and are replaced by the execution's
@@ -47,27 +48,53 @@ const LONGEST_NAME = 20;
 export function* chainPicture(
   excerpt: Excerpt,
   arrangement: Arrangement,
-  { blank, ...options }: ChainPictureOptions = {},
+  given: ChainPictureOptions = {},
 ): Work<Picture> {
-  const remarks = arrangement === 'strip' ? [] : excerpt.steps.flatMap(longName);
-  const links = () => linksOf(excerpt, options);
-  if (arrangement === 'link' && !blank)
-    return { ...linkOf(excerpt, { ...options, remarks }), links };
+  if (arrangement === 'strip') return yield* stripPicture(excerpt, given);
+  const { blank } = given;
+  const options = { ...given, remarks: excerpt.steps.flatMap(longName) };
+  const links = () => linksOf(excerpt, [], given);
+  if (arrangement === 'link' && !blank) return { ...linkOf(excerpt, options), links };
   const stepAt = (i: number): DrawnStep => ({ ...shownStep(excerpt, i, arrangement), blank });
-  if (arrangement === 'single') return single(stepAt(0), { ...options, remarks });
-  if (arrangement === 'link')
-    return link(
-      { first: stepAt(0), second: stepAt(1), ...linkTo(excerpt, 1) },
-      { ...options, remarks },
-    );
+  if (arrangement === 'single') return single(stepAt(0), options);
+  return link({ first: stepAt(0), second: stepAt(1), ...linkTo(excerpt, 1) }, options);
+}
+
+/** Each stage of the proof is a row, which starts by repeating the previous row's last execution. */
+function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Picture> {
+  const { blank } = options;
+  const decided = chainDecisions(excerpt, options);
+  const { decisions, caption } = decided;
+  const breaks = stageBreaks(excerpt);
+  const stepAt = (i: number): DrawnStep | undefined =>
+    excerpt.steps[i] && { ...shownStep(excerpt, i, 'strip'), blank, decision: decisions[i] };
   const shown: DrawnStep[] = [];
   const cells: PictureCell[] = [];
-  for (const i of excerpt.steps.keys()) {
-    shown.push(stepAt(i));
-    cells.push(stripCell(shown[i]!, shown[i - 1], options));
-    yield shown.length;
+  for (let step = stepAt(0); step; ) {
+    const next = stepAt(shown.length + 1);
+    cells.push(stripCell(step, shown.at(-1), next, options));
+    if (breaks.has(shown.length))
+      cells.push(stripCell({ ...step, relation: undefined }, undefined, next, options));
+    yield shown.push(step);
+    step = next;
   }
-  return { ...stripOf(shown, cells, options), links: blank ? undefined : links };
+  const links = (): readonly Picture[] => {
+    const conclusion = conclusionPicture(excerpt, decided, options);
+    return [...linksOf(excerpt, decisions, options), ...(conclusion ? [conclusion] : [])];
+  };
+  const whole = stripOf(shown, cells, options);
+  return blank ? whole : { ...whole, caption, isChain: true, links };
+}
+
+/**
+ * The positions at which the proof repeats: the failure-free executions that follow one with
+ * failures. They are α^1 to α^(n−1) in the textbook chain.
+ */
+function stageBreaks({ steps }: Excerpt): ReadonlySet<number> {
+  const fails = steps.map(({ execution: it }) => it.crashes.length > 0 || !!it.omissions?.length);
+  return new Set(
+    fails.flatMap((_, i) => (fails[i - 1] && !fails[i] && i + 1 < fails.length ? [i] : [])),
+  );
 }
 
 /** The first invalid link in an excerpt, identified by the index of its second execution. */
@@ -77,29 +104,57 @@ export function brokenLink(excerpt: Excerpt): bigint | undefined {
 }
 
 /** The first and last executions with ≈ between them. The excerpt must have no `brokenLink`. */
-export function endsPicture(
+export function endsPicture(excerpt: Excerpt, options: ChainPictureOptions): Picture {
+  const { decisions } = chainDecisions(excerpt, options);
+  return connected(excerpt, decisions, [0, excerpt.steps.length - 1], options);
+}
+
+/** The two executions that make up an excerpt's contradiction, if it has both. */
+export function conclusionPicture(
+  excerpt: Excerpt,
+  { decisions, contradiction }: ChainDecisions,
+  options: PictureOptions,
+): Picture | undefined {
+  if (contradiction === undefined || contradiction[0] === contradiction[1]) return undefined;
+  return connected(excerpt, decisions, contradiction, { ...options, marks: false });
+}
+
+function connected(
   { model, steps }: Excerpt,
-  { blank, ...options }: ChainPictureOptions,
+  decisions: ChainDecisions['decisions'],
+  positions: readonly [number, number],
+  options: ChainPictureOptions,
 ): Picture {
-  const ends = [steps[0]!, steps.at(-1)!];
-  const shown = ends.map(
-    (step, i): DrawnStep => ({
-      run: unfold(step.execution, model.rounds),
-      name: nameOf(step, 'link'),
+  const shown = positions.map(
+    (at, i): DrawnStep => ({
+      run: unfold(steps[at]!.execution, model.rounds),
+      name: nameOf(steps[at]!, 'link'),
       relation: i === 0 ? undefined : { kind: 'connected', witness: undefined },
-      blank,
+      blank: options.blank,
+      // A decision that validity fixes only between the two would appear out of nowhere.
+      decision: decisions[positions[0]] && decisions[at],
     }),
   );
   const title = shown.map(({ name }) => name).join(' ≈ ');
-  const caption = 'A chain of similar executions connects the two.';
-  return { ...strip(shown, { ...options, remarks: ends.flatMap(longName) }), title, caption };
+  const proven = shown[1]!.decision?.required === undefined ? '' : `, so ${impossibility(model)}`;
+  const caption = `A chain of similar executions connects the two${proven || '.'}`;
+  const remarks = positions.flatMap((at) => longName(steps[at]!));
+  return { ...strip(shown, { ...options, remarks }), title, caption };
 }
 
-/** The captions omit the names, which already appear above the diagrams. */
-function linksOf({ model, steps }: Excerpt, options: PictureOptions): readonly Picture[] {
+/** One picture per link. The captions omit the names, which already appear above the diagrams. */
+export function linksOf(
+  { model, steps }: Excerpt,
+  decisions: ChainDecisions['decisions'],
+  options: PictureOptions,
+): readonly Picture[] {
   return steps.slice(1).map((step, i) => {
     const it = linkOf({ model, steps: [steps[i]!, step] }, options);
-    return { ...it, caption: it.caption?.slice(`${it.title}: `.length) };
+    const cells = it.cells.map((cell, side) => ({
+      ...cell,
+      diagram: { ...cell.diagram, decision: decisions[i + side] },
+    }));
+    return { ...it, cells, caption: it.caption?.slice(`${it.title}: `.length) };
   });
 }
 
@@ -183,13 +238,17 @@ export function linkPicture(
   const reason = linkReason(comparison);
   const viewer = options.highlight ?? relation.witness;
   const pinned = viewer === undefined ? [] : [viewer];
-  const [first, second] = linkDiagrams({
+  const diagrams = linkDiagrams({
     comparison,
     reason: options.marks === false ? undefined : reason,
     viewer,
     viewport: viewportOf(comparison, { ...defaultZoom(model), pinned }),
     messages: defaultMessages(model.n),
-  }).map((diagram) => adapted(diagram, options));
+  });
+  const silenced = options.messages === 'silenced' && diagrams.flatMap(silencedIn);
+  const [first, second] = diagrams.map((it) =>
+    adapted(silenced ? sentBy(it, silenced) : it, options),
+  );
   const { sign, witness } = signOf(relation);
   const title = `${names[0]} ${sign}${witness} ${names[1]}`;
   const sentences = [...changeSentences(reason), ...newsSentences(reason)];
@@ -202,7 +261,8 @@ export function linkPicture(
   return picture(title, `First: ${one} Second: ${two}`, cells, caption, options);
 }
 
-function judgement({ kind, witness }: PicturedLink['relation']): string {
+/** What the witness of a link sees, as a sentence. */
+export function judgement({ kind, witness }: PicturedLink['relation']): string {
   if (witness === undefined) return 'No process is correct in both and has the same view.';
   return kind === 'similar'
     ? `p${witness} has the same view in both.`

@@ -6,6 +6,7 @@ import { PackedExecution } from '../../../kernel/model/packed-execution.js';
 import type { Excerpt, NumberedStep } from '../excerpt.js';
 import { explainExecutionFault } from '../explain-execution.js';
 import { explainUnreadable } from '../explain-unreadable.js';
+import { DecisionTracker, type ForcedDecision } from '../forced-decision.js';
 import { readChain } from './read.js';
 import type { ChainSink } from './result.js';
 
@@ -19,19 +20,27 @@ export type ReadExcerpt =
   | { readonly kind: 'beyond-end'; readonly last: bigint }
   | { readonly kind: 'invalid'; readonly diagnostic: Diagnostic };
 
-/** Reads part of a chain. Validates the executions, but does not check the links. */
+/**
+ * Reads part of a chain, and validates the executions. With `findsDecision`, it also checks the
+ * links before that part to find the decision that they force.
+ */
 export async function readExcerpt(
   chunks: Chunks,
   from: bigint,
   to: bigint | undefined,
   most: number,
+  findsDecision = false,
 ): Promise<ReadExcerpt> {
   const tooFar = from + BigInt(most);
-  const collector = new Collector(from, to === undefined || to > tooFar ? tooFar : to);
+  const collector = new Collector(
+    from,
+    to === undefined || to > tooFar ? tooFar : to,
+    findsDecision,
+  );
   const input = await openInput(chunks);
   const result = await readChain(input, collector);
   const { first } = input.reading;
-  const { fault, pattern, steps, count } = collector;
+  const { fault, pattern, steps, count, forced } = collector;
   if (result.kind === 'invalid') return refused(explainUnreadable(result, pattern?.model, first));
   // A chain without a model is invalid.
   const { model } = pattern!;
@@ -45,7 +54,7 @@ export async function readExcerpt(
   }
   if (steps.length > most) return { kind: 'too-long' };
   if (to !== undefined && count <= to) return { kind: 'beyond-end', last: count - 1n };
-  return { kind: 'excerpt', excerpt: { model, steps } };
+  return { kind: 'excerpt', excerpt: { model, steps, forced } };
 }
 
 /** Keeps the executions `from` to `to`, and then stops the reader. */
@@ -54,10 +63,13 @@ class Collector implements ChainSink {
   count = 0n;
   fault: ExecutionFault | undefined;
   pattern: PackedExecution | undefined;
+  forced: ForcedDecision | undefined;
+  #tracker: DecisionTracker | undefined;
 
   constructor(
     readonly from: bigint,
     readonly to: bigint,
+    readonly findsDecision: boolean,
   ) {}
 
   get needsNames(): boolean {
@@ -66,12 +78,14 @@ class Collector implements ChainSink {
 
   model(model: Model): void {
     this.pattern = new PackedExecution(model);
+    if (this.findsDecision) this.#tracker = new DecisionTracker(model);
   }
 
   execution(execution: Execution, witness: number | undefined, name?: string): Path | undefined {
     this.fault = this.pattern?.load(execution);
     if (this.fault) return this.fault.path;
     const index = this.count++;
+    if (index <= this.from) this.forced = this.#tracker?.next({ execution, witness });
     if (index >= this.from)
       this.steps.push({ index, execution, witness, name: name?.trim() || undefined });
     return index === this.to ? [] : undefined;

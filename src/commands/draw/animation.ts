@@ -1,0 +1,53 @@
+import { type ChainAnimation, layOutAnimation } from '../../draw/layout/animation.js';
+import { animatedSvg } from '../../draw/render/animated-svg.js';
+import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
+import { chainAnimation } from '../../report/pictures/chain-animation.js';
+import { renamePicture } from '../../report/pictures/naming.js';
+import { PICTURE_FORMATS } from '../../report/pictures/render.js';
+import { pixels } from '../../report/pictures/width.js';
+import { usageError } from '../framework/command-error.js';
+import { tooLarge } from '../framework/drawable.js';
+import { namingOf } from '../options/naming.js';
+import { formatOf } from '../options/output.js';
+import type { PictureSize } from '../options/picture.js';
+import type { DrawOptions } from './options.js';
+
+/** An animation of this many links takes more than two minutes. */
+const MAX_LINKS = 63n;
+
+/** @throws CommandError unless the output is SVG */
+export function assertAnimatable(options: Pick<DrawOptions, 'format' | 'output'>): void {
+  if (formatOf(PICTURE_FORMATS, options) !== 'svg')
+    throw usageError(
+      '--animate requires SVG output',
+      'add -o FILE.svg; for slides, use --format beamer without --animate',
+    );
+}
+
+/** @throws CommandError if there are no links to animate, or too many */
+export function assertShort(links: bigint): void {
+  if (links === 0n) throw usageError('--animate requires at least two executions');
+  if (links > MAX_LINKS)
+    throw tooLarge(
+      `cannot animate more than ${MAX_LINKS} links`,
+      `select part of the chain, such as --strip 0..${MAX_LINKS}`,
+    );
+}
+
+export function animationOf(excerpt: Excerpt, options: DrawOptions): ChainAnimation {
+  assertShort(BigInt(excerpt.steps.length - 1));
+  return chainAnimation(excerpt, options);
+}
+
+/** Renders an animation as SVG. It cannot wrap, so it is scaled down to fit `width`. */
+export function drawAnimation(animation: ChainAnimation, options: PictureSize): string {
+  const { scale = 1, theme, legend, width } = options;
+  const naming = namingOf(options);
+  const scenes = animation.scenes.map((it) =>
+    naming ? { ...it, picture: renamePicture(it.picture, naming) } : it,
+  );
+  const figure = layOutAnimation({ ...animation, scenes }, legend);
+  const given = width?.kind === 'plain' ? width.value : Number.POSITIVE_INFINITY;
+  const room = width?.kind === 'length' ? pixels(width.points) : given;
+  return animatedSvg(figure, { scale: Math.min(scale, room / figure.width), theme });
+}

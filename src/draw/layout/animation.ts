@@ -1,0 +1,134 @@
+import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
+import { measure } from '../model/label.js';
+import type { Picture } from '../model/picture.js';
+import { stack } from './arrange.js';
+import { slotWidth } from './cells.js';
+import type { Block, Figure, Item, Point } from './figure.js';
+import { Geometry } from './geometry.js';
+import { box, group, line, text } from './items.js';
+import { remarks } from './lay-out-picture.js';
+import { legendBlock, legendOf } from './legend.js';
+import { METRICS } from './metrics.js';
+import { disc, dot } from './signs.js';
+import { stepSlides } from './slides.js';
+
+/** A chain as a sequence of scenes, each of which shows two of its executions. */
+export interface ChainAnimation {
+  readonly title: string;
+  readonly description: string;
+  readonly scenes: readonly AnimationScene[];
+  /** The forced decision in each execution. */
+  readonly decisions: readonly (ForcedDecision<string> | undefined)[];
+}
+
+export interface AnimationScene {
+  readonly picture: Picture;
+  /** The positions of the two executions in the chain. */
+  readonly shown: readonly [number, number];
+  /** The position of the last execution that the argument has reached. */
+  readonly reached: number;
+  readonly seconds: number;
+}
+
+/** A figure whose own items are always visible, with layers that come and go. */
+export interface AnimatedFigure extends Figure {
+  /** The duration of each frame. */
+  readonly seconds: readonly number[];
+  readonly layers: readonly TimedLayer[];
+}
+
+/** Items that are visible from frame `from` up to, but not including, frame `to`. */
+export interface TimedLayer {
+  readonly items: readonly Item[];
+  readonly from: number;
+  readonly to: number;
+  /** How far to the right the items start before they slide into place. */
+  readonly slide?: number | undefined;
+}
+
+const [MARGIN, GAP, FONT, NARROWEST] = [16, 8, 14, 640];
+const DISC = { pill: 9, small: 11 };
+
+/** Lays out each scene above its caption, the decisions along the chain, and the legend. */
+export function layOutAnimation(animation: ChainAnimation, hasLegend = true): AnimatedFigure {
+  const { title, description, scenes } = animation;
+  const pictures = scenes.map(({ picture }) => picture);
+  const cells = pictures.flatMap((it) => it.cells);
+  const sizes = cells.map(({ diagram }) => new Geometry(diagram, METRICS.full));
+  const slot = slotWidth(cells, 'full');
+  const width = Math.max(NARROWEST, slot + 2 * Math.max(...sizes.map((it) => it.width)));
+  const room = { width, height: 60 + Math.max(...sizes.map((it) => it.height)) };
+  const wordless = pictures.map((it) => ({ ...it, caption: undefined, notes: [] }));
+  const pairs = stepSlides(wordless, room, false).map((pages) => stack(pages, GAP, 'centre'));
+  const words = pictures.map((it) => stack(remarks(it, width, FONT, false), 0, 'centre'));
+  const wordsTop = MARGIN + GAP + Math.max(...pairs.map((it) => it.height));
+  const trackTop = wordsTop + Math.max(...words.map((it) => it.height)) + GAP;
+  const track = trackOf(animation, width, trackTop);
+  const labelled = cells.map(({ diagram }) => diagram).filter(({ labels }) => labels && hasLegend);
+  // The usual entry for a view names its process, but each link has its own witness.
+  const view = { items: [line({ x: 1, y: 8 }, { x: 22, y: 8 }, 'process', 'lit')], words: 'view' };
+  const signs = labelled.length === 0 ? [] : [...legendOf(labelled, { seen: '' }), view];
+  const legend = legendBlock(signs, width, FONT - 3);
+  const centred = (it: Block, y: number) =>
+    group(it.items, { x: MARGIN + (width - it.width) / 2, y });
+  const layers = scenes.flatMap(({ shown }, from): TimedLayer[] => {
+    const slide = scenes[from - 1]?.shown[1] === shown[0] ? (width + slot) / 2 : undefined;
+    return [
+      { items: [centred(pairs[from]!, MARGIN)], from, to: from + 1, slide },
+      { items: [centred(words[from]!, wordsTop), ...track.cursor(shown)], from, to: from + 1 },
+    ];
+  });
+  return {
+    title,
+    description,
+    stroke: 1,
+    width: width + 2 * MARGIN,
+    height: track.bottom + GAP + legend.height + MARGIN,
+    items: [centred(legend, track.bottom + GAP)],
+    seconds: scenes.map((it) => it.seconds),
+    layers: [...layers, ...track.layers],
+  };
+}
+
+/** One dot per execution, which turns into its decision once the argument reaches it. */
+function trackOf({ scenes, decisions }: ChainAnimation, width: number, top: number) {
+  const values = decisions.flatMap((it) => (it ? [it.value, it.required ?? ''] : []));
+  const wide = Math.max(2 * DISC.pill, ...values.map((it) => measure(it, DISC.small) + DISC.pill));
+  const label = decisions.some(Boolean) ? 'decision' : 'execution';
+  const [indent, high] = [measure(label, DISC.small) + GAP, 3.4 * DISC.pill];
+  const pitch = wide + 10;
+  const perRow = Math.min(decisions.length, Math.floor((width - indent) / pitch));
+  const left = MARGIN + (width - perRow * pitch + indent) / 2;
+  const at = (i: number): Point => ({
+    x: left + ((i % perRow) + 0.5) * pitch,
+    y: top + (Math.floor(i / perRow) + 0.5) * high,
+  });
+  const discAt = (i: number, value: string) =>
+    group(disc({ x: 0, y: 0 }, value, DISC, 'plain', wide), at(i));
+  const to = scenes.length;
+  const goals = decisions.map((it, i) =>
+    it?.required ? discAt(i, it.required) : dot(at(i), 2, 'muted'),
+  );
+  const name = text({ x: left - GAP, y: at(0).y }, 'end', label, DISC.small, 'note');
+  const filled = decisions.flatMap((it, i): TimedLayer[] => {
+    if (it === undefined) return [];
+    const clash = [
+      box(at(i), pitch + 2, 2.6 * DISC.pill, 4, 'change'),
+      text(
+        at(i),
+        'middle',
+        wide > 2 * DISC.pill ? '≠' : `${it.value}≠${it.required}`,
+        DISC.small,
+        'name',
+      ),
+    ];
+    const from = scenes.findIndex(({ reached }) => reached >= i);
+    return [{ items: it.required === undefined ? [discAt(i, it.value)] : clash, from, to }];
+  });
+  return {
+    bottom: at(decisions.length - 1).y + high / 2,
+    layers: [{ items: [name, ...goals], from: 0, to }, ...filled],
+    cursor: (shown: readonly number[]) =>
+      shown.map((i) => box(at(i), pitch, 3 * DISC.pill, 4, 'witness')),
+  };
+}

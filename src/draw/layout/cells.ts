@@ -1,0 +1,211 @@
+import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
+import { decisionPhrases } from '../model/decision.js';
+import { measure } from '../model/label.js';
+import {
+  type DrawnRelation,
+  type Picture,
+  type PictureCell,
+  signOf,
+  stagesOf,
+} from '../model/picture.js';
+import { evenFlow, flow, row, space, stack, textBlock } from './arrange.js';
+import type { Block } from './figure.js';
+import { box, line, text } from './items.js';
+import { type ItemCache, layOut } from './layout.js';
+import { METRICS, type Metrics, type Size } from './metrics.js';
+import { arrow } from './signs.js';
+
+const FONTS = {
+  full: { name: 17, relation: 24, witness: 14, decision: 14, slot: 48, gap: 18 },
+  compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 28, gap: 12 },
+} as const;
+
+/** Ever narrower rounds, which are tried in turn to fit each stage of a chain into one row. */
+const SQUEEZED: readonly Metrics[] = [48, 44, 40, 36].map((round) => ({
+  ...METRICS.compact,
+  roundMin: round,
+  roundMax: round,
+  edge: 1,
+  pad: 4,
+}));
+
+/** How far a chain's relation symbols and decisions may extend over their neighbours. */
+const OVERHANG = 6;
+
+/** Lays out a picture's diagrams in rows of at most `limit`. Each stage starts a new row. */
+export function cellRows(picture: Picture, size: Size, limit: number): readonly Block[] {
+  const { cells, isChain = false } = picture;
+  const stages = stagesOf(cells);
+  const isProof = isChain && size === 'compact';
+  const shape = { size, limit, isProof, slot: slotWidth(cells, size) };
+  const natural = new RowLayout(shape, METRICS[size]);
+  const tight = { ...shape, slot: shape.slot - 2 * OVERHANG };
+  const layouts = [natural, ...(isProof ? SQUEEZED : []).map((it) => new RowLayout(tight, it))];
+  const fitting = layouts.find((layout) => stages.every((stage) => layout.fits(stage)));
+  return stages.flatMap((stage) => (fitting ? [fitting.row(stage)] : natural.wrapped(stage)));
+}
+
+interface Shape {
+  readonly size: Size;
+  readonly limit: number;
+  /** In a proof, the relation symbols are between the names, so that a row reads as a formula. */
+  readonly isProof: boolean;
+  /** The space for a relation symbol between two diagrams. */
+  readonly slot: number;
+}
+
+/** A diagram with its name and relation symbol, and the decision below it. */
+interface CellBlock {
+  readonly width: number;
+  readonly body: Block;
+  readonly foot: Block;
+}
+
+class RowLayout {
+  readonly #cache: ItemCache = new Map();
+  readonly #gap: number;
+
+  constructor(
+    readonly shape: Shape,
+    readonly metrics: Metrics,
+  ) {
+    this.#gap = shape.isProof ? 0 : FONTS[shape.size].gap / 3;
+  }
+
+  fits(stage: readonly PictureCell[]): boolean {
+    let width = -this.#gap;
+    return stage.every((cell, i) => {
+      width += this.#gap + this.#cell(cell, i === 0).width;
+      return width <= this.shape.limit;
+    });
+  }
+
+  row(cells: readonly PictureCell[]): Block {
+    return this.#joined(cells.map((cell, i) => this.#cell(cell, i === 0)));
+  }
+
+  /** Later rows start with a relation symbol, so the first row is indented by the same amount. */
+  wrapped(stage: readonly PictureCell[]): readonly Block[] {
+    const { limit, slot, isProof } = this.shape;
+    const indent = stage.some((cell) => cell.relation) ? slot : 0;
+    const blocks = stage.map((cell, i) => ({ cell, ...this.#cell(cell, false, i ? 0 : indent) }));
+    const names = this.#cell(stage[0]!, true, indent).width - blocks[0]!.width;
+    const rows = (isProof ? evenFlow : flow)(blocks, limit - names, this.#gap);
+    return rows.map(([first, ...others], i) =>
+      this.#joined([this.#cell(first!.cell, true, i ? 0 : indent), ...others]),
+    );
+  }
+
+  #joined(cells: readonly CellBlock[]): Block {
+    const deepest = Math.max(...cells.map(({ foot }) => foot.height));
+    const blocks = cells.map(({ width, body, foot }) =>
+      stack([body, { ...foot, width, height: deepest }], 0, 'left'),
+    );
+    return row(blocks, this.#gap);
+  }
+
+  #cell(cell: PictureCell, startsRow: boolean, indent = 0): CellBlock {
+    const { size, limit, slot, isProof } = this.shape;
+    const { name, relation, diagram } = cell;
+    const fonts = FONTS[size];
+    const left = relation ? slot : indent;
+    const isBare = isProof && !startsRow && hasOnlyPlainNames(cell);
+    const drawn = isBare ? { ...diagram, labels: false } : diagram;
+    const panels = stack(layOut(drawn, this.metrics, limit - left, this.#cache), fonts.gap, 'left');
+    const room = Math.max(panels.width, 8 * fonts.name);
+    const heading = name === undefined ? [] : [textBlock(name, room, fonts.name, 'name')];
+    const foot = decisionBlock(diagram.decision, panels.width, fonts.decision);
+    const overhang = Math.min(left, OVERHANG, (foot.width - panels.width) / 2);
+    const widest = Math.max(
+      foot.width - 2 * overhang,
+      ...heading.map(({ width }) => width + (isProof ? 2 * OVERHANG : 0)),
+    );
+    const named = stack([stack([...heading, panels], 3, 'centre'), space(widest)], 0, 'centre');
+    const sign = relation ? this.#sign(relation, panels.height) : space(left);
+    const lead = left + (named.width - foot.width) / 2;
+    const carried = { ...carryBlock(cell, Math.min(left, lead), fonts.decision), width: lead };
+    return {
+      width: left + named.width,
+      body: row([sign, named], 0),
+      foot: row([{ ...carried, height: foot.height }, foot], 0),
+    };
+  }
+
+  /** The relation symbol next to a diagram of this height. */
+  #sign(relation: DrawnRelation, height: number): Block {
+    const { size, slot, isProof } = this.shape;
+    if (!isProof) return relationBlock(relation, size, slot, height);
+    const sign = relationBlock(relation, size, slot, FONTS[size].name);
+    return { ...sign, height: sign.height + 4 + height };
+  }
+}
+
+/** Whether a diagram's labels are just the process names, which a row needs only once. */
+function hasOnlyPlainNames({ diagram: { columns, rows } }: PictureCell): boolean {
+  return columns.length === 1 && rows.every(({ omits }) => omits === undefined);
+}
+
+/** The width that every relation symbol between these cells fits into. */
+export function slotWidth(cells: readonly PictureCell[], size: Size): number {
+  return cells.reduce<number>(
+    (most, { relation }) => Math.max(most, relation ? relationWidths(relation, size).whole : 0),
+    FONTS[size].slot,
+  );
+}
+
+function relationWidths(relation: DrawnRelation, size: Size): { sign: number; whole: number } {
+  const fonts = FONTS[size];
+  const sign = 0.8 * fonts.relation;
+  const witness = relation.kind === 'asked' ? 'p0' : signOf(relation).witness;
+  return { sign, whole: sign + measure(witness, fonts.witness) };
+}
+
+/** The relation symbol, with the witness or a blank for filling it in as a subscript. */
+export function relationBlock(
+  relation: DrawnRelation,
+  size: Size,
+  width: number,
+  height: number,
+): Block {
+  const fonts = FONTS[size];
+  const { sign, witness } = signOf(relation);
+  const widths = relationWidths(relation, size);
+  const x = (width - widths.whole) / 2 - 1 + widths.sign;
+  const [y, below] = [height / 2 - 0.2 * fonts.relation, height / 2 + 0.25 * fonts.witness];
+  const blank = below + 0.7 * fonts.witness;
+  const items = [
+    text({ x, y }, 'end', sign.replace('~', '∼'), fonts.relation, 'relation'),
+    relation.kind === 'asked'
+      ? line({ x: x - 2, y: blank }, { x: width - 1, y: blank }, 'blank')
+      : text({ x, y: below }, 'start', witness, fonts.witness, 'relation'),
+  ];
+  return { width, height, items };
+}
+
+const [LEADING, INSET] = [1.25, 0.5];
+
+/** The forced decision, centred in at least `width`. A contradiction is framed. */
+export function decisionBlock(
+  decision: ForcedDecision<string> | undefined,
+  width: number,
+  font: number,
+): Block {
+  if (decision === undefined) return space(width);
+  const phrases = decisionPhrases(decision).map((it) => ({ it, width: measure(it, font) }));
+  const lines = flow(phrases, width, font / 2).map((all) => all.map(({ it }) => it).join(' '));
+  const widest = Math.max(...lines.map((it) => measure(it, font)));
+  const [x, height] = [Math.max(width, widest) / 2, (LEADING * lines.length + 2 * INSET) * font];
+  const frame = box({ x, y: height / 2 }, widest, height - INSET * font, font / 3, 'change');
+  const words = lines.map((it, i) =>
+    text({ x, y: (INSET + LEADING * (i + 0.5)) * font }, 'middle', it, font, 'name'),
+  );
+  const items = decision.required === undefined ? words : [frame, ...words];
+  return { width: 2 * x, height, items };
+}
+
+/** The arrow below a relation symbol, if that link carries the decision into the cell. */
+export function carryBlock({ relation, diagram }: PictureCell, width: number, font: number): Block {
+  if (relation === undefined || diagram.decision?.reason !== 'link') return space(width);
+  const y = (INSET + LEADING / 2) * font;
+  return { ...space(width), items: [arrow({ x: 0.15 * width, y }, { x: 0.85 * width, y }, 'lit')] };
+}

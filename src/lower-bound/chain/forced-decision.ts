@@ -1,0 +1,44 @@
+import { Checker } from '../../kernel/chain/checker.js';
+import { type Execution, isUnanimous, type Value } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { Step } from './chain.js';
+
+/** What the correct processes decide in an execution, under any algorithm that solves consensus. */
+export interface ForcedDecision<V = Value> {
+  readonly value: V;
+  /** Whether validity fixes the value here, or a link carries it from the previous execution. */
+  readonly reason: 'validity' | 'link';
+  /** The other value that validity requires here, if the chain has reached a contradiction. */
+  readonly required?: V | undefined;
+}
+
+/** The decision that validity requires, if all inputs are equal and nothing fails. */
+export function validDecision(execution: Execution): Value | undefined {
+  const input = execution.inputs[0]!;
+  return isUnanimous(execution, input) ? input : undefined;
+}
+
+/**
+ * Follows the forced decision along a chain. It starts at a failure-free execution with equal
+ * inputs, and stops at the first link that the checker rejects.
+ */
+export class DecisionTracker {
+  #carried: { readonly value: Value; readonly checker: Checker } | undefined;
+
+  constructor(readonly model: Model) {}
+
+  /** The decision in the next execution. `known` is the decision that unseen links force in it. */
+  next({ execution, witness }: Step, known?: ForcedDecision): ForcedDecision | undefined {
+    const valid = validDecision(execution);
+    if (this.#carried?.checker.push(execution, witness)) this.#carried = undefined;
+    const carried = this.#carried?.value ?? (known?.reason === 'link' ? known.value : undefined);
+    const value = carried ?? valid;
+    if (value === undefined) return undefined;
+    if (this.#carried === undefined) {
+      this.#carried = { value, checker: new Checker(this.model, 'similar') };
+      this.#carried.checker.push(execution);
+    }
+    if (carried === undefined) return { value, reason: 'validity' };
+    return { value, reason: 'link', required: valid === value ? undefined : valid };
+  }
+}

@@ -1,0 +1,67 @@
+import type { AnimationScene, ChainAnimation } from '../../draw/layout/animation.js';
+import type { Picture } from '../../draw/model/picture.js';
+import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
+import { compare } from '../../lower-bound/link/comparison.js';
+import { linkReason } from '../../lower-bound/link/link-reason.js';
+import { changeSentences } from '../../lower-bound/link/reason-sentences.js';
+import { count } from '../../text/count.js';
+import { type ChainDecisions, chainDecisions } from './chain-decisions.js';
+import {
+  type ChainPictureOptions,
+  conclusionPicture,
+  judgement,
+  linksOf,
+} from './chain-picture.js';
+
+/** How long each kind of scene is shown. */
+const SECONDS = { opening: 3.5, link: 2, conclusion: 7 };
+
+/** One scene per link. A contradiction is announced in a first scene and held in a last one. */
+export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): ChainAnimation {
+  const { model, steps } = excerpt;
+  const decided = chainDecisions(excerpt, options);
+  const conclusion = conclusionPicture(excerpt, decided, options);
+  const links = linksOf(excerpt, decided.decisions, options).map((picture, i): AnimationScene => {
+    const reason = linkReason(compare(model, steps[i]!.execution, steps[i + 1]!.execution));
+    const verdict = picture.cells[1]!.relation!;
+    const sentences = [
+      ...changeSentences(reason),
+      ...(verdict.kind === 'asked' ? [] : [judgement(verdict)]),
+    ];
+    return {
+      picture: { ...picture, caption: sentences.join(' ') },
+      shown: [i, i + 1],
+      reached: i + 1,
+      seconds: i + 2 < steps.length || conclusion ? SECONDS.link : SECONDS.conclusion,
+    };
+  });
+  const { decisions, contradiction: shown } = decided;
+  const last = { reached: steps.length - 1, seconds: SECONDS.conclusion };
+  const scenes =
+    conclusion && shown
+      ? [
+          ...opening(conclusion, decided, model.rounds),
+          ...links,
+          { picture: conclusion, shown, ...last },
+        ]
+      : links;
+  const title = `An animated chain of ${count(steps.length, 'execution')}`;
+  return { title, description: decided.caption ?? title, scenes, decisions };
+}
+
+/** The two executions whose decisions validity fixes, before anything connects them. */
+function opening(
+  conclusion: Picture,
+  { decisions, contradiction }: ChainDecisions,
+  rounds: number,
+): readonly AnimationScene[] {
+  if (contradiction?.[0] !== 0 || decisions[0]?.reason !== 'validity') return [];
+  const cells = conclusion.cells.map(({ name, diagram }) => {
+    const { value, required = value } = diagram.decision!;
+    const decision = { value: required, reason: 'validity' } as const;
+    return { name, relation: undefined, diagram: { ...diagram, decision } };
+  });
+  const caption = `Suppose that an algorithm solves consensus in ${count(rounds, 'round')}.`;
+  const picture = { ...conclusion, cells, caption };
+  return [{ picture, shown: contradiction, reached: 0, seconds: SECONDS.opening }];
+}

@@ -1,0 +1,55 @@
+import type { Value } from '../../kernel/model/execution.js';
+import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
+import { DecisionTracker, type ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
+import { count } from '../../text/count.js';
+import { impossibility } from '../chain/conclusion.js';
+
+export interface DecisionOptions {
+  /** Whether to show the forced decisions (default true). They also need the inputs to be shown. */
+  readonly decisions?: boolean | undefined;
+  readonly values?: boolean | undefined;
+  readonly blank?: boolean | undefined;
+  readonly valueNames?: readonly string[] | undefined;
+}
+
+/** What a figure says about the decisions along an excerpt. */
+export interface ChainDecisions {
+  readonly decisions: readonly (ForcedDecision<string> | undefined)[];
+  /** The positions of the first contradiction (second) and of the execution it is derived from. */
+  readonly contradiction: readonly [from: number, to: number] | undefined;
+  /** Explains the decisions, if there are any. */
+  readonly caption: string | undefined;
+}
+
+export function chainDecisions(
+  { model, steps, forced }: Excerpt,
+  { decisions: isWanted = true, values = true, blank, valueNames }: DecisionOptions,
+): ChainDecisions {
+  const tracker = isWanted && values && !blank ? new DecisionTracker(model) : undefined;
+  const named = (value: Value) => valueNames?.[value] ?? String(value);
+  const decisions = steps.map((step, i): ForcedDecision<string> | undefined => {
+    const found = tracker?.next(step, i === 0 ? forced : undefined);
+    if (found === undefined) return undefined;
+    const { value, reason, required } = found;
+    return {
+      value: named(value),
+      reason,
+      required: required === undefined ? undefined : named(required),
+    };
+  });
+  const to = decisions.findIndex((it) => it?.required !== undefined);
+  const from = decisions.findLastIndex((it, i) => i === 0 || (i < to && it?.reason === 'validity'));
+  const sentences = [
+    `Suppose that an algorithm solves consensus in ${count(model.rounds, 'round')}.`,
+    ...(decisions[0]?.reason === 'link'
+      ? [`Validity and the links before this excerpt force the decision ${decisions[0].value}.`]
+      : []),
+    'Each ∼ preserves the decision, because the process next to it has the same view on both sides.',
+    ...(to < 0 ? [] : [`The result contradicts validity, so ${impossibility(model)}`]),
+  ];
+  return {
+    decisions,
+    contradiction: to < 0 ? undefined : [from, to],
+    caption: decisions.some(Boolean) ? sentences.join(' ') : undefined,
+  };
+}
