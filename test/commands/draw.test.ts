@@ -58,7 +58,8 @@ describe('what is drawn', () => {
     expect(
       (await drawn('-n', '3', '-f', '1', '--strip', '1..3')).match(/α_1\^0|α_2\^0|β_2\^0/g)?.length,
     ).toBe(3);
-    expect((await drawn('-n', '3', '-f', '1')).match(/round 1/g)?.length).toBe(16);
+    // α^1 and α^2 each end one stage and start the next.
+    expect((await drawn('-n', '3', '-f', '1')).match(/round 1/g)?.length).toBe(18);
   });
 
   test('a chain that is too long to list, as its lemmas', async () => {

@@ -6,8 +6,9 @@ import { sameview } from '../cli/sameview.js';
 const PICTURES = fileURLToPath(new URL('../../docs/pictures/', import.meta.url));
 
 test.each([
-  ['chain.svg', 'draw -n 3 -f 1 --strip 0..5 --width 420 --format svg'],
-  ['slides-n4.svg', 'draw -n 4 -f 1 --strip 0..7 --width 560 --format svg'],
+  ['proof.svg', 'draw -n 3 -f 1 --animate --theme auto --format svg'],
+  ['chain.svg', 'draw -n 3 -f 1 --strip 0..5 --format svg'],
+  ['slides-n4.svg', 'draw -n 4 -f 1 --messages silenced --format svg'],
   [
     'neighbours.svg',
     'draw examples/slides/general.chain --link 3 --format svg ' +

@@ -8,6 +8,7 @@ import { svg } from '../../src/draw/render/svg.js';
 import { EXERCISES, type ExerciseName, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { launchBrowser } from '../browser.js';
+import { sameview } from '../cli/sameview.js';
 import { tried } from '../law.js';
 import { OUTLINES, PICTURES, run, SIZES } from './examples.js';
 
@@ -125,6 +126,33 @@ test('no text leaves the frame in the pictures of worksheets, for 3 to 8 process
         ).toEqual([]);
       }
   }
+});
+
+test('an animation plays link by link, or shows its last frame without motion', async (context) => {
+  const page = await open(context);
+  const { stdout } = await sameview('draw -n 3 -f 1 --animate --format svg');
+  await page.setContent(stdout);
+  const markupAt = (seconds: number) =>
+    page.evaluate((time) => {
+      for (const it of document.getAnimations()) {
+        it.pause();
+        it.currentTime = 1000 * time;
+      }
+      const copy = document.querySelector('svg')!.cloneNode(true) as Element;
+      const copies = copy.querySelectorAll('.sv-layer');
+      for (const [i, layer] of document.querySelectorAll('.sv-layer').entries())
+        if (getComputedStyle(layer).opacity === '0') copies[i]!.remove();
+        else copies[i]!.replaceWith(...copies[i]!.childNodes);
+      return copy.outerHTML;
+    }, seconds);
+  const frames: string[] = [];
+  for (let i = 0; i < 17; i++) frames.push(await markupAt(2.5 + 2 * i));
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  expect(await markupAt(0)).toBe(frames.at(-1));
+  expect(new Set(frames).size).toBe(17);
+  expect(frames[1]).toContain(' is lost. ');
+  expect(frames.at(-1)).toContain('so no algorithm');
+  for (const frame of tried(frames)) expect(await page.evaluate(faults, frame)).toEqual([]);
 });
 
 test('a picture is light, or on request dark or like the screen', async (context) => {

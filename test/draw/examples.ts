@@ -5,7 +5,8 @@ import type { Event, Run } from '../../src/events/run.js';
 import { unfold } from '../../src/events/unfold.js';
 import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
-import { lemmasOf, shownSteps } from '../../src/report/pictures/chain-picture.js';
+import { chainPicture, lemmasOf, shownSteps } from '../../src/report/pictures/chain-picture.js';
+import { runToEnd } from '../../src/work.js';
 import { x } from '../notation.js';
 
 export const run = (execution: string, rounds: number): Run => unfold(x(execution), rounds);
@@ -123,6 +124,9 @@ export const PICTURES = {
     differ: [],
   }),
   strip: strip(stretch(4, 1, 8)),
+  contradiction: runToEnd(
+    chainPicture(excerpt(textbook({ n: 3, f: 1, rounds: 1 }), 13n, 15n), 'strip'),
+  ),
   'strip-to-fill-in': strip(
     stretch(3, 1, 4).map((step, i) => ({
       ...step,

@@ -5,7 +5,7 @@ import { stack } from './arrange.js';
 import { slotWidth } from './cells.js';
 import type { Block, Figure, Item, Point } from './figure.js';
 import { Geometry } from './geometry.js';
-import { box, group, line, text } from './items.js';
+import { box, group, text } from './items.js';
 import { remarks } from './lay-out-picture.js';
 import { legendBlock, legendOf } from './legend.js';
 import { METRICS } from './metrics.js';
@@ -65,9 +65,13 @@ export function layOutAnimation(animation: ChainAnimation, hasLegend = true): An
   const trackTop = wordsTop + Math.max(...words.map((it) => it.height)) + GAP;
   const track = trackOf(animation, width, trackTop);
   const labelled = cells.map(({ diagram }) => diagram).filter(({ labels }) => labels && hasLegend);
-  // The usual entry for a view names its process, but each link has its own witness.
-  const view = { items: [line({ x: 1, y: 8 }, { x: 22, y: 8 }, 'process', 'lit')], words: 'view' };
-  const signs = labelled.length === 0 ? [] : [...legendOf(labelled, { seen: '' }), view];
+  // The legend names the process whose view is lit, which changes from link to link.
+  const signs = legendOf(
+    labelled.map((it) => ({
+      ...it,
+      rows: it.rows.map((row) => ({ ...row, name: 'the witness' })),
+    })),
+  );
   const legend = legendBlock(signs, width, FONT - 3);
   const centred = (it: Block, y: number) =>
     group(it.items, { x: MARGIN + (width - it.width) / 2, y });

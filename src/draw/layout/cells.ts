@@ -20,7 +20,7 @@ const FONTS = {
   compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 28, gap: 12 },
 } as const;
 
-/** Ever narrower rounds, which are tried in turn to fit each stage of a chain into one row. */
+/** Ever narrower rounds, tried in turn to fit each stage of a one-round chain into one row. */
 const SQUEEZED: readonly Metrics[] = [48, 44, 40, 36].map((round) => ({
   ...METRICS.compact,
   roundMin: round,
@@ -40,7 +40,8 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
   const shape = { size, limit, isProof, slot: slotWidth(cells, size) };
   const natural = new RowLayout(shape, METRICS[size]);
   const tight = { ...shape, slot: shape.slot - 2 * OVERHANG };
-  const layouts = [natural, ...(isProof ? SQUEEZED : []).map((it) => new RowLayout(tight, it))];
+  const squeezed = isProof && cells[0]?.diagram.columns.length === 1 ? SQUEEZED : [];
+  const layouts = [natural, ...squeezed.map((it) => new RowLayout(tight, it))];
   const fitting = layouts.find((layout) => stages.every((stage) => layout.fits(stage)));
   return stages.flatMap((stage) => (fitting ? [fitting.row(stage)] : natural.wrapped(stage)));
 }
@@ -155,7 +156,7 @@ export function slotWidth(cells: readonly PictureCell[], size: Size): number {
 
 function relationWidths(relation: DrawnRelation, size: Size): { sign: number; whole: number } {
   const fonts = FONTS[size];
-  const sign = 0.8 * fonts.relation;
+  const sign = 0.9 * fonts.relation;
   const witness = relation.kind === 'asked' ? 'p0' : signOf(relation).witness;
   return { sign, whole: sign + measure(witness, fonts.witness) };
 }
@@ -174,7 +175,13 @@ export function relationBlock(
   const [y, below] = [height / 2 - 0.2 * fonts.relation, height / 2 + 0.25 * fonts.witness];
   const blank = below + 0.7 * fonts.witness;
   const items = [
-    text({ x, y }, 'end', sign.replace('~', '∼'), fonts.relation, 'relation'),
+    text(
+      { x: x - 0.1 * fonts.relation, y },
+      'end',
+      sign.replace('~', '∼'),
+      fonts.relation,
+      'relation',
+    ),
     relation.kind === 'asked'
       ? line({ x: x - 2, y: blank }, { x: width - 1, y: blank }, 'blank')
       : text({ x, y: below }, 'start', witness, fonts.witness, 'relation'),

@@ -22,7 +22,8 @@ export function animatedSvg(figure: AnimatedFigure, options: SvgOptions = {}): s
   const attributes = ({ from, to, slide }: TimedLayer): string => {
     const [shown, hidden] = [percent(start(from)), percent(start(to))];
     const arrived = percent(start(from) + SLIDE_SECONDS);
-    const moving = `0%,${shown}{transform:translateX(${decimal(slide ?? 0)}px)}${arrived}{transform:none}`;
+    const aside = `transform:translateX(${decimal(slide ?? 0)}px)`;
+    const moving = `0%,${shown}{${aside}}${arrived}{transform:none}`;
     const animations = [
       animation(`0%{opacity:0}${shown}{opacity:1}${hidden}{opacity:0}`, 'step-end'),
       ...(slide ? [animation(moving, 'ease-in-out')] : []),

@@ -39,12 +39,15 @@ export function chainDecisions(
   });
   const to = decisions.findIndex((it) => it?.required !== undefined);
   const from = decisions.findLastIndex((it, i) => i === 0 || (i < to && it?.reason === 'validity'));
+  const isBroken = decisions.some((it, i) => decisions[i - 1] && it?.reason !== 'link');
   const sentences = [
     `Suppose that an algorithm solves consensus in ${count(model.rounds, 'round')}.`,
     ...(decisions[0]?.reason === 'link'
       ? [`Validity and the links before this excerpt force the decision ${decisions[0].value}.`]
       : []),
-    'Each ∼ preserves the decision, because the process next to it has the same view on both sides.',
+    'Each ∼ preserves the decision, because the process next to it has the same view ' +
+      'on both sides.',
+    ...(isBroken ? ['The decision is not carried across ≁, which is an invalid link.'] : []),
     ...(to < 0 ? [] : [`The result contradicts validity, so ${impossibility(model)}`]),
   ];
   return {

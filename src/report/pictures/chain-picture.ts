@@ -60,7 +60,7 @@ export function* chainPicture(
   return link({ first: stepAt(0), second: stepAt(1), ...linkTo(excerpt, 1) }, options);
 }
 
-/** Each stage of the proof is a row, which starts by repeating the previous row's last execution. */
+/** Each stage of the proof is a row, which first repeats the previous row's last execution. */
 function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Picture> {
   const { blank } = options;
   const decided = chainDecisions(excerpt, options);

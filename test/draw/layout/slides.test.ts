@@ -43,6 +43,7 @@ test.each([
   ['p_{i-1}', '$p_{i-1}$'],
   ['α^{i+1}_j', '$\\alpha_{j}^{i+1}$'],
   ['~p_0 ~p_i', '$\\sim_{p_{0}}$ $\\sim$$p_{i}$'],
+  ['0110 p0@1-p2,p3 p1!2:p0: p2', '0110 p0@1{-}p2,p3 p1!2:p0: $p_{2}$'],
   ['a_name is_a_b x_1_y', 'a\\_name is\\_a\\_b x\\_1\\_y'],
   ['p_{\\bye}', 'p\\_\\{\\textbackslash{}bye\\}'],
 ])('the name %s is set as %s', (name, set) => {

@@ -1,0 +1,162 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { cellRows } from '../../../src/draw/layout/cells.js';
+import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
+import { stagesOf, strip } from '../../../src/draw/model/picture.js';
+import { Checker } from '../../../src/kernel/chain/checker.js';
+import type { Model } from '../../../src/kernel/model/model.js';
+import { excerpt } from '../../../src/lower-bound/chain/excerpt.js';
+import { readExcerpt } from '../../../src/lower-bound/chain/format/read-excerpt.js';
+import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import { textbook } from '../../../src/lower-bound/chain/textbook.js';
+import {
+  type ChainPictureOptions,
+  chainPicture,
+} from '../../../src/report/pictures/chain-picture.js';
+import { runToEnd } from '../../../src/work.js';
+import { sameview } from '../../cli/sameview.js';
+import { stretch } from '../../draw/examples.js';
+import { law } from '../../law.js';
+import type { Step } from '../../oracle/judge.js';
+
+const whole = (n: number, options?: ChainPictureOptions) => {
+  const all = excerpt(textbook({ n, f: 1, rounds: 1 }), 0n, BigInt(n * (2 * n - 1)));
+  return runToEnd(chainPicture(all, 'strip', options));
+};
+
+const drawn = async (line: string, stdin = '') => {
+  const { stdout } = await sameview(`draw ${line} --width 400`, { stdin });
+  return stdout;
+};
+
+describe('the forced decisions', () => {
+  const PROOFS = (
+    [
+      [{ n: 3, f: 1, rounds: 1 }, 15n],
+      [{ n: 3, f: 1, rounds: 1, failures: 'send-omission' }, 15n],
+      [{ n: 2, f: 1, rounds: 1, failures: 'message-loss' }, 6n],
+    ] as const
+  ).map(([model, last]) => excerpt(textbook(model), 0n, last));
+
+  /** Walks back and forth along a proof, and sometimes skips executions or names any witness. */
+  const walks = fc.constantFrom(...PROOFS).chain(({ model, steps }) => {
+    const last = steps.length - 1;
+    const stop = fc.oneof(fc.constantFrom(0, last), fc.nat(last));
+    const legs = fc.array(fc.tuple(stop, fc.nat(5), fc.nat(5)), { minLength: 1, maxLength: 3 });
+    return fc.tuple(stop, legs).map(([start, all]) => {
+      let at = start;
+      const visits = all.flatMap(([to, skip, named]) => {
+        const [from, sign] = [at, Math.sign(to - at)];
+        at = to;
+        const length = skip === 0 ? 0 : Math.max(0, Math.abs(to - from) - 1);
+        const between = Array.from({ length }, (_, i) => [from + sign * (i + 1)]);
+        return [...between, named === 0 ? [to, skip % model.n] : [to]];
+      });
+      const walk = [[start], ...visits].map(
+        ([i, witness]): Step => ({ execution: steps[i!]!.execution, witness }),
+      );
+      return { model, walk };
+    });
+  });
+
+  const validityIn = ({ execution }: Step) => /^(\d)\1*$/.exec(formatExecution(execution))?.[1];
+
+  /** The decision of the earliest unanimous execution from which a valid chain leads to `at`. */
+  function expected(model: Model, walk: readonly Step[], at: number) {
+    const from = walk.slice(0, at + 1).findIndex((step, i) => {
+      const checker = new Checker(model);
+      checker.push(step.execution);
+      for (const it of walk.slice(i + 1, at + 1)) checker.push(it.execution, it.witness);
+      return validityIn(step) !== undefined && checker.verdict().kind === 'accepted';
+    });
+    if (from < 0) return undefined;
+    const [value, here] = [validityIn(walk[from]!), validityIn(walk[at]!)];
+    const reason = from === at ? 'validity' : 'link';
+    return { value, reason, required: here === value ? undefined : here };
+  }
+
+  law([walks, fc.nat()], { numRuns: 200 })(
+    'in any part of a file are exactly those that validity and accepted links imply',
+    async ({ model, walk }, skipped) => {
+      const lines = walk.map(({ execution, witness }, i) => {
+        const link = witness === undefined ? '~ ' : `~p${witness} `;
+        return `${i === 0 ? '' : link}${formatExecution(execution)}\n`;
+      });
+      const header = `n=${model.n} f=1 rounds=1 failures=${model.failures ?? 'crash'}`;
+      const file = Buffer.from(`sameview/chain 2\n${header}\n${lines.join('')}`);
+      const from = skipped % walk.length;
+      const read = await readExcerpt([file], BigInt(from), undefined, 99, true);
+      if (read.kind !== 'excerpt') throw new Error(read.kind);
+      const { cells, caption = '' } = runToEnd(chainPicture(read.excerpt, 'strip'));
+      const truth = walk.map((_, at) => (at < from ? undefined : expected(model, walk, at)));
+      expect(new Set(cells.map(({ name }) => name)).size).toBe(walk.length - from);
+      for (const { name, diagram } of cells) expect(diagram.decision).toEqual(truth[Number(name)]);
+      expect(caption.includes('no algorithm')).toBe(truth.some((it) => it?.required));
+    },
+  );
+
+  test.each(['', '--strip 14..15', '--ends'])('end in a contradiction with "%s"', async (part) => {
+    const { stdout: file } = await sameview('generate -n 3 -f 1');
+    for (const source of ['-n 3 -f 1', '-'])
+      expect(await drawn(`${source} ${part} --value-names no,yes`, file)).toMatch(
+        /decides no, but validity\s+requires yes:\s+contradiction.*so no algorithm solves/s,
+      );
+  });
+
+  test.each(['--no-decisions', '--no-values', '--blank'])('are omitted with %s', async (option) => {
+    for (const part of ['', '--ends'])
+      expect(await drawn(`-n 3 -f 1 ${part} ${option}`)).not.toMatch(/decides|algorithm/);
+  });
+
+  test('are not added to a strip that does not ask for them', () => {
+    expect(strip(stretch(3, 1, 16)).cells.filter((it) => it.diagram.decision)).toEqual([]);
+  });
+
+  test.each(['svg', 'tikz', 'beamer'])('appear in %s', async (format) => {
+    const { stdout } = await sameview(`draw -n 3 -f 1 --strip 14..15 --format ${format}`);
+    expect(stdout).toContain('but validity');
+  });
+});
+
+describe('the rows of a chain', () => {
+  test.each([3, 4])('lead from α^i to α^(i+1) for n=%d, also in a text column', (n) => {
+    const picture = whole(n);
+    const ends = stagesOf(picture.cells).map((it) => [it[0]!.name, it.at(-1)!.name]);
+    expect(ends).toEqual(Array.from({ length: n }, (_, i) => [`α^${i}`, `α^${i + 1}`]));
+    for (const width of [880, 637]) expect(cellRows(picture, 'compact', width).length).toBe(n);
+  });
+
+  const pictures = [whole(3), whole(4, { valueNames: ['abort', 'commit'] })];
+  law([fc.constantFrom(...pictures), fc.integer({ min: 260, max: 1000 })], { numRuns: 30 })(
+    'fit any width',
+    (picture, width) => layOutPicture(picture, { width }).width <= width,
+  );
+});
+
+test('the style of the slides draws all messages of the silenced process, and no others', () => {
+  for (const [i, stage] of stagesOf(whole(4, { messages: 'silenced' }).cells).entries())
+    for (const { diagram } of stage)
+      expect(diagram.arrows.map(({ from }) => from.row)).toEqual([i, i, i]);
+});
+
+describe('an animation', () => {
+  test('is small, has no script, and uses the names that it is given', async () => {
+    const names = '--process-names Ann,<b>,Cy --value-names no,yes';
+    const { stdout } = await sameview(`draw -n 3 -f 1 --animate --format svg ${names}`);
+    expect(stdout.length).toBeLessThan(100_000);
+    expect(stdout).not.toMatch(/<script|<b>|decides 0/);
+    expect(stdout).toContain('Ann’s round-1 message to Cy is lost.');
+  });
+
+  test.each([
+    ['-n 3 -f 1', 2, 'requires SVG output'],
+    ['-n 6 -f 4 --format svg', 3, 'cannot animate more than 63 links'],
+    ['000 --format svg', 2, 'requires at least two executions'],
+    ['-n 3 -f 1 --failures byzantine --format svg', 2, 'requires a chain'],
+  ])('is rejected for %s', async (line, exit, reason) => {
+    expect(await sameview(`draw ${line} --animate`)).toMatchObject({
+      exit,
+      stderr: expect.stringContaining(reason),
+    });
+  });
+});
