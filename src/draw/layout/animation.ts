@@ -110,28 +110,23 @@ function trackOf({ scenes, decisions }: ChainAnimation, width: number, top: numb
   const discAt = (i: number, value: string) =>
     group(disc({ x: 0, y: 0 }, value, DISC, 'plain', wide), at(i));
   const to = scenes.length;
-  const goals = decisions.map((it, i) =>
-    it?.required ? discAt(i, it.required) : dot(at(i), 2, 'muted'),
-  );
+  const dots = decisions.map((_, i) => dot(at(i), 2, 'muted'));
   const name = text({ x: left - GAP, y: at(0).y }, 'end', label, DISC.small, 'note');
   const filled = decisions.flatMap((it, i): TimedLayer[] => {
     if (it === undefined) return [];
+    const from = scenes.findIndex(({ reached }) => reached >= i);
+    if (it.required === undefined) return [{ items: [discAt(i, it.value)], from, to }];
+    const words = wide > 2 * DISC.pill ? '≠' : `${it.value}≠${it.required}`;
     const clash = [
       box(at(i), pitch + 2, 2.6 * DISC.pill, 4, 'change'),
-      text(
-        at(i),
-        'middle',
-        wide > 2 * DISC.pill ? '≠' : `${it.value}≠${it.required}`,
-        DISC.small,
-        'name',
-      ),
+      text(at(i), 'middle', words, DISC.small, 'name'),
     ];
-    const from = scenes.findIndex(({ reached }) => reached >= i);
-    return [{ items: it.required === undefined ? [discAt(i, it.value)] : clash, from, to }];
+    const goal = { items: [discAt(i, it.required)], from: 0, to: from };
+    return [...(from > 0 ? [goal] : []), { items: clash, from, to }];
   });
   return {
     bottom: at(decisions.length - 1).y + high / 2,
-    layers: [{ items: [name, ...goals], from: 0, to }, ...filled],
+    layers: [{ items: [name, ...dots], from: 0, to }, ...filled],
     cursor: (shown: readonly number[]) =>
       shown.map((i) => box(at(i), pitch, 3 * DISC.pill, 4, 'witness')),
   };

@@ -16,8 +16,8 @@ import { METRICS, type Metrics, type Size } from './metrics.js';
 import { arrow } from './signs.js';
 
 const FONTS = {
-  full: { name: 17, relation: 24, witness: 14, decision: 14, slot: 48, gap: 18 },
-  compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 28, gap: 12 },
+  full: { name: 17, relation: 24, witness: 14, decision: 14, slot: 44, gap: 18 },
+  compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 26, gap: 12 },
 } as const;
 
 /** Ever narrower rounds, tried in turn to fit each stage of a one-round chain into one row. */
@@ -37,7 +37,7 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
   const { cells, isChain = false } = picture;
   const stages = stagesOf(cells);
   const isProof = isChain && size === 'compact';
-  const shape = { size, limit, isProof, slot: slotWidth(cells, size) };
+  const shape = { size, limit, isProof, slot: slotWidth(cells, size) + (isProof ? 2 : 0) };
   const natural = new RowLayout(shape, METRICS[size]);
   const tight = { ...shape, slot: shape.slot - 2 * OVERHANG };
   const squeezed = isProof && cells[0]?.diagram.columns.length === 1 ? SQUEEZED : [];
@@ -70,7 +70,7 @@ class RowLayout {
     readonly shape: Shape,
     readonly metrics: Metrics,
   ) {
-    this.#gap = shape.isProof ? 0 : FONTS[shape.size].gap / 3;
+    this.#gap = shape.isProof ? 0 : FONTS[shape.size].gap / 2;
   }
 
   fits(stage: readonly PictureCell[]): boolean {

@@ -124,7 +124,8 @@ class Writer implements Pen {
   #parts(items: readonly Item[]): readonly Part[] {
     return items.flatMap((item): readonly Part[] => {
       if (item.kind !== 'group') return [{ item, element: element(item, ORIGIN, this) }];
-      return item.items.length === 0 ? [] : [{ group: this.#group(item.items), at: item.at }];
+      const group = this.#group(item.items);
+      return group.parts.length === 0 ? [] : [{ group, at: item.at }];
     });
   }
 
