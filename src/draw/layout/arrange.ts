@@ -68,8 +68,8 @@ export function evenFlow<B extends { readonly width: number }>(
   gap: number,
 ): readonly (readonly B[])[] {
   const rows = flow(blocks, width, gap);
-  const size = Math.ceil(blocks.length / rows.length);
-  const even = rows.map((_, i) => blocks.slice(i * size, (i + 1) * size));
+  const start = (i: number) => Math.ceil((i * blocks.length) / rows.length);
+  const even = rows.map((_, i) => blocks.slice(start(i), start(i + 1)));
   return even.every((it) => flow(it, width, gap).length === 1) ? even : rows;
 }
 

@@ -29,6 +29,9 @@ const SQUEEZED: readonly Metrics[] = [48, 44, 40, 36].map((round) => ({
   pad: 4,
 }));
 
+/** The maximum ratio of a squeezed round's height to its width. */
+const STEEPEST = 1.6;
+
 /** How far a chain's relation symbols and decisions may extend over their neighbours. */
 const OVERHANG = 6;
 
@@ -40,7 +43,10 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
   const shape = { size, limit, isProof, slot: slotWidth(cells, size) + (isProof ? 2 : 0) };
   const natural = new RowLayout(shape, METRICS[size]);
   const tight = { ...shape, slot: shape.slot - 2 * OVERHANG };
-  const squeezed = isProof && cells[0]?.diagram.columns.length === 1 ? SQUEEZED : [];
+  const { rows = [], columns = [] } = cells[0]?.diagram ?? {};
+  const squeezed = SQUEEZED.filter(
+    (it) => isProof && columns.length === 1 && (rows.length - 1) * it.row <= STEEPEST * it.roundMin,
+  );
   const layouts = [natural, ...squeezed.map((it) => new RowLayout(tight, it))];
   const fitting = layouts.find((layout) => stages.every((stage) => layout.fits(stage)));
   return stages.flatMap((stage) => (fitting ? [fitting.row(stage)] : natural.wrapped(stage)));

@@ -75,13 +75,16 @@ export function stepSlides(
       .slice(isGrowing ? -1 : 0)
       .map((it) => stack([above, layOutPanel(it), ...below], 0, 'centre'));
   };
+  // The relation goes between the names, if there are any, where it cannot pass for a row label.
   const between = (cell: PictureCell, high: number): Block => {
-    const sign = cell.relation ? relationBlock(cell.relation, 'full', slot, high) : space(slot);
-    return stack([sign, { ...carryBlock(cell, slot, FONT), height: foot }], 0, 'left');
+    const { relation } = cell;
+    const sign = relation ? relationBlock(relation, 'full', slot, 1.2 * top || high) : space(slot);
+    const carried = { ...carryBlock(cell, slot, FONT), height: foot };
+    return stack([{ ...sign, height: high }, carried], 0, 'left');
   };
   return steps.map((step, i) => {
     const all = step.cells.flatMap(draw);
-    const sign = isBeside && between(step.cells[1]!, all[1]!.height - top - foot);
+    const sign = isBeside && between(step.cells[1]!, all[1]!.height - foot);
     const pages = sign ? [row([all[0]!, sign, all[1]!], 0)] : all;
     const blocks = areWordsApart
       ? [
