@@ -8,7 +8,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Model options:': '--processes --faulty --rounds --failures --values --agreement',
   'Cluster options:': '--servers --leaders --slots --ballots --commands --fill --break',
   'Chain options:': `--strategy --from generate:--count expand:--count --names --no-names --at
-    --link --strip --ends`,
+    --link --strip --ends --animate`,
   'Requirements:': '--claim check:--from --to --require-witnesses --min-links',
   'Exercise options:': `--exercises worksheet:--count --difficulty worksheet:--seed grade:--seed
     --salt --points --partial --edition --solution`,
@@ -28,7 +28,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Input options:': '--first --strict',
   'Diagram options:': `--standalone --width --scale --theme --no-legend --process-names
     --first-process --value-names --highlight --lost --no-labels --no-values --no-marks --blank
-    story:--slots --table`,
+    draw:--messages --no-decisions story:--slots --table`,
   'Output options:': `--output --format --export --reporter --json --force --why --hints --all
     --steps --outcomes`,
 };
