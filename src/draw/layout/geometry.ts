@@ -206,7 +206,10 @@ export class Geometry {
     if (column.kind === 'gap') return gap;
     if (column.kind === 'event') return event;
     const slope = roundSlope * (this.diagram.rows.length - 1) * this.rowHeight;
-    return Math.min(roundMax, Math.max(roundMin, slope));
+    // Arrows that cross need room for their labels on both sides of the crossing.
+    const labels = this.diagram.arrows.map(({ label = '' }) => measure(label, this.metrics.small));
+    const widest = labels.reduce((most, it) => Math.max(most, it), 0);
+    return Math.min(roundMax, Math.max(roundMin, slope, 7 * widest));
   }
 
   /** Space for decisions and checkpoint names at the very end of the lines. */

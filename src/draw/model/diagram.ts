@@ -63,7 +63,7 @@ export interface Arrow {
   readonly cut: 'from' | 'to' | undefined;
   /** The letter that identifies the message's parts across panels. */
   readonly letter?: string | undefined;
-  /** How far a lost message gets, from 0 to 1. By default the layout chooses. */
+  /** How far a lost message follows its intended path before turning to its bar, from 0 to 1. */
   readonly reach?: number | undefined;
   /** Space is reserved for the message, but it is not drawn yet. */
   readonly hidden?: boolean | undefined;
@@ -191,7 +191,9 @@ class DiagramBuilder {
     const { omitters = [] } = this.run;
     const kinds = omitters.filter((it) => it.process === process).map((it) => it.kind);
     const changed = this.options.changes?.omitters?.has(process) ?? false;
-    return kinds.length === 0 ? undefined : { kinds, changed };
+    // A process that no longer fails has no other symbol to mark.
+    const isRestored = changed && !this.run.events[process]!.some((it) => it.kind === 'crash');
+    return kinds.length > 0 || isRestored ? { kinds, changed } : undefined;
   }
 
   #litUntil(process: number, length: number): Row['lit'] {

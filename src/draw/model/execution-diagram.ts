@@ -78,7 +78,8 @@ class DiagramBuilder {
     const kinds = shown.omitsOf(process);
     const changed = marks?.faults.has(process) ?? false;
     const hides = marks?.silent.has(process) ?? false;
-    return kinds.length === 0 ? undefined : { kinds, changed, hides };
+    const isRestored = changed && shown.crashOf(process) === undefined;
+    return kinds.length > 0 || isRestored ? { kinds, changed, hides } : undefined;
   }
 
   /** How much of a process's line belongs to the causal past. */

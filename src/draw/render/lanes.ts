@@ -21,10 +21,10 @@ const [GAP, NARROWEST] = [7, 8];
 
 /**
  * Lanes for a diagram with rounds. `step` is the distance between adjacent lanes, which grows to
- * fit a Byzantine process's labels as `spell` prints them.
+ * fit the sender's labels as `spell` prints them.
  */
 export function roundLanes(diagram: Diagram, step: number, spell: (text: string) => string): Lanes {
-  const widths = byzantineLabelWidths(diagram, spell);
+  const widths = senderLabelWidths(diagram, spell);
   const edges = [0];
   const lanes = new Map<string, number>();
   const breaks: number[] = [];
@@ -51,10 +51,8 @@ export function roundLanes(diagram: Diagram, step: number, spell: (text: string)
   };
 }
 
-function byzantineLabelWidths(diagram: Diagram, spell: (text: string) => string) {
-  const arrows = diagram.arrows
-    .filter(({ from }) => diagram.rows[from.row]?.isByzantine)
-    .map((it) => ({ ...it, to: it.from, label: spell(it.label ?? '') }));
+function senderLabelWidths(diagram: Diagram, spell: (text: string) => string) {
+  const arrows = diagram.arrows.map((it) => ({ ...it, to: it.from, label: spell(it.label ?? '') }));
   return labelWidths({ ...diagram, arrows, marks: [] });
 }
 

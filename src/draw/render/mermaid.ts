@@ -2,6 +2,7 @@ import { isFault } from '../../lower-bound/failures/omissions.js';
 import { visible } from '../../text/escape.js';
 import type { Column } from '../layout/grid.js';
 import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
+import { decisionPhrases } from '../model/decision.js';
 import { omissionWords } from '../model/describe.js';
 import type { Arrow, Diagram, Mark, Row } from '../model/diagram.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
@@ -54,6 +55,9 @@ function cellLines(
       ...headerWords(column, diagram.roundWord).map((words) => note(allProcesses, words)),
       ...columnLines(diagram, i),
     ]),
+    ...(diagram.decision
+      ? [note(allProcesses, escapeMermaid(decisionPhrases(diagram.decision).join(' ')))]
+      : []),
   ];
 }
 

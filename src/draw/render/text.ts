@@ -1,11 +1,8 @@
 import stringWidth from 'fast-string-width';
-import { isFault } from '../../lower-bound/failures/omissions.js';
 import { abbreviated } from '../../text/count.js';
 import { evenFlow, flow } from '../layout/arrange.js';
 import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
 import { decisionPhrases } from '../model/decision.js';
-import { omissionLegend } from '../model/describe.js';
-import type { Diagram } from '../model/diagram.js';
 import {
   type ChainOutline,
   linkCount,
@@ -17,6 +14,7 @@ import { type Picture, type PictureCell, signOf, stagesOf } from '../model/pictu
 import { Canvas } from './canvas.js';
 import { ASCII, type Glyphs, UNICODE } from './glyphs.js';
 import { type TextBlock, TextDiagram } from './text-diagram.js';
+import { textLegend } from './text-legend.js';
 
 export interface TextOptions {
   /** The maximum width in columns (default 80). */
@@ -45,7 +43,8 @@ export function text(picture: Picture, options: TextOptions = {}): string {
     ...(picture.caption === undefined ? [] : [picture.caption]),
     ...picture.notes.map((note) => `(${note})`),
   ];
-  const signs = options.legend === false ? [] : legend(picture, glyphs);
+  const diagrams = picture.cells.map((cell) => cell.diagram);
+  const signs = options.legend === false ? [] : textLegend(diagrams, glyphs);
   const remarks = [
     ...notes.flatMap((note) => wrapped(wordsOf(glyphs.text(note)), ' ', width)),
     ...wrapped(signs.map(glyphs.text), '   ', width),
@@ -120,44 +119,6 @@ function wordsOf(content: string): readonly string[] {
 function wrapped(words: readonly string[], space: string, width: number): readonly string[] {
   const sized = words.map((word) => ({ word, width: stringWidth(word) }));
   return flow(sized, width, space.length).map((line) => line.map((it) => it.word).join(space));
-}
-
-/** The meaning of each symbol that occurs. */
-function legend({ cells }: Picture, glyphs: Glyphs): readonly string[] {
-  const diagrams = cells.map((cell) => cell.diagram);
-  const arrows = diagrams.flatMap((diagram) => diagram.arrows);
-  const marks = diagrams.flatMap((diagram) => diagram.marks);
-  const omissions = diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.omits ?? []));
-  const signs = [...marks, ...omissions];
-  const isLost = arrows.some((it) => it.fate === 'lost' && !isFault(it.omitted) && !it.tampered);
-  return [
-    ...(isLost ? [`${glyphs.lost} lost`] : []),
-    ...omissionLegend(diagrams),
-    ...(arrows.some((it) => it.tampered === 'forged') ? [`${glyphs.forged} forged`] : []),
-    ...(arrows.some((it) => it.tampered === 'withheld') ? [`${glyphs.lost} withheld`] : []),
-    ...(arrows.some((it) => it.fate === 'unseen') ? [`${glyphs.unseen} never received`] : []),
-    ...(marks.some((it) => it.kind === 'crash') ? [`${glyphs.crash} crash`] : []),
-    ...(diagrams.some(hasChange) ? [`${glyphs.changed} changed`] : []),
-    ...(signs.some((it) => it.hides && !it.changed) ? [`${glyphs.hides} keeps it hidden`] : []),
-    ...(arrows.some((it) => it.tells && !it.changed) ? [`${glyphs.tells} passes it on`] : []),
-    ...litMeaning(diagrams, glyphs),
-  ];
-}
-
-/** What the heavy lines mean: what a process sees, or what a rollback keeps. */
-function litMeaning(diagrams: readonly Diagram[], { heavy }: Glyphs): readonly string[] {
-  const rows = diagrams.flatMap((diagram) => diagram.rows);
-  const viewers = rows
-    .filter((row) => row.emphasis === 'lit')
-    .map(({ process, name }) => name ?? `p${process}`);
-  if (viewers.length > 0)
-    return [`${heavy.repeat(2)} seen by ${[...new Set(viewers)].join(' and ')}`];
-  return rows.some((row) => row.lit !== undefined) ? [`${heavy.repeat(2)} kept`] : [];
-}
-
-function hasChange({ rows, arrows, marks }: Diagram): boolean {
-  const omissions = rows.flatMap((row) => row.omits ?? []);
-  return [...rows, ...omissions, ...arrows, ...marks].some((it) => it.changed);
 }
 
 /** Deeper levels would not fit on a line. */
