@@ -13,7 +13,6 @@ export function latex(sheets: Worksheet | readonly Worksheet[], style: SheetStyl
     `\\documentclass[${paper}paper]{article}`,
     `\\usepackage[${paper}paper,${area}]{geometry}`,
     '\\usepackage{tikz}',
-    '\\usetikzlibrary{arrows.meta}',
     '\\setlength{\\parindent}{0pt}\\setlength{\\parskip}{1ex}\\raggedbottom\\raggedright',
     // English hyphenation would split German words incorrectly.
     '\\hyphenpenalty=10000',

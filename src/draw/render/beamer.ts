@@ -81,7 +81,6 @@ function sizeOf(all: readonly string[]): number {
 const PREAMBLE = [
   '\\documentclass{beamer}',
   '\\usepackage{tikz}',
-  '\\usetikzlibrary{arrows.meta}',
   '\\setbeamertemplate{navigation symbols}{}',
   '\\begin{document}',
 ];

@@ -1,6 +1,6 @@
-import type { Figure, Item, Point, SimpleItem, TextItem } from '../layout/figure.js';
+import type { Figure, Item, LineItem, Point, SimpleItem, TextItem } from '../layout/figure.js';
 import { COLOURS, type ItemLook, lookName, lookOf } from '../layout/looks.js';
-import { decimal } from '../layout/plane.js';
+import { arrowHead, decimal } from '../layout/plane.js';
 import type { PictureTheme } from './svg-style.js';
 import { tex } from './tex.js';
 
@@ -24,7 +24,7 @@ export function tikz(
   { standalone = false, scale = 1, within, theme }: TikzOptions = {},
 ): string {
   const writer = new Writer(figure.stroke, scale);
-  const body = figure.items.flatMap((item) => writer.statements(item));
+  const body = writer.statements(figure.items);
   const frame = `(0,0) rectangle ${point({ x: figure.width, y: figure.height })};`;
   if (theme === 'dark') body.unshift(`\\fill[sameviewpaper] ${frame}`);
   const options = writer.options();
@@ -44,7 +44,7 @@ export function tikz(
   const picture = within === undefined ? drawn : fitted(drawn, within);
   const lines = standalone
     ? [...PREAMBLE, ...picture, ...POSTAMBLE]
-    : ['% needs \\usepackage{tikz} and \\usetikzlibrary{arrows.meta}', ...picture];
+    : ['% needs \\usepackage{tikz}', ...picture];
   return `${lines.join('\n')}\n`;
 }
 
@@ -60,7 +60,6 @@ function fitted(picture: readonly string[], width: string): readonly string[] {
 const PREAMBLE = [
   '\\documentclass{article}',
   '\\usepackage{tikz}',
-  '\\usetikzlibrary{arrows.meta}',
   '\\begin{document}',
   '\\setbox0\\hbox{%',
 ];
@@ -73,6 +72,9 @@ const POSTAMBLE = [
   '\\hoffset=-1in\\voffset=-1in\\shipout\\box0',
   '\\end{document}',
 ];
+
+/** Maximum number of lines in one path, because TikZ slows down on long paths. */
+const MAX_LINES = 32;
 
 class Writer {
   /** A TikZ style for each look used so far. */
@@ -92,19 +94,40 @@ class Writer {
     ].join(',\n  ');
   }
 
-  statements(item: Item): readonly string[] {
-    if (item.kind !== 'group') return [this.#statement(item)];
-    const inner = item.items.flatMap((it) => this.statements(it));
-    return inner.length === 0 || (item.at.x === 0 && item.at.y === 0)
-      ? inner
-      : [`\\begin{scope}[shift={${point(item.at)}}]`, ...inner, '\\end{scope}'];
+  statements(items: readonly Item[]): readonly string[] {
+    return batched(items.flatMap(ungrouped)).flatMap((item) => {
+      if (Array.isArray(item)) return this.#lines(item);
+      if (item.kind !== 'group') return [this.#statement(item)];
+      const inner = this.statements(item.items);
+      return inner.length === 0
+        ? inner
+        : [`\\begin{scope}[shift={${point(item.at)}}]`, ...inner, '\\end{scope}'];
+    });
   }
 
-  #statement(item: SimpleItem): string {
-    const style = lookName(item) + (item.kind === 'cross' ? '' : ` ${item.kind}`);
-    if (!this.#styles.has(style)) this.#styles.set(style, this.#style(item, lookOf(item)));
+  /** Arrowheads are drawn as triangles, which compile several times faster than TikZ's tips. */
+  #lines(lines: readonly LineItem[]): readonly string[] {
+    const style = this.#styleName(lines[0]!);
+    const joined = (points: readonly Point[]): string => points.map(point).join(' -- ');
+    const heads = lines[0]!.head ? lines.map((it) => arrowHead(it, this.stroke)) : [];
+    const shafts = lines.map(({ from, to }, i) => joined([from, heads[i]?.[0] ?? to]));
+    const triangles = heads.map((corners) => `${joined(corners)} -- cycle`);
+    return [
+      `\\draw[${style}] ${shafts.join('\n  ')};`,
+      ...(heads.length === 0 ? [] : [`\\filldraw[${style},solid] ${triangles.join('\n  ')};`]),
+    ];
+  }
+
+  /** Also defines the style, if this is its first use. */
+  #styleName(item: SimpleItem): string {
+    const name = lookName(item) + (item.kind === 'cross' ? '' : ` ${item.kind}`);
+    if (!this.#styles.has(name)) this.#styles.set(name, this.#style(item, lookOf(item)));
+    return name;
+  }
+
+  #statement(item: Exclude<SimpleItem, LineItem>): string {
+    const style = this.#styleName(item);
     if (item.kind === 'text') return this.#text(item, style);
-    if (item.kind === 'line') return `\\draw[${style}] ${point(item.from)} -- ${point(item.to)};`;
     const { x, y } = item.at;
     if (item.kind === 'dot')
       return `\\path[${style}] ${point(item.at)} circle[radius=${decimal(item.radius)}];`;
@@ -128,14 +151,12 @@ class Writer {
   #style(item: SimpleItem, { pen, fill, width = 1, dash }: ItemLook): string {
     if (item.kind === 'text') return `text=sameview${fill}`;
     const length = (units: number): string => this.#points(units * this.stroke);
-    const head = 4.6 + 2 * width;
     return [
-      pen && `draw=sameview${pen},line width=${length(width)}`,
+      pen && `${item.kind === 'line' ? 'color' : 'draw'}=sameview${pen}`,
+      pen && `line width=${length(width)}`,
       dash && `dash pattern=on ${length(dash[0])} off ${length(dash[1])}`,
       dash?.[0] === 0 && 'line cap=round',
-      item.kind === 'line'
-        ? item.head && `-{Triangle[length=${length(head)},width=${length(0.74 * head)}]}`
-        : fill && `fill=sameview${fill}`,
+      item.kind !== 'line' && fill && `fill=sameview${fill}`,
     ]
       .filter(Boolean)
       .join();
@@ -144,6 +165,28 @@ class Writer {
   #points(units: number): string {
     return `${decimal(units * UNIT * this.scale)}pt`;
   }
+}
+
+/** Only a group that is shifted needs a scope. */
+function ungrouped(item: Item): readonly Item[] {
+  const isInPlace = item.kind === 'group' && item.at.x === 0 && item.at.y === 0;
+  return isInPlace ? item.items.flatMap(ungrouped) : [item];
+}
+
+/** Collects consecutive lines with the same look, so that they can share a path. */
+function batched(items: readonly Item[]): readonly (Exclude<Item, LineItem> | LineItem[])[] {
+  const batches: (Exclude<Item, LineItem> | LineItem[])[] = [];
+  for (const item of items) {
+    const last = batches.at(-1);
+    if (item.kind !== 'line') batches.push(item);
+    else if (Array.isArray(last) && canJoin(last, item)) last.push(item);
+    else batches.push([item]);
+  }
+  return batches;
+}
+
+function canJoin(lines: readonly LineItem[], line: LineItem): boolean {
+  return lines.length < MAX_LINES && lookName(lines[0]!) === lookName(line);
 }
 
 function point({ x, y }: Point): string {

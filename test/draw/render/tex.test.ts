@@ -55,7 +55,7 @@ test('every picture fits on a letter page of an article, also at half and at twi
     ...Object.values(OUTLINES).map((it) => renderOutline(it, { format: 'tikz' })),
   ];
   const log = logOf(pdflatex, [
-    '\\documentclass{article}\\usepackage{tikz}\\usetikzlibrary{arrows.meta}',
+    '\\documentclass{article}\\usepackage{tikz}',
     '\\setlength{\\parindent}{0pt}\\begin{document}',
     ...pictures.map((picture) => `\\clearpage ${picture}\\par`),
     '\\end{document}',
@@ -74,7 +74,7 @@ test.for(SHAPES)(
     const pictures = Object.values(PICTURES);
     const log = logOf(pdflatex, [
       `\\documentclass[aspectratio=${ratio}]{beamer}`,
-      '\\usepackage{tikz}\\usetikzlibrary{arrows.meta}',
+      '\\usepackage{tikz}',
       '\\begin{document}',
       ...pictures.map((picture) => renderPicture(picture, { format: 'beamer' })),
       ...Object.values(OUTLINES).map((it) => renderOutline(it, { format: 'beamer' })),
