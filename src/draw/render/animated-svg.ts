@@ -4,6 +4,11 @@ import { fingerprint, layeredSvg, type SvgOptions } from './svg.js';
 
 const SLIDE_SECONDS = 0.4;
 
+const PLAYBACK = [
+  '.sv-layer{animation:var(--play)}',
+  '@media (prefers-reduced-motion:reduce),print{.sv-layer{animation:none}}',
+];
+
 /**
  * Renders an endless animation that uses only CSS, so that it also plays in an `<img>`. A reader
  * who prefers reduced motion, or whose viewer cannot animate, sees the last frame.
@@ -25,14 +30,12 @@ export function animatedSvg(figure: AnimatedFigure, options: SvgOptions = {}): s
     const aside = `transform:translateX(${decimal(slide ?? 0)}px)`;
     const moving = `0%,${shown}{${aside}}${arrived}{transform:none}`;
     const animations = [
-      animation(`0%{opacity:0}${shown}{opacity:1}${hidden}{opacity:0}`, 'step-end'),
+      animation(`${from === 0 ? '' : '0%{opacity:0}'}${shown}{opacity:1}${hidden}{opacity:0}`, 'step-end'),
       ...(slide ? [animation(moving, 'ease-in-out')] : []),
     ];
     const still = to < seconds.length ? ' opacity="0"' : '';
-    return `class="sv-layer"${still} style="animation:${animations.join()}"`;
+    return `class="sv-layer"${still} style="--play:${animations.join()}"`;
   };
   const layers = figure.layers.map((it) => ({ items: it.items, attributes: attributes(it) }));
-  const reduced =
-    '@media (prefers-reduced-motion:reduce),print{.sv-layer{animation:none!important}}';
-  return layeredSvg(figure, options, layers, [...rules, reduced]);
+  return layeredSvg(figure, options, layers, [...rules, ...PLAYBACK]);
 }
