@@ -20,7 +20,7 @@ export function purposeOf(root: ChainPart, link: bigint): string | undefined {
     const where = `link ${positionWords(goal.at)}`;
     return own.isLost
       ? `p${own.from} is being silenced to hide that it ${goal.event} in ${where}.`
-      : `p${own.from} can send again, because the change in ${where} is complete.`;
+      : `p${own.from} can send again, because it was silenced only to hide ${where}.`;
   }
   return undefined;
 }

@@ -11,7 +11,7 @@ const lemmas = new ChainPart(textbook({ n: 4, f: 2, rounds: 2 }).derivation);
 test.each([
   [4n, 'p3 is being silenced to hide that it misses p0’s message in link 6.'],
   [6n, 'p0 is being silenced to hide that it gets input 1 in link 19.'],
-  [7n, 'p3 can send again, because the change in link 6 is complete.'],
+  [7n, 'p3 can send again, because it was silenced only to hide link 6.'],
   [19n, undefined],
 ])('the purpose of link %d is: %s', (link, words) => {
   expect(purposeOf(lemmas, link)).toBe(words);

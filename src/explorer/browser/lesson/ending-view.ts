@@ -17,8 +17,9 @@ const ARGUMENT = [
   'If a correct process has the same view in two executions, it decides the same value in both. ' +
     'By agreement, so do all the others.',
   'A chain of such links leads from all-0 to all-1 inputs. To drop p0’s round-1 message to p3, ' +
-    'first silence p3 from round 2. To drop p3’s round-2 message to p1, first silence p1 from ' +
-    'round 3, and so on up to round f. That takes one crash per round, f in all.',
+    'first crash p3 in round 2. To drop p3’s round-2 message to p1, first crash p1 in round 3, ' +
+    'and so on up to round f. That takes one crash per round, plus a process that notices the ' +
+    'last change and a witness: f + 2 processes.',
   'So the all-1 execution decides 0, a contradiction. FloodSet shows that f + 1 rounds suffice.',
 ];
 

@@ -71,13 +71,13 @@ export const breakIt: Puzzle = {
   ...FLOODING,
   name: 'break',
   title: 'Break a real algorithm',
-  lead: ['*FloodSet* forwards all values and picks the smallest.'],
+  lead: ['*FloodSet* forwards all values and picks the smallest. Orange now traces the 0.'],
   task:
     'Your chain says that FloodSet must fail in two rounds. Use two crashes to make correct ' +
     'processes disagree. You need no witnesses here.',
   more:
-    'This is the algorithm from the first scene, with a second round. Orange traces the path ' +
-    'of the 0. Each crash keeps the 0 hidden from some process for one more round.',
+    'This is the algorithm from the first scene, with a second round. Each crash keeps the 0 ' +
+    'hidden from some process for one more round.',
   model: { n: 4, f: 2, rounds: 2 },
   whenForbidden: () =>
     'Only two crashes are allowed. Let p0 reach just one process in round 1, then crash that ' +
@@ -96,7 +96,7 @@ export const enough: Puzzle = {
   model: { n: 4, f: 2, rounds: 3 },
   whenForbidden: () => ({
     done:
-      'You have no third crash. One round is always crash-free, and after it everyone ' +
-      'knows the same values. So three rounds are enough.',
+      'Two crashes leave one of the three rounds crash-free, and after it everyone knows the ' +
+      'same values. So three rounds are enough.',
   }),
 };

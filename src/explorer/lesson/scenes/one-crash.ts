@@ -60,8 +60,8 @@ export const witness: Puzzle = {
   lead: [
     'A process decides from its *view* alone: its input and the messages it receives. If a ' +
       'correct process has the same view in two executions, they are *indistinguishable* to it, ' +
-      'so it decides the same value in both. That process is a *witness*. Witnesses will tell ' +
-      'you the decision when the inputs are mixed and validity does not.',
+      'so it decides the same value in both. That process is a *witness*. With mixed inputs, only ' +
+      'a witness can tell you the decision.',
   ],
   task: 'All inputs are 0, so the decision is 0. Try the obvious step first: change p0’s input.',
   more:
@@ -89,7 +89,7 @@ export const witness: Puzzle = {
         }
       : `p${process} misses p0’s message, so its view differs. Whose view is the same?`;
   },
-  retry: () => 'Crash p0 while it is sending: tap a dot to drop one of its messages.',
+  retry: () => 'Crash p0 while it is sending: tap a − to drop one of its messages.',
   hint({ moves, mistakes, comparison }) {
     if (moves.length > 0) return decision(comparison.witnesses[0]!);
     return mistakes === 0 ? input(0) : message(0, 2, 1);
@@ -131,8 +131,8 @@ export const firstValue: Puzzle = {
       ? `${stillZero(comparison)} p0 has input 1. Now remove the crash by restoring p0’s messages.`
       : {
           done:
-            `After ${moves.length} links, p0 has input 1, nothing crashes, and the decision is ` +
-            'still 0. The crash hid the change from a witness.',
+            `Your chain has ${moves.length} links. p0 has input 1, nothing crashes, and the ` +
+            'decision is still 0. The crash hid the change from a witness.',
         };
   },
   hint: ({ run }) => MESSAGES.find((it) => isSent(run, it) === (run.inputs[0] === 0)) ?? input(0),

@@ -13,11 +13,11 @@ export const opening: Puzzle = {
   name: 'one-round',
   title: 'How many rounds to agree?',
   lead: [
-    'In *consensus*, each process has an input, 0 or 1, and all must decide the same value. They ' +
-      'exchange messages in rounds, but up to *f* of them may *crash*: stop for good, even ' +
-      'halfway through sending. Your goal is to prove that every algorithm needs *f + 1 rounds*.',
-    'Start with f = 1 and a one-round algorithm: each process sends its input to the others, ' +
-      'then decides the smallest value it knows. Each diagram shows one possible *execution*.',
+    'In *consensus*, each process has an input, 0 or 1, and all must decide the same value. In ' +
+      'each *round*, they all send and receive messages. Up to *f* processes may *crash*, even ' +
+      'halfway through sending. You will prove that this takes *f + 1 rounds*.',
+    'Here is an *execution* of a one-round algorithm for f = 1: send your input to the others, ' +
+      'then decide the smallest value you know.',
   ],
   task: 'Break this algorithm in three taps. First, change the inputs of p1 and p2 to 1.',
   more:

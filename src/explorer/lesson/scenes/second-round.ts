@@ -8,8 +8,7 @@ export const secondRound: Puzzle = {
   title: 'Does the proof work for two rounds?',
   lead: [
     'There is still one crash, but now a second round. Assume that each process reports all it ' +
-      'knows, because no algorithm can learn more than that. p0’s round-2 messages can be ' +
-      'dropped as before, so start without them.',
+      'knows, because no algorithm can learn more. p0 is already silent in round 2.',
   ],
   task: 'To hide p0’s input, you must also drop its round-1 messages. Try one.',
   more:

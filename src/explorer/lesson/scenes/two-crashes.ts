@@ -15,7 +15,7 @@ const TARGET = message(0, 3, 1);
 export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
-  lead: ['Two of the four processes may crash, so f = 2. p0 is already silent in round 2.'],
+  lead: ['Now f = 2, and p0 is already silent in round 2.'],
   task:
     'Your goal is to drop the marked message with a witness at every move. First try dropping ' +
     'it directly, and see who notices.',
@@ -52,7 +52,7 @@ export const trick: Puzzle = {
 function advice({ run, mistakes }: Play): string {
   const helper = run.crashes[1]?.process;
   if (!isSent(run, TARGET))
-    return `Now restore p${helper}’s messages, because you will need that crash again.`;
+    return `Now restore p${helper}’s messages, to free that crash for later.`;
   if (helper === 3) return 'Now p3 cannot tell everyone. Drop the marked message.';
   if (helper !== undefined)
     return `But p3 is the one to silence, so restore p${helper}’s messages.`;
@@ -64,7 +64,10 @@ function advice({ run, mistakes }: Play): string {
 export const shortcut: Puzzle = {
   name: 'shortcut',
   title: 'Silence p0 completely',
-  lead: ['One tap on a message now plays your whole trick.'],
+  lead: [
+    'Your trick works because the receiver of a last-round message has no time to tell anyone. ' +
+      'One tap on a message now plays the whole trick.',
+  ],
   task: 'Drop p0’s other round-1 messages. Once no process hears from p0, change its input.',
   more:
     'This is the recursion: to silence p0 from round 1, you temporarily silence other ' +
@@ -90,8 +93,8 @@ export const shortcut: Puzzle = {
     const next =
       crashIn(play.run, 0)!.reaches.length > 0 ? 'drop p0’s last message' : 'change p0’s input';
     return (
-      `Your trick crashes p${move.to}, drops p0’s message to it, and then takes the crash back. ` +
-      `Next, ${next}.`
+      `Your trick crashed p${move.to} and dropped p0’s message to it. Its last link, shown here, ` +
+      `takes the crash back. Next, ${next}.`
     );
   },
   hint: (play) => remaining(play).at(-1) ?? input(0),
