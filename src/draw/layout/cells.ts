@@ -13,7 +13,7 @@ import type { Block } from './figure.js';
 import { box, line, text } from './items.js';
 import { type ItemCache, layOut } from './layout.js';
 import { METRICS, type Metrics, type Size } from './metrics.js';
-import { arrow } from './signs.js';
+import { implies } from './signs.js';
 
 const FONTS = {
   full: { name: 17, relation: 24, witness: 14, decision: 14, slot: 44, gap: 18 },
@@ -216,9 +216,9 @@ export function decisionBlock(
   return { width: 2 * x, height, items };
 }
 
-/** The arrow below a relation symbol, if that link carries the decision into the cell. */
+/** The ⇒ below a relation symbol, if that link carries the decision into the cell. */
 export function carryBlock({ relation, diagram }: PictureCell, width: number, font: number): Block {
   if (relation === undefined || diagram.decision?.reason !== 'link') return space(width);
   const y = (INSET + LEADING / 2) * font;
-  return { ...space(width), items: [arrow({ x: 0.15 * width, y }, { x: 0.85 * width, y }, 'lit')] };
+  return { ...space(width), items: implies({ x: width / 2, y }, 0.55 * width, 0.4 * font) };
 }

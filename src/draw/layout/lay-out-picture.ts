@@ -2,7 +2,7 @@ import type { Picture } from '../model/picture.js';
 import { padded, stack, textBlock } from './arrange.js';
 import { cellRows } from './cells.js';
 import type { Block, Figure } from './figure.js';
-import { type LegendWords, legendBlock, legendOf } from './legend.js';
+import { CHAIN_LEGEND, type LegendWords, legendBlock, legendOf } from './legend.js';
 import type { Size } from './metrics.js';
 
 /** Layout options for `layOutPicture`. */
@@ -58,7 +58,10 @@ export function remarks(
   legend: SheetOptions['legend'],
 ): readonly Block[] {
   const diagrams = cells.map(({ diagram }) => diagram).filter(({ labels }) => labels);
-  const signs = legend === false ? [] : legendOf(diagrams, legend === true ? {} : legend);
+  const isCarried = cells.some((it) => it.relation && it.diagram.decision?.reason === 'link');
+  const between = isCarried && cells.length > 2 ? CHAIN_LEGEND : [];
+  const signs =
+    legend === false ? [] : [...legendOf(diagrams, legend === true ? {} : legend), ...between];
   const blocks = notes.map((note) => textBlock(note, width, font - 1, 'note'));
   return [
     ...(signs.length === 0 ? [] : [legendBlock(signs, width, font - 1)]),

@@ -6,7 +6,7 @@ import { flowedRows, stack } from './arrange.js';
 import type { Block, Item } from './figure.js';
 import { box, group, line, text } from './items.js';
 import { drawnPart, hasCut, hasHalo, isCrowded, isNews, roleOf, shownEmphasis } from './layout.js';
-import { arrow, bar, cross, disc, dot, equality, halo } from './signs.js';
+import { arrow, bar, cross, disc, dot, equality, halo, implies } from './signs.js';
 
 /** The size of a legend symbol. */
 export const KEY = { width: 24, height: 16 } as const;
@@ -53,6 +53,18 @@ export interface LegendEntry {
   readonly items: readonly Item[];
   readonly words: string;
 }
+
+/** The symbols between the executions of a chain that carries a decision. */
+export const CHAIN_LEGEND: readonly LegendEntry[] = [
+  {
+    items: [
+      text({ x: 17, y: 6 }, 'end', '∼', 15, 'relation'),
+      text({ x: 17, y: 11 }, 'start', 'p', 9, 'relation'),
+    ],
+    words: 'p has the same view',
+  },
+  { items: implies(MIDDLE, 16, 4), words: 'so the decision is the same' },
+];
 
 /** The legend entries for the symbols that these diagrams use. */
 export function legendOf(diagrams: readonly Diagram[], own: LegendWords = {}): LegendEntry[] {

@@ -55,3 +55,13 @@ export function equality(at: Point, sign: '=' | '≠', radius: number): Item[] {
   const bars = [-0.5, 0.5].map((it) => stroke(radius, 0, it * radius));
   return sign === '=' ? bars : [...bars, stroke(0.55 * radius, -1.25 * radius, 0)];
 }
+
+/** The double arrow ⇒, which has this length and cannot be mistaken for a message. */
+export function implies(at: Point, length: number, radius: number): Item[] {
+  const tip = moved(at, length / 2);
+  const stroke = (from: Point, to: Point): Item => line(from, to, 'process', 'lit');
+  return [-radius, radius].flatMap((side) => [
+    stroke(moved(tip, -length, 0.45 * side), moved(tip, -0.45 * radius, 0.45 * side)),
+    stroke(moved(tip, -radius, side), tip),
+  ]);
+}

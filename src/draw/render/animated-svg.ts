@@ -30,7 +30,10 @@ export function animatedSvg(figure: AnimatedFigure, options: SvgOptions = {}): s
     const aside = `transform:translateX(${decimal(slide ?? 0)}px)`;
     const moving = `0%,${shown}{${aside}}${arrived}{transform:none}`;
     const animations = [
-      animation(`${from === 0 ? '' : '0%{opacity:0}'}${shown}{opacity:1}${hidden}{opacity:0}`, 'step-end'),
+      animation(
+        `${from === 0 ? '' : '0%{opacity:0}'}${shown}{opacity:1}${hidden}{opacity:0}`,
+        'step-end',
+      ),
       ...(slide ? [animation(moving, 'ease-in-out')] : []),
     ];
     const still = to < seconds.length ? ' opacity="0"' : '';
