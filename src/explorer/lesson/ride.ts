@@ -55,7 +55,7 @@ export class ChainRide {
     }
     const { comparison } = this.pair(step).after;
     if (step === this.steps)
-      return `${stillZero(comparison)} But every input is now 1! Step forward to compare the two ends.`;
+      return `${stillZero(comparison)} But every input is now 1! Step on to compare the ends.`;
     const isLate = firstToNotice(comparison)?.round === model.rounds;
     const purpose = isLate ? purposeOf(lemmas!, BigInt(step)) : undefined;
     return `${stillZero(comparison)} ${purpose ?? newsOf(comparison)}`;

@@ -60,8 +60,8 @@ export const witness: Puzzle = {
   lead: [
     'A process decides from its *view* alone: its input and the messages it receives. If a ' +
       'correct process has the same view in two executions, they are *indistinguishable* to it, ' +
-      'so it decides the same value in both. That process is a *witness*. With mixed inputs, only ' +
-      'a witness can tell you the decision.',
+      'so it decides the same value in both. That process is a *witness*. With mixed inputs, ' +
+      'only a witness can tell you the decision.',
   ],
   task: 'All inputs are 0, so the decision is 0. Try the obvious step first: change p0’s input.',
   more:
