@@ -64,7 +64,7 @@ export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntr
     cut: 'now',
     unchanged: faded,
     outside: faded,
-    changed: board.marks === 'zero' ? 'carries the 0' : 'differs from before',
+    changed: board.marks === 'zero' ? 'first brings the 0' : 'differs from before',
   });
   if (handles?.some(({ kind }) => kind === 'message'))
     signs.unshift({

@@ -24,7 +24,7 @@ export function tikz(
   { standalone = false, scale = 1, within, theme }: TikzOptions = {},
 ): string {
   const writer = new Writer(figure.stroke, scale);
-  const body = writer.statements(figure.items);
+  const body = [...writer.statements(figure.items)];
   const frame = `(0,0) rectangle ${point({ x: figure.width, y: figure.height })};`;
   if (theme === 'dark') body.unshift(`\\fill[sameviewpaper] ${frame}`);
   const options = writer.options();

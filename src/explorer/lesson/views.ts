@@ -23,7 +23,7 @@ const MISSING = '–';
 
 const KEYS = [
   `A view is a process’s own input and the inputs it received. ${MISSING} is a missing message.`,
-  'Each box lists the inputs that one process knew after round 1, and reported in round 2. ' +
+  'Each box lists the inputs that its column’s process knew after round 1. ' +
     `${MISSING} marks a missing input or report.`,
   'Each m is everything a sender knew before the last round, and m′ differs from m. ' +
     `${MISSING} is a missing message.`,

@@ -4,7 +4,7 @@ import type { LessonProgress } from '../../lesson/game.js';
 import { chainFile } from '../../lesson/own-chain.js';
 import { ChainRide } from '../../lesson/ride.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
-import { BONUS, ENDING } from '../../lesson/scenes.js';
+import { BONUS, ENDING, LARGER } from '../../lesson/scenes.js';
 import { textButton } from '../controls.js';
 import { type Child, each, h } from '../dom.js';
 import { save, svgBlob } from '../download.js';
@@ -16,10 +16,11 @@ const ARGUMENT = [
   'Suppose that f rounds are enough. By validity, all-0 inputs decide 0 and all-1 inputs decide 1.',
   'If a correct process has the same view in two executions, it decides the same value in both. ' +
     'By agreement, so do all the others.',
-  'A chain of such links leads from all-0 to all-1 inputs. To drop p0’s round-1 message to p3, ' +
-    'first crash p3 in round 2. To drop p3’s round-2 message to p1, first crash p1 in round 3, ' +
-    'and so on up to round f. That takes one crash per round, plus a process that notices the ' +
-    'last change and a witness: f + 2 processes.',
+  'Such links lead from all-0 to all-1 inputs. For each process in turn, drop all its messages, ' +
+    'last round first. Then change its input, and restore the messages.',
+  'To drop a message, first silence its receiver in all later rounds in the same way, and ' +
+    'restore it afterwards. This nests f deep, so it takes f crashes, one process that notices ' +
+    'the innermost change, and a witness: f + 2 processes.',
   'So the all-1 execution decides 0, a contradiction. FloodSet shows that f + 1 rounds suffice.',
 ];
 
@@ -45,13 +46,19 @@ export function endingView(
   const proof = h(
     'section',
     {},
-    h('h2', {}, 'Your proof'),
+    h('h2', {}, progress.play(trick).isDone && !isShared ? 'Your proof' : 'The proof'),
     h('p', {}, summary),
     poster.element,
     tools,
     note,
   );
-  const argument = h('section', {}, h('h2', {}, 'The argument'), h('ol', {}, each('li', ARGUMENT)));
+  const argument = h(
+    'section',
+    {},
+    h('h2', {}, 'The argument'),
+    h('ol', {}, each('li', ARGUMENT)),
+    link(`lesson=${LARGER[0]!.name}`, 'Watch it nest three deep'),
+  );
   const bonus = h(
     'p',
     { class: 'row' },

@@ -15,13 +15,13 @@ const TARGET = message(0, 3, 1);
 export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
-  lead: ['Now f = 2, and p0 is already silent in round 2.'],
+  lead: ['Now n = 4 and f = 2. p0 is silent in round 2.'],
   task:
     'Your goal is to drop the marked message with a witness at every move. First try dropping ' +
     'it directly, and see who notices.',
   more:
     'A last-round message can be dropped safely, because its receiver has no time to tell ' +
-    'anyone. To drop an earlier message, first silence its receiver. This takes four ' +
+    'anyone. To drop an earlier message, first crash its receiver. This takes four ' +
     'processes: two crash, one notices, and one is the witness.',
   model,
   start,
@@ -29,7 +29,7 @@ export const trick: Puzzle = {
   reply(play) {
     const { run, comparison, isBroken, moves } = play;
     if (isBroken)
-      return `${newsOf(comparison)} Everyone notices. Undo this move, then stop that report.`;
+      return `${newsOf(comparison)} Everyone notices. Undo this move, then stop one report.`;
     if (isSent(run, TARGET) || run.crashes.length > 1)
       return `${stillZero(comparison)} ${advice(play)}`;
     return {
