@@ -65,7 +65,7 @@ test('explains the notation, offers examples, and opens the lesson', async () =>
   await lesson.getByRole('button', { name: 'Skip' }).click();
   await lesson.getByText('2. What every algorithm must do').waitFor();
   await lesson.getByRole('link', { name: '7. A second crash' }).click();
-  await lesson.getByText('Two of the four processes may crash').waitFor();
+  await lesson.getByText('is silent in round 2').waitFor();
   await page.locator('.verdict', { hasText: 'Rejected' }).waitFor();
 });
 

@@ -141,7 +141,7 @@ test.each([
 });
 
 test('draw finds the model of lost messages by itself', async () => {
-  expect((await sameview("draw '000 p0/2 p1/2'")).stdout).toMatch(/round 2.*× lost/s);
+  expect((await sameview("draw '000 p0/2 p1/2'")).stdout).toMatch(/round 2.*ø lost/s);
 });
 
 test('an execution is named by its turn, and by what its link changes', () => {
