@@ -7,11 +7,20 @@ const USUAL = 100;
 /** Whether this is `npm test`, the quick suite. It behaves the same in CI. */
 export const IS_QUICK = process.env['SUITE'] === 'quick';
 
-/** In CI, the full suite tries every case and draws as often as a law says. */
+/** In CI, the full suite tries every case. */
 export const IN_CI = process.env['CI'] === 'true' && !IS_QUICK;
 
 /** Otherwise, one case in this many is tried, and other ones each time. */
 const ONE_IN = IN_CI ? 1 : IS_QUICK ? 16 : 4;
+
+/**
+ * The number of random inputs to use, out of `count`. CI uses half to stay within its time limit,
+ * and gets new ones with each commit. A release uses all of them.
+ */
+export function draws(count: number): number {
+  if (process.env['ALL_DRAWS'] === 'true' && !IS_QUICK) return count;
+  return Math.ceil(count / (IN_CI ? 2 : ONE_IN));
+}
 
 /** A test that takes about a second or more, which the quick suite skips. */
 export const slowTest = test.skipIf(IS_QUICK);
@@ -50,7 +59,7 @@ export function law<Values extends [unknown, ...unknown[]]>(
       ...arbitraries,
       async (...values) => (await holds(...values)) !== false,
     );
-    const numRuns = Math.ceil((parameters.numRuns ?? USUAL) / ONE_IN);
+    const numRuns = draws(parameters.numRuns ?? USUAL);
     test(title, () => fc.assert(property, { ...parameters, numRuns }), timeout);
   };
 }

@@ -4,7 +4,7 @@ import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
 import { refute } from '../../../src/refute/refute.js';
 import { replay } from '../../../src/refute/replay.js';
 import { sharedFolder } from '../../folder.js';
-import { IN_CI } from '../../law.js';
+import { draws, IN_CI } from '../../law.js';
 import { x } from '../../notation.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { isBroken, run } from '../../oracle/run.js';
@@ -47,7 +47,7 @@ test('an algorithm with module state gets the verdict of a brute force', async (
       expect(breaks(result.shrunk.counterexample.execution)).toBe(true);
     verdicts.add(result.kind);
   };
-  await fc.assert(fc.asyncProperty(someParts, agrees), { numRuns: IN_CI ? 120 : 40 });
+  await fc.assert(fc.asyncProperty(someParts, agrees), { numRuns: IN_CI ? draws(120) : 40 });
   expect([...verdicts].sort()).toEqual(['proven', 'refuted']);
 }, 600_000);
 
