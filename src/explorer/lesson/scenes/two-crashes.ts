@@ -93,8 +93,8 @@ export const shortcut: Puzzle = {
     const next =
       crashIn(play.run, 0)!.reaches.length > 0 ? 'drop p0’s last message' : 'change p0’s input';
     return (
-      `Your trick crashed p${move.to} and dropped p0’s message to it. Its last link, shown here, ` +
-      `takes the crash back. Next, ${next}.`
+      `Your trick crashes p${move.to}, drops p0’s message to it, and in its last link takes the ` +
+      `crash back. Next, ${next}.`
     );
   },
   hint: (play) => remaining(play).at(-1) ?? input(0),
