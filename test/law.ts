@@ -18,7 +18,7 @@ const ONE_IN = IN_CI ? 1 : IS_QUICK ? 16 : 4;
  * and gets new ones with each commit. A release uses all of them.
  */
 export function draws(count: number): number {
-  if (process.env['ALL_DRAWS'] === 'true' && !IS_QUICK) return count;
+  if (process.env['THOROUGH'] === 'true' && !IS_QUICK) return count;
   return Math.ceil(count / (IN_CI ? 2 : ONE_IN));
 }
 
