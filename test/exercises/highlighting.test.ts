@@ -15,7 +15,8 @@ function highlights(picture: Picture): readonly Item[] {
     const isPlain = item.emphasis === 'plain' && !/^(witness|change|reason|sign)$/.test(item.role);
     return isPlain ? [] : [item];
   };
-  return layOutPicture(picture).items.flatMap(within);
+  // A diagram that is cut into panels has faint letters at the cuts, which are not highlights.
+  return layOutPicture(picture, { width: 100_000 }).items.flatMap(within);
 }
 
 const MODELS = [
