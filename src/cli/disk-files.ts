@@ -21,9 +21,9 @@ import {
   type ResultFile,
   reasonOf,
   type Sink,
-  unreadable,
   unwritable,
 } from '../commands/framework/files.js';
+import { GuardedResultFile, type Publish } from './guarded-result-file.js';
 import type { Io, Surroundings } from './io.js';
 import { assertMayRun, assertMayWrite } from './scenario-guard.js';
 
@@ -65,14 +65,14 @@ export class DiskFiles implements Files {
 
   /**
    * Writes to a temporary file in the same folder, and renames it when complete. Devices and pipes
-   * are written directly. `assertMine` can still throw just before the rename.
+   * are written directly. `publish` replaces the rename, and can still throw.
    */
   async write(
     path: string,
     produce: (sink: Sink) => Promise<void>,
-    assertMine?: (temporary: string) => Promise<void>,
+    publish: Publish = rename,
   ): Promise<void> {
-    const target = await this.#open(path, assertMine);
+    const target = await this.#open(path, publish);
     try {
       await produce(target);
       await target.finish();
@@ -99,8 +99,8 @@ export class DiskFiles implements Files {
   }
 
   resultFile(path: string): ResultFile {
-    return new GuardedResultFile(path, this.io.began, (text, assertMine) =>
-      this.write(path, (sink) => sink.write(text), this.isForced ? undefined : assertMine),
+    return new GuardedResultFile(path, this.io.began, this.isForced, (text, publish) =>
+      this.write(path, (sink) => sink.write(text), publish),
     );
   }
 
@@ -109,7 +109,7 @@ export class DiskFiles implements Files {
     if (file?.isFile()) this.#inputs.add(identityOf(file));
   }
 
-  async #open(path: string, assertMine?: (temporary: string) => Promise<void>): Promise<Target> {
+  async #open(path: string, publish: Publish): Promise<Target> {
     const known = await this.#writable(path);
     if (known !== undefined && !known.isFile())
       return opened(path, path, 'w', async () => undefined);
@@ -120,8 +120,7 @@ export class DiskFiles implements Files {
       opened(path, temporary, 'wx', async (isWhole) => {
         if (!isWhole) return rm(temporary, { force: true });
         if (known !== undefined) await chmod(temporary, known.mode & 0o7777);
-        await assertMine?.(temporary);
-        await rename(temporary, place);
+        await publish(temporary, place);
       }),
     );
   }
@@ -228,59 +227,4 @@ function* piecesOf(path: string): Generator<Uint8Array> {
   } finally {
     closeSync(file);
   }
-}
-
-/**
- * The file to which a check periodically saves its result, atomically. Two checks given the same
- * file would overwrite each other's results, so each inspects the file just before writing, and
- * fails if the other has changed it. A lock file would be left behind by a killed process.
- */
-class GuardedResultFile implements ResultFile {
-  /** What this command has read or written there. */
-  #known: string | undefined;
-
-  /** @param began when this process began, in milliseconds since 1970 */
-  constructor(
-    readonly path: string,
-    readonly began: number | undefined,
-    readonly replace: (text: string, check: (temporary: string) => Promise<void>) => Promise<void>,
-  ) {}
-
-  async read(): Promise<Uint8Array | undefined> {
-    const bytes = await readFile(this.path).catch((error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT') return undefined;
-      throw unreadable(this.path, reasonOf(error));
-    });
-    this.#known = bytes?.toString();
-    return bytes;
-  }
-
-  /** @throws CommandError if another command has written the file since this one began */
-  async write(text: string): Promise<void> {
-    const age = this.began === undefined ? 0 : Date.now() - this.began;
-    await this.replace(text, (temporary) => this.#assertMine(temporary, age));
-    this.#known = text;
-  }
-
-  /** `age`: how long this process has been running, in milliseconds. */
-  async #assertMine(temporary: string, age: number): Promise<void> {
-    const found = await readFile(this.path, 'utf8').catch(() => undefined);
-    if (found === undefined || found === this.#known) return;
-    const isLeft = this.#known === undefined && !(await isYounger(this.path, age, temporary));
-    if (isLeft) return;
-    const hint = 'give each shard its own result file';
-    throw unwritable(this.path, 'another command is writing to it', hint);
-  }
-}
-
-/** The assumed precision of file timestamps, in milliseconds. */
-const COARSE = 10;
-
-/**
- * Was a file written within the last `age` milliseconds? `latest` was written just now: the clock
- * of a file server can differ from ours.
- */
-async function isYounger(path: string, age: number, latest: string): Promise<boolean> {
-  const [written, now] = await Promise.all([stat(path), stat(latest)]);
-  return now.mtimeMs - written.mtimeMs < age - COARSE;
 }

@@ -2,11 +2,10 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { setTimeout } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { sharedFolder } from '../../folder.js';
+import { PROGRAM, sharedFolder } from '../../folder.js';
 
-const PROGRAM = fileURLToPath(new URL('../../../bin/sameview.js', import.meta.url));
 const folder = sharedFolder();
 
 const shardIn = (name: string): string =>
@@ -17,6 +16,15 @@ function start(line: string) {
   return spawn(process.execPath, words, { cwd: folder, stdio: 'ignore' });
 }
 
+/** Starts a check that waits for the end of its input, so that it cannot finish before another. */
+async function startPaused(line: string) {
+  const pause = `console.log('paused'); await process.stdin.toArray();`;
+  const words = [`--import=data:text/javascript,${pause}`, PROGRAM, 'check', ...line.split(' ')];
+  const child = spawn(process.execPath, words, { cwd: folder });
+  await once(child.stdout, 'data');
+  return child;
+}
+
 async function check(line: string): Promise<number> {
   const [exit] = await once(start(line), 'exit');
   return exit;
@@ -24,8 +32,13 @@ async function check(line: string): Promise<number> {
 
 test('of two checks that write the same result at once, one is refused', async () => {
   const shards = ['1/2', '2/2'];
-  const checks = shards.map((it) => check(`-n 4 -f 2 --shard ${it} --result same.json`));
-  const exits = await Promise.all(checks);
+  const lines = shards.map((it) => `-n 4 -f 2 --shard ${it} --result same.json`);
+  const checks = await Promise.all(lines.map(startPaused));
+  // File timestamps are coarse, so both must have begun well before either writes.
+  await setTimeout(500);
+  const ended = checks.map((it) => once(it, 'exit'));
+  for (const it of checks) it.stdin.end();
+  const exits = (await Promise.all(ended)).map(([exit]) => exit);
   expect(exits.toSorted()).toEqual([0, 2]);
   expect(shardIn('same.json')).toBe(shards[exits.indexOf(0)]);
 });
