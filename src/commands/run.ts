@@ -6,7 +6,7 @@ import { sourceOf } from '../isolation/load/reference.js';
 import { quotedExecution } from '../lower-bound/chain/notation.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { diagnose } from '../refute/diagnose.js';
-import type { Replayed } from '../refute/replay.js';
+import type { Replayed, ReplaySetting } from '../refute/replay.js';
 import { outcomePicture } from '../report/pictures/outcome-picture.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { replayAnswer } from '../report/refute/answer.js';
@@ -43,6 +43,7 @@ import { firstOption } from './options/naming.js';
 import { numberBetween } from './options/number.js';
 import { formatOption } from './options/output.js';
 import { anySeed, seedOption } from './options/random.js';
+import type { Reporter } from './reporters/report.js';
 import { jsonReporterOption, reporterOption } from './reporters/report.js';
 
 const HELP = `
@@ -129,6 +130,7 @@ interface RunOptions
     LimitOptions,
     ProblemOptions {
   readonly first?: number | undefined;
+  readonly reporter: Reporter;
   readonly exec?: string | undefined;
   readonly assumeStateless?: true | undefined;
   readonly why?: true | undefined;
@@ -167,11 +169,7 @@ async function replay(
   const { faulty: f, rounds, failures, coin, trials, inspectPort = 9229 } = options;
   if (options.seed !== undefined && trials === undefined)
     throw usageError('--seed requires --trials');
-  const shown = {
-    isTraced: options.trace,
-    explain: options.why,
-    assumeStateless: options.assumeStateless,
-  };
+  const shown = { ...detailsOf(options), assumeStateless: options.assumeStateless };
   const coins = { coin, trials, seed: options.seed ?? anySeed() };
   const { execution, errorAt, locate } = await readExecution(context, text, options);
   const setting = { execution, f, rounds, failures, ...shown, ...coins, ...demandsOf(options) };
@@ -198,6 +196,16 @@ async function replay(
         await context.note(TAKES_NO_COIN);
       return result;
   }
+}
+
+/** What the report adds to the outcome. Reports for programs number the processes from 0. */
+function detailsOf({
+  trace,
+  why,
+  reporter,
+  first,
+}: RunOptions): Pick<ReplaySetting, 'isTraced' | 'explain' | 'first'> {
+  return { isTraced: trace, explain: why, first: reporter === 'human' ? first : 0 };
 }
 
 async function readExecution(context: Context, argument: string, options: RunOptions) {

@@ -52,6 +52,8 @@ export interface Replayed {
 export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
   /** Whether to find the causes of a violation, which runs additional executions. */
   readonly explain?: boolean | undefined;
+  /** The number by which `causes` refer to the first process. Default: 0. */
+  readonly first?: number | undefined;
   readonly isTraced?: boolean | undefined;
   /** Skips the check for data outside the processes' states, as in `refute`. */
   readonly assumeStateless?: boolean | undefined;
@@ -146,7 +148,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
     setting.explain &&
     violation &&
     sent &&
-    causesOf(simulator, problem, { ...outcome, violation }, sent);
+    causesOf(simulator, problem, { ...outcome, violation }, sent, setting.first);
   return {
     kind: 'replayed',
     algorithm: its.name,

@@ -54,6 +54,22 @@ test('--first 1 renumbers diagrams and errors, but not JSON or the text of an er
   expect(stderr).toContain('--first 1');
 });
 
+test('--first 1 does not renumber a decision that is the name of a process', async () => {
+  const members = `
+    receive: (_state, _round, [lowest]) => lowest.from,
+    decide: (leader) => 'p' + leader,
+    properties: { anything: () => true }`;
+  const file = algorithmFile(folder, 'election', members);
+  const properties = '--property agreement --property anything';
+  const line = `run ${file} '000 p1@1-p3' -f 1 ${properties} --why --first 1`;
+  const cause = (from: string, to: string) =>
+    `decides p1 because ${from} crashed in round 1 before sending to ${to}. ` +
+    'With that message it would decide p0.';
+  expect((await sameview(line)).stdout).toContain(cause('p1', 'p3'));
+  const { causes } = JSON.parse((await sameview(`${line} --json`)).stdout);
+  expect(causes.join()).toContain(cause('p0', 'p2'));
+});
+
 test('the table mentions only messages that the algorithm sent', async () => {
   const file = algorithmFile(folder, 'to-p1', 'send: (own, _, to) => (to === 1 ? own : undefined)');
   const crash = await sameview(`run ${file} '0000 p0@1-p3' -f 1`);

@@ -31,13 +31,14 @@ interface Experiment {
 
 /**
  * Explains a counterexample in sentences. Every "because" is verified by rerunning the algorithm
- * without the failure that it names.
+ * without the failure that it names. Processes are numbered from `first`.
  */
 export function causesOf(
   simulator: Simulator,
   problem: Problem,
   found: Counterexample,
   sent: readonly MessageSlot[],
+  first = 0,
 ): readonly string[] {
   const { execution, violation } = found;
   const processes = involved(violation);
@@ -55,25 +56,24 @@ export function causesOf(
     });
   const broken = narrowedTo(found, problem);
   const cures = experiments.filter(({ outcome }) => holdsIn(outcome, broken));
-  if (hasByzantine) return byzantineCauses(found, cures.length > 0 ? cures : experiments, cures[0]);
-  const causes = processes.flatMap(
-    (p) => causeFor(p, found, sent, cures.length > 0 ? cures : experiments) ?? [],
-  );
+  const telling = cures.length > 0 ? cures : experiments;
+  if (hasByzantine) return byzantineCauses(found, telling, cures[0], first);
+  const causes = processes.flatMap((p) => causeFor(p, found, sent, telling, first) ?? []);
   if (causes.length > 0) return causes;
   if (cures[0])
     return [
-      `The property fails because ${lossWords(execution, [cures[0].slot])}. ` +
+      `The property fails because ${lossWords(execution, [cures[0].slot], first)}. ` +
         'It would hold if that message arrived.',
     ];
-  const byCrash = causesByCrash(simulator, broken, found, sent);
+  const byCrash = causesByCrash(simulator, broken, found, sent, first);
   if (byCrash.length > 0) return byCrash;
-  if (lost.length > 0) return [`In this execution, ${lossWords(execution, lost)}.`];
-  const faulty = [...faultyIn(execution)].map((p) => `p${p}`);
+  if (lost.length > 0) return [`In this execution, ${lossWords(execution, lost, first)}.`];
+  const faulty = [...faultyIn(execution)].map((p) => `p${p + first}`);
   return [
     faulty.length === 0
       ? 'No process fails, and every message arrives.'
       : `Every message sent to a running process arrives. Faulty processes: ${list(faulty)}.`,
-    ...processes.flatMap((p) => unheardBy(p, found, sent)),
+    ...processes.flatMap((p) => unheardBy(p, found, sent, first)),
   ];
 }
 
@@ -92,20 +92,21 @@ function byzantineCauses(
   found: Counterexample,
   experiments: readonly Experiment[],
   cure: Experiment | undefined,
+  first: number,
 ): readonly string[] {
   const deviation = ({ slot: { from, to, round } }: Experiment): string => {
     const own = forgeriesIn(found.execution).find(
       (it) => it.process === from && it.round === round,
     );
     const verb = own?.forged?.[to] === undefined ? 'withheld' : 'forged';
-    return `p${from} ${verb} its round-${round} message to p${to}`;
+    return `p${from + first} ${verb} its round-${round} message to p${to + first}`;
   };
   const causes = involved(found.violation).flatMap((p) => {
     const changing = experiments.find(({ outcome }) => decided(outcome, p) !== decided(found, p));
     if (changing === undefined) return [];
     return (
-      `p${p} decides ${decided(found, p)} because ${deviation(changing)}. ` +
-      `Otherwise p${p} would decide ${decided(changing.outcome, p)}.`
+      `p${p + first} decides ${decided(found, p)} because ${deviation(changing)}. ` +
+      `Otherwise p${p + first} would decide ${decided(changing.outcome, p)}.`
     );
   });
   if (causes.length > 0) return causes;
@@ -121,12 +122,13 @@ function causesByCrash(
   broken: Problem,
   found: Counterexample,
   sent: readonly MessageSlot[],
+  first: number,
 ): readonly string[] {
   const { execution, violation } = found;
   for (const [i, { process, round }] of execution.crashes.slice(0, MOST_TRIED).entries()) {
     const outcome = simulator.observe({ ...execution, crashes: execution.crashes.toSpliced(i, 1) });
     if (outcome.kind === 'faulty' || !holdsIn(outcome, broken)) continue;
-    const crashed = `p${process} crashed in round ${round} and sent nothing afterwards`;
+    const crashed = `p${process + first} crashed in round ${round} and sent nothing afterwards`;
     const changed = involved(violation).filter((p) => decided(outcome, p) !== decided(found, p));
     if (changed.length === 0)
       return [`The property fails because ${crashed}. It would hold without that crash.`];
@@ -134,9 +136,9 @@ function causesByCrash(
       const instead = decided(outcome, p);
       const [origin] = unheard(instead, p, execution, sent);
       const cause = origin
-        ? `p${origin.process}'s ${instead} never reached it: ${crashed}`
+        ? `p${origin.process + first}'s ${instead} never reached it: ${crashed}`
         : `${crashed}. Without that crash it would decide ${instead}`;
-      return `p${p} decides ${decided(found, p)} because ${cause}.`;
+      return `p${p + first} decides ${decided(found, p)} because ${cause}.`;
     });
   }
   return [];
@@ -157,23 +159,27 @@ function causeFor(
   found: Outcome,
   sent: readonly MessageSlot[],
   experiments: readonly Experiment[],
+  first: number,
 ): string | undefined {
   const { execution } = found;
   const changing = experiments.filter(({ outcome }) => decided(outcome, p) !== decided(found, p));
   if (changing[0] === undefined) return undefined;
   const { slot, outcome } = changing[0];
   const instead = decided(outcome, p);
-  const head = `p${p} decides ${decided(found, p)} because`;
+  const head = `p${p + first} decides ${decided(found, p)} because`;
   const proposers = unheard(instead, p, execution, sent);
   const carries = ({ heard }: Proposer, it: MessageSlot) => heard[it.from]! < it.round;
   const origin = proposers.find((it) => carries(it, slot));
   if (origin === undefined)
-    return `${head} ${lossWords(execution, [slot])}. With that message it would decide ${instead}.`;
+    return (
+      `${head} ${lossWords(execution, [slot], first)}. ` +
+      `With that message it would decide ${instead}.`
+    );
   const slots = changing
     .map((it) => it.slot)
     .filter((it) => it.to === slot.to && carries(origin, it));
-  const losses = lossWords(execution, slots);
-  return `${head} p${origin.process}'s ${instead} never reached it: ${losses}.`;
+  const losses = lossWords(execution, slots, first);
+  return `${head} p${origin.process + first}'s ${instead} never reached it: ${losses}.`;
 }
 
 /** Names the values that others decide but that no message path could have brought to `p`. */
@@ -181,11 +187,13 @@ function unheardBy(
   p: number,
   found: Counterexample,
   sent: readonly MessageSlot[],
+  first: number,
 ): readonly string[] {
   return involved(found.violation).flatMap((q) => {
     const value = decided(found, q);
     const [origin] = q === p ? [] : unheard(value, p, found.execution, sent);
-    return origin ? [`p${origin.process}'s ${value} cannot reach p${p} in time.`] : [];
+    if (origin === undefined) return [];
+    return [`p${origin.process + first}'s ${value} cannot reach p${p + first} in time.`];
   });
 }
 
@@ -221,11 +229,11 @@ function decided({ decisions }: Outcome, p: number): number | string {
   return Number.isFinite(value) ? value! : valueText(value);
 }
 
-function lossWords(execution: Execution, slots: readonly MessageSlot[]): string {
+function lossWords(execution: Execution, slots: readonly MessageSlot[], first: number): string {
   const clauses = slots
     .toSorted((a, b) => a.round - b.round)
     .map((slot) => {
-      const { from, to, round } = slot;
+      const [from, to, round] = [slot.from + first, slot.to + first, slot.round];
       const kind = lossAt(execution, slot);
       if (kind === 'crash') return `p${from} crashed in round ${round} before sending to p${to}`;
       if (!isFault(kind)) return `p${from}'s round-${round} message to p${to} was lost`;

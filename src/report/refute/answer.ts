@@ -9,7 +9,6 @@ import type { Judgement, Refuted } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
 import { count, groupedCount } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
-import { renameProcesses } from '../pictures/naming.js';
 import type { Style } from '../style.js';
 import { againLine } from './again.js';
 import { renderDecisions } from './decisions.js';
@@ -172,7 +171,7 @@ function renderReplay(replayed: Replayed, style: Style, first: number): string {
         `${style.bad(brokenProperty(violation))}: ` +
         `${explainViolation({ ...outcome, violation }, first)}.`,
     ),
-    ...causes.map((it) => renameProcesses(it, { first })),
+    ...causes,
   ];
   const shown = violations.length === 0 ? 'last trial' : 'first failure';
   const paragraphs = [
