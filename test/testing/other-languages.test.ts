@@ -89,6 +89,12 @@ describe.skipIf(process.platform !== 'linux')('no process is left behind', () =>
     await expectEnd(pid);
   });
 
+  test('after SIGKILL to a script whose program has only just started', async () => {
+    const child = node(loading(`exec:${STUCK.replace('wait', 'kill -s KILL $PPID; wait')}`));
+    expect(await once(child, 'exit')).toEqual([null, 'SIGKILL']);
+    await expectEnd(await startedProcess());
+  });
+
   test('after an abort signal', async () => {
     const abort = new AbortController();
     const reference = `exec:cd '${folder}'; ${STUCK}`;

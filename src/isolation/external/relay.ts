@@ -1,6 +1,5 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { workerData } from 'node:worker_threads';
-import { guardGroup } from '../node/end-processes.js';
 import {
   endProgram,
   forCmd,
@@ -9,6 +8,7 @@ import {
   type RelayMessage,
   type RelayOrder,
 } from './program.js';
+import { spawnGuarded } from './spawn-guarded.js';
 
 /* The thread that owns a child process on behalf of `Program`, whose own thread blocks. */
 
@@ -30,16 +30,16 @@ function end(how: Omit<ProgramExit, 'stderr'>): void {
   post({ exit: { ...how, stderr } });
 }
 
+/** Windows has no process groups to guard. */
+function spawnOnWindows(): ChildProcessWithoutNullStreams {
+  const { command, args, ...options } = launch;
+  return spawn(options.shell ? forCmd(command) : command, args, { ...options, windowsHide: true });
+}
+
 function start(): void {
-  const { command: given, args, ...options } = launch;
-  const isWindows = process.platform === 'win32';
-  const command = isWindows && options.shell ? forCmd(given) : given;
-  // The child leads a process group, so that killing a shell also kills the commands that it runs.
-  const detached = !isWindows;
-  const child = spawn(command, args, { ...options, detached, windowsHide: true });
+  const child = process.platform === 'win32' ? spawnOnWindows() : spawnGuarded(launch);
   Atomics.store(pid, 0, child.pid ?? 0);
   child.on('exit', () => Atomics.store(pid, 0, 0));
-  if (detached && child.pid !== undefined) child.on('exit', guardGroup(child.pid));
   child.on('error', (error) => end({ error: error.message }));
   child.on('close', (code, signal) => end({ code, signal }));
   child.on('exit', (code, signal) => setTimeout(end, LINGER_MS, { code, signal }));

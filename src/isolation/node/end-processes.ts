@@ -1,4 +1,4 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 
 /**
@@ -22,21 +22,6 @@ export function endGroup(leader: number): void {
       windowsHide: true,
     });
   end(isWindows ? leader : -leader);
-}
-
-/**
- * Kills a process group when this thread ends in any way, even by SIGKILL. A shell waits for the
- * end of its input to do that. It has no `MARK`, so it outlives `endMarked`. Not for Windows.
- * @returns a function that kills the group now
- */
-export function guardGroup(leader: number): () => void {
-  const guard = spawn('/bin/sh', ['-c', `read _; kill -s KILL -- -${leader}`], {
-    detached: true,
-    env: {},
-    stdio: ['pipe', 'ignore', 'ignore'],
-  });
-  guard.on('error', () => undefined);
-  return () => guard.stdin?.destroy();
 }
 
 /**
