@@ -4,7 +4,7 @@ import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { provableRounds } from '../lower-bound/chain/provable.js';
 import type { Judgement, Refuted, TooSlow } from '../refute/refutation.js';
-import type { Method } from '../refute/refute.js';
+import type { Method } from '../refute/request.js';
 import { ordinaryExecution } from '../refute/search/overview.js';
 import { repetitionOf, runCommand } from '../report/refute/again.js';
 import { judgementAnswer } from '../report/refute/answer.js';

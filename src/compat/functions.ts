@@ -18,6 +18,7 @@ import type { Recorder } from '../refute/algorithm/recorder.js';
 import type { Refutation } from '../refute/refutation.js';
 import * as refuting from '../refute/refute.js';
 import type { Replay, ReplaySetting } from '../refute/replay.js';
+import type { Method, Request } from '../refute/request.js';
 import type { Instance } from '../replication/protocol/instance.js';
 import * as replaying from '../replication/protocol/run-recorder.js';
 import * as stepping from '../replication/protocol/step.js';
@@ -53,23 +54,23 @@ export function refute(
 
 /** The proof was called the chain, and properties belonged to the method. */
 type EarlierMethod = (
-  | Exclude<refuting.Method, { kind: 'proof' }>
+  | Exclude<Method, { kind: 'proof' }>
   | { readonly kind: 'proof' | 'chain'; readonly samples?: number }
 ) &
-  Pick<refuting.Request, 'properties'>;
+  Pick<Request, 'properties'>;
 
-type EarlierRequest = Omit<refuting.Request, 'method'> & { readonly method?: EarlierMethod };
+type EarlierRequest = Omit<Request, 'method'> & { readonly method?: EarlierMethod };
 
 export type {
   /** @deprecated Use Method from sameview/refute. */ EarlierMethod as Method,
   /** @deprecated Use Request from sameview/refute. */ EarlierRequest as Request,
 };
 
-function todaysRequest({ method, ...request }: EarlierRequest): refuting.Request {
+function todaysRequest({ method, ...request }: EarlierRequest): Request {
   if (method === undefined) return request;
   const { properties = request.properties, ...rest } = method;
   const today = rest.kind === 'chain' ? { ...rest, kind: 'proof' as const } : rest;
-  return { ...request, properties, method: today as refuting.Method };
+  return { ...request, properties, method: today as Method };
 }
 
 /** `progress` was told how many executions were begun. */

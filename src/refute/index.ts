@@ -1,7 +1,8 @@
 /*
  * Tests consensus algorithms. This module knows nothing about files, threads or OS processes:
- * `isolation` loads and supervises the user's code. Start at `refute.ts`, which picks a method, or
- * at `replay.ts`, which runs one execution. The folders, each building on those above it:
+ * `isolation` loads and supervises the user's code. Start at `refute.ts`, which runs the searches
+ * of `methods.ts`, or at `replay.ts`, which runs one execution. The folders, each building on those
+ * above it:
  *
  *   algorithm/       the interface that users implement, its properties, and its faults
  *   bundled/         the algorithms that ship with sameview
@@ -80,8 +81,9 @@ export type {
   SearchExtent,
   TooSlow,
 } from './refutation.js';
-export { type Method, type Request, refute } from './refute.js';
+export { refute } from './refute.js';
 export { type Replay, type Replayed, type ReplaySetting, replay } from './replay.js';
+export type { Method, Request } from './request.js';
 export type { DecisionRounds, ProvenOverview } from './search/overview.js';
 export type { Tipping } from './search/tipping.js';
 export type { ChainTrials, Trials } from './search/trials.js';

@@ -11,7 +11,7 @@ import { checksOf, propertyOfCheck } from './simulator/invariant.js';
 import type { Simulator } from './simulator/simulator.js';
 
 /** Search limits: first this many random executions, then up to this many merged states. */
-interface Effort {
+export interface Effort {
   readonly random: number;
   readonly seed: number;
   readonly states?: number;

@@ -36,7 +36,7 @@ export type WhereFound =
   | { readonly method: 'random'; readonly tried: number; readonly seed: number };
 
 /** The algorithm that was checked, with its model and problem. */
-interface Judged {
+export interface Judged {
   readonly algorithm: string;
   readonly model: Model;
   readonly problem: NamedProblem;

@@ -8,7 +8,7 @@ import type { TaskResult } from '../../src/isolation/job/task.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { guarded } from '../../src/refute/algorithm/guarded.js';
 import { CONSENSUS } from '../../src/refute/algorithm/property.js';
-import type { Method } from '../../src/refute/refute.js';
+import type { Method } from '../../src/refute/request.js';
 import { runToEnd } from '../../src/work.js';
 import { sharedFolder } from '../folder.js';
 import { IN_CI, tried } from '../law.js';

@@ -1,4 +1,4 @@
-import type { Request } from '../../src/refute/refute.js';
+import type { Request } from '../../src/refute/request.js';
 import type { Demands } from '../../src/refute/simulator/problem.js';
 
 /** A request where the proof finds a counterexample. */

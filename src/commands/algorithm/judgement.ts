@@ -5,7 +5,7 @@ import type { NoModel, Setting } from '../../refute/algorithm/judged-model.js';
 import { modelWith } from '../../refute/algorithm/judged-model.js';
 import type { Limits, SearchProgress } from '../../refute/algorithm/limits.js';
 import type { Judgement, TooSlow } from '../../refute/refutation.js';
-import type { Request } from '../../refute/refute.js';
+import type { Request } from '../../refute/request.js';
 import { type Repetition, runCommand } from '../../report/refute/again.js';
 import { faultDiagnostic } from '../../report/refute/judgement.js';
 import { groupedCount } from '../../text/count.js';

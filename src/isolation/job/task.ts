@@ -6,8 +6,8 @@ import { modelWith, type Setting } from '../../refute/algorithm/judged-model.js'
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { CurrentCall } from '../../refute/algorithm/recorder.js';
 import type { Refutation } from '../../refute/refutation.js';
-import type { Request } from '../../refute/refute.js';
 import type { Replay, ReplaySetting } from '../../refute/replay.js';
+import type { Request } from '../../refute/request.js';
 import type { ValenceRequest, ValenceResult } from '../../refute/valence/valence.js';
 import type { Translations } from '../load/modules.js';
 
