@@ -21,6 +21,8 @@ export default defineConfig(({ mode }) => ({
     setupFiles: 'test/seed.ts',
     testTimeout: 60_000,
     hookTimeout: 60_000,
+    // The default of one second would make every poll a test of the machine's speed.
+    expect: { poll: { timeout: 10_000 } },
     // No module holds state, so test files may share what they import: it is loaded once for each
     // worker, not once for each file.
     isolate: false,

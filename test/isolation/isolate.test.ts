@@ -80,7 +80,7 @@ test('one that waits for another process is stopped, and that process, too', asy
     expect(printed).toMatch(/^\d+$/m);
   };
   await vi.waitFor(attempt, { timeout: 50_000 });
-  await vi.waitFor(() => expect(isRunning(Number.parseInt(printed, 10))).toBe(false));
+  await expect.poll(() => isRunning(Number.parseInt(printed, 10))).toBe(false);
 });
 
 test.runIf(process.platform === 'linux')(
@@ -92,7 +92,7 @@ test.runIf(process.platform === 'linux')(
     await replayIsolated('./bad.mjs#detaches', MODULES, run, { ...LIMITS, log });
     const started = printed.trim().split('\n').map(Number);
     expect(started).toHaveLength(4);
-    await vi.waitFor(() => expect(started.filter(isRunning)).toEqual([]));
+    await expect.poll(() => started.filter(isRunning)).toEqual([]);
   },
 );
 
