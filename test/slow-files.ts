@@ -27,6 +27,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/isolation/exec/{languages,mistakes}.test.ts',
   'test/testing/other-languages.test.ts',
   // These compare with oracles that run every execution.
+  'test/refute/products/generated.test.ts',
   'test/lower-bound/similarity-graph/approximate.test.ts',
   'test/refute/{clean-crash,message-counts}.test.ts',
   // These try every command or every format with many inputs.
@@ -40,7 +41,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/refute/byzantine/hexagon.test.ts',
   'test/refute/module-state/generated.test.ts',
   'test/refute/byzantine/search.test.ts',
-  'test/refute/**/{histories,merging,rare-states}.test.ts',
+  'test/refute/**/{history-tables,merging,rare-states}.test.ts',
   'test/refute/**/{bundled,check,coin,literature,message-loss,table-runner}.test.ts',
   'test/lower-bound/similarity-graph/{exports,failures,pseudospheres,survey,table}.test.ts',
   'test/lower-bound/failures/{failure-kinds,message-loss}.test.ts',

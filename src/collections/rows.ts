@@ -35,7 +35,9 @@ export class Rows {
       slot = this.#slotOf(row);
     }
     this.#slots[slot] = this.#size;
-    this.#cells.set(row, this.#size * this.width);
+    // For short rows, a loop is much faster than `set`.
+    for (let i = 0, start = this.#size * this.width; i < this.width; i++)
+      this.#cells[start + i] = row[i]!;
     return this.#size++;
   }
 
@@ -157,6 +159,16 @@ export class Sequences {
       while (this.#slots[slot]! >= 0) slot = (slot + 1) & mask;
       this.#slots[slot] = number;
     }
+  }
+}
+
+/** Sorts the first `length` cells in decreasing order. For a few, this is faster than `sort`. */
+export function sortDescending(cells: Int32Array, length: number): void {
+  for (let i = 1; i < length; i++) {
+    const cell = cells[i]!;
+    let k = i;
+    for (; k > 0 && cells[k - 1]! < cell; k--) cells[k] = cells[k - 1]!;
+    cells[k] = cell;
   }
 }
 

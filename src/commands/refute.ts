@@ -6,9 +6,11 @@ import { provableRounds } from '../lower-bound/chain/provable.js';
 import type { Judgement, Refuted, TooSlow } from '../refute/refutation.js';
 import type { Method } from '../refute/request.js';
 import { ordinaryExecution } from '../refute/search/overview.js';
+import { type FullSetting, settingOf } from '../refute/setting.js';
 import { repetitionOf, runCommand } from '../report/refute/again.js';
 import { judgementAnswer } from '../report/refute/answer.js';
 import { isVacuous } from '../report/refute/judgement.js';
+import { mayFinish } from '../report/refute/stop.js';
 import { trialsPlot } from '../report/refute/trials.js';
 import { judge, refusedAlgorithm } from './algorithm/judgement.js';
 import { CommandError, usageError } from './framework/command-error.js';
@@ -19,11 +21,11 @@ import type { Declare, Reply } from './framework/question.js';
 import {
   algorithmArgument,
   coinOption,
-  demandsOf,
   HOW_TO_TAKE_COIN,
   type LimitOptions,
   type ProblemOptions,
   referenceOf,
+  settingFrom,
   TAKES_NO_COIN,
   trialsOption,
   withLanguages,
@@ -133,20 +135,18 @@ interface RefuteOptions extends AlgorithmModelOptions, MethodOptions, LimitOptio
 }
 
 async function refute(context: Context, reference: string, options: RefuteOptions): Promise<Reply> {
-  const { processes: n, faulty: f, rounds, failures, shrink, smallest = false } = options;
-  const model = { n, f, rounds, failures, coin: options.coin, ...demandsOf(options) };
+  const { shrink, smallest = false } = options;
   const method = methodOf(options);
   if (options.watch) {
     if (!context.developerTools) throw needsShell('--watch');
     return context.developerTools.watch(reference);
   }
   const request = {
-    ...model,
+    ...askedIn(options),
     shrinkLimit: shrink,
     smallest,
     explain: true,
     overview: true,
-    assumeStateless: options.assumeStateless,
     ...(method && { method }),
   };
   const judgement = await judge(context, reference, request, options);
@@ -155,6 +155,10 @@ async function refute(context: Context, reference: string, options: RefuteOption
   if (judgement.kind === 'too-slow')
     throw new CommandError(withoutChain(context, reference, judgement, options), source);
   return reply(context, reference, judgement, options);
+}
+
+function askedIn(options: RefuteOptions): FullSetting {
+  return { n: options.processes, ...settingFrom(options) };
 }
 
 async function reply(
@@ -171,10 +175,12 @@ async function reply(
       throw usageError('the algorithm does not take a coin', HOW_TO_TAKE_COIN);
     await context.note(TAKES_NO_COIN);
   }
+  const asked = askedIn(options);
   const again = (refuted: Refuted, isPiped = false) =>
-    runCommand(reference, repetitionOf(refuted), context.shell, { ...options, isPiped });
+    runCommand(reference, repetitionOf(asked, refuted), context.shell, { ...options, isPiped });
   const remarks = {
     source: sourceOf(reference, context.files.directory),
+    asked,
     notes: notesOn(judgement, options),
     why: options.why ?? false,
     again,
@@ -182,7 +188,10 @@ async function reply(
   };
   if (judgement.kind !== 'refuted' || !judgement.trials) return judgementAnswer(judgement, remarks);
   const { algorithm, trials } = judgement;
-  const worst = { ...repetitionOf(judgement), execution: trials.worst.execution, coin: undefined };
+  const worst = {
+    execution: trials.worst.execution,
+    setting: { ...repetitionOf(asked, judgement).setting, coin: undefined },
+  };
   const command = runCommand(reference, worst, context.shell, options);
   const notes = [`Reproduce: ${command} --trials ${trials.count} --seed ${trials.seed}`];
   const answer = judgementAnswer(judgement, { ...remarks, notes });
@@ -198,7 +207,7 @@ function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[
   const isLimited =
     judgement.kind === 'not-found' && !judgement.isCompleteForCoins && !isVacuous(judgement);
   const more =
-    isLimited && !judgement.sideEffects?.changes
+    isLimited && !judgement.sideEffects?.changes && mayFinish(judgement)
       ? ['Use --exhaustive to search without a limit.']
       : [];
   return [
@@ -244,18 +253,13 @@ function withoutChain(
   { shell }: Context,
   reference: string,
   { because, model, problem }: TooSlow,
-  { trials }: MethodOptions,
+  options: RefuteOptions,
 ): Diagnostic {
   const most = provableRounds(model);
   const cut = most > 0 && most < model.rounds && problem.agreement === 1;
   const run = runCommand(
     reference,
-    {
-      ...problem,
-      properties: [],
-      model,
-      execution: ordinaryExecution(model),
-    },
+    { execution: ordinaryExecution(model), setting: settingOf(askedIn(options), { model }) },
     shell,
   );
   return diagnosticOf(
@@ -263,6 +267,6 @@ function withoutChain(
     undefined,
     `--trials cannot follow the lower bound's chain because ${because}`,
     `remove --trials to search for a counterexample${cut ? `, use -r ${most}` : ''}, or ` +
-      `count failures in one execution: ${run} --trials ${trials}`,
+      `count failures in one execution: ${run} --trials ${options.trials}`,
   );
 }

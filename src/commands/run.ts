@@ -22,10 +22,10 @@ import type { Declare } from './framework/question.js';
 import {
   algorithmArgument,
   coinOption,
-  demandsOf,
   type LimitOptions,
   type ProblemOptions,
   referenceOf,
+  settingFrom,
   TAKES_NO_COIN,
   trialsOption,
   withLanguages,
@@ -166,13 +166,12 @@ async function replay(
   text: string,
   options: RunOptions,
 ): Promise<Replayed> {
-  const { faulty: f, rounds, failures, coin, trials, inspectPort = 9229 } = options;
+  const { coin, trials, inspectPort = 9229 } = options;
   if (options.seed !== undefined && trials === undefined)
     throw usageError('--seed requires --trials');
-  const shown = { ...detailsOf(options), assumeStateless: options.assumeStateless };
-  const coins = { coin, trials, seed: options.seed ?? anySeed() };
+  const coins = { trials, seed: options.seed ?? anySeed() };
   const { execution, errorAt, locate } = await readExecution(context, text, options);
-  const setting = { execution, f, rounds, failures, ...shown, ...coins, ...demandsOf(options) };
+  const setting = { execution, ...settingFrom(options), ...detailsOf(options), ...coins };
   if (options.inspect) {
     if (isExternal(reference))
       throw usageError('--inspect only works for JavaScript and TypeScript', 'use --trace instead');

@@ -3,6 +3,7 @@ import { valenceIsolated } from '../isolation/isolate.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
+import { settingOf } from '../refute/setting.js';
 import { MOST_CONFIGURATIONS, type Valences } from '../refute/valence/valence.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { runCommand } from '../report/refute/again.js';
@@ -19,6 +20,7 @@ import {
   coinOption,
   type LimitOptions,
   referenceOf,
+  settingFrom,
   TAKES_NO_COIN,
   withLanguages,
   withLimits,
@@ -91,9 +93,9 @@ export const declare: Declare = (command, context, answering) => {
         const [name, text] = options.exec !== undefined && !two ? [undefined, one] : [one, two];
         const reference = referenceOf(name, options);
         const valences = await valencesOf(context, reference, text, options);
-        const { model, coin } = valences;
+        const setting = settingOf(settingFrom(options), valences);
         const again = (execution: Execution) =>
-          runCommand(reference, { execution, model, coin }, context.shell, options);
+          runCommand(reference, { execution, setting }, context.shell, options);
         const answer = valenceAnswer(valences, sourceOf(reference, context.files.directory), again);
         const drawn: Reply = {
           outcome: answer.outcome,
@@ -119,7 +121,7 @@ async function valencesOf(
   text: string | undefined,
   options: ValenceOptions,
 ): Promise<Valences> {
-  const { faulty: f, rounds, failures, values, coin, limit, assumeStateless } = options;
+  const { coin, limit } = options;
   if (isByzantine(options))
     throw usageError(
       'valence does not support Byzantine failures',
@@ -130,7 +132,7 @@ async function valencesOf(
   const n = options.processes ?? execution?.inputs.length;
   if (n === undefined)
     throw usageError('the number of processes is missing', 'add -n 3, or give an execution');
-  const request = { n, f, rounds, failures, values, coin, limit, assumeStateless, execution };
+  const request = { n, ...settingFrom(options), limit, execution };
   const { directory } = context.files;
   const result = await performIsolated(context, reference, options, (limits) =>
     valenceIsolated(reference, directory, request, limits),

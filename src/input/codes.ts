@@ -293,7 +293,7 @@ export const CODES = {
   'algorithm.not-proven': 'no counterexample was found, but the search was not exhaustive',
   'algorithm.too-large': 'the algorithm has too many configurations to compute their valences',
   'algorithm.time': 'the algorithm exceeds the time limit for loading or for one execution',
-  'algorithm.memory': 'the algorithm exceeds the memory limit',
+  'algorithm.memory': 'the algorithm, or an exhaustive search of it, exceeds the memory limit',
   'algorithm.exited': 'the algorithm terminates the process that it runs in',
 } as const;
 

@@ -1,11 +1,11 @@
 import { platform } from '#platform';
 import type { Execution } from '../kernel/model/execution.js';
 import { type Model, modelFault } from '../kernel/model/model.js';
+import { adversaryOf } from '../refute/adversary/adversaries.js';
 import type { Algorithm } from '../refute/algorithm/algorithm.js';
 import { modelOf } from '../refute/algorithm/judged-model.js';
 import type { Limits } from '../refute/algorithm/limits.js';
 import { bundled } from '../refute/bundled/bundled.js';
-import { countCanonical, hasCanonical } from '../refute/executions/canonical.js';
 import type { Refutation } from '../refute/refutation.js';
 import type { Replay, ReplaySetting } from '../refute/replay.js';
 import type { Method, Request } from '../refute/request.js';
@@ -87,7 +87,9 @@ function isSmall(algorithm: Algorithm, job: Task['job'], { timeout, memory }: Li
 
 /** True if the model has at most a thousand distinct executions. */
 function isTiny(model: Model): boolean {
-  return hasCanonical(model) && model.n <= 3 && countCanonical(model) <= 1000;
+  return (
+    model.n <= 3 && (adversaryOf(model).canonical?.count() ?? Number.POSITIVE_INFINITY) <= 1000
+  );
 }
 
 function isShort(method: Method | undefined): boolean {

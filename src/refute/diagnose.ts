@@ -2,6 +2,7 @@ import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { quotedExecution } from '../lower-bound/chain/notation.js';
 import { closest } from '../text/closest.js';
+import { groupedCount } from '../text/count.js';
 import { visible } from '../text/escape.js';
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
@@ -11,6 +12,7 @@ import type {
   NotDeterministicFault,
   StoppedFault,
 } from './algorithm/fault.js';
+import type { SearchProgress } from './algorithm/limits.js';
 import { DEMANDS } from './algorithm/property.js';
 
 /** Describes why an algorithm cannot be checked: what it did, in which call and execution. */
@@ -67,7 +69,9 @@ function messageOf(fault: AlgorithmFault, first: number): string {
     case 'algorithm.time':
       return `${stoppedAt(fault, first)} exceeded the time limit`;
     case 'algorithm.memory':
-      return `${stoppedAt(fault, first)} exceeded the memory limit`;
+      return fault.search
+        ? searchOutOfMemory(fault.search)
+        : `${stoppedAt(fault, first)} exceeded the memory limit`;
     case 'algorithm.exited': {
       const error = fault.error === undefined ? '' : `: ${fault.error}`;
       return `${stoppedAt(fault, first)} terminated its host process${error}`;
@@ -77,6 +81,8 @@ function messageOf(fault: AlgorithmFault, first: number): string {
 
 function hintFor(fault: AlgorithmFault): string | undefined {
   if ('known' in fault) return propertyHint(fault.name, fault.known);
+  if ('search' in fault)
+    return 'this size has too many states, so use a smaller n or f, or raise the memory limit';
   return 'hint' in fault ? fault.hint : HINTS[fault.code];
 }
 
@@ -117,6 +123,11 @@ function notDeterministic(fault: NotDeterministicFault, first: number): string {
     ? `${name} decided ${one} ${where(execution, first)}, but ${two} when it was repeated`
     : `${name} decided ${one} ${where(execution, first)} but ${two} ${where(other, first)}, ` +
         'although it has the same view in both';
+}
+
+function searchOutOfMemory({ states, round }: SearchProgress): string {
+  const where = round === undefined ? '' : ` in round ${round.now} of ${round.of}`;
+  return `the search exceeded the memory limit${where}, after ${groupedCount(states, 'state')}`;
 }
 
 /** A module that exits abruptly may have got further than it reported. */

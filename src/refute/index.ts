@@ -1,17 +1,19 @@
 /*
  * Tests consensus algorithms. This module knows nothing about files, threads or OS processes:
- * `isolation` loads and supervises the user's code. Start at `refute.ts`, which runs the searches
- * of `methods.ts`, or at `replay.ts`, which runs one execution. The folders, each building on those
- * above it:
+ * `isolation` loads and supervises the user's code. Start at `refute.ts`, which follows the plan
+ * of `plan.ts`, or at `replay.ts`, which runs one execution. The folders:
  *
  *   algorithm/       the interface that users implement, its properties, and its faults
  *   bundled/         the algorithms that ship with sameview
- *   executions/      enumerates, counts and randomly draws the executions of a model
+ *   adversary/       what may fail in each failure model, in one table
+ *   executions/      enumerates, counts and randomly draws executions
+ *   byzantine/       forged messages, random attacks, and the proof for n ≤ 3f
  *   merging/         decides which states are equal, and stores each step's result in tables
  *   simulator/       runs an algorithm in one execution, and traces it
  *   counterexample/  shrinks a failing execution and finds its cause
  *   search/          tries executions one by one: along the lower bound's chain, or from a list
- *   exhaustive/      the model checker: all executions, round by round, with equal states merged
+ *   products/        the model checker: round by round, with a set of states for each process
+ *   exhaustive/      chooses the tables and limits for that search, and confirms its results
  *   valence/         which values can still be decided from each configuration
  *   module-state/    detects state outside the processes, which would make merging unsound
  */
@@ -23,8 +25,11 @@ export type {
   AlgorithmModel,
   Forgery,
 } from '../lower-bound/failures/adversary.js';
-export type { AlgorithmExecutionFault, UncleanCrash } from '../lower-bound/failures/clean-crash.js';
 export type { MessageSlot, SentMessage } from '../lower-bound/failures/delivery.js';
+export type {
+  AlgorithmExecutionFault,
+  UncleanCrash,
+} from '../lower-bound/failures/failure-kind.js';
 export type {
   Algorithm,
   AnyAlgorithm,
@@ -71,6 +76,7 @@ export type { Shrunk } from './counterexample/shrink.js';
 export type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 export { diagnose } from './diagnose.js';
 export { canonicalExecutions, countCanonical } from './executions/canonical.js';
+export type { SearchStop } from './exhaustive/extent.js';
 export { explainRefutation, explainUncounted, explainViolation } from './explanation.js';
 export type {
   Judgement,
@@ -79,6 +85,7 @@ export type {
   Refutation,
   Refuted,
   SearchExtent,
+  SystemSize,
   TooSlow,
 } from './refutation.js';
 export { refute } from './refute.js';

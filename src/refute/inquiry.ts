@@ -1,12 +1,11 @@
 import type { Model } from '../kernel/model/model.js';
-import { isByzantine } from '../lower-bound/failures/adversary.js';
+import { adversaryOf, sampledExecutions } from './adversary/adversaries.js';
 import { outcomeOf } from './algorithm/fault.js';
 import type { Counterexample, Problem } from './algorithm/property.js';
 import { reportedEffects } from './algorithm/side-effects.js';
 import { causesOf } from './counterexample/cause.js';
 import { shrink } from './counterexample/shrink.js';
 import { uncountedAnswer } from './counterexample/uncounted-answer.js';
-import { sampledExecutions } from './executions/sample.js';
 import type { Judged, Refuted, WhereFound } from './refutation.js';
 import type { Request } from './request.js';
 import { named } from './simulator/problem.js';
@@ -34,7 +33,7 @@ export function judgedIn(inquiry: Inquiry, counterexample?: Counterexample): Jud
   const some = counterexample ? [counterexample.execution] : sampledExecutions(simulator, 1);
   const uncounted = uncountedAnswer(simulator, problem, some);
   const { model, algorithm } = simulator;
-  const own = isByzantine(model) && algorithm.byzantineMessages && { addsMessages: true };
+  const own = adversaryOf(model).forgeable && algorithm.byzantineMessages && { addsMessages: true };
   return { ...subjectOf(inquiry), uncounted, ...own, ...reportedEffects(simulator.effects) };
 }
 

@@ -1,30 +1,30 @@
 import type { Work } from '../work.js';
+import { sampledExecutions } from './adversary/adversaries.js';
 import type { Reachability } from './algorithm/algorithm.js';
 import { NoAnswer } from './algorithm/fault.js';
 import { CONSENSUS } from './algorithm/property.js';
 import { shrink } from './counterexample/shrink.js';
-import { sampledExecutions } from './executions/sample.js';
 import { judgeAll } from './exhaustive/judge-all.js';
+import type { Stage } from './plan.js';
 import type { Judgement } from './refutation.js';
 import { searching } from './search/search.js';
 import { checksOf, propertyOfCheck } from './simulator/invariant.js';
 import type { Simulator } from './simulator/simulator.js';
 
-/** Search limits: first this many random executions, then up to this many merged states. */
-export interface Effort {
-  readonly random: number;
-  readonly seed: number;
-  readonly states?: number;
-}
+/** The random executions that are tried for a `sometimes` before an exhaustive search. */
+const FIRST_DRAWS = { limit: 500, seed: 1 };
 
 /**
- * Searches for an execution that reaches each of the algorithm's `sometimes` checks.
+ * Searches for an execution that reaches each of the algorithm's `sometimes` checks, with the same
+ * limits as the plan has for a counterexample.
  * @throws NoAnswer
  */
 export function* reachAll(
   simulator: Simulator,
-  { random, seed, states }: Effort,
+  plan: readonly Stage[],
 ): Work<readonly Reachability[]> {
+  const { limit: random, seed } = plan.find((it) => it.kind === 'random') ?? FIRST_DRAWS;
+  const limits = plan.find((it) => it.kind === 'exhaustive')?.limits;
   const all: Reachability[] = [];
   for (const check of checksOf(simulator.algorithm).filter(({ kind }) => kind === 'sometimes')) {
     const { name } = check;
@@ -32,8 +32,8 @@ export function* reachAll(
     const some = sampledExecutions(simulator, seed);
     const drawn = yield* searching(simulator, some, never, random);
     const result =
-      drawn.kind === 'limit' && states !== undefined
-        ? yield* judgeAll(simulator, never, states)
+      drawn.kind === 'limit' && limits !== undefined
+        ? yield* judgeAll(simulator, never, limits)
         : drawn;
     if (result.kind === 'faulty') throw new NoAnswer(result.fault);
     if (result.kind === 'found') {

@@ -71,7 +71,7 @@ export interface Refuted extends Judged {
   /** `none` means that the method found no counterexample for a smaller n or f. */
   readonly smallest: Refuted | 'none' | 'not-asked';
   /** Sizes below the smallest that were neither refuted nor proven. */
-  readonly unsettled?: readonly { readonly n: number; readonly f: number }[];
+  readonly unsettled?: readonly SystemSize[];
   /** With `explain`: the messages that are sent in the shrunk counterexample, and why it fails. */
   readonly sent?: readonly SentMessage[];
   readonly causes?: readonly string[];
@@ -97,6 +97,12 @@ export interface Proven extends Judged {
   readonly overview?: ProvenOverview;
 }
 
+/** A number of processes and of failures. */
+export interface SystemSize {
+  readonly n: number;
+  readonly f: number;
+}
+
 /** No violation was found, but the search hit its limit or a `sometimes` was not reached. */
 export interface NotFound extends Judged {
   readonly kind: 'not-found';
@@ -106,6 +112,8 @@ export interface NotFound extends Judged {
   readonly isCompleteForCoins?: boolean;
   /** Whether the properties hold in all executions, so that only a `sometimes` is unreached. */
   readonly isComplete?: boolean;
+  /** With `overview`, if the model is out of reach: a smaller size that a search can complete. */
+  readonly provable?: SystemSize;
   readonly looked:
     | SearchExtent
     | { readonly kind: 'random'; readonly tried: number; readonly seed: number };

@@ -6,19 +6,27 @@ import { adapted } from './algorithm/guarded.js';
 import { modelOf } from './algorithm/judged-model.js';
 import { CONSENSUS } from './algorithm/property.js';
 import type { Recorder } from './algorithm/recorder.js';
-import { simplestFault } from './exhaustive/exception.js';
+import { simplestFault } from './counterexample/simplest-fault.js';
+import { DEFAULT_LIMITS, type SearchLimits } from './exhaustive/extent.js';
 import { type Inquiry, subjectOf } from './inquiry.js';
-import { effortOf, refuteWithHexagon, type Searched } from './methods.js';
+import { SECOND_OF_WORK } from './merging/work-meter.js';
 import { withModuleState } from './module-state/index.js';
+import { planOf } from './plan.js';
 import { reachAll, unreached, withCoinReached } from './reach.js';
-import type { NotFound, Proven, Refutation } from './refutation.js';
+import type { NotFound, Proven, Refutation, Refuted, SystemSize } from './refutation.js';
 import type { Request } from './request.js';
 import { overviewOf } from './search/overview.js';
 import { beyondProof } from './search/refute-along-proof.js';
 import { trialsAlongChain } from './search/trials.js';
 import { problemFor } from './simulator/problem.js';
 import { Simulator } from './simulator/simulator.js';
+import { provableSize } from './smaller-size.js';
 import { smallestSize } from './smallest.js';
+import { followPlan, type Searched } from './stages.js';
+
+/** The default limits for each size that `smallest` tries, and for each size to suggest. */
+const SMALLEST: SearchLimits = { ...DEFAULT_LIMITS, work: 5 * SECOND_OF_WORK };
+const SHORT: SearchLimits = { ...DEFAULT_LIMITS, work: SECOND_OF_WORK };
 
 /**
  * Searches for an execution with `n` processes and up to `f` failures in which `algorithm` violates
@@ -35,47 +43,80 @@ export function* refuting(
   recorder?: Recorder,
 ): Work<Refutation> {
   const its = adapted(algorithm, request);
-  const model = modelOf(its, request);
-  if ('kind' in model) return model;
-  const found = yield* withModuleState(new Simulator(its, model, recorder), request, (simulator) =>
-    answered(refuteWithTrials(simulator, request)),
-  );
-  if (found.kind !== 'refuted' || !request.smallest) return found;
-  const judgeSmaller = (n: number, f: number) => {
-    // A quick result from the proof must not wait for searches of hundreds of sizes.
-    const isByProof = found.found.method === 'proof' && (request.method !== undefined || n > 4);
-    const method = isByProof && { method: { kind: 'proof' } as const };
-    const smaller = { ...request, ...method, n, f, smallest: false, overview: false };
-    return refuting(its, smaller, recorder);
-  };
-  return { ...found, ...(yield* smallestSize(model, judgeSmaller)) };
+  const found = yield* refuteAtSize(its, request, DEFAULT_LIMITS, recorder);
+  if (found.kind === 'refuted' && request.smallest) {
+    const smaller = (n: number, f: number) =>
+      refuteAtSize(
+        its,
+        { ...request, n, f, ...methodBelow(found, request, n), overview: false },
+        SMALLEST,
+        recorder,
+      );
+    return { ...found, ...(yield* smallestSize(found.model, smaller)) };
+  }
+  if (found.kind !== 'not-found' || !request.overview || !isOutOfReach(found)) return found;
+  const { method: _, ...byDefault } = request;
+  const probe = (size: SystemSize) =>
+    refuteAtSize(
+      its,
+      { ...byDefault, ...size, overview: false, explain: false, shrinkLimit: 0 },
+      SHORT,
+      recorder,
+    );
+  const provable = yield* provableSize(found.model, probe);
+  return { ...found, ...(provable && { provable }) };
 }
 
-function* refuteWithTrials(simulator: Simulator, request: Request): Work<Refutation> {
+/** A quick result from the proof must not wait for searches of hundreds of sizes. */
+function methodBelow({ found }: Refuted, { method }: Request, n: number): Partial<Request> {
+  return found.method === 'proof' && (method !== undefined || n > 4)
+    ? { method: { kind: 'proof' } }
+    : {};
+}
+
+/** Whether a search stopped after so much work that looking for a smaller size adds little. */
+function isOutOfReach({ looked }: NotFound): boolean {
+  return looked.kind === 'merged' && (looked.stop?.seconds ?? 0) >= 10;
+}
+
+/** Follows the request's plan once for each coin, while watching for module state. */
+function* refuteAtSize(
+  algorithm: Algorithm,
+  request: Request,
+  limits: SearchLimits,
+  recorder: Recorder | undefined,
+): Work<Refutation> {
+  const model = modelOf(algorithm, request);
+  if ('kind' in model) return model;
+  return yield* withModuleState(new Simulator(algorithm, model, recorder), request, (simulator) =>
+    answered(refuteWithTrials(simulator, request, limits)),
+  );
+}
+
+function* refuteWithTrials(
+  simulator: Simulator,
+  request: Request,
+  limits: SearchLimits,
+): Work<Refutation> {
   const inquiry = { simulator, problem: problemFor(simulator, request), request };
   const trials = trialsFor(inquiry);
   if (trials && 'kind' in trials) return { ...trials, ...subjectOf(inquiry) };
   const found = yield* simulator.algorithm.usesCoin
-    ? refuteWithCoins(inquiry)
-    : refuteWithCoin(inquiry, undefined);
+    ? refuteWithCoins(inquiry, limits)
+    : refuteWithCoin(inquiry, undefined, limits);
   return trials && found.kind === 'refuted' ? { ...found, trials } : found;
 }
 
-/** Returns undefined if no trials were requested or there is no chain. */
-function trialsFor({ simulator, problem, request: { method } }: Inquiry) {
-  if (method?.kind !== 'proof' || method.trials === undefined) return undefined;
-  if (beyondProof(simulator.algorithm.name, simulator.model, problem.agreement)) return undefined;
-  const consensus = { ...problem, properties: CONSENSUS.properties };
-  return trialsAlongChain(simulator, consensus, { count: method.trials, seed: method.seed ?? 1 });
-}
-
 /** Searches with each coin in turn. Passing with these coins is not a proof. */
-function* refuteWithCoins(inquiry: Inquiry): Work<Refutation> {
+function* refuteWithCoins(inquiry: Inquiry, limits: SearchLimits): Work<Refutation> {
   const coins = inquiry.request.coin === undefined ? COINS : [checkedCoin(inquiry.request.coin)];
   const all: NotFound[] = [];
   let sometimes: readonly Reachability[] | undefined;
   for (const coin of coins) {
-    const found = yield* refuteWithCoin(inquiry, coin);
+    const found = yield* refuteWithCoin(inquiry, coin, {
+      ...limits,
+      work: limits.work / coins.length,
+    });
     if (found.kind === 'refuted') return { ...found, coin };
     if (found.kind === 'faulty') return faultWithCoin(found, coin);
     if (found.kind === 'too-slow') return found;
@@ -86,31 +127,42 @@ function* refuteWithCoins(inquiry: Inquiry): Work<Refutation> {
   return { ...last, ...(sometimes && { sometimes }), coins, isCompleteForCoins: isComplete };
 }
 
-function unproven({ coverage, lastDecisions: _, ...judged }: Proven): NotFound {
-  return { ...judged, kind: 'not-found', looked: coverage, isComplete: true };
+/** Returns undefined if no trials were requested or there is no chain. */
+function trialsFor({ simulator, problem, request: { method } }: Inquiry) {
+  if (method?.kind !== 'proof' || method.trials === undefined) return undefined;
+  if (beyondProof(simulator.algorithm.name, simulator.model, problem.agreement)) return undefined;
+  const consensus = { ...problem, properties: CONSENSUS.properties };
+  return trialsAlongChain(simulator, consensus, { count: method.trials, seed: method.seed ?? 1 });
 }
 
 function* refuteWithCoin(
-  { simulator, request }: Inquiry,
+  given: Inquiry,
   coin: number | undefined,
+  limits: SearchLimits,
 ): Work<Searched | Unjudged> {
-  const plain = simulator.of(withCoin(simulator.algorithm, () => coin));
-  const found = yield* answered(refuteIn(plain.withTables(), request));
+  const { request } = given;
+  const plain = given.simulator.of(withCoin(given.simulator.algorithm, () => coin));
+  const simulator = plain.withTables();
+  const inquiry = { simulator, problem: problemFor(simulator, request), request };
+  const found = yield* answered(refuteByPlan(inquiry, limits));
   if (found.kind !== 'faulty') return found;
   return { ...found, fault: simplestFault(plain, found.fault, request.shrinkLimit ?? 1000) };
 }
 
-function* refuteIn(simulator: Simulator, request: Request): Work<Searched> {
-  const found = yield* refuteWithHexagon({
-    simulator,
-    problem: problemFor(simulator, request),
-    request,
-  });
+/** Without a counterexample, the `sometimes` checks decide whether there is a proof. */
+function* refuteByPlan(inquiry: Inquiry, limits: SearchLimits): Work<Searched> {
+  const { simulator, request } = inquiry;
+  const plan = planOf(inquiry, limits);
+  const found = yield* followPlan(inquiry, plan);
   if (found.kind !== 'proven' && found.kind !== 'not-found') return found;
-  const sometimes = yield* reachAll(simulator, effortOf(request.method));
+  const sometimes = yield* reachAll(simulator, plan);
   const judged = sometimes.length === 0 ? found : { ...found, sometimes };
   if (judged.kind !== 'proven') return judged;
   if (unreached(judged).length > 0) return unproven(judged);
   const isShown = request.overview && !simulator.algorithm.usesCoin;
   return isShown ? { ...judged, overview: yield* overviewOf(simulator) } : judged;
+}
+
+function unproven({ coverage, lastDecisions: _, ...judged }: Proven): NotFound {
+  return { ...judged, kind: 'not-found', looked: coverage, isComplete: true };
 }

@@ -1,14 +1,14 @@
 import type { Execution } from '../kernel/model/execution.js';
 import { isWithin, MAX_ROUNDS, type Model } from '../kernel/model/model.js';
-import { PackedExecution } from '../kernel/model/packed-execution.js';
-import { type AlgorithmExecutionFault, uncleanCrash } from '../lower-bound/failures/clean-crash.js';
 import type { SentMessage } from '../lower-bound/failures/delivery.js';
+import type { AlgorithmExecutionFault } from '../lower-bound/failures/failure-kind.js';
 import { runToEnd, type Work } from '../work.js';
+import { adversaryOf } from './adversary/adversaries.js';
 import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from './algorithm/fault.js';
 import { adapted } from './algorithm/guarded.js';
-import { modelOf, type NoModel, type Setting } from './algorithm/judged-model.js';
+import { modelOf, type NoModel } from './algorithm/judged-model.js';
 import type { Outcome } from './algorithm/outcome.js';
 import { counterexample, type Violation } from './algorithm/property.js';
 import type { Recorder } from './algorithm/recorder.js';
@@ -16,8 +16,9 @@ import { causesOf } from './counterexample/cause.js';
 import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
 import { withModuleState } from './module-state/index.js';
 import { runTrials, type Trials } from './search/trials.js';
+import type { RunSetting } from './setting.js';
 import { checkForgedMessages } from './simulator/forged-messages.js';
-import { type Demands, type NamedProblem, named, problemFor } from './simulator/problem.js';
+import { type NamedProblem, named, problemFor } from './simulator/problem.js';
 import { Simulator } from './simulator/simulator.js';
 import { type TracedRound, trace } from './simulator/trace.js';
 import { runNotingSent } from './simulator/watched.js';
@@ -49,14 +50,12 @@ export interface Replayed {
 }
 
 /** The options of `replay`. */
-export interface ReplaySetting extends Omit<Setting, 'n'>, Demands {
+export interface ReplaySetting extends Omit<RunSetting, 'n'> {
   /** Whether to find the causes of a violation, which runs additional executions. */
   readonly explain?: boolean | undefined;
   /** The number by which `causes` refer to the first process. Default: 0. */
   readonly first?: number | undefined;
   readonly isTraced?: boolean | undefined;
-  /** Skips the check for data outside the processes' states, as in `refute`. */
-  readonly assumeStateless?: boolean | undefined;
   /** Counts the failures with this many coins, drawn from `seed` (default 1). */
   readonly trials?: number | undefined;
   readonly seed?: number | undefined;
@@ -92,7 +91,7 @@ export function* replaying(
 ): Work<Replay> {
   const { its, model, ownRounds } = prepareReplay(algorithm, execution, setting);
   if ('kind' in model) return model;
-  const fault = new PackedExecution(model).load(execution) ?? uncleanCrash(model, execution);
+  const fault = adversaryOf(model).validate(execution);
   if (fault) return { kind: 'no-execution', model, fault };
   const given = new Simulator(its, model, recorder);
   const result = yield* withModuleState(given, { ...setting, n: model.n }, (simulator) =>

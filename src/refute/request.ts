@@ -1,5 +1,4 @@
-import type { Setting } from './algorithm/judged-model.js';
-import type { Demands } from './simulator/problem.js';
+import type { RunSetting } from './setting.js';
 
 /**
  * How to search for a counterexample. `proof` follows the lower bound's proof, which requires
@@ -30,10 +29,10 @@ export type Method =
     };
 
 /** The options of `refute`. Only `n` and `f` are required. */
-export interface Request extends Setting, Demands {
+export interface Request extends RunSetting {
   /**
    * Default: follow the proof. If it does not apply, or if `properties` are given, search all
-   * executions, up to 100,000 states.
+   * executions, up to an amount of work that takes about 20 s.
    */
   readonly method?: Method;
   /** Maximum number of executions for shrinking the counterexample. Default: 1000. */
@@ -42,11 +41,9 @@ export interface Request extends Setting, Demands {
   readonly smallest?: boolean;
   /** Whether to add the causes of a counterexample. Default: false. */
   readonly explain?: boolean;
-  /** Whether to add an example execution and decision statistics to a proof. Default: false. */
-  readonly overview?: boolean;
   /**
-   * Whether to assume that data outside the processes' states, such as a cache, never affects the
-   * algorithm. This skips the check for such data, and the verdict says so. Default: false.
+   * Whether to add an example execution and decision statistics to a proof, and a smaller size to
+   * a search that is out of reach. Default: false.
    */
-  readonly assumeStateless?: boolean | undefined;
+  readonly overview?: boolean;
 }

@@ -22,6 +22,7 @@ import { unreached } from '../refute/reach.js';
 import type { Refutation, Refuted } from '../refute/refutation.js';
 import type { Replay, Replayed } from '../refute/replay.js';
 import type { Method, Request } from '../refute/request.js';
+import { type RunSetting, settingOf } from '../refute/setting.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import { type Repetition, repetitionOf, runCommand } from '../report/refute/again.js';
 import { renderDecisions } from '../report/refute/decisions.js';
@@ -74,21 +75,14 @@ export async function expectCorrect<State>(
 ): Promise<void> {
   const subject =
     typeof algorithm === 'string' || algorithm instanceof URL ? String(algorithm) : algorithm;
-  const {
-    method,
-    acceptUnproven = method === 'random',
-    checks,
-    python,
-    assumeStateless,
-  } = expectation;
+  const { method, acceptUnproven = method === 'random', checks, python } = expectation;
   const result = (await judge(subject, expectation)) as Refutation | Replay;
   if (result.kind === 'proven' || (result.kind === 'replayed' && result.violations.length === 0))
     return;
   if (result.kind === 'not-found' && acceptUnproven && unreached(result).length === 0) return;
-  const options = { python, assumeStateless };
-  const error = errorFor(result, (it) =>
+  const error = errorFor(result, expectation, (it) =>
     typeof subject === 'string' && !checks
-      ? `npx ${runCommand(nameInShell(subject), it, shellOf(process.env), options)}`
+      ? `npx ${runCommand(nameInShell(subject), it, shellOf(process.env), { python })}`
       : optionsFor(it),
   );
   Error.captureStackTrace(error, expectCorrect);
@@ -159,7 +153,7 @@ function nameInShell(reference: string): string {
 }
 
 /** The options that reproduce an execution, since a command line cannot refer to test code. */
-function optionsFor({ execution, model: { n, f }, coin }: Repetition): string {
+function optionsFor({ execution, setting: { n, f, coin } }: Repetition): string {
   const escaped = formatExecution(execution).replace(/['\\]/g, '\\$&');
   const options = `n: ${n}, f: ${f}, execution: '${escaped}'`;
   return `expectCorrect(…, { …, ${options}${coin === undefined ? '' : `, coin: ${coin}`} })`;
@@ -190,7 +184,11 @@ export class NotCorrect extends Error {
 }
 
 /** The error for a result that is not the expected one. */
-function errorFor(result: Refutation | Replay, again: (it: Repetition) => string): Error {
+function errorFor(
+  result: Refutation | Replay,
+  asked: RunSetting,
+  again: (it: Repetition) => string,
+): Error {
   const repeating = (it: Repetition) => ({
     counterexample: formatExecution(it.execution),
     again: again(it),
@@ -207,19 +205,27 @@ function errorFor(result: Refutation | Replay, again: (it: Repetition) => string
       return new NotCorrect(`method 'proof' does not apply because ${result.because}`, result);
     case 'faulty': {
       const { fault } = result;
-      const diagnostic = faultDiagnostic(fault, process.cwd(), again);
+      const diagnostic = faultDiagnostic(fault, asked, process.cwd(), again);
       const isThrown = fault.code === 'algorithm.threw' && fault.model !== undefined;
-      const details = isThrown ? repeating({ ...fault, model: fault.model! }) : {};
+      const details = isThrown
+        ? repeating({
+            execution: fault.execution,
+            setting: settingOf(asked, { ...fault, model: fault.model! }),
+          })
+        : {};
       return new NotCorrect(renderDiagnostic(diagnostic, undefined, PLAIN), result, details);
     }
     case 'replayed':
-      return errorFor(asRefuted(result), again);
+      return errorFor(asRefuted(result), asked, again);
     case 'refuted': {
       const { counterexample } = result.shrunk;
       const picture = renderDecisions(counterexample, result, counterexample.violation, PLAIN);
-      const remark = (it: Refuted) => `Reproduce: ${again(repetitionOf(it))}`;
+      const remark = (it: Refuted) => `Reproduce: ${again(repetitionOf(asked, it))}`;
       const message = renderJudgement(result, PLAIN, { remark });
-      return new NotCorrect(message, result, { ...repeating(repetitionOf(result)), picture });
+      return new NotCorrect(message, result, {
+        ...repeating(repetitionOf(asked, result)),
+        picture,
+      });
     }
     default:
       return new NotCorrect(renderJudgement(result, PLAIN, { waiver: WAIVERS.test }), result);

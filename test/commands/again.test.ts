@@ -1,6 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { ALGORITHM_FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
+import type { ForEachOption } from '../../src/refute/setting.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { algorithmFile } from './algorithm-files.js';
@@ -32,6 +34,65 @@ test.each([
   const again = await sameview(wordsOf(line));
   expect(again.exit).toBe(1);
   expect(brokenIn(again.stdout)).toEqual(brokenIn(refuted.stdout));
+});
+
+algorithmFile(
+  folder,
+  'coin',
+  'init: (p, n, f, input, coin) => (coin < 0.2 ? p : 0) % 2, decide: (own) => own',
+);
+algorithmFile(
+  folder,
+  'adapts',
+  `forProblem: ({ agreement }) => ({
+    decide: (own) => { if (agreement > 1) throw new Error('k'); return own; } })`,
+);
+
+/** For each option, a command whose result depends on it. The compiler asks for new options. */
+const NEEDS: ForEachOption<string> = {
+  n: 'own-value -n 5 -f 1',
+  f: 'floodset -n 4 -f 2 -r 2',
+  rounds: 'floodset -n 3 -f 1 -r 1',
+  failures: 'floodset -n 3 -f 1 --failures send-omission',
+  values: 'own-value -n 3 -f 1 --values 4 --agreement 2 --exhaustive',
+  agreement: 'adapts.mjs -n 3 -f 1 --agreement 2',
+  validity: 'floodset -n 3 -f 1 --validity commit --exhaustive',
+  properties: 'early-floodset -n 4 -f 2 --property uniform',
+  coin: 'coin.mjs -n 3 -f 1 --property agreement',
+  assumeStateless: 'own.mjs -n 3 -f 1 --assume-stateless',
+};
+
+test.each([
+  ...Object.entries(NEEDS),
+  ...ALGORITHM_FAILURES.map((it) => [it, `own-value -n 3 -f 1 --failures ${it}`] as const),
+  ...ALGORITHM_FAILURES.map(
+    (it) => [it, `waits-for-all -n 4 -f 1 -r 1 --failures ${it} --property termination`] as const,
+  ),
+])('the Reproduce line keeps %s, as in refute %s', async (_, line) => {
+  const [name = '', ...options] = line.split(' ');
+  const { stdout } = await sameview([
+    'refute',
+    name.endsWith('.mjs') ? join(folder, name) : name,
+    ...options,
+    '--json',
+  ]);
+  const first = JSON.parse(stdout);
+  const command = first.again ?? /^Reproduce: (.*)$/m.exec(first.diagnostics[0].hint)![1];
+  expect(command.includes('--assume-stateless')).toBe(options.includes('--assume-stateless'));
+  const again = JSON.parse((await sameview([...wordsOf(command).slice(1), '--json'])).stdout);
+  if (first.verdict === 'invalid') return expect(again.diagnostics).toEqual(first.diagnostics);
+  const { execution, decisions, violation } = first.shrunk;
+  expect(again).toMatchObject({
+    model: first.model,
+    execution,
+    decisions,
+    violations: expect.arrayContaining([violation]),
+  });
+  expect([again.coin, again.problem.agreement, again.problem.validity]).toEqual([
+    first.coin,
+    first.problem.agreement,
+    first.problem.validity,
+  ]);
 });
 
 /** The last line that says how a property breaks. */

@@ -66,7 +66,7 @@ test('an exhaustive search of a model too large to count is incomplete, too', as
     'refute floodset -n 31 -f 1 -r 1 --property validity --exhaustive --limit 5',
   );
   expect(exit).toBe(3);
-  expect(stdout).toMatch(/up to the limit of 5 states\. This is not a proof/);
+  expect(stdout).toMatch(/as far as the search got \(3 states\)\. This is not a proof/);
 });
 
 test('uniform agreement is checked only on request', async () => {
@@ -212,4 +212,24 @@ test('a module variable is named, and --assume-stateless states the assumption',
     exit: 0,
     stdout: expect.stringContaining('This assumes that no variable outside'),
   });
+});
+
+test('a search that runs out of memory does not blame a call of the algorithm', async () => {
+  const { exit, stderr } = await sameview('refute eig -n 7 -f 3 --exhaustive --memory 32');
+  expect(stderr).toMatch(
+    /algorithm.memory: the search exceeded the memory limit in round \d of 4, after/,
+  );
+  expect(stderr).toContain('use a smaller n or f');
+  expect(exit).toBe(2);
+});
+
+test('--json has the setting, and says where a search stopped', async () => {
+  const { exit, stdout } = await sameview(
+    'refute eig -n 4 -f 2 --exhaustive --limit 100 --validity weak --json',
+  );
+  expect(JSON.parse(stdout)).toMatchObject({
+    setting: { n: 4, f: 2, rounds: 3, failures: 'crash', validity: 'weak' },
+    coverage: { states: '100', stop: { round: 2 } },
+  });
+  expect(exit).toBe(3);
 });

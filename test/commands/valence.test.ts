@@ -107,3 +107,12 @@ test.each(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid'])(
       expect(stdout.replaceAll('{-}', '-')).toContain(words);
   },
 );
+
+test('the tree says that a clean crash reached everyone if it did', async () => {
+  const { stdout } = await sameview(
+    'valence majority -n 3 -f 2 -r 2 --failures clean-crash --format svg',
+  );
+  const labels = stdout.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
+  expect(labels).toMatch(/crashes after sending/);
+  expect(labels).not.toContain('no failure bivalent p2 crashes before sending 1-valent');
+});

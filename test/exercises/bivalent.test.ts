@@ -5,8 +5,8 @@ import { choicesIn } from '../../src/exercises/grading/mark-form.js';
 import { en } from '../../src/exercises/texts/en.js';
 import { faultyIn } from '../../src/lower-bound/failures/omissions.js';
 import { Random } from '../../src/random.js';
+import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { continuations } from '../../src/refute/executions/every-execution.js';
 import { Simulator } from '../../src/refute/simulator/simulator.js';
 import { graded } from './graded.js';
 
@@ -59,11 +59,13 @@ test.each([
     rules.add(simulator.algorithm.name);
     for (const { text, answers } of questions) {
       const inputs = [...text.replace(/\D/g, '')].map(Number);
-      const decided = [...continuations(model, { inputs, crashes: [] }, 0)].flatMap((it) => {
-        const trial = simulator.run(it);
-        if (trial.kind === 'faulty') throw new Error(trial.fault.code);
-        return trial.decisions.flatMap((own, p) => (faultyIn(it).has(p) ? [] : [own?.value]));
-      });
+      const decided = [...adversaryOf(model).all!.after({ inputs, crashes: [] }, 0)].flatMap(
+        (it) => {
+          const trial = simulator.run(it);
+          if (trial.kind === 'faulty') throw new Error(trial.fault.code);
+          return trial.decisions.flatMap((own, p) => (faultyIn(it).has(p) ? [] : [own?.value]));
+        },
+      );
       expect(answers).toEqual([new Set(decided).size > 1 ? 'bivalent' : `${decided[0]}-valent`]);
     }
     expect(new Set(questions.flatMap((it) => it.answers)).size).toBe(3);

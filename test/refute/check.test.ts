@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { chooseAlgorithm } from '../../src/isolation/load/choose-algorithm.js';
 import { FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
+import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import {
   type Algorithm,
   type AlgorithmCheck,
@@ -9,7 +10,6 @@ import {
 } from '../../src/refute/algorithm/algorithm.js';
 import { withChecks } from '../../src/refute/algorithm/guarded.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
-import { everyExecution } from '../../src/refute/executions/every-execution.js';
 import { refute } from '../../src/refute/refute.js';
 import { observeRounds } from '../../src/refute/simulator/invariant.js';
 import { problemFor } from '../../src/refute/simulator/problem.js';
@@ -51,7 +51,7 @@ test.each(tried(FAILURES))(
     const merged = new Set<string>();
     expect(search((it) => Boolean(merged.add(it))).kind).toBe('through');
     expect([...merged].sort()).toEqual(
-      [...new Set([...everyExecution(model)].flatMap(seenIn))].sort(),
+      [...new Set([...adversaryOf(model).all!.list()].flatMap(seenIn))].sort(),
     );
     for (const wanted of [...merged].filter(
       (_, i) => i % Math.ceil(merged.size / (IN_CI ? 12 : 3)) === 0,

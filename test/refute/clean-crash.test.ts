@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import type { Crash, Execution } from '../../src/kernel/model/execution.js';
 import type { AlgorithmModel } from '../../src/lower-bound/failures/adversary.js';
 import { survey } from '../../src/lower-bound/similarity-graph/survey.js';
+import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
-import { countExecutions, everyExecution } from '../../src/refute/executions/every-execution.js';
 import { randomExecutions } from '../../src/refute/executions/random.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
@@ -94,11 +94,11 @@ law([aModel, aDraw], { numRuns: 100 })(
 );
 
 law([aModel], { numRuns: 30 })('listed and random executions have only clean crashes', (model) => {
-  const all = [...everyExecution(model)];
+  const all = [...adversaryOf(model).all!.list()];
   const random = randomExecutions(model, 1);
   const some = Array.from({ length: 50 }, () => random.next().value);
   expect([...all, ...some].every(isClean)).toBe(true);
-  expect(countExecutions(model)).toBe(BigInt(all.length));
+  expect(adversaryOf(model).all!.count()).toBe(BigInt(all.length));
   if (model.f < model.n) expect(all).toHaveLength(cleanExecutions(model).length);
 });
 

@@ -3,9 +3,10 @@ import { expect, test } from 'vitest';
 import type { Execution } from '../../src/kernel/model/execution.js';
 import { failureFields } from '../../src/lower-bound/failures/adversary.js';
 import { FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
+import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
-import { everyExecution } from '../../src/refute/executions/every-execution.js';
+import { limitsFor } from '../../src/refute/exhaustive/extent.js';
 import { judgeAll } from '../../src/refute/exhaustive/judge-all.js';
 import { replay } from '../../src/refute/replay.js';
 import { Simulator } from '../../src/refute/simulator/simulator.js';
@@ -40,11 +41,11 @@ law([aTable, aFailures, fc.boolean(), fc.boolean()], { numRuns: 25 })(
       single.observe(execution);
       return [returned, single.sent.latest] as const;
     };
-    const all = [...everyExecution(model)].map(counts);
+    const all = [...adversaryOf(model).all!.list()].map(counts);
     expect(all.filter(([naive, counted]) => naive !== counted)).toEqual([]);
     const simulator = new Simulator(algorithm, model, undefined, isMerged ? {} : { changes: 'x' });
     const problem = { properties: ['termination'], agreement: 1, validity: 'proposed' } as const;
-    expect(runToEnd(judgeAll(simulator, problem, 1e6))).toMatchObject({
+    expect(runToEnd(judgeAll(simulator, problem, limitsFor()))).toMatchObject({
       coverage: { mostMessages: Math.max(...all.map(([naive]) => naive)) },
     });
   },

@@ -53,7 +53,7 @@ test('a value that is no input violates validity, and is shown and reproduced sa
   expect(explainViolation(result.counterexample)).toContain(
     "decides 'sender\\u001b faulty', which",
   );
-  expect(runCommand('./a.mjs', repetitionOf(result), undefined)).toContain(
+  expect(runCommand('./a.mjs', repetitionOf({}, result), undefined)).toContain(
     '--property validity --property anything',
   );
 });

@@ -49,7 +49,9 @@ test('the error contains an execution that reproduces the failure', async () => 
 
 test('a search that proves nothing passes only if that was asked for', async () => {
   const asked = { n: 3, f: 1, limit: 5 };
-  await expect(expectCorrect(floodset, asked)).rejects.toThrow('limit of 5 states');
+  await expect(expectCorrect(floodset, asked)).rejects.toThrow(
+    'as far as the search got (5 states)',
+  );
   await expectCorrect(floodset, { ...asked, acceptUnproven: true });
   await expectCorrect(floodset, { ...asked, method: 'random' });
   const checks = [sometimes('never', () => false)];

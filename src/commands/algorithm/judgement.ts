@@ -13,7 +13,12 @@ import { CommandError } from '../framework/command-error.js';
 import { type Context, Interrupted } from '../framework/context.js';
 import { Supervisor } from '../framework/perform.js';
 import { UserOutputSanitizer } from '../framework/user-output-sanitizer.js';
-import { ALGORITHMS, type LimitOptions } from '../options/algorithm.js';
+import {
+  ALGORITHMS,
+  type LimitOptions,
+  type SettingOptions,
+  settingFrom,
+} from '../options/algorithm.js';
 import { refusedModel } from '../options/model.js';
 
 /** Tries to refute an algorithm. @throws CommandError if the request has no model */
@@ -54,19 +59,30 @@ export function refusedAlgorithm(
   { files, shell }: Context,
   reference: string,
   { fault }: Unjudged,
-  options: LimitOptions & { readonly first?: number | undefined },
+  options: LimitOptions & SettingOptions & { readonly first?: number | undefined },
 ): CommandError {
   const again = (it: Repetition) => runCommand(reference, it, shell, options);
-  const diagnostic = faultDiagnostic(fault, files.directory, again, options.first);
+  const diagnostic = faultDiagnostic(
+    fault,
+    settingFrom(options),
+    files.directory,
+    again,
+    options.first,
+  );
   return new CommandError(diagnostic, sourceOf(reference, files.directory));
 }
 
 /** The progress message for an interrupted search. */
-function soFar({ executions, states, isFound }: SearchProgress): string {
+function soFar(begun: SearchProgress): string {
+  const { executions, states, isFound } = begun;
   const tried = states > 0 ? groupedCount(states, 'state') : groupedCount(executions, 'execution');
   return isFound
     ? `interrupted: found a counterexample after ${tried}, but had not finished shrinking it\n`
-    : `interrupted: no counterexample found after ${tried}\n`;
+    : `interrupted: no counterexample found after ${tried}${roundWords(begun)}\n`;
+}
+
+function roundWords({ round }: SearchProgress): string {
+  return round === undefined ? '' : ` (round ${round.now} of ${round.of})`;
 }
 
 /**
@@ -98,7 +114,7 @@ export async function performIsolated<T>(
       python,
       signal: context.signal,
       log: (text) => printed.add(text),
-      progress: (begun) => void supervisor.look(begun[begun.unit], begun.unit),
+      progress: (begun) => void supervisor.look(begun[begun.unit], begun.unit + roundWords(begun)),
     });
   } finally {
     printed.end();

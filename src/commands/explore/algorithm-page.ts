@@ -10,20 +10,18 @@ import { isExternal } from '../../isolation/load/modules.js';
 import { readReference } from '../../isolation/load/reference.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { isByzantine, isCleanCrash } from '../../lower-bound/failures/adversary.js';
-import { uncleanCrash } from '../../lower-bound/failures/clean-crash.js';
+import { executionFault } from '../../lower-bound/failures/execution-fault.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import type { Refuted } from '../../refute/refutation.js';
 import { ordinaryExecution } from '../../refute/search/overview.js';
-import { type Repetition, repetitionOf } from '../../report/refute/again.js';
 import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
 import { judge, refusedAlgorithm } from '../algorithm/judgement.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import { demandsOf } from '../options/algorithm.js';
+import { settingFrom } from '../options/algorithm.js';
 import { parseArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
 import type { SubjectOptions } from './options.js';
@@ -70,11 +68,12 @@ export async function algorithmPage(
     return explorerPage(chain, assets);
   }
   const { timeout } = options;
+  const demands = settingFrom(options);
   const data: AlgorithmSubject = {
     reference,
     ...code,
     model,
-    demands: demandsOf(options),
+    demands,
     start,
     coin,
     timeout,
@@ -88,11 +87,12 @@ async function firstLook(
   context: Context,
   reference: string,
   options: Options,
-): Promise<Repetition & { readonly refuted?: Refuted }> {
-  const { processes: n, faulty: f, rounds, failures, coin } = options;
-  const demands = demandsOf(options);
+): Promise<
+  Pick<Refuted, 'model' | 'coin'> & { readonly execution: Execution; readonly refuted?: Refuted }
+> {
+  const asked = settingFrom(options);
   const isConsensus =
-    !demands.properties && (demands.agreement ?? 1) === 1 && (demands.values ?? 2) === 2;
+    !asked.properties && (asked.agreement ?? 1) === 1 && (asked.values ?? 2) === 2;
   const hasChain = isConsensus && !isByzantine(options) && !isCleanCrash(options);
   const method = hasChain
     ? ({ kind: 'proof', samples: SAMPLES } as const)
@@ -100,11 +100,15 @@ async function firstLook(
   const found = await judge(
     context,
     reference,
-    { n, f, rounds, failures, coin, ...demands, method },
+    { n: options.processes, ...asked, method },
     options,
   );
   if (found.kind === 'refuted')
-    return { ...repetitionOf(found), ...(hasChain && { refuted: found }) };
+    return {
+      ...found,
+      execution: found.shrunk.counterexample.execution,
+      ...(hasChain && { refuted: found }),
+    };
   if (found.kind !== 'faulty')
     return { model: found.model, execution: ordinaryExecution(found.model) };
   const { fault } = found;
@@ -114,7 +118,7 @@ async function firstLook(
 
 function executionIn(model: Model, text: string): Execution {
   const { execution, errorAt } = parseArgument(text, 'the execution', 0, isByzantine(model));
-  const fault = new PackedExecution(model).load(execution) ?? uncleanCrash(model, execution);
+  const fault = executionFault(model, execution);
   if (fault) throw errorAt(fault, model);
   return execution;
 }

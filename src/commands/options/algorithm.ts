@@ -8,8 +8,9 @@ import {
 import { isExternal, programReference } from '../../isolation/load/modules.js';
 import { DEMANDS, VALIDITIES, type Validity } from '../../refute/algorithm/property.js';
 import { bundled } from '../../refute/bundled/bundled.js';
+import type { FullSetting } from '../../refute/setting.js';
 import { usageError } from '../framework/command-error.js';
-import { agreementOption, valuesOption } from './model.js';
+import { type AlgorithmModelOptions, agreementOption, valuesOption } from './model.js';
 import { numberBetween, wholeNumber } from './number.js';
 import { offering } from './offered.js';
 
@@ -116,12 +117,28 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
     .addOption(valuesOption());
 }
 
-/** Converts the problem options to the library's form. */
-export function demandsOf({ property, agreement, validity, values }: ProblemOptions) {
-  const properties = property?.flatMap((name): readonly string[] =>
+/** The options of a command that runs an algorithm, other than the number of processes. */
+export interface SettingOptions extends ProblemOptions, Omit<AlgorithmModelOptions, 'processes'> {
+  readonly coin?: number | undefined;
+  readonly assumeStateless?: true | undefined;
+}
+
+/** Converts the options to the library's form. */
+export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
+  const {
+    faulty: f,
+    rounds,
+    failures,
+    agreement,
+    validity,
+    values,
+    coin,
+    assumeStateless,
+  } = options;
+  const properties = options.property?.flatMap((name): readonly string[] =>
     name === 'all' ? DEMANDS : [name],
   );
-  return { properties, agreement, validity, values };
+  return { f, rounds, failures, values, agreement, validity, properties, coin, assumeStateless };
 }
 
 export function coinOption(otherwise: string) {

@@ -11,7 +11,7 @@ import {
   parseByzantineExecution,
   parseExecution,
 } from '../../lower-bound/chain/notation.js';
-import type { AlgorithmExecutionFault } from '../../lower-bound/failures/clean-crash.js';
+import type { AlgorithmExecutionFault } from '../../lower-bound/failures/failure-kind.js';
 import { quote } from '../../text/json.js';
 import { asMeant } from '../../text/lookalike.js';
 import { CommandError } from '../framework/command-error.js';

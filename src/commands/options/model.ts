@@ -15,7 +15,7 @@ import {
   failureFields,
   failuresName,
 } from '../../lower-bound/failures/adversary.js';
-import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
+import { ALGORITHM_FAILURES, FAILURES } from '../../lower-bound/failures/failure-kinds.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { processCount, wholeNumber } from './number.js';
 
@@ -100,7 +100,7 @@ export function failuresOrLyingOption() {
 
 /** Like `failuresOption`, with the additional failure models that an algorithm can be run in. */
 export function algorithmFailuresOption() {
-  const option = failuresAmong([...FAILURES, 'clean-crash', 'byzantine']);
+  const option = failuresAmong(ALGORITHM_FAILURES);
   const parseChoice = option.parseArg!;
   return option.argParser(
     (text): AlgorithmFailures =>

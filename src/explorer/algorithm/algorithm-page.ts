@@ -9,6 +9,7 @@ import {
 import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { compare } from '../../lower-bound/link/comparison.js';
+import { settingOf } from '../../refute/setting.js';
 import { runCommand } from '../../report/refute/again.js';
 import { count, groupedCount } from '../../text/count.js';
 import { BoardView } from '../browser/board-view.js';
@@ -175,7 +176,7 @@ export class AlgorithmPage {
     fill(this.#verdict, each('p', sentences));
     this.#command.textContent = runCommand(
       reference,
-      { ...demands, ...this.place, model, coin },
+      { execution: this.place.execution, setting: settingOf(demands, { model, coin }) },
       'posix',
     );
   }

@@ -1,7 +1,6 @@
 import type { TranslatedModule } from '../../isolation/load/module-graph.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
-import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
 import {
   formatExecution,
@@ -9,7 +8,7 @@ import {
   parseExecution,
 } from '../../lower-bound/chain/notation.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import { uncleanCrash } from '../../lower-bound/failures/clean-crash.js';
+import { executionFault } from '../../lower-bound/failures/execution-fault.js';
 import type { Demands } from '../../refute/simulator/problem.js';
 
 /** The largest model whose board is still readable and clickable. */
@@ -68,6 +67,6 @@ export function readRun(text: string, model: Model): Execution | string {
 
 /** Returns the execution if the model allows it, or else the reason why not. */
 export function inModel(execution: Execution, model: Model): Execution | string {
-  const fault = new PackedExecution(model).load(execution) ?? uncleanCrash(model, execution);
+  const fault = executionFault(model, execution);
   return fault ? explainExecutionFault(fault, model).message : execution;
 }

@@ -17,11 +17,11 @@ import { Simulator } from '../../refute/simulator/simulator.js';
 import { type TracedRound, trace } from '../../refute/simulator/trace.js';
 import { findingValences } from '../../refute/valence/valence.js';
 import {
-  byzantineScope,
   coinWords,
   lookedWords,
   missingWords,
   propertyNames,
+  searchScope,
 } from '../../report/refute/judgement.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
 import { sideEffectWords } from '../../report/refute/side-effects.js';
@@ -213,7 +213,7 @@ function* anywhere(
 
 function messagesTried({ byzantineMessages }: Algorithm, model: Model): readonly string[] {
   if (!isByzantine(model)) return [];
-  return byzantineScope({ model, ...(byzantineMessages && { addsMessages: true }) });
+  return searchScope({ model, ...(byzantineMessages && { addsMessages: true }) });
 }
 
 function simulatorOf(

@@ -50,7 +50,10 @@ export function startPython(directory: string, options: ExternalOptions): Progra
   const env = { ...process.env, PYTHONHASHSEED: '0' };
   let tooOld: string | undefined;
   for (const command of candidates) {
-    const program = new Program({ command, args, cwd: directory, env }, keepAlive);
+    const program = new Program(
+      { command, args, cwd: directory, env, progress: /\d\n/ },
+      keepAlive,
+    );
     const [major, minor] = versionOf(program);
     if (major === 3 && minor! >= 9) {
       // Importing the driver is slow on a cold disk, and must not use up the algorithm's time.

@@ -14,6 +14,8 @@ export interface ProgramLaunch {
   readonly cwd: string;
   readonly shell?: boolean;
   readonly env?: NodeJS.ProcessEnv;
+  /** Matches the end of output that only reports progress, and so need not be passed on at once. */
+  readonly progress?: RegExp;
 }
 
 /** How a program ended. `error` is set if it could not be started. */

@@ -62,9 +62,12 @@ export class PythonSession {
     this.#program.onStderr = (text) => this.#print(text);
   }
 
-  /** @throws ThrownByAlgorithm, NotData or NoAnswer */
-  ask<T>(request: PythonRequest): T {
-    return this.#resultOf(this.#exchange(request), true);
+  /**
+   * @param onCall is told when each call of a batch begins. The time limit then starts again
+   * @throws ThrownByAlgorithm, NotData or NoAnswer
+   */
+  ask<T>(request: PythonRequest, onCall?: (number: number) => void): T {
+    return this.#resultOf(this.#exchange(request, onCall), true);
   }
 
   /**
@@ -80,16 +83,30 @@ export class PythonSession {
     return this.#resultOf(reply, true);
   }
 
+  /** The result of an earlier `askOnce`, or undefined if there was none or it failed. */
+  known<T>(key: string): T | undefined {
+    return this.#replies.get(key)?.value as T | undefined;
+  }
+
+  /** Stores a result from a batch, as if `askOnce` had received it. */
+  remember(key: string, value: unknown): void {
+    if (this.#replies.size === MOST_CACHED) this.#replies.clear();
+    this.#replies.set(key, { value, printed: '' });
+  }
+
   forget(): void {
     this.#replies.clear();
   }
 
-  #exchange(request: PythonRequest): PythonReply {
+  #exchange(request: PythonRequest, onCall?: (number: number) => void): PythonReply {
     if (this.#fatal) throw this.#fatal;
     this.#program.write(`${JSON.stringify(request)}\n`);
-    const read = this.#program.read(performance.now() + this.options.timeout + GRACE_MS);
-    if (typeof read === 'string') throw this.#end(this.#silence(read));
-    return JSON.parse(read.line) as PythonReply;
+    for (;;) {
+      const read = this.#program.read(performance.now() + this.options.timeout + GRACE_MS);
+      if (typeof read === 'string') throw this.#end(this.#silence(read));
+      if (read.line.startsWith('{')) return JSON.parse(read.line) as PythonReply;
+      onCall?.(Number(read.line));
+    }
   }
 
   #silence(why: NoLine): AlgorithmFault {

@@ -6,7 +6,6 @@ import type {
   Predicate,
   ProblemParameters,
 } from '../../refute/algorithm/algorithm.js';
-import { Described } from '../../refute/algorithm/describe.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
 import { guardedExternal } from '../../refute/algorithm/guarded.js';
 import type { SideEffects } from '../../refute/algorithm/side-effects.js';
@@ -14,25 +13,7 @@ import type { Reference } from '../load/reference.js';
 import type { ExternalOptions } from './options.js';
 import { forAnyProblem, type ProblemSetup } from './problem-setup.js';
 import { PythonSession } from './python-session.js';
-
-/** What the driver found in the user's file. See `describe` in `steps.py`. */
-interface PythonClass {
-  readonly name: string;
-  readonly early: boolean;
-  readonly usesCoin: boolean;
-  readonly addsMessages: boolean;
-  readonly ignoresReceiver: boolean;
-  readonly ignoresSenders: boolean;
-  readonly unrepeatable: string | null;
-  readonly properties: readonly string[];
-  readonly always: readonly string[];
-  readonly sometimes: readonly string[];
-}
-
-/** The driver's number for a state. It is boxed because `send` and `decide` may change it. */
-interface PythonState {
-  id: number;
-}
+import { fromPython, type PythonClass, type PythonState, stepsOf } from './python-steps.js';
 
 /**
  * Loads a Python class as an algorithm. States and messages stay in Python, which gives equal ones
@@ -80,52 +61,6 @@ function setupOf(
     supportsSize: (...size) => session.ask(request('supports_size', size)),
     init: (...given) => ({ id: askOnce('init', given.slice(0, usesCoin ? 5 : 4)) }),
     ...(addsMessages && { byzantineMessages: (...given) => askOnce('byzantine_messages', given) }),
-  };
-}
-
-/** @param noteChange is called when `send` changes a state */
-function stepsOf(
-  session: PythonSession,
-  found: PythonClass,
-  noteChange: () => void,
-): Omit<Algorithm<PythonState, number>, keyof ProblemSetup> {
-  const { name, early, usesCoin, ignoresReceiver, ignoresSenders } = found;
-  const step = (state: PythonState, key: string, method: string, ...rest: readonly unknown[]) => {
-    const { id } = state;
-    const [after, result] = session.askOnce<[number, unknown]>(`${method} ${id} ${key}`, () => [
-      method,
-      id,
-      ...rest,
-    ]);
-    state.id = after;
-    if (method === 'send' && after !== id) noteChange();
-    return fromPython(result) as number | undefined;
-  };
-  const show = (kind: 'state' | 'message', id: number) =>
-    session.askOnce<string>(`show ${kind} ${id}`, () => ['show', kind, id]);
-  return {
-    name,
-    early,
-    usesCoin,
-    send: (state, round, to) =>
-      step(state, ignoresReceiver ? `${round}` : `${round} ${to}`, 'send', round, to),
-    receive(state, round, inbox) {
-      // A search can only treat processes as interchangeable if `from` is never read.
-      const senders = inbox.map((it, i) => (ignoresSenders ? i : it.from));
-      const messages = inbox.map((it) => it.message);
-      step(
-        state,
-        `${round} ${ignoresSenders || senders} ${messages}`,
-        'receive',
-        round,
-        senders,
-        messages,
-      );
-      return state;
-    },
-    decide: (state) => step(state, '', 'decide'),
-    showState: ({ id }: PythonState) => show('state', id),
-    showMessage: (id: number) => show('message', id),
   };
 }
 
@@ -177,15 +112,4 @@ function predicatesOf(
     properties: Object.fromEntries(found.properties.map((name) => [name, property(name)])),
     ...(checks.length > 0 && { checks }),
   };
-}
-
-/**
- * Converts a result. A value that JSON cannot hold is described, for an error or a decision.
- * @param none how to describe None, where it is not a valid result
- */
-function fromPython(value: unknown, none?: string): unknown {
-  if (value === null) return none && new Described(none);
-  if (typeof value !== 'object') return value;
-  const { repr, text } = value as { readonly repr: string; readonly text?: string };
-  return new Described(repr, text);
 }

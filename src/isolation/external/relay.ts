@@ -17,7 +17,16 @@ const [MOST_FORWARDED, MOST_KEPT] = [1 << 20, 1 << 12];
 /** How long to wait for the output of a process whose children keep its pipes open. */
 const LINGER_MS = 200;
 
-const { launch, port, posted, pid } = workerData as RelayInput;
+/** Waking up for every line of progress would cost more than the calls that those lines report. */
+const GATHER_MS = 1;
+const asleep = new Int32Array(new SharedArrayBuffer(4));
+
+const {
+  launch: { progress, ...launch },
+  port,
+  posted,
+  pid,
+} = workerData as RelayInput;
 let [forwarded, stderr] = [0, ''];
 
 function post(message: RelayMessage): void {
@@ -44,7 +53,10 @@ function start(): void {
   child.on('close', (code, signal) => end({ code, signal }));
   child.on('exit', (code, signal) => setTimeout(end, LINGER_MS, { code, signal }));
   child.stdin.on('error', () => undefined);
-  child.stdout.setEncoding('utf8').on('data', (stdout: string) => post({ stdout }));
+  child.stdout.setEncoding('utf8').on('data', (stdout: string) => {
+    post({ stdout });
+    if (progress?.test(stdout.slice(-2))) Atomics.wait(asleep, 0, 0, GATHER_MS);
+  });
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderr = (stderr + text).slice(-MOST_KEPT);
     if (forwarded < MOST_FORWARDED) post({ stderr: text });

@@ -3,6 +3,7 @@ import { type AlgorithmFault, nondeterminism } from '../../refute/algorithm/faul
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { Refuted } from '../../refute/refutation.js';
+import { settingOf } from '../../refute/setting.js';
 import type { Task, TaskResult } from './task.js';
 
 /**
@@ -20,11 +21,10 @@ export async function performConfirmed(
   const executions = answer.kind === 'refuted' ? answer.runs : 0;
   const begun = { executions, states: 0, unit: 'executions', isFound: true } as const;
   const quiet = { ...limits, progress: () => limits.progress?.(begun), log: () => undefined };
-  const { assumeStateless } = task.job.setting;
-  for (const { outcomes, model, agreement, coin, sideEffects } of claimsIn(answer))
+  for (const { outcomes, sideEffects, ...judged } of claimsIn(answer))
     for (const outcome of outcomes) {
       const { execution } = outcome;
-      const setting = { ...model, values: model.values ?? 2, agreement, coin, assumeStateless };
+      const setting = settingOf(task.job.setting, judged);
       const again = await perform({ ...task, job: { kind: 'replay', execution, setting } }, quiet);
       if (again.kind !== 'replayed') return again;
       const fault = nondeterminism(outcome, { ...again.outcome, execution });
@@ -41,19 +41,17 @@ export async function performConfirmed(
 /** The outcomes that a result shows, and everything needed to run them again. */
 interface ClaimedOutcomes extends Pick<Refuted, 'model' | 'coin' | 'sideEffects'> {
   readonly outcomes: readonly Outcome[];
-  readonly agreement: number;
 }
 
 function claimsIn(answer: TaskResult): readonly ClaimedOutcomes[] {
   if (answer.kind === 'valences' && answer.proof) {
     const { counterexample, similar } = answer.proof;
-    return [{ ...answer, agreement: 1, outcomes: [counterexample, similar ?? []].flat() }];
+    return [{ ...answer, outcomes: [counterexample, similar ?? []].flat() }];
   }
   if (answer.kind !== 'refuted') return [];
   const sizes = typeof answer.smallest === 'string' ? [answer] : [answer, answer.smallest];
   return sizes.map((it) => ({
     ...it,
-    agreement: it.problem.agreement,
     outcomes: counterexamplesOf(it),
   }));
 }

@@ -4,7 +4,7 @@ import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
 import type { StoppedFault, Unjudged } from '../../refute/algorithm/fault.js';
 import { modelWith, type Setting } from '../../refute/algorithm/judged-model.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
-import type { CurrentCall } from '../../refute/algorithm/recorder.js';
+import type { CurrentCall, Recorder } from '../../refute/algorithm/recorder.js';
 import type { Refutation } from '../../refute/refutation.js';
 import type { Replay, ReplaySetting } from '../../refute/replay.js';
 import type { Request } from '../../refute/request.js';
@@ -62,6 +62,17 @@ export function stopped(
     kind: 'faulty',
     fault: { code, execution, call, ...(error !== undefined && { error }) },
   };
+}
+
+/** After this many steps, a search's own tables take up more memory than a call is likely to. */
+const LARGE_SEARCH = 100_000;
+
+/** Adds the search's progress to a result that says that a large search ran out of memory. */
+export function withSearchBlamed(result: TaskResult, { begun, activity }: Recorder): TaskResult {
+  if (result.kind !== 'faulty' || result.fault.code !== 'algorithm.memory') return result;
+  // The count of steps wraps around.
+  const isLarge = begun.unit === 'states' && Math.abs(activity) >= LARGE_SEARCH;
+  return isLarge ? { ...result, fault: { ...result.fault, search: begun } } : result;
 }
 
 /** The model with the largest number of rounds that an algorithm may declare. */

@@ -11,7 +11,7 @@ import type { Limits } from '../../refute/algorithm/limits.js';
 import { type CurrentCall, Recorder } from '../../refute/algorithm/recorder.js';
 import { performConfirmed } from '../job/confirm.js';
 import type { Task, TaskResult, ThreadMessage, WorkerInput } from '../job/task.js';
-import { largestModel, stopped } from '../job/task.js';
+import { largestModel, stopped, withSearchBlamed } from '../job/task.js';
 import type { Translations } from '../load/modules.js';
 import { endGroup, endMarked, MARK } from './end-processes.js';
 import { type HostInput, type HostReport, hostLine, REPORTS, readHostLine } from './host-report.js';
@@ -103,7 +103,8 @@ function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
   });
   for (const output of [worker.stdout, worker.stderr])
     output.on('data', (text: Buffer) => limits.log?.(String(text)));
-  return Promise.race([answerOf(worker, port1, recorder), watch(worker, recorder, limits)]);
+  const result = Promise.race([answerOf(worker, port1, recorder), watch(worker, recorder, limits)]);
+  return result.then((it) => withSearchBlamed(it, recorder));
 }
 
 /** The first result wins. Messages that the module posts go to another port and are ignored. */

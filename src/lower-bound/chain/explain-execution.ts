@@ -14,7 +14,7 @@ import { count, ordinal, range } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { isByzantine } from '../failures/adversary.js';
 import { crashesAtMost } from '../failures/bounds.js';
-import type { AlgorithmExecutionFault } from '../failures/clean-crash.js';
+import type { AlgorithmExecutionFault } from '../failures/failure-kind.js';
 import { FAILURES, failuresOf } from '../failures/failure-kinds.js';
 import { isFault } from '../failures/omissions.js';
 

@@ -1,5 +1,6 @@
 import type { Execution, Omission } from '../../kernel/model/execution.js';
 import type { Failures, Model } from '../../kernel/model/model.js';
+import { faultyIn } from './omissions.js';
 
 /*
  * Failure models that algorithms can be run in, but that the kernel does not know. Each is a model
@@ -39,8 +40,13 @@ export function failuresName(model: {
 export function failureFields(
   name: AlgorithmFailures,
 ): Pick<AlgorithmModel, 'failures' | 'adversary'> {
-  if (name !== 'byzantine' && name !== 'clean-crash') return { failures: name };
-  return { failures: KERNEL_FAILURES[name], adversary: name };
+  return isAdversary(name)
+    ? { failures: KERNEL_FAILURES[name], adversary: name }
+    : { failures: name };
+}
+
+function isAdversary(name: AlgorithmFailures): name is Adversary {
+  return Object.hasOwn(KERNEL_FAILURES, name);
 }
 
 export function isByzantine(model: Parameters<typeof failuresName>[0]): boolean {
@@ -68,6 +74,11 @@ export function forgeriesIn({ omissions = [] }: Execution): readonly Forgery[] {
 /** The processes that an execution marks as Byzantine, rather than as crashing or omitting. */
 export function byzantineIn(execution: Execution): ReadonlySet<number> {
   return new Set(forgeriesIn(execution).flatMap((it) => (it.forged ? it.process : [])));
+}
+
+/** The processes that are Byzantine in an execution of this model, even if they only withhold. */
+export function byzantineOf(model: Model, execution: Execution): ReadonlySet<number> {
+  return isByzantine(model) ? faultyIn(execution) : new Set();
 }
 
 /** The execution in which every forged message counts as delivered. */

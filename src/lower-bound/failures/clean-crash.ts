@@ -1,10 +1,8 @@
 import { subsetsOf } from '../../collections/bits.js';
-import type { Crash, Execution, ExecutionFault } from '../../kernel/model/execution.js';
-import type { Path } from '../../kernel/model/model.js';
+import type { Crash, Execution } from '../../kernel/model/execution.js';
 import { count } from '../../text/count.js';
-import { type AlgorithmModel, isCleanCrash } from './adversary.js';
 import { setAgreement } from './bounds.js';
-import type { FailureKind, RoundOutcome } from './failure-kind.js';
+import type { FailureKind, RoundOutcome, UncleanCrash } from './failure-kind.js';
 
 const ONE_ROUND = 'with clean crashes, all correct processes receive the same inputs in round 1';
 
@@ -29,6 +27,7 @@ export function cleanCrashes(crashes: FailureKind): FailureKind {
     ),
     ways: (situation) => crashes.ways(situation).flatMap(allOrNone),
     allowed: withCleanCrashes,
+    excludes: uncleanCrash,
   };
 }
 
@@ -52,25 +51,7 @@ export function withCleanCrashes(execution: Execution): Execution {
   return { ...execution, crashes };
 }
 
-/** A crash that reaches one running process but not another, in a model with clean crashes. */
-export interface UncleanCrash {
-  readonly code: 'execution.unclean-crash';
-  readonly path: Path;
-  readonly process: number;
-  readonly round: number;
-  readonly reached: number;
-  readonly missed: number;
-}
-
-/** Why an execution is invalid in a model that an algorithm runs in. */
-export type AlgorithmExecutionFault = ExecutionFault | UncleanCrash;
-
-/** Finds a crash that the model's adversary rules out, in an execution that the kernel accepts. */
-export function uncleanCrash(
-  model: AlgorithmModel,
-  execution: Execution,
-): UncleanCrash | undefined {
-  if (!isCleanCrash(model)) return undefined;
+function uncleanCrash(execution: Execution): UncleanCrash | undefined {
   for (const [i, crash] of execution.crashes.entries()) {
     const audience = audienceOf(execution, crash);
     const [reached, missed] = [audience.reached[0], audience.missed[0]];

@@ -1,5 +1,5 @@
-import type { Execution, Value } from '../../kernel/model/execution.js';
-import type { Model, OmissionKind } from '../../kernel/model/model.js';
+import type { Execution, ExecutionFault, Value } from '../../kernel/model/execution.js';
+import type { Model, OmissionKind, Path } from '../../kernel/model/model.js';
 import type { SetAgreementModel } from '../../kernel/set-agreement/model.js';
 import type { Chain } from '../chain/chain.js';
 
@@ -94,6 +94,8 @@ export interface FailureKind extends FailureModel {
   mostFailing(model: Model): number;
   /** Returns the execution without the failures that exceed the model's limits. */
   allowed(execution: Execution, model: Model): Execution;
+  /** For a narrower model than the kernel's: why an execution that passes the kernel is invalid. */
+  excludes?(execution: Execution): AlgorithmExecutionFault | undefined;
   /**
    * The bounds that a chain can prove for consensus, and that simplices can for k-set agreement.
    */
@@ -108,6 +110,19 @@ export interface FailureKind extends FailureModel {
    */
   readonly coq?: string;
 }
+
+/** A crash that reaches one running process but not another, in a model with clean crashes. */
+export interface UncleanCrash {
+  readonly code: 'execution.unclean-crash';
+  readonly path: Path;
+  readonly process: number;
+  readonly round: number;
+  readonly reached: number;
+  readonly missed: number;
+}
+
+/** Why an execution is invalid in a model that an algorithm runs in. */
+export type AlgorithmExecutionFault = ExecutionFault | UncleanCrash;
 
 /** How many rounds are too few to solve a task. */
 export interface Bound<M> {

@@ -2,7 +2,7 @@ import type { Crash } from '../../kernel/model/execution.js';
 import type { Failures, OmissionKind } from '../../kernel/model/model.js';
 import { count } from '../../text/count.js';
 import { crashChain, onePerRound } from '../chain/crash-chain.js';
-import type { Adversary, AlgorithmModel } from './adversary.js';
+import type { Adversary, AlgorithmFailures, AlgorithmModel } from './adversary.js';
 import {
   BYZANTINE,
   CRASHES,
@@ -23,7 +23,7 @@ import { executionOf, roundOutcomes } from './round-outcomes.js';
  * definition of a valid execution.
  */
 const FAILURE_KINDS: Readonly<Record<Failures, FailureKind>> = {
-  'one-per-round': faultyProcesses('crash (at most one per round)', [], 1),
+  'one-per-round': faultyProcesses('crash', [], 1),
   crash: {
     ...faultyProcesses('crash'),
     coq: 'Model',
@@ -57,6 +57,12 @@ const ADVERSARIES: Readonly<Record<Adversary, FailureKind>> = {
 /** The names of all failure models of the kernel, from the mildest process failure on. */
 export const FAILURES = Object.keys(FAILURE_KINDS) as readonly Failures[];
 
+/** The names of all failure models that an algorithm can be run in. */
+export const ALGORITHM_FAILURES = [
+  ...FAILURES,
+  ...Object.keys(ADVERSARIES),
+] as readonly AlgorithmFailures[];
+
 /** What may fail in a model. */
 export function failuresOf({
   failures = 'crash',
@@ -70,12 +76,14 @@ export function failuresOf({
  * At most `mostAtOnce` processes become faulty in one round.
  */
 function faultyProcesses(
-  may: string,
+  verb: string,
   omits: readonly OmissionKind[] = [],
   mostAtOnce = Number.POSITIVE_INFINITY,
 ): FailureKind {
   const mayOmit = omits.length > 0;
   const isLimited = Number.isFinite(mostAtOnce);
+  const limit = isLimited ? ` (at most ${mostAtOnce === 1 ? 'one' : mostAtOnce} per round)` : '';
+  const may = verb + limit;
   return {
     blamesProcesses: true,
     allows: `a faulty process may only ${may}`,
@@ -92,7 +100,7 @@ function faultyProcesses(
     budget: (f) => {
       if (f === 0) return mayOmit ? 'no faulty processes' : 'no crashes';
       if (mayOmit) return `up to ${count(f, 'faulty process')} (${omits.join(' and ')} omissions)`;
-      return `up to ${count(f, 'crash')}${isLimited ? ' (at most one per round)' : ''}`;
+      return `up to ${count(f, 'crash')}${limit}`;
     },
     consensus: mayOmit ? OMISSIONS : CRASHES,
     setAgreement: mayOmit

@@ -1,8 +1,9 @@
 import { type InspectOptions, inspect } from 'node:util';
 import { visible } from '../../text/escape.js';
+import { Misbehaviour, ThrownWhileReading } from './misbehaviour.js';
 
 /** Wraps an exception thrown by the algorithm. The message describes the original. */
-export class ThrownByAlgorithm extends Error {
+export class ThrownByAlgorithm extends Misbehaviour {
   constructor(
     message: string,
     readonly frames: readonly string[] = [],
@@ -34,7 +35,8 @@ const [BRIEF, FULL] = [
 /** Describes a value from user code in one short line, replacing line breaks with spaces. */
 export function describe(value: unknown): string {
   return safeSnippet(() => {
-    if (value instanceof ThrownByAlgorithm) return value.message;
+    if (value instanceof ThrownWhileReading) return describe(value.thrown);
+    if (value instanceof Misbehaviour) return value.message;
     return value instanceof Error ? `${value.name}: ${value.message}` : inspected(value, BRIEF);
   });
 }

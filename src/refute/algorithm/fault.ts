@@ -4,6 +4,7 @@ import type { Model, Path } from '../../kernel/model/model.js';
 import type { Work } from '../../work.js';
 import { valueKey } from './decided-value.js';
 import { describe, ThrownByAlgorithm } from './describe.js';
+import type { SearchProgress } from './limits.js';
 import { describeDecision, type Outcome } from './outcome.js';
 
 /** A call to the algorithm. Round 0 means `init`, or `decide` before the first round. */
@@ -125,6 +126,8 @@ export interface StoppedFault {
   readonly execution: Execution | undefined;
   readonly call: Call | undefined;
   readonly error?: string;
+  /** Set if a large exhaustive search ran out of memory, so that the call is hardly to blame. */
+  readonly search?: SearchProgress;
 }
 
 /** Aborts a search because the algorithm or one of its custom properties broke the rules. */

@@ -49,7 +49,12 @@ export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Al
     ...(typeof byzantineMessages === 'function' && {
       byzantineMessages: guard(algorithm, byzantineMessages),
     }),
-    ...(typeof messageText?.read === 'function' && { messageText }),
+    ...(typeof messageText?.read === 'function' && {
+      messageText: {
+        read: (text) => messageText.read(text),
+        write: guard(messageText, messageText.write),
+      },
+    }),
     ...(typeof forProblem === 'function' && {
       forProblem: guard(algorithm, forProblem as ForProblem),
     }),
@@ -160,13 +165,13 @@ export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck
  * never to decide.
  */
 function guard<Arguments extends unknown[], Result>(
-  algorithm: Algorithm,
+  owner: object,
   run: (...its: Arguments) => Result,
 ): (...its: Arguments) => Result {
   return (...its) => {
     let answer: Result;
     try {
-      answer = Reflect.apply(run, algorithm, its);
+      answer = Reflect.apply(run, owner, its);
     } catch (error) {
       throw new ThrownByAlgorithm(describe(error), framesAbove(error, new Error()));
     }

@@ -6,6 +6,8 @@ export interface SearchProgress {
   readonly executions: number;
   readonly states: number;
   readonly unit: 'executions' | 'states';
+  /** The round that an exhaustive search is in, and the number of rounds. */
+  readonly round?: { readonly now: number; readonly of: number };
   /** Whether a violation was found, so that only shrinking and confirmation remain. */
   readonly isFound: boolean;
 }

@@ -1,5 +1,7 @@
+import { Misbehaviour, ThrownWhileReading } from './misbehaviour.js';
+
 /** Thrown for a value that cannot be sent. The error message gives the reason. */
-export class NotData extends Error {
+export class NotData extends Misbehaviour {
   constructor(
     reason: string,
     readonly hint?: string,
@@ -16,7 +18,20 @@ export const MAX_DEPTH = 1000;
  * @throws NotData if it contains anything other than null, booleans, numbers, strings, undefined,
  * and arrays and plain objects of these
  */
-export function copyMessage(message: unknown, depth = 0): unknown {
+export function copyMessage(message: unknown): unknown {
+  try {
+    return copyData(message, 0);
+  } catch (error) {
+    throw readingError(error);
+  }
+}
+
+/** Reading a message runs its getters and traps, so other exceptions come from the algorithm. */
+export function readingError(error: unknown): Misbehaviour {
+  return error instanceof Misbehaviour ? error : new ThrownWhileReading(error);
+}
+
+function copyData(message: unknown, depth: number): unknown {
   if (typeof message === 'function' || typeof message === 'symbol')
     throw new NotData(`a ${typeof message}`);
   if (typeof message !== 'object' || message === null) return message;
@@ -28,10 +43,10 @@ export function copyMessage(message: unknown, depth = 0): unknown {
 function copyParts(message: object, depth: number): object {
   // This `map` creates an array in our own realm, whichever realm the message comes from.
   if (Array.isArray(message))
-    return Array.prototype.map.call(message, (part) => copyMessage(part, depth));
+    return Array.prototype.map.call(message, (part) => copyData(part, depth));
   if (!isPlainObject(message)) throw new NotData(nameOf(message));
   return Object.fromEntries(
-    Object.entries(message).map(([key, part]) => [key, copyMessage(part, depth)]),
+    Object.entries(message).map(([key, part]) => [key, copyData(part, depth)]),
   );
 }
 

@@ -1,6 +1,4 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
 import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
 import { writeData } from './data-text.js';
@@ -42,11 +40,6 @@ export type Validity = (typeof VALIDITIES)[number];
 
 export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak'] as const;
 
-/** The validity condition that applies unless another is requested. */
-export function defaultValidity(model: Model): Validity {
-  return isByzantine(model) ? 'unanimous' : CONSENSUS.validity;
-}
-
 /** The problem that an algorithm must solve. */
 export interface Problem {
   /** The properties to check, in order. */
@@ -56,7 +49,7 @@ export interface Problem {
   readonly validity: Validity;
   /** Whether validity only counts the inputs of correct processes, as with Byzantine failures. */
   readonly ignoresFaultyInputs?: boolean;
-  /** A merged search skips executions for which this is false in some round. */
+  /** @deprecated No search reads this any more. */
   readonly within?: RoundInvariant['holdsAfter'];
 }
 

@@ -13,9 +13,8 @@ const MOST_OF_OMISSIONS = 1 << 24;
 const FORGED_TEXT = 1 << 18;
 /** Takes the place of an omission's kind. */
 const FORGERY = -1;
-const [RUNS, STATES, STEPS, FOUND, VERSION, FUNCTION, PROCESS, ROUND, EXECUTION] = [
-  0, 1, 2, 3, 4, 5, 6, 7, 8,
-];
+const [RUNS, STATES, STEPS, FOUND, VERSION, FUNCTION, PROCESS, ROUND] = [0, 1, 2, 3, 4, 5, 6, 7];
+const [SEARCHED_ROUND, ROUNDS, EXECUTION] = [8, 9, 10];
 
 /**
  * The current call and execution. The execution is undefined in a merged search, and if its forged
@@ -67,6 +66,8 @@ export class Recorder {
       states: cells[STATES]!,
       unit: isState ? 'states' : 'executions',
       isFound: cells[FOUND] === 1,
+      ...(isState &&
+        cells[ROUNDS]! > 0 && { round: { now: cells[SEARCHED_ROUND]!, of: cells[ROUNDS]! } }),
     };
   }
 
@@ -121,6 +122,12 @@ export class Recorder {
     this.cells[EXECUTION] = 0;
     this.cells[STATES] = this.cells[STATES]! + 1;
     Atomics.add(this.cells, VERSION, 1);
+  }
+
+  /** Records the round that the exhaustive search is in. */
+  noteRound(round: number, rounds: number): void {
+    this.cells[SEARCHED_ROUND] = round;
+    this.cells[ROUNDS] = rounds;
   }
 
   /** Records a transition. A single state can have millions. */

@@ -1,8 +1,9 @@
 import type { Double } from '../../kernel/lying/checker.js';
 import type { Received } from '../algorithm/algorithm.js';
 import { decidedValue } from '../algorithm/decided-value.js';
-import { NoAnswer } from '../algorithm/fault.js';
+import { describe } from '../algorithm/describe.js';
 import { copyMessage } from '../algorithm/message.js';
+import { Misbehaviour, NoDecision } from '../algorithm/misbehaviour.js';
 import type { Decision } from '../algorithm/outcome.js';
 import type { Simulator } from '../simulator/simulator.js';
 
@@ -61,7 +62,7 @@ export function runDoubles(
       const answer = decisions[i] ? undefined : algorithm.decide(states[i]);
       if (answer === undefined) return;
       const value = decidedValue(answer, model);
-      if (value === undefined) throw new TypeError('not a decision');
+      if (value === undefined) throw new NoDecision(describe(answer));
       decisions[i] = { value, round };
     });
   };
@@ -84,7 +85,7 @@ export function runDoubles(
     }
     return { sent, decisions };
   } catch (error) {
-    if (error instanceof NoAnswer) throw error;
+    if (!(error instanceof Misbehaviour)) throw error;
     return { sent, decisions, failed: current };
   } finally {
     recorder.double = undefined;

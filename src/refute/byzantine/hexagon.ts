@@ -4,8 +4,6 @@
  * window is a real execution in which the other processes are Byzantine.
  */
 
-import type { Model } from '../../kernel/model/model.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { lyingProof } from '../../lower-bound/lying/construction.js';
 import { grouped } from '../../text/count.js';
 import { NoAnswer, nondeterminism, outcomeOf } from '../algorithm/fault.js';
@@ -34,14 +32,9 @@ export interface HexagonRun {
   readonly violated: number;
 }
 
-/** Whether consensus is impossible in the model, however many rounds an algorithm takes. */
-export function hasHexagon(model: Model): boolean {
-  return isByzantine(model) && model.n >= 2 && model.n <= 3 * model.f;
-}
-
 /**
  * Finds a window that violates one of the problem's standard properties. There always is one for
- * agreement, termination and `unanimous` or `proposed` validity. Requires `hasHexagon` and at least
+ * agreement, termination and `unanimous` or `proposed` validity. Requires 2 ≤ n ≤ 3f and at least
  * one round. The counterexample has been confirmed by the simulator.
  * @throws NoAnswer
  */

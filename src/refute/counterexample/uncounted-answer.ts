@@ -1,6 +1,5 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { byzantineOf } from '../../lower-bound/failures/adversary.js';
 import { decidedValue, valueKey } from '../algorithm/decided-value.js';
 import type { Decision } from '../algorithm/outcome.js';
 import type { Problem } from '../algorithm/property.js';
@@ -43,13 +42,13 @@ export function uncountedAnswer(
 
 function uncountedIn(simulator: Simulator, execution: Execution): UncountedAnswer | undefined {
   const { algorithm, model } = simulator;
-  const byzantine = isByzantine(model) ? faultyIn(execution) : undefined;
+  const byzantine = byzantineOf(model, execution);
   let first: (Decision | undefined)[] = [];
   let found: UncountedAnswer | undefined;
   runWatched(simulator, execution, {
     stepped(process, round, _, state) {
       if (round === 0 && process === 0) first = [];
-      const value = byzantine?.has(process) ? undefined : valueIn(state);
+      const value = byzantine.has(process) ? undefined : valueIn(state);
       if (value === undefined || found !== undefined) return;
       const answer = { value, round };
       const counts = first[process];

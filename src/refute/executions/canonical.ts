@@ -1,7 +1,6 @@
 import { binomial } from '../../collections/binomial.js';
 import type { Crash, Execution, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { failuresName } from '../../lower-bound/failures/adversary.js';
 
 /*
  * Two failure patterns can be indistinguishable to every process that matters. A final message to a
@@ -12,11 +11,6 @@ import { failuresName } from '../../lower-bound/failures/adversary.js';
  * canonical one: each crash reaches some or none, but not all, of the processes that take their
  * step in its round, and no others.
  */
-
-/** Canonical executions suffice only for crash failures with no limit per round. */
-export function hasCanonical(model: Model): boolean {
-  return failuresName(model) === 'crash';
-}
 
 /** Lazily yields all canonical executions of a model, fewest crashes first. */
 export function* canonicalExecutions(model: Model): Generator<Execution> {
@@ -138,12 +132,4 @@ export function* allInputs(n: number, values: number): Generator<readonly Value[
   else
     for (const others of allInputs(n - 1, values))
       for (let value = values - 1; value >= 0; value--) yield [value, ...others];
-}
-
-/** The sorted input vectors, for when only the count of each value matters. */
-export function* inputsInOrder(n: number, values: number, least = 0): Generator<readonly Value[]> {
-  if (n === 0) yield [];
-  else
-    for (let value = values - 1; value >= least; value--)
-      for (const others of inputsInOrder(n - 1, values, value)) yield [value, ...others];
 }

@@ -6,6 +6,7 @@ import { copyMessage } from '../algorithm/message.js';
 import type { Problem } from '../algorithm/property.js';
 import { Simulator } from '../simulator/simulator.js';
 import { exhausting } from './exhaust.js';
+import { limitsFor } from './extent.js';
 
 /** Limits that end the search within a few seconds. A replay runs a single process. */
 const MOST = { processes: 10, states: 100_000, replays: 30_000 };
@@ -24,7 +25,11 @@ export function* suggestCounterexample(
   // Invariants need real states.
   const properties = problem.properties.filter((it) => typeof it === 'string' || !it.invariant);
   const approximation = new Simulator(approximated(simulator), model, recorder, {});
-  const result = yield* exhausting(approximation, { ...problem, properties }, MOST.states);
+  const result = yield* exhausting(
+    approximation,
+    { ...problem, properties },
+    limitsFor(MOST.states),
+  );
   return result.kind === 'broken' ? result.execution : undefined;
 }
 

@@ -1,149 +1,97 @@
-import type { Execution } from '../../kernel/model/execution.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import { LimitReached, type Work } from '../../work.js';
-import { describe } from '../algorithm/describe.js';
-import { NoAnswer } from '../algorithm/fault.js';
+import { allPropose } from '../../lower-bound/failures/omissions.js';
+import type { Work } from '../../work.js';
+import { adversaryOf } from '../adversary/adversaries.js';
 import type { Problem } from '../algorithm/property.js';
-import { ProductSearch } from '../byzantine/product-search.js';
-import { Behaviour } from '../merging/behaviour.js';
-import { Histories } from '../merging/histories.js';
-import { Opaque } from '../merging/kind.js';
-import { Lockstep } from '../merging/lockstep.js';
-import { hasCustomProperty, type Judge, judgeOf } from '../merging/tally.js';
+import { isDeterministic } from '../algorithm/side-effects.js';
+import { batchedStepsOf } from '../merging/batch.js';
+import { StateTables } from '../merging/state-tables.js';
+import type { TableContext } from '../merging/step-tables.js';
+import { SymmetricTables } from '../merging/symmetric-tables.js';
+import { Values } from '../merging/values.js';
+import { COST, WorkMeter } from '../merging/work-meter.js';
+import { hasCustomProperty, hasInvariant } from '../products/judge.js';
 import type { Simulator } from '../simulator/simulator.js';
-import { MergedSearch } from './merged-search.js';
-
-/** How much a merged search has covered. */
-export interface MergedExtent {
-  readonly states: number;
-  readonly transitions: number;
-  /** Whether the algorithm ignores process numbers, so that processes were treated as symmetric. */
-  readonly isAnonymous: boolean;
-  /** The maximum number of messages sent in any execution, if the search is complete. */
-  readonly mostMessages?: number | undefined;
-}
+import type { Exhausted, SearchLimits } from './extent.js';
+import { FullSearch, type SearchTask, unlessUnfit } from './full-search.js';
+import { byHistories, withoutDeadFields } from './shortcuts.js';
 
 /**
- * The result of a merged search. `unfit` means that the executions cannot be merged, for `reason`,
- * so there is no verdict.
+ * Searches all executions of a model by merging them. The search is always the same, but it runs
+ * on the tables that merge the most for this algorithm:
+ *
+ * 1. with symmetry, until a step shows that the algorithm distinguishes its processes;
+ * 2. otherwise by comparing states, and if that is slow, with one of the `shortcuts`.
+ *
+ * @throws NoAnswer
  */
-export type Exhausted =
-  | { readonly kind: 'broken'; readonly execution: Execution; readonly extent: MergedExtent }
-  | {
-      readonly kind: 'through';
-      readonly extent: MergedExtent;
-      /** The latest decision round of a correct process, for each number of faulty processes. */
-      readonly lastDecisions: readonly number[];
-    }
-  | { readonly kind: 'limit'; readonly extent: MergedExtent }
-  | { readonly kind: 'unfit'; readonly reason: string };
-
-/**
- * Comparing states is pointless once this many parts have been read and nearly all states are new.
- */
-const IN_VAIN = { parts: 50_000, shareOfNew: 0.9 };
-
-/** Histories are abandoned if many lead to one state, or if combining them dominates the time. */
-const MOST_REPEATS = 8;
-const MOST_STATES_PER_HISTORY = 100;
-
-/** Searches all executions of a model by merging them, up to `limit` states. */
-export function exhausting(simulator: Simulator, problem: Problem, limit: number): Work<Exhausted> {
-  const { algorithm, model, recorder } = simulator;
-  return unlessUnfit(simulator, function* () {
-    if (isByzantine(model))
-      return yield* conclusionOf(new ProductSearch(tablesFor(judgeOf(problem)), problem, limit));
-    if (hasCustomProperty(problem)) return yield* searchApart();
-    try {
-      return yield* searchAlike();
-    } catch (error) {
-      // The failure may be caused by hiding process numbers from the algorithm.
-      if (error instanceof NoAnswer) throw error;
-      return yield* searchApart();
-    }
-  });
-
-  function tablesFor({ visit }: Judge): Behaviour {
-    return new Behaviour(algorithm, model, false, recorder, { keepsLast: visit !== undefined });
-  }
-
-  function searchAlike(): Work<Exhausted> {
-    const each = new Behaviour(algorithm, model, true, recorder, { keepsNumbers: true });
-    return conclusionOf(new MergedSearch(new Lockstep(each), judgeOf(problem), limit));
-  }
-
-  function* searchApart(): Work<Exhausted> {
-    const judge = judgeOf(problem);
-    const behaviour = tablesFor(judge);
-    const work = conclusionOf(new MergedSearch(behaviour, judge, limit));
-    const mayReplay = judge.visit === undefined;
-    return (
-      (yield* until(work, () => mayReplay && isInVain(behaviour))) ??
-      (yield* searchHistories(new Histories(behaviour), problem, limit)) ??
-      (yield* work)
-    );
-  }
-}
-
-/** Runs a merged search, unless it turns out that the algorithm's executions cannot be merged. */
-export function* unlessUnfit(
-  { effects }: Simulator,
-  search: () => Work<Exhausted>,
-): Work<Exhausted> {
-  if (effects.changes) return { kind: 'unfit', reason: `it changes ${effects.changes}` };
-  try {
-    return yield* search();
-  } catch (error) {
-    if (error instanceof NoAnswer) throw error;
-    const reason = error instanceof Opaque ? `a state holds ${error.message}` : describe(error);
-    return { kind: 'unfit', reason };
-  }
-}
-
-function isInVain({ values, shareOfNew }: Behaviour): boolean {
-  return values.partsRead > IN_VAIN.parts && shareOfNew > IN_VAIN.shareOfNew;
-}
-
-/** Returns undefined if a search that compares states may do better, or must diagnose a fault. */
-function* searchHistories(
-  histories: Histories,
+export function* exhausting(
+  simulator: Simulator,
   problem: Problem,
-  limit: number,
-): Work<Exhausted | undefined> {
-  const search = new MergedSearch(histories, judgeOf(problem), limit);
-  const { sample } = histories;
-  const isWasteful = () =>
-    sample.repeats > MOST_REPEATS || search.states > MOST_STATES_PER_HISTORY * histories.size;
-  try {
-    const end = yield* until(conclusionOf(search), isWasteful);
-    return end?.kind === 'limit' && sample.repeats > 0 ? undefined : end;
-  } catch (error) {
-    if (error instanceof NoAnswer) throw error;
-    return undefined;
-  }
+  limits: SearchLimits,
+): Work<Exhausted> {
+  const { changes } = simulator.effects;
+  if (changes) return { kind: 'unfit', reason: `it changes ${changes}` };
+  const context = tableContext(simulator, limits.work);
+  const task = { problem, mostStates: limits.states, knownMessages: knownMessages(simulator) };
+  const maySwap = !hasCustomProperty(problem) && !adversaryOf(simulator.model).forgeable;
+  const symmetric = maySwap
+    ? yield* unlessUnfit(new FullSearch(new SymmetricTables(context), task).run())
+    : undefined;
+  // Hiding the senders can make a sound algorithm fail, so only the second search gets to say so.
+  if (symmetric && symmetric.kind !== 'unfit') return symmetric;
+  const result = yield* unlessUnfit(comparingStates(simulator, context, task));
+  if (result.kind !== 'limit' || !symmetric) return result;
+  return {
+    ...result,
+    extent: { ...result.extent, stop: { ...result.extent.stop!, asymmetry: symmetric.reason } },
+  };
 }
 
-/** Runs a search to its end, or to its limit. */
-export function* conclusionOf(search: MergedSearch | ProductSearch): Work<Exhausted> {
-  const { isAnonymous } = search.tables;
-  const extent = () => ({ states: search.states, transitions: search.transitions, isAnonymous });
-  try {
-    const execution = yield* search.run();
-    if (execution !== undefined) return { kind: 'broken', execution, extent: extent() };
-  } catch (error) {
-    if (error instanceof LimitReached) return { kind: 'limit', extent: extent() };
-    throw error;
-  }
-  const { lastDecisions, mostMessages } = search;
-  return { kind: 'through', extent: { ...extent(), mostMessages }, lastDecisions };
+/** What tables need for the simulator's algorithm, with a limit on their work. */
+export function tableContext(
+  { algorithm, model, recorder, effects }: Simulator,
+  mostWork: number,
+): TableContext {
+  const own = batchedStepsOf(algorithm) ? COST.batchedCall : COST.call;
+  const meter = new WorkMeter(mostWork, effects.program ? COST.programCall : own);
+  return {
+    algorithm,
+    model,
+    recorder,
+    values: new Values(),
+    meter,
+    isDeterministic: isDeterministic(effects),
+  };
 }
 
-/** Returns undefined if the work was paused. It can be resumed. */
-function* until<T>(work: Work<T>, isToPause: () => boolean): Work<T | undefined> {
-  while (!isToPause()) {
-    const step = work.next();
+/** The search pauses while a shortcut is tried, and goes on if the shortcut has no result. */
+function* comparingStates(
+  simulator: Simulator,
+  context: TableContext,
+  task: SearchTask,
+): Work<Exhausted> {
+  const keepsLast = hasInvariant(task.problem);
+  const tables = new StateTables(context, { keepsLast });
+  const search = new FullSearch(tables, task);
+  // Checks need whole states, and another process compares its states itself.
+  const shortcuts =
+    keepsLast || tables.isBatched
+      ? []
+      : [byHistories(search, tables), withoutDeadFields(search, tables, simulator)];
+  const work = search.run();
+  for (let step = work.next(); ; step = work.next()) {
     if (step.done) return step.value;
     yield step.value;
+    for (const shortcut of shortcuts) {
+      const result = shortcut.isDue() ? yield* unlessUnfit(shortcut.attempt()) : undefined;
+      if (result && result.kind !== 'unfit') return result;
+    }
   }
-  return undefined;
+}
+
+/** A lower bound on the messages in one execution, from real runs. */
+function knownMessages(simulator: Simulator): number {
+  const trial = simulator.observe(allPropose(simulator.model.n, 1));
+  const { latest, most } = simulator.sent;
+  return trial.kind === 'ran' ? most || latest : 0;
 }

@@ -1,22 +1,23 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { upToRound, withFailures } from '../../lower-bound/failures/omissions.js';
 import type { Work } from '../../work.js';
-import { describeAtLength } from '../algorithm/describe.js';
+import { adversaryOf } from '../adversary/adversaries.js';
 import { counterexample, type Problem } from '../algorithm/property.js';
-import { searchContinuations } from '../byzantine/continuation.js';
 import { shrinkExecution } from '../counterexample/shrink.js';
-import { continuations } from '../executions/every-execution.js';
-import { affordableSample, sampledExecutions } from '../executions/sample.js';
-import { observeRounds } from '../simulator/invariant.js';
+import { affordableSample } from '../executions/sample.js';
+import { inboxesIn } from '../merging/follow.js';
+import { StateTables } from '../merging/state-tables.js';
+import { hasInvariant } from '../products/judge.js';
+import { anyInputs, continuing } from '../products/origin.js';
+import { ProductSearch, type SearchFinding } from '../products/product-search.js';
+import { StandardJudge } from '../products/standard-judge.js';
 import type { Simulator } from '../simulator/simulator.js';
-import { exhausting } from './exhaust.js';
+import { tableContext } from './exhaust.js';
+import { DEFAULT_LIMITS } from './extent.js';
+import { searchOptions, unlessUnfit, untilLimit } from './full-search.js';
 
-/** Maximum number of states, or of executions if they cannot be merged. */
+/** Maximum number of executions, if they cannot be merged. */
 export const MOST_AFTER = 500_000;
-
-/** Maximum number of states under Byzantine failures, where each takes more work. */
-const MOST_PRODUCTS = 100_000;
 
 /**
  * Finds a violation or fault in an execution that shares its inputs and first `round` rounds with
@@ -45,20 +46,19 @@ export function* failureAfter(
   const simplest = (future: Execution) =>
     joined(shrinkExecution(simulator, joined(future), fails, 1000));
   if (fails(past)) return past;
-  const { model } = simulator;
-  const isForged = isByzantine(model);
-  if (isForged && round >= model.rounds) return 'none';
-  const merged = yield* isForged
-    ? searchContinuations(simulator, problem, past, round, MOST_PRODUCTS)
-    : searchMerged(simulator, problem, past, round);
-  if (merged.kind === 'through') return 'none';
-  if (merged.kind === 'broken' && fails(merged.execution)) return simplest(merged.execution);
-  // Byzantine continuations cannot be enumerated, so a sample has to do.
-  const [futures, most] = isForged
-    ? [sampledExecutions(simulator, 1), affordableSample(model)]
-    : [continuations(model, past, round), MOST_AFTER];
+  const { model, effects } = simulator;
+  if (round >= model.rounds) return 'none';
+  const merged = effects.changes
+    ? 'limit'
+    : yield* untilLimit(unlessUnfit(searchMerged(simulator, problem, past, round)));
+  if (merged === undefined) return 'none';
+  if (merged !== 'limit' && merged.execution && fails(merged.execution))
+    return simplest(merged.execution);
+  // If the continuations cannot be enumerated, a sample has to do.
+  const { all, sample } = adversaryOf(model);
+  const most = all ? MOST_AFTER : affordableSample(model);
   let tried = 0;
-  for (const execution of futures) {
+  for (const execution of all ? all.after(past, round) : sample(simulator, 1)) {
     if (fails(execution)) return simplest(execution);
     if (++tried > most) return 'limit';
     yield tried;
@@ -66,19 +66,32 @@ export function* failureAfter(
   return 'none';
 }
 
-/**
- * Searches the executions whose first rounds look like the given prefix, including its
- * continuations.
- */
-function* searchMerged(simulator: Simulator, problem: Problem, past: Execution, last: number) {
-  const looks: string[] = [];
-  observeRounds(simulator, past, (_, snapshot) => looks.push(describeAtLength(snapshot())));
-  let hasMetPast = false;
-  const within: Problem['within'] = (round, snapshot) => {
-    const isAlike = round > last || describeAtLength(snapshot()) === looks[round];
-    hasMetPast ||= isAlike && round === last;
-    return isAlike;
-  };
-  const result = yield* exhausting(simulator, { ...problem, within }, MOST_AFTER);
-  return hasMetPast ? result : ({ kind: 'unfit' } as const);
+function* searchMerged(
+  simulator: Simulator,
+  problem: Problem,
+  past: Execution,
+  round: number,
+): Work<SearchFinding | undefined> {
+  const { work, states } = DEFAULT_LIMITS;
+  const tables = new StateTables(tableContext(simulator, work), {
+    keepsLast: hasInvariant(problem),
+  });
+  const options = searchOptions(tables, problem, states);
+  const { space } = options;
+  if (space.adversary.forgeable) {
+    // The messages that can be forged come from all executions, so those are searched first.
+    const judge = new StandardJudge({ ...problem, properties: [] }, tables.model);
+    const found = yield* new ProductSearch({
+      ...options,
+      judge,
+      origin: anyInputs(space, judge),
+    }).run();
+    if (found) throw found.misbehaviour;
+  }
+  const origin = continuing(space, options.judge, {
+    past,
+    round,
+    inboxes: inboxesIn(simulator, past),
+  });
+  return yield* new ProductSearch({ ...options, origin }).run();
 }

@@ -13,6 +13,8 @@ export interface Kind {
   readonly make: (content: Content) => object;
   /** Fills in copies of the remaining parts, which may refer to the object itself. */
   readonly fill?: (object: object, content: Content) => void;
+  /** Set if the parts are ordinary properties: alternating names and values, or array elements. */
+  readonly layout?: 'fields' | 'elements';
 }
 
 /** Copies of the parts that `read` returned. */
@@ -55,6 +57,16 @@ export function kindOf(object: object): Kind {
   return kind;
 }
 
+/** @throws Opaque if the object has hidden content, or a built-in prototype without its content */
+export function contentOf(object: object, kind: Kind, lock: Lock): readonly unknown[] {
+  try {
+    return kind.read(object, lock);
+  } catch (error) {
+    // A built-in method rejects an object that only inherits from its class, or a detached buffer.
+    throw error instanceof TypeError ? new Opaque('an unreadable built-in object') : error;
+  }
+}
+
 type Access = Omit<Kind, 'number'>;
 
 /** The kind of a built-in class or its subclass. */
@@ -67,7 +79,7 @@ function kindWith(prototype: object | null): Access {
       return { ...access, make: (it) => Object.setPrototypeOf(access.make(it), prototype) };
     refuseHiding(base);
   }
-  return { read: fields, make: () => Object.create(prototype), fill: fillFields };
+  return { read: fields, make: () => Object.create(prototype), fill: fillFields, layout: 'fields' };
 }
 
 /** Private fields cannot be read from outside, so they are detected in the class's source. */
@@ -109,6 +121,7 @@ const BUILT_IN = new Map<object, Access>(VIEWS.map((View) => [View.prototype, vi
     read: (array, lock) => elements(array as unknown[], lock),
     make: () => [],
     fill: (array, content) => fillArray(array as unknown[], content),
+    layout: 'elements',
   })
   .set(Map.prototype, {
     read: (map) => withoutFields(map, keysAndValues(map)),

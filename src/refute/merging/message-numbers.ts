@@ -1,5 +1,5 @@
 import { doubled, Sequences } from '../../collections/rows.js';
-import { isPlainObject, MAX_DEPTH, NotData } from '../algorithm/message.js';
+import { isPlainObject, MAX_DEPTH, NotData, readingError } from '../algorithm/message.js';
 
 /** The two lowest bits of a number give its type. */
 const [PRIMITIVE, INTEGER, LIST, RECORD] = [0, 1, 2, 3];
@@ -18,7 +18,16 @@ export class MessageNumbers {
 
   /** @throws NotData unless the message consists of primitives, plain objects and dense arrays */
   numberOf(message: unknown): number {
-    return this.#numberOf(message, 0, 0);
+    try {
+      return this.#numberOf(message, 0, 0);
+    } catch (error) {
+      throw readingError(error);
+    }
+  }
+
+  /** A rough size: one for the message, and one for each of its top-level parts. */
+  sizeOf(number: number): number {
+    return (number & 3) < LIST ? 1 : 1 + this.#lists.lengthOf(number >> 2);
   }
 
   /** A frozen deep copy. */

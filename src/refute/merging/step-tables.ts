@@ -3,51 +3,114 @@ import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Algorithm, Received } from '../algorithm/algorithm.js';
 import { isSameList } from '../algorithm/message.js';
+import { InboxChanged } from '../algorithm/misbehaviour.js';
 import type { Recorder } from '../algorithm/recorder.js';
-import { type PackedDecision, packDecision } from './tally.js';
+import { type PackedDecision, packDecision } from './packed-decision.js';
 import type { Values } from './values.js';
+import type { WorkMeter } from './work-meter.js';
+
+/**
+ * A process's local state, as a number that identifies the algorithm's state together with the
+ * process's decision. Once the process takes no more steps, it identifies only the decision.
+ */
+export type LocalState = number;
 
 /** Identifies the set of messages that a process sends in a round. */
 export type Outbox = number;
 
+export interface Sender {
+  readonly local: LocalState;
+  readonly process: number;
+}
+
+/** What all tables for one algorithm and model share. */
+export interface TableContext {
+  readonly algorithm: Algorithm;
+  readonly model: Model;
+  readonly recorder: Recorder;
+  readonly values: Values;
+  readonly meter: WorkMeter;
+  /** Whether calls are known to be repeatable, so that a second call need not check that. */
+  readonly isDeterministic: boolean;
+}
+
 /**
- * An algorithm as lazily filled tables of its steps. A process's standing is a number that
- * identifies its state and decision, or only its decision after the last round. Messages are also
- * numbers, and 0 means no message.
+ * An algorithm as lazily filled tables of its steps, so that a search handles only numbers.
+ * Messages are numbers too, and 0 means no message. A step throws `Misbehaviour` if the algorithm
+ * breaks a rule, `Opaque` if its result cannot be compared, and `LimitReached` from the meter. The
+ * tables stay usable after any of these.
  */
-export abstract class StepTables {
-  /** For each outbox, the sender's next standing and the message to each process. */
+export abstract class StepTables implements TableContext {
+  readonly algorithm: Algorithm;
+  readonly model: Model;
+  readonly recorder: Recorder;
+  readonly values: Values;
+  readonly meter: WorkMeter;
+  readonly isDeterministic: boolean;
+  /** For each outbox, the sender's next local state and the message to each process. */
   readonly #outboxes = new IntList();
 
+  /** @param isAnonymous whether steps depend on neither process numbers nor message order */
   constructor(
-    readonly algorithm: Algorithm,
-    readonly model: Model,
+    context: TableContext,
     readonly isAnonymous: boolean,
-    readonly recorder: Recorder,
-    readonly values: Values,
-  ) {}
+  ) {
+    this.algorithm = context.algorithm;
+    this.model = context.model;
+    this.recorder = context.recorder;
+    this.values = context.values;
+    this.meter = context.meter;
+    this.isDeterministic = context.isDeterministic;
+  }
 
-  /** The initial standing of a process. */
-  abstract begin(process: number, input: Value): number;
+  abstract begin(process: number, input: Value): LocalState;
 
-  abstract send(standing: number, sender: number, round: number): Outbox;
+  abstract send(local: LocalState, sender: number, round: number): Outbox;
 
   /**
-   * @param standing the standing after sending
+   * @param local the local state after sending
    * @param inbox the message from each process. For an anonymous algorithm the numbers are sorted
    * in decreasing order, unless the tables preserve the order
    * @param process a process that receives this inbox, used to report the current call
    */
-  abstract receive(standing: number, round: number, inbox: Int32Array, process: number): number;
+  abstract receive(
+    local: LocalState,
+    round: number,
+    inbox: Int32Array,
+    process: number,
+  ): LocalState;
 
-  /** The decision of a process in this standing, or 0 if it has not decided. */
-  abstract decisionOf(standing: number): PackedDecision;
+  /** Whether it pays to announce steps, because the algorithm runs in another process. */
+  get isBatched(): boolean {
+    return false;
+  }
 
-  /** A state with this standing, which the caller may modify. */
-  abstract stateOf(standing: number, process: number): unknown;
+  /** Announces later calls of `send`, so that they can be made together. */
+  announceSends(_senders: readonly Sender[], _round: number): void {}
 
-  /** The sender's standing afterwards, since `send` may change the state. */
-  standingAfter(outbox: Outbox): number {
+  /** Likewise, announces one later call of `receive`. */
+  announce(_local: LocalState, _round: number, _inbox: Int32Array, _process: number): void {}
+
+  /** The local state of a process that takes no more steps, and has made this decision. */
+  abstract stopped(decision: PackedDecision): LocalState;
+
+  /** The decision of a process in this local state, or 0 if it has not decided. */
+  abstract decisionOf(local: LocalState): PackedDecision;
+
+  /** The algorithm's state, as a copy that the caller may modify. */
+  abstract stateOf(local: LocalState, process: number): unknown;
+
+  /** The number of a message that is plain data. */
+  numberOfMessage(message: unknown): number {
+    return this.values.numberOf(message);
+  }
+
+  copyOfMessage(number: number): unknown {
+    return this.values.copyOf(number);
+  }
+
+  /** The sender's local state afterwards, since `send` may change the state. */
+  afterSending(outbox: Outbox): LocalState {
     return this.#outboxes.at(outbox);
   }
 
@@ -55,17 +118,9 @@ export abstract class StepTables {
     return this.#outboxes.at(outbox + 1 + to);
   }
 
-  /** The number of messages that `sender` sends to the other processes. */
-  sizeOf(outbox: Outbox, sender: number): number {
-    let size = 0;
-    for (let to = 0; to < this.model.n; to++)
-      if (to !== sender && this.messageIn(outbox, to) !== 0) size++;
-    return size;
-  }
-
-  protected addOutbox(standing: number, messages: Int32Array): Outbox {
+  protected addOutbox(after: LocalState, messages: Int32Array): Outbox {
     const outbox = this.#outboxes.size;
-    this.#outboxes.push(standing);
+    this.#outboxes.push(after);
     for (let to = 0; to < messages.length; to++) this.#outboxes.push(messages[to]!);
     return outbox;
   }
@@ -76,16 +131,22 @@ export abstract class StepTables {
   }
 
   protected decide(state: unknown, round: number, decided: PackedDecision): PackedDecision {
-    return this.isAsked(round, decided)
-      ? packDecision(this.algorithm.decide(state), round, this.model)
-      : decided;
+    if (!this.isAsked(round, decided)) return decided;
+    this.recorder.enter('decide', this.recorder.process, round);
+    return packDecision(this.algorithm.decide(state), round, this.model);
   }
 
   /** Passes the algorithm a copy of the inbox, and checks afterwards that it is unchanged. */
-  protected deliver(state: unknown, round: number, inbox: readonly Received<unknown>[]): unknown {
+  protected deliver(
+    state: unknown,
+    round: number,
+    inbox: readonly Received<unknown>[],
+    process: number,
+  ): unknown {
+    this.recorder.enter('receive', process, round);
     const own = inbox.slice();
     const after = this.algorithm.receive(state, round, own);
-    if (!isSameList(own, inbox)) throw new Error('it changes its inbox');
+    if (!isSameList(own, inbox)) throw new InboxChanged();
     return after;
   }
 }

@@ -1,13 +1,19 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
+import { LimitReached } from '../../work.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { isSameList } from '../algorithm/message.js';
+import { Misbehaviour } from '../algorithm/misbehaviour.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import type { Recorder } from '../algorithm/recorder.js';
-import { Behaviour } from './behaviour.js';
+import { NotAnonymous } from './inbox-entries.js';
+import { Opaque } from './kind.js';
+import { unpackDecision } from './packed-decision.js';
+import { StateTables } from './state-tables.js';
 import type { Outbox } from './step-tables.js';
-import { unpackDecision } from './tally.js';
+import { Values } from './values.js';
+import { WorkMeter } from './work-meter.js';
 
 /** With fewer processes, calling the algorithm is about as fast as using tables. */
 export const FEWEST_PROCESSES = 16;
@@ -24,8 +30,11 @@ const COST_OF_ANSWER = 32;
 /** Tables start empty, so they get this many executions to warm up before they must save time. */
 const FREE_EXECUTIONS = 8;
 
-/** The standing of a process that takes no more steps. */
+/** The local state of a process that takes no more steps. */
 const STOPPED = -1;
+
+/** The reasons to give up on tables. */
+const EXPECTED = [Misbehaviour, NotAnonymous, Opaque, LimitReached];
 
 /** A round of the previous execution. Bisecting and shrinking change few rounds at a time. */
 interface KnownRound {
@@ -38,10 +47,10 @@ interface KnownRound {
 /**
  * Runs single executions using the merged search's tables. Processes with equal states and equal
  * inboxes share one result, both within and across executions. `Values` determines which states are
- * equal, and `Behaviour` checks that no result depends on a process's number.
+ * equal, and `StateTables` checks that no result depends on a process's number.
  */
 export class TableRunner {
-  #tables: Behaviour;
+  #tables: StateTables;
   /** The number of process steps served from the current tables. */
   #steps = 0;
   #rounds: KnownRound[] = [];
@@ -62,32 +71,41 @@ export class TableRunner {
     if (this.#tables.answers * n > MOST_CELLS) this.#tables = this.#newTables();
     const tables = this.#tables;
     try {
-      let standings: readonly number[] = pattern.inputs.map((input, p) => tables.begin(p, input));
-      const last = [...standings];
+      let locals: readonly number[] = pattern.inputs.map((input, p) => tables.begin(p, input));
+      const last = [...locals];
       const failing = failingByRound(pattern);
       for (let round = 1; round <= rounds; round++) {
         this.recorder.noteStep();
         const lossy = failing[round]!;
-        for (const p of lossy) last[p] = standings[p]!;
-        standings = this.#round(pattern, round, lossy, standings);
+        for (const p of lossy) last[p] = locals[p]!;
+        locals = this.#round(pattern, round, lossy, locals);
       }
-      return standings.map((it, p) =>
+      return locals.map((it, p) =>
         unpackDecision(tables.decisionOf(it === STOPPED ? last[p]! : it)),
       );
-    } catch {
+    } catch (error) {
       // If the algorithm misbehaved, a rerun without tables locates the fault.
-      return undefined;
+      if (EXPECTED.some((it) => error instanceof it)) return undefined;
+      throw error;
     }
   }
 
-  #newTables(): Behaviour {
+  #newTables(): StateTables {
     this.#steps = 0;
     this.#rounds = [];
-    const options = { keepsOrder: true, mostParts: MOST_PARTS };
-    return new Behaviour(this.algorithm, this.model, true, this.recorder, options);
+    const { algorithm, model, recorder } = this;
+    const context = {
+      algorithm,
+      model,
+      recorder,
+      values: new Values(MOST_PARTS),
+      meter: new WorkMeter(),
+      isDeterministic: true,
+    };
+    return new StateTables(context, { anonymous: 'given-order' });
   }
 
-  /** The standings after the round. `lossy` lists the senders that crash or lose messages in it. */
+  /** The local states after the round. `lossy` lists the senders that crash or lose messages. */
   #round(
     pattern: PackedExecution,
     round: number,
@@ -123,7 +141,7 @@ export class TableRunner {
       else if (isTwin && hearAlike(pattern, p, twin, lossy, round)) after[p] = after[twin]!;
       else {
         const inbox = this.#inboxOf(p, pattern, round, outboxes);
-        after[p] = tables.receive(tables.standingAfter(outboxes[p]!), round, inbox, p);
+        after[p] = tables.receive(tables.afterSending(outboxes[p]!), round, inbox, p);
       }
       twin = isLossy ? -1 : p;
     }
@@ -138,16 +156,16 @@ export class TableRunner {
     return inbox;
   }
 
-  #send(round: number, standings: readonly number[]): readonly Outbox[] {
+  #send(round: number, locals: readonly number[]): readonly Outbox[] {
     const { n, rounds } = this.model;
     const affordable = FREE_EXECUTIONS * n * rounds + this.#steps / COST_OF_ANSWER;
-    const outboxes = standings.slice();
-    for (let q = 0, standing = STOPPED, outbox = 0; q < n; q++) {
-      if (standings[q] === STOPPED) continue;
-      if (standings[q] !== standing) {
-        if (this.#tables.answers > affordable) throw new RangeError('too few states are equal');
-        standing = standings[q]!;
-        outbox = this.#tables.send(standing, q, round);
+    const outboxes = locals.slice();
+    for (let q = 0, local = STOPPED, outbox = 0; q < n; q++) {
+      if (locals[q] === STOPPED) continue;
+      if (locals[q] !== local) {
+        if (this.#tables.answers > affordable) throw new LimitReached('too few states are equal');
+        local = locals[q]!;
+        outbox = this.#tables.send(local, q, round);
       }
       outboxes[q] = outbox;
     }

@@ -1,4 +1,5 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { Misbehaviour } from '../algorithm/misbehaviour.js';
 import type { StateCell } from './cells.js';
 
 /** Number of values to compare after every step. Larger tables are compared less often. */
@@ -61,7 +62,7 @@ export class ModuleWatch {
       this.#nextComplete *= 16;
       this.compareAll();
     }
-    if (this.changed) throw new Error(`it changes ${this.changed.name}`);
+    if (this.changed) throw new Misbehaviour(`it changes ${this.changed.name}`);
   }
 
   #compareQuickly(cells: readonly StateCell[]): void {

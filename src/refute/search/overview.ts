@@ -2,12 +2,10 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import type { Work } from '../../work.js';
+import { adversaryOf } from '../adversary/adversaries.js';
 import { outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import { correct } from '../algorithm/property.js';
-import { canonicalExecutions, countCanonical, hasCanonical } from '../executions/canonical.js';
-import { countExecutions, everyExecution } from '../executions/every-execution.js';
-import { sampledExecutions } from '../executions/sample.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { runNotingSent } from '../simulator/watched.js';
 
@@ -46,19 +44,13 @@ export function ordinaryExecution({ n }: Model): Execution {
   return { inputs: Array.from({ length: n }, (_, p) => Math.min(p, 1)), crashes: [] };
 }
 
-/** The number of executions that a proof covers, or undefined if counting is too slow. */
-export function executionsIn(model: Model): bigint | undefined {
-  if (!hasCanonical(model)) return countExecutions(model);
-  return model.n <= 30 && model.rounds <= 40 ? countCanonical(model) : undefined;
-}
-
 function* countDecisions(simulator: Simulator): Work<DecisionRounds> {
   const { model } = simulator;
-  const isSample = (executionsIn(model) ?? Number.POSITIVE_INFINITY) > MOST_COUNTED;
-  const all = hasCanonical(model) ? canonicalExecutions(model) : everyExecution(model);
+  const { all, canonical = all, sample } = adversaryOf(model);
+  const isSample = (canonical?.count() ?? Number.POSITIVE_INFINITY) > MOST_COUNTED;
   const byRound = new Array<number>(model.rounds + 1).fill(0);
   let executions = 0;
-  for (const execution of isSample ? sampledExecutions(simulator, 1) : all) {
+  for (const execution of isSample ? sample(simulator, 1) : canonical!.list()) {
     const outcome = outcomeOf(simulator.observe(execution));
     const rounds = correct(outcome).map((p) => outcome.decisions[p]?.round ?? Number.NaN);
     const last = Math.max(...rounds);

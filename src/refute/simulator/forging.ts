@@ -2,8 +2,8 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
-import { NoAnswer } from '../algorithm/fault.js';
 import { readMessage } from '../algorithm/message-text.js';
+import { Misbehaviour } from '../algorithm/misbehaviour.js';
 import type { Recorder } from '../algorithm/recorder.js';
 
 /**
@@ -32,7 +32,7 @@ export function forging(algorithm: Algorithm, execution: Execution, recorder: Re
     try {
       return stopped.has(process) ? otherwise : call();
     } catch (error) {
-      if (error instanceof NoAnswer) throw error;
+      if (!(error instanceof Misbehaviour)) throw error;
       stopped.add(process);
       return otherwise;
     }

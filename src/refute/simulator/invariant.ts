@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import { faultyIn, upToRound } from '../../lower-bound/failures/omissions.js';
+import { byzantineOf } from '../../lower-bound/failures/adversary.js';
+import { upToRound } from '../../lower-bound/failures/omissions.js';
 import type { Algorithm, AlgorithmCheck, RoundSnapshot } from '../algorithm/algorithm.js';
 import { answerOf, NoAnswer } from '../algorithm/fault.js';
 import { DEMANDS, type OwnProperty, summaryOf, type Violation } from '../algorithm/property.js';
@@ -94,7 +94,7 @@ export function observeRounds(
   see: (round: number, snapshot: () => RoundSnapshot) => void,
 ): void {
   const errors: unknown[] = [];
-  const byzantine = isByzantine(simulator.model) ? faultyIn(execution) : new Set<number>();
+  const byzantine = byzantineOf(simulator.model, execution);
   const trial = simulator.observe(execution, (...seen) => {
     try {
       see(seen[0], () => snapshotOf(execution, byzantine, ...seen));

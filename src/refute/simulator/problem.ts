@@ -1,11 +1,10 @@
-import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { adversaryOf } from '../adversary/adversaries.js';
 import type { Algorithm, Predicate } from '../algorithm/algorithm.js';
 import { answerOf, NoAnswer } from '../algorithm/fault.js';
 import {
   CONSENSUS,
   DEMANDS,
   type Demand,
-  defaultValidity,
   nameOfProperty,
   type OwnProperty,
   type Problem,
@@ -43,7 +42,7 @@ export function problemFor(
   {
     properties = ['agreement', 'validity', 'termination'],
     agreement = CONSENSUS.agreement,
-    validity = defaultValidity(simulator.model),
+    validity,
   }: Demands,
 ): Problem {
   const { algorithm } = simulator;
@@ -52,8 +51,13 @@ export function problemFor(
     .filter((name) => invariants.every((it) => it.name !== name))
     .map((name) => DEMANDS.find((it) => it === name) ?? ownProperty(algorithm, name));
   const brought = invariants.map((it) => propertyOfCheck(it, simulator));
-  const inputs = isByzantine(simulator.model) && { ignoresFaultyInputs: true };
-  return { agreement, validity, ...inputs, properties: [...asked, ...brought] };
+  const { defaults } = adversaryOf(simulator.model);
+  return {
+    ...defaults,
+    ...(validity && { validity }),
+    agreement,
+    properties: [...asked, ...brought],
+  };
 }
 
 function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty {

@@ -2,14 +2,18 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
-import { isByzantine, withForgeriesDelivered } from '../../lower-bound/failures/adversary.js';
-import { uncleanCrash } from '../../lower-bound/failures/clean-crash.js';
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import {
+  byzantineOf,
+  isByzantine,
+  withForgeriesDelivered,
+} from '../../lower-bound/failures/adversary.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { decidedValue } from '../algorithm/decided-value.js';
 import { describe, GivesPromise, ThrownByAlgorithm } from '../algorithm/describe.js';
 import { type MisbehaviourFault, NoAnswer, nondeterminism } from '../algorithm/fault.js';
 import { mutableCopy, NotData, sameData } from '../algorithm/message.js';
+import { InboxChanged, NoDecision } from '../algorithm/misbehaviour.js';
 import type { Decision, Outcome } from '../algorithm/outcome.js';
 import { Recorder } from '../algorithm/recorder.js';
 import { isDeterministic, type SideEffects } from '../algorithm/side-effects.js';
@@ -104,7 +108,8 @@ export class Simulator {
 
   /** Whether the execution is valid in the model. */
   allows(execution: Execution): boolean {
-    if (this.#pattern.load(execution) === undefined) return !uncleanCrash(this.model, execution);
+    if (this.#pattern.load(execution) === undefined)
+      return !failuresOf(this.model).excludes?.(execution);
     this.#pattern = new PackedExecution(this.model);
     return false;
   }
@@ -196,10 +201,10 @@ export class Simulator {
     observer?: RoundObserver,
   ): readonly (Decision | undefined)[] {
     const { algorithm, model, recorder } = this;
+    this.#uncounted = byzantineOf(model, execution);
     this.#calls = this.#watch(
-      isByzantine(model) ? forging(algorithm, execution, recorder) : algorithm,
+      this.#uncounted.size > 0 ? forging(algorithm, execution, recorder) : algorithm,
     );
-    if (isByzantine(model)) this.#uncounted = faultyIn(execution);
     const decisions: (Decision | undefined)[] = new Array(model.n).fill(undefined);
     this.#init(execution);
     this.#sent.latest = 0;
@@ -282,6 +287,3 @@ export class Simulator {
     }
   }
 }
-
-class InboxChanged extends Error {}
-class NoDecision extends Error {}

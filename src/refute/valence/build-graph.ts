@@ -1,13 +1,14 @@
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
-import { LimitReached, type Work } from '../../work.js';
-import { describe } from '../algorithm/describe.js';
+import type { Work } from '../../work.js';
+import { sampledExecutions } from '../adversary/adversaries.js';
 import { NoAnswer, outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
-import { randomExecutions } from '../executions/random.js';
-import { throwingExecution } from '../exhaustive/exception.js';
-import { Behaviour } from '../merging/behaviour.js';
-import { Opaque } from '../merging/kind.js';
-import { Lockstep } from '../merging/lockstep.js';
+import { CONSENSUS } from '../algorithm/property.js';
+import { exhausting, tableContext } from '../exhaustive/exhaust.js';
+import { limitsFor } from '../exhaustive/extent.js';
+import { unlessUnfit } from '../exhaustive/full-search.js';
+import { StateTables } from '../merging/state-tables.js';
+import { SymmetricTables } from '../merging/symmetric-tables.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { ValenceGraph } from './graph.js';
 
@@ -20,11 +21,11 @@ const DRAWS = 100;
  * @throws LimitReached if there are more than `limit` states
  */
 export function* buildGraph(simulator: Simulator, limit: number): Work<ValenceGraph> {
-  const { model, effects } = simulator;
+  const { effects } = simulator;
   if (effects.changes) throw notMergeable(`it changes ${effects.changes}`);
   // These come first, so that a fault is reported with its execution.
   const drawn: Outcome[] = [];
-  for (const execution of randomExecutions(model, 1)) {
+  for (const execution of sampledExecutions(simulator, 1)) {
     if (drawn.push(outcomeOf(simulator.run(execution))) === DRAWS) break;
     yield drawn.length;
   }
@@ -48,23 +49,15 @@ export function assertPredicted(
 }
 
 function* merged(simulator: Simulator, limit: number): Work<ValenceGraph> {
-  const { algorithm, model, recorder } = simulator;
-  try {
-    const each = new Behaviour(algorithm, model, true, recorder, { keepsNumbers: true });
-    return yield* ValenceGraph.of(new Lockstep(each), limit);
-  } catch (error) {
-    // Any other failure may be caused by hiding process numbers from the algorithm.
-    if (error instanceof NoAnswer || error instanceof LimitReached) throw error;
-  }
-  try {
-    return yield* ValenceGraph.of(new Behaviour(algorithm, model, false, recorder), limit);
-  } catch (error) {
-    if (error instanceof NoAnswer || error instanceof LimitReached) throw error;
-    if (error instanceof Opaque) throw notMergeable(`a state holds ${error.message}`);
-    const throwing = yield* throwingExecution(simulator, limit);
-    if (throwing) outcomeOf(simulator.observe(throwing));
-    throw notMergeable(describe(error));
-  }
+  const context = tableContext(simulator, Number.POSITIVE_INFINITY);
+  const symmetric = yield* unlessUnfit(ValenceGraph.of(new SymmetricTables(context), limit));
+  if (symmetric instanceof ValenceGraph) return symmetric;
+  const graph = yield* unlessUnfit(ValenceGraph.of(new StateTables(context), limit));
+  if (graph instanceof ValenceGraph) return graph;
+  // The graph does not know which execution leads to a misbehaviour, but the search does.
+  const searched = yield* exhausting(simulator, { ...CONSENSUS, properties: [] }, limitsFor(limit));
+  if (searched.kind === 'unfit' && searched.execution) outcomeOf(simulator.run(searched.execution));
+  throw notMergeable(graph.reason);
 }
 
 function notMergeable(reason: string): NoAnswer {

@@ -1,14 +1,20 @@
 import { fullSet, membersOf, sizeOf } from '../../collections/bits.js';
+import { Rows } from '../../collections/rows.js';
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import { MAX_VALUES } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
-import { faultyIn, upToRound, withFailures } from '../../lower-bound/failures/omissions.js';
-import type { Work } from '../../work.js';
-import { isFaulty, type Member, memberOf, standingOf } from '../exhaustive/cohorts.js';
-import { ExecutionBuilder } from '../exhaustive/execution-builder.js';
-import { MergedSearch } from '../exhaustive/merged-search.js';
-import type { StepTables } from '../merging/step-tables.js';
-import { type Judge, unpackDecision } from '../merging/tally.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { upToRound } from '../../lower-bound/failures/omissions.js';
+import { LimitReached, type Work } from '../../work.js';
+import { statusesIn, withRound } from '../adversary/fate.js';
+import { allInputs } from '../executions/canonical.js';
+import { unpackDecision } from '../merging/packed-decision.js';
+import type { LocalState, StepTables } from '../merging/step-tables.js';
+import { configurationsIn } from '../products/configurations.js';
+import type { Products } from '../products/layer.js';
+import { isFaulty, localOf, type Member, memberOf } from '../products/members.js';
+import { Round, type Successor } from '../products/round.js';
+import { type Memory, SearchSpace } from '../products/space.js';
 
 /** The configuration after `round` rounds of `execution`, which has no later failures. */
 export interface RoundConfiguration {
@@ -35,52 +41,64 @@ export function isBivalent({ valence }: Pick<RoundConfiguration, 'valence'>): bo
 const UNDECIDED = 1 << MAX_VALUES;
 const VALUES = fullSet(MAX_VALUES);
 
-/** A configuration's future does not depend on the inputs or on what faulty processes decided. */
-const NO_PROPERTIES: Judge = { begin: () => 0, add: () => 0, lose: () => 0, isBroken: () => false };
+/** A configuration's future does not depend on the inputs or on what crashed processes decided. */
+const NO_MEMORY: Memory = { remembered: () => 0, lose: () => 0 };
+
+const STEPS_PER_YIELD = 256;
+
+/** The configurations after one round, and what can follow each. */
+interface ValenceLayer {
+  /** A row has each process's member. With symmetry, they are sorted. */
+  readonly configurations: Rows;
+  readonly outcomes: number[];
+  readonly bivalentUntil: number[];
+}
 
 /**
- * The valence of every reachable configuration. The merged search finds the configurations, and one
- * backward pass computes the valences. Queries name a configuration by an execution that reaches
- * it, so callers never see that symmetric configurations were merged.
+ * The valence of every reachable configuration. A product of configurations has no single valence,
+ * so this lists them one by one: it gives the search's `Round` products of single members, and
+ * takes the successors apart again. One backward pass then computes the valences. Queries name a
+ * configuration by an execution that reaches it, so callers never see that symmetric configurations
+ * were merged.
  */
 export class ValenceGraph {
-  readonly #search: MergedSearch;
-  readonly #outcomes: Int32Array;
-  readonly #bivalentUntil: Int32Array;
+  readonly #space: SearchSpace;
+  readonly #layers: ValenceLayer[] = [];
+  readonly #row: Int32Array;
+  /** The number of configurations after merging. */
+  states = 0;
 
-  private constructor(search: MergedSearch) {
-    this.#search = search;
-    this.#outcomes = new Int32Array(search.states);
-    this.#bivalentUntil = new Int32Array(search.states).fill(-1);
+  private constructor(
+    readonly tables: StepTables,
+    readonly limit: number,
+  ) {
+    this.#space = new SearchSpace(tables, NO_MEMORY);
+    this.#row = new Int32Array(tables.model.n);
   }
 
   /**
-   * Yields the number of completed states.
-   * @throws LimitReached if there are more than `limit` states
+   * Yields the number of configurations so far.
+   * @throws LimitReached if there are more than `limit`; whatever the tables throw
    */
   static *of(tables: StepTables, limit: number): Work<ValenceGraph> {
-    const search = new MergedSearch(tables, NO_PROPERTIES, limit);
-    yield* search.run();
-    const graph = new ValenceGraph(search);
-    const lastFirst = Int32Array.from(graph.#outcomes.keys()).sort(
-      (a, b) => search.roundOf(b) - search.roundOf(a),
-    );
-    for (const state of lastFirst) {
-      graph.#settle(state);
-      yield search.states;
-    }
+    const graph = new ValenceGraph(tables, limit);
+    const { n, rounds, values = 2 } = tables.model;
+    for (let round = 0; round <= rounds; round++)
+      graph.#layers.push({ configurations: new Rows(n), outcomes: [], bivalentUntil: [] });
+    tables.recorder.beginState();
+    for (const inputs of allInputs(n, values))
+      graph.#add(0, graph.#membersAfter({ inputs, crashes: [] }, 0));
+    for (let round = 1; round <= rounds; round++)
+      yield* graph.#eachStep(round, (_, members) => graph.#add(round, members));
+    graph.#settleLast();
+    for (let round = rounds; round > 0; round--) yield* graph.#settleBefore(round);
     return graph;
-  }
-
-  /** The number of configurations after merging. */
-  get states(): number {
-    return this.#search.states;
   }
 
   /** The configuration after `round` rounds of a valid execution. */
   at(execution: Execution, round: number): Prospect {
     const past = upToRound(execution, round);
-    return this.#prospect(this.#stateOf(round, this.#membersAfter(past, round)), past);
+    return this.#prospect(round, this.#indexOf(round, this.#membersAfter(past, round)), past);
   }
 
   /**
@@ -88,97 +106,138 @@ export class ValenceGraph {
    * come first, starting with the failure-free round.
    */
   successors({ execution: past, round }: RoundConfiguration): readonly Prospect[] {
-    const { model, isAnonymous } = this.#search.tables;
+    const { model, isAnonymous } = this.tables;
     if (round === model.rounds) return [];
     const members = this.#membersAfter(past, round);
-    const places = [...members.keys()];
-    if (isAnonymous) places.sort((p, q) => members[p]! - members[q]!);
+    const processes = [...members.keys()];
+    if (isAnonymous) processes.sort((p, q) => members[p]! - members[q]!);
+    const step = new Round(this.#space, round + 1, model.f);
     const cheapest = new Map<number, { execution: Execution; cost: number }>();
-    for (const [next, branch, picks] of this.#search.stepsFrom(this.#stateOf(round, members))) {
-      const builder = new ExecutionBuilder(model, past.inputs, places);
-      builder.goOn({ ...branch, picks });
-      const execution = joined(past, builder.execution);
-      const cost = costOf(execution);
-      if (cost < (cheapest.get(next)?.cost ?? Number.POSITIVE_INFINITY))
-        cheapest.set(next, { execution, cost });
-    }
+    for (const successor of step.successors([this.#productOf(processes.map((p) => members[p]!))]))
+      for (const next of successor ? this.#configurationsIn(successor) : []) {
+        const execution = withRound(model, past, step.explain(successor!, next, processes).events);
+        const [index, cost] = [this.#indexOf(round + 1, next), costOf(execution)];
+        if (cost < (cheapest.get(index)?.cost ?? Number.POSITIVE_INFINITY))
+          cheapest.set(index, { execution, cost });
+      }
     return [...cheapest]
       .sort(([, a], [, b]) => a.cost - b.cost)
-      .map(([next, { execution }]) => this.#prospect(next, execution));
+      .map(([index, { execution }]) => this.#prospect(round + 1, index, execution));
   }
 
-  /** Requires that all states of later rounds are settled. */
-  #settle(state: number): void {
-    const search = this.#search;
-    const { tables } = search;
-    const round = search.roundOf(state);
-    tables.recorder.beginState();
-    let [outcomes, until] = [0, round];
-    if (round === tables.model.rounds)
-      for (const member of search.membersOf(state).filter((it) => !isFaulty(it))) {
-        const decision = unpackDecision(tables.decisionOf(standingOf(member)));
-        outcomes |= decision === undefined ? UNDECIDED : 1 << decision.value;
+  /** Calls `visit` for each step of a round, with the index of the configuration before it. */
+  *#eachStep(round: number, visit: (from: number, members: readonly Member[]) => void): Work<void> {
+    const { configurations } = this.#layers[round - 1]!;
+    const products: Products = {
+      length: configurations.size,
+      at: (i) => this.#productOf(configurations.row(i)),
+    };
+    const step = new Round(this.#space, round, this.tables.model.f);
+    let steps = 0;
+    for (const successor of step.successors(products)) {
+      if (step.receivers.misbehaviour) throw step.receivers.misbehaviour;
+      if (successor === undefined) yield this.states;
+      for (const members of successor ? this.#configurationsIn(successor) : []) {
+        this.tables.recorder.noteStep();
+        visit(successor!.branch.parent, members);
+        if (++steps % STEPS_PER_YIELD === 0) yield this.states;
       }
-    else
-      for (const [next] of search.stepsFrom(state)) {
-        outcomes |= this.#outcomes[next]!;
-        until = Math.max(until, this.#bivalentUntil[next]!);
-      }
-    this.#outcomes[state] = outcomes;
-    if (sizeOf(outcomes & VALUES) > 1) this.#bivalentUntil[state] = until;
+    }
   }
 
-  #prospect(state: number, execution: Execution): Prospect {
-    const outcomes = this.#outcomes[state]!;
+  #productOf(members: ArrayLike<Member>) {
+    return {
+      sets: Int32Array.from(members, (it) => this.#space.sets.numberOf([it])),
+      tally: 0,
+      messages: 0,
+    };
+  }
+
+  #configurationsIn({ sets }: Successor): Iterable<readonly Member[]> {
+    const { model, isAnonymous } = this.tables;
+    const lists: (readonly Member[])[] = [];
+    for (const [p, set] of sets.entries())
+      lists.push(set === sets[p - 1] ? lists[p - 1]! : this.#space.sets.members(set));
+    return configurationsIn(lists, failuresOf(model).mostFailing(model), isAnonymous);
+  }
+
+  #rowOf(members: readonly Member[]): Int32Array {
+    this.#row.set(members);
+    return this.tables.isAnonymous ? this.#row.sort() : this.#row;
+  }
+
+  #add(round: number, members: readonly Member[]): void {
+    const { configurations, outcomes, bivalentUntil } = this.#layers[round]!;
+    if (configurations.intern(this.#rowOf(members)) < outcomes.length) return;
+    if (++this.states > this.limit) throw new LimitReached();
+    outcomes.push(0);
+    bivalentUntil.push(round);
+  }
+
+  #indexOf(round: number, members: readonly Member[]): number {
+    const index = this.#layers[round]!.configurations.find(this.#rowOf(members));
+    if (index === undefined) throw new Error('the search missed a reachable configuration');
+    return index;
+  }
+
+  #settleLast(): void {
+    const { configurations, outcomes } = this.#layers.at(-1)!;
+    for (let index = 0; index < outcomes.length; index++)
+      for (const member of configurations.row(index).filter((it) => !isFaulty(it))) {
+        const decision = unpackDecision(this.tables.decisionOf(localOf(member)));
+        outcomes[index]! |= decision === undefined ? UNDECIDED : 1 << decision.value;
+      }
+  }
+
+  /** Requires that the configurations after `round` are settled. */
+  #settleBefore(round: number): Work<void> {
+    const { outcomes, bivalentUntil } = this.#layers[round - 1]!;
+    const after = this.#layers[round]!;
+    return this.#eachStep(round, (from, members) => {
+      const next = this.#indexOf(round, members);
+      outcomes[from]! |= after.outcomes[next]!;
+      bivalentUntil[from] = Math.max(bivalentUntil[from]!, lastBivalent(after, next));
+    });
+  }
+
+  #prospect(round: number, index: number, execution: Execution): Prospect {
+    const layer = this.#layers[round]!;
+    const outcomes = layer.outcomes[index]!;
     return {
       execution,
-      round: this.#search.roundOf(state),
+      round,
       valence: membersOf(outcomes & VALUES),
-      bivalentUntil: this.#bivalentUntil[state]!,
+      bivalentUntil: lastBivalent(layer, index),
       mayStall: (outcomes & UNDECIDED) !== 0,
     };
   }
 
-  #stateOf(round: number, members: readonly Member[]): number {
-    const state = this.#search.find(round, 0, members);
-    if (state === undefined) throw new Error('the search missed a reachable configuration');
-    return state;
-  }
-
   /** Runs the first rounds of an execution on the step tables. */
   #membersAfter(past: Execution, rounds: number): readonly Member[] {
-    const { tables } = this.#search;
+    const { tables } = this;
     const pattern = new PackedExecution(tables.model);
     const fault = pattern.load(past);
     if (fault) throw new RangeError(`not an execution of the model: ${fault.code}`);
-    let standings = past.inputs.map((input, p): number | undefined => tables.begin(p, input));
+    let locals = past.inputs.map((input, p): LocalState | undefined => tables.begin(p, input));
     for (let round = 1; round <= rounds; round++) {
-      const outboxes = standings.map((it, p) =>
+      const outboxes = locals.map((it, p) =>
         it === undefined ? undefined : tables.send(it, p, round),
       );
-      standings = outboxes.map((own, p) => {
+      locals = outboxes.map((own, p) => {
         if (own === undefined || !pattern.computes(p, round)) return undefined;
         const inbox = Int32Array.from(outboxes, (it, q) =>
           it !== undefined && q !== p && pattern.hears(p, q, round) ? tables.messageIn(it, p) : 0,
         );
         if (tables.isAnonymous) inbox.sort().reverse();
-        return tables.receive(tables.standingAfter(own), round, inbox, p);
+        return tables.receive(tables.afterSending(own), round, inbox, p);
       });
     }
-    const faulty = faultyIn(past);
-    return standings.map((it, p) => (it === undefined ? 0 : memberOf(it, faulty.has(p))));
+    return statusesIn(past).map((status, p) => memberOf(locals[p] ?? tables.stopped(0), status));
   }
 }
 
-/** Appends a round's failures, except the empty omissions of processes that are already faulty. */
-function joined(past: Execution, { crashes, omissions = [] }: Execution): Execution {
-  const faulty = faultyIn(past);
-  const added = omissions.filter(({ process, peers }) => peers.length > 0 || !faulty.has(process));
-  return withFailures(
-    past.inputs,
-    [...past.crashes, ...crashes],
-    [...(past.omissions ?? []), ...added],
-  );
+function lastBivalent({ outcomes, bivalentUntil }: ValenceLayer, index: number): number {
+  return sizeOf(outcomes[index]! & VALUES) > 1 ? bivalentUntil[index]! : -1;
 }
 
 /** Orders executions by their number of failures, and then by the processes that these list. */

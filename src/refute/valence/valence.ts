@@ -10,15 +10,11 @@
 
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { provableRounds } from '../../lower-bound/chain/provable.js';
-import { failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
-import {
-  type AlgorithmExecutionFault,
-  uncleanCrash,
-} from '../../lower-bound/failures/clean-crash.js';
-import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import type { AlgorithmExecutionFault } from '../../lower-bound/failures/failure-kind.js';
 import { LimitReached, runToEnd, type Work } from '../../work.js';
+import { adversaryOf } from '../adversary/adversaries.js';
+import { mayCrashMidway } from '../adversary/fate.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { COINS, checkedCoin, withCoin } from '../algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from '../algorithm/fault.js';
@@ -26,8 +22,8 @@ import { adapted } from '../algorithm/guarded.js';
 import { modelOf, type NoModel, type Setting } from '../algorithm/judged-model.js';
 import type { Recorder } from '../algorithm/recorder.js';
 import { reportedEffects, type SideEffects } from '../algorithm/side-effects.js';
+import { simplestFault } from '../counterexample/simplest-fault.js';
 import { allInputs } from '../executions/canonical.js';
-import { simplestFault } from '../exhaustive/exception.js';
 import { withModuleState } from '../module-state/index.js';
 import { Simulator } from '../simulator/simulator.js';
 import { configurationOf, longestBivalentPath } from './adversary.js';
@@ -105,10 +101,10 @@ export function* findingValences(
   const its = adapted(algorithm, request);
   const model = modelOf(its, request);
   if ('kind' in model) return model;
-  if (isByzantine(model)) return { kind: 'no-valences', model, because: 'byzantine' };
+  const { forgeable, validate } = adversaryOf(model);
+  if (forgeable) return { kind: 'no-valences', model, because: 'byzantine' };
   const { execution } = request;
-  const fault =
-    execution && (new PackedExecution(model).load(execution) ?? uncleanCrash(model, execution));
+  const fault = execution && validate(execution);
   if (fault) return { kind: 'no-execution', model, fault };
   const coin = its.usesCoin ? checkedCoin(request.coin ?? COINS[0]) : undefined;
   return yield* withModuleState(new Simulator(its, model, recorder), request, job);
@@ -163,7 +159,7 @@ function initialOf(graph: ValenceGraph, { model, recorder }: Simulator): readonl
 
 /** Whether the model allows one crash per round, and the lower bound for those applies. */
 function isTooFast(model: Model): boolean {
-  const mayCrash = failuresOf(model).blamesProcesses && failuresName(model) !== 'clean-crash';
+  const mayCrash = mayCrashMidway(adversaryOf(model).fates, model);
   return mayCrash && model.rounds <= provableRounds(onePerRound(model));
 }
 

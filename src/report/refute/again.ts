@@ -1,38 +1,39 @@
-import { commandOf, isExternal } from '../../isolation/load/modules.js';
+import { commandOf } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
-import {
-  type AlgorithmModel,
-  failuresName,
-  isByzantine,
-} from '../../lower-bound/failures/adversary.js';
-import { CONSENSUS, defaultValidity, nameOfProperty } from '../../refute/algorithm/property.js';
+import { type AlgorithmModel, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
 import type { Refuted } from '../../refute/refutation.js';
-import type { Demands } from '../../refute/simulator/problem.js';
+import {
+  type ForEachOption,
+  type FullSetting,
+  type RunSetting,
+  settingOf,
+} from '../../refute/setting.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
 
 /** Everything needed to reproduce an execution of an algorithm. */
-export interface Repetition extends Demands {
+export interface Repetition {
   readonly execution: Execution;
-  readonly model: AlgorithmModel;
-  readonly coin?: number | undefined;
+  readonly setting: FullSetting;
 }
 
 /** The counterexample, restricted to the property that it violates. */
-export function repetitionOf({ model, problem, shrunk, coin }: Refuted): Repetition {
-  const { execution, violation } = shrunk.counterexample;
-  const broken = nameOfProperty(violation);
-  const isUsual = String(problem.properties) === String(CONSENSUS.properties);
-  return { ...problem, properties: isUsual ? undefined : [broken], execution, model, coin };
+export function repetitionOf(asked: Partial<RunSetting>, refuted: Refuted): Repetition {
+  const { execution, violation } = refuted.shrunk.counterexample;
+  const isUsual = String(refuted.problem.properties) === String(CONSENSUS.properties);
+  // Without a custom property, decisions that are not input values would be rejected.
+  const { customProperty }: AlgorithmModel = refuted.model;
+  const names = [isUsual ? [] : nameOfProperty(violation), customProperty ?? []].flat();
+  return { execution, setting: settingOf({ ...asked, properties: [...new Set(names)] }, refuted) };
 }
 
-/** Options that the command line repeats. `timeout` is in seconds and `memory` in MiB. */
+/** Options that do not change the execution. `timeout` is in seconds and `memory` in MiB. */
 interface RunFlags {
   readonly timeout?: number;
   readonly memory?: number;
   readonly first?: number | undefined;
   readonly python?: string | undefined;
-  readonly assumeStateless?: boolean | undefined;
   /** Whether the command reads the execution from standard input. */
   readonly isPiped?: boolean | undefined;
 }
@@ -40,36 +41,43 @@ interface RunFlags {
 /** The `sameview run` command line that reproduces an execution. */
 export function runCommand(
   reference: string,
-  repetition: Repetition,
+  { execution, setting }: Repetition,
   shell: UserShell | undefined,
-  { timeout = 10, memory = 1024, first = 0, python, assumeStateless, isPiped }: RunFlags = {},
+  { timeout = 10, memory = 1024, first = 0, python, isPiped }: RunFlags = {},
 ): string {
-  const { execution, model, coin } = repetition;
-  const { agreement = 1, validity = defaultValidity(model) } = repetition;
-  const { values = 2, customProperty } = model;
-  // Without a custom property, decisions that are not input values would be rejected.
-  const properties = new Set([
-    ...(repetition.properties ?? []),
-    ...(customProperty === undefined ? [] : [customProperty]),
-  ]);
   const notation = isPiped ? '-' : formatNumbered(execution, first);
   return [
     `sameview run ${algorithmWords(reference, shell)} ${shellWord(notation, shell)}`,
-    `-f ${model.f} -r ${model.rounds}`,
-    failuresName(model) !== 'crash' && `--failures ${failuresName(model)}`,
-    ...[...properties].map((name) => `--property ${shellWord(name, shell)}`),
-    agreement !== 1 && `--agreement ${agreement}`,
-    values !== agreement + 1 && `--values ${values}`,
-    validity !== defaultValidity(model) && `--validity ${validity}`,
+    ...Object.values(optionWords(setting, shell)),
     first !== 0 && `--first ${first}`,
     timeout !== 10 && `--timeout ${timeout}`,
     memory !== 1024 && `--memory ${memory}`,
-    coin !== undefined && `--coin ${coin}`,
     python !== undefined && `--python ${shellWord(python, shell)}`,
-    assumeStateless && isExternal(reference) && '--assume-stateless',
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/** Each option as it is typed, or false if it has its default value. */
+function optionWords(
+  setting: FullSetting,
+  shell: UserShell | undefined,
+): ForEachOption<string | false> {
+  const { f, rounds, failures = 'crash', properties = [], agreement = 1, validity, coin } = setting;
+  const { values = agreement + 1, assumeStateless = false } = setting;
+  return {
+    // The execution has n inputs.
+    n: false,
+    f: `-f ${f}`,
+    rounds: rounds !== undefined && `-r ${rounds}`,
+    failures: failures !== 'crash' && `--failures ${failures}`,
+    properties: properties.map((name) => `--property ${shellWord(name, shell)}`).join(' '),
+    agreement: agreement !== 1 && `--agreement ${agreement}`,
+    values: values !== agreement + 1 && `--values ${values}`,
+    validity: validity !== undefined && `--validity ${validity}`,
+    coin: coin !== undefined && `--coin ${coin}`,
+    assumeStateless: assumeStateless && '--assume-stateless',
+  };
 }
 
 function algorithmWords(reference: string, shell: UserShell | undefined): string {

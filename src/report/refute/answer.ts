@@ -7,6 +7,7 @@ import { brokenProperty, explainUncounted, explainViolation } from '../../refute
 import { unreached } from '../../refute/reach.js';
 import type { Judgement, Refuted } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
+import type { RunSetting } from '../../refute/setting.js';
 import { count, groupedCount } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import type { Style } from '../style.js';
@@ -14,7 +15,6 @@ import { againLine } from './again.js';
 import { renderDecisions } from './decisions.js';
 import { judgementData, replayData } from './json.js';
 import {
-  byzantineScope,
   coinNote,
   coinWords,
   executionScope,
@@ -26,9 +26,11 @@ import {
   refutedWords,
   renderJudgement,
   scopeOf,
+  searchScope,
   setting,
 } from './judgement.js';
 import { sideEffectWords } from './side-effects.js';
+import { stopWords } from './stop.js';
 import { whoToldWhat } from './told.js';
 import { renderTrace } from './trace.js';
 import { trialsWords } from './trials.js';
@@ -37,6 +39,7 @@ import { trialsWords } from './trials.js';
 export interface JudgementRemarks {
   /** The algorithm, as the user named it. */
   readonly source: string;
+  readonly asked: RunSetting;
   /** Sentences for the end of the report. */
   readonly notes: readonly string[];
   /** Returns the command that reproduces a counterexample. `isPiped`: from standard input. */
@@ -49,7 +52,7 @@ export interface JudgementRemarks {
 
 export function judgementAnswer(
   judgement: Judgement,
-  { source, notes, again, acceptUnproven, why }: JudgementRemarks,
+  { source, asked, notes, again, acceptUnproven, why }: JudgementRemarks,
 ): Answer {
   const remark = (refuted: Refuted) => againLine(again, refuted);
   const all = [...notes, ...uncountedNote(judgement)];
@@ -60,7 +63,7 @@ export function judgementAnswer(
   return {
     outcome: isEnough ? 'holds' : outcome,
     text: ({ style }) => renderJudgement(judgement, style, { remark, why }) + notesText(all),
-    data: judgementData(judgement, [...effects, ...all], again),
+    data: judgementData(judgement, asked, [...effects, ...all], again),
     findings: [judgementFinding(judgement, source, isEnough)],
   };
 }
@@ -93,7 +96,8 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
     `No counterexample was found ${setting(model)}.`,
     `${satisfies} ${lookedWords(judgement)}.`,
     missingWords(judgement),
-    ...byzantineScope(judgement),
+    ...stopWords(judgement),
+    ...searchScope(judgement),
     ...effects,
   ].join(' ');
   if (isVacuous(judgement)) return failure(source, 'algorithm.not-reached', conclusion);

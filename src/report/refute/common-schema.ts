@@ -1,5 +1,5 @@
 import { headerSchema, modelSchema } from '../../lower-bound/chain/format/schema.js';
-import { FAILURES } from '../../lower-bound/failures/failure-kinds.js';
+import { ALGORITHM_FAILURES } from '../../lower-bound/failures/failure-kinds.js';
 import { VALIDITIES } from '../../refute/algorithm/property.js';
 
 /** Definitions shared by the JSON Schemas for `sameview/refutation` and `sameview/run-result`. */
@@ -33,8 +33,6 @@ export function object(required: object, optional: object = {}, more: object = {
   };
 }
 
-const ALL_FAILURES = [...FAILURES, 'clean-crash', 'byzantine'];
-
 /** A chain's model, with the failures that only an algorithm can be run in. */
 export const model = {
   ...modelSchema,
@@ -42,7 +40,7 @@ export const model = {
     ...modelSchema.properties,
     failures: {
       ...text,
-      description: `What may fail: ${ALL_FAILURES.join(', ')}. The default is crash.`,
+      description: `What may fail: ${ALGORITHM_FAILURES.join(', ')}. The default is crash.`,
     },
   },
 };

@@ -7,11 +7,13 @@ import {
   type Violation,
 } from '../../refute/algorithm/property.js';
 import type { HexagonRun } from '../../refute/byzantine/hexagon.js';
+import type { SearchStop } from '../../refute/exhaustive/extent.js';
 import { explainRefutation, explainViolation } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Refuted, SearchExtent } from '../../refute/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
 import type { ProvenOverview } from '../../refute/search/overview.js';
 import type { Trials } from '../../refute/search/trials.js';
+import { type RunSetting, settingOf } from '../../refute/setting.js';
 import { exactNumber } from '../../text/json.js';
 import { earliestGoal } from './coverage.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
@@ -26,11 +28,21 @@ import { whoToldWhat } from './told.js';
 /** @param again returns the command that reproduces a counterexample */
 export function judgementData(
   judgement: Judgement,
+  asked: RunSetting,
   notes: readonly string[],
   again: (refuted: Refuted) => string,
 ): object {
   const { kind: verdict, algorithm, model, problem } = judgement;
-  const judged = { ...REFUTATION, verdict, algorithm, model: modelData(model), problem, notes };
+  const setting = settingOf(asked, { model, coin: asked.coin });
+  const judged = {
+    ...REFUTATION,
+    verdict,
+    algorithm,
+    model: modelData(model),
+    problem,
+    setting,
+    notes,
+  };
   if (judgement.kind === 'refuted') return { ...judged, ...refutedData(judgement, again) };
   const { executions } = judgement;
   const sometimes = judgement.sometimes?.map((it) =>
@@ -38,7 +50,12 @@ export function judgementData(
   );
   const searched = { ...judged, executions, sometimes, ...earlierSearch(judgement) };
   if (judgement.kind === 'not-found')
-    return { ...searched, coverage: coverageData(judgement.looked), coins: judgement.coins };
+    return {
+      ...searched,
+      coverage: coverageData(judgement.looked),
+      coins: judgement.coins,
+      provable: judgement.provable,
+    };
   const lastDecisions = judgement.lastDecisions?.map((round, faulty) => ({
     faulty,
     round,
@@ -157,8 +174,13 @@ function foundAfter(found: Refuted['found']): object | undefined {
 function coverageData(coverage: NotFound['looked']): object {
   switch (coverage.kind) {
     case 'merged': {
-      const { kind, states, transitions } = coverage;
-      return { kind, states: String(states), transitions: String(transitions) };
+      const { kind, states, transitions, stop } = coverage;
+      return {
+        kind,
+        states: String(states),
+        transitions: String(transitions),
+        stop: stop && stopData(stop),
+      };
     }
     case 'each':
       return { kind: 'each', executions: String(coverage.executions), because: coverage.because };
@@ -167,6 +189,10 @@ function coverageData(coverage: NotFound['looked']): object {
       return { kind, executions: String(tried), seed };
     }
   }
+}
+
+function stopData({ round, statesByRound, factor, asymmetry }: SearchStop): object {
+  return { round, statesByRound: statesByRound.map(String), factor, asymmetry };
 }
 
 export function counterexampleData(counterexample: Counterexample): object {

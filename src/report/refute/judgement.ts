@@ -1,9 +1,10 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
-import { byzantineIn, isByzantine, isCleanCrash } from '../../lower-bound/failures/adversary.js';
+import { byzantineIn } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
@@ -18,6 +19,7 @@ import {
 import { unreached } from '../../refute/reach.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../refute/refutation.js';
 import type { Tipping } from '../../refute/search/tipping.js';
+import { type RunSetting, settingOf } from '../../refute/setting.js';
 import { abbreviated, count, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
@@ -26,6 +28,7 @@ import type { Repetition } from './again.js';
 import { renderLastDecisions, renderOverview, renderSometimes } from './coverage.js';
 import { renderDecisions } from './decisions.js';
 import { sideEffectWords } from './side-effects.js';
+import { stopWords } from './stop.js';
 import { chainTrialsWords } from './trials.js';
 
 /** Optional sections below a counterexample. */
@@ -105,48 +108,16 @@ function renderProven(proven: Proven, style: Style, { waiver }: Extras): string 
 }
 
 /** States the assumptions of a proof, because a real network may behave worse than the model. */
-export function scopeOf(judgement: Judgement): readonly string[] {
-  const { model } = judgement;
-  if (!isByzantine(model) || model.f === 0)
-    return [...benignScope(model), ...byzantineScope(judgement)];
-  return [...byzantineScope(judgement), RELIABLE];
+export function scopeOf({ model, addsMessages = false }: Judgement): readonly string[] {
+  return adversaryOf(model).caveats(addsMessages).proof;
 }
 
-const RELIABLE = 'Messages between correct processes always arrive, on time, once and unchanged.';
-
-/** Which Byzantine messages a search has tried, if any. */
-export function byzantineScope({
+/** Which failures a search has tried. */
+export function searchScope({
   model,
-  addsMessages,
+  addsMessages = false,
 }: Pick<Judgement, 'model' | 'addsMessages'>): readonly string[] {
-  if (!isByzantine(model)) return ['Byzantine failures were not tried; use --failures byzantine.'];
-  if (model.f === 0) return [];
-  return [
-    'In each round, a Byzantine process sends each receiver nothing, or any message that it ' +
-      'sends to anyone in that round of an execution in which it is correct.',
-    addsMessages
-      ? 'It may also send the messages that the algorithm adds. No others were tried.'
-      : 'The algorithm adds no messages of its own, so malformed messages were not tried.',
-    'Signatures are not modelled.',
-  ];
-}
-
-function benignScope(model: Model): readonly string[] {
-  const { blamesProcesses, omits } = failuresOf(model);
-  const never = 'Messages are never delayed, duplicated or corrupted.';
-  if (model.f === 0) return ['The model has no faulty processes and no lost messages.', never];
-  if (!blamesProcesses)
-    return [
-      `In this model, the network may lose up to ${count(model.f, 'message')} per round.`,
-      `Processes never crash. ${never}`,
-    ];
-  const omitting = omits.length === 0 ? '' : `, or fail to ${omits.join(' or ')} any message`;
-  return [
-    isCleanCrash(model)
-      ? "In this model, a crashing process's last messages reach all processes or none."
-      : `In this model, a faulty process may crash, even partway through sending${omitting}.`,
-    RELIABLE,
-  ];
+  return adversaryOf(model).caveats(addsMessages).search;
 }
 
 function messagesLine({ coverage: { mostMessages } }: Proven): string {
@@ -168,6 +139,7 @@ function coverageWords({ coverage, executions, sideEffects }: Proven): string {
 function renderNotFound(notFound: NotFound, style: Style, { waiver }: Extras): string {
   const { algorithm, model, problem } = notFound;
   const verdict = isVacuous(notFound) ? style.bad('not reached') : style.warning('not refuted');
+  const stop = stopWords(notFound);
   const never = (notFound.sometimes ?? []).filter(({ status }) => status === 'never');
   const finding = isVacuous(notFound)
     ? `${algorithm} never reaches ${list(
@@ -179,10 +151,11 @@ function renderNotFound(notFound: NotFound, style: Style, { waiver }: Extras): s
     `${verdict}: ${finding} ${setting(model)}\n` +
     `It satisfies ${propertyNames(problem)} ${lookedWords(notFound)}. ` +
     `${missingWords(notFound)}\n` +
-    [...byzantineScope(notFound), ...sideEffectWords(notFound, waiver)]
+    [...searchScope(notFound), ...sideEffectWords(notFound, waiver)]
       .map((it) => `${it}\n`)
       .join('') +
-    renderSometimes(notFound)
+    renderSometimes(notFound) +
+    (stop.length === 0 ? '' : `\n${stop.join('\n')}\n`)
   );
 }
 
@@ -219,7 +192,8 @@ export function lookedWords(notFound: NotFound): string {
 function extentWords({ looked, executions }: NotFound): string {
   if (looked.kind === 'random')
     return `in ${groupedCount(looked.tried, 'random execution')} (seed ${looked.seed})`;
-  if (looked.kind === 'merged') return `up to the limit of ${groupedCount(looked.states, 'state')}`;
+  if (looked.kind === 'merged')
+    return `as far as the search got (${groupedCount(looked.states, 'state')})`;
   const all = executions === undefined ? '' : ` out of ${abbreviated(executions)}`;
   return `in the first ${groupedCount(looked.executions, 'execution')}${all}`;
 }
@@ -297,6 +271,7 @@ function shrinkingWords({ shrunk: { minimal, runs, counterexample } }: Refuted):
 /** Explains why an algorithm cannot be checked. Exceptions get a stack trace and a command. */
 export function faultDiagnostic(
   fault: AlgorithmFault,
+  asked: Partial<RunSetting>,
   directory: string,
   again: (repetition: Repetition) => string,
   first = 0,
@@ -304,7 +279,8 @@ export function faultDiagnostic(
   const diagnostic = diagnoseNumbered(fault, first);
   if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnostic;
   const { execution, model, coin, stack = [] } = fault;
-  const reproduce = `Reproduce: ${again({ execution, model, coin })}`;
+  const setting = settingOf(asked, { model, coin });
+  const reproduce = `Reproduce: ${again({ execution, setting })}`;
   if (fault.details) return { ...diagnostic, hint: `${diagnostic.hint}\n${reproduce}` };
   // On Windows, a frame has backslashes or slashes, depending on how its module was loaded.
   const prefixes = [`${directory}\\`, `${directory.replaceAll('\\', '/')}/`] as const;

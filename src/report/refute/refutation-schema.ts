@@ -1,3 +1,4 @@
+import type { ForEachOption } from '../../refute/setting.js';
 import {
   causes,
   coin,
@@ -27,12 +28,47 @@ const earlierFound = {
 };
 const earlierSearch = { properties: { ...texts, deprecated }, ...earlierFound };
 
+const options: ForEachOption<object> = {
+  n: number,
+  f: number,
+  rounds: number,
+  failures: text,
+  values: number,
+  agreement: number,
+  validity: text,
+  properties: texts,
+  coin,
+  assumeStateless: { type: 'boolean' },
+};
+
+const setting = object({}, options, {
+  description: "The options that were checked, as the library's `refute` takes them.",
+});
+
+const stop = object(
+  { round: number, statesByRound: { type: 'array', items: counted } },
+  {
+    factor: {
+      type: 'number',
+      description: 'The estimated work of the whole search, as a multiple of the work done.',
+    },
+    asymmetry: { ...text, description: 'Why the processes are not interchangeable.' },
+  },
+  { description: 'How far the search got before it reached its limit.' },
+);
+
+const provable = object(
+  { n: number, f: number },
+  {},
+  { description: 'A smaller size for which a short search is complete.' },
+);
+
 const coverage = {
   description: 'How much was searched.',
   oneOf: [
     object(
       { kind: { const: 'merged' }, states: counted, transitions: counted },
-      {},
+      { stop },
       { description: 'All executions, merging those that reach the same state.' },
     ),
     object(
@@ -138,6 +174,7 @@ export const refutationSchema = {
     object(
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
       {
+        setting,
         tipping,
         told,
         causes,
@@ -166,6 +203,7 @@ export const refutationSchema = {
     object(
       { ...header(REFUTATION), verdict: { const: 'proven' }, ...judged, coverage },
       {
+        setting,
         executions,
         mostMessages: { ...number, description: 'Maximum number of messages in any execution.' },
         lastDecisions,
@@ -181,7 +219,14 @@ export const refutationSchema = {
     ),
     object(
       { ...header(REFUTATION), verdict: { const: 'not-found' }, ...judged, coverage },
-      { executions, sometimes, coins: { type: 'array', items: coin }, ...earlierSearch },
+      {
+        setting,
+        provable,
+        executions,
+        sometimes,
+        coins: { type: 'array', items: coin },
+        ...earlierSearch,
+      },
     ),
     invalid(REFUTATION),
   ],

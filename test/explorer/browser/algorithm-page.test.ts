@@ -61,10 +61,10 @@ test('a reader plays a Byzantine process with the mouse, the keyboard and the me
   await visit.press('Enter');
   await expect.poll(() => visit.text('.outcome')).toContain('{a}');
   await visit.click('Search all executions');
-  await visit.sees('Violates');
+  await visit.sees('Violates agreement');
   expect(await visit.violations()).toEqual([]);
   const again = await chromium.visit(page.url());
-  await again.sees('Violates');
+  await again.sees('Violates agreement');
   expect(await again.text('.outcome')).toBe(await visit.text('.outcome'));
 });
 

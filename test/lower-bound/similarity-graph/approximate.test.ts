@@ -3,12 +3,12 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import { crashRound, lossAt } from '../../../src/lower-bound/failures/delivery.js';
 import { faultyIn } from '../../../src/lower-bound/failures/omissions.js';
 import { survey } from '../../../src/lower-bound/similarity-graph/survey.js';
-import { everyExecution } from '../../../src/refute/executions/every-execution.js';
+import { adversaryOf } from '../../../src/refute/adversary/adversaries.js';
 import { runToEnd } from '../../../src/work.js';
 
 /** Breadth-first search over all executions, with views as text. */
 function naiveLinks(model: Model): number | undefined {
-  const all = [...everyExecution(model)].map((execution) => {
+  const all = [...adversaryOf(model).all!.list()].map((execution) => {
     let views = execution.inputs.map((input, p) => `${p}=${input}`);
     for (let round = 1; round <= model.rounds; round++) {
       const hears = (to: number, from: number) =>

@@ -29,13 +29,13 @@ test.each(RIGHT.flatMap((name) => [3, ...largest(4)].map((n) => ({ name, n }))))
 
 /** The simplest counterexample with n=4, f=2, and what it breaks. */
 const WRONG = [
-  ['own-value', '0111', 'agreement'],
-  ['majority', '0011 p0@1-p1', 'agreement'],
+  ['own-value', '1110', 'agreement'],
+  ['majority', '0011 p0@1-p2', 'agreement'],
   ['stale-floodset', '0111 p0@1:p1 p1@2:p2', 'agreement'],
-  ['forgetful-floodset', '0111 p0@1:p1 p2@1-', 'agreement'],
+  ['forgetful-floodset', '1101 p0@1- p1@1-', 'agreement'],
   ['own-tie-break', '0011', 'agreement'],
-  ['hasty-floodset', '0111 p0@1-p3', 'agreement'],
-  ['silent-decider', '0111 p0@1:p1 p1@3:p2', 'agreement'],
+  ['hasty-floodset', '0111 p0@1-p2', 'agreement'],
+  ['silent-decider', '0111 p0@1:p3 p3@3:p2', 'agreement'],
   ['absent-is-zero', '1111 p0@1', 'validity'],
   ['waits-for-all', '1111 p0@1', 'termination'],
 ] as const;

@@ -13,6 +13,7 @@ import { counterexample, summaryOf } from '../../../src/refute/algorithm/propert
 import { randomAttacks } from '../../../src/refute/byzantine/random-attacks.js';
 import { shrink } from '../../../src/refute/counterexample/shrink.js';
 import { exhausting } from '../../../src/refute/exhaustive/exhaust.js';
+import { limitsFor } from '../../../src/refute/exhaustive/extent.js';
 import { failureAfter } from '../../../src/refute/exhaustive/failure-after.js';
 import { judgeAll } from '../../../src/refute/exhaustive/judge-all.js';
 import { refute } from '../../../src/refute/refute.js';
@@ -49,7 +50,7 @@ function compareWithOracle(seed: number): number {
   let holding = 0;
   for (const [name, holds] of Object.entries({ ...NAIVE_PROPERTIES, ...algorithm.properties })) {
     const problem = problemFor(simulator, { properties: [name], agreement });
-    const found = runToEnd(exhausting(simulator, problem, Number.POSITIVE_INFINITY));
+    const found = runToEnd(exhausting(simulator, problem, limitsFor()));
     const violating = results.filter((it) => !holds(it, agreement));
     expect(found.kind, `${name}, seed ${seed}`).toBe(violating.length > 0 ? 'broken' : 'through');
     if (found.kind !== 'broken') {
@@ -68,7 +69,7 @@ function compareWithOracle(seed: number): number {
   const seen = new Set<string>();
   const collect = { name: 'collect', holds: (it: object) => seen.add(JSON.stringify(it)).size > 0 };
   const collecting = { ...problemFor(simulator, {}), properties: [collect] };
-  runToEnd(exhausting(simulator, collecting, Number.POSITIVE_INFINITY));
+  runToEnd(exhausting(simulator, collecting, limitsFor()));
   expect([...seen].sort(), `results, seed ${seed}`).toEqual([...possible].sort());
   const attacks = randomAttacks(simulator, seed);
   for (let i = 0; i < 6; i++) {
@@ -96,8 +97,8 @@ describe('the exhaustive search', () => {
   });
 
   test('stops at its limit', () => {
-    const method = { kind: 'exhaustive', limit: 200 } as const;
-    const expected = { kind: 'not-found', looked: { states: 200 } };
+    const method = { kind: 'exhaustive', limit: 20 } as const;
+    const expected = { kind: 'not-found', looked: { states: 20 } };
     expect(judged(king, 5, 1, { method })).toMatchObject(expected);
   });
 
@@ -124,7 +125,7 @@ describe('the exhaustive search', () => {
     };
     const found = judged(touchy, 3, 2, { properties: ['agreement'] });
     if (found.kind !== 'faulty' || found.fault.code !== 'algorithm.threw') throw found;
-    expect(formatExecution(found.fault.execution)).toBe('000 p0*1:p2=17 p1*1:p2=3');
+    expect(formatExecution(found.fault.execution)).toBe('111 p0*1:p2=17 p1*1:p2=3');
   });
 
   test('never proves an algorithm whose executions cannot be merged', () => {
@@ -137,7 +138,7 @@ describe('the exhaustive search', () => {
     const { model } = simulatorOf(king, 3, 1);
     const stateful = new Simulator(king, { ...model, rounds: 1 }, undefined, { changes: 'memo' });
     const problem = problemFor(stateful, { properties: ['termination'] });
-    expect(runToEnd(judgeAll(stateful, problem, 100)).kind).toBe('limit');
+    expect(runToEnd(judgeAll(stateful, problem, limitsFor(100))).kind).toBe('limit');
   });
 
   test('hides Byzantine processes from checks, as a single execution does', () => {
@@ -160,7 +161,7 @@ describe('the exhaustive search', () => {
       1,
     );
     const problem = problemFor(simulator, {});
-    const found = runToEnd(exhausting(simulator, problem, 1000));
+    const found = runToEnd(exhausting(simulator, problem, limitsFor(1000)));
     if (found.kind !== 'broken') throw found;
     const outcome = outcomeOf(simulator.run(found.execution));
     expect(counterexample(outcome, problem)?.violation).toMatchObject({ round: 0 });

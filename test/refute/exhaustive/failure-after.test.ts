@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
 import { upToRound } from '../../../src/lower-bound/failures/omissions.js';
+import { adversaryOf } from '../../../src/refute/adversary/adversaries.js';
 import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
-import { continuations } from '../../../src/refute/executions/every-execution.js';
 import { randomExecutions } from '../../../src/refute/executions/random.js';
 import { failureAfter } from '../../../src/refute/exhaustive/failure-after.js';
 import { searching } from '../../../src/refute/search/search.js';
@@ -21,7 +21,7 @@ test.each(tried(FAILURES))('with %s, a failure from here is found if one exists'
     const past = upToRound(given, 1);
     const found = runToEnd(failureAfter(simulator, CONSENSUS, given, 1));
     const isNone = typeof found === 'string';
-    const all = isNone ? continuations(model, past, 1) : [found];
+    const all = isNone ? adversaryOf(model).all!.after(past, 1) : [found];
     expect(runToEnd(searching(simulator, all, CONSENSUS, 1e6)).kind).toBe(
       isNone ? 'through' : 'found',
     );

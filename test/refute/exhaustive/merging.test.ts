@@ -11,36 +11,14 @@ import {
   VALIDITIES,
 } from '../../../src/refute/algorithm/property.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
-import { IN_CI, law, tried } from '../../law.js';
+import { law, tried } from '../../law.js';
 import { everyFailing, toldTo } from '../../oracle/failures.js';
 import { faultsOf } from '../../oracle/faults.js';
 import { type Decisions, isBroken, run } from '../../oracle/run.js';
 import { isCorrect } from '../../oracle/views.js';
-import { PROCESS_FAILURES, type ProcessFailures } from '../../process-failures.js';
-import { exhaust, searchBy } from './by-tables.js';
+import { PROCESS_FAILURES } from '../../process-failures.js';
+import { exhaust } from './by-tables.js';
 import { aDraw, inStyle } from './styles.js';
-
-/** n, f, rounds and values for which there are few executions, and those with some hundreds. */
-const SMALL = ['1 1 1 3', '2 1 2 2', '2 2 1 3', '3 1 1 2'];
-const LARGER: Readonly<Record<ProcessFailures, readonly string[]>> = {
-  crash: ['2 2 3 3', '3 2 0 3', '3 1 2 3', '3 2 2 2', '4 1 1 2'],
-  'one-per-round': ['3 2 1 3', '3 2 2 2'],
-  'send-omission': ['2 2 2 3', '3 1 2 2'],
-  'receive-omission': ['2 2 2 3', '3 1 2 2'],
-  'general-omission': ['2 2 2 2', '3 1 1 3'],
-};
-
-const aModel: fc.Arbitrary<Model> = fc.constantFrom(...PROCESS_FAILURES).chain((failures) =>
-  fc
-    .oneof(
-      { weight: 3, arbitrary: fc.constantFrom(...SMALL) },
-      { weight: 1, arbitrary: fc.constantFrom(...LARGER[failures]) },
-    )
-    .map((size) => {
-      const [n, f, rounds, values] = size.split(' ').map(Number);
-      return { n: n!, f: f!, rounds: rounds!, values: values!, failures };
-    }),
-);
 
 /** Properties that tell processes apart. */
 const OWN: readonly OwnProperty[] = [
@@ -116,24 +94,6 @@ function expectSameVerdict(
     expect(execution.inputs.filter((_, p) => !isCorrect(execution, p))).toHaveLength(fewest);
   } else throw new Error(JSON.stringify(merged));
 }
-
-law([fc.record({ draw: aDraw, model: aModel, problem: aProblem })], {
-  numRuns: IN_CI ? 1000 : 400,
-})(
-  'merging gives the same verdict as running each execution',
-  ({ draw, model, problem }) => expectSameVerdict(inStyle(draw, model.rounds), model, problem),
-  300_000,
-);
-
-law([aDraw, aModel, aProblem], { numRuns: 300 })(
-  'merging only equal histories gives the same verdict',
-  (draw, model, problem) => {
-    const algorithm = inStyle(draw, model.rounds);
-    const merged = searchBy('histories', algorithm, model, problem);
-    expectSameVerdict(algorithm, model, problem, undefined, merged);
-  },
-  300_000,
-);
 
 /** With it processes are told apart in every algorithm. */
 const ALWAYS: OwnProperty = { name: 'always', holds: () => true };

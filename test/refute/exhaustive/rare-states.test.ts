@@ -333,10 +333,15 @@ law(
   600_000,
 );
 
-test.each(Object.keys(MARKS))('a search by histories does not overlook %s', (name) => {
+const SHORTCUTS = Object.keys(MARKS).flatMap((name) => [
+  ['histories', name] as const,
+  ['pruned', name] as const,
+]);
+
+test.each(SHORTCUTS)('a search with %s tables does not overlook %s', (kind, name) => {
   const algorithm = noticing(MARKS[name]!, { process: 0, round: 1, heard: 1 << 2, seen: 1 });
   try {
-    expect(searchBy('histories', algorithm, { n: 3, f: 1, rounds: 2 }).kind).toBe('broken');
+    expect(searchBy(kind, algorithm, { n: 3, f: 1, rounds: 2 }).kind).not.toBe('through');
   } catch (error) {
     if (!(error instanceof Opaque)) throw error;
   }

@@ -4,10 +4,10 @@ import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { adversaryOf } from '../../../src/refute/adversary/adversaries.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { floodmin } from '../../../src/refute/bundled/floodmin.js';
 import { hastyFloodset } from '../../../src/refute/bundled/hasty-floodset.js';
-import { continuations, countExecutions } from '../../../src/refute/executions/every-execution.js';
 import { randomExecutions } from '../../../src/refute/executions/random.js';
 import { refute } from '../../../src/refute/refute.js';
 import { DecisionsByView } from '../../../src/refute/search/search.js';
@@ -98,10 +98,10 @@ test.each(FAILURES)(
   'executions with %s are valid, differ, and are as many as counted',
   (failures) => {
     const model = { n: 3, f: failures === 'general-omission' ? 1 : 2, rounds: 2, failures };
-    const all = [...continuations(model, { inputs: [0, 0, 0], crashes: [] }, 0)];
+    const all = [...adversaryOf(model).all!.after({ inputs: [0, 0, 0], crashes: [] }, 0)];
     expect(all.filter((it) => new PackedExecution(model).load(it))).toEqual([]);
     expect(8n * BigInt(new Set(all.map((it) => JSON.stringify(it))).size)).toBe(
-      countExecutions(model),
+      adversaryOf(model).all!.count(),
     );
   },
 );

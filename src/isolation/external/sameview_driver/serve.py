@@ -1,4 +1,7 @@
-"""Answers one JSON request per line, such as ["decide", 3], with one JSON reply per line."""
+"""Answers one JSON request per line, such as ["decide", 3], with one JSON reply per line.
+
+A request that makes many calls writes a line with a number as each call begins.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +46,7 @@ class Server:
             self.started = time.monotonic()
             try:
                 if name == "load":
-                    steps = Steps(*arguments)
+                    steps = Steps(self.begin_call, *arguments)
                     name, arguments = "describe", []
                 self.reply({"value": getattr(steps, name)(*arguments)})
             except Failure as failure:
@@ -53,6 +56,12 @@ class Server:
                 self.reply({"failure": raised(error).as_reply()})
         # A normal exit would wait for the algorithm's threads.
         os._exit(0)
+
+    def begin_call(self, number: int) -> None:
+        """Restarts the time limit, and says which call it is in case this process never replies."""
+        with self.lock:
+            self.started = time.monotonic()
+            os.write(self.replies.fileno(), b"%d\n" % number)
 
     def reply(self, content: dict[str, object]) -> None:
         with self.lock:

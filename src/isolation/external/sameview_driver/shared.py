@@ -60,15 +60,33 @@ class SharedData:
         self.module_names = {it.__name__ for it in self.modules}
         self.classes: list[type] = []
         self.probes: list[Probe] = []
+        self.namespaces: list[Mapping[str, object]] = []
+        self.name_probes: list[Probe] = []
         self.visited: set[int] = set()
         self.pending: deque[tuple[object, Place]] = deque((it, RANDOM) for it in self.modules)
         while self.pending:
             self.visit(*self.pending.popleft())
-        if "random" in sys.modules:
-            self.watch_value(sys.modules["random"].getstate, RANDOM)
+        self.random_state = random_state()
+        self.flatten()
 
-    def changed(self) -> Place | None:
-        place = next(filter(None, (probe() for probe in self.probes)), None)
+    def flatten(self) -> None:
+        """Lists the values of all namespaces, so that one loop can compare them."""
+        self.sizes = list(map(len, self.namespaces))
+        self.views = [it.values() for it in self.namespaces if it]
+        self.contents = list(itertools.chain.from_iterable(self.views))
+
+    def changed(self, is_quick: bool = False) -> Place | None:
+        """A quick check skips the random module, which is slower to read than most calls are."""
+        place = None
+        now = itertools.chain.from_iterable(self.views)
+        if list(map(len, self.namespaces)) != self.sizes or not all(map(is_, now, self.contents)):
+            place = next(filter(None, (probe() for probe in self.name_probes)), None)
+            if place is None:
+                self.flatten()
+        for probe in self.probes:
+            place = place or probe()
+        if not is_quick and self.random_state and random_state() != self.random_state:
+            place = place or RANDOM
         if place is None and len(sys.modules) != self.module_count:
             self.record()
         return place
@@ -152,7 +170,8 @@ class SharedData:
             before.update(names)
             return None
 
-        self.probes.append(probe)
+        self.namespaces.append(names)
+        self.name_probes.append(probe)
 
     def watch_parts(self, read: Callable[[], list[object]], place: Place) -> None:
         before = read()
@@ -189,6 +208,10 @@ def content_of(value: object) -> object:
     if isinstance(value, types.GeneratorType):
         return value.gi_frame and (value.gi_frame.f_lasti, repr(value.gi_frame.f_locals))
     return Freezer(Constants()).freeze(value)
+
+
+def random_state() -> object:
+    return sys.modules["random"].getstate() if "random" in sys.modules else None
 
 
 def is_random(value: object) -> bool:

@@ -30,13 +30,15 @@ ALWAYS_REPEATED, SAMPLE = 2000, 17
 class Steps:
     """The requests that sameview can make. Each public method returns JSON data."""
 
-    def __init__(self, path: str, name: str | None) -> None:
+    def __init__(self, begin_call: Callable[[int], None], path: str, name: str | None) -> None:
+        self._begin_call = begin_call
         self._algorithm = Definition(path, name)
         self._constants = Constants()
         warnings.filterwarnings("ignore", "Pickle, copy, and deepcopy", DeprecationWarning)
         self._shared = SharedData(self._algorithm.module, self._constants)
         self._is_watching = True
         self._is_trusted = False
+        self._is_quick = False
         self._calls: Counter[str] = Counter()
         self._trees: list[Tree] = []
         self._numbers: dict[Tree, int] = {}
@@ -84,9 +86,41 @@ class Steps:
 
     def receive(self, state: int, round: int, senders: list[int], messages: list[int]) -> object:
         def run(process: Any) -> None:
-            call(process.receive, round, dict(zip(senders, map(self._copy, messages))))
+            call(process.receive, round, self._inbox(senders, messages))
 
         return self._step("receive", state, run)
+
+    def send_all(self, round: int, steps: list[list[int]]) -> object:
+        """Runs `send` for each state and receiver, as call i for step i."""
+        results = []
+        with self._batch("send"):
+            for i, (state, to) in enumerate(steps):
+                self._begin_call(i)
+                results.append(self.send(state, round, to))
+        return results
+
+    def receive_all(self, round: int, keeps_states: bool, steps: list[Any]) -> object:
+        """Runs `receive`, and then `decide` if it is asked, as calls 2i and 2i+1 for step i."""
+
+        def take(i: int, state: int, is_asked: bool, *inbox: list[int]) -> object:
+            def run(process: Any) -> object:
+                self._begin_call(2 * i)
+                call(process.receive, round, self._inbox(*inbox))
+                if not is_asked:
+                    return None
+                self._check_shared("receive")
+                self._begin_call(2 * i + 1)
+                return self._decision(call(process.decide))
+
+            def attempt() -> tuple[Tree, object]:
+                return self._run(state, run) if keeps_states else (None, run(self._copy(state)))
+
+            names = ("receive", "decide") if is_asked else ("receive",)
+            tree, decision = self._repeat(" or ".join(names), attempt, names[-1])
+            return self._number(tree), decision
+
+        with self._batch("receive or decide"):
+            return [take(i, *step) for i, step in enumerate(steps)]
 
     def decide(self, state: int) -> object:
         return self._step("decide", state, lambda process: self._decision(call(process.decide)))
@@ -145,30 +179,45 @@ class Steps:
             self._text = MessageText(Names(self._shared.modules), self._constants)
         return self._text
 
+    @contextlib.contextmanager
+    def _batch(self, name: str) -> Iterator[None]:
+        """Code that imports no random numbers gets the slow check only once, after the batch."""
+        self._is_quick = self._is_trusted
+        try:
+            yield
+        finally:
+            self._is_quick = False
+        self._check_shared(name)
+
+    def _inbox(self, senders: list[int], messages: list[int]) -> dict[int, object]:
+        return dict(zip(senders, map(self._copy, messages)))
+
     def _step(self, name: str, state: int, run: Callable[[Any], object]) -> tuple[int, Any]:
         """Runs a method on a copy of a state. Returns the next state and the method's result."""
-
-        def attempt() -> tuple[Tree, object]:
-            tree, thawer = self._trees[state], Thawer(self._constants)
-            process = thawer.thaw(tree)
-            before = self._freeze(process) if thawer.is_reordered else tree
-            result = run(process)
-            after = self._freeze(process)
-            return tree if after == before else after, result
-
-        tree, result = self._repeat(name, attempt)
+        tree, result = self._repeat(name, lambda: self._run(state, run))
         return self._number(tree), result
 
-    def _repeat(self, name: str, attempt: Callable[[], Any]) -> Any:
-        """Runs a call twice, to notice clocks and other inputs that `SharedData` cannot see."""
+    def _run(self, state: int, run: Callable[[Any], object]) -> tuple[Tree, object]:
+        tree, thawer = self._trees[state], Thawer(self._constants)
+        process = thawer.thaw(tree)
+        before = self._freeze(process) if thawer.is_reordered else tree
+        result = run(process)
+        after = self._freeze(process)
+        return tree if after == before else after, result
+
+    def _repeat(self, name: str, attempt: Callable[[], Any], last: str = "") -> Any:
+        """Runs a call twice, to notice clocks and other inputs that `SharedData` cannot see.
+
+        If `attempt` calls several methods, it checks `SharedData` after all but the `last`.
+        """
         result = attempt()
-        self._check_shared(name)
+        self._check_shared(last or name)
         self._calls[name] += 1
         if self._is_trusted and self._calls[name] > ALWAYS_REPEATED and self._calls[name] % SAMPLE:
             return result
         with unprinted():
             again = attempt()
-        self._check_shared(name)
+        self._check_shared(last or name)
         if result == again:
             return result
         culprit = source.unrepeatable_import(self._shared.modules)
@@ -180,7 +229,7 @@ class Steps:
         )
 
     def _check_shared(self, name: str) -> None:
-        place = self._shared.changed() if self._is_watching else None
+        place = self._shared.changed(self._is_quick) if self._is_watching else None
         if place is not None:
             reason = f"{name} changes {place.name}, which all processes share"
             raise Failure("side-effect", reason, f"{place.hint}. {WAIVER}")
@@ -203,7 +252,8 @@ class Steps:
         return number
 
     def _copy(self, number: int) -> Any:
-        return Thawer(self._constants).thaw(self._trees[number])
+        tree = self._trees[number]
+        return Thawer(self._constants).thaw(tree) if type(tree) is tuple else tree
 
     def _plain(self, value: Any) -> object:
         """A result as JSON data. Anything that JSON cannot hold becomes {"repr": text}."""

@@ -36,6 +36,8 @@ class Constants:
     def __init__(self) -> None:
         self.objects: list[object] = []
         self.numbers: dict[int, int] = {}
+        self.simple_classes: dict[int, Tree] = {}
+        """By id, the classes whose instances were found to consist of just a `__dict__`."""
 
     def add(self, value: object) -> Tree:
         number = self.numbers.setdefault(id(value), len(self.objects))
@@ -107,6 +109,10 @@ class Freezer:
 
     def freeze_other(self, value: Any) -> Tree:
         kind, constant = type(value), self.constants.add
+        simple = self.constants.simple_classes.get(id(kind))
+        if simple is not None:
+            self.remember(value)
+            return (INSTANCE, simple, self.freeze(value.__dict__))
         if isinstance(value, SINGLETONS):
             return constant(value)
         if isinstance(value, tuple) and hasattr(kind, "_fields") and not hasattr(value, "__dict__"):
@@ -122,6 +128,8 @@ class Freezer:
             self.remember(value)
             slots = [part for item in slots_of(value).items() for part in item]
             fields = self.freeze(getattr(value, "__dict__", None))
+            if not any("__slots__" in vars(it) for it in kind.__mro__) and fields is not None:
+                self.constants.simple_classes[id(kind)] = constant(kind)
             return (INSTANCE, constant(kind), fields, *self.each(slots))
         return self.freeze_reduced(value)
 
@@ -205,7 +213,7 @@ class Thawer:
         return cell
 
     def thaw_instance(self, tree: Tree) -> object:
-        value = self.new(object.__new__(self.thaw(tree[1])))
+        value = self.new(object.__new__(self.constants.objects[tree[1][1]]))
         fields, *slots = self.each(tree[2:])
         if fields is not None:
             object.__setattr__(value, "__dict__", fields)

@@ -1,0 +1,39 @@
+import type { Model } from '../../kernel/model/model.js';
+import { executionFault } from '../../lower-bound/failures/execution-fault.js';
+import { continuations, countExecutions, everyExecution } from '../executions/every-execution.js';
+import { randomExecutions } from '../executions/random.js';
+import type { Fates } from './fate.js';
+import type { AdversaryRules } from './rules.js';
+
+export const RELIABLE =
+  'Messages between correct processes always arrive, on time, once and unchanged.';
+export const NEVER_CORRUPTED = 'Messages are never delayed, duplicated or corrupted.';
+export const NO_FAILURES = [
+  'The model has no faulty processes and no lost messages.',
+  NEVER_CORRUPTED,
+];
+
+const NOT_BYZANTINE = 'Byzantine failures were not tried; use --failures byzantine.';
+
+/**
+ * The rules of an adversary that stops processes or loses messages, but never changes a message.
+ * Its executions are enumerated and searched from the same `fates`.
+ * @param assumptions what a proof assumes about the failures, in sentences
+ */
+export function benign(model: Model, fates: Fates, assumptions: readonly string[]): AdversaryRules {
+  return {
+    validate: (execution) => executionFault(model, execution),
+    sample: (_, seed) => randomExecutions(model, seed),
+    all: {
+      list: () => everyExecution(model, fates),
+      count: () => countExecutions(model, fates),
+      after: (past, done) => continuations(model, fates, past, done),
+    },
+    fates,
+    defaults: { validity: 'proposed' },
+    caveats: () => ({
+      search: [NOT_BYZANTINE],
+      proof: [...(model.f === 0 ? NO_FAILURES : assumptions), NOT_BYZANTINE],
+    }),
+  };
+}

@@ -1,0 +1,41 @@
+import type { Model } from '../../kernel/model/model.js';
+import { crashesAtMost } from '../../lower-bound/failures/bounds.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { canonicalExecutions, countCanonical } from '../executions/canonical.js';
+import { benign, RELIABLE } from './benign.js';
+import { CRASHES_MIDWAY, type ProcessFate, UNHARMED } from './fate.js';
+import type { AdversaryRules } from './rules.js';
+
+/** Crashes with no limit per round. Canonical executions suffice only for these. */
+export function crashAdversary(model: Model): AdversaryRules {
+  const isCountable = model.n <= 30 && model.rounds <= 40;
+  return {
+    ...limitedCrashAdversary(model),
+    canonical: {
+      list: () => canonicalExecutions(model),
+      count: () => (isCountable ? countCanonical(model) : undefined),
+    },
+  };
+}
+
+/** Crashes with the limit per round that the model's failure kind sets. */
+export function limitedCrashAdversary(model: Model): AdversaryRules {
+  const { mostAtOnce } = failuresOf(model);
+  return benign(model, () => [UNHARMED, CRASHES_MIDWAY], [
+    'In this model, a faulty process may crash, even partway through sending.',
+    ...(Number.isFinite(mostAtOnce) ? [`In each round, ${crashesAtMost(mostAtOnce)}.`] : []),
+    RELIABLE,
+  ]);
+}
+
+export function cleanCrashAdversary(model: Model): AdversaryRules {
+  const fates: readonly ProcessFate[] = [
+    UNHARMED,
+    { status: 'crashed', delivers: 'all' },
+    { status: 'crashed', delivers: 'none' },
+  ];
+  return benign(model, () => fates, [
+    "In this model, a crashing process's last messages reach all processes or none.",
+    RELIABLE,
+  ]);
+}

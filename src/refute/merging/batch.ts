@@ -1,0 +1,53 @@
+import type { Algorithm, Received } from '../algorithm/algorithm.js';
+
+/** Calls of `receive` in one round, which do not depend on each other. */
+export interface ReceiveBatch<State = unknown, Message = unknown> {
+  readonly round: number;
+  /** Whether the resulting states are needed. After the last round, only decisions usually are. */
+  readonly keepsStates: boolean;
+  readonly steps: readonly {
+    readonly state: State;
+    readonly inbox: readonly Received<Message>[];
+    /** Whether `decide` is called after `receive`. */
+    readonly isAsked: boolean;
+  }[];
+  /** Must be called as each call begins, so that a time limit applies to that call alone. */
+  readonly onCall: (step: number, called: 'receive' | 'decide') => void;
+}
+
+/** Processes that are about to send in one round. */
+export interface SendBatch<State = unknown> {
+  readonly round: number;
+  readonly n: number;
+  readonly steps: readonly { readonly state: State; readonly process: number }[];
+  /** As in `ReceiveBatch`. */
+  readonly onCall: (step: number) => void;
+}
+
+/**
+ * An algorithm in another process, which takes many steps per round trip. Both functions throw what
+ * the first failing call throws.
+ */
+export interface BatchedSteps<State = unknown, Message = unknown> {
+  /** Makes the calls ahead of time, so that `send` then answers without a round trip. */
+  prepareSends(batch: SendBatch<State>): void;
+  /** Returns each step's next state and the result of `decide`. */
+  receiveAll(
+    batch: ReceiveBatch<State, Message>,
+  ): readonly { readonly state: State; readonly answer: unknown }[];
+}
+
+/** Keyed by `receive`, so that a wrapper that changes the algorithm's steps is never bypassed. */
+const batched = new WeakMap<object, BatchedSteps>();
+
+/** Registers the batched form of an adapter's steps. */
+export function setBatchedSteps<State, Message>(
+  { receive }: Pick<Algorithm<State, Message>, 'receive'>,
+  steps: BatchedSteps<State, Message>,
+): void {
+  batched.set(receive, steps);
+}
+
+export function batchedStepsOf({ receive }: Algorithm): BatchedSteps | undefined {
+  return batched.get(receive);
+}

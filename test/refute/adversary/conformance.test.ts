@@ -1,0 +1,136 @@
+import { describe, expect, test } from 'vitest';
+import type { Execution } from '../../../src/kernel/model/execution.js';
+import type { Model } from '../../../src/kernel/model/model.js';
+import { type AlgorithmModel, failureFields } from '../../../src/lower-bound/failures/adversary.js';
+import { ALGORITHM_FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
+import { adversaryOf } from '../../../src/refute/adversary/adversaries.js';
+import type { Algorithm, Summary } from '../../../src/refute/algorithm/algorithm.js';
+import { outcomeOf } from '../../../src/refute/algorithm/fault.js';
+import { CONSENSUS, summaryOf } from '../../../src/refute/algorithm/property.js';
+import { floodset } from '../../../src/refute/bundled/floodset.js';
+import { refute } from '../../../src/refute/refute.js';
+import { Simulator } from '../../../src/refute/simulator/simulator.js';
+import { everyLoss } from '../../oracle/every-loss.js';
+import { everyFailing, toldTo } from '../../oracle/failures.js';
+import { exhaust } from '../exhaustive/by-tables.js';
+
+/*
+ * An adversary describes its executions in several ways, and these tests check that they agree. A
+ * new failure model is tested as soon as it has a name.
+ */
+
+/** Decides its whole view, so that executions differ in their outcome if anyone can tell. */
+const fullInformation: Algorithm<string, string> = {
+  name: 'full information',
+  rounds: () => 0,
+  init: (p, _n, _f, input) => `${p}=${input}`,
+  send: (view) => view,
+  receive: (view, _round, inbox) => `(${view} ${inbox.map((it) => `${it.from}:${it.message}`)})`,
+  decide: (view) => view as never,
+};
+
+function textOf({ inputs, decisions, isCorrect, isMessageLost = false }: Summary): string {
+  return JSON.stringify([inputs, decisions, isCorrect, isMessageLost]);
+}
+
+/** Everything that the kernel's form of an execution can express, whether or not it is valid. */
+function candidates({ n, f, rounds, failures }: Model): readonly Execution[] {
+  if (failures === 'message-loss') return everyLoss({ n, f: f + 1, rounds });
+  const wider = {
+    n,
+    f,
+    rounds,
+    failures: failures?.endsWith('omission') ? failures : 'crash',
+  } as const;
+  return [...everyFailing(wider)].map((it) => toldTo(it, wider));
+}
+
+function take<T>(items: Iterator<T>, count: number): readonly T[] {
+  return Array.from({ length: count }, () => items.next().value);
+}
+
+const CASES = ALGORITHM_FAILURES.flatMap((failures) => {
+  const isLarge = /omission|byzantine/.test(failures);
+  return [
+    [3, 2, 1],
+    [2, 2, 2],
+    [3, isLarge ? 1 : 2, 2],
+  ].map(([n, f, rounds]) => ({ failures, n: n!, f: f!, rounds: rounds! }));
+});
+
+describe.each(CASES)('$failures with n=$n, f=$f and $rounds rounds', ({ failures, ...size }) => {
+  const model: AlgorithmModel = { ...size, ...failureFields(failures), customProperty: 'views' };
+  const adversary = adversaryOf(model);
+  const simulator = new Simulator(fullInformation as Algorithm, model, undefined, {});
+  const outcomeIn = (execution: Execution) =>
+    textOf(summaryOf(outcomeOf(simulator.run(execution))));
+  const searchedFor = (holds: (summary: Summary) => boolean) =>
+    exhaust(fullInformation as Algorithm, model, {
+      ...CONSENSUS,
+      properties: [{ name: 'views', holds }],
+    });
+  let known: Set<string> | undefined;
+  const searched = (): Set<string> => {
+    if (known) return known;
+    const seen = new Set<string>();
+    expect(searchedFor((it) => seen.add(textOf(it)).size > 0).kind).toBe('through');
+    known = seen;
+    return seen;
+  };
+
+  test('every sampled execution is valid, and the search covers it', () => {
+    for (const execution of take(adversary.sample(simulator, 1), 200)) {
+      expect(adversary.validate(execution)).toBeUndefined();
+      expect(searched().has(outcomeIn(execution))).toBe(true);
+    }
+  });
+
+  test('the search reaches its outcomes by valid executions', () => {
+    const all = [...searched()];
+    for (const wanted of all
+      .filter((_, i) => i % Math.ceil(all.length / 8) === 0)
+      .concat(all.at(-1)!)) {
+      const found = searchedFor((it) => textOf(it) !== wanted);
+      if (found.kind !== 'broken') throw new Error(found.kind);
+      expect([adversary.validate(found.execution), outcomeIn(found.execution)]).toEqual([
+        undefined,
+        wanted,
+      ]);
+    }
+  });
+
+  const { all, canonical } = adversary;
+  if (all === undefined) return;
+
+  test('the enumeration, the search and the validation describe the same executions', () => {
+    const listed = [...all.list()];
+    expect(listed.filter((it) => adversary.validate(it))).toEqual([]);
+    expect(all.count()).toBe(BigInt(new Set(listed.map((it) => JSON.stringify(it))).size));
+    expect(new Set(listed.map(outcomeIn))).toEqual(searched());
+    const valid = candidates(model).filter((it) => !adversary.validate(it));
+    expect(new Set(valid.map(outcomeIn))).toEqual(searched());
+    if (canonical) expect([...canonical.list()].filter((it) => adversary.validate(it))).toEqual([]);
+  });
+});
+
+describe.each(ALGORITHM_FAILURES)('%s', (failures) => {
+  test.each([0, 1, 2])(
+    'the proofs only refute FloodSet with %i rounds by a valid execution',
+    (rounds) => {
+      const model = { n: 4, f: 3, rounds, ...failureFields(failures) };
+      const found = refute(floodset, { ...model, failures, method: { kind: 'proof' } });
+      if (found.kind !== 'refuted') return expect(found.kind).toBe('too-slow');
+      for (const { execution } of [found.counterexample, found.shrunk.counterexample])
+        expect(adversaryOf(model).validate(execution)).toBeUndefined();
+    },
+  );
+
+  test('a proof says what it assumes, in other words than for any other failure model', () => {
+    const caveatsOf = (name: typeof failures) =>
+      adversaryOf({ n: 4, f: 1, rounds: 2, ...failureFields(name) }).caveats(false);
+    const { proof, search } = caveatsOf(failures);
+    expect(proof).toEqual(expect.arrayContaining([...search]));
+    const others = ALGORITHM_FAILURES.filter((it) => it !== failures);
+    expect(others.filter((it) => String(caveatsOf(it).proof) === String(proof))).toEqual([]);
+  });
+});

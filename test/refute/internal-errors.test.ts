@@ -1,0 +1,93 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
+import { Recorder } from '../../src/refute/algorithm/recorder.js';
+import { floodset } from '../../src/refute/bundled/floodset.js';
+import { phaseKing } from '../../src/refute/bundled/phase-king.js';
+import { StateTables } from '../../src/refute/merging/state-tables.js';
+import { SymmetricTables } from '../../src/refute/merging/symmetric-tables.js';
+import { refute } from '../../src/refute/refute.js';
+import { valence } from '../../src/refute/valence/valence.js';
+import { sameview } from '../cli/sameview.js';
+import { byProof, exhaustive } from './request.js';
+
+afterEach(() => void vi.restoreAllMocks());
+
+const BUG = new TypeError('a planted bug');
+
+function plant(owner: object, method: string): void {
+  vi.spyOn(owner as Record<string, () => unknown>, method).mockImplementation(() => {
+    throw BUG;
+  });
+}
+
+test.each([
+  ['the symmetric search', SymmetricTables, () => refute(floodset, exhaustive(3, 1))],
+  [
+    'the search that compares states',
+    StateTables,
+    () => refute(phaseKing, { ...exhaustive(5, 1), failures: 'byzantine' }),
+  ],
+  ['the tables for single executions', StateTables, () => refute(floodset, byProof(16, 2, 2))],
+  ['the valence graph', StateTables, () => valence(floodset, { n: 3, f: 1 })],
+])('a bug in %s is neither blamed on the algorithm nor swallowed', (_, Tables, job) => {
+  plant(Tables.prototype, 'receive');
+  expect(job).toThrow(BUG);
+});
+
+test('a bug in the run of the hexagon is not swallowed', () => {
+  class Failing extends Recorder {
+    override enter(...call: Parameters<Recorder['enter']>): void {
+      if (this.double !== undefined) throw BUG;
+      super.enter(...call);
+    }
+  }
+  const recorder = new Failing(
+    Recorder.sized({ n: 6, f: 2, rounds: 6, failures: 'send-omission' }).cells,
+  );
+  expect(() => refute(phaseKing, { n: 6, f: 2, failures: 'byzantine' }, recorder)).toThrow(BUG);
+});
+
+test('the command exits with 70 after a bug in the search', async () => {
+  plant(SymmetricTables.prototype, 'receive');
+  expect((await sameview('refute floodset -n 3 -f 1 --exhaustive')).exit).toBe(70);
+});
+
+test('a getter in a message that throws in a rare state is blamed on the algorithm', () => {
+  const rare: Algorithm<string, object> = {
+    name: 'rare getter',
+    rounds: () => 3,
+    init: (p, _n, _f, input) => `${p}${input}`,
+    send: (view) => ({
+      get text() {
+        if (view === '41 123 3') throw new Error('surprise');
+        return 0;
+      },
+    }),
+    receive: (view, _round, inbox) => `${view} ${inbox.map((it) => it.from).join('')}`,
+    decide: () => 0,
+  };
+  expect(refute(rare, exhaustive(5, 3, ['agreement']))).toMatchObject({
+    fault: {
+      code: 'algorithm.threw',
+      error: 'Error: surprise',
+      call: { function: 'send', process: 4, round: 3 },
+    },
+  });
+});
+
+test('a state that only inherits from a built-in class is run one execution at a time', () => {
+  const pretending: Algorithm<{ seen: number; fake: object }, number> = {
+    ...floodset,
+    init: (_p, _n, _f, input) => ({ seen: 1 << input, fake: Object.create(Map.prototype) }),
+    send: ({ seen }) => seen,
+    receive: (state, round, inbox) => ({
+      ...state,
+      seen: floodset.receive(state.seen, round, inbox),
+    }),
+    decide: ({ seen }) => floodset.decide(seen),
+  };
+  expect(refute(pretending, exhaustive(3, 1))).toMatchObject({
+    kind: 'proven',
+    coverage: { kind: 'each' },
+  });
+});
