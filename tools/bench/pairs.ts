@@ -17,6 +17,7 @@ import { fullTree, search } from './spin.js';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const FLOODSET = 'examples/floodset/floodset';
+const PYTHON = 'test/isolation/python';
 const BYZANTINE = '--failures byzantine';
 const [SECONDS, MEBIBYTES] = [900, 8192];
 const { values: options, positionals } = parseArgs({
@@ -31,6 +32,11 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
   eig: () => eigWith(2),
   'eig-3': () => eigWith(3),
   floodset: () => sameview('refute floodset -n 100 -f 98 -r 98'.split(' '), 'refuted'),
+  rotating: () => proving('rotating-coordinator -n 100 -f 98'),
+  early: () => proving('early-floodset -n 6 -f 4'),
+  'floodset-15': () => floodSetWith(15, 1),
+  'floodset-18': () => floodSetWith(18, 16),
+  'king-votes': () => phaseKing('tools/bench/algorithms/king-votes.ts', 9, 2, 2),
   king: () => phaseKing('phase-king', 9, 2, 2),
   'king-3': () => phaseKing('phase-king-3', 7, 2, 3),
   hexagon: () => [
@@ -42,6 +48,10 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
   python: () => [
     ...example('Python', [`${FLOODSET}.py`], '-n 5 -f 3', 'proven'),
     ...example('TypeScript', [`${FLOODSET}.ts`], '-n 5 -f 3', 'proven'),
+  ],
+  'python-eig': () => [
+    ...example('Python', [`${PYTHON}/algorithms.py#Eig`], '-n 4 -f 2', 'proven'),
+    ...example('TypeScript', ['tools/bench/algorithms/eig-maps.ts'], '-n 4 -f 2', 'proven'),
   ],
   'python-30': () => example('Python', [`${FLOODSET}.py`], '-n 30 -f 28 -r 28', 'refuted'),
   exec: () => example('C', ['--exec', compiledFloodSet()], '-n 4 -f 2', 'proven'),
@@ -94,6 +104,18 @@ function compiledFloodSet(): string {
   mkdirSync(join(ROOT, program, '..'), { recursive: true });
   execFileSync('gcc', ['-O2', '-o', program, `${FLOODSET}.c`], { cwd: ROOT });
   return program;
+}
+
+function proving(words: string): readonly Runner[] {
+  return sameview(`refute ${words} --exhaustive`.split(' '), 'proven');
+}
+
+function floodSetWith(n: number, f: number): readonly Runner[] {
+  const model = { file: 'floodset-reduced.pml', compile: [], treeSize: () => 1 };
+  return [
+    ...proving(`floodset -n ${n} -f ${f}`),
+    ['Spin', 'errors: 0', () => search(model, n, f + 1, SECONDS, MEBIBYTES, f)],
+  ];
 }
 
 function eigWith(f: number): readonly Runner[] {
