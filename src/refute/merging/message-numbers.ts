@@ -4,6 +4,9 @@ import { isPlainObject, MAX_DEPTH, NotData, readingError } from '../algorithm/me
 /** The two lowest bits of a number give its type. */
 const [PRIMITIVE, INTEGER, LIST, RECORD] = [0, 1, 2, 3];
 
+/** The bits of an integer that is stored in its own number. A search reserves negative numbers. */
+const SMALL = 2 ** 28 - 1;
+
 /**
  * Numbers messages by the content that `copyMessage` delivers. Unlike a state, a message has no
  * identity, integrity level or hidden field, so this is much faster than `Values`. Undefined is
@@ -44,7 +47,7 @@ export class MessageNumbers {
   }
 
   #numberOf(data: unknown, start: number, depth: number): number {
-    if (typeof data === 'number' && Object.is((data << 2) >> 2, data)) return (data << 2) | INTEGER;
+    if (typeof data === 'number' && Object.is(data & SMALL, data)) return (data << 2) | INTEGER;
     if (typeof data !== 'object' || data === null) return this.#numberOfPrimitive(data);
     if (depth > MAX_DEPTH) throw new NotData('data that is nested too deeply');
     const list = partsOf(data);

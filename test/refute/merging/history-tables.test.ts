@@ -32,6 +32,19 @@ test('a full-information algorithm is searched by histories', () => {
   });
 });
 
+test.each([-1, -7, 2 ** 29 - 1])('the message %i is delivered like any other', (word) => {
+  const alarm: Algorithm<number, number> = {
+    name: 'floods a 0',
+    rounds: () => 2,
+    init: (_p, _n, _f, input) => input,
+    send: (least) => (least === 0 ? word : undefined),
+    receive: (least, _round, inbox) => (inbox.some((it) => it.message === word) ? 0 : least),
+    decide: (least) => least,
+  };
+  const kinds = [1, 2].map((rounds) => searchBy('histories', alarm, { ...SMALL, rounds }).kind);
+  expect(kinds).toEqual(['broken', 'through']);
+});
+
 test('a bug in one view is found even if no sorted inputs lead to it', () => {
   const view = '=1,/0=0,/2=0,/0/2=0,/0/3=1';
   const slipping: typeof eig = {

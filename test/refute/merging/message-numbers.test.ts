@@ -29,6 +29,7 @@ law([fc.array(data)], { numRuns: 200 })('a number stands for what a real run del
     const copy = messages.copyOf(number);
     expect(values.numberOf(copy), inspect(copy)).toBe(values.numberOf(copyMessage(message)));
     expect(messages.numberOf(copy)).toBe(number);
+    expect(number).toBeGreaterThanOrEqual(0);
   }
 });
 
