@@ -122,24 +122,28 @@ class Joiner {
   joinAt(p: number): void {
     const mask = 2 ** (33 - Math.clz32(this.remaining.length)) - 1;
     const slots = new Int32Array(mask + 1).fill(-1);
+    const groups = new Map<number, number[]>();
     this.remaining = this.remaining.filter((index) => {
       let slot = (this.#hashes[index]! - this.#hashOf(index, p)) & mask;
       for (; slots[slot]! >= 0; slot = (slot + 1) & mask) {
-        if (!this.#agreeExceptAt(slots[slot]!, index, p)) continue;
-        this.#join(slots[slot]!, index, p);
+        const first = slots[slot]!;
+        if (!this.#agreeExceptAt(first, index, p)) continue;
+        (groups.get(first) ?? groups.set(first, []).get(first)!).push(index);
         return false;
       }
       slots[slot] = index;
       return true;
     });
+    for (const [first, others] of groups) this.#join(first, others, p);
   }
 
-  #join(into: number, other: number, p: number): void {
+  #join(into: number, others: readonly number[], p: number): void {
     const [cells, cell] = [this.#cells, into * this.#width + p];
     this.#hashes[into]! -= this.#hashOf(into, p);
-    cells[cell] = this.sets.union(cells[cell]!, cells[other * this.#width + p]!);
+    cells[cell] = this.sets.unionOf([into, ...others].map((it) => cells[it * this.#width + p]!));
     this.#hashes[into]! += this.#hashOf(into, p);
-    this.#messages[into] = Math.max(this.#messages[into]!, this.#messages[other]!);
+    for (const other of others)
+      this.#messages[into] = Math.max(this.#messages[into]!, this.#messages[other]!);
   }
 
   #agreeExceptAt(a: number, b: number, p: number): boolean {

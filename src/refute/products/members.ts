@@ -100,6 +100,14 @@ export class MemberSets {
     return size === sizeB ? b : this.#intern(size);
   }
 
+  /** Unlike repeated calls of `union`, this stores no intermediate sets. */
+  unionOf(all: readonly number[]): number {
+    if (all.length === 2) return this.union(all[0]!, all[1]!);
+    const members = new Set<Member>();
+    for (const set of all) for (let i = 0; i < this.sizeOf(set); i++) members.add(this.at(set, i));
+    return this.numberOf([...members]);
+  }
+
   /** The number of the set in the buffer. */
   #intern(size: number): number {
     const known = this.#sets.size;

@@ -152,7 +152,7 @@ export class ProductSearch {
     for (const chunk of distinctSenders(this.products, sets, tables)) {
       if (tables.isBatched) tables.announceSends(chunk, round);
       for (const { member, process, position, index } of chunk) {
-        const misbehaviour = misbehaviourOf(() => senders.movesOf(member, process));
+        const misbehaviour = misbehaviourOf(() => senders.send(member, process));
         if (!misbehaviour) continue;
         const product = this.products.at(index)!;
         const members = mildestIn(product.sets, sets).with(position, member);

@@ -47,7 +47,7 @@ const NONE = -1;
 const [MOST_WAITING, MOST_BACKLOG] = [256, 1 << 13];
 
 /** The receivers' answers are only a cache, which is dropped when it has this many cells. */
-const MOST_CACHED = 1 << 24;
+const MOST_CACHED = 1 << 22;
 
 /**
  * One round of the search, from products to products.

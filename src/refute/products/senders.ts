@@ -9,7 +9,8 @@ import type { SearchSpace } from './space.js';
 
 /**
  * What a receiver may get from one sender. A number from 0 is a message that certainly arrives, and
- * a negative number identifies a list of messages from which the adversary picks one.
+ * a negative number lets the adversary pick: −1 − p among the messages that process p can forge, and
+ * −n − m between message m and none.
  */
 export type Offer = number;
 
@@ -43,17 +44,20 @@ interface OfferedMove extends Move {
   readonly row: number;
 }
 
+/** Moves and classes are only a cache, which is dropped when it has this many members times n. */
+const MOST_CACHED = 1 << 19;
+
 /** The first half of a round: what each process may send, and what may happen to it. */
 export class Senders {
-  /** The lists that offers refer to. List p is for the messages that process p can forge. */
-  readonly #choices: (readonly number[])[];
-  readonly #uncertain = new Map<number, Offer>();
+  /** The messages that each process can forge. */
+  readonly #forgeries: (readonly number[])[] = [];
   /** A row has an offer for each receiver, the number of messages, and the onset. */
-  readonly #rows: Rows;
+  #rows: Rows;
   readonly #row: Int32Array;
   readonly #offers: (readonly Offer[])[] = [];
   readonly #moves: readonly Map<Member, readonly OfferedMove[]>[];
   readonly #classes: readonly Map<number, readonly SenderClass[]>[];
+  #cachedMembers = 0;
   readonly #limitsOnsets: boolean;
 
   constructor(
@@ -61,7 +65,6 @@ export class Senders {
     readonly round: number,
   ) {
     const { model } = space.tables;
-    this.#choices = new Array(model.n);
     this.#row = new Int32Array(model.n + 2);
     this.#rows = new Rows(this.#row.length);
     this.#moves = Array.from({ length: model.n }, () => new Map());
@@ -71,12 +74,14 @@ export class Senders {
 
   /**
    * The messages of an uncertain offer. A counterexample uses the first that works, so a delivered
-   * message comes before none. Forgeries require that every set of the round has been split.
+   * message comes before none. Forgeries require that `send` has been called for every member.
    */
   choicesOf(offer: Offer): readonly number[] {
-    const index = -1 - offer;
-    this.#choices[index] ??= this.#forgeable(index);
-    return this.#choices[index];
+    const { n } = this.space.tables.model;
+    if (offer < -n) return [-n - offer, 0];
+    const process = -1 - offer;
+    this.#forgeries[process] ??= this.#forgeable(process);
+    return this.#forgeries[process];
   }
 
   /** Splits a process's set of members by what the other processes may receive from it. */
@@ -86,8 +91,23 @@ export class Senders {
     return known.get(set) ?? known.set(set, this.#split(set, p)).get(set)!;
   }
 
-  /** @throws Misbehaviour from `send` */
-  movesOf(member: Member, process: number): readonly OfferedMove[] {
+  /**
+   * Lets a member send, and notes the messages for a forger. Returns undefined if it has stopped.
+   * @throws Misbehaviour
+   */
+  send(member: Member, process: number): Outbox | undefined {
+    if (!isRunning(statusOf(member))) return undefined;
+    const { tables, adversary } = this.space;
+    const outbox = tables.send(localOf(member), process, this.round);
+    const sent = adversary.forgeable && this.space.sentBy(process, this.round);
+    for (let to = 0; sent && to < tables.model.n; to++) {
+      const message = tables.messageIn(outbox, to);
+      if (message !== 0 && to !== process) sent.add(message);
+    }
+    return outbox;
+  }
+
+  #movesOf(member: Member, process: number): readonly OfferedMove[] {
     const known = this.#moves[process]!;
     return known.get(member) ?? known.set(member, this.#newMoves(member, process)).get(member)!;
   }
@@ -99,11 +119,21 @@ export class Senders {
     return [...new Set([...this.space.sentBy(process, this.round), ...numbers, 0])];
   }
 
+  #makeRoomFor(members: number): void {
+    this.#cachedMembers += members;
+    if (this.#cachedMembers * this.space.tables.model.n <= MOST_CACHED) return;
+    for (const known of [...this.#moves, ...this.#classes]) known.clear();
+    this.#rows = new Rows(this.#row.length);
+    this.#offers.length = 0;
+    this.#cachedMembers = members;
+  }
+
   #split(set: number, p: number): readonly SenderClass[] {
     const { sets, tables } = this.space;
+    this.#makeRoomFor(sets.sizeOf(set));
     const byRow = new Map<number, { readonly correct: Move[]; readonly faulty: Move[] }>();
     for (let i = 0; i < sets.sizeOf(set); i++)
-      for (const move of this.movesOf(sets.at(set, i), p)) {
+      for (const move of this.#movesOf(sets.at(set, i), p)) {
         if (!byRow.has(move.row)) byRow.set(move.row, { correct: [], faulty: [] });
         byRow.get(move.row)![isFaulty(move.after) ? 'faulty' : 'correct'].push(move);
       }
@@ -142,7 +172,7 @@ export class Senders {
   #newMoves(before: Member, p: number): readonly OfferedMove[] {
     const { tables, adversary, memory } = this.space;
     const status = statusOf(before);
-    const outbox = isRunning(status) ? tables.send(localOf(before), p, this.round) : undefined;
+    const outbox = this.send(before, p);
     const local = outbox === undefined ? localOf(before) : tables.afterSending(outbox);
     return fatesOf(adversary.fates, status, this.round).map((fate) => {
       const kept = isRunning(fate.status)
@@ -155,18 +185,15 @@ export class Senders {
   }
 
   #rowOf(outbox: Outbox | undefined, fate: ProcessFate, p: number, isOnset: boolean): number {
-    const { tables, adversary } = this.space;
+    const { tables } = this.space;
     const { n } = tables.model;
-    const sent = adversary.forgeable && this.space.sentBy(p, this.round);
     const row = this.#row;
     row[n] = 0;
     row[n + 1] = Number(isOnset);
     for (let to = 0; to < n; to++) {
       const message = outbox === undefined ? 0 : tables.messageIn(outbox, to);
       row[to] = this.#offer(fate, message, p);
-      if (message === 0 || to === p) continue;
-      row[n]++;
-      sent?.add(message);
+      if (message !== 0 && to !== p) row[n]++;
     }
     const number = this.#rows.intern(row);
     if (number === this.#offers.length) this.#offers.push(offersIn(row, n));
@@ -176,10 +203,7 @@ export class Senders {
   #offer({ delivers }: ProcessFate, message: number, sender: number): Offer {
     if (delivers === 'forged') return -1 - sender;
     if (delivers === 'none' || message === 0) return 0;
-    if (delivers === 'all') return message;
-    if (!this.#uncertain.has(message))
-      this.#uncertain.set(message, -this.#choices.push([message, 0]));
-    return this.#uncertain.get(message)!;
+    return delivers === 'all' ? message : -this.space.tables.model.n - message;
   }
 }
 
