@@ -2,6 +2,7 @@ import { Option } from '@commander-js/extra-typings';
 import { explorerPage } from '../explorer/html.js';
 import { generatedChainSubject } from '../explorer/subject/generated-chain.js';
 import type { GeneratedChain } from '../explorer/subject/subject.js';
+import { isAdversary } from '../lower-bound/failures/adversary.js';
 import { shellWord } from '../text/shell.js';
 import { fileSubject } from './explore/file-subject.js';
 import type { SubjectOptions } from './explore/options.js';
@@ -108,12 +109,13 @@ type Given = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'fai
 
 /** The options for a page without an algorithm. @throws CommandError */
 function ofProof({ failures, ...others }: Given): OrLying<SubjectOptions> {
-  if (failures === 'clean-crash')
+  if (failures === 'byzantine') return { ...others, failures: 'lying' };
+  if (failures !== undefined && isAdversary(failures))
     throw usageError(
-      '--failures clean-crash requires --algorithm',
-      'one round solves consensus with clean crashes, so there is no chain to show',
+      `--failures ${failures} requires --algorithm`,
+      'the lower bound does not hold in this failure model, so there is no chain to show',
     );
-  return { ...others, failures: failures === 'byzantine' ? 'lying' : failures };
+  return { ...others, failures };
 }
 
 async function subjectPage(

@@ -45,7 +45,8 @@ export function failureFields(
     : { failures: name };
 }
 
-function isAdversary(name: AlgorithmFailures): name is Adversary {
+/** Whether only algorithms can be run in this failure model, since the kernel does not know it. */
+export function isAdversary(name: AlgorithmFailures): name is Adversary {
   return Object.hasOwn(KERNEL_FAILURES, name);
 }
 
