@@ -35,7 +35,7 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
   rotating: () => proving('rotating-coordinator -n 100 -f 98'),
   early: () => proving('early-floodset -n 6 -f 4'),
   'floodset-15': () => floodSetWith(15, 1),
-  'floodset-18': () => floodSetWith(18, 16),
+  'floodset-18': () => proving('floodset -n 18 -f 16'),
   'king-votes': () => phaseKing('tools/bench/algorithms/king-votes.ts', 9, 2, 2),
   king: () => phaseKing('phase-king', 9, 2, 2),
   'king-3': () => phaseKing('phase-king-3', 7, 2, 3),

@@ -95,7 +95,7 @@ const NOTES = `
 Each cell: processor time and peak memory up to the answer. Limits: ${SECONDS} s and ${MEBIBYTES} MiB; "–" was not tried, because fewer
 processes were too many already. What spin and gcc take to make the search is not counted; what Node takes to start is.
 "By argument": the model knows that nothing can go wrong once anybody who has heard of a 0 does not crash. That is a proof about FloodSet, done by
-hand; with it Spin needs no time at all, up to as many processes as an int has bits. "Bit masks" and "choices merged" use hash compaction (-DHC4).
+hand. "Bit masks" and "choices merged" use hash compaction (-DHC4).
 EIG decides by the smallest value, so by another argument its tree could be replaced by FloodSet's set; the models keep the tree that the algorithm keeps.
 `;
 

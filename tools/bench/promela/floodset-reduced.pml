@@ -27,7 +27,7 @@ active proctype System() {
         fi
 #endif
       }
-      if :: settled -> break :: else fi;
+      if :: settled || zero == 0 -> break :: else fi;
       zero = 0;
       for (p : 0 .. N - 1) { if :: up & (1 << p) -> zero = zero | (1 << p) :: true fi }
     }
