@@ -2,7 +2,7 @@ import { type AlgorithmModel, failuresName } from '../lower-bound/failures/adver
 import type { Setting } from './algorithm/judged-model.js';
 import type { Demands } from './simulator/problem.js';
 
-/** The options that determine what happens in an execution, and how it is judged. */
+/** The options that determine what happens in an execution, and how it is checked. */
 export interface RunSetting extends Setting, Demands {
   /**
    * Whether to assume that data outside the processes' states, such as a cache, never affects the

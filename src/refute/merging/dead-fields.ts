@@ -55,7 +55,7 @@ export class DeadFields {
   isCautious = false;
   readonly #root = new FieldPath();
   readonly #markers = new Map<number, Marker>();
-  /** The object behind each proxy. */
+  /** The target of each proxy. */
   readonly #targets = new WeakMap<object, object>();
 
   constructor(

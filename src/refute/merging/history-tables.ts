@@ -178,7 +178,7 @@ export class HistoryTables extends StepTables {
       inbox.push(isApart ? this.#newEntry(message, from) : this.#entry(message, from, round));
       parts += this.#messages.sizeOf(message);
     }
-    // A state holds all that it has received, so a step costs about as much as reading its inbox.
+    // A state holds every message received, so a step costs about as much as reading its inbox.
     this.meter.spend(COST.call + COST.part * parts);
     return this.deliver(state, round, inbox, process);
   }

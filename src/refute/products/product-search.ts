@@ -133,9 +133,20 @@ export class ProductSearch {
     }
     this.#rounds.push({ round: progress.round, from, reached, parents });
     meter.spend(reached.length * model.n * COST.lookup);
-    this.#complete(progress.round === model.rounds ? reached : yield* reached.joined(space.sets));
+    this.#complete(progress.round === model.rounds ? reached : yield* this.#joined(reached));
     progress.joinedShare = this.products.length / reached.length;
     return undefined;
+  }
+
+  /** Joining calls no algorithm, so it reports its steps to stay within the time limit. */
+  *#joined(reached: Layer): Work<Layer> {
+    const { sets, tables } = this.options.space;
+    const work = reached.joined(sets);
+    for (let step = work.next(); ; step = work.next()) {
+      tables.recorder.noteStep();
+      if (step.done) return step.value;
+      yield step.value;
+    }
   }
 
   #complete(products: Products): void {
@@ -152,6 +163,7 @@ export class ProductSearch {
     for (const chunk of distinctSenders(this.products, sets, tables)) {
       if (tables.isBatched) tables.announceSends(chunk, round);
       for (const { member, process, position, index } of chunk) {
+        tables.recorder.noteStep();
         const misbehaviour = misbehaviourOf(() => senders.send(member, process));
         if (!misbehaviour) continue;
         const product = this.products.at(index)!;

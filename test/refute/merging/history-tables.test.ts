@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
+import { Recorder } from '../../../src/refute/algorithm/recorder.js';
 import { eig } from '../../../src/refute/bundled/eig.js';
 import { FullSearch } from '../../../src/refute/exhaustive/full-search.js';
 import { HistoryTables } from '../../../src/refute/merging/history-tables.js';
@@ -43,6 +44,23 @@ test.each([-1, -7, 2 ** 29 - 1])('the message %i is delivered like any other', (
   };
   const kinds = [1, 2].map((rounds) => searchBy('histories', alarm, { ...SMALL, rounds }).kind);
   expect(kinds).toEqual(['broken', 'through']);
+});
+
+test('the time limit applies to one replay, and not to all the sends of a round', () => {
+  const steps = vi.spyOn(Recorder.prototype, 'noteStep');
+  const sendsByStep = new Map<number, number>();
+  const counting: typeof eig = {
+    ...eig,
+    send(...given) {
+      const step = steps.mock.calls.length;
+      sendsByStep.set(step, (sendsByStep.get(step) ?? 0) + 1);
+      return eig.send(...given);
+    },
+  };
+  const model = { n: 4, f: 1, rounds: 3 };
+  expect(searchBy('histories', counting, model).kind).toBe('through');
+  steps.mockRestore();
+  expect(Math.max(...sendsByStep.values())).toBeLessThan(4 * model.n * model.rounds);
 });
 
 test('a bug in one view is found even if no sorted inputs lead to it', () => {
