@@ -16,8 +16,8 @@ test('an incorrect algorithm fails with a diagram of the counterexample', async 
   expect(failure.refutation.kind).toBe('refuted');
   expect(failure.message.split('\n')).toEqual(
     expect.arrayContaining([
-      '  0111 p0@1:p1 p1@2:p2',
-      '  agreement: p2 decides 0 and p3 decides 1, and both are correct.',
+      '  0111 p0@1:p1 p1@2:p3',
+      '  agreement: p2 decides 1 and p3 decides 0, and both are correct.',
     ]),
   );
 });
