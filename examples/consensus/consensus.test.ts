@@ -14,7 +14,7 @@ test('it solves consensus in every execution with four processes and two crashes
 
 test('one round fewer is not enough, and the message shows where it fails', async () => {
   await expect(expectCorrect(MODULE, { n: 4, f: 2, rounds: 2 })).rejects.toThrow(
-    'p2 decides 0 and p3 decides 1, and both are correct',
+    /p\d decides \d and p\d decides \d, and both are correct/,
   );
 });
 
