@@ -9,7 +9,7 @@ import type { SearchSpace } from './space.js';
 
 /**
  * What a receiver may get from one sender. A number from 0 is a message that certainly arrives, and
- * a negative number lets the adversary pick: −1 − p among the messages that process p can forge, and
+ * a negative number lets the adversary pick: −1 − p among the messages that p can forge, and
  * −n − m between message m and none.
  */
 export type Offer = number;
