@@ -84,6 +84,9 @@ const SPELLED: Readonly<Record<string, string>> = {
   '≁': '!~',
   '–': '-',
   '—': '--',
+  '⟨': '<',
+  '⟩': '>',
+  ...Object.fromEntries([...'₀₁₂₃₄₅₆₇₈₉'].map((it, digit) => [it, String(digit)])),
 };
 
 /** Replaces Greek letters with their names, and other non-ASCII characters with code points. */

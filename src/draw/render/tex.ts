@@ -56,6 +56,9 @@ const SPECIAL: Readonly<Record<string, string>> = {
   '≤': '$\\le$',
   '≥': '$\\ge$',
   '≠': '$\\ne$',
+  '⟨': '$\\langle$',
+  '⟩': '$\\rangle$',
+  ...Object.fromEntries([...'₀₁₂₃₄₅₆₇₈₉'].map((it, digit) => [it, `$_${digit}$`])),
 };
 
 /** Other characters are kept, replaced by the closest portable one, or written as code points. */
