@@ -10,6 +10,9 @@ export const IS_QUICK = process.env['SUITE'] === 'quick';
 /** In CI, the full suite tries every case. */
 export const IN_CI = process.env['CI'] === 'true' && !IS_QUICK;
 
+/** Whether this is the full suite before a release. */
+export const IS_THOROUGH = process.env['THOROUGH'] === 'true' && !IS_QUICK;
+
 /** Otherwise, one case in this many is tried, and other ones each time. */
 const ONE_IN = IN_CI ? 1 : IS_QUICK ? 16 : 4;
 
@@ -18,7 +21,7 @@ const ONE_IN = IN_CI ? 1 : IS_QUICK ? 16 : 4;
  * and gets new ones with each commit. A release uses all of them.
  */
 export function draws(count: number): number {
-  if (process.env['THOROUGH'] === 'true' && !IS_QUICK) return count;
+  if (IS_THOROUGH) return count;
   return Math.ceil(count / (IN_CI ? 2 : ONE_IN));
 }
 

@@ -21,7 +21,7 @@ export const SLOW_FILES: readonly string[] = [
   // These start many processes, or send them signals.
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
   'test/commands/{again,merge,refute,refute-schemas,scenarios,valence}.test.ts',
-  'test/commands/byzantine-reports.test.ts',
+  'test/commands/{byzantine-reports,forgeries}.test.ts',
   'test/commands/shard/result-file.test.ts',
   'test/isolation/{byzantine,isolate,misbehaving}.test.ts',
   'test/isolation/exec/{languages,mistakes}.test.ts',
@@ -40,7 +40,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/lower-bound/chain/format/{fuzz,memory,ndjson}.test.ts',
   'test/refute/byzantine/hexagon.test.ts',
   'test/refute/module-state/generated.test.ts',
-  'test/refute/byzantine/search.test.ts',
+  'test/refute/byzantine/{escalation,forgeries,search}.test.ts',
   'test/refute/**/{history-tables,merging,rare-states}.test.ts',
   'test/refute/**/{bundled,check,coin,literature,message-loss,table-runner}.test.ts',
   'test/lower-bound/similarity-graph/{exports,failures,pseudospheres,survey,table}.test.ts',

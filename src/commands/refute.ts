@@ -7,7 +7,7 @@ import type { Judgement, Refuted, TooSlow } from '../refute/refutation.js';
 import type { Method } from '../refute/request.js';
 import { ordinaryExecution } from '../refute/search/overview.js';
 import { type FullSetting, settingOf } from '../refute/setting.js';
-import { repetitionOf, runCommand } from '../report/refute/again.js';
+import { malformedRepetition, repetitionOf, runCommand } from '../report/refute/again.js';
 import { judgementAnswer } from '../report/refute/answer.js';
 import { isVacuous } from '../report/refute/judgement.js';
 import { mayFinish } from '../report/refute/stop.js';
@@ -59,6 +59,10 @@ const EXAMPLES: readonly HelpExample[] = [
   [
     'Refute a handshake over lossy links',
     'refute handshake -n 2 -f 1 --failures message-loss --validity commit',
+  ],
+  [
+    'Prove a broadcast with signatures',
+    'refute dolev-strong -n 3 -f 1 --failures byzantine --signatures --validity sender',
   ],
   [
     'Test a larger system with random executions',
@@ -178,12 +182,14 @@ async function reply(
   const asked = askedIn(options);
   const again = (refuted: Refuted, isPiped = false) =>
     runCommand(reference, repetitionOf(asked, refuted), context.shell, { ...options, isPiped });
+  const attack = judgement.kind === 'proven' ? malformedRepetition(asked, judgement) : undefined;
   const remarks = {
     source: sourceOf(reference, context.files.directory),
     asked,
     notes: notesOn(judgement, options),
     why: options.why ?? false,
     again,
+    againMalformed: attack && runCommand(reference, attack, context.shell, options),
     acceptUnproven: options.acceptUnproven ?? false,
   };
   if (judgement.kind !== 'refuted' || !judgement.trials) return judgementAnswer(judgement, remarks);

@@ -187,8 +187,7 @@ async function replay(
     case 'no-execution':
       throw errorAt(result.fault, result.model);
     case 'faulty':
-      if (result.fault.code === 'execution.message')
-        throw locate(diagnose(result.fault), result.fault.path);
+      if ('path' in result.fault) throw locate(diagnose(result.fault), result.fault.path);
       throw refusedAlgorithm(context, reference, result, options);
     default:
       if ((coin ?? trials) !== undefined && result.coin === undefined)

@@ -32,6 +32,7 @@ export const CODES = {
   'execution.omission-kind': 'the failure model does not allow this kind of lost message',
   'execution.omits-twice': 'a process has two omissions of the same kind in one round',
   'execution.message': 'the text of a forged message cannot be read',
+  'execution.signature': 'a forged message has a signature that the adversary cannot make',
   'execution.too-many-crashes': 'more than f processes crash',
   'execution.too-many-faulty': 'more than f processes are faulty',
   'execution.too-many-lost': 'more than f messages are lost in one round',
@@ -284,6 +285,8 @@ export const CODES = {
   'algorithm.inbox-changed': 'the algorithm modifies the messages that it receives',
   'algorithm.message':
     'the algorithm sends something other than plain data, or modifies a message while sending',
+  'algorithm.signature': 'the algorithm sends a signature that its process cannot have',
+  'algorithm.unsigned': 'signatures were requested, but no message contains one',
   'algorithm.decision': 'the algorithm decides an invalid value',
   'algorithm.not-deterministic': 'a process makes different decisions from the same view',
   'algorithm.side-effect': 'a Python class or a program depends on more than its view',

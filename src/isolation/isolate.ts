@@ -6,6 +6,8 @@ import type { Algorithm } from '../refute/algorithm/algorithm.js';
 import { modelOf } from '../refute/algorithm/judged-model.js';
 import type { Limits } from '../refute/algorithm/limits.js';
 import { bundled } from '../refute/bundled/bundled.js';
+import { mayBeIllFormed } from '../refute/byzantine/ill-formed.js';
+import { leavesOutMalformed } from '../refute/byzantine/malformed.js';
 import type { Refutation } from '../refute/refutation.js';
 import type { Replay, ReplaySetting } from '../refute/replay.js';
 import type { Method, Request } from '../refute/request.js';
@@ -26,7 +28,12 @@ export async function refuteIsolated(
   limits: Limits,
 ): Promise<Refutation> {
   const job = { kind: 'refute', setting: request } as const;
-  return (await performIsolatedTask({ reference, directory, job }, limits)) as Refutation;
+  const result = (await performIsolatedTask({ reference, directory, job }, limits)) as Refutation;
+  if (!leavesOutMalformed(result)) return result;
+  const more = await followUp({ reference, directory, job: { ...job, kind: 'malformed' } }, limits);
+  return more.kind === 'malformed' && more.malformed
+    ? { ...result, malformed: more.malformed }
+    : result;
 }
 
 /** Runs `replay` on the algorithm that `reference` names, in a separate process. */
@@ -38,7 +45,20 @@ export async function replayIsolated(
 ): Promise<Replay> {
   const setting = { ...run, n: execution.inputs.length };
   const job = { kind: 'replay', execution, setting } as const;
-  return (await performIsolatedTask({ reference, directory, job }, limits)) as Replay;
+  const result = (await performIsolatedTask({ reference, directory, job }, limits)) as Replay;
+  if (result.kind !== 'replayed' || !mayBeIllFormed(result.model, execution)) return result;
+  const check = { ...job, kind: 'ill-formed', setting: { ...setting, coin: result.coin } } as const;
+  const more = await followUp({ reference, directory, job: check }, limits);
+  const illFormed = more.kind === 'forms' ? more.illFormed : [];
+  return illFormed.length === 0 ? result : { ...result, illFormed };
+}
+
+/**
+ * Runs a job that can only add a note to a result. It gets its own process, so that its executions
+ * print nothing, and so that the result survives if one of them never ends.
+ */
+function followUp(task: Task, { progress: _, ...limits }: Limits): Promise<TaskResult> {
+  return performIsolatedTask(task, { ...limits, log: () => undefined });
 }
 
 /** Runs `valence` on the algorithm that `reference` names, in a separate process. */
@@ -80,6 +100,7 @@ function isSmall(algorithm: Algorithm, job: Task['job'], { timeout, memory }: Li
   if (model.n > 5 || model.rounds > 6 || timeout < 1000 || memory < 256) return false;
   if (job.kind === 'replay') return job.setting.trials === undefined;
   if (job.kind === 'valence') return isTiny(model);
+  if (job.kind !== 'refute') return true;
   const { method, properties, smallest, agreement = 1 } = job.setting;
   if (isTiny(model) && isShort(method)) return true;
   return !method && !properties && !smallest && agreement === 1 && !beyondProof('', model, 1);

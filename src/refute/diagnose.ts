@@ -41,9 +41,12 @@ function messageOf(fault: AlgorithmFault, first: number): string {
     case 'algorithm.size':
     case 'algorithm.protocol':
     case 'algorithm.side-effect':
+    case 'algorithm.unsigned':
       return fault.reason;
     case 'execution.message':
       return `cannot read the message ${quote(fault.text)}: ${fault.reason}`;
+    case 'execution.signature':
+      return `cannot forge the signature ${fault.signature}, which no correct process has sent`;
     case 'algorithm.rounds':
       return `rounds(n, f) returned ${fault.found}`;
     case 'algorithm.built-in-changed':
@@ -61,6 +64,7 @@ function messageOf(fault: AlgorithmFault, first: number): string {
     case 'algorithm.inbox-changed':
       return did(fault, 'modified its inbox');
     case 'algorithm.message':
+    case 'algorithm.signature':
       return did(fault, `returned ${fault.reason}`);
     case 'algorithm.decision':
       return did(fault, `returned ${fault.found}`);
@@ -88,6 +92,8 @@ function hintFor(fault: AlgorithmFault): string | undefined {
 
 const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
   'execution.message': 'write a value such as 1, [0,1] or {vote:1}, or "nothing" for no message',
+  'execution.signature':
+    'sign for a Byzantine process, or copy a signature from a message of this or an earlier round',
   'algorithm.rounds': 'return an integer from 0 to 1000',
   'algorithm.built-in-changed': 'write a helper function instead of patching a built-in',
   'algorithm.property': 'return true, false, or a string that describes the violation',

@@ -32,7 +32,8 @@ export function explainViolation(
   switch (violation.property) {
     case 'validity': {
       const { process, value } = violation;
-      return `${name(process)} decides ${valueText(value)}, ${whyInvalid(violation, execution)}`;
+      const why = whyInvalid(violation, execution, first);
+      return `${name(process)} decides ${valueText(value)}, ${why}`;
     }
     case 'termination': {
       const process = name(violation.process);
@@ -54,7 +55,7 @@ export function explainViolation(
   }
 }
 
-const NOT_ALLOWED: Readonly<Record<Validity, string>> = {
+const NOT_ALLOWED: Readonly<Record<Exclude<Validity, 'sender'>, string>> = {
   proposed: "which is not any process's input",
   unanimous: 'although the inputs are unanimous for another value',
   commit: 'which the votes do not allow',
@@ -65,8 +66,11 @@ const NOT_ALLOWED: Readonly<Record<Validity, string>> = {
 function whyInvalid(
   { validity, value }: Extract<Violation, { readonly property: 'validity' }>,
   execution: Execution,
+  first: number,
 ): string {
   const { inputs } = execution;
+  if (validity === 'sender')
+    return `although the sender p${first} is correct and has input ${inputs[0]}`;
   const faulty = faultyIn(execution);
   const hasByzantine = byzantineIn(execution).size > 0;
   if (validity === 'proposed' && (hasByzantine || inputs.some((it) => it === value)))

@@ -8,6 +8,7 @@
  *   adversary/       what may fail in each failure model, in one table
  *   executions/      enumerates, counts and randomly draws executions
  *   byzantine/       forged messages, random attacks, and the proof for n ≤ 3f
+ *   messages/        takes messages apart: their forms, mixtures, damage and signatures
  *   merging/         decides which states are equal, and stores each step's result in tables
  *   simulator/       runs an algorithm in one execution, and traces it
  *   counterexample/  shrinks a failing execution and finds its cause
@@ -23,6 +24,7 @@ export type {
   Adversary,
   AlgorithmFailures,
   AlgorithmModel,
+  Forge,
   Forgery,
 } from '../lower-bound/failures/adversary.js';
 export type { MessageSlot, SentMessage } from '../lower-bound/failures/delivery.js';
@@ -49,10 +51,12 @@ export {
 export type {
   AlgorithmFault,
   Call,
+  ImpossibleForgeryFault,
   MisbehaviourFault,
   NotDeterministicFault,
   ProgramFault,
   StoppedFault,
+  ThrownFault,
   Unjudged,
   UnreadableMessageFault,
 } from './algorithm/fault.js';
@@ -72,7 +76,11 @@ export type { Recorder } from './algorithm/recorder.js';
 export type { SideEffects } from './algorithm/side-effects.js';
 export { bundled } from './bundled/bundled.js';
 export type { HexagonRun, HexagonWindow } from './byzantine/hexagon.js';
+export type { IllFormedMessage } from './byzantine/ill-formed.js';
+export type { MalformedAttack } from './byzantine/malformed.js';
+export type { ForgedRound, ForgeryScope } from './byzantine/scope.js';
 export type { Shrunk } from './counterexample/shrink.js';
+export type { OptionSuggestion } from './counterexample/suggestions.js';
 export type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 export { diagnose } from './diagnose.js';
 export { canonicalExecutions, countCanonical } from './executions/canonical.js';

@@ -5,6 +5,7 @@ import type { Counterexample, Problem } from './algorithm/property.js';
 import { reportedEffects } from './algorithm/side-effects.js';
 import { causesOf } from './counterexample/cause.js';
 import { shrink } from './counterexample/shrink.js';
+import { suggestionsFor } from './counterexample/suggestions.js';
 import { uncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { Judged, Refuted, WhereFound } from './refutation.js';
 import type { Request } from './request.js';
@@ -75,7 +76,9 @@ function shrunkAndConfirmed({ simulator, problem, request }: Inquiry, found: Cou
 
 function explained({ simulator, problem }: Inquiry, found: Counterexample) {
   const { sent = [] } = runNotingSent(simulator, found.execution);
-  return { sent, causes: causesOf(simulator, problem, found, sent) };
+  const suggestions = suggestionsFor(simulator, problem, found);
+  const causes = causesOf(simulator, problem, found, sent);
+  return { sent, causes, ...(suggestions.length > 0 && { suggestions }) };
 }
 
 /** Whether a few hundred executions take no longer than starting the program. */

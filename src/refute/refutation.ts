@@ -6,7 +6,10 @@ import type { NoModel } from './algorithm/judged-model.js';
 import type { Counterexample } from './algorithm/property.js';
 import type { SideEffects } from './algorithm/side-effects.js';
 import type { HexagonRun } from './byzantine/hexagon.js';
+import type { MalformedAttack } from './byzantine/malformed.js';
+import type { ForgeryScope } from './byzantine/scope.js';
 import type { Shrunk } from './counterexample/shrink.js';
+import type { OptionSuggestion } from './counterexample/suggestions.js';
 import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { SearchExtent } from './exhaustive/judge-all.js';
 
@@ -54,6 +57,8 @@ export interface Judged {
   readonly sideEffects?: SideEffects;
   /** Set in the Byzantine model if the algorithm defines `byzantineMessages`. */
   readonly addsMessages?: boolean;
+  /** In the Byzantine model, once a search is complete: the forged messages that it covers. */
+  readonly forgeries?: ForgeryScope;
   /** The result of each `sometimes` check, unless the algorithm is refuted. */
   readonly sometimes?: readonly Reachability[];
 }
@@ -78,11 +83,14 @@ export interface Refuted extends Judged {
   /** The common coin with which the algorithm fails, if it uses one. */
   readonly coin?: number;
   readonly trials?: ChainTrials;
+  /** With `explain`: options without which the algorithm was probably misunderstood. */
+  readonly suggestions?: readonly OptionSuggestion[];
 }
 
 /**
  * No execution of the model violates a property, which is a proof for this n and f. `executions`
- * counts them up to indistinguishability, or is undefined if they were not counted.
+ * counts them up to indistinguishability, or is undefined if they were not counted. With Byzantine
+ * failures, this only covers the messages in `forgeries`.
  */
 export interface Proven extends Judged {
   readonly kind: 'proven';
@@ -95,6 +103,8 @@ export interface Proven extends Judged {
   readonly lastDecisions: readonly number[] | undefined;
   /** Present if the request set `overview`. */
   readonly overview?: ProvenOverview;
+  /** An attack with damaged messages, which the proof does not cover, if a brief try found one. */
+  readonly malformed?: MalformedAttack;
 }
 
 /** A number of processes and of failures. */

@@ -6,6 +6,8 @@ import { adapted } from './algorithm/guarded.js';
 import { modelOf } from './algorithm/judged-model.js';
 import { CONSENSUS } from './algorithm/property.js';
 import type { Recorder } from './algorithm/recorder.js';
+import { leavesOutMalformed, tryingMalformed } from './byzantine/malformed.js';
+import { requireSignatures } from './byzantine/unsigned.js';
 import { simplestFault } from './counterexample/simplest-fault.js';
 import { DEFAULT_LIMITS, type SearchLimits } from './exhaustive/extent.js';
 import { type Inquiry, subjectOf } from './inquiry.js';
@@ -33,10 +35,13 @@ const SHORT: SearchLimits = { ...DEFAULT_LIMITS, work: SECOND_OF_WORK };
  * consensus, or the properties in the request.
  */
 export function refute(algorithm: AnyAlgorithm, request: Request, recorder?: Recorder): Refutation {
-  return runToEnd(refuting(algorithm, request, recorder));
+  const result = runToEnd(refuting(algorithm, request, recorder));
+  if (!leavesOutMalformed(result)) return result;
+  const { malformed } = runToEnd(tryingMalformed(algorithm, request, recorder));
+  return { ...result, ...(malformed && { malformed }) };
 }
 
-/** Like `refute`, but runs in interruptible steps. */
+/** Like `refute` without its try of malformed messages, in interruptible steps. */
 export function* refuting(
   algorithm: Algorithm,
   request: Request,
@@ -152,6 +157,7 @@ function* refuteWithCoin(
 /** Without a counterexample, the `sometimes` checks decide whether there is a proof. */
 function* refuteByPlan(inquiry: Inquiry, limits: SearchLimits): Work<Searched> {
   const { simulator, request } = inquiry;
+  requireSignatures(simulator);
   const plan = planOf(inquiry, limits);
   const found = yield* followPlan(inquiry, plan);
   if (found.kind !== 'proven' && found.kind !== 'not-found') return found;

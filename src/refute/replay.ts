@@ -12,6 +12,8 @@ import { modelOf, type NoModel } from './algorithm/judged-model.js';
 import type { Outcome } from './algorithm/outcome.js';
 import { counterexample, type Violation } from './algorithm/property.js';
 import type { Recorder } from './algorithm/recorder.js';
+import type { IllFormedMessage } from './byzantine/ill-formed.js';
+import { requireSignatures } from './byzantine/unsigned.js';
 import { causesOf } from './counterexample/cause.js';
 import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
 import { withModuleState } from './module-state/index.js';
@@ -47,6 +49,8 @@ export interface Replayed {
   readonly messages?: number;
   /** With `explain`: why the first violation happens, in sentences. */
   readonly causes?: readonly string[];
+  /** From `replayIsolated`: forged messages that do not look like those of correct processes. */
+  readonly illFormed?: readonly IllFormedMessage[];
 }
 
 /** The options of `replay`. */
@@ -138,6 +142,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
   const messages = simulator.sent.latest;
   yield 1;
   if (trial.kind === 'faulty') return faultWithCoin(trial, coin);
+  requireSignatures(simulator);
   const outcome = outcomeOf(trial);
   const violations = problem.properties.flatMap(
     (it) => counterexample(outcome, { ...problem, properties: [it] })?.violation ?? [],

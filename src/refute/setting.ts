@@ -25,13 +25,15 @@ export function settingOf(
   asked: Partial<RunSetting>,
   { model, coin }: { readonly model: AlgorithmModel; readonly coin?: number | undefined },
 ): FullSetting {
-  const { n, f, rounds, values = 2 } = model;
+  const { n, f, rounds, values = 2, forge, signatures } = model;
   const { properties, agreement = 1, validity, assumeStateless } = asked;
   return {
     n,
     f,
     rounds,
     failures: failuresName(model),
+    forge,
+    signatures,
     values,
     agreement,
     validity,

@@ -103,6 +103,7 @@ function* refuteExhaustively(inquiry: Inquiry, limits: SearchLimits): Work<Judge
       executions,
       coverage,
       lastDecisions: all.lastDecisions,
+      ...(all.forgeries && { forgeries: all.forgeries }),
     };
   if (inquiry.request.method === undefined && coverage.kind === 'merged') {
     const drawn = yield* refuteAtRandom(

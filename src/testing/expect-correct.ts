@@ -13,7 +13,7 @@ import {
   parseByzantineExecution,
   parseExecution,
 } from '../lower-bound/chain/notation.js';
-import { isByzantine } from '../lower-bound/failures/adversary.js';
+import { FORGES, isByzantine } from '../lower-bound/failures/adversary.js';
 import type { AlgorithmCheck } from '../refute/algorithm/algorithm.js';
 import { type Algorithm, type AnyAlgorithm, shapeFault } from '../refute/algorithm/algorithm.js';
 import { originOf, withChecks } from '../refute/algorithm/guarded.js';
@@ -126,6 +126,10 @@ function jobOf({
     throw new RangeError(`seed must be an integer, not ${seed}`);
   if (asked.properties?.some((it) => typeof it !== 'string'))
     throw new TypeError('"properties" takes names; put always and sometimes in "checks"');
+  if (asked.forge !== undefined && !FORGES.includes(asked.forge))
+    throw new RangeError("forge must be 'well-formed', 'own' or 'malformed'");
+  if ((asked.forge || asked.signatures) && !isByzantine(asked))
+    throw new RangeError("forge and signatures require failures: 'byzantine'");
   const setting = { ...asked, explain: true };
   if (execution !== undefined)
     return { kind: 'replay', execution: executionOf(execution, asked), setting };

@@ -54,6 +54,8 @@ const NEEDS: ForEachOption<string> = {
   f: 'floodset -n 4 -f 2 -r 2',
   rounds: 'floodset -n 3 -f 1 -r 1',
   failures: 'floodset -n 3 -f 1 --failures send-omission',
+  forge: 'own-value -n 4 -f 1 --failures byzantine --forge malformed',
+  signatures: 'lenient-dolev-strong -n 3 -f 1 --failures byzantine --signatures --validity sender',
   values: 'own-value -n 3 -f 1 --values 4 --agreement 2 --exhaustive',
   agreement: 'adapts.mjs -n 3 -f 1 --agreement 2',
   validity: 'floodset -n 3 -f 1 --validity commit --exhaustive',
@@ -78,7 +80,8 @@ test.each([
   ]);
   const first = JSON.parse(stdout);
   const command = first.again ?? /^Reproduce: (.*)$/m.exec(first.diagnostics[0].hint)![1];
-  expect(command.includes('--assume-stateless')).toBe(options.includes('--assume-stateless'));
+  for (const flag of ['--assume-stateless', '--forge', '--signatures'])
+    expect(command.includes(flag)).toBe(options.includes(flag));
   const again = JSON.parse((await sameview([...wordsOf(command).slice(1), '--json'])).stdout);
   if (first.verdict === 'invalid') return expect(again.diagnostics).toEqual(first.diagnostics);
   const { execution, decisions, violation } = first.shrunk;

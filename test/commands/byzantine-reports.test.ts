@@ -107,8 +107,10 @@ test('a proof says which Byzantine messages it covers', async () => {
     const flags = ['-n', '4', '-f', '1', '--failures', failures, '--property', 'agreement'];
     return (await sameview(['refute', file, ...flags])).stdout;
   };
-  expect(await proof('plain', '')).toMatch(/adds no messages.*\nSignatures are not modelled/);
-  expect(await proof('adds', 'byzantineMessages: () => [9]')).toContain('that the algorithm adds');
+  expect(await proof('plain', '')).toContain('each Byzantine message is missing or well-formed');
+  expect(await proof('adds', 'byzantineMessages: () => [9]')).toContain(
+    'that the algorithm declares',
+  );
   expect(await proof('plain', '', 'crash')).toContain('Byzantine failures were not tried');
 });
 

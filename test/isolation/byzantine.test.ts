@@ -45,6 +45,49 @@ describe.each([
   });
 });
 
+const forgeries = (name: string, context: TestContext, more = '-n 5') => {
+  tool('Python', context);
+  const file = `"${ROOT}test/isolation/python/forgeries.py#${name}"`;
+  return inShell(`sameview refute ${file} ${more} -f 1 --failures byzantine`, folder).output;
+};
+
+posixTest.for([
+  ['Checking', 'Vote(sender=0–4, value=0 or 1)'],
+  ['Tuples', '(0–4, 0 or 1)'],
+  ['Dicts', '{sender: 0–4, value: 0 or 1}'],
+  ['Asserting', 'For example, receive for p'],
+])('a proof of the Python class %s says "%s"', ([name, words], context) => {
+  const output = forgeries(name!, context);
+  expect(output).toMatch(/^proven: /);
+  expect(output).toContain(words);
+});
+
+posixTest.for([
+  ['Believing', '-n 5'],
+  ['Sets', '-n 5'],
+  ['Lenient', '-n 3 --signatures --validity sender'],
+  ['Keyed', '-n 3 --validity sender'],
+])(
+  'the Python class %s is refuted with %s, and the command reproduces it',
+  ([name, more], context) => {
+    const output = forgeries(name!, context, more);
+    expect(output).toMatch(/^refuted: /);
+    expect(reproduce(output).output).toContain(violationIn(output));
+  },
+);
+
+posixTest.for(['DolevStrong', 'Keyed'])(
+  '%s in Python is proven with signatures',
+  (name, context) => {
+    expect(forgeries(name, context, '-n 4 --signatures --validity sender')).toMatch(/^proven: /);
+  },
+);
+
+posixTest('a program gets whole messages, and cannot have signatures', (context) => {
+  expect(refute(c('', context), 5).output).toContain('neither mixed nor damaged');
+  expect(refute(`${c('', context)} --signatures`, 5).output).toMatch(/algorithm.unsigned.*opaque/);
+});
+
 posixTest('a message from byzantine_messages can make a correct process raise', (context) => {
   const found = refute(python('Trusting', context), 5);
   for (const { output } of [found, reproduce(found.output)])

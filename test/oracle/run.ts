@@ -74,6 +74,10 @@ export function isBroken(execution: Execution, decisions: Decisions, problem: Pr
       return differ(values.filter((it, p) => it !== undefined && correct[p]));
     if (property === 'uniform') return differ(decided);
     if (property === 'termination') return values.some((it, p) => it === undefined && correct[p]);
+    if (problem.validity === 'sender')
+      return (
+        correct[0] && values.some((it, p) => correct[p] && it !== undefined && it !== inputs[0])
+      );
     return decided.some((value) => !isValid(value));
   });
 

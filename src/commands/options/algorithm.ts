@@ -6,6 +6,7 @@ import {
   type OptionValues,
 } from '@commander-js/extra-typings';
 import { isExternal, programReference } from '../../isolation/load/modules.js';
+import { FORGES, type Forge, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { DEMANDS, VALIDITIES, type Validity } from '../../refute/algorithm/property.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import type { FullSetting } from '../../refute/setting.js';
@@ -88,12 +89,26 @@ export interface ProblemOptions {
   readonly agreement?: number | undefined;
   readonly validity?: Validity | undefined;
   readonly values?: number | undefined;
+  readonly forge?: Forge | undefined;
+  readonly signatures?: true | undefined;
 }
 
 export function withProblem<A extends unknown[], O extends OptionValues, G extends OptionValues>(
   command: Command<A, O, G>,
 ) {
   return command
+    .addOption(
+      new Option(
+        '--forge <messages>',
+        'what a Byzantine process may send: well-formed (the messages of any correct process in ' +
+          'that round, and mixtures of their parts; default), own (what it would send if it were ' +
+          'correct), or malformed (also damaged messages)',
+      ).choices(FORGES),
+    )
+    .option(
+      '--signatures',
+      'with Byzantine failures, treat a record with a field "signer" as an unforgeable signature',
+    )
     .addOption(
       offering(
         new Option(
@@ -110,8 +125,9 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
       new Option(
         '--validity <kind>',
         'validity condition: proposed (decide some input), unanimous (if all inputs are equal, ' +
-          'decide that value), commit (as in atomic commit), or weak (like unanimous, but only ' +
-          'in failure-free executions)',
+          'decide that value), commit (as in atomic commit), weak (like unanimous, but only in ' +
+          "failure-free executions), or sender (decide p0's input if p0 is correct). The default " +
+          'is proposed; with Byzantine failures it is unanimous, and only correct inputs count',
       ).choices(VALIDITIES),
     )
     .addOption(valuesOption());
@@ -123,7 +139,10 @@ export interface SettingOptions extends ProblemOptions, Omit<AlgorithmModelOptio
   readonly assumeStateless?: true | undefined;
 }
 
-/** Converts the options to the library's form. */
+/**
+ * Converts the options to the library's form.
+ * @throws CommandError for an option that the failure model does not have
+ */
 export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
   const {
     faulty: f,
@@ -134,11 +153,30 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
     values,
     coin,
     assumeStateless,
+    forge,
+    signatures,
   } = options;
+  if ((forge ?? signatures) !== undefined && !isByzantine(options))
+    throw usageError(
+      `${forge === undefined ? '--signatures' : '--forge'} requires --failures byzantine`,
+      'add that option, because only Byzantine processes forge messages',
+    );
   const properties = options.property?.flatMap((name): readonly string[] =>
     name === 'all' ? DEMANDS : [name],
   );
-  return { f, rounds, failures, values, agreement, validity, properties, coin, assumeStateless };
+  return {
+    f,
+    rounds,
+    failures,
+    values,
+    agreement,
+    validity,
+    properties,
+    coin,
+    assumeStateless,
+    forge,
+    signatures,
+  };
 }
 
 export function coinOption(otherwise: string) {

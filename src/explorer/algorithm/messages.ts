@@ -1,5 +1,4 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
 import { copyMessage } from '../../refute/algorithm/message.js';
 import { readMessage, shownMessage, writeMessage } from '../../refute/algorithm/message-text.js';
@@ -72,13 +71,13 @@ export function knownMessages(simulator: Simulator): MessageTable<readonly strin
 }
 
 export function labelsOf(
-  algorithm: Algorithm,
+  { algorithm, model }: Simulator,
   texts: readonly (string | undefined)[],
 ): MessageLabels {
   const labels = new Map<string, string>();
   for (const text of new Set(texts))
     try {
-      if (text) labels.set(text, shownMessage(algorithm, readMessage(algorithm, text)));
+      if (text) labels.set(text, shownMessage(algorithm, model, readMessage(algorithm, text)));
     } catch {
       // The run reports a message that cannot be read.
     }

@@ -118,7 +118,7 @@ function* run(
 function forgeableIn(simulator: Simulator, execution: Execution): Partial<ShownRun> {
   const honest = honestMessages(simulator, execution);
   const forged = forgeriesIn(execution).flatMap((it) => Object.values(it.forged ?? {}));
-  return { honest, labels: labelsOf(simulator.algorithm, [...honest.flat(2), ...forged]) };
+  return { honest, labels: labelsOf(simulator, [...honest.flat(2), ...forged]) };
 }
 
 function* messages(
@@ -129,7 +129,7 @@ function* messages(
   yield 0;
   const simulator = simulatorOf(algorithm, subject, coinOf(algorithm, place));
   const known = knownMessages(simulator);
-  return { known, labels: labelsOf(simulator.algorithm, known.flat(2)) };
+  return { known, labels: labelsOf(simulator, known.flat(2)) };
 }
 
 /** Returns the reason if there are no valences. */
@@ -191,8 +191,9 @@ function* anywhere(
     case 'proven':
       return {
         words: [
-          `Proven: every execution satisfies ${propertyNames(result.problem)}.`,
-          ...messagesTried(algorithm, model),
+          `Proven: every ${result.forgeries ? 'searched ' : ''}execution satisfies ` +
+            `${propertyNames(result.problem)}.`,
+          ...(isByzantine(model) ? searchScope(result) : []),
           ...sideEffectWords(result),
         ].join(' '),
       };

@@ -1,5 +1,6 @@
 import type { Algorithm, ProblemParameters } from '../../refute/algorithm/algorithm.js';
 import { guardedExternal } from '../../refute/algorithm/guarded.js';
+import { type MessageStructure, setMessageStructure } from '../../refute/messages/structure.js';
 import { quote } from '../../text/json.js';
 import { ExecSession } from './exec-session.js';
 import { ViewCache } from './exec-views.js';
@@ -34,8 +35,14 @@ export function loadProgram(
     showState: (view) => views.at(view).turn.state ?? '(not printed)',
     showMessage: (message) => message,
   };
+  setMessageStructure(LINE_TEXT, LINES);
   return guardedExternal(algorithm, () => views.effects);
 }
+
+/** A program's messages are opaque, so they can only be forged as a whole. */
+const LINES: MessageStructure = {
+  open: (line) => ({ kind: 'leaf', identity: String(line), text: LINE_TEXT.write(String(line)) }),
+};
 
 function setupOf(views: ViewCache, problem: ProblemParameters | undefined): ProblemSetup<number> {
   const firstTurn = (p: number, n: number, f: number) =>

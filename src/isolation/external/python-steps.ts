@@ -10,6 +10,7 @@ export interface PythonClass {
   readonly early: boolean;
   readonly usesCoin: boolean;
   readonly addsMessages: boolean;
+  readonly showsMessages: boolean;
   readonly ignoresReceiver: boolean;
   readonly ignoresSenders: boolean;
   readonly unrepeatable: string | null;
@@ -106,17 +107,19 @@ function receiveAll(
   session: PythonSession,
   found: PythonClass,
   { round, keepsStates, steps, onCall }: ReceiveBatch<PythonState, number>,
-): readonly { readonly state: PythonState; readonly answer: unknown }[] {
+): readonly ({ readonly state: PythonState; readonly answer: unknown } | undefined)[] {
   const data = steps.map(({ state, isAsked, inbox }) => [
     state.id,
     isAsked,
     ...inboxData(found, inbox),
   ]);
-  const results = session.ask<readonly StepResult[]>(
+  const results = session.ask<readonly (StepResult | null)[]>(
     ['receive_all', round, keepsStates, data],
     (call) => onCall(call >> 1, call % 2 === 0 ? 'receive' : 'decide'),
   );
-  return results.map(([id, answer]) => ({ state: { id }, answer: fromPython(answer) }));
+  return results.map((it) =>
+    it ? { state: { id: it[0] }, answer: fromPython(it[1]) } : undefined,
+  );
 }
 
 /**

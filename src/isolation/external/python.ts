@@ -9,6 +9,7 @@ import type {
 import { NoAnswer } from '../../refute/algorithm/fault.js';
 import { guardedExternal } from '../../refute/algorithm/guarded.js';
 import type { SideEffects } from '../../refute/algorithm/side-effects.js';
+import { type MessageStructure, setMessageStructure } from '../../refute/messages/structure.js';
 import type { Reference } from '../load/reference.js';
 import type { ExternalOptions } from './options.js';
 import { forAnyProblem, type ProblemSetup } from './problem-setup.js';
@@ -38,6 +39,7 @@ export function loadPython(
     ...predicatesOf(session, found),
     messageText: messageTextOf(session),
   };
+  setMessageStructure(algorithm.messageText, structureOf(session, found));
   return guardedExternal(algorithm, ({ assumeStateless }) => {
     session.forget();
     session.ask(['prepare', !assumeStateless]);
@@ -74,6 +76,20 @@ function messageTextOf(session: PythonSession): NonNullable<Algorithm['messageTe
       if (error !== undefined) throw new SyntaxError(error);
       return number;
     },
+  };
+}
+
+/** Parts of messages are numbered like messages. See `parts.py`. */
+function structureOf(session: PythonSession, { showsMessages }: PythonClass): MessageStructure {
+  const ask = <T>(...request: readonly [string, ...unknown[]]) =>
+    session.askOnce<T>(JSON.stringify(request), () => request);
+  return {
+    open: (id) => ask('open_message', id),
+    builder: {
+      rebuilt: (id, parts, dropped) => ask('rebuild_message', id, parts, dropped) ?? undefined,
+      literal: (value) => ask('literal_message', value),
+    },
+    hasDefaultText: !showsMessages,
   };
 }
 

@@ -3,6 +3,8 @@ import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
 import { NoAnswer, type StoppedFault } from '../../refute/algorithm/fault.js';
 import type { Recorder } from '../../refute/algorithm/recorder.js';
+import { checkingForms } from '../../refute/byzantine/ill-formed.js';
+import { tryingMalformed } from '../../refute/byzantine/malformed.js';
 import { refuting } from '../../refute/refute.js';
 import { replaying } from '../../refute/replay.js';
 import { findingValences } from '../../refute/valence/valence.js';
@@ -30,10 +32,18 @@ export function performing(
   job: Task['job'],
   recorder?: Recorder,
 ): Work<JobResult> {
-  if (job.kind === 'valence') return findingValences(algorithm, job.setting, recorder);
-  return job.kind === 'refute'
-    ? refuting(algorithm, job.setting, recorder)
-    : replaying(algorithm, job.execution, job.setting, recorder);
+  switch (job.kind) {
+    case 'refute':
+      return refuting(algorithm, job.setting, recorder);
+    case 'malformed':
+      return tryingMalformed(algorithm, job.setting, recorder);
+    case 'valence':
+      return findingValences(algorithm, job.setting, recorder);
+    case 'replay':
+      return replaying(algorithm, job.execution, job.setting, recorder);
+    case 'ill-formed':
+      return checkingForms(algorithm, job.execution, job.setting, recorder);
+  }
 }
 
 function judgeLoaded(it: Loaded, job: Task['job'], recorder: Recorder): TaskResult {

@@ -5,6 +5,8 @@ import type { StoppedFault, Unjudged } from '../../refute/algorithm/fault.js';
 import { modelWith, type Setting } from '../../refute/algorithm/judged-model.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { CurrentCall, Recorder } from '../../refute/algorithm/recorder.js';
+import type { FormCheck } from '../../refute/byzantine/ill-formed.js';
+import type { MalformedTry } from '../../refute/byzantine/malformed.js';
 import type { Refutation } from '../../refute/refutation.js';
 import type { Replay, ReplaySetting } from '../../refute/replay.js';
 import type { Request } from '../../refute/request.js';
@@ -21,15 +23,16 @@ export interface Task {
   readonly python?: string | undefined;
   readonly job:
     | { readonly kind: 'refute'; readonly setting: Request }
+    | { readonly kind: 'malformed'; readonly setting: Request }
     | { readonly kind: 'valence'; readonly setting: ValenceRequest }
     | {
-        readonly kind: 'replay';
+        readonly kind: 'replay' | 'ill-formed';
         readonly execution: Execution;
         readonly setting: Setting & ReplaySetting;
       };
 }
 
-export type JobResult = Refutation | Replay | ValenceResult;
+export type JobResult = Refutation | Replay | ValenceResult | MalformedTry | FormCheck;
 
 /** `bug` is an exception in sameview rather than in the algorithm. */
 export type TaskResult = JobResult | { readonly kind: 'bug'; readonly error: string };

@@ -16,11 +16,33 @@ export type Adversary = 'byzantine' | 'clean-crash';
 /** The name of any failure model that an algorithm can be run in. */
 export type AlgorithmFailures = Failures | Adversary;
 
+/**
+ * What a Byzantine process may send, besides nothing and the algorithm's declared messages. `own`:
+ * what it would send in that round if it were correct. `well-formed`: what any correct process
+ * sends in that round, and mixtures of the parts of those messages. `malformed`: the well-formed
+ * messages, and a fixed list of damaged ones.
+ */
+export type Forge = (typeof FORGES)[number];
+
+export const FORGES = ['well-formed', 'own', 'malformed'] as const;
+
 /** An algorithm's model. With an `adversary`, `failures` is the closest kernel model. */
 export interface AlgorithmModel extends Model {
   readonly adversary?: Adversary;
   /** A selected custom property, if there is one. A decision may then be any plain data. */
   readonly customProperty?: string;
+  /** With Byzantine failures: the messages that are tried. Default: `well-formed`. */
+  readonly forge?: Forge;
+  /** With Byzantine failures: whether a record with a field `signer` is a signature. */
+  readonly signatures?: true;
+}
+
+export function forgeOf({ forge = 'well-formed' }: AlgorithmModel): Forge {
+  return forge;
+}
+
+export function hasSignatures({ signatures }: AlgorithmModel): boolean {
+  return signatures === true;
 }
 
 const KERNEL_FAILURES: Readonly<Record<Adversary, Failures>> = {

@@ -1,4 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
+import { type Forge, forgeOf, hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { executionFault } from '../../lower-bound/failures/execution-fault.js';
 import { declaredMessages } from '../byzantine/declared-messages.js';
 import { refuteOnHexagon } from '../byzantine/hexagon.js';
@@ -10,8 +11,8 @@ import type { AdversaryRules, Caveats } from './rules.js';
 const FORGES: ProcessFate = { status: 'byzantine', delivers: 'forged' };
 
 /**
- * In round k, a Byzantine process sends each receiver nothing, a declared message, or any message
- * that it sends in round k of an execution in which it is correct.
+ * In each round, a Byzantine process sends each receiver nothing, a declared message, or one of
+ * those that the model's `forge` selects.
  */
 export function byzantineAdversary(model: Model): AdversaryRules {
   const { n, f } = model;
@@ -21,21 +22,46 @@ export function byzantineAdversary(model: Model): AdversaryRules {
     fates: (status) => [status === 'byzantine' ? FORGES : UNHARMED],
     forgeable: (algorithm, process, round) =>
       declaredMessages({ algorithm, model }, process, round),
-    ...(n >= 2 && n <= 3 * f && { impossibility: refuteOnHexagon }),
+    ...(n >= 2 && n <= 3 * f && !hasSignatures(model) && { impossibility: refuteOnHexagon }),
     defaults: { validity: 'unanimous', ignoresFaultyInputs: true },
     caveats: (addsMessages) =>
-      f === 0 ? { search: [], proof: NO_FAILURES } : caveatsOf(addsMessages),
+      f === 0 ? { search: [], proof: NO_FAILURES } : caveatsOf(model, addsMessages),
   };
 }
 
-function caveatsOf(addsMessages: boolean): Caveats {
+const WELL_FORMED =
+  'A message is well-formed if some correct process can send it in that round, or if it mixes ' +
+  'such messages field by field, with the same lengths. So a Byzantine process may tell each ' +
+  'receiver something different, send when it should be silent, or name another process inside ' +
+  'a message. The receiver still knows who really sent it.';
+
+const MESSAGES: Readonly<Record<Forge, readonly string[]>> = {
+  own: [
+    'A Byzantine process only sends what it would send in that round if it were correct. So it ' +
+      'may tell each receiver something different, but it never sends when it should be silent, ' +
+      'and never names another process in its place.',
+  ],
+  'well-formed': [WELL_FORMED],
+  malformed: [
+    WELL_FORMED,
+    "The damaged messages are a fixed list: other rounds' messages, numbers out of range, " +
+      'missing fields, and wrong types and lengths.',
+  ],
+};
+
+const SIGNATURES =
+  'Signatures limit these messages: Byzantine processes share their keys, but they can only use ' +
+  "a correct process's signature by copying it unchanged from any message sent so far, even in " +
+  'the current round.';
+
+const OLD_MESSAGES = 'Messages from earlier rounds count as well-formed too.';
+
+function caveatsOf(model: Model, addsMessages: boolean): Caveats {
   const search = [
-    'In each round, a Byzantine process sends each receiver nothing, or any message that it ' +
-      'sends to anyone in that round of an execution in which it is correct.',
-    addsMessages
-      ? 'It may also send the messages that the algorithm adds. No others were tried.'
-      : 'The algorithm adds no messages of its own, so malformed messages were not tried.',
-    'Signatures are not modelled.',
+    ...MESSAGES[forgeOf(model)],
+    ...(addsMessages ? ['The messages that the algorithm declares are included.'] : []),
+    ...(hasSignatures(model) && forgeOf(model) !== 'own' ? [OLD_MESSAGES] : []),
+    ...(hasSignatures(model) ? [SIGNATURES] : []),
   ];
   return { search, proof: [...search, RELIABLE] };
 }

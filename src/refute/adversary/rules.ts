@@ -31,7 +31,7 @@ export interface AdversaryRules {
   readonly fates: Fates;
   /**
    * Present if processes can be Byzantine, which they then are from the start. It returns what such
-   * a process can send in addition to the messages that it would send if it were correct.
+   * a process can send in addition to the messages of a search's `Repertoire`.
    * @throws NoAnswer
    */
   readonly forgeable?: (algorithm: Algorithm, process: number, round: number) => readonly unknown[];

@@ -94,7 +94,7 @@ export interface Algorithm<State = unknown, Message = unknown, Decided = Value> 
   supportsSize?(n: number, f: number): boolean | string;
   /**
    * Additional messages that the Byzantine process `p` may send in `round`, such as malformed ones.
-   * It can always send whatever it might send in that round if it were correct.
+   * It can always send those that the setting's `forge` selects.
    */
   byzantineMessages?(p: number, n: number, f: number, round: number): readonly unknown[];
   /**

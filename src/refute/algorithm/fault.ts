@@ -31,6 +31,7 @@ export type AlgorithmFault = { readonly coin?: number; readonly details?: readon
   | MisbehaviourFault
   | StoppedFault
   | UnreadableMessageFault
+  | { readonly code: 'algorithm.unsigned'; readonly reason: string; readonly hint: string }
 );
 
 /** The text of a forged message is not a message. `path` locates it in the execution. */
@@ -39,6 +40,15 @@ export interface UnreadableMessageFault {
   readonly path: Path;
   readonly text: string;
   readonly reason: string;
+}
+
+/** A forged message has a signature that the adversary cannot have. `path` locates the message. */
+export interface ImpossibleForgeryFault {
+  readonly code: 'execution.signature';
+  readonly execution: Execution;
+  readonly call: Call;
+  readonly path: Path;
+  readonly signature: string;
 }
 
 /** An algorithm in another language breaks the line protocol, or depends on more than its view. */
@@ -82,8 +92,13 @@ export type MisbehaviourFault =
       | { readonly code: 'algorithm.inbox-changed' }
       | { readonly code: 'algorithm.message'; readonly reason: string; readonly hint?: string }
       | { readonly code: 'algorithm.decision'; readonly found: string }
+      | { readonly code: 'algorithm.signature'; readonly reason: string; readonly hint: string }
     ))
+  | ImpossibleForgeryFault
   | NotDeterministicFault;
+
+/** The algorithm threw an exception. */
+export type ThrownFault = Extract<MisbehaviourFault, { readonly code: 'algorithm.threw' }>;
 
 /**
  * The process has the same view in `execution` and `other` but decides differently. The two are

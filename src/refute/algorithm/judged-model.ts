@@ -9,8 +9,10 @@ import { normalizeModel } from '../../lower-bound/chain/variant.js';
 import {
   type AlgorithmFailures,
   type AlgorithmModel,
+  type Forge,
   failureFields,
   failuresName,
+  isByzantine,
 } from '../../lower-bound/failures/adversary.js';
 import type { Algorithm } from './algorithm.js';
 import { describe, GivesPromise, safeSnippet } from './describe.js';
@@ -36,6 +38,13 @@ export interface Setting {
   readonly agreement?: number | undefined;
   /** The common coin in [0, 1), for a randomised algorithm. Default: a fixed set of coins. */
   readonly coin?: number | undefined;
+  /** With Byzantine failures: which messages a search tries. Default: `well-formed`. */
+  readonly forge?: Forge | undefined;
+  /**
+   * With Byzantine failures: whether a record with a field `signer` is a signature by that process,
+   * which no other process can make. Default: false.
+   */
+  readonly signatures?: boolean | undefined;
 }
 
 /** The selected properties. A setting that is copied from a model has `customProperty` instead. */
@@ -56,6 +65,7 @@ export function modelOf(
   const model = {
     ...normalizeModel(plain),
     ...(adversary && { adversary }),
+    ...forgeryFields(setting),
     ...(customProperty !== undefined && { customProperty }),
   };
   const fault = modelFault(model);
@@ -69,7 +79,15 @@ export function modelOf(
 /** The setting's model, with the given number of rounds instead of its own. */
 export function modelWith(setting: Setting, rounds: number): AlgorithmModel {
   const { n, f, agreement = 1, values = agreement + 1 } = setting;
-  return { n, f, rounds, ...failureFields(failuresName(setting)), values };
+  const failures = failureFields(failuresName(setting));
+  return { n, f, rounds, ...failures, values, ...forgeryFields(setting) };
+}
+
+/** Defaults are left out, so that equal models have equal fields. */
+function forgeryFields(setting: Setting): Pick<AlgorithmModel, 'forge' | 'signatures'> {
+  const { forge = 'well-formed', signatures } = setting;
+  if (!isByzantine(setting)) return {};
+  return { ...(forge !== 'well-formed' && { forge }), ...(signatures && { signatures }) };
 }
 
 function sizeFault(algorithm: Algorithm, { n, f }: Model): AlgorithmFault | undefined {

@@ -1,3 +1,8 @@
+import type { Model } from '../../kernel/model/model.js';
+import { hasSignatures } from '../../lower-bound/failures/adversary.js';
+import { structureOf } from '../messages/structure.js';
+import { termOf } from '../messages/term.js';
+import { signedText } from '../messages/texts.js';
 import type { Algorithm } from './algorithm.js';
 import { readData, writeData } from './data-text.js';
 import { safeSnippet } from './describe.js';
@@ -16,8 +21,10 @@ export function readMessage(algorithm: Algorithm, text: string): unknown {
 }
 
 /** A message as reports show it. `showMessage` need not cope with a malformed forged message. */
-export function shownMessage(algorithm: Algorithm, message: unknown): string {
+export function shownMessage(algorithm: Algorithm, model: Model, message: unknown): string {
   return safeSnippet(() => {
+    const signed = signedMessage(algorithm, model, message);
+    if (signed !== undefined) return signed;
     try {
       if (algorithm.showMessage) return String((algorithm.showMessage as Show)(message));
     } catch {
@@ -27,6 +34,16 @@ export function shownMessage(algorithm: Algorithm, message: unknown): string {
     // Reports cannot renumber the processes in this text, so it must not name any.
     return text === undefined || /\bp\d/.test(text) ? writeMessage(algorithm, message) : text;
   });
+}
+
+/** A message in the textbooks' notation for signatures, unless the user has another one for it. */
+export function signedMessage(
+  algorithm: Algorithm,
+  model: Model,
+  message: unknown,
+): string | undefined {
+  const hasOwnText = algorithm.showMessage !== undefined && !structureOf(algorithm).hasDefaultText;
+  return hasSignatures(model) && !hasOwnText ? signedText(termOf(algorithm, message)) : undefined;
 }
 
 type Show = (message: unknown) => unknown;

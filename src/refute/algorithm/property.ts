@@ -34,11 +34,13 @@ export const DEMANDS: readonly Demand[] = ['agreement', 'validity', 'termination
  * The validity condition. `proposed`: the decision is some process's input. `unanimous`: if all
  * inputs are equal, that value is decided. `commit`: 1 (commit) only if all inputs are 1, and 0
  * (abort) only if an input is 0, a process fails or a message is lost. `weak`: like `unanimous`,
- * but only in failure-free executions, which is enough for a chain.
+ * but only in failure-free executions, which is enough for a chain. `sender`, for broadcast: if p0
+ * is correct, every correct process decides p0's input. With Byzantine failures, only the inputs of
+ * correct processes count, and the default is `unanimous` instead of `proposed`.
  */
 export type Validity = (typeof VALIDITIES)[number];
 
-export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak'] as const;
+export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak', 'sender'] as const;
 
 /** The problem that an algorithm must solve. */
 export interface Problem {
@@ -132,7 +134,7 @@ const VIOLATIONS: Readonly<
     const inputs = summary.inputs.filter((_, p) => !ignoresFaultyInputs || summary.isCorrect[p]);
     const counted = { ...summary, inputs };
     const process = summary.decisions.findIndex(
-      (value) => value !== undefined && !ALLOWS[validity](counted, value),
+      (value, p) => value !== undefined && !ALLOWS[validity](counted, value, p),
     );
     return process < 0
       ? undefined
@@ -144,14 +146,18 @@ const VIOLATIONS: Readonly<
   },
 };
 
-const ALLOWS: Readonly<Record<Validity, (summary: Summary, value: Value) => boolean>> = {
+type Allows = (summary: Summary, value: Value, process: number) => boolean;
+
+const ALLOWS: Readonly<Record<Validity, Allows>> = {
   proposed: ({ inputs }, value) => inputs.includes(value),
   unanimous: ({ inputs }, value) => inputs.includes(value) || new Set(inputs).size > 1,
   commit: (summary, value) =>
     value === 1
       ? summary.inputs.every((it) => it === 1)
       : value === 0 && (summary.inputs.includes(0) || hasFailure(summary)),
-  weak: (summary, value) => hasFailure(summary) || ALLOWS.unanimous(summary, value),
+  weak: (summary, value, p) => hasFailure(summary) || ALLOWS.unanimous(summary, value, p),
+  sender: ({ inputs, isCorrect }, value, p) =>
+    !isCorrect[0] || !isCorrect[p] || value === inputs[0],
 };
 
 function hasFailure({ isCorrect, isMessageLost = false }: Summary): boolean {

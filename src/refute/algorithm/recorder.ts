@@ -71,9 +71,21 @@ export class Recorder {
     };
   }
 
-  begin({ inputs, crashes, omissions = [] }: Execution): void {
+  begin(execution: Execution): void {
+    this.update(execution);
+    this.cells[RUNS] = this.cells[RUNS]! + 1;
+  }
+
+  /** Replaces the current execution when more of its forged messages are known, or forgets it. */
+  update(execution: Execution | undefined): void {
+    Atomics.add(this.cells, VERSION, 1);
+    if (execution) this.#write(execution);
+    else this.cells[EXECUTION] = 0;
+    Atomics.add(this.cells, VERSION, 1);
+  }
+
+  #write({ inputs, crashes, omissions = [] }: Execution): void {
     const { cells } = this;
-    Atomics.add(cells, VERSION, 1);
     let i = EXECUTION;
     cells[i++] = inputs.length;
     for (const input of inputs) cells[i++] = input;
@@ -96,8 +108,6 @@ export class Recorder {
     if (i > cells.length) throw new RangeError('the execution has too many omissions to record');
     if (forgeries.some(({ forged }) => forged) && !this.#writeForged(forgeries, i))
       cells[EXECUTION] = 0;
-    cells[RUNS] = cells[RUNS]! + 1;
-    Atomics.add(cells, VERSION, 1);
   }
 
   /** Writes the length (−1 for none) and text of each forged message. False if they do not fit. */

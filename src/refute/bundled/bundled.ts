@@ -1,5 +1,6 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { absentIsZero } from './absent-is-zero.js';
+import { dolevStrong, lenientDolevStrong } from './dolev-strong.js';
 import { earlyFloodset } from './early-floodset.js';
 import { eig } from './eig.js';
 import { eigMajority } from './eig-majority.js';
@@ -9,6 +10,7 @@ import { forgetfulFloodset } from './forgetful-floodset.js';
 import { handshake } from './handshake.js';
 import { hastyFloodset } from './hasty-floodset.js';
 import { majority } from './majority.js';
+import { oralMessages } from './oral-messages.js';
 import { ownTieBreak } from './own-tie-break.js';
 import { ownValue } from './own-value.js';
 import { phaseKing, shortPhaseKing, stubbornPhaseKing } from './phase-king.js';
@@ -46,4 +48,7 @@ export const bundled: ReadonlyMap<string, Algorithm> = new Map<string, Algorithm
   ['eig-majority', eigMajority],
   ['short-phase-king', shortPhaseKing],
   ['stubborn-phase-king', stubbornPhaseKing],
+  ['oral-messages', oralMessages],
+  ['dolev-strong', dolevStrong],
+  ['lenient-dolev-strong', lenientDolevStrong],
 ]);

@@ -17,6 +17,19 @@ export function forgeryTo(
   return { process, round, kind: 'send', peers, forged };
 }
 
+/** The execution in which forgery `index` sends another text to one of its peers, or none. */
+export function withForgedText(
+  execution: Execution,
+  index: number,
+  peer: number,
+  text: string | undefined,
+): Execution {
+  const all = forgeriesIn(execution);
+  const { process, round, peers, forged } = all[index]!;
+  const changed = forgeryTo(process, round, peers, (to) => (to === peer ? text : forged?.[to]));
+  return { ...execution, omissions: all.with(index, changed) };
+}
+
 /** The forgeries by process and round, without unused texts or needless empty forgeries. */
 export function tidyForgeries(execution: Execution): readonly Forgery[] {
   const all = forgeriesIn(execution);

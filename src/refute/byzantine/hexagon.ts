@@ -4,6 +4,7 @@
  * window is a real execution in which the other processes are Byzantine.
  */
 
+import type { WindowProof } from '../../kernel/lying/checker.js';
 import { lyingProof } from '../../lower-bound/lying/construction.js';
 import { grouped } from '../../text/count.js';
 import { NoAnswer, nondeterminism, outcomeOf } from '../algorithm/fault.js';
@@ -34,8 +35,8 @@ export interface HexagonRun {
 
 /**
  * Finds a window that violates one of the problem's standard properties. There always is one for
- * agreement, termination and `unanimous` or `proposed` validity. Requires 2 ≤ n ≤ 3f and at least
- * one round. The counterexample has been confirmed by the simulator.
+ * agreement, termination and `unanimous` or `proposed` validity, or `sender` if n ≥ 3. Requires
+ * 2 ≤ n ≤ 3f and at least one round. The counterexample has been confirmed by the simulator.
  * @throws NoAnswer
  */
 export function refuteOnHexagon(
@@ -44,7 +45,8 @@ export function refuteOnHexagon(
 ): { readonly counterexample: Counterexample; readonly hexagon: HexagonRun } | NotByProof {
   const problem = { ...asked, properties: asked.properties.filter((it) => typeof it === 'string') };
   if (problem.properties.length === 0) return OTHER_PROPERTIES;
-  const proof = lyingProof(simulator.model, 'short')!;
+  const usual = lyingProof(simulator.model, 'short')!;
+  const proof = problem.validity === 'sender' ? withSenderOutside(usual) : usual;
   const run = runDoubles(simulator, proof.doubles);
   const outcomes = proof.windows.map((members) => windowOutcome(proof, members, run));
   const violated = MIDDLE_FIRST.find((i) =>
@@ -64,6 +66,25 @@ export function refuteOnHexagon(
   const fault = nondeterminism({ ...outcomes[violated]!, execution }, outcome);
   if (fault) throw new NoAnswer(fault);
   return notFound('the violation in the proof for n ≤ 3f could not be reproduced');
+}
+
+/**
+ * Validity for a broadcast only applies if p0 is correct, so p0 swaps places with a process that is
+ * in both outer windows.
+ */
+function withSenderOutside(proof: WindowProof): WindowProof {
+  const [first, , last] = proof.windows.map((it) => it.map((i) => proof.doubles[i]!.process));
+  const other = first!.find((p) => last!.includes(p)) ?? 0;
+  const swapped = proof.doubles.map(({ process }) =>
+    process === 0 ? other : process === other ? 0 : process,
+  );
+  const inOrder = (all: readonly number[]) => all.toSorted((a, b) => swapped[a]! - swapped[b]!);
+  const doubles = proof.doubles.map((it, i) => ({
+    ...it,
+    process: swapped[i]!,
+    hears: inOrder(it.hears),
+  }));
+  return { ...proof, doubles };
 }
 
 /** The middle window has the fewest Byzantine processes and forged messages. */

@@ -1,61 +1,101 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { allPropose, faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
+import { type Forge, forgeOf, hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { Random } from '../../random.js';
-import { outcomeOf } from '../algorithm/fault.js';
-import { copyMessage } from '../algorithm/message.js';
-import { writeMessage } from '../algorithm/message-text.js';
 import type { Simulator } from '../simulator/simulator.js';
-import { runWatched } from '../simulator/watched.js';
-import { declaredMessages } from './declared-messages.js';
-import { forgeryTo } from './forgery.js';
+import { type AttackRun, runAttack, type Script } from './attack-run.js';
+import { Scripts } from './scripts.js';
 
-/** The text of the message that a Byzantine process sends, or undefined for none. */
-type Script = (from: number, round: number, to: number) => string | undefined;
+/** The kinds of attack that take turns. Lies of a process's own stay the most likely to work. */
+const TURNS: Readonly<Record<Forge, readonly Forge[]>> = {
+  own: ['own'],
+  'well-formed': ['own', 'well-formed'],
+  malformed: ['own', 'well-formed', 'malformed'],
+};
 
-/** Maximum number of earlier executions whose messages are kept, and how often one is added. */
-const [MOST_RECORDED, RECORD_EVERY] = [16, 4];
+/** After this many attacks, only a share of them adds its messages to the scripts. */
+const LEARNING = { always: 200, oneIn: 5 };
 
 /**
- * An endless, seeded stream of executions with Byzantine processes. The correct processes are split
- * into camps, and a Byzantine process shows each camp a different twin of itself: it replays what
- * it sent in an earlier execution in which it was correct. So every forged message is one that the
- * exhaustive search covers, and the algorithm's messages need not be understood.
- * @throws NoAnswer if the algorithm misbehaves in an execution that is recorded
+ * An endless, seeded stream of executions with Byzantine processes. Unless malformed messages are
+ * asked for, it leaves out those in which the algorithm throws because of another's message.
+ * @throws NoAnswer
  */
 export function* randomAttacks(simulator: Simulator, seed: number): Generator<Execution, never> {
-  const { model } = simulator;
-  const { n, values = 2 } = model;
-  const random = new Random(seed);
-  const unanimous: Script[] = [];
-  for (let value = 0; value < values; value++) {
-    yield allPropose(n, value);
-    unanimous.push(recorded(simulator, allPropose(n, value), SILENCE));
+  const attacker = new Attacker(simulator, seed);
+  const forge = forgeOf(simulator.model);
+  for (const { execution } of attacker.rehearse()) yield execution;
+  for (;;)
+    for (const kind of TURNS[forge]) {
+      const { execution, trial } = attacker.attack(kind);
+      const hasThrown = trial.kind === 'faulty' && trial.fault.code === 'algorithm.threw';
+      if (!hasThrown || kind === 'own' || forge === 'malformed') yield execution;
+    }
+}
+
+/**
+ * Makes random attacks. The correct processes are split into camps, and a Byzantine process follows
+ * a different script for each camp.
+ */
+export class Attacker {
+  readonly scripts: Scripts;
+  readonly #random: Random;
+  #attacks = 0;
+
+  constructor(
+    readonly simulator: Simulator,
+    seed: number,
+  ) {
+    this.#random = new Random(seed);
+    this.scripts = new Scripts(simulator, this.#random);
   }
-  const others: Script[] = [];
-  const anyScript = (): Script => {
-    const kind = random.below(8);
-    const usual = random.pick(unanimous)!;
-    if (kind === 0) return SILENCE;
-    if (kind < 3 && simulator.algorithm.byzantineMessages)
-      return declaring(simulator, usual, random);
-    return kind < 5 ? (random.pick(others) ?? usual) : usual;
-  };
-  for (let i = 0; ; i++) {
-    const execution = attack(model, anyScript, random);
-    yield execution;
-    if (i % RECORD_EVERY === 0)
-      others[(i / RECORD_EVERY) % MOST_RECORDED] = recorded(simulator, execution, unanimous[0]!);
+
+  /**
+   * Runs the failure-free executions with equal inputs, which give the first scripts. This must be
+   * done before any attack.
+   * @throws NoAnswer
+   */
+  *rehearse(): Generator<AttackRun, void> {
+    const { n, values = 2 } = this.simulator.model;
+    for (let value = 0; value < values; value++) {
+      const plan = { inputs: new Array(n).fill(value), byzantine: [], script: () => undefined };
+      const run = runAttack(this.simulator, plan);
+      this.scripts.learnTwins(run, [], true);
+      this.#learnForms(run);
+      yield run;
+    }
+  }
+
+  /** @throws NoAnswer */
+  attack(kind: Forge): AttackRun {
+    const [{ model }, random] = [this.simulator, this.#random];
+    const byzantine = anyCoalition(model, random);
+    const inputs = anyInputs(model, random);
+    const script = inCampaigns(model, byzantine, () => this.scripts.any(kind), random);
+    const run = runAttack(this.simulator, { inputs, byzantine, script });
+    const isLesson = ++this.#attacks <= LEARNING.always || this.#attacks % LEARNING.oneIn === 0;
+    if (isLesson && kind === 'own') this.scripts.learnTwins(run, byzantine, false);
+    if (isLesson && kind !== 'malformed') this.#learnForms(run);
+    return run;
+  }
+
+  #learnForms(run: AttackRun): void {
+    if (forgeOf(this.simulator.model) !== 'own') this.scripts.learnForms(run);
   }
 }
 
-const SILENCE: Script = () => undefined;
-
-function attack(model: Model, anyScript: () => Script, random: Random): Execution {
+/** A script that picks another one for each sender, round and camp. */
+function inCampaigns(
+  model: Model,
+  byzantine: readonly number[],
+  anyScript: () => Script,
+  random: Random,
+): Script {
   const { n, rounds } = model;
-  const byzantine = anyCoalition(model, random);
-  const correct = Array.from({ length: n }, (_, p) => p).filter((p) => !byzantine.includes(p));
-  const inputs = anyInputs(model, random);
+  // A signed message does the most harm when it is too late to relay it.
+  const start = hasSignatures(model)
+    ? random.pick([1, 1, rounds, 1 + random.below(rounds + 1)])!
+    : 1;
   // A strategy usually lasts, because independent lies tend to cancel each other out.
   const duration = random.pick([1, 2, rounds, rounds * rounds])!;
   const isUnited = random.below(4) > 0;
@@ -63,17 +103,16 @@ function attack(model: Model, anyScript: () => Script, random: Random): Executio
     const scripts = Array.from({ length: random.pick([1, 2, 2, 2, 3, n])! }, anyScript);
     return inCamps(n, scripts.length, random).map((camp) => scripts[camp]!);
   };
-  let strategies: (readonly Script[])[] = [];
-  const forgeries = [];
-  for (let round = 1; round <= rounds; round++) {
-    if (random.below(duration) === 0) strategies = [];
-    for (const [i, q] of byzantine.entries()) {
-      strategies[i] ??= isUnited && i > 0 ? strategies[0]! : anyStrategy();
-      const scripts = strategies[i]!;
-      forgeries.push(forgeryTo(q, round, correct, (to) => scripts[to]!(q, round, to)));
-    }
+  const byRound: ReadonlyMap<number, readonly Script[]>[] = [];
+  for (let round = 1; round <= rounds && byzantine.length > 0; round++) {
+    const isKept = round > 1 && random.below(duration) > 0;
+    const shared = isUnited && !isKept ? anyStrategy() : undefined;
+    byRound[round] = isKept
+      ? byRound[round - 1]!
+      : new Map(byzantine.map((q) => [q, shared ?? anyStrategy()]));
   }
-  return withFailures(inputs, [], forgeries);
+  return (from, round, to, power) =>
+    round < start ? undefined : byRound[round]!.get(from)![to]!(from, round, to, power);
 }
 
 /** Prefers many processes, and neighbours, because leaders usually take turns in order. */
@@ -97,36 +136,4 @@ function inCamps(n: number, camps: number, random: Random): readonly number[] {
   return random.shuffled(
     Array.from({ length: n }, (_, i) => (i < first ? 0 : 1 + random.below(camps - 1))),
   );
-}
-
-/** Sends one of the declared messages where there are any. */
-function declaring(simulator: Simulator, otherwise: Script, random: Random): Script {
-  const share = random.fraction();
-  return (from, round, to) => {
-    const all = declaredMessages(simulator, from, round);
-    const message = all[Math.floor(share * all.length)];
-    if (message === undefined) return otherwise(from, round, to);
-    return writeMessage(simulator.algorithm, message);
-  };
-}
-
-/** What each process sends in an execution. Those that are Byzantine in it follow `otherwise`. */
-function recorded(simulator: Simulator, execution: Execution, otherwise: Script): Script {
-  const { algorithm, model } = simulator;
-  const byzantine = faultyIn(execution);
-  const texts: (string | undefined)[][] = [];
-  let [last, text]: [unknown, string | undefined] = [undefined, undefined];
-  let sender = -1;
-  const sent = (from: number, round: number, to: number, message: unknown): void => {
-    if (byzantine.has(from)) return;
-    const index = round * model.n + from;
-    if (index !== sender || !Object.is(message, last))
-      text = message === undefined ? undefined : writeMessage(algorithm, copyMessage(message));
-    [sender, last] = [index, message];
-    texts[index] ??= new Array(model.n);
-    texts[index][to] = text;
-  };
-  outcomeOf(runWatched(simulator, execution, { sent }));
-  return (from, round, to) =>
-    byzantine.has(from) ? otherwise(from, round, to) : texts[round * model.n + from]?.[to];
 }

@@ -7,7 +7,8 @@ import {
   narrowedTo,
   type Problem,
 } from '../algorithm/property.js';
-import { affordableRuns, tidyForgeries } from '../byzantine/forgery.js';
+import { affordableRuns, tidyForgeries, withForgedText } from '../byzantine/forgery.js';
+import { NaturalMessages } from '../byzantine/natural.js';
 import { audience } from '../executions/canonical.js';
 import type { Simulator } from '../simulator/simulator.js';
 
@@ -24,6 +25,7 @@ export interface Shrunk {
 /**
  * Finds a simpler execution that violates the same property. In order of priority, it minimises the
  * crashes and omissions, their rounds, the lost messages, and the inputs that differ from the rest.
+ * A forged message is replaced by a more natural one where possible.
  * Each step is greedy, so the result is a local minimum. Each candidate is run only once, so the
  * caller must confirm the result.
  * @param limit maximum number of executions to run, which is lowered for large Byzantine ones
@@ -65,6 +67,7 @@ export function shrinkExecution(
 class Shrinker {
   runs = 0;
   readonly limit: number;
+  #natural: NaturalMessages | undefined;
 
   constructor(
     readonly simulator: Simulator,
@@ -88,6 +91,7 @@ class Shrinker {
       this.#deliverMore();
       this.#omitLess();
       this.#evenInputs();
+      if (before === this.current) this.#forgeNaturally();
     }
     return this.runs < this.limit;
   }
@@ -133,6 +137,18 @@ class Shrinker {
           this.#omissions.map((it) => (piece.includes(it) ? { ...it, peers: [] } : it)),
         ),
     );
+  }
+
+  #forgeNaturally(): void {
+    const forgeries = forgeriesIn(this.current);
+    if (forgeries.every(({ peers, forged }) => peers.every((to) => forged?.[to] === undefined)))
+      return;
+    this.#natural ??= new NaturalMessages(this.simulator);
+    this.#natural.learn(this.current);
+    for (const [i, { process, round, peers, forged }] of forgeries.entries())
+      for (const to of peers)
+        for (const text of this.#natural.before(process, round, forged?.[to]))
+          if (this.#try(withForgedText(this.current, i, to, text))) break;
   }
 
   #omitLess(): void {

@@ -1,3 +1,4 @@
+import { hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { allPropose } from '../../lower-bound/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
@@ -9,8 +10,10 @@ import type { TableContext } from '../merging/step-tables.js';
 import { SymmetricTables } from '../merging/symmetric-tables.js';
 import { Values } from '../merging/values.js';
 import { COST, WorkMeter } from '../merging/work-meter.js';
-import { hasCustomProperty, hasInvariant } from '../products/judge.js';
+import { hasInvariant, isSymmetric } from '../products/judge.js';
+import type { Repertoire } from '../products/repertoire.js';
 import type { Simulator } from '../simulator/simulator.js';
+import { withForgeries } from './escalation.js';
 import type { Exhausted, SearchLimits } from './extent.js';
 import { FullSearch, type SearchTask, unlessUnfit } from './full-search.js';
 import { byHistories, withoutDeadFields } from './shortcuts.js';
@@ -33,13 +36,16 @@ export function* exhausting(
   if (changes) return { kind: 'unfit', reason: `it changes ${changes}` };
   const context = tableContext(simulator, limits.work);
   const task = { problem, mostStates: limits.states, knownMessages: knownMessages(simulator) };
-  const maySwap = !hasCustomProperty(problem) && !adversaryOf(simulator.model).forgeable;
-  const symmetric = maySwap
+  const tables = new StateTables(context, { keepsLast: hasInvariant(problem) });
+  const search = (repertoire?: Repertoire) =>
+    unlessUnfit(comparingStates(simulator, tables, { ...task, ...(repertoire && { repertoire }) }));
+  if (adversaryOf(simulator.model).forgeable) return yield* withForgeries(search, context);
+  const symmetric = isSymmetric(problem)
     ? yield* unlessUnfit(new FullSearch(new SymmetricTables(context), task).run())
     : undefined;
   // Hiding the senders can make a sound algorithm fail, so only the second search gets to say so.
   if (symmetric && symmetric.kind !== 'unfit') return symmetric;
-  const result = yield* unlessUnfit(comparingStates(simulator, context, task));
+  const result = yield* search();
   if (result.kind !== 'limit' || !symmetric) return result;
   return {
     ...result,
@@ -67,15 +73,13 @@ export function tableContext(
 /** The search pauses while a shortcut is tried, and goes on if the shortcut has no result. */
 function* comparingStates(
   simulator: Simulator,
-  context: TableContext,
+  tables: StateTables,
   task: SearchTask,
 ): Work<Exhausted> {
-  const keepsLast = hasInvariant(task.problem);
-  const tables = new StateTables(context, { keepsLast });
   const search = new FullSearch(tables, task);
-  // Checks need whole states, and another process compares its states itself.
+  // Checks and signatures need whole states, and another process compares its states itself.
   const shortcuts =
-    keepsLast || tables.isBatched
+    tables.options.keepsLast || hasSignatures(tables.model) || tables.isBatched
       ? []
       : [byHistories(search, tables), withoutDeadFields(search, tables, simulator)];
   const work = search.run();

@@ -1,5 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { SECOND_OF_WORK } from '../merging/work-meter.js';
+import type { Menus } from '../products/menus.js';
 
 /** Where an exhaustive search gives up. */
 export interface SearchLimits {
@@ -56,7 +57,8 @@ export interface SearchStop {
 
 /**
  * The result of a merged search. `unfit` means that the executions cannot be merged, for `reason`,
- * so there is no verdict. It has an `execution` if the algorithm misbehaved there.
+ * so there is no verdict. It has an `execution` if the algorithm misbehaved there. `menus` has what
+ * could be forged in each round that was searched.
  */
 export type Exhausted =
   | { readonly kind: 'broken'; readonly execution: Execution; readonly extent: MergedExtent }
@@ -65,6 +67,14 @@ export type Exhausted =
       readonly extent: MergedExtent;
       /** The latest decision round of a correct process, for each number of faulty processes. */
       readonly lastDecisions: readonly number[];
+      readonly menus: readonly Menus[];
+      /** Set if the executions in which the algorithm throws were left out. This is one of them. */
+      readonly leftOut?: Execution | undefined;
     }
-  | { readonly kind: 'limit'; readonly extent: MergedExtent }
-  | { readonly kind: 'unfit'; readonly reason: string; readonly execution?: Execution };
+  | { readonly kind: 'limit'; readonly extent: MergedExtent; readonly menus: readonly Menus[] }
+  | {
+      readonly kind: 'unfit';
+      readonly reason: string;
+      readonly execution?: Execution;
+      readonly isThrown?: boolean;
+    };

@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { upToRound, withFailures } from '../../lower-bound/failures/omissions.js';
-import type { Work } from '../../work.js';
+import { LimitReached, type Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { counterexample, type Problem } from '../algorithm/property.js';
 import { shrinkExecution } from '../counterexample/shrink.js';
@@ -8,11 +8,14 @@ import { affordableSample } from '../executions/sample.js';
 import { inboxesIn } from '../merging/follow.js';
 import { StateTables } from '../merging/state-tables.js';
 import { hasInvariant } from '../products/judge.js';
-import { anyInputs, continuing } from '../products/origin.js';
-import { ProductSearch, type SearchFinding } from '../products/product-search.js';
-import { StandardJudge } from '../products/standard-judge.js';
+import { continuing } from '../products/origin.js';
+import {
+  ProductSearch,
+  type ProductSearchOptions,
+  type SearchFinding,
+} from '../products/product-search.js';
 import type { Simulator } from '../simulator/simulator.js';
-import { tableContext } from './exhaust.js';
+import { exhausting, tableContext } from './exhaust.js';
 import { DEFAULT_LIMITS } from './extent.js';
 import { searchOptions, unlessUnfit, untilLimit } from './full-search.js';
 
@@ -41,7 +44,8 @@ export function* failureAfter(
   const fails = (future: Execution) => {
     if (!simulator.allows(joined(future))) return false;
     const trial = simulator.run(joined(future));
-    return trial.kind === 'faulty' || counterexample(trial, problem) !== undefined;
+    if (trial.kind === 'faulty') return trial.fault.code !== 'execution.signature';
+    return counterexample(trial, problem) !== undefined;
   };
   const simplest = (future: Execution) =>
     joined(shrinkExecution(simulator, joined(future), fails, 1000));
@@ -72,26 +76,22 @@ function* searchMerged(
   past: Execution,
   round: number,
 ): Work<SearchFinding | undefined> {
-  const { work, states } = DEFAULT_LIMITS;
+  const { work, states: mostStates } = DEFAULT_LIMITS;
+  const inboxes = inboxesIn(simulator, past);
+  const continued = (options: ProductSearchOptions) => {
+    const origin = continuing(options.space, options.judge, { past, round, inboxes });
+    return new ProductSearch({ ...options, origin }).run();
+  };
   const tables = new StateTables(tableContext(simulator, work), {
     keepsLast: hasInvariant(problem),
   });
-  const options = searchOptions(tables, problem, states);
-  const { space } = options;
-  if (space.adversary.forgeable) {
-    // The messages that can be forged come from all executions, so those are searched first.
-    const judge = new StandardJudge({ ...problem, properties: [] }, tables.model);
-    const found = yield* new ProductSearch({
-      ...options,
-      judge,
-      origin: anyInputs(space, judge),
-    }).run();
-    if (found) throw found.misbehaviour;
-  }
-  const origin = continuing(space, options.judge, {
-    past,
-    round,
-    inboxes: inboxesIn(simulator, past),
-  });
-  return yield* new ProductSearch({ ...options, origin }).run();
+  if (!adversaryOf(simulator.model).forgeable)
+    return yield* continued(searchOptions(tables, { problem, mostStates }));
+  // The messages that can be forged come from all executions, so those are searched first.
+  const all = yield* exhausting(simulator, { ...problem, properties: [] }, DEFAULT_LIMITS);
+  if (all.kind !== 'through') throw new LimitReached();
+  const repertoire = all.menus[0]!.space.repertoire;
+  const options = searchOptions(tables, { problem, mostStates, repertoire });
+  for (const menus of all.menus) options.space.copySent(menus.space, menus.round);
+  return yield* continued(options);
 }

@@ -1,10 +1,12 @@
+import { hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import { LimitReached, type Work } from '../../work.js';
-import { describe } from '../algorithm/describe.js';
+import { describe, ThrownByAlgorithm } from '../algorithm/describe.js';
 import { Misbehaviour } from '../algorithm/misbehaviour.js';
 import type { Problem } from '../algorithm/property.js';
 import { NotAnonymous } from '../merging/inbox-entries.js';
 import { Opaque } from '../merging/kind.js';
+import { SignedTables } from '../merging/signed-tables.js';
 import type { StepTables } from '../merging/step-tables.js';
 import { SECOND_OF_WORK } from '../merging/work-meter.js';
 import { CustomJudge } from '../products/custom-judge.js';
@@ -15,6 +17,7 @@ import {
   type ProductSearchOptions,
   type SearchFinding,
 } from '../products/product-search.js';
+import type { Repertoire } from '../products/repertoire.js';
 import { SearchSpace } from '../products/space.js';
 import { StandardJudge } from '../products/standard-judge.js';
 import type { Exhausted, MergedExtent, SearchStop } from './extent.js';
@@ -25,6 +28,8 @@ export interface SearchTask {
   readonly mostStates: number;
   /** The most messages that are known to be sent in a real execution. */
   readonly knownMessages: number;
+  /** With Byzantine failures. Default: a process's own messages. */
+  readonly repertoire?: Repertoire;
 }
 
 /** The share of the work that goes to searches with fewer failures, after the first second. */
@@ -33,14 +38,15 @@ const SHARE_OF_SMALLER = 0.05;
 /** The options of a search of all executions with these tables. */
 export function searchOptions(
   tables: StepTables,
-  problem: Problem,
-  mostStates: number,
+  { problem, mostStates, repertoire }: Omit<SearchTask, 'knownMessages'>,
 ): ProductSearchOptions {
   const judge = new (hasCustomProperty(problem) ? CustomJudge : StandardJudge)(
     problem,
     tables.model,
   );
-  const space = new SearchSpace(tables, judge);
+  // A search that proves nothing can leave it to a real run to check the algorithm's signatures.
+  const isSigned = hasSignatures(tables.model) && !repertoire?.isSparse;
+  const space = new SearchSpace(isSigned ? new SignedTables(tables) : tables, judge, repertoire);
   return { space, judge, origin: anyInputs(space, judge), budget: tables.model.f, mostStates };
 }
 
@@ -60,7 +66,7 @@ export class FullSearch {
     readonly tables: StepTables,
     readonly task: SearchTask,
   ) {
-    this.main = new ProductSearch(searchOptions(tables, task.problem, task.mostStates));
+    this.main = new ProductSearch(searchOptions(tables, task));
   }
 
   get states(): number {
@@ -73,9 +79,14 @@ export class FullSearch {
   /** @throws whatever the tables throw, except that a misbehaviour after `init` is a result */
   *run(): Work<Exhausted> {
     const found = yield* this.#search();
-    if (found === 'limit') return { kind: 'limit', extent: { ...this.#extent, stop: this.#stop } };
-    if (found?.misbehaviour)
-      return { kind: 'unfit', reason: describe(found.misbehaviour), execution: found.execution };
+    const { menus, statistics } = this.main;
+    if (found === 'limit')
+      return { kind: 'limit', extent: { ...this.#extent, stop: this.#stop }, menus };
+    if (found?.misbehaviour) {
+      const { misbehaviour, execution } = found;
+      const isThrown = misbehaviour instanceof ThrownByAlgorithm;
+      return { kind: 'unfit', reason: describe(misbehaviour), execution, isThrown };
+    }
     if (found)
       return {
         kind: 'broken',
@@ -83,7 +94,7 @@ export class FullSearch {
         extent: this.#extent,
       };
     const extent = { ...this.#extent, mostMessages: yield* this.#mostMessages() };
-    return { kind: 'through', extent, lastDecisions: this.main.statistics.lastDecisions };
+    return { kind: 'through', extent, lastDecisions: statistics.lastDecisions, menus };
   }
 
   get #extent(): MergedExtent {

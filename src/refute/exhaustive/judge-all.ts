@@ -3,9 +3,11 @@ import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { Work } from '../../work.js';
 import { adversaryOf, sampledExecutions } from '../adversary/adversaries.js';
 import type { ExecutionList } from '../adversary/rules.js';
-import { outcomeOf, type Unjudged } from '../algorithm/fault.js';
+import { NoAnswer, outcomeOf, type Unjudged } from '../algorithm/fault.js';
 import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';
 import { isDeterministic } from '../algorithm/side-effects.js';
+import { type ForgeryScope, scopeOfSearch } from '../byzantine/scope.js';
+import { simplestFault } from '../counterexample/simplest-fault.js';
 import { affordableSample, SAMPLE_LIMITS } from '../executions/sample.js';
 import { SECOND_OF_WORK } from '../merging/work-meter.js';
 import { hasCustomProperty } from '../products/judge.js';
@@ -13,7 +15,7 @@ import { DecisionsByView, type Found, searching } from '../search/search.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { suggestCounterexample } from './approximate.js';
 import { exhausting } from './exhaust.js';
-import type { MergedExtent, SearchLimits } from './extent.js';
+import type { Exhausted, MergedExtent, SearchLimits } from './extent.js';
 
 /** How the executions were covered: merged by state, or one by one if they cannot be merged. */
 export type SearchExtent =
@@ -37,6 +39,7 @@ export type JudgedAll =
       readonly kind: 'through';
       readonly coverage: SearchExtent;
       readonly lastDecisions: readonly number[] | undefined;
+      readonly forgeries?: ForgeryScope;
     }
   | { readonly kind: 'limit'; readonly coverage: SearchExtent }
   /** The executions can be neither merged nor run one by one. */
@@ -66,7 +69,7 @@ export function* judgeAll(
   problem: Problem,
   limits: SearchLimits,
 ): Work<JudgedAll> {
-  const { algorithm, model, effects } = simulator;
+  const { model, effects } = simulator;
   const isDefault = Number.isFinite(limits.work) && !Number.isFinite(limits.states);
   const each = { simulator, problem, limit: isDefault ? MOST_BY_DEFAULT : limits.states };
   if (effects.changes !== undefined)
@@ -91,8 +94,31 @@ export function* judgeAll(
     const judged = yield* judgeEach(each, METHODS_DISAGREE);
     return judged.kind === 'through' ? notComparable(METHODS_DISAGREE) : judged;
   }
+  return passed(simulator, merged, coverage);
+}
+
+/** The result of a merged search that found nothing, with the forged messages that it covers. */
+function passed(
+  simulator: Simulator,
+  { lastDecisions, menus, leftOut }: Extract<Exhausted, { readonly kind: 'through' }>,
+  coverage: SearchExtent,
+): JudgedAll {
+  const { algorithm, model } = simulator;
   const isEarly = algorithm.early && failuresOf(model).blamesProcesses;
-  return { kind: 'through', coverage, lastDecisions: isEarly ? merged.lastDecisions : undefined };
+  const result = {
+    kind: 'through',
+    coverage,
+    lastDecisions: isEarly ? lastDecisions : undefined,
+  } as const;
+  if (!adversaryOf(model).forgeable || model.f === 0 || model.rounds === 0) return result;
+  const forgeries = scopeOfSearch(simulator, menus);
+  if (leftOut === undefined) return { ...result, forgeries };
+  const trial = simulator.run(leftOut);
+  const fault = trial.kind === 'faulty' ? simplestFault(simulator, trial.fault, 200) : undefined;
+  if (fault?.code === 'algorithm.threw')
+    return { ...result, forgeries: { ...forgeries, leftOut: fault } };
+  if (fault) throw new NoAnswer(fault);
+  return notComparable('the merged search found an exception that does not occur in a real run');
 }
 
 /** A search that runs up to `limit` executions one by one. */

@@ -26,15 +26,15 @@ export interface SendBatch<State = unknown> {
 
 /**
  * An algorithm in another process, which takes many steps per round trip. Both functions throw what
- * the first failing call throws.
+ * the first failing call throws, unless they say otherwise.
  */
 export interface BatchedSteps<State = unknown, Message = unknown> {
   /** Makes the calls ahead of time, so that `send` then answers without a round trip. */
   prepareSends(batch: SendBatch<State>): void;
-  /** Returns each step's next state and the result of `decide`. */
+  /** Returns each step's next state and the result of `decide`, or undefined if the step threw. */
   receiveAll(
     batch: ReceiveBatch<State, Message>,
-  ): readonly { readonly state: State; readonly answer: unknown }[];
+  ): readonly ({ readonly state: State; readonly answer: unknown } | undefined)[];
 }
 
 /** Keyed by `receive`, so that a wrapper that changes the algorithm's steps is never bypassed. */

@@ -1,6 +1,7 @@
 import { IntList } from '../../collections/int-list.js';
 import { Rows } from '../../collections/rows.js';
 import type { Value } from '../../kernel/model/execution.js';
+import { ThrownByAlgorithm } from '../algorithm/describe.js';
 import { copyMessage, readingError, sameData } from '../algorithm/message.js';
 import { misbehaviourOf } from '../algorithm/misbehaviour.js';
 import { batchedStepsOf } from './batch.js';
@@ -51,8 +52,11 @@ interface Receipt {
 /** Whether this is the first or the second call with these arguments. */
 type Time = 0 | 1;
 
-/** The result of a step that is announced, or that threw. */
+/** The result of a step that is announced, or that broke a rule. */
 const UNKNOWN = -1;
+
+/** The result of a step in which the algorithm threw. Searches may meet millions of those. */
+const THREW = -2;
 
 /** The number of steps per round trip, beyond which larger batches save nothing. */
 const BATCH = 512;
@@ -78,6 +82,8 @@ export class StateTables extends StepTables {
   #announced: Receipt[] = [];
   /** The objects of the state that the latest call was given. */
   #lent: object[] = [];
+  /** Stands for every exception in a batch, since a real run reports the one that matters. */
+  #thrown: ThrownByAlgorithm | undefined;
   readonly #kept = { all: 0, new: 0 };
 
   constructor(
@@ -163,7 +169,8 @@ export class StateTables extends StepTables {
   receive(local: LocalState, round: number, inbox: Int32Array, process: number): LocalState {
     const entry = this.#entryOf(local, round, inbox);
     if (this.#announced.length > 0) this.#receiveAnnounced();
-    if (this.#received.at(entry) === UNKNOWN) {
+    if (this.#received.at(entry) === THREW && this.#thrown) throw this.#thrown;
+    if (this.#received.at(entry) < 0) {
       const { size } = this.#locals;
       this.#received.set(entry, this.#receive({ entry, local, round, inbox, process }));
       if (!this.#isOver(round)) {
@@ -323,6 +330,7 @@ export class StateTables extends StepTables {
     try {
       calls();
     } catch (error) {
+      if (error instanceof ThrownByAlgorithm && !isRead()) this.#thrown ??= error;
       if (!isRead()) throw error;
     }
     if (isRead()) throw new NotAnonymous('it reads the senders of messages');
@@ -357,8 +365,13 @@ export class StateTables extends StepTables {
       this.recorder.noteStep();
     };
     const answers = this.#batched!.receiveAll({ round, keepsStates, steps, onCall });
-    for (const [i, { state, answer }] of answers.entries()) {
+    for (const [i, result] of answers.entries()) {
       const { entry, local } = calls[i]!;
+      if (result === undefined || results.get(entry) === THREW) {
+        results.set(entry, THREW);
+        continue;
+      }
+      const { state, answer } = result;
       const decision = steps[i]!.isAsked
         ? packDecision(answer, round, this.model)
         : this.decisionOf(local);

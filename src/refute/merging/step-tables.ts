@@ -5,6 +5,7 @@ import type { Algorithm, Received } from '../algorithm/algorithm.js';
 import { isSameList } from '../algorithm/message.js';
 import { InboxChanged } from '../algorithm/misbehaviour.js';
 import type { Recorder } from '../algorithm/recorder.js';
+import { type MessageTerm, termOf } from '../messages/term.js';
 import { type PackedDecision, packDecision } from './packed-decision.js';
 import type { Values } from './values.js';
 import type { WorkMeter } from './work-meter.js';
@@ -49,6 +50,7 @@ export abstract class StepTables implements TableContext {
   readonly isDeterministic: boolean;
   /** For each outbox, the sender's next local state and the message to each process. */
   readonly #outboxes = new IntList();
+  readonly #terms = new Map<number, MessageTerm>();
 
   /** @param isAnonymous whether steps depend on neither process numbers nor message order */
   constructor(
@@ -107,6 +109,15 @@ export abstract class StepTables implements TableContext {
 
   copyOfMessage(number: number): unknown {
     return this.values.copyOf(number);
+  }
+
+  /** A numbered message, taken apart. */
+  termOf(message: number): MessageTerm {
+    if (!this.#terms.has(message)) {
+      this.recorder.noteStep();
+      this.#terms.set(message, termOf(this.algorithm, this.copyOfMessage(message)));
+    }
+    return this.#terms.get(message)!;
   }
 
   /** The sender's local state afterwards, since `send` may change the state. */

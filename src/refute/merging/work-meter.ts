@@ -24,6 +24,10 @@ export const COST = {
   character: 0.02,
   /** Storing one member of a new set. This also bounds the memory that the sets take. */
   newMember: 0.15,
+  /** Building a mixture of messages, or one of its parts. */
+  mixture: 15,
+  /** Catching an exception of the algorithm. */
+  exception: 30,
   /** Using an object through a proxy. */
   proxy: 3,
 } as const;

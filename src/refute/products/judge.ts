@@ -8,9 +8,7 @@ import type { Memory } from './space.js';
 
 /** Checks the properties on products. A product's tally has no meaning outside its judge. */
 export interface Judge extends Memory {
-  /** The initial products. Every process may have any of a product's `inputs`, which list high
-   * values first so that counterexamples resemble those of the proof. */
-  readonly starts: readonly { readonly inputs: readonly Value[]; readonly tally: number }[];
+  readonly starts: readonly JudgedStart[];
   /** Whether members must keep their inputs. */
   readonly keepsInputs: boolean;
   /** Whether `violationIn` has anything to check after this round. */
@@ -20,6 +18,23 @@ export interface Judge extends Memory {
    * @throws NoAnswer if a custom property misbehaves
    */
   violationIn(product: Product, at: JudgedPlace): Work<readonly Member[] | undefined>;
+}
+
+/** An initial product. */
+export interface JudgedStart {
+  /**
+   * Every process may have any of these. High values come first, so that counterexamples resemble
+   * those of the proof.
+   */
+  readonly inputs: readonly Value[];
+  /** If present, p0 has only this input. */
+  readonly senderInput?: Value;
+  readonly tally: number;
+}
+
+/** The inputs that a process may have in an initial product. */
+export function inputsAt({ inputs, senderInput }: JudgedStart, process: number): readonly Value[] {
+  return process === 0 && senderInput !== undefined ? [senderInput] : inputs;
 }
 
 /** Where a product is, and what its numbers mean. */
@@ -33,6 +48,11 @@ export interface JudgedPlace {
 /** Whether there is a custom property or a check, which may distinguish processes. */
 export function hasCustomProperty({ properties }: Problem): boolean {
   return properties.some((it) => typeof it !== 'string');
+}
+
+/** Whether the properties stay the same if the processes are renumbered. */
+export function isSymmetric(problem: Problem): boolean {
+  return !hasCustomProperty(problem) && problem.validity !== 'sender';
 }
 
 /** Whether a check looks at the processes' states. */

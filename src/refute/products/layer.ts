@@ -14,6 +14,8 @@ export interface Product {
   readonly tally: number;
   /** An upper bound on the messages that were sent on the way to these configurations. */
   readonly messages: number;
+  /** The number of the set of signatures that correct processes have sent. The default is none. */
+  readonly known?: number;
 }
 
 /** A list of products that need not exist as objects. */
@@ -24,7 +26,10 @@ export interface Products {
 
 /** The distinct products that one round reaches. */
 export class Layer implements Products {
-  /** A row has the sets, the tally, and the number of messages if that must stay exact. */
+  /**
+   * A row has the sets, the tally, and either the exact number of messages or the known signatures.
+   * No search needs both, because messages are not counted if any can be forged.
+   */
   readonly #rows: Rows;
   readonly #row: Int32Array;
   readonly #messages = new IntList();
@@ -52,17 +57,18 @@ export class Layer implements Products {
       sets: row.subarray(0, this.n),
       tally: row[this.n]!,
       messages: this.#messages.at(index),
+      known: this.countsMessages ? 0 : row[this.n + 1]!,
     };
   }
 
   /** Returns whether the product is new. */
-  add({ sets, tally, messages }: Product): boolean {
+  add({ sets, tally, messages, known = 0 }: Product): boolean {
     const { n, length } = this;
     const row = this.#row;
     for (let p = 0; p < n; p++) row[p] = sets[p]!;
     if (this.isSymmetric) sortDescending(row, n);
     row[n] = tally;
-    row[n + 1] = this.countsMessages ? messages : 0;
+    row[n + 1] = this.countsMessages ? messages : known;
     const index = this.#rows.intern(row);
     if (index === length) this.#messages.push(messages);
     else if (messages > this.#messages.at(index)) this.#messages.set(index, messages);
@@ -116,6 +122,7 @@ class Joiner {
       sets: cells.subarray(start, start + n),
       tally: cells[start + n]!,
       messages: this.#messages[index]!,
+      known: cells[start + n + 1]!,
     };
   }
 

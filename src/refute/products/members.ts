@@ -43,7 +43,7 @@ export function isFaulty(member: Member): boolean {
   return member % STATUSES.length !== 0;
 }
 
-/** Numbers non-empty sets of members, so that equal sets get the same number. */
+/** Numbers sets of members, so that equal sets get the same number. */
 export class MemberSets {
   readonly #sets = new Sequences();
   /** A reusable buffer, since allocating typed arrays is slow. */

@@ -4,7 +4,7 @@ import { statusesIn } from '../adversary/fate.js';
 import { summaryOf } from '../algorithm/property.js';
 import { forgeryTo } from '../byzantine/forgery.js';
 import { follow, type Inboxes } from '../merging/follow.js';
-import type { Judge } from './judge.js';
+import { inputsAt, type Judge } from './judge.js';
 import type { Product } from './layer.js';
 import { isFaulty, type Member, memberOf, statusOf } from './members.js';
 import type { SearchSpace } from './space.js';
@@ -33,17 +33,17 @@ export function anyInputs(space: SearchSpace, judge: Judge): SearchOrigin {
   return {
     round: 0,
     products: () =>
-      judge.starts.map(({ inputs, tally }) => ({
+      judge.starts.map((start) => ({
         sets: new Int32Array(n).map((_, p) =>
-          sets.numberOf(inputs.flatMap((it) => membersOf(p, it))),
+          sets.numberOf(inputsAt(start, p).flatMap((it) => membersOf(p, it))),
         ),
-        tally,
+        tally: start.tally,
         messages: 0,
       })),
     executionTo(members, tally) {
       const start = judge.starts.find((it) => it.tally === tally)!;
       const inputs = members.map(
-        (member, p) => start.inputs.find((it) => membersOf(p, it).includes(member))!,
+        (member, p) => inputsAt(start, p).find((it) => membersOf(p, it).includes(member))!,
       );
       return withByzantine({ inputs, crashes: [] }, members);
     },
@@ -55,7 +55,7 @@ export function anyInputs(space: SearchSpace, judge: Judge): SearchOrigin {
  * to be Byzantine. This needs tables without symmetry.
  */
 export function continuing(
-  { tables, sets, adversary }: SearchSpace,
+  { tables, sets, adversary, signatures }: SearchSpace,
   judge: Judge,
   {
     past,
@@ -73,16 +73,24 @@ export function continuing(
     const local = follow(tables, p, inputs[p]!, inboxes[p]!.slice(0, round));
     return [memberOf(local, status, kept), ...(mayForge ? [byzantine] : [])];
   };
+  const sentByCorrect = () =>
+    inboxes
+      .flatMap((it) => it.slice(0, round).flat())
+      .filter(({ from }) => statuses[from] === 'correct')
+      .map(({ message }) => tables.numberOfMessage(message));
   // A product's tally must cover the inputs that count, which depend on who is Byzantine.
   const products = () =>
     judge.starts.flatMap((start) => {
       const lists = inputs.map((input, p) =>
-        membersOf(p).filter((it) => start.inputs.includes(input) || (mayForge && isFaulty(it))),
+        membersOf(p).filter(
+          (it) => inputsAt(start, p).includes(input) || (mayForge && isFaulty(it)),
+        ),
       );
       if (lists.some((it) => it.length === 0)) return [];
       const { isMessageLost } = summaryOf({ execution: past, decisions: [] });
       const tally = isMessageLost ? judge.lose(start.tally) : start.tally;
-      return [{ sets: Int32Array.from(lists, (it) => sets.numberOf(it)), tally, messages: 0 }];
+      const known = signatures?.with(0, sentByCorrect()) ?? 0;
+      return { sets: Int32Array.from(lists, (it) => sets.numberOf(it)), tally, messages: 0, known };
     });
   return { round, products, executionTo: (members) => withByzantine(past, members) };
 }

@@ -13,6 +13,7 @@
  *
  *   members.ts, layer.ts        members, their sets, products, and how products are joined
  *   senders.ts, receivers.ts    the two halves of a round, which round.ts puts together
+ *   repertoire.ts, menus.ts     the messages that a Byzantine process can choose from
  *   judge.ts and the judges     find a violating configuration in a product
  *   origin.ts, trail.ts         where a search begins, and the execution that leads to a finding
  */
@@ -29,6 +30,7 @@ import { distinctSenders } from './distinct-senders.js';
 import type { Judge } from './judge.js';
 import { Layer, type Product, type Products } from './layer.js';
 import { type Member, MISBEHAVED } from './members.js';
+import type { Menus } from './menus.js';
 import type { SearchOrigin } from './origin.js';
 import { Round, type Successor } from './round.js';
 import type { SearchSpace } from './space.js';
@@ -69,6 +71,8 @@ export class ProductSearch {
    * that it has reached, and the share of its products that the previous round kept when joining.
    */
   readonly progress = { round: 0, done: 0, spentBefore: 0, reached: 0, joinedShare: 1 };
+  /** What could be forged in each round that has begun. Empty if nothing can be. */
+  readonly menus: Menus[] = [];
   readonly #rounds: SearchedRound[] = [];
   readonly #mostFaulty: number;
 
@@ -102,7 +106,7 @@ export class ProductSearch {
     this.#complete(products);
     for (const product of products) {
       const members = yield* this.#violationIn(product);
-      if (members) return { members, tally: product.tally, events: [] };
+      if (members) return { members, tally: product.tally, known: product.known, events: [] };
     }
     return undefined;
   }
@@ -115,6 +119,7 @@ export class ProductSearch {
     const round = new Round(space, progress.round, budget);
     const failedSend = yield* this.#send(round);
     if (failedSend) return failedSend;
+    if (space.adversary.forgeable) this.menus.push(round.menus);
     const reached = new Layer(model.n, isAnonymous, countsMessages);
     const parents = new IntList();
     for (const next of round.successors(from)) {
@@ -131,7 +136,7 @@ export class ProductSearch {
       const ending = yield* this.#endingIn(round, next);
       if (ending) return ending;
     }
-    this.#rounds.push({ round: progress.round, from, reached, parents });
+    this.#rounds.push({ round: progress.round, from, menus: round.menus, reached, parents });
     meter.spend(reached.length * model.n * COST.lookup);
     this.#complete(progress.round === model.rounds ? reached : yield* this.#joined(reached));
     progress.joinedShare = this.products.length / reached.length;
@@ -168,7 +173,7 @@ export class ProductSearch {
         if (!misbehaviour) continue;
         const product = this.products.at(index)!;
         const members = mildestIn(product.sets, sets).with(position, member);
-        return { members, tally: product.tally, events: [], misbehaviour };
+        return { members, tally: product.tally, known: product.known, events: [], misbehaviour };
       }
       yield 0;
     }
@@ -187,8 +192,8 @@ export class ProductSearch {
         : Array.from(next.sets, (_, p) => (p === culprit ? MISBEHAVED : undefined));
     if (!targets) return undefined;
     const { events, members } = round.explain(next, targets, [...targets.keys()]);
-    const { tally } = this.products.at(next.branch.parent)!;
-    return { members, tally, events: [events], ...(culprit >= 0 && { misbehaviour }) };
+    const { tally, known } = this.products.at(next.branch.parent)!;
+    return { members, tally, known, events: [events], ...(culprit >= 0 && { misbehaviour }) };
   }
 
   *#violationIn(product: Product): Work<readonly Member[] | undefined> {

@@ -13,10 +13,13 @@ import {
   statusOf,
   withLocal,
 } from './members.js';
-import type { Senders } from './senders.js';
+import { isMenu, type Senders } from './senders.js';
 
 /** In place of a number of losses: the omitting members may miss any message, and others none. */
 const BY_STATUS = -1;
+
+/** The result of a step whose executions are left out. It is not a member of any set. */
+const LEFT_OUT = -2;
 
 /** Nodes between two yields. */
 const NODES_PER_YIELD = 256;
@@ -47,6 +50,7 @@ export class Receivers {
   #pending: number[] = [];
   readonly #children: number[] = [];
   readonly #hasReceiveOmissions: boolean;
+  readonly #isSparse: boolean;
   readonly #bySetStatus = new Map<number, readonly (readonly [set: number, losses: number])[]>();
 
   constructor(readonly senders: Senders) {
@@ -57,6 +61,7 @@ export class Receivers {
     this.#inbox = this.#stored.subarray(0, this.#n);
     this.#nodes = new Rows(this.#key.length);
     this.#hasReceiveOmissions = failuresOf(tables.model).omits.includes('receive');
+    this.#isSparse = senders.space.repertoire.isSparse === true;
   }
 
   /** The number of questions so far. */
@@ -109,9 +114,12 @@ export class Receivers {
     [receiver, set, losses]: readonly [receiver: number, set: number, losses: number],
   ): { readonly inbox: Int32Array; readonly member: Member | undefined } {
     this.#pose(receiver, set, losses);
-    const leadsThere = () =>
-      target === undefined ||
-      this.#sets.has(this.answerOf(this.#nodes.find(this.#store())!), target);
+    const leadsThere = (): boolean => {
+      const reached = this.answerOf(this.#nodes.find(this.#store())!);
+      return target === undefined
+        ? this.#sets.sizeOf(reached) > 0
+        : this.#sets.has(reached, target);
+    };
     while (!this.#isLeaf())
       if (!this.#someChild(leadsThere)) throw new Error('no inbox leads to a reachable member');
     const inbox = this.#key.slice(0, this.#n);
@@ -182,9 +190,18 @@ export class Receivers {
     const offer = this.#key[from]!;
     for (const message of this.senders.choicesOf(offer)) {
       this.#key[from] = message;
-      if (accept()) return true;
+      if (this.#isSparse && message !== 0 ? this.#withoutOthers(accept) : accept()) return true;
     }
     this.#key[from] = offer;
+    return false;
+  }
+
+  /** The child in which the remaining Byzantine processes send nothing. */
+  #withoutOthers(accept: () => boolean): boolean {
+    const before = this.#key.slice();
+    for (let from = 0; from < this.#n; from++) if (isMenu(before[from]!)) this.#key[from] = 0;
+    if (accept()) return true;
+    this.#key.set(before);
     return false;
   }
 
@@ -257,7 +274,8 @@ export class Receivers {
     this.#tables.meter.spend(members.length * (COST.lookup + COST.cell * this.#n));
     for (let i = 0; i < members.length; i++)
       if (isRunning(statusOf(members[i]!))) members[i] = this.#step(members[i]!);
-    return this.#sets.numberOf(members);
+    const isWhole = !members.includes(LEFT_OUT);
+    return this.#sets.numberOf(isWhole ? members : members.filter((it) => it !== LEFT_OUT));
   }
 
   /** What a running member becomes with the inbox of the stored question. */
@@ -269,6 +287,7 @@ export class Receivers {
         this.#tables.receive(localOf(member), this.senders.round, this.#inbox, receiver),
       );
     } catch (error) {
+      if (this.senders.space.skips(error)) return LEFT_OUT;
       if (!(error instanceof Misbehaviour)) throw error;
       this.misbehaviour ??= error;
       return MISBEHAVED;

@@ -5,8 +5,9 @@ import { COST } from '../merging/work-meter.js';
 import { type ChoiceBounds, choicesWithin } from './choices.js';
 import type { Product, Products } from './layer.js';
 import { type Member, MISBEHAVED, statusOf } from './members.js';
+import { Menus } from './menus.js';
 import { Receivers } from './receivers.js';
-import { type Move, type SenderClass, Senders } from './senders.js';
+import { isMenu, type Move, menuOffer, type SenderClass, Senders } from './senders.js';
 import type { SearchSpace } from './space.js';
 
 /** One class for each process of a product, which fixes what every receiver is offered. */
@@ -22,6 +23,7 @@ interface Branch {
   readonly mostLosses: number;
   readonly tally: number;
   readonly messages: number;
+  readonly known: number;
   /** For each receiver in turn, its node for 0, 1, … `mostLosses` lost messages. */
   readonly nodes: number[];
 }
@@ -70,10 +72,11 @@ export class Round {
     readonly space: SearchSpace,
     readonly round: number,
     budget: number,
+    readonly menus = new Menus(space, round),
   ) {
     const { model, isAnonymous } = space.tables;
     const { blamesProcesses, mostAtOnce } = failuresOf(model);
-    this.senders = new Senders(space, round);
+    this.senders = new Senders(space, round, menus);
     this.receivers = new Receivers(this.senders);
     this.#n = model.n;
     this.#bounds = {
@@ -165,9 +168,11 @@ export class Round {
     waiting: Branch[],
     parent: number,
     product: Product,
-    classes: readonly SenderClass[],
+    picked: readonly SenderClass[],
   ): void {
     const [n, most] = [this.#n, this.#mostLost];
+    const known = this.#knownAfter(product, picked);
+    const classes = this.space.signatures ? this.#withSignedMenus(picked, known) : picked;
     let [faulty, messages] = [0, product.messages];
     for (const it of classes) {
       faulty += it.cost;
@@ -176,12 +181,38 @@ export class Round {
     const isTight = faulty === this.#bounds.cost;
     const add = (tally: number, lost: number, mostLosses: number) =>
       waiting.push(
-        this.#asked({ parent, classes, isTight, lost, mostLosses, tally, messages, nodes: [] }),
+        this.#asked({
+          parent,
+          classes,
+          isTight,
+          lost,
+          mostLosses,
+          tally,
+          messages,
+          known,
+          nodes: [],
+        }),
       );
     const lossy = most === 0 ? product.tally : this.space.memory.lose(product.tally);
     add(product.tally, NONE, lossy === product.tally ? most : 0);
     for (let lost = 0; lossy !== product.tally && lost < n * n; lost++)
       if (lost % (n + 1) !== 0) add(lossy, lost, most - 1);
+  }
+
+  /** The adversary sees every message, including those of the current round. */
+  #knownAfter({ known = 0 }: Product, classes: readonly SenderClass[]): number {
+    const { signatures } = this.space;
+    return signatures ? classes.reduce((set, it) => signatures.with(set, it.offers), known) : 0;
+  }
+
+  #withSignedMenus(classes: readonly SenderClass[], known: number): readonly SenderClass[] {
+    const byzantine = [...classes.keys()].filter((p) => isMenu(classes[p]!.offers[0]!));
+    if (byzantine.length === 0) return classes;
+    const menus = this.menus.signed(byzantine, known);
+    return classes.map((it, p) => {
+      const menu = menus[byzantine.indexOf(p)];
+      return menu === undefined ? it : { ...it, offers: it.offers.map(() => menuOffer(menu)) };
+    });
   }
 
   /** Fills in a branch's nodes. Interchangeable receivers of one class ask the same question. */
@@ -215,9 +246,11 @@ export class Round {
 
   *#answer(branches: readonly Branch[]): Generator<Successor | undefined, void> {
     const [sets, { meter, recorder }] = [this.#next, this.space.tables];
+    const mayBeEmpty = this.space.repertoire.skipsExceptions === true;
+    const hasMembers = (set: number) => this.space.sets.sizeOf(set) > 0;
     yield* this.receivers.settle();
     for (const branch of branches) {
-      const { classes, nodes, tally, messages } = branch;
+      const { classes, nodes, tally, messages, known } = branch;
       meter.spend(COST.branch);
       recorder.noteStep();
       if (nodes.length > sets.length) {
@@ -226,7 +259,7 @@ export class Round {
       }
       for (let p = 0; p < sets.length; p++)
         sets[p] = nodes[p] === NONE ? classes[p]!.set : this.receivers.answerOf(nodes[p]!);
-      yield { sets, tally, messages, branch };
+      if (!mayBeEmpty || sets.every(hasMembers)) yield { sets, tally, messages, known, branch };
     }
     if (this.receivers.size * this.#n > MOST_CACHED) this.receivers = new Receivers(this.senders);
     yield undefined;

@@ -5,14 +5,23 @@ import type { Outbox } from '../merging/step-tables.js';
 import { COST } from '../merging/work-meter.js';
 import type { Costed } from './choices.js';
 import { inputOf, isFaulty, localOf, type Member, memberOf, statusOf } from './members.js';
+import type { Menus } from './menus.js';
 import type { SearchSpace } from './space.js';
 
 /**
  * What a receiver may get from one sender. A number from 0 is a message that certainly arrives, and
- * a negative number lets the adversary pick: −1 − p among the messages that p can forge, and
- * −n − m between message m and none.
+ * a negative number lets the adversary pick: −2k − 1 among the forged messages of menu k, and −2m
+ * between message m and none.
  */
 export type Offer = number;
+
+export function menuOffer(menu: number): Offer {
+  return -2 * menu - 1;
+}
+
+export function isMenu(offer: Offer): boolean {
+  return offer % 2 === -1;
+}
 
 /** One member with one fate. `after` is the member once it has sent, but not yet received. */
 export interface Move {
@@ -49,8 +58,6 @@ const MOST_CACHED = 1 << 19;
 
 /** The first half of a round: what each process may send, and what may happen to it. */
 export class Senders {
-  /** The messages that each process can forge. */
-  readonly #forgeries: (readonly number[])[] = [];
   /** A row has an offer for each receiver, the number of messages, and the onset. */
   #rows: Rows;
   readonly #row: Int32Array;
@@ -63,6 +70,7 @@ export class Senders {
   constructor(
     readonly space: SearchSpace,
     readonly round: number,
+    readonly menus: Menus,
   ) {
     const { model } = space.tables;
     this.#row = new Int32Array(model.n + 2);
@@ -77,11 +85,7 @@ export class Senders {
    * message comes before none. Forgeries require that `send` has been called for every member.
    */
   choicesOf(offer: Offer): readonly number[] {
-    const { n } = this.space.tables.model;
-    if (offer < -n) return [-n - offer, 0];
-    const process = -1 - offer;
-    this.#forgeries[process] ??= this.#forgeable(process);
-    return this.#forgeries[process];
+    return isMenu(offer) ? this.menus.at(~offer >> 1) : [-offer / 2, 0];
   }
 
   /** Splits a process's set of members by what the other processes may receive from it. */
@@ -92,13 +96,19 @@ export class Senders {
   }
 
   /**
-   * Lets a member send, and notes the messages for a forger. Returns undefined if it has stopped.
+   * Lets a running member send, and notes the messages for a forger. Returns undefined if it throws
+   * and the search leaves such executions out.
    * @throws Misbehaviour
    */
   send(member: Member, process: number): Outbox | undefined {
-    if (!isRunning(statusOf(member))) return undefined;
     const { tables, adversary } = this.space;
-    const outbox = tables.send(localOf(member), process, this.round);
+    let outbox: Outbox;
+    try {
+      outbox = tables.send(localOf(member), process, this.round);
+    } catch (error) {
+      if (this.space.skips(error)) return undefined;
+      throw error;
+    }
     const sent = adversary.forgeable && this.space.sentBy(process, this.round);
     for (let to = 0; sent && to < tables.model.n; to++) {
       const message = tables.messageIn(outbox, to);
@@ -110,13 +120,6 @@ export class Senders {
   #movesOf(member: Member, process: number): readonly OfferedMove[] {
     const known = this.#moves[process]!;
     return known.get(member) ?? known.set(member, this.#newMoves(member, process)).get(member)!;
-  }
-
-  #forgeable(process: number): readonly number[] {
-    const { tables, adversary } = this.space;
-    const declared = adversary.forgeable!(tables.algorithm, process, this.round);
-    const numbers = declared.map((message) => tables.numberOfMessage(message));
-    return [...new Set([...this.space.sentBy(process, this.round), ...numbers, 0])];
   }
 
   #makeRoomFor(members: number): void {
@@ -172,7 +175,8 @@ export class Senders {
   #newMoves(before: Member, p: number): readonly OfferedMove[] {
     const { tables, adversary, memory } = this.space;
     const status = statusOf(before);
-    const outbox = this.send(before, p);
+    const outbox = isRunning(status) ? this.send(before, p) : undefined;
+    if (outbox === undefined && isRunning(status)) return [];
     const local = outbox === undefined ? localOf(before) : tables.afterSending(outbox);
     return fatesOf(adversary.fates, status, this.round).map((fate) => {
       const kept = isRunning(fate.status)
@@ -201,9 +205,9 @@ export class Senders {
   }
 
   #offer({ delivers }: ProcessFate, message: number, sender: number): Offer {
-    if (delivers === 'forged') return -1 - sender;
+    if (delivers === 'forged') return menuOffer(sender);
     if (delivers === 'none' || message === 0) return 0;
-    return delivers === 'all' ? message : -this.space.tables.model.n - message;
+    return delivers === 'all' ? message : -2 * message;
   }
 }
 

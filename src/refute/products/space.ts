@@ -1,8 +1,13 @@
+import { hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import type { AdversaryRules } from '../adversary/rules.js';
+import { ThrownByAlgorithm } from '../algorithm/describe.js';
 import type { PackedDecision } from '../merging/packed-decision.js';
+import { SignatureSets } from '../merging/signed-tables.js';
 import type { StepTables } from '../merging/step-tables.js';
+import { COST } from '../merging/work-meter.js';
 import { MemberSets } from './members.js';
+import { OWN_MESSAGES, type Repertoire } from './repertoire.js';
 
 /** What the properties need a search to remember. Anything else is dropped, so that more merges. */
 export interface Memory {
@@ -16,14 +21,32 @@ export interface Memory {
 export class SearchSpace {
   readonly sets: MemberSets;
   readonly adversary: AdversaryRules;
+  /** Present if the model has signatures. */
+  readonly signatures: SignatureSets | undefined;
   readonly #sent = new Map<number, Set<number>>();
 
   constructor(
     readonly tables: StepTables,
     readonly memory: Memory,
+    readonly repertoire: Repertoire = OWN_MESSAGES,
   ) {
     this.sets = new MemberSets(tables.meter);
     this.adversary = adversaryOf(tables.model);
+    this.signatures = hasSignatures(tables.model) ? new SignatureSets(tables) : undefined;
+  }
+
+  /** Whether the executions in which a step throws this are left out of the search. */
+  skips(error: unknown): boolean {
+    if (!this.repertoire.skipsExceptions || !(error instanceof ThrownByAlgorithm)) return false;
+    this.tables.meter.spend(COST.exception);
+    return true;
+  }
+
+  /** Adds the messages that a search with other tables has seen in a round. */
+  copySent(other: SearchSpace, round: number): void {
+    for (let p = 0; p < this.tables.model.n; p++)
+      for (const message of other.sentBy(p, round))
+        this.sentBy(p, round).add(this.tables.numberOfMessage(other.tables.copyOfMessage(message)));
   }
 
   /** The messages that a process has been seen to send in a round. Only kept if it can forge. */

@@ -12,7 +12,7 @@ import { inputOf, isFaulty, localOf, type Member } from './members.js';
 /*
  * The standard properties depend only on a few sets, which a tally holds as bits: the inputs, the
  * values that correct processes decide, the values that any process decides, whether a correct
- * process fails to decide, and whether anything failed.
+ * process fails to decide, and whether anything failed. For a broadcast, only p0's failure counts.
  */
 const VALUES = fullSet(MAX_VALUES);
 const [BY_CORRECT, BY_ANY] = [MAX_VALUES, 2 * MAX_VALUES];
@@ -34,10 +34,12 @@ interface Prefix {
  * Validity mostly says that certain inputs rule out a decision, which then also holds for fewer
  * distinct inputs. So there is one initial product for each set of inputs that rules something out,
  * and none for each input vector. Only atomic commit needs to know that some input really occurs.
+ * A broadcast has one initial product for each input of p0, which is the only input in its tally.
  */
 export class StandardJudge implements Judge {
   readonly starts: Judge['starts'];
   readonly keepsInputs: boolean;
+  readonly #isBroadcast: boolean;
   readonly #checks: Readonly<Record<'agreement' | 'uniform' | 'validity' | 'termination', boolean>>;
 
   constructor(
@@ -56,10 +58,14 @@ export class StandardJudge implements Judge {
     const restrictive = membersOf(this.#checks.validity && !this.keepsInputs ? all : 0).map(
       (value) => (problem.validity === 'proposed' ? all & ~(1 << value) : 1 << value),
     );
-    this.starts = [...restrictive.sort((a, b) => b - a), all].map((set) => ({
-      inputs: membersOf(set).toReversed(),
-      tally: this.keepsInputs ? 0 : set,
-    }));
+    this.#isBroadcast = this.#checks.validity && problem.validity === 'sender';
+    const inputs = membersOf(all).toReversed();
+    this.starts = this.#isBroadcast
+      ? inputs.map((senderInput) => ({ inputs, senderInput, tally: 1 << senderInput }))
+      : [...restrictive.sort((a, b) => b - a), all].map((set) => ({
+          inputs: membersOf(set).toReversed(),
+          tally: this.keepsInputs ? 0 : set,
+        }));
   }
 
   remembered(decision: PackedDecision): PackedDecision {
@@ -80,7 +86,8 @@ export class StandardJudge implements Judge {
   // biome-ignore lint/correctness/useYield: one product takes microseconds
   *violationIn(product: Product, place: JudgedPlace): Work<readonly Member[] | undefined> {
     let prefixes: readonly Prefix[] = [{ tally: product.tally, faulty: 0 }];
-    for (const set of product.sets) prefixes = this.#extended(prefixes, set, place);
+    for (let p = 0; p < product.sets.length; p++)
+      prefixes = this.#extended(prefixes, p, product.sets[p]!, place);
     let worst: Prefix | undefined;
     for (const it of prefixes)
       if (this.isBroken(it.tally) && !(worst && worst.faulty <= it.faulty)) worst = it;
@@ -92,13 +99,14 @@ export class StandardJudge implements Judge {
 
   #extended(
     prefixes: readonly Prefix[],
+    process: number,
     set: number,
     { mostFaulty, tables, sets }: JudgedPlace,
   ): readonly Prefix[] {
     const next: Prefix[] = [];
     const members = sets.members(set);
     const bits = members.map((it) =>
-      this.bitsOf(tables.decisionOf(localOf(it)), !isFaulty(it), inputOf(it)),
+      this.bitsOf(tables.decisionOf(localOf(it)), !isFaulty(it), inputOf(it), process),
     );
     tables.meter.spend(COST.lookup * prefixes.length * members.length);
     for (const rest of prefixes)
@@ -114,9 +122,10 @@ export class StandardJudge implements Judge {
   }
 
   /** What one process adds to the tally at the end of an execution. */
-  bitsOf(decision: PackedDecision, isCorrect: boolean, input: Value): number {
+  bitsOf(decision: PackedDecision, isCorrect: boolean, input: Value, process: number): number {
     const counts = this.keepsInputs && (isCorrect || !this.problem.ignoresFaultyInputs);
-    const known = (counts ? 1 << input : 0) | (isCorrect ? 0 : FAILURE);
+    const failure = this.#isBroadcast && process !== 0 ? 0 : FAILURE;
+    const known = (counts ? 1 << input : 0) | (isCorrect ? 0 : failure);
     if (decision === 0) return isCorrect ? known | UNDECIDED : known;
     const bit = 1 << unpackDecision(decision)!.value;
     return known | (bit << BY_ANY) | (isCorrect ? bit << BY_CORRECT : 0);
@@ -129,8 +138,15 @@ export class StandardJudge implements Judge {
       (agreement && sizeOf((tally >> BY_CORRECT) & VALUES) > this.problem.agreement) ||
       (uniform && sizeOf(decided) > this.problem.agreement) ||
       (termination && (tally & UNDECIDED) !== 0) ||
-      (validity && (decided & ~this.#allowed(tally & VALUES, (tally & FAILURE) !== 0)) !== 0)
+      (validity && this.#isInvalid(tally))
     );
+  }
+
+  #isInvalid(tally: number): boolean {
+    const inputs = tally & VALUES;
+    if (this.#isBroadcast)
+      return (tally & FAILURE) === 0 && ((tally >> BY_CORRECT) & VALUES & ~inputs) !== 0;
+    return ((tally >> BY_ANY) & VALUES & ~this.#allowed(inputs, (tally & FAILURE) !== 0)) !== 0;
   }
 
   /** The values that may be decided, given the inputs in `proposed`. */

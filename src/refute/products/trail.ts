@@ -5,8 +5,9 @@ import type { Work } from '../../work.js';
 import { type RoundEvents, withRound } from '../adversary/fate.js';
 import { tidyForgeries } from '../byzantine/forgery.js';
 import { placeIn } from './configurations.js';
-import type { Layer, Products } from './layer.js';
+import type { Layer, Product, Products } from './layer.js';
 import type { Member } from './members.js';
+import type { Menus } from './menus.js';
 import type { SearchOrigin } from './origin.js';
 import { Round } from './round.js';
 import type { SearchSpace } from './space.js';
@@ -15,6 +16,7 @@ import type { SearchSpace } from './space.js';
 export interface SearchedRound {
   readonly round: number;
   readonly from: Products;
+  readonly menus: Menus;
   /** The successors before they were joined. */
   readonly reached: Layer;
   /** For each of those, the index of a product in `from` that leads to it. */
@@ -25,6 +27,7 @@ export interface SearchedRound {
 export interface TrailEnd {
   readonly members: readonly Member[];
   readonly tally: number;
+  readonly known?: number | undefined;
   readonly events: readonly RoundEvents[];
 }
 
@@ -44,7 +47,11 @@ export function* executionAlong(
   const { model, isAnonymous } = space.tables;
   let trail = end;
   for (const searched of rounds.toReversed())
-    trail = yield* stepBack(new Round(space, searched.round, budget), searched, trail);
+    trail = yield* stepBack(
+      new Round(space, searched.round, budget, searched.menus),
+      searched,
+      trail,
+    );
   const order = isAnonymous ? byFailure(trail) : [...trail.members.keys()];
   const start = origin.executionTo(
     order.map((p) => trail.members[p]!),
@@ -66,8 +73,8 @@ function* stepBack(
   trail: TrailEnd,
 ): Work<TrailEnd> {
   const { sets, tables } = round.space;
-  const place = (it: { readonly sets: Int32Array; readonly tally: number }) =>
-    it.tally === trail.tally
+  const place = (it: Product) =>
+    it.tally === trail.tally && (it.known ?? 0) === (trail.known ?? 0)
       ? placeIn(it.sets, trail.members, sets, tables.isAnonymous)
       : undefined;
   let index = 0;
@@ -84,7 +91,7 @@ function* stepBack(
       processes.map((p) => trail.members[p]),
       processes,
     );
-    return { members, tally: parent.tally, events: [events, ...trail.events] };
+    return { members, tally: parent.tally, known: parent.known, events: [events, ...trail.events] };
   }
   throw new Error(`no step of round ${round.round} leads to a reachable configuration`);
 }

@@ -4,7 +4,7 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
 import { provableRounds } from '../../lower-bound/chain/provable.js';
 import { textbook } from '../../lower-bound/chain/textbook.js';
-import { isByzantine, isCleanCrash } from '../../lower-bound/failures/adversary.js';
+import { hasSignatures, isByzantine, isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { notProvable } from '../../lower-bound/set-agreement/provable.js';
 import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
@@ -53,7 +53,7 @@ export function beyondProof(
   const kind = failuresOf(model);
   if (rounds <= most) return kind.unbuilt('textbook', model);
   if (!kind.blamesProcesses || isCleanCrash(model)) return kind.consensus.reason(model);
-  const solvable = isByzantine(model) && n > 3 * f ? ' if n > 3f' : '';
+  const solvable = isByzantine(model) && !hasSignatures(model) && n > 3 * f ? ' if n > 3f' : '';
   return most < 0
     ? 'the theorem requires at least 2 processes'
     : `${algorithm} takes ${count(rounds, 'round')} for n=${n}, f=${f} and the theorem covers at ` +

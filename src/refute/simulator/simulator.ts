@@ -4,6 +4,7 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { has } from '../../kernel/model/process-set.js';
 import {
   byzantineOf,
+  hasSignatures,
   isByzantine,
   withForgeriesDelivered,
 } from '../../lower-bound/failures/adversary.js';
@@ -18,8 +19,10 @@ import type { Decision, Outcome } from '../algorithm/outcome.js';
 import { Recorder } from '../algorithm/recorder.js';
 import { isDeterministic, type SideEffects } from '../algorithm/side-effects.js';
 import { FEWEST_PROCESSES, TableRunner } from '../merging/table-runner.js';
+import { FabricatedSignature } from '../messages/signatures.js';
 import { forging } from './forging.js';
 import { Mailbox } from './mailbox.js';
+import { ImpossibleForgery, signing } from './signing.js';
 
 /**
  * The result of one execution: the decisions, or how the algorithm broke the rules of the model.
@@ -48,7 +51,7 @@ export class Simulator {
   readonly #states: unknown[];
   #runs = 0;
   /** The message counts of the latest run, and their maximum. Shared with watched simulators. */
-  #sent = { latest: 0, most: 0 };
+  #sent = { latest: 0, most: 0, isSigned: false };
   /** The Byzantine processes of the current execution. */
   #uncounted: ReadonlySet<number> = new Set();
   #tables: TableRunner | undefined;
@@ -100,9 +103,10 @@ export class Simulator {
   /**
    * How many messages were sent in the latest run, and the maximum over all runs. A message counts
    * when `send` returns it, even if it is lost or its sender crashes in that round. Messages of
-   * Byzantine processes do not count. The numbers are NaN if a run used tables.
+   * Byzantine processes do not count. The numbers are NaN if a run used tables. With signatures,
+   * `isSigned` says whether any message has had one.
    */
-  get sent(): { readonly latest: number; readonly most: number } {
+  get sent(): { readonly latest: number; readonly most: number; readonly isSigned: boolean } {
     return this.#sent;
   }
 
@@ -180,6 +184,12 @@ export class Simulator {
       const { message: reason, hint } = error;
       return { code: 'algorithm.message', execution, call, reason, ...(hint && { hint }) };
     }
+    if (error instanceof FabricatedSignature) {
+      const { message: reason, hint } = error;
+      return { code: 'algorithm.signature', execution, call, reason, hint };
+    }
+    if (error instanceof ImpossibleForgery)
+      return { code: 'execution.signature', execution, call, ...error.forgery };
     if (error instanceof NoDecision)
       return { code: 'algorithm.decision', execution, call, found: error.message };
     const { frames: stack = [], details = [] } = error instanceof ThrownByAlgorithm ? error : {};
@@ -200,11 +210,9 @@ export class Simulator {
     inboxes: Inboxes,
     observer?: RoundObserver,
   ): readonly (Decision | undefined)[] {
-    const { algorithm, model, recorder } = this;
+    const { model } = this;
     this.#uncounted = byzantineOf(model, execution);
-    this.#calls = this.#watch(
-      this.#uncounted.size > 0 ? forging(algorithm, execution, recorder) : algorithm,
-    );
+    this.#calls = this.#watch(this.#behaviourIn(execution));
     const decisions: (Decision | undefined)[] = new Array(model.n).fill(undefined);
     this.#init(execution);
     this.#sent.latest = 0;
@@ -220,6 +228,16 @@ export class Simulator {
     }
     this.#sent.most = Math.max(this.#sent.most, this.#sent.latest);
     return decisions;
+  }
+
+  /** The algorithm together with the execution's forged messages, and the rules for signatures. */
+  #behaviourIn(execution: Execution): Algorithm {
+    const { algorithm, model, recorder } = this;
+    const forged = this.#uncounted.size > 0 ? forging(algorithm, execution, recorder) : algorithm;
+    if (!hasSignatures(model)) return forged;
+    return signing(forged, execution, recorder, () => {
+      this.#sent.isSigned = true;
+    });
   }
 
   #init({ inputs }: Execution): void {

@@ -2,6 +2,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { describeFully, safeSnippet } from '../algorithm/describe.js';
 import { type Display, displayed } from '../algorithm/display.js';
+import { signedMessage } from '../algorithm/message-text.js';
 import type { Simulator } from './simulator.js';
 import { runWatched } from './watched.js';
 
@@ -43,7 +44,11 @@ export function trace(
   const { n, rounds } = simulator.model;
   const { algorithm } = simulator;
   const stateText = (it: unknown) => textsOf(algorithm, 'state', it, describe);
-  const messageText = (it: unknown) => textsOf(algorithm, 'message', it, describe);
+  const messageText = (it: unknown): Texts => {
+    const texts = textsOf(algorithm, 'message', it, describe);
+    const signed = signedMessage(algorithm, simulator.model, it);
+    return signed === undefined ? texts : { ...texts, shown: safeSnippet(() => signed, LONGEST) };
+  };
   const notes = Array.from({ length: rounds + 1 }, () => Array.from({ length: n }, emptyNotes));
   runWatched(simulator, execution, {
     sent: (p, round, to, message) => {

@@ -67,7 +67,9 @@ export function runNotingSent(
     },
     sent(from, round, to, message) {
       if (message === undefined) return;
-      const content = byzantine.has(from) && { text: shownMessage(simulator.algorithm, message) };
+      const content = byzantine.has(from) && {
+        text: shownMessage(simulator.algorithm, simulator.model, message),
+      };
       sent.push({ from, to, round, ...content });
     },
   });

@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
 import { type AlgorithmModel, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
-import type { Refuted } from '../../refute/refutation.js';
+import type { Proven, Refuted } from '../../refute/refutation.js';
 import {
   type ForEachOption,
   type FullSetting,
@@ -26,6 +26,16 @@ export function repetitionOf(asked: Partial<RunSetting>, refuted: Refuted): Repe
   const { customProperty }: AlgorithmModel = refuted.model;
   const names = [isUsual ? [] : nameOfProperty(violation), customProperty ?? []].flat();
   return { execution, setting: settingOf({ ...asked, properties: [...new Set(names)] }, refuted) };
+}
+
+/** The attack with malformed messages that a proof mentions, if there is one. */
+export function malformedRepetition(
+  asked: Partial<RunSetting>,
+  { model, malformed }: Proven,
+): Repetition | undefined {
+  if (malformed === undefined) return undefined;
+  const { execution } = 'fault' in malformed ? malformed.fault : malformed.counterexample;
+  return { execution, setting: { ...settingOf(asked, { model }), forge: 'malformed' } };
 }
 
 /** Options that do not change the execution. `timeout` is in seconds and `memory` in MiB. */
@@ -64,13 +74,20 @@ function optionWords(
   shell: UserShell | undefined,
 ): ForEachOption<string | false> {
   const { f, rounds, failures = 'crash', properties = [], agreement = 1, validity, coin } = setting;
-  const { values = agreement + 1, assumeStateless = false } = setting;
+  const {
+    values = agreement + 1,
+    assumeStateless = false,
+    forge = 'well-formed',
+    signatures,
+  } = setting;
   return {
     // The execution has n inputs.
     n: false,
     f: `-f ${f}`,
     rounds: rounds !== undefined && `-r ${rounds}`,
     failures: failures !== 'crash' && `--failures ${failures}`,
+    forge: forge !== 'well-formed' && `--forge ${forge}`,
+    signatures: signatures === true && '--signatures',
     properties: properties.map((name) => `--property ${shellWord(name, shell)}`).join(' '),
     agreement: agreement !== 1 && `--agreement ${agreement}`,
     values: values !== agreement + 1 && `--values ${values}`,

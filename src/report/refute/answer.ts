@@ -13,6 +13,7 @@ import type { Answer, Finding } from '../answer.js';
 import type { Style } from '../style.js';
 import { againLine } from './again.js';
 import { renderDecisions } from './decisions.js';
+import { illFormedWords, malformedWords, SUGGESTIONS } from './forgeries.js';
 import { judgementData, replayData } from './json.js';
 import {
   coinNote,
@@ -44,6 +45,8 @@ export interface JudgementRemarks {
   readonly notes: readonly string[];
   /** Returns the command that reproduces a counterexample. `isPiped`: from standard input. */
   readonly again: (refuted: Refuted, isPiped?: boolean) => string;
+  /** The command that reproduces a proof's attack with malformed messages, if it has one. */
+  readonly againMalformed?: string | undefined;
   /** Whether finding no counterexample counts as success, even without a proof. */
   readonly acceptUnproven: boolean;
   /** Whether the text says how a counterexample was found. */
@@ -52,20 +55,29 @@ export interface JudgementRemarks {
 
 export function judgementAnswer(
   judgement: Judgement,
-  { source, asked, notes, again, acceptUnproven, why }: JudgementRemarks,
+  { source, asked, notes, again, againMalformed, acceptUnproven, why }: JudgementRemarks,
 ): Answer {
   const remark = (refuted: Refuted) => againLine(again, refuted);
   const all = [...notes, ...uncountedNote(judgement)];
-  const effects = sideEffectWords(judgement);
+  const remarks = [...sideEffectWords(judgement), ...forgeryNotes(judgement)];
   const isEnough =
     judgement.kind === 'not-found' && acceptUnproven && unreached(judgement).length === 0;
   const outcome = isVacuous(judgement) ? 'fails' : OUTCOMES[judgement.kind];
   return {
     outcome: isEnough ? 'holds' : outcome,
-    text: ({ style }) => renderJudgement(judgement, style, { remark, why }) + notesText(all),
-    data: judgementData(judgement, asked, [...effects, ...all], again),
+    text: ({ style }) =>
+      renderJudgement(judgement, style, { remark, why, againMalformed }) + notesText(all),
+    data: judgementData(judgement, asked, [...remarks, ...all], again, againMalformed),
     findings: [judgementFinding(judgement, source, isEnough)],
   };
+}
+
+/** The notes that the text has in their own places. */
+function forgeryNotes(judgement: Judgement): readonly string[] {
+  if (judgement.kind === 'refuted')
+    return (judgement.suggestions ?? []).map((it) => SUGGESTIONS[it]);
+  const attack = judgement.kind === 'proven' && judgement.malformed;
+  return attack ? [malformedWords(attack).replaceAll('\n', ' ')] : [];
 }
 
 const OUTCOMES = { refuted: 'fails', proven: 'holds', 'not-found': 'incomplete' } as const;
@@ -87,10 +99,13 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
       source,
       verdict: 'proven',
       conclusion: [
-        `${satisfies} in ${executionScope(model)}.`,
+        `${satisfies} in ${executionScope(judgement)}`,
         ...scopeOf(judgement),
         ...effects,
-      ].join(' '),
+        ...(judgement.malformed ? [malformedWords(judgement.malformed)] : []),
+      ]
+        .join(' ')
+        .replace(/\n */g, ' '),
     };
   const conclusion = [
     `No counterexample was found ${setting(model)}.`,
@@ -99,7 +114,9 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
     ...stopWords(judgement),
     ...searchScope(judgement),
     ...effects,
-  ].join(' ');
+  ]
+    .join(' ')
+    .replace(/\n */g, ' ');
   if (isVacuous(judgement)) return failure(source, 'algorithm.not-reached', conclusion);
   return isEnough
     ? { source, verdict: 'not refuted', conclusion }
@@ -109,7 +126,11 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
 /** The answer of `run`. Text numbers the processes from `first`; JSON always numbers from 0. */
 export function replayAnswer(replayed: Replayed, source: string, first = 0): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
-  const notes = [...extensionNote(replayed), ...uncountedNote(replayed)];
+  const notesFrom = (from: number) => [
+    ...uncountedNote(replayed, from),
+    ...illFormedWords(replayed.illFormed ?? [], from),
+  ];
+  const notes = [...extensionNote(replayed), ...notesFrom(0)];
   const notation = quotedExecution(outcome.execution, first);
   const where = `in execution ${notation}${coinWords(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
@@ -121,8 +142,7 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
   });
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
-    text: ({ style }) =>
-      renderReplay(replayed, style, first) + notesText(uncountedNote(replayed, first)),
+    text: ({ style }) => renderReplay(replayed, style, first) + notesText(notesFrom(first)),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };

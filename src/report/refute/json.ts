@@ -7,6 +7,9 @@ import {
   type Violation,
 } from '../../refute/algorithm/property.js';
 import type { HexagonRun } from '../../refute/byzantine/hexagon.js';
+import type { MalformedAttack } from '../../refute/byzantine/malformed.js';
+import type { ForgeryScope } from '../../refute/byzantine/scope.js';
+import { diagnose } from '../../refute/diagnose.js';
 import type { SearchStop } from '../../refute/exhaustive/extent.js';
 import { explainRefutation, explainViolation } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Refuted, SearchExtent } from '../../refute/refutation.js';
@@ -31,6 +34,7 @@ export function judgementData(
   asked: RunSetting,
   notes: readonly string[],
   again: (refuted: Refuted) => string,
+  againMalformed?: string,
 ): object {
   const { kind: verdict, algorithm, model, problem } = judgement;
   const setting = settingOf(asked, { model, coin: asked.coin });
@@ -48,7 +52,13 @@ export function judgementData(
   const sometimes = judgement.sometimes?.map((it) =>
     it.status === 'reached' ? { ...it, execution: formatExecution(it.execution) } : it,
   );
-  const searched = { ...judged, executions, sometimes, ...earlierSearch(judgement) };
+  const searched = {
+    ...judged,
+    executions,
+    sometimes,
+    forgeries: judgement.forgeries && forgeriesData(judgement.forgeries),
+    ...earlierSearch(judgement),
+  };
   if (judgement.kind === 'not-found')
     return {
       ...searched,
@@ -67,13 +77,31 @@ export function judgementData(
     mostMessages: judgement.coverage.mostMessages,
     lastDecisions,
     scope: scopeOf(judgement),
+    malformed: judgement.malformed && {
+      ...malformedData(judgement.malformed),
+      again: againMalformed,
+    },
     ...(judgement.overview && overviewData(judgement.overview)),
   };
 }
 
 /** `failures` is the name that the user chose, even if the kernel does not know it. */
-export function modelData({ adversary, customProperty: _, ...model }: AlgorithmModel): object {
+export function modelData(full: AlgorithmModel): object {
+  // The other fields of an algorithm's model are part of the setting.
+  const { adversary, customProperty: _, forge: _forge, signatures: _signatures, ...model } = full;
   return adversary ? { ...model, failures: adversary } : model;
+}
+
+function forgeriesData({ leftOut, ...scope }: ForgeryScope): object {
+  if (leftOut === undefined) return scope;
+  const { execution, call, error } = leftOut;
+  return { ...scope, leftOut: { execution: formatExecution(execution), ...call, error } };
+}
+
+function malformedData(attack: MalformedAttack): object {
+  if ('counterexample' in attack) return counterexampleData(attack.counterexample);
+  const { fault } = attack;
+  return { execution: formatExecution(fault.execution), explanation: diagnose(fault).message };
 }
 
 function overviewData({ example, decisionRounds: rounds }: ProvenOverview): object {

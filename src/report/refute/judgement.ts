@@ -27,6 +27,7 @@ import { columns } from '../table.js';
 import type { Repetition } from './again.js';
 import { renderLastDecisions, renderOverview, renderSometimes } from './coverage.js';
 import { renderDecisions } from './decisions.js';
+import { forgedMessageWords, malformedWords, SUGGESTIONS, uncoveredWords } from './forgeries.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
 import { chainTrialsWords } from './trials.js';
@@ -39,6 +40,8 @@ interface Extras {
   readonly why?: boolean;
   /** How the reader would waive the check for module state. */
   readonly waiver?: string;
+  /** The command that reproduces a proof's attack with malformed messages. */
+  readonly againMalformed?: string | undefined;
 }
 
 /** Renders a judgement as text: the verdict, then the details. */
@@ -63,6 +66,7 @@ function renderRefuted(refuted: Refuted, style: Style, extras: Extras): string {
     renderDecisions(counterexample, refuted, counterexample.violation, style).trimEnd(),
     [broken, ...causes].map((line) => `  ${line}`).join('\n'),
     ...sideEffectWords(refuted, extras.waiver).slice(0, 1),
+    ...(refuted.suggestions ?? []).map((it) => SUGGESTIONS[it]),
     ...(extras.remark === undefined ? [] : [extras.remark(refuted)]),
     ...(extras.why ? whyParagraphs(refuted) : []),
     ...(refuted.trials === undefined ? [] : [chainTrialsWords(refuted.trials).join('\n')]),
@@ -94,30 +98,41 @@ function renderSmallest(
   return `\n${head}\n\n${renderRefuted(smallest, style, extras)}`;
 }
 
-function renderProven(proven: Proven, style: Style, { waiver }: Extras): string {
-  const { algorithm, model, problem, lastDecisions, overview } = proven;
+function renderProven(proven: Proven, style: Style, { waiver, againMalformed }: Extras): string {
+  const { algorithm, model, problem, lastDecisions, overview, malformed } = proven;
+  const again = againMalformed === undefined ? '' : `Reproduce: ${againMalformed}\n`;
   const scope = [...scopeOf(proven), ...sideEffectWords(proven, waiver)];
   return (
     `${style.good('proven')}: ${algorithm} satisfies ${propertyNames(problem)}\n` +
-    `This covers ${executionScope(model)}.\n\n${coverageWords(proven)}\n` +
+    `This covers ${executionScope(proven)}\n\n${coverageWords(proven)}\n` +
     messagesLine(proven) +
     `${scope.join('\n')}\n${renderSometimes(proven)}` +
+    (malformed === undefined ? '' : `\n${malformedWords(malformed)}\n${again}`) +
     (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`) +
     (overview === undefined ? '' : renderOverview(overview, model, style))
   );
 }
 
 /** States the assumptions of a proof, because a real network may behave worse than the model. */
-export function scopeOf({ model, addsMessages = false }: Judgement): readonly string[] {
-  return adversaryOf(model).caveats(addsMessages).proof;
+export function scopeOf({ model, addsMessages = false, forgeries }: Judgement): readonly string[] {
+  const { proof, search } = adversaryOf(model).caveats(addsMessages);
+  return proof.toSpliced(search.length, 0, ...(forgeries ? uncoveredWords(forgeries) : []));
 }
 
 /** Which failures a search has tried. */
 export function searchScope({
   model,
   addsMessages = false,
-}: Pick<Judgement, 'model' | 'addsMessages'>): readonly string[] {
-  return adversaryOf(model).caveats(addsMessages).search;
+  forgeries,
+}: Pick<Judgement, 'model' | 'addsMessages' | 'forgeries'>): readonly string[] {
+  const { search } = adversaryOf(model).caveats(addsMessages);
+  return forgeries
+    ? [
+        `In these executions, ${forgedMessageWords(forgeries)}`,
+        ...search,
+        ...uncoveredWords(forgeries),
+      ]
+    : search;
 }
 
 function messagesLine({ coverage: { mostMessages } }: Proven): string {
@@ -125,10 +140,13 @@ function messagesLine({ coverage: { mostMessages } }: Proven): string {
   return `An execution sends at most ${groupedCount(mostMessages, 'message')}.\n`;
 }
 
-function coverageWords({ coverage, executions, sideEffects }: Proven): string {
+function coverageWords({ coverage, executions, sideEffects, forgeries }: Proven): string {
   if (coverage.kind === 'each' && sideEffects?.changes)
     return `${groupedCount(coverage.executions, 'execution')} were run one by one.`;
-  const all = executions === undefined ? 'All executions' : abbreviated(executions);
+  const all =
+    executions === undefined
+      ? `${forgeries ? 'These' : 'All'} executions`
+      : abbreviated(executions);
   return coverage.kind === 'merged'
     ? `${all}${executions === undefined ? '' : ' executions'} were merged into ` +
         `${groupedCount(coverage.states, 'state')}.`
@@ -183,7 +201,8 @@ export function coinNote({ coin }: { readonly coin?: number }): string {
 
 export function lookedWords(notFound: NotFound): string {
   const { coins, isComplete, isCompleteForCoins } = notFound;
-  const where = isComplete || isCompleteForCoins ? 'in every execution' : extentWords(notFound);
+  const all = notFound.forgeries ? 'in the executions described below' : 'in every execution';
+  const where = isComplete || isCompleteForCoins ? all : extentWords(notFound);
   if (coins === undefined) return where;
   const tried = `${coins.length === 1 ? 'coin' : 'coins'} ${list(coins.map(String))}`;
   return `${where}, but only ${tried} ${coins.length === 1 ? 'was' : 'were'} tried`;
@@ -202,9 +221,10 @@ export function setting(model: Model): string {
   return `in ${modelWords(model)}`;
 }
 
-/** What a proof covers, as a noun phrase. */
-export function executionScope(model: Model): string {
-  return `every execution of ${modelWords(model)}`;
+/** What a proof covers, as the end of a sentence. No search covers every Byzantine execution. */
+export function executionScope({ model, forgeries }: Proven): string {
+  if (forgeries === undefined) return `every execution of ${modelWords(model)}.`;
+  return `the executions of ${modelWords(model)} in which ${forgedMessageWords(forgeries)}`;
 }
 
 /** For example, "1 round with n=3 processes and up to 1 crash". */

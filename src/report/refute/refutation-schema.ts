@@ -1,3 +1,4 @@
+import { FORGES } from '../../lower-bound/failures/adversary.js';
 import type { ForEachOption } from '../../refute/setting.js';
 import {
   causes,
@@ -17,6 +18,7 @@ import {
   trials,
   violation,
 } from './common-schema.js';
+import { forgeries, malformed } from './forgery-schema.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 
 /** Marks legacy fields from the first release. */
@@ -33,6 +35,8 @@ const options: ForEachOption<object> = {
   f: number,
   rounds: number,
   failures: text,
+  forge: { enum: FORGES },
+  signatures: { type: 'boolean' },
   values: number,
   agreement: number,
   validity: text,
@@ -209,6 +213,8 @@ export const refutationSchema = {
         lastDecisions,
         sometimes,
         decisionRounds,
+        forgeries,
+        malformed,
         example: object(outcome, {}, { description: 'A failure-free execution.' }),
         scope: {
           ...texts,
@@ -222,6 +228,7 @@ export const refutationSchema = {
       {
         setting,
         provable,
+        forgeries,
         executions,
         sometimes,
         coins: { type: 'array', items: coin },

@@ -1,6 +1,7 @@
 import type { SearchStop } from '../../refute/exhaustive/extent.js';
 import type { NotFound } from '../../refute/refutation.js';
 import { grouped } from '../../text/count.js';
+import { weakerAdversaryWords } from './forgeries.js';
 
 /** A search that needs more than this many times the work is out of reach. */
 const FEASIBLE_FACTOR = 30;
@@ -9,7 +10,8 @@ const FEASIBLE_FACTOR = 30;
 const SHOWN_ROUNDS = 4;
 
 /** How far a merged search got before its limit, and what to try next. Empty for other searches. */
-export function stopWords({ looked, model, provable }: NotFound): readonly string[] {
+export function stopWords(notFound: NotFound): readonly string[] {
+  const { looked, model, provable } = notFound;
   if (looked.kind !== 'merged' || looked.stop === undefined) return [];
   const { stop } = looked;
   const sentences = [
@@ -19,6 +21,7 @@ export function stopWords({ looked, model, provable }: NotFound): readonly strin
     outlookWords(stop),
     provable &&
       `Try -n ${provable.n} -f ${provable.f}, for which the search is complete within seconds.`,
+    ...weakerAdversaryWords(notFound),
   ];
   return sentences.filter((it) => typeof it === 'string');
 }

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type AlgorithmSubject, readRun } from '../../../src/explorer/algorithm/place.js';
 import { QUESTIONS } from '../../../src/explorer/algorithm/questions.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
@@ -36,7 +36,30 @@ test('a search from here keeps the forgeries so far', () => {
 test.each(['fromHere', 'anywhere'] as const)('%s names the messages that it tried', (search) => {
   const model = { n: 5, f: 1, rounds: 4, ...failureFields('byzantine') };
   const { words } = runToEnd(QUESTIONS[search](...asking('phase-king', model, '00111 p0*', 1)));
-  expect(words).toMatch(/^(No execution|Proven).*Signatures are not modelled/);
+  expect(words).toMatch(/^(No execution|Proven).*A message is well-formed if/);
+});
+
+describe('with signatures', () => {
+  const model = { n: 3, f: 1, rounds: 2, ...failureFields('byzantine'), signatures: true } as const;
+  const signed = (name: string, execution: string, round = 0): ReturnType<typeof asking> => {
+    const [algorithm, subject, place] = asking(name, model, execution, round);
+    return [algorithm, { ...subject, demands: { validity: 'sender' } }, place];
+  };
+
+  test('a run with an impossible forgery says so', () => {
+    const shown = runToEnd(
+      QUESTIONS.run(...signed('dolev-strong', '111 p1*2=[{signer:0,value:0}]')),
+    );
+    expect(shown.sentences).toEqual([expect.stringContaining('cannot forge the signature ⟨0⟩₀')]);
+  });
+
+  test.each([
+    ['dolev-strong', '111 p1*', /^No execution/],
+    ['lenient-dolev-strong', '111 p1*', /^No execution/],
+    ['lenient-dolev-strong', '111 p0*1=nothing', /^Found/],
+  ])('the search of %s from "%s" answers %s', (name, execution, words) => {
+    expect(runToEnd(QUESTIONS.fromHere(...signed(name, execution, 1))).words).toMatch(words);
+  });
 });
 
 test.each([

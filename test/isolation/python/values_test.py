@@ -6,6 +6,8 @@ import unittest
 from collections import Counter, OrderedDict, defaultdict, deque
 
 from algorithms import Ballot, Estimate, FloodSet, RotatingCoordinator, Vote
+from sameview_driver import parts
+from sameview_driver.copier import Copier
 from sameview_driver.values import Constants, Freezer, Thawer
 
 SEED = int(os.environ.get("SEED", "1"))
@@ -67,6 +69,32 @@ class Values(unittest.TestCase):
             self.assertEqual(observe(copy, new), observe(value, old))
             self.assertEqual(set(old) & set(new), set())
             self.assertEqual(Freezer(self.constants).freeze(copy), tree)
+
+    def test_a_compiled_copy_is_as_good_and_new_each_time(self):
+        copier, compiled = Copier(self.constants), 0
+        for number, value in enumerate(self.values):
+            tree = Freezer(self.constants).freeze(value)
+            make = copier.maker(number, tree) or copier.maker(number, tree)
+            if make is None:
+                continue
+            copies, first, second = (make(), make()), [], []
+            self.assertEqual(observe(copies[0], first), observe(value, []))
+            self.assertEqual(observe(copies[1], second), observe(value, []))
+            self.assertEqual(set(first) & set(second), set())
+            compiled += bool(first)
+        self.assertGreater(compiled, 100)
+
+    def test_a_value_that_is_taken_apart_can_be_put_together(self):
+        opened = [(it, parts.opened(it, self.constants)) for it in self.values]
+        containers = [(value, top) for value, top in opened if top is not None]
+        self.assertEqual({top.kind for _, top in containers}, {"list", "record", "set"})
+        for value, top in containers:
+            self.assertEqual(observe(parts.rebuilt(value, top.parts, None), []), observe(value, []))
+
+    def test_a_value_that_contains_itself_is_not_taken_apart(self):
+        circular = [{"parent": None}]
+        circular[0]["parent"] = circular
+        self.assertIsNone(parts.opened(circular, self.constants))
 
     def test_distinguishable_values_have_different_trees(self):
         known = {}

@@ -59,7 +59,14 @@ const CASES = ALGORITHM_FAILURES.flatMap((failures) => {
 });
 
 describe.each(CASES)('$failures with n=$n, f=$f and $rounds rounds', ({ failures, ...size }) => {
-  const model: AlgorithmModel = { ...size, ...failureFields(failures), customProperty: 'views' };
+  // Whole views from any process would be too many to list.
+  const forge = size.n * size.rounds > 4 && ({ forge: 'own' } as const);
+  const model: AlgorithmModel = {
+    ...size,
+    ...failureFields(failures),
+    ...forge,
+    customProperty: 'views',
+  };
   const adversary = adversaryOf(model);
   const simulator = new Simulator(fullInformation as Algorithm, model, undefined, {});
   const outcomeIn = (execution: Execution) =>

@@ -121,13 +121,51 @@ test.each(BYZANTINE.filter(([, , kind]) => kind === 'proven'))(
   },
 );
 
+const BROADCAST = [
+  ['oral-messages', 4, 1, false, 'proven'],
+  ['oral-messages', 5, 1, false, 'proven'],
+  ['oral-messages', 3, 1, false, 'refuted'],
+  ['oral-messages', 6, 2, false, 'refuted'],
+  ['dolev-strong', 3, 1, true, 'proven'],
+  ['dolev-strong', 5, 1, true, 'proven'],
+  ['dolev-strong', 3, 1, false, 'refuted'],
+  ['lenient-dolev-strong', 3, 1, true, 'refuted'],
+  ['lenient-dolev-strong', 7, 4, true, 'refuted'],
+] as const;
+
+test.each(BROADCAST)(
+  '%s with n=%i, f=%i and signatures: %s is %s',
+  (name, n, f, signatures, kind) => {
+    const request = { n, f, failures: 'byzantine', validity: 'sender', signatures } as const;
+    // The correct ones must also cope with damaged messages.
+    const forge = n > 4 ? 'well-formed' : 'malformed';
+    const found = refute(bundled.get(name)!, { ...request, forge });
+    expect([found.kind, 'malformed' in found]).toEqual([kind, false]);
+  },
+);
+
+test.each([
+  ['oral-messages', 7, 2, false],
+  ['dolev-strong', 5, 3, true],
+])('%s survives random attacks with n=%i, f=%i', (name, n, f, signatures) => {
+  const setting = {
+    failures: 'byzantine',
+    validity: 'sender',
+    forge: 'malformed',
+    signatures,
+  } as const;
+  expect(refute(bundled.get(name)!, { ...random(n, f, 1, 300), ...setting }).kind).toBe(
+    'not-found',
+  );
+});
+
 test('EIG with majorities survives random attacks by two Byzantine processes', () => {
   const request = { ...random(7, 2, 1, 40), failures: 'byzantine' } as const;
   expect(refute(bundled.get('eig-majority')!, request).kind).toBe('not-found');
 });
 
 test('every bundled algorithm is tested here', () => {
-  const names = new Set([...WRONG, ...BYZANTINE].map(([name]) => name));
+  const names = new Set([...WRONG, ...BYZANTINE, ...BROADCAST].map(([name]) => name));
   expect([...bundled.keys()].sort()).toEqual(
     [...RIGHT, ...COMMIT, 'handshake', 'random-threshold', ...names].sort(),
   );

@@ -26,7 +26,10 @@ import { generated, type KingState, king } from './algorithms.js';
 import { NAIVE_PROPERTIES, naiveResults } from './oracle.js';
 
 function simulatorOf(algorithm: Algorithm, n: number, f: number, values = 2): Simulator {
-  const model = modelWith({ n, f, values, failures: 'byzantine' }, algorithm.rounds(n, f));
+  const model = modelWith(
+    { n, f, values, failures: 'byzantine', forge: 'own' },
+    algorithm.rounds(n, f),
+  );
   return new Simulator(algorithm, model, undefined, {});
 }
 
@@ -80,7 +83,7 @@ function compareWithOracle(seed: number): number {
 }
 
 test.each(tried(Array.from({ length: 20 }, (_, i) => 25 * i)))(
-  'the search agrees with a naive oracle on 25 generated algorithms from seed %i',
+  'with own messages, the search agrees with a naive oracle on 25 algorithms from seed %i',
   (first) => {
     const holding = Array.from({ length: 25 }, (_, i) => compareWithOracle(first + i));
     const share = holding.reduce((sum, it) => sum + it) / (4 * 25);

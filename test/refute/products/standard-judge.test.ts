@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { DEMANDS, VALIDITIES, violationIn } from '../../../src/refute/algorithm/property.js';
 import { packDecision } from '../../../src/refute/merging/packed-decision.js';
+import { inputsAt } from '../../../src/refute/products/judge.js';
 import { StandardJudge } from '../../../src/refute/products/standard-judge.js';
 import { law } from '../../law.js';
 
@@ -34,13 +35,13 @@ law(
   const model = { n: 5, f: 5, rounds: 1, values: VALUES };
   const judge = new StandardJudge(problem, model);
   const bits = processes.reduce(
-    (sum, { input, decision, isCorrect }) =>
-      sum | judge.bitsOf(packDecision(decision, 1, model), isCorrect, input),
+    (sum, { input, decision, isCorrect }, p) =>
+      sum | judge.bitsOf(packDecision(decision, 1, model), isCorrect, input, p),
     0,
   );
   // An execution is searched from every initial product that has its inputs.
-  const starts = judge.starts.filter(({ inputs }) =>
-    summary.inputs.every((it) => inputs.includes(it)),
+  const starts = judge.starts.filter((start) =>
+    summary.inputs.every((it, p) => inputsAt(start, p).includes(it)),
   );
   const isBroken = starts.some(({ tally }) => judge.isBroken(tally | bits));
   expect(isBroken).toBe(violationIn(summary, problem) !== undefined);

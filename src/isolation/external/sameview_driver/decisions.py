@@ -13,6 +13,8 @@ from .failure import Failure
 def normalised(value: Any) -> Any:
     """An equal value that does not depend on order, on aliasing, or on 1.0 instead of 1."""
     kind = type(value)
+    if kind is int:
+        return value
     if kind is dict:
         return dict(sorted(map(normalised, value.items()), key=repr))
     if kind in (set, frozenset):

@@ -12,7 +12,8 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from . import source
+from . import parts, source
+from .copier import Copier
 from .decisions import Decisions, normalised
 from .failure import Failure, raised
 from .load import Definition, Problem, with_problem
@@ -42,6 +43,7 @@ class Steps:
         self._calls: Counter[str] = Counter()
         self._trees: list[Tree] = []
         self._numbers: dict[Tree, int] = {}
+        self._copier = Copier(self._constants)
         self._decisions = Decisions()
         self._text: MessageText | None = None
 
@@ -53,6 +55,7 @@ class Steps:
             "early": algorithm.early,
             "usesCoin": algorithm.uses_coin,
             "addsMessages": algorithm.byzantine_messages is not None,
+            "showsMessages": algorithm.show["message"] is not None,
             "ignoresReceiver": source.ignores_receiver(kind.send),
             "ignoresSenders": source.ignores_senders(kind.receive),
             "unrepeatable": source.unrepeatable_import(self._shared.modules),
@@ -100,7 +103,10 @@ class Steps:
         return results
 
     def receive_all(self, round: int, keeps_states: bool, steps: list[Any]) -> object:
-        """Runs `receive`, and then `decide` if it is asked, as calls 2i and 2i+1 for step i."""
+        """Runs `receive`, and then `decide` if it is asked, as calls 2i and 2i+1 for step i.
+
+        The result of a step that raises an exception is None.
+        """
 
         def take(i: int, state: int, is_asked: bool, *inbox: list[int]) -> object:
             def run(process: Any) -> object:
@@ -116,7 +122,12 @@ class Steps:
                 return self._run(state, run) if keeps_states else (None, run(self._copy(state)))
 
             names = ("receive", "decide") if is_asked else ("receive",)
-            tree, decision = self._repeat(" or ".join(names), attempt, names[-1])
+            try:
+                tree, decision = self._repeat(" or ".join(names), attempt, names[-1])
+            except Failure as failure:
+                if failure.kind != "threw":
+                    raise
+                return None
             return self._number(tree), decision
 
         with self._batch("receive or decide"):
@@ -174,6 +185,30 @@ class Steps:
             return {"error": raised(error).reason}
         return {} if tree is None else {"number": self._number(tree)}
 
+    def open_message(self, number: int) -> object:
+        """The top level of a message, or of a part of one, with its parts as numbers."""
+        value = self._copy(number)
+        container = parts.opened(value, self._constants)
+        if container is None:
+            leaf = {"kind": "leaf", "identity": str(number), "text": self._repr(value)}
+            is_number = type(value) in (int, float) and abs(value) < 2**53
+            return {**leaf, "number": value} if is_number else leaf
+        numbers = [self._number(self._freeze(it, is_message=True)) for it in container.parts]
+        return {**container._asdict(), "parts": numbers}
+
+    def rebuild_message(self, template: int, numbers: list[int], dropped: int | None) -> int | None:
+        """A container like the template with other parts, or None if there can be none."""
+        # The parts may be unhashable, and a class of the user's may reject them.
+        with unprinted(), contextlib.suppress(Exception):
+            value = parts.rebuilt(self._copy(template), list(map(self._copy, numbers)), dropped)
+            tree = self._freeze(value, is_message=True)
+            self._message_text().write(tree)
+            return self._number(tree)
+        return None
+
+    def literal_message(self, value: int | str | None) -> int:
+        return self._number(value)
+
     def _message_text(self) -> MessageText:
         if self._text is None or self._text.names.modules is not self._shared.modules:
             self._text = MessageText(Names(self._shared.modules), self._constants)
@@ -199,7 +234,8 @@ class Steps:
 
     def _run(self, state: int, run: Callable[[Any], object]) -> tuple[Tree, object]:
         tree, thawer = self._trees[state], Thawer(self._constants)
-        process = thawer.thaw(tree)
+        make = self._copier.maker(state, tree)
+        process = make() if make else thawer.thaw(tree)
         before = self._freeze(process) if thawer.is_reordered else tree
         result = run(process)
         after = self._freeze(process)
@@ -253,7 +289,10 @@ class Steps:
 
     def _copy(self, number: int) -> Any:
         tree = self._trees[number]
-        return Thawer(self._constants).thaw(tree) if type(tree) is tuple else tree
+        if type(tree) is not tuple:
+            return tree
+        make = self._copier.maker(number, tree)
+        return make() if make else Thawer(self._constants).thaw(tree)
 
     def _plain(self, value: Any) -> object:
         """A result as JSON data. Anything that JSON cannot hold becomes {"repr": text}."""

@@ -1,0 +1,54 @@
+import { Misbehaviour } from '../algorithm/misbehaviour.js';
+import { type MessageTerm, SIGNER } from './term.js';
+
+/** What the adversary can sign at one point of an execution. */
+export interface SigningPower {
+  readonly byzantine: readonly number[];
+  /** The signatures that correct processes have sent so far, by key. */
+  readonly known: ReadonlyMap<string, MessageTerm>;
+}
+
+/** A signature in a message that the adversary cannot produce, or undefined if there is none. */
+export function unforgeableIn(
+  message: MessageTerm,
+  { byzantine, known }: SigningPower,
+): MessageTerm | undefined {
+  return message.signatures.find(
+    (it) => !byzantine.includes(it.signer!.number ?? -1) && !known.has(it.key),
+  );
+}
+
+/** A process's code sends a signature that it cannot have. The message describes that signature. */
+export class FabricatedSignature extends Misbehaviour {
+  constructor(
+    message: string,
+    readonly hint: string,
+  ) {
+    super(message);
+  }
+}
+
+/**
+ * Checks a message of a process that follows the algorithm. If it could make up the signatures of
+ * others, a wrong algorithm could be proven.
+ * @throws FabricatedSignature
+ */
+export function checkRelayed(
+  message: MessageTerm,
+  { sender, n }: { readonly sender: number; readonly n: number },
+  hasReceived: (signature: MessageTerm) => boolean,
+): void {
+  for (const signature of message.signatures) {
+    const { number = -1, top } = signature.signer!;
+    if (!Number.isInteger(number) || number < 0 || number >= n)
+      throw new FabricatedSignature(
+        `a signature whose ${SIGNER} is ${top.kind === 'leaf' ? top.text : `a ${top.kind}`}`,
+        `set "${SIGNER}" to the number of a process, from 0 to ${n - 1}`,
+      );
+    if (number !== sender && !hasReceived(signature))
+      throw new FabricatedSignature(
+        `a signature with ${SIGNER} ${number} that this process has never received`,
+        "sign only with the process's own number, and relay other signatures unchanged",
+      );
+  }
+}

@@ -1,0 +1,128 @@
+"""Algorithms whose messages a Byzantine process must take apart, or whose signatures it needs."""
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+
+@dataclass(frozen=True)
+class Vote:
+    sender: int
+    value: int
+
+
+class Checking:
+    """Two-round phase king, which discards a vote in another's name."""
+
+    def __init__(self, p, n, f, value):
+        self.p, self.n, self.f, self.value, self.is_sure = p, n, f, value, False
+
+    @staticmethod
+    def rounds(n, f):
+        return 2 * (f + 1)
+
+    def pack(self):
+        return Vote(self.p, self.value)
+
+    def votes(self, sender, message):
+        return [(sender, message.value)] if message.sender == sender else []
+
+    def send(self, round, to):
+        return self.pack() if round % 2 or self.p == round // 2 - 1 else None
+
+    def receive(self, round, inbox):
+        heard = dict(vote for item in inbox.items() for vote in self.votes(*item))
+        heard[self.p] = self.value
+        if round % 2:
+            votes = list(heard.values())
+            self.value = int(2 * votes.count(1) > self.n)
+            self.is_sure = 2 * votes.count(self.value) > self.n + 2 * self.f
+        elif not self.is_sure:
+            self.value = int(heard.get(round // 2 - 1) == 1)
+
+    def decide(self):
+        return self.value
+
+
+class Believing(Checking):
+    def votes(self, sender, message):
+        return [(message.sender, message.value)]
+
+
+class Asserting(Checking):
+    def votes(self, sender, message):
+        assert message.sender == sender
+        return [(sender, message.value)]
+
+
+class Tuples(Checking):
+    def pack(self):
+        return (self.p, self.value)
+
+    def votes(self, sender, message):
+        return [message] if message[0] == sender else []
+
+
+class Dicts(Checking):
+    def pack(self):
+        return {"sender": self.p, "value": self.value}
+
+    def votes(self, sender, message):
+        return [(sender, message["value"])]
+
+
+class Sets(Checking):
+    """Gives a set with both values, which no correct process sends, three votes."""
+
+    def pack(self):
+        return {self.value}
+
+    def votes(self, sender, message):
+        if len(message) == 2:
+            return [(sender + k * self.n, 1) for k in range(3)]
+        return [(sender, it) for it in message]
+
+
+class Signed(NamedTuple):
+    signer: int
+    value: object
+
+
+class DolevStrong:
+    def __init__(self, p, n, f, value):
+        self.p, self.seen = p, {value} if p == 0 else set()
+        self.relays = [Signed(0, value)] if p == 0 else []
+
+    @staticmethod
+    def rounds(n, f):
+        return f + 1
+
+    def is_enough(self, signers, round):
+        return len(set(signers)) == round
+
+    def send(self, round, to):
+        return self.relays or None
+
+    def receive(self, round, inbox):
+        self.relays = []
+        for chain in [it for message in inbox.values() for it in message]:
+            value, signers = chain, []
+            while isinstance(value, Signed):
+                value, signers = value.value, [value.signer, *signers]
+            if signers[0] == 0 and self.is_enough(signers, round) and value not in self.seen:
+                self.seen.add(value)
+                self.relays.append(Signed(self.p, chain))
+
+    def decide(self):
+        return int(self.seen == {1})
+
+
+class Lenient(DolevStrong):
+    def is_enough(self, signers, round):
+        return True
+
+
+class Keyed(DolevStrong):
+    """Its signatures are the keys of a dict."""
+
+    def send(self, round, to):
+        return dict.fromkeys(self.relays) or None

@@ -1,0 +1,66 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Random } from '../../../src/random.js';
+import { damagedForms } from '../../../src/refute/messages/damage.js';
+import { Forms } from '../../../src/refute/messages/forms.js';
+import { anyMixture, mixturesOf } from '../../../src/refute/messages/mixtures.js';
+import { PLAIN_DATA } from '../../../src/refute/messages/structure.js';
+import { MessageTerm } from '../../../src/refute/messages/term.js';
+import { formsText, signedText } from '../../../src/refute/messages/texts.js';
+import { law } from '../../law.js';
+import { naiveMixtures } from '../byzantine/forgery-oracle.js';
+
+const termOf = (message: unknown) => MessageTerm.of(PLAIN_DATA, message);
+
+function formsOf(messages: readonly unknown[]): Forms {
+  const forms = new Forms(false);
+  for (const it of messages) forms.add(termOf(it));
+  return forms;
+}
+
+const aLeaf = fc.constantFrom(0, 1, 'a', null);
+const around = (part: fc.Arbitrary<unknown>) =>
+  fc.oneof(aLeaf, fc.array(part, { maxLength: 2 }), fc.record({ a: part, b: aLeaf }));
+const aMessage = around(around(aLeaf));
+const textsOf = (all: readonly unknown[]) => all.map((it) => JSON.stringify(it)).sort();
+
+law([fc.array(aMessage, { minLength: 1, maxLength: 5 }), aMessage, fc.nat()], { numRuns: 400 })(
+  'listing, counting, testing and drawing mixtures agree with a naive oracle',
+  (messages, other, seed) => {
+    const [forms, expected] = [formsOf(messages), textsOf(naiveMixtures(messages))];
+    const bounds = { most: 1e6, isSparse: false, power: undefined, onBuilt: () => undefined };
+    expect(textsOf(mixturesOf(forms, bounds).map((it) => it.message))).toEqual(expected);
+    expect(forms.count()).toBe(expected.length);
+    expect(forms.includes(termOf(other))).toBe(expected.includes(JSON.stringify(other)));
+    const drawn = anyMixture(forms, new Random(seed), undefined)!;
+    expect(expected).toContain(JSON.stringify(drawn.message));
+  },
+);
+
+test.each([
+  [[1, 0], '0 or 1'],
+  [[2, 0, 1, 5, 'no'], '0–2, 5 or no'],
+  [[[0, null], [1, 1], []], '[0 or 1, 1 or null] or []'],
+  [[0, 2, 4, 6, 8, 10, 12], 'one of 7 values from 0 to 12'],
+  [[{ 'a\u001b': 0 }], '{a␛: 0}'],
+])('the forms of %j are described as %s', (messages, text) => {
+  expect(formsText(formsOf(messages), 3)).toBe(text);
+});
+
+test.each([
+  [{ signer: 12, value: { signer: 0, value: 1 } }, '⟨1⟩₀,₁₂'],
+  [{ tag: 'x', sig: { round: 2, signer: 1, value: 0 } }, '{tag: x, sig: ⟨round: 2, value: 0⟩₁}'],
+  [{ sender: 1 }, undefined],
+])('the signed text of %j is %s', (message, text) => {
+  expect(signedText(termOf(message))).toBe(text);
+});
+
+test('damage changes numbers, types, fields and lengths, but never a signer', () => {
+  const message = { signer: 1, votes: [0] };
+  const all = damagedForms(termOf(message), { n: 4, f: 1, rounds: 1 }).map((it) => it.message);
+  const votes = [[2], [-1], ['x'], [null], [], [0, 0], null];
+  expect(all).toEqual(
+    expect.arrayContaining([0, { signer: 1 }, ...votes.map((it) => ({ ...message, votes: it }))]),
+  );
+  expect(all.filter((it) => it !== 0 && (it as typeof message).signer !== 1)).toEqual([]);
+});
