@@ -22,9 +22,9 @@ export type AlgorithmFailures = Failures | Adversary;
  * sends in that round, and mixtures of the parts of those messages. `malformed`: the well-formed
  * messages, and a fixed list of damaged ones.
  */
-export type Forge = (typeof FORGES)[number];
+export type Forge = 'well-formed' | 'own' | 'malformed';
 
-export const FORGES = ['well-formed', 'own', 'malformed'] as const;
+export const FORGES: readonly Forge[] = ['well-formed', 'own', 'malformed'];
 
 /** An algorithm's model. With an `adversary`, `failures` is the closest kernel model. */
 export interface AlgorithmModel extends Model {

@@ -22,7 +22,7 @@ type InvalidDecision = Extract<MisbehaviourFault, { readonly code: 'algorithm.de
  */
 export type MalformedAttack =
   | { readonly counterexample: Counterexample; readonly sent: readonly SentMessage[] | undefined }
-  | { readonly fault: InvalidDecision };
+  | { readonly fault: Extract<MisbehaviourFault, { readonly code: 'algorithm.decision' }> };
 
 /** The result of `tryingMalformed`. */
 export interface MalformedTry {
