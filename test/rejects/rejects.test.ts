@@ -60,6 +60,7 @@ const ELSEWHERE: readonly Code[] = [
   'bound.not-provable',
   'execution.unclean-crash',
   'execution.message',
+  'execution.signature',
   'chain.strategy',
   'chain.too-large',
   'picture.too-large',
