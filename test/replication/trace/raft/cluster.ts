@@ -106,6 +106,8 @@ class Peer {
   votedFor: Peer | undefined;
   log: Entry[] = [];
   executed = 0;
+  /** The last index of its newest snapshot. After a restart, `executed` can be smaller. */
+  compacted = 0;
   votes: Set<string> | undefined;
   /** Only a leader has it. */
   matched: Map<string, number> | undefined;
@@ -198,15 +200,17 @@ class Peer {
   sendSnapshot(peer: Peer): void {
     const log = this.log.slice(0, this.executed);
     if (!this.matched || log.length === 0) return;
+    this.compacted = Math.max(this.compacted, log.length);
     this.tell('snapshot', { index: log.length });
     this.send(peer, () => peer.install(log));
   }
 
   install(log: readonly Entry[]): void {
     const [index, { term }] = [log.length, log.at(-1)!];
-    if (index <= this.executed && !this.has('installs old snapshots')) return;
+    const isOld = index <= this.executed || index < this.compacted;
+    if (isOld && !this.has('installs old snapshots')) return;
     if (this.log[index - 1]?.term !== term) this.log = [...log];
-    [this.executed, this.votes] = [index, undefined];
+    [this.executed, this.compacted, this.votes] = [index, index, undefined];
     this.tell('install', { index, term });
     this.handOver('restore', { index });
   }
