@@ -26,6 +26,8 @@ export const SLOW_FILES: readonly string[] = [
   'test/isolation/{byzantine,isolate,misbehaving}.test.ts',
   'test/isolation/exec/{languages,mistakes}.test.ts',
   'test/testing/other-languages.test.ts',
+  'test/commands/assumptions.test.ts',
+  'test/refute/plain-runs/**',
   // These compare with oracles that run every execution.
   'test/refute/products/generated.test.ts',
   'test/lower-bound/similarity-graph/approximate.test.ts',

@@ -34,6 +34,13 @@ export function tool(name: keyof typeof TOOLS, context: TestContext): string {
   return missing(`${name} is not installed (apt-get install ${packages})`, context);
 }
 
+/** Python 3.15 with NumPy, which `.ci/run` installs with micromamba. */
+export function recentPython(context: TestContext): string {
+  const path = process.env['RECENT_PYTHON'];
+  if (path) return path;
+  return context.skip('set RECENT_PYTHON to the path of Python 3.15 with NumPy');
+}
+
 /** A program of `formal/`, which has to be built, and without which the test is skipped, too. */
 export function formal(name: 'judge' | 'Checker.vo', context: TestContext): string {
   const path = fileURLToPath(new URL(`../formal/build/${name}`, import.meta.url));

@@ -124,6 +124,12 @@ async function subjectPage(
   options: Given,
 ): Promise<string> {
   if (file === undefined) return generatedPage(context, options, 'proof');
+  if (/\.(py|[cm]?[jt]s)$/.test(file))
+    throw usageError(
+      'this file is an algorithm, but explore expects a chain, a proof, a run or a log',
+      'test it with "sameview refute FILE -n 4 -f 2", ' +
+        'or use --algorithm for JavaScript and TypeScript',
+    );
   const subject = await fileSubject(context, file, ofProof(options));
   return explorerPage(subject, await context.pageAssets());
 }

@@ -3,6 +3,7 @@ import { type SvgOptions, svg } from '../draw/render/svg.js';
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { provableRounds } from '../lower-bound/chain/provable.js';
+import { whyUnmerged } from '../refute/algorithm/side-effects.js';
 import type { Judgement, Refuted, TooSlow } from '../refute/refutation.js';
 import type { Method } from '../refute/request.js';
 import { ordinaryExecution } from '../refute/search/overview.js';
@@ -13,6 +14,7 @@ import { isVacuous } from '../report/refute/judgement.js';
 import { mayFinish } from '../report/refute/stop.js';
 import { trialsPlot } from '../report/refute/trials.js';
 import { judge, refusedAlgorithm } from './algorithm/judgement.js';
+import { namesakeNotes } from './algorithm/namesake.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
@@ -109,6 +111,11 @@ export const declare: Declare = (command, context, answering) => {
       wholeNumber,
     )
     .option('--accept-unproven', 'exit with 0 if an incomplete search finds no counterexample')
+    .addOption(
+      new Option('--unconditional', 'exit with 3 if a proof needs an assumption').conflicts(
+        'acceptUnproven',
+      ),
+    )
     .option(
       '--shrink <executions>',
       'maximum number of executions for shrinking the counterexample',
@@ -116,6 +123,7 @@ export const declare: Declare = (command, context, answering) => {
       1000,
     )
     .option('--smallest', 'also find the smallest n, and then f, with a counterexample')
+    .option('--trace', 'show every message and state of the counterexample, and mark the cause')
     .option('--why', 'explain how the counterexample was found')
     .option('--watch', 'rerun whenever the file or its imports change');
   withLimits(withProblem(withLanguages(ofAlgorithm)))
@@ -132,6 +140,8 @@ interface RefuteOptions extends AlgorithmModelOptions, MethodOptions, LimitOptio
   readonly theme?: SvgOptions['theme'];
   readonly shrink: number;
   readonly why?: true | undefined;
+  readonly trace?: true | undefined;
+  readonly unconditional?: true | undefined;
   readonly watch?: true | undefined;
   readonly smallest?: true | undefined;
   readonly acceptUnproven?: true | undefined;
@@ -150,6 +160,7 @@ async function refute(context: Context, reference: string, options: RefuteOption
     shrinkLimit: shrink,
     smallest,
     explain: true,
+    isTraced: options.trace === true,
     overview: true,
     ...(method && { method }),
   };
@@ -181,16 +192,25 @@ async function reply(
   }
   const asked = askedIn(options);
   const again = (refuted: Refuted, isPiped = false) =>
-    runCommand(reference, repetitionOf(asked, refuted), context.shell, { ...options, isPiped });
+    runCommand(reference, repetitionOf(asked, refuted), context.shell, {
+      ...options,
+      isPiped,
+      isTraced: refuted.sent !== undefined,
+    });
   const attack = judgement.kind === 'proven' ? malformedRepetition(asked, judgement) : undefined;
   const remarks = {
     source: sourceOf(reference, context.files.directory),
     asked,
-    notes: notesOn(judgement, options),
+    notes: [
+      ...notesOn(judgement, options),
+      ...traceNotes(judgement, options),
+      ...(await namesakeNotes(context, reference)),
+    ],
     why: options.why ?? false,
     again,
     againMalformed: attack && runCommand(reference, attack, context.shell, options),
     acceptUnproven: options.acceptUnproven ?? false,
+    unconditional: options.unconditional ?? false,
   };
   if (judgement.kind !== 'refuted' || !judgement.trials) return judgementAnswer(judgement, remarks);
   const { algorithm, trials } = judgement;
@@ -213,7 +233,7 @@ function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[
   const isLimited =
     judgement.kind === 'not-found' && !judgement.isCompleteForCoins && !isVacuous(judgement);
   const more =
-    isLimited && !judgement.sideEffects?.changes && mayFinish(judgement)
+    isLimited && !whyUnmerged(judgement.sideEffects ?? {}) && mayFinish(judgement)
       ? ['Use --exhaustive to search without a limit.']
       : [];
   return [
@@ -221,6 +241,12 @@ function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[
       `because ${notByProof}.`,
     ...more,
   ];
+}
+
+function traceNotes(judgement: Judgement, { trace }: RefuteOptions): readonly string[] {
+  return trace && judgement.kind === 'refuted' && !judgement.trace
+    ? ['The counterexample is too large for --trace. Use --smallest to look for a smaller one.']
+    : [];
 }
 
 interface MethodOptions extends ProblemOptions {

@@ -13,6 +13,7 @@ import { replayAnswer } from '../report/refute/answer.js';
 import { sentRun } from '../report/refute/decisions.js';
 import { coinWords } from '../report/refute/judgement.js';
 import { performIsolated, refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
+import { noteNamesake } from './algorithm/namesake.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
@@ -116,6 +117,7 @@ export const declare: Declare = (command, context, answering) => {
             'add -o FILE',
           );
         const replayed = await replay(context, reference, text, options);
+        await noteNamesake(context, reference);
         const answer = replayAnswer(replayed, sourceOf(reference, context.files.directory), first);
         const picture = () => drawing(replayed, first);
         const drawn = { outcome: answer.outcome, picture, form: { format, output } };

@@ -48,12 +48,14 @@ export {
   type RoundSnapshot,
   sometimes,
 } from './algorithm/algorithm.js';
+export type { Assumption } from './algorithm/assumption.js';
 export type {
   AlgorithmFault,
   Call,
   ImpossibleForgeryFault,
   MisbehaviourFault,
   NotDeterministicFault,
+  PlainDifference,
   ProgramFault,
   StoppedFault,
   ThrownFault,
@@ -74,6 +76,7 @@ export type {
 } from './algorithm/property.js';
 export type { Recorder } from './algorithm/recorder.js';
 export type { SideEffects } from './algorithm/side-effects.js';
+export type { TestedCode } from './algorithm/tested-code.js';
 export { bundled } from './bundled/bundled.js';
 export type { HexagonRun, HexagonWindow } from './byzantine/hexagon.js';
 export type { IllFormedMessage } from './byzantine/ill-formed.js';
@@ -86,6 +89,7 @@ export { diagnose } from './diagnose.js';
 export { canonicalExecutions, countCanonical } from './executions/canonical.js';
 export type { SearchStop } from './exhaustive/extent.js';
 export { explainRefutation, explainUncounted, explainViolation } from './explanation.js';
+export type { PlainRuns } from './plain-runs/cross-check.js';
 export type {
   Judgement,
   NotFound,
@@ -103,7 +107,7 @@ export type { DecisionRounds, ProvenOverview } from './search/overview.js';
 export type { Tipping } from './search/tipping.js';
 export type { ChainTrials, Trials } from './search/trials.js';
 export type { Demands } from './simulator/problem.js';
-export type { TracedMessage, TracedRound, TracedStep } from './simulator/trace.js';
+export type { TracedMessage, TracedRound, TracedStep, TraceMarks } from './simulator/trace.js';
 export type { RoundConfiguration } from './valence/graph.js';
 export type { BivalenceProof } from './valence/proof.js';
 export type { ValenceLevel } from './valence/tree.js';

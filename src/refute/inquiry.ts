@@ -4,6 +4,7 @@ import { outcomeOf } from './algorithm/fault.js';
 import type { Counterexample, Problem } from './algorithm/property.js';
 import { reportedEffects } from './algorithm/side-effects.js';
 import { causesOf } from './counterexample/cause.js';
+import { markedTrace } from './counterexample/marked-trace.js';
 import { shrink } from './counterexample/shrink.js';
 import { suggestionsFor } from './counterexample/suggestions.js';
 import { uncountedAnswer } from './counterexample/uncounted-answer.js';
@@ -79,6 +80,13 @@ function explained({ simulator, problem }: Inquiry, found: Counterexample) {
   const suggestions = suggestionsFor(simulator, problem, found);
   const causes = causesOf(simulator, problem, found, sent);
   return { sent, causes, ...(suggestions.length > 0 && { suggestions }) };
+}
+
+/** Adds the trace of the counterexample's plain run, unless it is too large to read. */
+export function withTrace({ simulator, problem }: Inquiry, refuted: Refuted): Refuted {
+  if (!isNoted(simulator)) return refuted;
+  const { counterexample } = refuted.shrunk;
+  return { ...refuted, trace: markedTrace(simulator, problem, counterexample) };
 }
 
 /** Whether a few hundred executions take no longer than starting the program. */

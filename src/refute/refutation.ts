@@ -1,10 +1,12 @@
 import type { Model } from '../kernel/model/model.js';
 import type { SentMessage } from '../lower-bound/failures/delivery.js';
 import type { Reachability } from './algorithm/algorithm.js';
+import type { Assumption } from './algorithm/assumption.js';
 import type { Unjudged } from './algorithm/fault.js';
 import type { NoModel } from './algorithm/judged-model.js';
 import type { Counterexample } from './algorithm/property.js';
 import type { SideEffects } from './algorithm/side-effects.js';
+import type { TestedCode } from './algorithm/tested-code.js';
 import type { HexagonRun } from './byzantine/hexagon.js';
 import type { MalformedAttack } from './byzantine/malformed.js';
 import type { ForgeryScope } from './byzantine/scope.js';
@@ -12,6 +14,8 @@ import type { Shrunk } from './counterexample/shrink.js';
 import type { OptionSuggestion } from './counterexample/suggestions.js';
 import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { SearchExtent } from './exhaustive/judge-all.js';
+import type { PlainRuns } from './plain-runs/cross-check.js';
+import type { TracedRound } from './simulator/trace.js';
 
 export type { SearchExtent };
 
@@ -53,6 +57,14 @@ export interface Judged {
    * executions were searched instead.
    */
   readonly notByProof?: string | undefined;
+  /** Where the algorithm comes from, if it was loaded from a file or package. */
+  readonly tested?: TestedCode;
+  /**
+   * What the verdict depends on, but could not check. Every proof has this list, and is conditional
+   * unless it is empty. A counterexample has it if it may depend on a library's data, or on
+   * Python's hash seed.
+   */
+  readonly assumptions?: readonly Assumption[];
   /** Missing if the algorithm was found to depend on nothing but its arguments. */
   readonly sideEffects?: SideEffects;
   /** Set in the Byzantine model if the algorithm defines `byzantineMessages`. */
@@ -80,6 +92,8 @@ export interface Refuted extends Judged {
   /** With `explain`: the messages that are sent in the shrunk counterexample, and why it fails. */
   readonly sent?: readonly SentMessage[];
   readonly causes?: readonly string[];
+  /** With `isTraced`: the plain run of the shrunk counterexample, round by round. */
+  readonly trace?: readonly TracedRound[];
   /** The common coin with which the algorithm fails, if it uses one. */
   readonly coin?: number;
   readonly trials?: ChainTrials;
@@ -101,6 +115,8 @@ export interface Proven extends Judged {
    * by the number of faulty processes.
    */
   readonly lastDecisions: readonly number[] | undefined;
+  /** The plain runs that the search was compared with. Missing if it consisted of plain runs. */
+  readonly plainRuns?: PlainRuns;
   /** Present if the request set `overview`. */
   readonly overview?: ProvenOverview;
   /** An attack with damaged messages, which the proof does not cover, if a brief try found one. */

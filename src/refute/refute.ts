@@ -1,8 +1,8 @@
 import { runToEnd, type Work } from '../work.js';
 import type { Algorithm, AnyAlgorithm, Reachability } from './algorithm/algorithm.js';
-import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
+import { COINS, checkedCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, type Unjudged } from './algorithm/fault.js';
-import { adapted } from './algorithm/guarded.js';
+import { adapted, originOf } from './algorithm/guarded.js';
 import { modelOf } from './algorithm/judged-model.js';
 import { CONSENSUS } from './algorithm/property.js';
 import type { Recorder } from './algorithm/recorder.js';
@@ -10,9 +10,10 @@ import { leavesOutMalformed, tryingMalformed } from './byzantine/malformed.js';
 import { requireSignatures } from './byzantine/unsigned.js';
 import { simplestFault } from './counterexample/simplest-fault.js';
 import { DEFAULT_LIMITS, type SearchLimits } from './exhaustive/extent.js';
-import { type Inquiry, subjectOf } from './inquiry.js';
+import { type Inquiry, subjectOf, withTrace } from './inquiry.js';
 import { SECOND_OF_WORK } from './merging/work-meter.js';
-import { withModuleState } from './module-state/index.js';
+import { confirmed } from './plain-runs/confirm.js';
+import { crossChecked } from './plain-runs/index.js';
 import { planOf } from './plan.js';
 import { reachAll, unreached, withCoinReached } from './reach.js';
 import type { NotFound, Proven, Refutation, Refuted, SystemSize } from './refutation.js';
@@ -48,7 +49,9 @@ export function* refuting(
   recorder?: Recorder,
 ): Work<Refutation> {
   const its = adapted(algorithm, request);
-  const found = yield* refuteAtSize(its, request, DEFAULT_LIMITS, recorder);
+  const { tested } = originOf(its);
+  const judged = yield* refuteAtSize(its, request, DEFAULT_LIMITS, recorder);
+  const found = tested && 'algorithm' in judged ? { ...judged, tested } : judged;
   if (found.kind === 'refuted' && request.smallest) {
     const smaller = (n: number, f: number) =>
       refuteAtSize(
@@ -84,7 +87,7 @@ function isOutOfReach({ looked }: NotFound): boolean {
   return looked.kind === 'merged' && (looked.stop?.seconds ?? 0) >= 10;
 }
 
-/** Follows the request's plan once for each coin, while watching for module state. */
+/** Follows the request's plan once for each coin, and checks the result against plain runs. */
 function* refuteAtSize(
   algorithm: Algorithm,
   request: Request,
@@ -93,7 +96,7 @@ function* refuteAtSize(
 ): Work<Refutation> {
   const model = modelOf(algorithm, request);
   if ('kind' in model) return model;
-  return yield* withModuleState(new Simulator(algorithm, model, recorder), request, (simulator) =>
+  return yield* crossChecked(new Simulator(algorithm, model, recorder), request, (simulator) =>
     answered(refuteWithTrials(simulator, request, limits)),
   );
 }
@@ -146,12 +149,14 @@ function* refuteWithCoin(
   limits: SearchLimits,
 ): Work<Searched | Unjudged> {
   const { request } = given;
-  const plain = given.simulator.of(withCoin(given.simulator.algorithm, () => coin));
-  const simulator = plain.withTables();
+  const tossing = given.simulator.withCoin(() => coin);
+  const simulator = tossing.withTables();
   const inquiry = { simulator, problem: problemFor(simulator, request), request };
-  const found = yield* answered(refuteByPlan(inquiry, limits));
+  const searched = yield* answered(refuteByPlan(inquiry, limits));
+  const found = yield* answered(confirmed(tossing, searched));
+  if (found.kind === 'refuted' && request.isTraced) return withTrace(inquiry, found);
   if (found.kind !== 'faulty') return found;
-  return { ...found, fault: simplestFault(plain, found.fault, request.shrinkLimit ?? 1000) };
+  return { ...found, fault: simplestFault(tossing, found.fault, request.shrinkLimit ?? 1000) };
 }
 
 /** Without a counterexample, the `sometimes` checks decide whether there is a proof. */
@@ -169,6 +174,7 @@ function* refuteByPlan(inquiry: Inquiry, limits: SearchLimits): Work<Searched> {
   return isShown ? { ...judged, overview: yield* overviewOf(simulator) } : judged;
 }
 
-function unproven({ coverage, lastDecisions: _, ...judged }: Proven): NotFound {
+function unproven(proven: Proven): NotFound {
+  const { coverage, lastDecisions: _, plainRuns: _runs, ...judged } = proven;
   return { ...judged, kind: 'not-found', looked: coverage, isComplete: true };
 }

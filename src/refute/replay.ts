@@ -5,9 +5,9 @@ import type { AlgorithmExecutionFault } from '../lower-bound/failures/failure-ki
 import { runToEnd, type Work } from '../work.js';
 import { adversaryOf } from './adversary/adversaries.js';
 import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
-import { COINS, checkedCoin, withCoin } from './algorithm/coin.js';
+import { COINS, checkedCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from './algorithm/fault.js';
-import { adapted } from './algorithm/guarded.js';
+import { adapted, originOf } from './algorithm/guarded.js';
 import { modelOf, type NoModel } from './algorithm/judged-model.js';
 import type { Outcome } from './algorithm/outcome.js';
 import { counterexample, type Violation } from './algorithm/property.js';
@@ -15,8 +15,10 @@ import type { Recorder } from './algorithm/recorder.js';
 import type { IllFormedMessage } from './byzantine/ill-formed.js';
 import { requireSignatures } from './byzantine/unsigned.js';
 import { causesOf } from './counterexample/cause.js';
+import { markedTrace } from './counterexample/marked-trace.js';
 import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
-import { withModuleState } from './module-state/index.js';
+import { confirmOutcomes } from './plain-runs/confirm.js';
+import { crossChecked, inPlainRuns } from './plain-runs/index.js';
 import { runTrials, type Trials } from './search/trials.js';
 import type { RunSetting } from './setting.js';
 import { checkForgedMessages } from './simulator/forged-messages.js';
@@ -76,7 +78,7 @@ export type Replay =
   | NoModel
   | Unjudged;
 
-/** Runs an algorithm in one execution. The number of processes is the number of inputs. */
+/** Makes the plain run of one execution. The number of processes is the number of inputs. */
 export function replay(
   algorithm: AnyAlgorithm,
   execution: Execution,
@@ -98,7 +100,10 @@ export function* replaying(
   const fault = adversaryOf(model).validate(execution);
   if (fault) return { kind: 'no-execution', model, fault };
   const given = new Simulator(its, model, recorder);
-  const result = yield* withModuleState(given, { ...setting, n: model.n }, (simulator) =>
+  // A check belongs to one instance of its module, and would not recognise the objects of another.
+  const running: typeof crossChecked =
+    its.checks && !originOf(its).prepare ? crossChecked : inPlainRuns;
+  const result = yield* running(given, { ...setting, n: model.n }, (simulator) =>
     answered(replayIn(simulator, execution, setting)),
   );
   return result.kind === 'replayed' && ownRounds !== undefined ? { ...result, ownRounds } : result;
@@ -135,7 +140,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
       ? undefined
       : runTrials(given, execution, (it) => problemFor(it, setting), { count, seed });
   const coin = its.usesCoin ? checkedCoin(counted?.coin ?? setting.coin ?? COINS[0]) : undefined;
-  const simulator = given.of(withCoin(its, () => coin));
+  const simulator = given.withCoin(() => coin);
   const problem = problemFor(simulator, setting);
   checkForgedMessages(simulator.algorithm, execution);
   const { trial, sent } = runNotingSent(simulator, execution);
@@ -144,6 +149,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
   if (trial.kind === 'faulty') return faultWithCoin(trial, coin);
   requireSignatures(simulator);
   const outcome = outcomeOf(trial);
+  confirmOutcomes(simulator, [outcome]);
   const violations = problem.properties.flatMap(
     (it) => counterexample(outcome, { ...problem, properties: [it] })?.violation ?? [],
   );
@@ -153,6 +159,10 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
     violation &&
     sent &&
     causesOf(simulator, problem, { ...outcome, violation }, sent, setting.first);
+  const traced = (): readonly TracedRound[] =>
+    violation && sent
+      ? markedTrace(simulator, problem, { ...outcome, violation })
+      : trace(simulator, execution);
   return {
     kind: 'replayed',
     algorithm: its.name,
@@ -166,6 +176,6 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
     ...(coin !== undefined && { coin }),
     ...(counted && { trials: counted.trials }),
     uncounted: uncountedAnswer(simulator, problem, [execution]),
-    trace: setting.isTraced ? trace(simulator, execution) : undefined,
+    trace: setting.isTraced ? traced() : undefined,
   };
 }

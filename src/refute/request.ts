@@ -41,6 +41,8 @@ export interface Request extends RunSetting {
   readonly smallest?: boolean;
   /** Whether to add the causes of a counterexample. Default: false. */
   readonly explain?: boolean;
+  /** Whether to add the trace of a counterexample. Default: false. */
+  readonly isTraced?: boolean;
   /**
    * Whether to add an example execution and decision statistics to a proof, and a smaller size to
    * a search that is out of reach. Default: false.

@@ -1,15 +1,18 @@
 import { textbook } from '../lower-bound/chain/textbook.js';
 import type { Work } from '../work.js';
 import { adversaryOf, executionsIn, sampledExecutions } from './adversary/adversaries.js';
+import type { Assumption } from './algorithm/assumption.js';
 import { NoAnswer } from './algorithm/fault.js';
 import { CONSENSUS, counterexample, type Problem } from './algorithm/property.js';
+import { assumptionsOf } from './algorithm/side-effects.js';
+import { diagnose } from './diagnose.js';
 import { affordableSample } from './executions/sample.js';
 import type { SearchLimits } from './exhaustive/extent.js';
-import { judgeAll } from './exhaustive/judge-all.js';
+import { type JudgedAll, judgeAll } from './exhaustive/judge-all.js';
 import { type Inquiry, judgedIn, refutedIn, subjectOf } from './inquiry.js';
 import { SECOND_OF_WORK } from './merging/work-meter.js';
 import type { Stage } from './plan.js';
-import type { Judgement, Refuted, TooSlow } from './refutation.js';
+import type { Judgement, Proven, Refuted, TooSlow } from './refutation.js';
 import { type NotByProof, refuteAlongProof } from './search/refute-along-proof.js';
 import { searching } from './search/search.js';
 import { samplesAlong } from './search/tipping.js';
@@ -96,15 +99,7 @@ function* refuteExhaustively(inquiry: Inquiry, limits: SearchLimits): Work<Judge
   const found =
     all.kind === 'found' ? all.counterexample : all.kind === 'through' && againstTheorem(inquiry);
   if (found) return refutedIn(inquiry, { method: 'exhaustive', coverage, executions }, found);
-  if (all.kind === 'through')
-    return {
-      kind: 'proven',
-      ...judgedIn(inquiry),
-      executions,
-      coverage,
-      lastDecisions: all.lastDecisions,
-      ...(all.forgeries && { forgeries: all.forgeries }),
-    };
+  if (all.kind === 'through') return { ...provenIn(inquiry, all), executions };
   if (inquiry.request.method === undefined && coverage.kind === 'merged') {
     const drawn = yield* refuteAtRandom(
       inquiry,
@@ -117,6 +112,26 @@ function* refuteExhaustively(inquiry: Inquiry, limits: SearchLimits): Work<Judge
     if (drawn.kind === 'refuted') return drawn;
   }
   return { kind: 'not-found', ...judgedIn(inquiry), executions, looked: coverage };
+}
+
+function provenIn(
+  inquiry: Inquiry,
+  { coverage, lastDecisions, forgeries, crossChecked }: Extract<JudgedAll, { kind: 'through' }>,
+): Omit<Proven, 'executions'> {
+  const { plainRuns, assumptions = [] } = crossChecked ?? {};
+  const thrown = forgeries?.leftOut;
+  const leftOut: readonly Assumption[] = thrown
+    ? [{ kind: 'exception', subject: thrown.call.function, detail: diagnose(thrown).message }]
+    : [];
+  return {
+    kind: 'proven',
+    ...judgedIn(inquiry),
+    coverage,
+    lastDecisions,
+    assumptions: [...assumptionsOf(inquiry.simulator.effects), ...assumptions, ...leftOut],
+    ...(plainRuns && { plainRuns }),
+    ...(forgeries && { forgeries }),
+  };
 }
 
 /** A search must not prove what the lower bound rules out, so the chain gets the last word. */

@@ -18,13 +18,14 @@ import type { AlgorithmCheck } from '../refute/algorithm/algorithm.js';
 import { type Algorithm, type AnyAlgorithm, shapeFault } from '../refute/algorithm/algorithm.js';
 import { originOf, withChecks } from '../refute/algorithm/guarded.js';
 import type { Setting } from '../refute/algorithm/judged-model.js';
-import { unreached } from '../refute/reach.js';
-import type { Refutation, Refuted } from '../refute/refutation.js';
+import type { Proven, Refutation, Refuted } from '../refute/refutation.js';
 import type { Replay, Replayed } from '../refute/replay.js';
 import type { Method, Request } from '../refute/request.js';
 import { type RunSetting, settingOf } from '../refute/setting.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import { type Repetition, repetitionOf, runCommand } from '../report/refute/again.js';
+import { isSuccess } from '../report/refute/answer.js';
+import { assumptionSentences, conditionWords } from '../report/refute/assumptions.js';
 import { renderDecisions } from '../report/refute/decisions.js';
 import { faultDiagnostic, renderJudgement } from '../report/refute/judgement.js';
 import { WAIVERS } from '../report/refute/side-effects.js';
@@ -45,6 +46,8 @@ export interface Expectation<State = unknown>
    * `random`, otherwise false.
    */
   readonly acceptUnproven?: boolean;
+  /** Whether to fail if the proof needs an assumption. By default that only prints a warning. */
+  readonly unconditional?: boolean;
   /**
    * Extra `always` and `sometimes` checks, for JavaScript and TypeScript only. With these, even a
    * file runs in the test's thread.
@@ -77,20 +80,38 @@ export async function expectCorrect<State>(
     typeof algorithm === 'string' || algorithm instanceof URL ? String(algorithm) : algorithm;
   const { method, acceptUnproven = method === 'random', checks, python } = expectation;
   const result = (await judge(subject, expectation)) as Refutation | Replay;
-  if (result.kind === 'proven' || (result.kind === 'replayed' && result.violations.length === 0))
+  if (result.kind === 'replayed' && result.violations.length === 0) return;
+  const demands = { acceptUnproven, unconditional: expectation.unconditional ?? false };
+  if ((result.kind === 'proven' || result.kind === 'not-found') && isSuccess(result, demands)) {
+    if (result.kind === 'proven') warnIfConditional(result);
     return;
-  if (result.kind === 'not-found' && acceptUnproven && unreached(result).length === 0) return;
+  }
+  const isTraced = result.kind === 'refuted' && result.sent !== undefined;
   const error = errorFor(result, expectation, (it) =>
     typeof subject === 'string' && !checks
-      ? `npx ${runCommand(nameInShell(subject), it, shellOf(process.env), { python })}`
+      ? `npx ${runCommand(nameInShell(subject), it, shellOf(process.env), { python, isTraced })}`
       : optionsFor(it),
   );
   Error.captureStackTrace(error, expectCorrect);
   throw error;
 }
 
+function warnIfConditional({ algorithm, assumptions = [] }: Proven): void {
+  if (assumptions.length === 0) return;
+  const head = `sameview: ${algorithm} is only proven${conditionWords(assumptions)}.`;
+  console.warn([head, ...assumptionSentences(assumptions)].join('\n'));
+}
+
 async function judge(subject: Algorithm | string, expectation: Expectation): Promise<JobResult> {
-  const { timeout = 10_000, memory = 1024, python, signal, checks, ...asked } = expectation;
+  const {
+    timeout = 10_000,
+    memory = 1024,
+    python,
+    signal,
+    checks,
+    unconditional: _,
+    ...asked
+  } = expectation;
   const [job, directory] = [jobOf(asked), process.cwd()];
   const limits = { timeout, memory, python, ...(signal && { signal }) };
   if (checks && (typeof subject === 'string' ? isExternal(subject) : originOf(subject).prepare))

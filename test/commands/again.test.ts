@@ -109,7 +109,7 @@ function brokenIn(text: string): string | undefined {
 test('a command that is too long for a line is in the JSON document', async () => {
   const line = 'refute floodset -n 21 -f 19 -r 19 --shrink 0';
   expect((await sameview(line)).stdout).toMatch(
-    /^Reproduce: .*"shrunk.execution" field to\n {2}sameview run floodset - -f 19 -r 19$/m,
+    /^Reproduce: .*"shrunk.execution" field to\n {2}sameview run floodset - -f 19 -r 19 --trace$/m,
   );
   const { again } = JSON.parse((await sameview(`${line} --json`)).stdout);
   expect((await sameview(wordsOf(again.replace(/^sameview /, '')))).exit).toBe(1);

@@ -41,7 +41,7 @@ test('the error contains an execution that reproduces the failure', async () => 
   const failure = await expectCorrect('floodset', asked).catch((it) => it);
   const { counterexample: execution, picture } = failure;
   expect(failure.again).toBe(
-    `npx sameview run floodset ${shellWord(execution, shellOf(process.env))} -f 1 -r 1`,
+    `npx sameview run floodset ${shellWord(execution, shellOf(process.env))} -f 1 -r 1 --trace`,
   );
   await expect(expectCorrect(floodset, { ...asked, execution })).rejects.toThrow(picture);
   await expectCorrect(floodset, { ...asked, execution: '011' });

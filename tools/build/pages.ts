@@ -108,8 +108,8 @@ async function algorithmScript(): Promise<string> {
 function algorithmWorker(): Promise<string> {
   return bundled('src/explorer/algorithm/worker-script.ts', {
     define: { 'import.meta.url': '"/"' },
-    // This worker never calls `require`, so it does without the schema validator.
-    plugins: [standIns({ ...STAND_INS, 'node:module': 'nothing.ts' })],
+    // This worker does without the schema validator.
+    plugins: [standIns({ ...STAND_INS, 'node:module': 'parser-only.ts' })],
   });
 }
 

@@ -16,6 +16,7 @@ import { problemFor } from '../../refute/simulator/problem.js';
 import { Simulator } from '../../refute/simulator/simulator.js';
 import { type TracedRound, trace } from '../../refute/simulator/trace.js';
 import { findingValences } from '../../refute/valence/valence.js';
+import { assumptionSentences } from '../../report/refute/assumptions.js';
 import {
   coinWords,
   lookedWords,
@@ -194,6 +195,7 @@ function* anywhere(
           `Proven: every ${result.forgeries ? 'searched ' : ''}execution satisfies ` +
             `${propertyNames(result.problem)}.`,
           ...(isByzantine(model) ? searchScope(result) : []),
+          ...assumptionSentences(result.assumptions),
           ...sideEffectWords(result),
         ].join(' '),
       };

@@ -18,8 +18,10 @@ import {
 
 /** Maximum number of exchanged lines that an error shows. */
 const SHOWN = 20;
-/** How long a silent program gets to exit and flush its output, once its input is closed. */
+/** How long a late program gets to answer after all, before and after its input is closed. */
 const FLUSH_MS = 1000;
+/** Maximum number of blank lines in a row. */
+const MOST_BLANK = 10_000;
 /** The exit codes of sh and cmd.exe for a command that is missing or not executable. */
 const NOT_FOUND = [126, 127, 9009];
 
@@ -32,6 +34,8 @@ export class ExecSession {
   #deadline = 0;
   #greeting: readonly GreetingOption[] | undefined;
   #fatal: NoAnswer | undefined;
+  /** The number of calls of `write`. */
+  writes = 0;
 
   constructor(
     command: string,
@@ -39,7 +43,7 @@ export class ExecSession {
     readonly options: ExternalOptions,
   ) {
     this.#program = new Program(
-      { command, args: [], cwd: directory, shell: true },
+      { command, args: [], cwd: directory, shell: true, isStrict: true },
       options.keepAlive,
     );
     this.#program.onStderr = (text) => process.stderr.write(text);
@@ -53,6 +57,7 @@ export class ExecSession {
   /** Sends several commands at once, which saves a round trip for each. */
   write(commands: string): void {
     if (this.#fatal) throw this.#fatal;
+    this.writes++;
     this.#program.write(commands);
   }
 
@@ -99,24 +104,29 @@ export class ExecSession {
    * @param unanswered a command that is not yet listed as exchanged
    */
   #line(unanswered?: string): string {
-    for (;;) {
+    for (let blank = 0; blank < MOST_BLANK; blank++) {
       const read = this.#program.read(this.#deadline);
       if (typeof read === 'string') {
         if (unanswered !== undefined) this.#exchanged.push(`>${unanswered}`);
         throw this.#silence(read);
       }
-      if (read.line.trim() === '') {
-        // An endless stream of blank lines never makes `read` wait, which is when it reports.
-        this.options.keepAlive?.();
-        continue;
-      }
+      if (read.line.trim() === '') continue;
       this.#exchanged.push(`<${read.line}`);
       return read.line;
     }
+    throw new ProtocolError(
+      `the program printed ${MOST_BLANK} blank lines in a row`,
+      'check for an infinite loop, and stop when the input ends',
+    );
   }
 
   #silence(why: NoLine): ProtocolError {
     const { exit, unfinished } = this.#program;
+    if (why === 'not-utf-8')
+      return new ProtocolError(
+        'the program printed bytes that are not valid UTF-8',
+        'print messages and states as text, for example binary data in hexadecimal',
+      );
     if (why === 'too-long')
       return new ProtocolError(
         `the program printed a line of more than ${LONGEST_PROGRAM_LINE} characters`,
@@ -130,10 +140,18 @@ export class ExecSession {
         `the program did not finish its last line ${late}`,
         'end each line with a line break, then flush standard output',
       );
-    if (this.#printsOnExit())
+    if (this.#finishesTurn())
+      return new ProtocolError(
+        `the program answered, but not ${late}`,
+        'raise --timeout, which includes the time to start the program',
+      );
+    // Output that only appears after the end of the input was probably stuck in a buffer.
+    this.#program.stop('input');
+    if (this.#finishesTurn())
       return new ProtocolError(
         `the program did not answer ${late}, and probably forgot to flush its output`,
-        'flush after "end", for example with fflush(stdout) or System.out.flush()',
+        'flush after "end", for example with fflush(stdout) or System.out.flush(); ' +
+          'if it does, raise --timeout',
       );
     if (this.#greeting === undefined)
       return new ProtocolError(
@@ -147,9 +165,8 @@ export class ExecSession {
     );
   }
 
-  /** Output that only appears after the end of the input was probably stuck in a buffer. */
-  #printsOnExit(): boolean {
-    this.#program.stop('input');
+  /** Whether the program prints "end" after a short wait. */
+  #finishesTurn(): boolean {
     const deadline = performance.now() + FLUSH_MS;
     for (;;) {
       const read = this.#program.read(deadline);

@@ -23,8 +23,8 @@ type ViewPath = readonly { readonly command: string; readonly view: CachedView }
 const CHECKED_FOR_LEFTOVERS = 256;
 
 /**
- * Numbers a program's views. A program cannot be copied, so it reaches a new view by replaying the
- * previous one. Each replay is compared with the earlier answers.
+ * Numbers a program's views. A program cannot be copied, so it usually reaches a new view by
+ * replaying the previous one. Each replay is compared with the earlier answers.
  */
 export class ViewCache {
   readonly #views: CachedView[] = [];
@@ -34,13 +34,18 @@ export class ViewCache {
   readonly #byState = new Map<string, number>();
   /** The first view of each round, which had the least chance to see leftover data. */
   readonly #earliest: CachedView[] = [];
+  /** The view that each instance has played last. */
+  readonly #latest = new Map<ExecSession, { readonly view: CachedView; readonly writes: number }>();
   #seed = 1;
   /** Updated as soon as the program prints a state. */
   readonly effects: { program: 'views' | 'states' } = { program: 'views' };
 
-  /** @param merges whether views with the same printed state count as one */
+  /**
+   * @param sessionOf the instance of the program that plays a process
+   * @param merges whether views with the same printed state count as one
+   */
   constructor(
-    readonly session: ExecSession,
+    readonly sessionOf: (process: PlayedProcess) => ExecSession,
     readonly merges: boolean,
   ) {}
 
@@ -61,9 +66,13 @@ export class ViewCache {
   }
 
   #add(key: string, round: number, process: PlayedProcess, origin: ViewOrigin): number {
-    const played = this.#play(round, process, origin);
+    const session = this.sessionOf(process);
+    const played = this.#isNext(session, round, origin)
+      ? this.#continue(session, process, origin)
+      : this.#play(session, round, process, origin);
+    this.#latest.set(session, { view: played, writes: session.writes });
     // The very first reset comes before the greeting, so it cannot be repeated after a `problem`.
-    if (process.problem || !this.session.declares('problem')) this.#earliest[round] ??= played;
+    if (process.problem || !session.declares('problem')) this.#earliest[round] ??= played;
     const [{ p, n, f, problem }, { state, text }] = [process, played.turn];
     const place = [p, n, f, problem?.agreement, problem?.values, round];
     const merged = this.merges && state !== undefined && `${place} ${text}`;
@@ -79,44 +88,69 @@ export class ViewCache {
   }
 
   /**
+   * Whether the instance is in the previous view, and need not replay it. It still does in rounds
+   * 1, 2, 4, 8 and so on, which tests its determinism and takes linear time in total.
+   */
+  #isNext(session: ExecSession, round: number, { before }: ViewOrigin): boolean {
+    const latest = this.#latest.get(session);
+    const isThere = latest?.view === before && latest?.writes === session.writes;
+    return !this.merges && isThere && !Number.isInteger(Math.log2(round));
+  }
+
+  #continue(session: ExecSession, process: PlayedProcess, origin: ViewOrigin): CachedView {
+    session.write(origin.command);
+    return { process, origins: [origin], turn: session.readTurn(origin.command, process.n) };
+  }
+
+  /**
    * Plays a new view twice. Two spot checks share the round trip: an old view must not have
    * changed, and a merged view must behave like the one that stands for it.
    */
-  #play(round: number, process: PlayedProcess, origin: ViewOrigin): CachedView {
+  #play(
+    session: ExecSession,
+    round: number,
+    process: PlayedProcess,
+    origin: ViewOrigin,
+  ): CachedView {
     const { before, command } = origin;
     const past = pathTo(before);
-    const old = this.#byCommand.size < CHECKED_FOR_LEFTOVERS ? pathTo(this.#earliest[round]) : [];
+    const earliest = this.#earliest[round];
+    const isChecked =
+      this.#byCommand.size < CHECKED_FOR_LEFTOVERS &&
+      earliest &&
+      this.sessionOf(earliest.process) === session;
+    const old = isChecked ? pathTo(earliest) : [];
     const detour = pathTo(before, (count) => this.#random(count));
     const hasDetour = detour.some((it, i) => it.command !== past[i]!.command);
-    const commands = [...past, origin, ...past, origin, ...old];
+    const commands = [...past, origin, ...old, ...past, origin];
     if (hasDetour) commands.push(...detour, origin);
-    this.session.write(commands.map((it) => it.command).join(''));
+    session.write(commands.map((it) => it.command).join(''));
 
-    this.#expectRepeated(past);
-    const view = { process, origins: [origin], turn: this.session.readTurn(command, process.n) };
-    this.#expectRepeated([...past, { command, view }, ...old]);
-    if (hasDetour) this.#expectMerged([...detour, { command, view }]);
+    this.#expectRepeated(session, past);
+    const view = { process, origins: [origin], turn: session.readTurn(command, process.n) };
+    this.#expectRepeated(session, [...old, ...past, { command, view }]);
+    if (hasDetour) this.#expectMerged(session, [...detour, { command, view }]);
     return view;
   }
 
-  #expectRepeated(path: ViewPath): void {
-    const found = this.#firstDifference(path);
+  #expectRepeated(session: ExecSession, path: ViewPath): void {
+    const found = this.#firstDifference(session, path);
     if (found === undefined) return;
-    throw this.session.fail({
+    throw session.fail({
       code: 'algorithm.side-effect',
       reason: `the program gave two answers to the same commands: ${found.answers}`,
       hint: 'clear all variables on "reset", and do not use random numbers, clocks or addresses',
     });
   }
 
-  #expectMerged(path: ViewPath): void {
-    const found = this.#firstDifference(path);
+  #expectMerged(session: ExecSession, path: ViewPath): void {
+    const found = this.#firstDifference(session, path);
     if (found === undefined) return;
     const steps = path.slice(0, found.index + 1);
     const shown = [[...pathTo(steps.at(-2)?.view), steps.at(-1)!], steps].map((it) =>
       it.flatMap((step) => step.command.trimEnd().split('\n')).join(' | '),
     );
-    throw this.session.fail({
+    throw session.fail({
       code: 'algorithm.side-effect',
       reason: `the printed state is incomplete, because equal states led to ${found.answers}`,
       hint: 'print every variable on the "state" line, or remove that line',
@@ -128,9 +162,12 @@ export class ViewCache {
   }
 
   /** Reads the answers along a path, up to the first one that differs from the cached answer. */
-  #firstDifference(path: ViewPath): { index: number; answers: string } | undefined {
+  #firstDifference(
+    session: ExecSession,
+    path: ViewPath,
+  ): { index: number; answers: string } | undefined {
     for (const [index, { command, view }] of path.entries()) {
-      const { text } = this.session.readTurn(command, view.process.n);
+      const { text } = session.readTurn(command, view.process.n);
       if (text === view.turn.text) continue;
       const [then, now] = [view.turn.text.split('\n'), text.split('\n')];
       const i = then.findIndex((line, k) => line !== now[k]);

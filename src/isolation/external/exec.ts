@@ -1,3 +1,4 @@
+import { once } from '../../collections/lazy.js';
 import type { Algorithm, ProblemParameters } from '../../refute/algorithm/algorithm.js';
 import { guardedExternal } from '../../refute/algorithm/guarded.js';
 import { type MessageStructure, setMessageStructure } from '../../refute/messages/structure.js';
@@ -6,7 +7,10 @@ import { ExecSession } from './exec-session.js';
 import { ViewCache } from './exec-views.js';
 import type { ExternalOptions } from './options.js';
 import { forAnyProblem, type ProblemSetup } from './problem-setup.js';
-import { LINE_TEXT, roundCommand } from './protocol.js';
+import { LINE_TEXT, type PlayedProcess, roundCommand } from './protocol.js';
+
+/** In a single execution, this many processes get their own instance of the program. */
+const MOST_INSTANCES = 16;
 
 /**
  * Starts a program that speaks the line protocol, and presents it as an algorithm. A state is the
@@ -18,16 +22,50 @@ export function loadProgram(
   directory: string,
   options: ExternalOptions,
 ): Algorithm {
-  const session = new ExecSession(command, directory, options);
-  const views = new ViewCache(session, options.isSearch === true);
-  const { n, f } = options.size;
+  const start = (): ExecSession => new ExecSession(command, directory, options);
+  const session = start();
+  const views = new ViewCache(() => session, options.isSearch === true);
   // The greeting is read with the first turn, so that the program does not have to flush it.
-  views.reset({ p: 0, n, f, input: 0 });
-  const algorithm: Algorithm<number, string> = {
+  views.reset({ p: 0, ...options.size, input: 0 });
+  setMessageStructure(LINE_TEXT, LINES);
+  const instances: ExecSession[] = [];
+  const ownSession = ({ problem: _, ...process }: PlayedProcess): ExecSession => {
+    const index = process.p % MOST_INSTANCES;
+    if (instances[index]) return instances[index];
+    const own = start();
+    instances[index] = own;
+    // A program's first command is a reset without a problem.
+    if (session.declares('problem')) new ViewCache(() => own, false).reset(process);
+    return own;
+  };
+  // A search plays thousands of processes, and starting a program may take seconds.
+  const sessionOf = options.isSearch ? () => session : ownSession;
+  const plain = once(() =>
+    guardedExternal(adapterOf(command, session, new ViewCache(sessionOf, false)), {
+      prepare: () => ({}),
+    }),
+  );
+  return guardedExternal(adapterOf(command, session, views), {
+    prepare: () => views.effects,
+    // Unless views have been merged, those of the search are the plain ones.
+    plain: {
+      algorithm: () =>
+        options.isSearch && views.effects.program === 'views' ? undefined : plain(),
+      cost: { start: 500, call: 500 },
+    },
+  });
+}
+
+function adapterOf(
+  command: string,
+  session: ExecSession,
+  views: ViewCache,
+): Algorithm<number, string> {
+  return {
     name: quote(command),
     early: session.declares('early'),
     usesCoin: false,
-    ...forAnyProblem((it) => setupOf(views, session.declares('problem') ? it : undefined)),
+    ...forAnyProblem((it) => setupOf(session, views, session.declares('problem') ? it : undefined)),
     send: (view, _round, to) => views.at(view).turn.messageTo(to),
     receive: (view, round, inbox) => views.after(view, round, roundCommand(round, inbox)),
     decide: (view) => views.at(view).turn.decision,
@@ -35,8 +73,6 @@ export function loadProgram(
     showState: (view) => views.at(view).turn.state ?? '(not printed)',
     showMessage: (message) => message,
   };
-  setMessageStructure(LINE_TEXT, LINES);
-  return guardedExternal(algorithm, () => views.effects);
 }
 
 /** A program's messages are opaque, so they can only be forged as a whole. */
@@ -44,21 +80,25 @@ const LINES: MessageStructure = {
   open: (line) => ({ kind: 'leaf', identity: String(line), text: LINE_TEXT.write(String(line)) }),
 };
 
-function setupOf(views: ViewCache, problem: ProblemParameters | undefined): ProblemSetup<number> {
+function setupOf(
+  session: ExecSession,
+  views: ViewCache,
+  problem: ProblemParameters | undefined,
+): ProblemSetup<number> {
   const firstTurn = (p: number, n: number, f: number) =>
     views.at(views.reset({ p, n, f, input: 0, problem })).turn;
   return {
     rounds(n, f) {
       const { rounds } = firstTurn(0, n, f);
       if (rounds !== undefined) return rounds;
-      throw views.session.fail({
+      throw session.fail({
         code: 'algorithm.protocol',
         reason: 'the program did not say how many rounds it takes',
         hint: 'answer "reset" with a line such as "rounds 3"',
       });
     },
     init: (p, n, f, input) => views.reset({ p, n, f, input, problem }),
-    ...(views.session.declares('byzantine') && {
+    ...(session.declares('byzantine') && {
       byzantineMessages: (p, n, f, round) =>
         firstTurn(p, n, f)
           .byzantine.filter((it) => it.round === 'all' || it.round === round)

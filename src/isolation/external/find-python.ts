@@ -42,12 +42,12 @@ export function pythonCandidates(env: NodeJS.ProcessEnv, platform: string): read
  * placeholder on Windows that only points to the Microsoft Store.
  * @throws NoAnswer if there is none
  */
-export function startPython(directory: string, options: ExternalOptions): Program {
+export function startPython(directory: string, options: ExternalOptions, hashSeed = 0): Program {
   const { python, timeout, memory, keepAlive } = options;
   const candidates = python ? [python] : pythonCandidates(process.env, process.platform);
   const args = ['-B', '-c', BOOTSTRAP, DRIVER, `${timeout / 1000}`, `${memory}`];
   // A fixed seed makes sets of strings iterate in the same order in every run.
-  const env = { ...process.env, PYTHONHASHSEED: '0' };
+  const env = { ...process.env, PYTHONHASHSEED: String(hashSeed) };
   let tooOld: string | undefined;
   for (const command of candidates) {
     const program = new Program(

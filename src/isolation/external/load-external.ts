@@ -10,6 +10,7 @@ import { loadPython } from './python.js';
  * `Algorithm`, so the searches need no changes.
  *
  *   python.ts         a Python class, run by the driver in sameview_driver/
+ *   python-plain.ts   its plain runs
  *   exec.ts           any program that speaks the line protocol of protocol.ts
  *   program.ts        blocking input and output for a child process
  */

@@ -16,6 +16,8 @@ export interface ProgramLaunch {
   readonly env?: NodeJS.ProcessEnv;
   /** Matches the end of output that only reports progress, and so need not be passed on at once. */
   readonly progress?: RegExp;
+  /** Whether invalid UTF-8 ends the output. By default it is replaced. */
+  readonly isStrict?: boolean;
 }
 
 /** How a program ended. `error` is set if it could not be started. */
@@ -32,6 +34,8 @@ export interface RelayInput {
   readonly port: MessagePort;
   /** Counts the relay's messages, so that the reader can sleep until the next one. */
   readonly posted: Int32Array;
+  /** The number of characters of output that the reader has not taken yet. */
+  readonly unread: Int32Array;
   /** The id of the process while it runs, or else 0. */
   readonly pid: Int32Array;
 }
@@ -40,12 +44,14 @@ export type RelayOrder = string | { readonly stop: 'input' | 'process' };
 
 export interface RelayMessage {
   readonly stdout?: string;
+  /** Set if the output after this is not valid UTF-8. */
+  readonly isInvalid?: boolean;
   readonly stderr?: string;
   readonly exit?: ProgramExit;
 }
 
 /** Why there is no next line. */
-export type NoLine = 'timeout' | 'exit' | 'too-long';
+export type NoLine = 'timeout' | 'exit' | 'too-long' | 'not-utf-8';
 
 const RELAY = createRequire(import.meta.url).resolve('#program-relay');
 /** Maximum number of characters in a line. */
@@ -64,9 +70,11 @@ const abandoned = new FinalizationRegistry<MessagePort>((port) =>
 export class Program {
   readonly #port: MessagePort;
   readonly #posted = new Int32Array(new SharedArrayBuffer(4));
+  readonly #unread = new Int32Array(new SharedArrayBuffer(4));
   readonly #pid = new Int32Array(new SharedArrayBuffer(4));
   #lines: readonly string[] = [];
   #next = 0;
+  #isInvalid = false;
   /** Output after the last line break. */
   unfinished = '';
   exit: ProgramExit | undefined;
@@ -79,7 +87,13 @@ export class Program {
     readonly keepAlive?: () => void,
   ) {
     const { port1, port2: port } = new MessageChannel();
-    const workerData: RelayInput = { launch, port, posted: this.#posted, pid: this.#pid };
+    const workerData: RelayInput = {
+      launch,
+      port,
+      posted: this.#posted,
+      unread: this.#unread,
+      pid: this.#pid,
+    };
     new Worker(RELAY, { workerData, transferList: [port], execArgv: [] }).unref();
     this.#port = port1;
     abandoned.register(this, port1);
@@ -102,6 +116,7 @@ export class Program {
   read(deadline: number): { readonly line: string } | NoLine {
     while (this.#next === this.#lines.length) {
       if (this.unfinished.length > LONGEST_PROGRAM_LINE) return 'too-long';
+      if (this.#isInvalid) return 'not-utf-8';
       if (this.exit) return 'exit';
       if (performance.now() > deadline) return 'timeout';
       this.#receive();
@@ -119,6 +134,8 @@ export class Program {
       lines[0] = this.unfinished + lines[0];
       this.unfinished = lines.pop()!;
       [this.#lines, this.#next] = [lines, 0];
+      this.#isInvalid ||= message.isInvalid === true;
+      Atomics.sub(this.#unread, 0, message.stdout.length);
     } else if (message.stderr !== undefined) {
       this.keepAlive?.();
       this.onStderr(message.stderr);

@@ -50,6 +50,10 @@ export class PythonSession {
   readonly #program: Program;
   readonly #replies = new Map<string, PythonReply>();
   #printedLines = 0;
+  /** Whether the algorithm's output is hidden. */
+  isQuiet = false;
+  /** False once a state could not be copied. */
+  copiesStates = true;
   /** Set once the process cannot be used any more. */
   #fatal: NoAnswer | undefined;
 
@@ -57,8 +61,9 @@ export class PythonSession {
   constructor(
     directory: string,
     readonly options: ExternalOptions,
+    hashSeed = 0,
   ) {
-    this.#program = startPython(directory, options);
+    this.#program = startPython(directory, options, hashSeed);
     this.#program.onStderr = (text) => this.#print(text);
   }
 
@@ -98,6 +103,10 @@ export class PythonSession {
     this.#replies.clear();
   }
 
+  stop(): void {
+    this.#program.stop('process');
+  }
+
   #exchange(request: PythonRequest, onCall?: (number: number) => void): PythonReply {
     if (this.#fatal) throw this.#fatal;
     this.#program.write(`${JSON.stringify(request)}\n`);
@@ -129,6 +138,15 @@ export class PythonSession {
       }
       case 'message':
         throw new NotData(reason, hint);
+      case 'not-comparable':
+        this.copiesStates = false;
+        // Plain runs copy no states, so the process is still of use.
+        throw new NoAnswer({
+          code: 'algorithm.not-comparable',
+          reason,
+          hint,
+          needsPlainRuns: true,
+        });
       case 'time':
       case 'memory':
         throw this.#end({
@@ -145,14 +163,14 @@ export class PythonSession {
   /** A search interleaves calls from many executions, so its output would only bury the verdict. */
   #print(text: string): void {
     const room = this.options.isSearch ? MOST_LINES - this.#printedLines : Number.POSITIVE_INFINITY;
-    if (room < 0) return;
+    if (room < 0 || this.isQuiet) return;
     const lines = text.split(/(?<=\n)/);
     this.#printedLines += lines.length;
     process.stderr.write(lines.slice(0, room).join('') + (lines.length > room ? HIDDEN : ''));
   }
 
   #end(fault: AlgorithmFault): NoAnswer {
-    this.#program.stop('process');
+    this.stop();
     this.forget();
     this.#fatal = new NoAnswer(fault);
     return this.#fatal;

@@ -1,4 +1,5 @@
 import type { Algorithm, Received } from '../../refute/algorithm/algorithm.js';
+import type { Assumption } from '../../refute/algorithm/assumption.js';
 import { Described } from '../../refute/algorithm/describe.js';
 import { type ReceiveBatch, type SendBatch, setBatchedSteps } from '../../refute/merging/batch.js';
 import type { ProblemSetup } from './problem-setup.js';
@@ -13,7 +14,9 @@ export interface PythonClass {
   readonly showsMessages: boolean;
   readonly ignoresReceiver: boolean;
   readonly ignoresSenders: boolean;
-  readonly unrepeatable: string | null;
+  readonly className: string;
+  readonly otherClasses: readonly string[];
+  readonly assumptions: readonly Assumption[];
   readonly properties: readonly string[];
   readonly always: readonly string[];
   readonly sometimes: readonly string[];
@@ -25,7 +28,7 @@ export interface PythonState {
 }
 
 /** The driver's reply to a step: the number of the next state, and what the method returned. */
-type StepResult = readonly [after: number, result: unknown];
+export type StepResult = readonly [after: number, result: unknown];
 
 /**
  * The steps of a Python class. A single execution makes one request per new step, while a search

@@ -1,20 +1,15 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type {
-  Algorithm,
-  AlgorithmCheck,
-  Predicate,
-  ProblemParameters,
-} from '../../refute/algorithm/algorithm.js';
+import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
 import { guardedExternal } from '../../refute/algorithm/guarded.js';
 import type { SideEffects } from '../../refute/algorithm/side-effects.js';
-import { type MessageStructure, setMessageStructure } from '../../refute/messages/structure.js';
 import type { Reference } from '../load/reference.js';
 import type { ExternalOptions } from './options.js';
-import { forAnyProblem, type ProblemSetup } from './problem-setup.js';
+import { adapterOf, type LoadedClass } from './python-adapter.js';
+import { plainProgramOf } from './python-plain.js';
 import { PythonSession } from './python-session.js';
-import { fromPython, type PythonClass, type PythonState, stepsOf } from './python-steps.js';
+import { type PythonClass, stepsOf } from './python-steps.js';
 
 /**
  * Loads a Python class as an algorithm. States and messages stay in Python, which gives equal ones
@@ -29,103 +24,34 @@ export function loadPython(
   const file = resolve(directory, path);
   if (!statSync(file, { throwIfNoEntry: false })?.isFile())
     throw new NoAnswer({ code: 'algorithm.unloadable', reason: 'no such file' });
-  const session = new PythonSession(directory, options);
-  const found = session.ask<PythonClass>(['load', file, name]);
+  const start = (hashSeed: number, isQuiet = true): LoadedClass => {
+    const session = new PythonSession(directory, options, hashSeed);
+    session.isQuiet = isQuiet;
+    return { session, found: session.ask<PythonClass>(['load', file, name]) };
+  };
+  const loaded = start(0, false);
+  const { session, found } = loaded;
   let effects: SideEffects = {};
   const noteChange = () => Object.assign(effects, { sendChangesState: true });
-  const algorithm = {
-    ...forAnyProblem((problem) => setupOf(session, found, problem)),
-    ...stepsOf(session, found, noteChange),
-    ...predicatesOf(session, found),
-    messageText: messageTextOf(session),
-  };
-  setMessageStructure(algorithm.messageText, structureOf(session, found));
-  return guardedExternal(algorithm, ({ assumeStateless }) => {
-    session.forget();
-    session.ask(['prepare', !assumeStateless]);
-    const { unrepeatable } = found;
-    effects = assumeStateless ? { unchecked: 'waived' } : { ...(unrepeatable && { unrepeatable }) };
-    return effects;
+  const tested = {
+    file: path,
+    kind: 'class',
+    name: found.className,
+    others: found.otherClasses,
+  } as const;
+  return guardedExternal(adapterOf(loaded, stepsOf(session, found, noteChange), 'init'), {
+    prepare({ assumeStateless }) {
+      session.forget();
+      session.ask(['prepare', !assumeStateless]);
+      effects = assumeStateless ? { unchecked: 'waived' } : effectsOf(found);
+      return effects;
+    },
+    plain: plainProgramOf(loaded, start),
+    tested,
   });
 }
 
-function setupOf(
-  session: PythonSession,
-  { addsMessages, usesCoin }: PythonClass,
-  { agreement: k, values }: ProblemParameters,
-): ProblemSetup<PythonState> {
-  const request = (method: string, given: readonly unknown[]) =>
-    [method, { k, values }, ...given] as const;
-  const askOnce = <T>(method: string, given: readonly unknown[]) =>
-    session.askOnce<T>(`${method} ${k} ${values} ${given}`, () => request(method, given));
-  return {
-    rounds: (...size) => fromPython(session.ask(request('rounds', size)), 'None') as number,
-    supportsSize: (...size) => session.ask(request('supports_size', size)),
-    init: (...given) => ({ id: askOnce('init', given.slice(0, usesCoin ? 5 : 4)) }),
-    ...(addsMessages && { byzantineMessages: (...given) => askOnce('byzantine_messages', given) }),
-  };
-}
-
-function messageTextOf(session: PythonSession): NonNullable<Algorithm['messageText']> {
-  const ask = <T>(method: string, given: unknown) =>
-    session.askOnce<T>(`${method} ${given}`, () => [method, given]);
-  return {
-    write: (id) => ask('write_message', id),
-    read(text) {
-      const { number, error } = ask<{ number?: number; error?: string }>('read_message', text);
-      if (error !== undefined) throw new SyntaxError(error);
-      return number;
-    },
-  };
-}
-
-/** Parts of messages are numbered like messages. See `parts.py`. */
-function structureOf(session: PythonSession, { showsMessages }: PythonClass): MessageStructure {
-  const ask = <T>(...request: readonly [string, ...unknown[]]) =>
-    session.askOnce<T>(JSON.stringify(request), () => request);
-  return {
-    open: (id) => ask('open_message', id),
-    builder: {
-      rebuilt: (id, parts, dropped) => ask('rebuild_message', id, parts, dropped) ?? undefined,
-      literal: (value) => ask('literal_message', value),
-    },
-    hasDefaultText: !showsMessages,
-  };
-}
-
-function predicatesOf(
-  session: PythonSession,
-  found: PythonClass,
-): Pick<Algorithm<PythonState>, 'properties' | 'checks'> {
-  const holds = (...request: readonly [string, string, object]) =>
-    fromPython(
-      session.askOnce(JSON.stringify(request), () => ['holds', ...request]),
-      'None',
-    ) as boolean | string;
-  const property =
-    (name: string): Predicate =>
-    ({ inputs, decisions, isCorrect, isMessageLost = false }) =>
-      holds('properties', name, {
-        inputs,
-        decisions,
-        is_correct: isCorrect,
-        is_message_lost: isMessageLost,
-      });
-  const check = (kind: AlgorithmCheck['kind'], name: string): AlgorithmCheck<PythonState> => ({
-    kind,
-    name,
-    holds: ({ states, decidedAfter, isMessageLost, ...rest }) =>
-      holds(kind, name, {
-        ...rest,
-        states: states.map((it) => it?.id),
-        decided_after: decidedAfter,
-        is_message_lost: isMessageLost,
-      }),
-  });
-  const kinds = ['always', 'sometimes'] as const;
-  const checks = kinds.flatMap((kind) => found[kind].map((name) => check(kind, name)));
-  return {
-    properties: Object.fromEntries(found.properties.map((name) => [name, property(name)])),
-    ...(checks.length > 0 && { checks }),
-  };
+function effectsOf({ assumptions: unknown }: PythonClass): SideEffects {
+  const unrepeatable = unknown.find(({ kind }) => kind === 'unrepeatable')?.subject;
+  return { ...(unrepeatable && { unrepeatable }), ...(unknown.length > 0 && { unknown }) };
 }

@@ -1,4 +1,6 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import type { Readable } from 'node:stream';
+import { TextDecoder } from 'node:util';
 import { workerData } from 'node:worker_threads';
 import {
   endProgram,
@@ -14,6 +16,8 @@ import { spawnGuarded } from './spawn-guarded.js';
 
 /** Maximum number of characters of standard error to forward, and to keep for an error message. */
 const [MOST_FORWARDED, MOST_KEPT] = [1 << 20, 1 << 12];
+/** A program with this many unread characters has to wait, so endless output takes no memory. */
+const MOST_UNREAD = 1 << 22;
 /** How long to wait for the output of a process whose children keep its pipes open. */
 const LINGER_MS = 200;
 
@@ -22,9 +26,10 @@ const GATHER_MS = 1;
 const asleep = new Int32Array(new SharedArrayBuffer(4));
 
 const {
-  launch: { progress, ...launch },
+  launch: { progress, isStrict = false, ...launch },
   port,
   posted,
+  unread,
   pid,
 } = workerData as RelayInput;
 let [forwarded, stderr] = [0, ''];
@@ -45,6 +50,33 @@ function spawnOnWindows(): ChildProcessWithoutNullStreams {
   return spawn(options.shell ? forCmd(command) : command, args, { ...options, windowsHide: true });
 }
 
+function forwardOutput(output: Readable): void {
+  // Replacing invalid bytes would make different messages equal.
+  const decoder = new TextDecoder('utf-8', { fatal: isStrict, ignoreBOM: true });
+  const resume = (): void => {
+    if (Atomics.load(unread, 0) < MOST_UNREAD) output.resume();
+    else setTimeout(resume, GATHER_MS).unref();
+  };
+  output.on('data', (bytes: Buffer) => {
+    const message = decoded(decoder, bytes);
+    const before = Atomics.add(unread, 0, message.stdout.length);
+    post(message);
+    if (progress?.test(message.stdout.slice(-2))) Atomics.wait(asleep, 0, 0, GATHER_MS);
+    if (before < MOST_UNREAD) return;
+    output.pause();
+    resume();
+  });
+}
+
+function decoded(decoder: TextDecoder, bytes: Buffer): RelayMessage & { readonly stdout: string } {
+  try {
+    return { stdout: decoder.decode(bytes, { stream: true }) };
+  } catch (error) {
+    if (!(error instanceof TypeError)) throw error;
+    return { stdout: bytes.toString().split('\uFFFD', 1)[0]!, isInvalid: true };
+  }
+}
+
 function start(): void {
   const child = process.platform === 'win32' ? spawnOnWindows() : spawnGuarded(launch);
   Atomics.store(pid, 0, child.pid ?? 0);
@@ -53,10 +85,7 @@ function start(): void {
   child.on('close', (code, signal) => end({ code, signal }));
   child.on('exit', (code, signal) => setTimeout(end, LINGER_MS, { code, signal }));
   child.stdin.on('error', () => undefined);
-  child.stdout.setEncoding('utf8').on('data', (stdout: string) => {
-    post({ stdout });
-    if (progress?.test(stdout.slice(-2))) Atomics.wait(asleep, 0, 0, GATHER_MS);
-  });
+  forwardOutput(child.stdout);
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderr = (stderr + text).slice(-MOST_KEPT);
     if (forwarded < MOST_FORWARDED) post({ stderr: text });

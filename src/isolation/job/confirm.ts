@@ -1,5 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
-import { type AlgorithmFault, nondeterminism } from '../../refute/algorithm/fault.js';
+import { nondeterminism } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { Refuted } from '../../refute/refutation.js';
@@ -7,7 +6,7 @@ import { settingOf } from '../../refute/setting.js';
 import type { Task, TaskResult } from './task.js';
 
 /**
- * Runs a task, then reruns each counterexample that it finds. If a process decides differently, the
+ * Runs a task, then reruns each counterexample that it shows. If a process decides differently, the
  * algorithm depends on more than its view, which is a fault rather than a refutation.
  * @param perform runs a task in a new thread, which reloads the module
  */
@@ -21,25 +20,20 @@ export async function performConfirmed(
   const executions = answer.kind === 'refuted' ? answer.runs : 0;
   const begun = { executions, states: 0, unit: 'executions', isFound: true } as const;
   const quiet = { ...limits, progress: () => limits.progress?.(begun), log: () => undefined };
-  for (const { outcomes, sideEffects, ...judged } of claimsIn(answer))
+  for (const { outcomes, ...judged } of claimsIn(answer))
     for (const outcome of outcomes) {
       const { execution } = outcome;
       const setting = settingOf(task.job.setting, judged);
       const again = await perform({ ...task, job: { kind: 'replay', execution, setting } }, quiet);
       if (again.kind !== 'replayed') return again;
       const fault = nondeterminism(outcome, { ...again.outcome, execution });
-      if (!fault) continue;
-      // A search merges a program's views by its printed state, but a single execution does not.
-      return {
-        kind: 'faulty',
-        fault: sideEffects?.program === 'states' ? INCOMPLETE_STATE : fault,
-      };
+      if (fault) return { kind: 'faulty', fault };
     }
   return answer;
 }
 
 /** The outcomes that a result shows, and everything needed to run them again. */
-interface ClaimedOutcomes extends Pick<Refuted, 'model' | 'coin' | 'sideEffects'> {
+interface ClaimedOutcomes extends Pick<Refuted, 'model' | 'coin'> {
   readonly outcomes: readonly Outcome[];
 }
 
@@ -52,18 +46,6 @@ function claimsIn(answer: TaskResult): readonly ClaimedOutcomes[] {
   const sizes = typeof answer.smallest === 'string' ? [answer] : [answer, answer.smallest];
   return sizes.map((it) => ({
     ...it,
-    outcomes: counterexamplesOf(it),
+    outcomes: [it.shrunk.counterexample],
   }));
-}
-
-const INCOMPLETE_STATE: AlgorithmFault = {
-  code: 'algorithm.side-effect',
-  reason: 'the printed state is incomplete: views with the same state led to different decisions',
-  hint: 'print every variable on the "state" line, or remove that line',
-};
-
-/** The original counterexample, and the shrunk one if it differs. */
-function counterexamplesOf({ counterexample, shrunk }: Refuted): readonly Outcome[] {
-  const isSame = isDeepStrictEqual(counterexample.execution, shrunk.counterexample.execution);
-  return isSame ? [counterexample] : [counterexample, shrunk.counterexample];
 }

@@ -1,9 +1,11 @@
 import { basename } from 'node:path';
 import { type Algorithm, FUNCTIONS, shapeFault } from '../../refute/algorithm/algorithm.js';
+import type { TestedCode } from '../../refute/algorithm/tested-code.js';
 import { isCheck } from '../../refute/simulator/invariant.js';
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import type { Exports } from './modules.js';
+import type { Reference } from './reference.js';
 
 /** The algorithm that a module exports, or the reason why none can be chosen, with a hint. */
 export type Choice =
@@ -30,6 +32,30 @@ export function chooseAlgorithm(module: Exports, name: string | undefined, path:
   return hasNoChecks && exportsChecks(module) ? CHECKS_BESIDE : choice;
 }
 
+/** The export that holds the chosen algorithm and, unless the user named it, the other ones. */
+export function testedIn(
+  module: Exports,
+  chosen: Algorithm,
+  { path, name }: Reference,
+): TestedCode {
+  const all = Object.entries(exportsOf(module));
+  const isChosen = (it: unknown): boolean =>
+    it === chosen || (Object(it).receive === chosen.receive && !isAlgorithm(it));
+  const own = name ?? all.findLast(([, it]) => isChosen(it))?.[0];
+  const others = all.filter(([, it]) => name === undefined && it !== chosen && isAlgorithm(it));
+  return {
+    file: path,
+    kind: 'export',
+    ...(own && { name: own }),
+    others: others.map(([key]) => key),
+  };
+}
+
+/** A CommonJS module's exports are all in its default export. */
+function exportsOf(module: Exports): Exports {
+  return { ...(Object(module['default']) as Exports), ...module };
+}
+
 function exportsChecks(module: Exports): boolean {
   // Unless the default export is itself an algorithm, it holds the CommonJS exports.
   const { init, checks } = Object(module['default']);
@@ -38,8 +64,7 @@ function exportsChecks(module: Exports): boolean {
 }
 
 function findAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
-  // A CommonJS module's exports are all in its default export.
-  const all: Exports = { ...(Object(module['default']) as Exports), ...module };
+  const all = exportsOf(module);
   const algorithms = Object.keys(all).filter((it) => isAlgorithm(all[it]));
   if (name !== undefined) return exportCalled(name, all, algorithms);
   const main = module['default'] ?? module['algorithm'] ?? all;

@@ -9,7 +9,7 @@ import { bundled } from '../../refute/bundled/bundled.js';
 import { closest } from '../../text/closest.js';
 import { quote } from '../../text/json.js';
 import { DEFAULT_OPTIONS, type ExternalOptions } from '../external/options.js';
-import { chooseAlgorithm } from './choose-algorithm.js';
+import { chooseAlgorithm, testedIn } from './choose-algorithm.js';
 import { isExternal, isFile, type Translations } from './modules.js';
 import { readReference, sourceOf } from './reference.js';
 
@@ -78,7 +78,11 @@ async function load(
       return { kind: 'faulty', fault: { code: 'algorithm.shape', ...choice } };
     return {
       kind: 'loaded',
-      algorithm: wrap(choice.algorithm, instancesOf(path, name, directory)),
+      algorithm: wrap(
+        choice.algorithm,
+        instancesOf(path, name, directory),
+        testedIn(module, choice.algorithm, { path, name }),
+      ),
     };
   } catch (error) {
     return { kind: 'faulty', fault: unloadable(error, sourceOf(reference, directory)) };

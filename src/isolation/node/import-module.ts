@@ -4,7 +4,7 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { types } from 'node:util';
 import type { Jiti, JitiOptions } from 'jiti';
-import { sourceLines } from '../../refute/algorithm/describe.js';
+import { INSTANCE, sourceLines } from '../../refute/algorithm/describe.js';
 import { type Exports, isFile, type Translations } from '../load/modules.js';
 import type { ModuleReader } from '../platform.js';
 
@@ -119,6 +119,7 @@ export function moduleReader(id: string, directory: string): ModuleReader {
         interopDefault: true,
         ts: /\.[cm]?tsx?$/.test(filename),
       });
+      sourceLines.set(filename + INSTANCE, (line, column) => sourceLine(code, line, column));
       const isStrict = [undefined, packageOf(id)].includes(packageOf(filename));
       return (isStrict ? "'use strict';" : '') + code.replace(SOURCE_MAP, '');
     },

@@ -1,23 +1,25 @@
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
+import { INSTANCE } from '../../refute/algorithm/describe.js';
 import { type ModuleFactory, runModules } from '../load/link.js';
 import { moduleGraph, type TranslatedModule } from '../load/module-graph.js';
 import { type Exports, isSameview } from '../load/modules.js';
 import { moduleReader, packageOf } from './import-module.js';
+import { selfContainedAsCommonJs } from './self-contained.js';
 
 const PARAMETERS = ['module', 'exports', 'require', '__filename', '__dirname'];
 
+/** Packages get instances too if all their files together are this small, in bytes. */
+const SMALL_PACKAGES = 32_000;
+
 /**
- * Compiles a module and its local imports once, and returns a function that runs them afresh.
- * Installed packages other than the module's own are loaded only once.
+ * Compiles a module and its imports once, and returns a function that runs them afresh. Large
+ * packages other than the module's own are loaded only once.
  */
 export function instantiator(path: string, directory: string): () => Exports {
-  let root: string | undefined;
-  const { modules } = moduleGraph({ moduleReader }, path, directory, (file) => {
-    root ??= file;
-    return [undefined, packageOf(root)].includes(packageOf(file));
-  });
+  const modules = selfContained(resolve(directory, path)) ?? transpiled(path, directory);
   const factories = modules.map(compiled);
   const packages = new Map<string, unknown>();
   const external = (name: string, from: string): unknown => {
@@ -29,8 +31,31 @@ export function instantiator(path: string, directory: string): () => Exports {
   return () => silently(() => runModules(modules, factories, external));
 }
 
+function selfContained(file: string): readonly TranslatedModule[] | undefined {
+  if (!/\.[cm]?js$/.test(file) || !existsSync(file)) return undefined;
+  const code = selfContainedAsCommonJs(readFileSync(file, 'utf8'));
+  return code === undefined ? undefined : [{ file, code, imports: {} }];
+}
+
+function transpiled(path: string, directory: string): readonly TranslatedModule[] {
+  let root: string | undefined;
+  let bytes = 0;
+  const isOwn = (file: string): boolean => {
+    root ??= file;
+    return [undefined, packageOf(root)].includes(packageOf(file));
+  };
+  const isSmall = (file: string): boolean => {
+    if (!isOwn(file)) bytes += file.endsWith('.node') ? SMALL_PACKAGES : statSync(file).size;
+    return bytes < SMALL_PACKAGES;
+  };
+  const whole = moduleGraph({ moduleReader }, path, directory, isSmall);
+  const { modules } =
+    bytes < SMALL_PACKAGES ? whole : moduleGraph({ moduleReader }, path, directory, isOwn);
+  return modules;
+}
+
 function compiled({ file, code }: TranslatedModule): ModuleFactory {
-  const run = compileFunction(code, PARAMETERS, { filename: file });
+  const run = compileFunction(code, PARAMETERS, { filename: file + INSTANCE });
   return (module, exports, require) =>
     void run.call(exports, module, exports, require, file, dirname(file));
 }

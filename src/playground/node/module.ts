@@ -1,3 +1,4 @@
+import { parse } from 'acorn';
 import * as ajv from 'ajv/dist/2020.js';
 
 /** Injected by the build: the package's version and commit. */
@@ -5,5 +6,6 @@ declare const PACKAGE: Readonly<Record<string, object>>;
 
 /** Resolves the modules that the program loads lazily by name. */
 export function createRequire(_from: string) {
-  return <Loaded>(id: string) => (id === 'ajv/dist/2020.js' ? ajv : PACKAGE[id]) as Loaded;
+  const packages: Readonly<Record<string, object>> = { acorn: { parse }, 'ajv/dist/2020.js': ajv };
+  return <Loaded>(id: string) => (packages[id] ?? PACKAGE[id]) as Loaded;
 }

@@ -22,24 +22,6 @@ export function checkedCoin(coin: number): number {
 }
 
 /**
- * Whether `init` takes the coin, or undefined if it is variadic. For compatibility, a fifth
- * parameter with a default value and a different name keeps its default.
- */
-export function takesCoin({
-  usesCoin,
-  init,
-}: {
-  readonly usesCoin?: boolean | undefined;
-  readonly init: Algorithm['init'];
-}): boolean | undefined {
-  if (usesCoin !== undefined) return usesCoin;
-  const source = Function.prototype.toString.call(init).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '');
-  const [parameters = ''] = source.split(/\)|=>/, 1);
-  if (init.length > 4 || /coin/i.test(parameters.split(',')[4] ?? '')) return true;
-  return parameters.includes('...') || /\barguments\b/.test(source) ? undefined : false;
-}
-
-/**
  * The placeholder that a variadic `init` receives instead of a coin. Arithmetic on undefined would
  * go unnoticed and change the algorithm. A function also cannot be sent in a message.
  */

@@ -73,6 +73,9 @@ const MOST_FRAMES = 10;
 /** For each transpiled file, maps a position in the generated code to its source line. */
 export const sourceLines = new Map<string, (line: number, column: number) => number>();
 
+/** Follows the file name in stack frames of a module's extra instance, whose lines may differ. */
+export const INSTANCE = '?instance';
+
 /** The stack frames of `error` above the first frame in the file that created `here`. */
 export function framesAbove(error: unknown, here: Error): readonly string[] {
   try {
@@ -98,6 +101,7 @@ function plain(frame: string): string {
   const lineOf = sourceLines.get(fileOf(frame)) ?? ((line: number) => line);
   return frame
     .replace(/^(Object|Module)\./, '')
+    .replace(INSTANCE, '')
     .replace(/(\d+):(\d+)(?=\)?$)/, (_, line, column) => `${lineOf(+line, +column)}`)
     .replace(/file:\/\/(?:\/(?=[A-Z]:))?(\S+)/i, (_, path: string) => decodeURIComponent(path));
 }

@@ -26,13 +26,31 @@ export type AlgorithmFault = { readonly coin?: number; readonly details?: readon
   | { readonly code: 'algorithm.built-in-changed'; readonly name: string }
   | { readonly code: 'algorithm.size'; readonly reason: string }
   | PropertyFault
-  | { readonly code: 'algorithm.not-comparable'; readonly reason: string; readonly hint?: string }
+  | {
+      readonly code: 'algorithm.not-comparable';
+      readonly reason: string;
+      readonly hint?: string;
+      /** Set if only the search's copying or sharing is at fault, which plain runs avoid. */
+      readonly needsPlainRuns?: true;
+      readonly difference?: PlainDifference;
+    }
   | ProgramFault
   | MisbehaviourFault
   | StoppedFault
   | UnreadableMessageFault
   | { readonly code: 'algorithm.unsigned'; readonly reason: string; readonly hint: string }
 );
+
+/** The first point at which the plain run of an execution differs from what a search computed. */
+export interface PlainDifference {
+  readonly execution: Execution;
+  readonly process: number;
+  /** The message that differs. Missing if the process decides differently or fails. */
+  readonly message?: { readonly round: number; readonly to: number };
+  /** What the process does in each, as in "sends 1" or "decides nothing". */
+  readonly plain: string;
+  readonly searched: string;
+}
 
 /** The text of a forged message is not a message. `path` locates it in the execution. */
 export interface UnreadableMessageFault {

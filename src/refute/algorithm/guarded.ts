@@ -1,10 +1,13 @@
 import { types } from 'node:util';
 import { type Algorithm, type AlgorithmCheck, type ForProblem, FUNCTIONS } from './algorithm.js';
-import { NO_COIN, takesCoin } from './coin.js';
+import { NO_COIN } from './coin.js';
 import { describe, framesAbove, GivesPromise, safeSnippet, ThrownByAlgorithm } from './describe.js';
 import { displayField } from './display.js';
 import { NoAnswer } from './fault.js';
+import type { PlainProgram } from './plain-program.js';
 import type { SideEffects } from './side-effects.js';
+import { takesCoin } from './takes-coin.js';
+import type { TestedCode } from './tested-code.js';
 
 /** Where a guarded algorithm comes from. */
 export interface AlgorithmOrigin {
@@ -19,6 +22,9 @@ export interface AlgorithmOrigin {
    * called before each search or replay, and returns what the result assumes.
    */
   readonly prepare?: (setting: { readonly assumeStateless?: boolean | undefined }) => SideEffects;
+  /** Set together with `prepare`: how that loader makes plain runs. */
+  readonly plain?: PlainProgram;
+  readonly tested?: TestedCode | undefined;
 }
 
 type Show = (value: unknown) => string;
@@ -33,7 +39,11 @@ export function originOf(algorithm: Algorithm): AlgorithmOrigin {
  * Wraps a user's algorithm for checking. Its fields are captured now, its functions keep their
  * `this`, its exceptions are safe to inspect, and returning a promise is an error.
  */
-export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Algorithm {
+export function guarded(
+  algorithm: Algorithm,
+  instantiate?: () => Algorithm,
+  tested?: TestedCode,
+): Algorithm {
   if (origins.has(algorithm)) return algorithm;
   const { early, properties, checks, supportsSize, showState, showMessage } = algorithm;
   const { byzantineMessages, messageText, forProblem } = algorithm;
@@ -66,7 +76,7 @@ export function guarded(algorithm: Algorithm, instantiate?: () => Algorithm): Al
     receive: guard(algorithm, algorithm.receive),
     decide: guard(algorithm, algorithm.decide),
   };
-  origins.set(its, { original: algorithm, instantiate });
+  origins.set(its, { original: algorithm, instantiate, tested });
   return its;
 }
 
@@ -146,10 +156,10 @@ function guardedFunctions(
 /** Registers an adapter for code in another language. The adapter reports its own errors. */
 export function guardedExternal(
   adapter: Algorithm,
-  prepare: NonNullable<AlgorithmOrigin['prepare']>,
+  loader: Required<Pick<AlgorithmOrigin, 'prepare'>> & Pick<AlgorithmOrigin, 'plain' | 'tested'>,
 ): Algorithm {
   const its = { ...adapter, name: safeSnippet(() => adapter.name) };
-  origins.set(its, { original: adapter, prepare });
+  origins.set(its, { original: adapter, ...loader });
   return its;
 }
 

@@ -42,18 +42,9 @@ export function causesOf(
 ): readonly string[] {
   const { execution, violation } = found;
   const processes = involved(violation);
-  const isDirect = ({ to }: MessageSlot) => Number(processes.includes(to));
   const hasByzantine = byzantineIn(execution).size > 0;
-  const lost = (hasByzantine ? tamperedIn(execution) : sent).filter(
-    (it) => it.round < crashRound(execution, it.to) && lossAt(execution, it),
-  );
-  const experiments = lost
-    .toSorted((a, b) => isDirect(b) - isDirect(a) || b.round - a.round)
-    .slice(0, MOST_TRIED)
-    .flatMap((slot) => {
-      const outcome = simulator.observe(delivering(execution, slot));
-      return outcome.kind === 'ran' ? [{ slot, outcome }] : [];
-    });
+  const lost = lostIn(execution, sent);
+  const experiments = experimentsWith(simulator, found, lost);
   const broken = narrowedTo(found, problem);
   const cures = experiments.filter(({ outcome }) => holdsIn(outcome, broken));
   const telling = cures.length > 0 ? cures : experiments;
@@ -75,6 +66,61 @@ export function causesOf(
       : `Every message sent to a running process arrives. Faulty processes: ${list(faulty)}.`,
     ...processes.flatMap((p) => unheardBy(p, found, sent, first)),
   ];
+}
+
+/**
+ * An execution in which the violated property holds, and that differs from the counterexample in
+ * one message or one crash. Undefined if none is found.
+ */
+export function nearestCure(
+  simulator: Simulator,
+  problem: Problem,
+  found: Counterexample,
+  sent: readonly MessageSlot[],
+): Execution | undefined {
+  const broken = narrowedTo(found, problem);
+  const experiments = experimentsWith(simulator, found, lostIn(found.execution, sent));
+  const cure =
+    experiments.find(({ outcome }) => holdsIn(outcome, broken)) ??
+    cureByCrash(simulator, broken, found.execution);
+  return cure?.outcome.execution;
+}
+
+/** The messages to running processes that are lost, forged or withheld. */
+function lostIn(execution: Execution, sent: readonly MessageSlot[]): readonly MessageSlot[] {
+  return (byzantineIn(execution).size > 0 ? tamperedIn(execution) : sent).filter(
+    (it) => it.round < crashRound(execution, it.to) && lossAt(execution, it),
+  );
+}
+
+/** Delivers each lost message, starting with the latest to a process that the violation names. */
+function experimentsWith(
+  simulator: Simulator,
+  { execution, violation }: Counterexample,
+  lost: readonly MessageSlot[],
+): readonly Experiment[] {
+  const processes = involved(violation);
+  const isDirect = ({ to }: MessageSlot) => Number(processes.includes(to));
+  return lost
+    .toSorted((a, b) => isDirect(b) - isDirect(a) || b.round - a.round)
+    .slice(0, MOST_TRIED)
+    .flatMap((slot) => {
+      const outcome = simulator.observe(delivering(execution, slot));
+      return outcome.kind === 'ran' ? [{ slot, outcome }] : [];
+    });
+}
+
+/** The first crash without which the property holds. */
+function cureByCrash(
+  simulator: Simulator,
+  broken: Problem,
+  execution: Execution,
+): { readonly crash: Execution['crashes'][number]; readonly outcome: Outcome } | undefined {
+  for (const [i, crash] of execution.crashes.slice(0, MOST_TRIED).entries()) {
+    const outcome = simulator.observe({ ...execution, crashes: execution.crashes.toSpliced(i, 1) });
+    if (outcome.kind === 'ran' && holdsIn(outcome, broken)) return { crash, outcome };
+  }
+  return undefined;
 }
 
 /** The messages that are forged or withheld. A withheld message is not among those sent. */
@@ -125,23 +171,22 @@ function causesByCrash(
   first: number,
 ): readonly string[] {
   const { execution, violation } = found;
-  for (const [i, { process, round }] of execution.crashes.slice(0, MOST_TRIED).entries()) {
-    const outcome = simulator.observe({ ...execution, crashes: execution.crashes.toSpliced(i, 1) });
-    if (outcome.kind === 'faulty' || !holdsIn(outcome, broken)) continue;
-    const crashed = `p${process + first} crashed in round ${round} and sent nothing afterwards`;
-    const changed = involved(violation).filter((p) => decided(outcome, p) !== decided(found, p));
-    if (changed.length === 0)
-      return [`The property fails because ${crashed}. It would hold without that crash.`];
-    return changed.map((p) => {
-      const instead = decided(outcome, p);
-      const [origin] = unheard(instead, p, execution, sent);
-      const cause = origin
-        ? `p${origin.process + first}'s ${instead} never reached it: ${crashed}`
-        : `${crashed}. Without that crash it would decide ${instead}`;
-      return `p${p + first} decides ${decided(found, p)} because ${cause}.`;
-    });
-  }
-  return [];
+  const cure = cureByCrash(simulator, broken, execution);
+  if (cure === undefined) return [];
+  const { outcome } = cure;
+  const { process, round } = cure.crash;
+  const crashed = `p${process + first} crashed in round ${round} and sent nothing afterwards`;
+  const changed = involved(violation).filter((p) => decided(outcome, p) !== decided(found, p));
+  if (changed.length === 0)
+    return [`The property fails because ${crashed}. It would hold without that crash.`];
+  return changed.map((p) => {
+    const instead = decided(outcome, p);
+    const [origin] = unheard(instead, p, execution, sent);
+    const cause = origin
+      ? `p${origin.process + first}'s ${instead} never reached it: ${crashed}`
+      : `${crashed}. Without that crash it would decide ${instead}`;
+    return `p${p + first} decides ${decided(found, p)} because ${cause}.`;
+  });
 }
 
 function holdsIn(outcome: Outcome, problem: Problem): boolean {

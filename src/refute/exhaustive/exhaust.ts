@@ -3,7 +3,7 @@ import { allPropose } from '../../lower-bound/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import type { Problem } from '../algorithm/property.js';
-import { isDeterministic } from '../algorithm/side-effects.js';
+import { isDeterministic, whyUnmerged } from '../algorithm/side-effects.js';
 import { batchedStepsOf } from '../merging/batch.js';
 import { StateTables } from '../merging/state-tables.js';
 import type { TableContext } from '../merging/step-tables.js';
@@ -31,11 +31,17 @@ export function* exhausting(
   simulator: Simulator,
   problem: Problem,
   limits: SearchLimits,
+  crossCheck?: SearchTask['crossCheck'],
 ): Work<Exhausted> {
-  const { changes } = simulator.effects;
-  if (changes) return { kind: 'unfit', reason: `it changes ${changes}` };
+  const reason = whyUnmerged(simulator.effects);
+  if (reason) return { kind: 'unfit', reason };
   const context = tableContext(simulator, limits.work);
-  const task = { problem, mostStates: limits.states, knownMessages: knownMessages(simulator) };
+  const task = {
+    problem,
+    mostStates: limits.states,
+    knownMessages: knownMessages(simulator),
+    crossCheck,
+  };
   const tables = new StateTables(context, { keepsLast: hasInvariant(problem) });
   const search = (repertoire?: Repertoire) =>
     unlessUnfit(comparingStates(simulator, tables, { ...task, ...(repertoire && { repertoire }) }));
@@ -59,7 +65,10 @@ export function tableContext(
   mostWork: number,
 ): TableContext {
   const own = batchedStepsOf(algorithm) ? COST.batchedCall : COST.call;
-  const meter = new WorkMeter(mostWork, effects.program ? COST.programCall : own);
+  const meter = new WorkMeter(
+    mostWork,
+    effects.program || effects.replays ? COST.programCall : own,
+  );
   return {
     algorithm,
     model,

@@ -3,6 +3,7 @@ import { upToRound, withFailures } from '../../lower-bound/failures/omissions.js
 import { LimitReached, type Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { counterexample, type Problem } from '../algorithm/property.js';
+import { whyUnmerged } from '../algorithm/side-effects.js';
 import { shrinkExecution } from '../counterexample/shrink.js';
 import { affordableSample } from '../executions/sample.js';
 import { inboxesIn } from '../merging/follow.js';
@@ -52,7 +53,7 @@ export function* failureAfter(
   if (fails(past)) return past;
   const { model, effects } = simulator;
   if (round >= model.rounds) return 'none';
-  const merged = effects.changes
+  const merged = whyUnmerged(effects)
     ? 'limit'
     : yield* untilLimit(unlessUnfit(searchMerged(simulator, problem, past, round)));
   if (merged === undefined) return 'none';

@@ -1,3 +1,4 @@
+import type { Execution } from '../../kernel/model/execution.js';
 import { hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import { LimitReached, type Work } from '../../work.js';
@@ -30,6 +31,11 @@ export interface SearchTask {
   readonly knownMessages: number;
   /** With Byzantine failures. Default: a process's own messages. */
   readonly repertoire?: Repertoire;
+  /**
+   * Is given the tables of a search that has found nothing, while they are still usable. It may
+   * return a counterexample that the search has missed.
+   */
+  readonly crossCheck?: ((tables: StepTables) => Work<Execution | undefined>) | undefined;
 }
 
 /** The share of the work that goes to searches with fewer failures, after the first second. */
@@ -93,6 +99,9 @@ export class FullSearch {
         execution: (yield* this.#mildest(found)).execution,
         extent: this.#extent,
       };
+    const { tables, task } = this;
+    const missed = task.crossCheck && (yield* tables.meter.uncharged(task.crossCheck(tables)));
+    if (missed) return { kind: 'broken', execution: missed, extent: this.#extent };
     const extent = { ...this.#extent, mostMessages: yield* this.#mostMessages() };
     return { kind: 'through', extent, lastDecisions: statistics.lastDecisions, menus };
   }

@@ -5,11 +5,12 @@ import { adversaryOf, sampledExecutions } from '../adversary/adversaries.js';
 import type { ExecutionList } from '../adversary/rules.js';
 import { NoAnswer, outcomeOf, type Unjudged } from '../algorithm/fault.js';
 import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';
-import { isDeterministic } from '../algorithm/side-effects.js';
+import { isDeterministic, whyUnmerged } from '../algorithm/side-effects.js';
 import { type ForgeryScope, scopeOfSearch } from '../byzantine/scope.js';
 import { simplestFault } from '../counterexample/simplest-fault.js';
 import { affordableSample, SAMPLE_LIMITS } from '../executions/sample.js';
 import { SECOND_OF_WORK } from '../merging/work-meter.js';
+import { CrossCheck, type CrossChecked } from '../plain-runs/cross-check.js';
 import { hasCustomProperty } from '../products/judge.js';
 import { DecisionsByView, type Found, searching } from '../search/search.js';
 import type { Simulator } from '../simulator/simulator.js';
@@ -40,6 +41,7 @@ export type JudgedAll =
       readonly coverage: SearchExtent;
       readonly lastDecisions: readonly number[] | undefined;
       readonly forgeries?: ForgeryScope;
+      readonly crossChecked?: CrossChecked;
     }
   | { readonly kind: 'limit'; readonly coverage: SearchExtent }
   /** The executions can be neither merged nor run one by one. */
@@ -57,11 +59,9 @@ const MOST_BY_DEFAULT = 100_000;
 /** The work for a search that can only improve on a counterexample that is already known. */
 const MOST_TO_IMPROVE = SECOND_OF_WORK;
 
-const METHODS_DISAGREE = 'the merged search found a violation that does not occur in a real run';
-
 /**
  * Checks a problem in all executions, merged where they reach the same state. The result is
- * `through` only if a sample of real runs agrees with the merged search.
+ * `through` only if plain runs agree with the search.
  * @throws NoAnswer
  */
 export function* judgeAll(
@@ -69,18 +69,29 @@ export function* judgeAll(
   problem: Problem,
   limits: SearchLimits,
 ): Work<JudgedAll> {
+  const crossCheck = new CrossCheck(simulator, problem);
+  const judged = yield* searchAll(crossCheck, limits);
+  if (judged.kind !== 'through') return judged;
+  if (judged.coverage.kind === 'each') yield* crossCheck.ofRuns();
+  return { ...judged, crossChecked: yield* crossCheck.result() };
+}
+
+function* searchAll(crossCheck: CrossCheck, limits: SearchLimits): Work<JudgedAll> {
+  const { simulator, problem } = crossCheck;
   const { model, effects } = simulator;
   const isDefault = Number.isFinite(limits.work) && !Number.isFinite(limits.states);
   const each = { simulator, problem, limit: isDefault ? MOST_BY_DEFAULT : limits.states };
-  if (effects.changes !== undefined)
-    return yield* judgeStateful(each, `it changes ${effects.changes}`);
+  const unmerged = whyUnmerged(effects);
+  if (unmerged !== undefined) return yield* judgeStateful(each, unmerged);
   const draws = Math.min(FIRST_DRAWS, affordableSample(model));
   const drawn = yield* tryEach(
     { ...each, limit: draws },
     sampledExecutions(simulator, FIRST_DRAWS),
   );
   const work = drawn.kind === 'found' ? Math.min(limits.work, MOST_TO_IMPROVE) : limits.work;
-  const merged = yield* exhausting(simulator, problem, { ...limits, work });
+  const merged = yield* exhausting(simulator, problem, { ...limits, work }, (tables) =>
+    crossCheck.ofTables(tables),
+  );
   // This throws if the algorithm misbehaves in the execution.
   const outcome =
     'execution' in merged && merged.execution && outcomeOf(simulator.run(merged.execution));
@@ -90,10 +101,7 @@ export function* judgeAll(
   if (found) return { kind: 'found', counterexample: found, coverage };
   if (drawn.kind === 'found') return { ...drawn, coverage };
   if (merged.kind === 'limit') return { kind: 'limit', coverage };
-  if (merged.kind === 'broken') {
-    const judged = yield* judgeEach(each, METHODS_DISAGREE);
-    return judged.kind === 'through' ? notComparable(METHODS_DISAGREE) : judged;
-  }
+  if (merged.kind === 'broken') throw notInRealRun('a violation');
   return passed(simulator, merged, coverage);
 }
 
@@ -118,7 +126,7 @@ function passed(
   if (fault?.code === 'algorithm.threw')
     return { ...result, forgeries: { ...forgeries, leftOut: fault } };
   if (fault) throw new NoAnswer(fault);
-  return notComparable('the merged search found an exception that does not occur in a real run');
+  throw notInRealRun('an exception');
 }
 
 /** A search that runs up to `limit` executions one by one. */
@@ -202,6 +210,11 @@ function sufficientList({ simulator, problem }: OneByOne): ExecutionList | undef
   const { canonical, all } = adversaryOf(simulator.model);
   if (canonical && !hasCustomProperty(problem)) return canonical;
   return (all?.count() ?? Number.POSITIVE_INFINITY) <= MOST_UNMERGED ? all : undefined;
+}
+
+function notInRealRun(finding: string): NoAnswer {
+  const reason = `the merged search found ${finding} that does not occur in a real run`;
+  return new NoAnswer({ code: 'algorithm.not-comparable', reason, needsPlainRuns: true });
 }
 
 function notComparable(reason: string): Unjudged {

@@ -211,6 +211,7 @@ export class StateTables extends StepTables {
     const state = make(0);
     const decision = this.decide(state, round, decided);
     if (this.#isOver(round)) return this.stopped(decision);
+    if (typeof state === 'function') values.hasFunctionAsState = true;
     if (!isObject(state)) return this.#intern(values.numberOf(state), decision);
     const number = this.#numberOfAnswer(state, () => {
       const again = make(1);

@@ -52,6 +52,8 @@ export class Values {
   /** The work since `takeCost` was last called. */
   #cost = 0;
   guard: CopyGuard | undefined;
+  /** Set if a whole state is a function, whose variables can be neither compared nor copied. */
+  hasFunctionAsState = false;
 
   /** @param mostParts a value with more parts and characters is rejected */
   constructor(readonly mostParts = Number.POSITIVE_INFINITY) {

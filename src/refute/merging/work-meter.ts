@@ -65,6 +65,16 @@ export class WorkMeter {
     return this.#withLimit(Number.POSITIVE_INFINITY, work);
   }
 
+  /** Runs work that is not part of the search, and so must not change where that stops. */
+  *uncharged<T>(work: Work<T>): Work<T> {
+    const { spent } = this;
+    try {
+      return yield* this.unlimited(work);
+    } finally {
+      this.spent = spent;
+    }
+  }
+
   *#withLimit<T>(limit: number, work: Work<T>): Work<T> {
     const before = this.limit;
     this.limit = limit;

@@ -15,6 +15,8 @@ export interface StateCell {
   readonly quick?: { readonly cost: number; hasChanged(): boolean } | undefined;
   /** Missing if the content cannot be replaced from outside, as for a closure variable. */
   readonly access?: CellAccess | undefined;
+  /** Set for a built-in object, whose content is never swapped because our own code uses it. */
+  readonly reset?: () => void;
 }
 
 export interface CellAccess {
@@ -53,7 +55,8 @@ export function comparedCell(
 
 function isSameContent(a: Content, b: Content): boolean {
   if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i++) if (!Object.is(a[i], b[i])) return false;
+  for (let i = 0; i < a.length; i++)
+    if (!Object.is(a[i], b[i]) || (a[i] === undefined && i in a !== i in b)) return false;
   return true;
 }
 
@@ -61,9 +64,16 @@ function isSameContent(a: Content, b: Content): boolean {
 export function collectionAccess(object: object): Omit<CellAccess, 'initial'> | undefined {
   if (Array.isArray(object))
     return {
-      read: () => Array.from({ length: object.length }, (_, i) => object[i]),
+      // The copy keeps the holes of a sparse array.
+      read() {
+        const content = new Array(object.length);
+        for (let i = 0; i < object.length; i++) if (i in object) content[i] = object[i];
+        return content;
+      },
       write(content) {
-        if (!isSameContent(object, content)) Object.assign(object, content).length = content.length;
+        if (isSameContent(object, content)) return;
+        object.length = 0;
+        Object.assign(object, content).length = content.length;
       },
     };
   if (types.isMap(object)) return mapAccess(object);
@@ -180,15 +190,7 @@ export function memberName(object: string, key: PropertyKey | undefined): string
 /** The names of methods that modify an object's unlistable content. */
 export function hiddenMutators(object: object): readonly string[] {
   if (types.isWeakMap(object)) return ['set', 'delete'];
-  if (types.isWeakSet(object)) return ['add', 'delete'];
-  const isIterator = types.isGeneratorObject(object) || isBuiltInIterator(object);
-  return isIterator ? ['next', 'return', 'throw'].filter((it) => it in object) : [];
-}
-
-function isBuiltInIterator(object: object): boolean {
-  const prototype: object = Object.getPrototypeOf(object) ?? {};
-  const tag: unknown = Object.getOwnPropertyDescriptor(prototype, Symbol.toStringTag)?.value;
-  return typeof tag === 'string' && /.Iterator$|^Iterator Helper$/.test(tag);
+  return types.isWeakSet(object) ? ['add', 'delete'] : [];
 }
 
 /**

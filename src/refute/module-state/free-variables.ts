@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
-import type { Options, Program } from 'acorn';
+import type { Program } from 'acorn';
 import { BoundedCache } from '../../collections/bounded-cache.js';
+import { parseFunction } from '../algorithm/function-syntax.js';
 
 /** What a function's source code takes from the scopes around it. */
 export interface FreeVariables {
@@ -23,15 +24,6 @@ interface AnalyzedScope {
   readonly through: readonly { readonly identifier: { name: string }; isWrite(): boolean }[];
 }
 
-/** A function is parsed out of context, so it may use syntax that only its context allows. */
-const OPTIONS: Options = {
-  ecmaVersion: 'latest',
-  ranges: true,
-  checkPrivateFields: false,
-  allowSuperOutsideMethod: true,
-  allowImportExportEverywhere: true,
-};
-
 const known = new BoundedCache<string, FreeVariables>();
 
 /** @throws SyntaxError if `source` is not a function, class or method */
@@ -40,10 +32,10 @@ export function freeVariablesOf(source: string): FreeVariables {
 }
 
 function analyze(source: string): FreeVariables {
-  // Loaded on first use, because bundled algorithms and most commands never need a parser.
+  // Loaded on first use, because bundled algorithms and most commands never need it.
   const require = createRequire(import.meta.url);
   const analyzer: ScopeAnalyzer = require('eslint-scope');
-  const { scopes } = analyzer.analyze(parse(source, require('acorn')), { ecmaVersion: 2022 });
+  const { scopes } = analyzer.analyze(parseFunction(source), { ecmaVersion: 2022 });
   const wrapper = scopes[1]!;
   const variables = new Map<string, boolean>();
   for (const reference of wrapper.through) {
@@ -57,16 +49,4 @@ function analyze(source: string): FreeVariables {
 function ownerOfThis(scope: AnalyzedScope): AnalyzedScope {
   const isArrow = scope.type === 'function' && scope.block.type === 'ArrowFunctionExpression';
   return isArrow ? ownerOfThis(scope.upper.variableScope) : scope;
-}
-
-/** Wraps the source in a function, as an expression or else as a method. */
-function parse(source: string, acorn: typeof import('acorn')): Program {
-  try {
-    // Strip the name, so that a function that reassigns itself appears to write a free variable.
-    const unnamed = source.replace(/^((?:async\s+)?function[\s*]+)[\w$]+/, '$1');
-    return acorn.parse(`(function () { (${unnamed}\n) })`, OPTIONS);
-  } catch {
-    const method = source.replace(/^([^(]*?)#/, '$1');
-    return acorn.parse(`(function () { ({ ${method}\n }) })`, OPTIONS);
-  }
 }

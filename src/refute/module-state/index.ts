@@ -5,21 +5,24 @@
  * The searches call an algorithm on copies of states, in any order, and reuse its answers. That is
  * sound only if nothing else changes. So `snapshot.ts` lists everything that the algorithm can
  * reach, and `watch.ts` compares it after every step. If something changes, the work is done again
- * one execution at a time, with separate module state for each process (`per-process.ts`).
+ * one execution at a time, with separate module state for each process (`per-process.ts`). What
+ * the snapshot cannot see (`understood.ts`) is left to the comparison with plain runs.
  */
 
 import type { Work } from '../../work.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { COINS, withCoin } from '../algorithm/coin.js';
 import type { Unjudged } from '../algorithm/fault.js';
-import { guarded, originOf } from '../algorithm/guarded.js';
-import { modelOf, type Setting } from '../algorithm/judged-model.js';
+import { originOf } from '../algorithm/guarded.js';
+import { type Inspector, threadInspector } from '../algorithm/inspector.js';
+import type { Setting } from '../algorithm/judged-model.js';
+import type { PlainProgram } from '../algorithm/plain-program.js';
 import type { SideEffects } from '../algorithm/side-effects.js';
 import { bundled } from '../bundled/bundled.js';
 import { Simulator } from '../simulator/simulator.js';
 import type { StateCell } from './cells.js';
-import { type Inspector, threadInspector } from './inspector.js';
-import { noticingHeld, withOwnCells, withOwnInstances } from './per-process.js';
+import { attemptToLoad, instancesOf, plainProgram } from './instances.js';
+import { noticingHeld, withOwnCells } from './per-process.js';
 import { ModuleSnapshot } from './snapshot.js';
 import { ModuleWatch } from './watch.js';
 
@@ -29,51 +32,58 @@ const MOST_RESTARTS = 50;
 /** Owners of cells that changed and could not be restored, so later runs start out dirty. */
 const dirty = new WeakSet<object>();
 
-type Job<T> = (simulator: Simulator) => Work<T>;
+export type SimulatorJob<T> = (simulator: Simulator) => Work<T>;
+
+export type WatchSetting = Setting & { readonly assumeStateless?: boolean | undefined };
 
 /** The job's result, or the cell whose change invalidated it. */
 type Attempt<T> = { readonly result: T } | { readonly changed: StateCell };
 
-/** Runs `job` with a simulator whose `effects` describe how far its results can be trusted. */
+/**
+ * Runs `job` in one instance of the module if that is sound, with a simulator whose `effects`
+ * describe how far its results can be trusted.
+ * @param known effects to report in any case
+ */
 export function* withModuleState<T>(
   given: Simulator,
-  setting: Setting & { readonly assumeStateless?: boolean | undefined },
-  job: Job<T>,
+  setting: WatchSetting,
+  job: SimulatorJob<T>,
+  known: SideEffects = {},
 ): Work<T | Unjudged> {
   const { algorithm } = given;
-  const { original, instantiate, prepare } = originOf(algorithm);
-  if (prepare) return yield* job(using(given, algorithm, prepare(setting)));
-  if ([...bundled.values()].includes(original)) return yield* job(using(given, algorithm, {}));
-  if (setting.assumeStateless) return yield* job(using(given, algorithm, { unchecked: 'waived' }));
-  const inspector = threadInspector();
+  if ([...bundled.values()].includes(originOf(algorithm).original))
+    return yield* job(using(given, algorithm, known));
+  const fresh = instancesOf(algorithm, setting);
+  const inspector = setting.assumeStateless ? undefined : threadInspector();
   const snapshot = inspector && snapshotOf(inspector, algorithm, given);
   if (!snapshot) {
-    const unchecked = inspector ? 'module' : 'host';
-    return yield* job(using(given, algorithm, { unchecked }));
+    const unchecked = setting.assumeStateless ? 'waived' : inspector ? 'module' : 'host';
+    const plain = fresh && plainProgram(given, fresh, { cells: [], swapped: [] });
+    return yield* job(using(given, algorithm, { ...known, unchecked }, plain));
   }
-  let attempt = yield* inOneInstance(given, snapshot, job);
-  const fresh = (): Algorithm => {
-    const instance = guarded(instantiate!());
-    // `rounds` and `supportsSize` have been called on the original, and may store n and f.
-    modelOf(instance, setting);
-    return instance;
-  };
+  const attempt = yield* inOneInstance(given, { snapshot, fresh, known }, job);
   // The original's variables cannot be reset, so prefer a fresh instance to test repeatability.
   const flaky =
-    'changed' in attempt && flakiness(given, instantiate ? fresh : () => algorithm, snapshot.cells);
+    'changed' in attempt && flakiness(given, fresh ?? (() => algorithm), snapshot.cells);
   snapshot.dispose();
   if (flaky) return flaky;
-  if ('changed' in attempt && instantiate)
-    attempt = (yield* inOwnInstances(given, inspector, fresh, attempt.changed, job)) ?? attempt;
   if ('result' in attempt) return attempt.result;
-  return yield* job(using(given, algorithm, { changes: attempt.changed.name, isShared: true }));
+  const effects = { ...known, changes: attempt.changed.name };
+  return (
+    (yield* inOwnInstances(given, setting, job, effects)) ??
+    (yield* job(using(given, algorithm, { ...effects, isShared: true })))
+  );
 }
 
 /** Swaps the content of changing cells between processes, as long as they can be written. */
 function* inOneInstance<T>(
   given: Simulator,
-  snapshot: ModuleSnapshot,
-  job: Job<T>,
+  {
+    snapshot,
+    fresh,
+    known,
+  }: { snapshot: ModuleSnapshot; fresh: (() => Algorithm) | undefined; known: SideEffects },
+  job: SimulatorJob<T>,
 ): Work<Attempt<T | Unjudged>> {
   const swapped: StateCell[] = [];
   let changes: string | undefined;
@@ -82,9 +92,10 @@ function* inOneInstance<T>(
     if (stale) return { changed: stale };
     for (;;) {
       const { algorithm, cells } = swapping(given, swapped);
-      const simulator = using(given, algorithm, effectsOf(snapshot, changes));
+      const effects = { ...known, ...effectsOf(snapshot), ...(changes && { changes }) };
+      const plain = fresh && plainProgram(given, fresh, { cells: snapshot.cells, swapped });
       const watched = [...snapshot.cells.filter((cell) => !swapped.includes(cell)), ...cells];
-      const attempt = yield* attempted(simulator, watched, job);
+      const attempt = yield* attempted(using(given, algorithm, effects, plain), watched, job);
       if ('result' in attempt) return attempt;
       changes ??= attempt.changed.name;
       const changed = restore(watched, attempt.changed);
@@ -109,12 +120,7 @@ function flakiness(
   load: () => Algorithm,
   cells: readonly StateCell[],
 ): Unjudged | undefined {
-  let algorithm = given.algorithm;
-  try {
-    algorithm = load();
-  } catch {
-    // The module cannot be instantiated, so fall back to the original.
-  }
+  const algorithm = attemptToLoad(load) ?? given.algorithm;
   const simulator = using(
     given,
     withCoin(algorithm, () => COINS[0]),
@@ -141,40 +147,45 @@ function swapping(
 }
 
 /**
- * Watches an extra instance that is never called. Anything that changes in it, such as a global, is
- * shared by all instances. Returns undefined if the module cannot be instantiated.
+ * Runs `job` with a new instance of the module for each process. It watches an extra instance that
+ * is never called, because anything that changes in it, such as a global, is shared by all
+ * instances and must be swapped. Returns undefined if the processes cannot be kept apart.
  */
-function* inOwnInstances<T>(
+export function* inOwnInstances<T>(
   given: Simulator,
-  inspector: Inspector,
-  fresh: () => Algorithm,
-  changed: StateCell,
-  job: Job<T>,
-): Work<Attempt<T> | undefined> {
-  let snapshot: ModuleSnapshot | undefined;
+  setting: WatchSetting,
+  job: SimulatorJob<T>,
+  known: SideEffects,
+): Work<T | undefined> {
+  const fresh = instancesOf(given.algorithm, setting);
+  const extra = fresh && attemptToLoad(fresh);
+  if (!extra) return undefined;
+  const inspector = threadInspector();
+  const snapshot = inspector && snapshotOf(inspector, extra, given);
+  const effects: SideEffects = snapshot ? effectsOf(snapshot) : { unchecked: 'module' };
+  // Reading a closure after every step is slow, and closure variables are rarely shared.
+  const cells = (snapshot?.cells ?? []).map((it) => (it.access ? it : { ...it, quick: undefined }));
+  const swapped: StateCell[] = [];
   try {
-    snapshot = snapshotOf(inspector, fresh(), given);
-  } catch {
-    // The module may use top-level await, for example.
-  }
-  if (!snapshot) return undefined;
-  try {
-    const algorithm = withOwnInstances(given.algorithm, fresh, given.recorder);
-    const simulator = using(given, algorithm, effectsOf(snapshot, changed.name));
-    // Reading a closure after every step is slow, and closure variables are rarely shared.
-    const cells = snapshot.cells.map((it) => (it.access ? it : { ...it, quick: undefined }));
-    const attempt = yield* attempted(simulator, cells, job);
-    if ('changed' in attempt) restore(cells, attempt.changed);
-    return attempt;
+    while (swapped.length <= MOST_RESTARTS && swapped.every((cell) => cell.access)) {
+      const algorithm = plainProgram(given, fresh, { cells, swapped }).algorithm();
+      if (!algorithm) break;
+      const watched = cells.filter((cell) => !swapped.includes(cell));
+      const simulator = using(given, algorithm, { ...effects, ...known });
+      const attempt = yield* attempted(simulator, watched, job);
+      if ('result' in attempt) return attempt.result;
+      swapped.push(...restore(watched, attempt.changed));
+    }
+    return undefined;
   } finally {
-    snapshot.dispose();
+    snapshot?.dispose();
   }
 }
 
 function* attempted<T>(
   given: Simulator,
   cells: readonly StateCell[],
-  job: Job<T>,
+  job: SimulatorJob<T>,
 ): Work<Attempt<T>> {
   const watch = new ModuleWatch(cells);
   try {
@@ -215,10 +226,16 @@ function snapshotOf(
   }
 }
 
-function effectsOf({ unrepeatable }: ModuleSnapshot, changes: string | undefined): SideEffects {
-  return { ...(changes && { changes }), ...(unrepeatable && { unrepeatable }) };
+function effectsOf({ unknown }: ModuleSnapshot): SideEffects {
+  const unrepeatable = unknown.find(({ kind }) => kind === 'unrepeatable')?.subject;
+  return { ...(unrepeatable && { unrepeatable }), ...(unknown.length > 0 && { unknown }) };
 }
 
-function using(given: Simulator, algorithm: Algorithm, effects: SideEffects): Simulator {
-  return new Simulator(algorithm, given.model, given.recorder, effects);
+function using(
+  given: Simulator,
+  algorithm: Algorithm,
+  effects: SideEffects,
+  plain?: PlainProgram,
+): Simulator {
+  return new Simulator(algorithm, given.model, given.recorder, effects, plain);
 }

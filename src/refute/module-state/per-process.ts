@@ -92,6 +92,10 @@ function perProcess(algorithm: Algorithm, recorder: Recorder, as: AsProcess): Al
     receive: (state, round, inbox) =>
       as(caller(), false, (own) => own.receive(state, round, unshared(inbox))),
     decide: (state) => as(caller(), false, (own) => own.decide(state)),
+    ...(algorithm.showState && {
+      showState: (state: unknown) =>
+        as(caller(), false, (own) => Reflect.apply(own.showState!, own, [state])),
+    }),
   };
 }
 

@@ -1,4 +1,7 @@
 import { types } from 'node:util';
+import type { Assumption } from '../algorithm/assumption.js';
+import { sourceOfFunction as sourceOf } from '../algorithm/function-syntax.js';
+import type { HiddenParts, Inspector } from '../algorithm/inspector.js';
 import {
   cellsOf,
   collectionAccess,
@@ -10,7 +13,8 @@ import {
   type StateCell,
 } from './cells.js';
 import { freeVariablesOf } from './free-variables.js';
-import type { ClosureScope, Inspector } from './inspector.js';
+import { constantsSetBy } from './set-by-init.js';
+import { isHarmlessNodeScript, isNative, isStandard, whyOpaque } from './understood.js';
 
 /** Beyond these numbers of functions and objects, a snapshot would take seconds. */
 const MOST = { functions: 2000, objects: 200_000 };
@@ -21,13 +25,12 @@ const HOST_GLOBALS: ReadonlyMap<string, boolean> = new Map(
     ['crypto', 'eval', 'fetch', 'performance', 'require'].map((name) => [name, true]),
   ),
 );
-const UNREPEATABLE_CALL =
-  /\b(Math\.random|Date\.now|process\.(hrtime|uptime|\w+Usage))\b|\bnew Date\b(?!\(\s*[^\s)])/;
-const UNREPEATABLE_MODULE =
-  /^node:(internal\/)?(fs|crypto|child_p|perf|os|net|http|modules|process)/;
+const UNREPEATABLE_CALL = /\b(Math\.random|Date\.now)\b|\bnew Date\b(?!\(\s*[^\s)])/g;
+const USE_OF_PROCESS = /(?<![\w$.])process(?!\.std(out|err)\b)(\.\w+)?\b/g;
+const PACKAGE = /.*\bnode_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/s;
 
 /** Globals that existed before the user's code was loaded. */
-const INITIAL_GLOBALS: ReadonlySet<string> = new Set(Object.keys(globalThis));
+const INITIAL_GLOBALS: ReadonlySet<PropertyKey> = new Set(Reflect.ownKeys(globalThis));
 
 /** Any code can reach these through a literal, and users add methods to them. */
 const PROTOTYPES = [Object, Array, Map, Set, String, Number];
@@ -35,22 +38,26 @@ const PROTOTYPES = [Object, Array, Map, Set, String, Number];
 /**
  * Everything that an algorithm's functions can reach besides their arguments, as a list of cells.
  * It follows properties, collections, private fields, and the variables that each function uses.
+ * Whatever it does not fully understand becomes an assumption.
  */
 export class ModuleSnapshot {
   readonly cells: StateCell[] = [];
-  /** The first source of randomness, time or I/O that the code can reach. */
-  unrepeatable: string | undefined;
+  /** By subject, or by script for Node's own functions. */
+  readonly #unknown = new Map<string, Assumption>();
   /** Each object and its name, in discovery order. */
   readonly #objects = new Map<object, string>();
   readonly #weakMaps: WeakMap<object, unknown>[] = [];
-  /** Arrow functions hide their `this`. It is known only if they are fields of an instance. */
-  readonly #arrows = new Set<object>();
-  readonly #instanceFields = new Set<unknown>();
   readonly #undo: (() => void)[] = [];
   #functions = 0;
+  #init: unknown;
+
+  get unknown(): readonly Assumption[] {
+    return [...this.#unknown.values()];
+  }
 
   /** @throws if the module is too large or partly unreadable, in which case call `dispose` */
   take(inspector: Inspector, algorithm: object, onProgress: () => void, replaced?: object): void {
+    this.#init = Object(replaced).init ?? Object(algorithm).init;
     this.#reach(algorithm, 'this');
     this.#reach(replaced, 'this');
     for (const { name, prototype } of PROTOTYPES) this.#reach(prototype, name);
@@ -62,7 +69,6 @@ export class ModuleSnapshot {
       onProgress();
       if (visited === this.#objects.size) this.#reachWeakValues();
     }
-    if ([...this.#arrows].some((it) => !this.#instanceFields.has(it))) throw new TypeError();
   }
 
   /**
@@ -72,6 +78,14 @@ export class ModuleSnapshot {
     for (const undo of this.#undo) undo();
   }
 
+  #assume(assumption: Assumption, key = assumption.subject): void {
+    if (!this.#unknown.has(key)) this.#unknown.set(key, assumption);
+  }
+
+  #noteUnrepeatable(subject: string, key?: string): void {
+    this.#assume({ kind: 'unrepeatable', subject }, key);
+  }
+
   #reach(value: unknown, name: string): void {
     if (Object(value) !== value || value === console || value === process) return;
     if (!this.#objects.has(value as object)) this.#objects.set(value as object, name);
@@ -79,7 +93,7 @@ export class ModuleSnapshot {
 
   /** Reaches a value that the user's code has stored, as in `const { random } = Math`. */
   #reachStored(value: unknown, name: string): void {
-    if (value === Math.random || value === Date.now) this.unrepeatable ??= name;
+    if (value === Math.random || value === Date.now) this.#noteUnrepeatable(name);
     this.#reach(value, name);
   }
 
@@ -90,6 +104,8 @@ export class ModuleSnapshot {
   }
 
   #visit(inspector: Inspector, object: object, name: string, isAlgorithm: boolean): void {
+    const detail = whyOpaque(object);
+    if (detail) this.#assume({ kind: 'opaque', subject: name, detail });
     if (types.isProxy(object)) this.#visitSlots(inspector, object, name);
     else if (object === globalThis) this.#visitGlobalObject();
     else if (isTestTool(object)) this.#reach(Object(object).getMockImplementation?.(), name);
@@ -105,11 +121,11 @@ export class ModuleSnapshot {
     this.#intercept(object, name);
     // The bindings of an ES module change only through its own functions, which are visited.
     if (types.isModuleNamespaceObject(object)) return;
-    // Our own code uses the built-in objects too, so their content is never swapped.
-    const made: unknown = Object.getOwnPropertyDescriptor(object, 'constructor')?.value;
-    const isBuiltIn = object === Math || (isNative(made ?? object) && !isBound(object));
-    for (const cell of cellsOf(object, name))
-      this.cells.push(isBuiltIn ? Object.assign(cell, { access: undefined }) : cell);
+    for (const cell of cellsOf(object, name)) {
+      const { access } = cell;
+      const fixed = { access: undefined, reset: () => access?.write(access.initial) };
+      this.cells.push(isStandard(object) ? Object.assign(cell, fixed) : cell);
+    }
   }
 
   #visitContent(object: object, name: string): void {
@@ -123,13 +139,11 @@ export class ModuleSnapshot {
   #visitFields(object: object, name: string, isAlgorithm: boolean): void {
     const prototype: object | null = Object.getPrototypeOf(object);
     this.#reach(prototype, name);
-    const isInstance = typeof object === 'function' || Object.getPrototypeOf(prototype ?? {});
     for (const key of keysToFollow(object)) {
       const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
       // Checks and properties only observe the processes, so they may keep their own state.
       const isObserver = key === 'checks' || key === 'properties';
       if (isAlgorithm && isObserver && typeof value !== 'function') continue;
-      if (isInstance) this.#instanceFields.add(value);
       // Like most built-in functions, these have nothing to inspect.
       if (isNative(value) && (object === Math || key === 'now')) continue;
       for (const it of [value, get, set]) this.#reachStored(it, memberName(name, key));
@@ -140,37 +154,61 @@ export class ModuleSnapshot {
   #visitCode(inspector: Inspector, code: object, name: string): boolean {
     const source = sourceOf(code);
     if (isNative(code)) {
-      if (isBound(code)) this.#visitSlots(inspector, code, name);
+      if (!isStandard(code)) this.#visitSlots(inspector, code, name);
       return true;
     }
-    const { scopes, script = '' } = inspector.read(code);
-    if (UNREPEATABLE_MODULE.test(script)) this.unrepeatable ??= name;
-    if (script.startsWith('node:')) return false;
+    const parts = inspector.read(code);
+    const { script = '' } = parts;
+    if (script.startsWith('node:')) {
+      if (!isHarmlessNodeScript(script)) this.#noteUnrepeatable(name, script);
+      return false;
+    }
     this.#functions++;
-    this.unrepeatable ??= UNREPEATABLE_CALL.exec(withoutComments(source))?.[0];
+    for (const call of withoutComments(source).match(UNREPEATABLE_CALL) ?? [])
+      this.#noteUnrepeatable(call);
     if (/\bstatic\s+#/.test(source)) this.#visitSlots(inspector, code, name);
+    this.#visitVariables(inspector, code, name, parts);
+    return true;
+  }
+
+  #visitVariables(
+    inspector: Inspector,
+    code: object,
+    name: string,
+    { scopes, script = '' }: HiddenParts,
+  ): void {
+    const source = sourceOf(code);
     const { variables, capturesThis } = freeVariablesOf(source);
-    if (capturesThis) this.#arrows.add(code);
+    if (capturesThis)
+      this.#assume({ kind: 'opaque', subject: name, detail: 'an arrow function that uses "this"' });
+    const constants = code === this.#init ? constantsSetBy(code, scopes) : [];
     for (const [variable, isAssigned] of variables) {
       const depth = scopes.slice(0, -1).findIndex(({ object }) => variable in object);
       if (depth < 0) this.#visitGlobal(variable, source, isAssigned);
       else this.#visitVariable(variable, scopes[depth]!.object[variable], source);
       // A variable that no reachable function assigns cannot change, so it needs no cell.
       if (depth < 0 || !isAssigned) continue;
-      const cell = variableCell(inspector, code, variable, depth);
-      // Reading a variable is slow, and libraries have many that are never assigned in practice.
-      this.cells.push(script.includes('node_modules') ? { ...cell, quick: undefined } : cell);
+      const read = () => [inspector.read(code).scopes[depth]!.object[variable]];
+      if (constants.includes(variable)) this.cells.push(settlingCell(code, variable, read));
+      else this.#watchVariable(comparedCell(code, variable, { read }), script);
     }
-    return true;
+  }
+
+  /** Reading a variable is slow, and packages have many that are never assigned in practice. */
+  #watchVariable(cell: StateCell, script: string): void {
+    const library = PACKAGE.exec(script)?.[1];
+    if (library) this.#assume({ kind: 'library', subject: `the package ${library}` });
+    this.cells.push(library ? { ...cell, quick: undefined } : cell);
   }
 
   #visitVariable(name: string, value: unknown, source: string): void {
-    if (name === 'require') this.unrepeatable ??= name;
+    if (name === 'require') this.#noteUnrepeatable(name);
     else if (name === 'module' && 'exports' in Object(value))
       this.#reach(Object(value).exports, 'exports');
     else this.#reachStored(value, name);
     if (value === Math && name !== 'Math' && /\.random\b/.test(source))
-      this.unrepeatable ??= 'Math.random';
+      this.#noteUnrepeatable('Math.random');
+    if (value === process) this.#visitProcess(source);
     // Any word of the source may name a property of the global object.
     if (value === globalThis)
       for (const word of new Set(source.match(/[\w$]+/g)))
@@ -178,7 +216,8 @@ export class ModuleSnapshot {
   }
 
   #visitGlobal(name: string, source: string, mayBeAssigned: boolean): void {
-    if (HOST_GLOBALS.get(name)) this.unrepeatable ??= name;
+    if (HOST_GLOBALS.get(name)) this.#noteUnrepeatable(name);
+    if (name === 'process') this.#visitProcess(source);
     const field = Reflect.getOwnPropertyDescriptor(globalThis, name);
     // Node creates some globals on first use.
     if (HOST_GLOBALS.has(name) || field?.get) return;
@@ -188,10 +227,18 @@ export class ModuleSnapshot {
     this.cells.push(globalCell(keys));
   }
 
+  /** Printing is harmless, but anything else may read or keep data. */
+  #visitProcess(source: string): void {
+    for (const use of withoutComments(source).match(USE_OF_PROCESS) ?? [])
+      this.#assume({ kind: use === 'process.env' ? 'library' : 'unrepeatable', subject: use });
+  }
+
   #visitGlobalObject(): void {
-    const keys = (): readonly string[] =>
-      Object.keys(globalThis).filter((it) => !INITIAL_GLOBALS.has(it));
-    for (const name of keys()) this.#visitGlobal(name, '', false);
+    const keys = (): readonly PropertyKey[] =>
+      Reflect.ownKeys(globalThis).filter((it) => !INITIAL_GLOBALS.has(it));
+    for (const key of keys())
+      if (typeof key === 'string') this.#visitGlobal(key, '', false);
+      else this.#reach(Reflect.getOwnPropertyDescriptor(globalThis, key)!.value, 'globalThis');
     this.cells.push(globalCell(keys));
   }
 
@@ -214,8 +261,7 @@ export class ModuleSnapshot {
     if (methods.length === 0) return;
     const writes = { own: 0, shared: 0 };
     const onCall = (key: unknown): void => {
-      const isOwn = !methods.includes('next') && !this.#objects.has(key as object);
-      writes[isOwn ? 'own' : 'shared'] = 1;
+      writes[this.#objects.has(key as object) ? 'shared' : 'own'] = 1;
     };
     this.#undo.push(interceptCalls(owner, methods, onCall));
     const write = (): void => {
@@ -228,12 +274,17 @@ export class ModuleSnapshot {
   }
 }
 
-function variableCell(inspector: Inspector, code: object, name: string, depth: number): StateCell {
-  const scope = (): ClosureScope => inspector.read(code).scopes[depth]!;
-  return comparedCell(code, name, { read: () => [scope().object[name]] });
+/** A variable whose first value is the one that it has after `init`. It is rarely compared. */
+function settlingCell(owner: object, name: string, read: () => readonly unknown[]): StateCell {
+  let first: readonly unknown[] | undefined;
+  const hasChanged = (): boolean => {
+    first ??= read();
+    return !Object.is(read()[0], first[0]);
+  };
+  return { name, owner, hasChanged };
 }
 
-function globalCell(keys: () => readonly string[]): StateCell {
+function globalCell(keys: () => readonly PropertyKey[]): StateCell {
   const cell = fieldsCell(globalThis, 'globalThis', keys);
   return Object.assign(cell, { quick: { cost: 100, hasChanged: cell.hasChanged } });
 }
@@ -276,18 +327,6 @@ function looksAssigned(field: string, source: string): boolean {
   const step = '(\\+\\+|--)';
   const writes = [`${use}[^;]*?(?<![=!])=(?![=>])`, `${use}\\s*${step}`, `${step}[\\w.\\s]*${use}`];
   return new RegExp(writes.join('|')).test(source.replace(/\bconstructor\([^{}]*\{[^{}]*\}/g, ''));
-}
-
-function sourceOf(code: object): string {
-  return Function.prototype.toString.call(code);
-}
-
-function isNative(value: unknown): boolean {
-  return typeof value === 'function' && /\{\s*\[native code]\s*}$/.test(sourceOf(value));
-}
-
-function isBound(value: object): boolean {
-  return typeof value === 'function' && sourceOf(value) === 'function () { [native code] }';
 }
 
 function withoutComments(source: string): string {

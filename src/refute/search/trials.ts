@@ -4,7 +4,6 @@ import { length } from '../../lower-bound/chain/derivation.js';
 import { textbook } from '../../lower-bound/chain/textbook.js';
 import { Random } from '../../random.js';
 import { abbreviated, grouped } from '../../text/count.js';
-import { withCoin } from '../algorithm/coin.js';
 import { NoAnswer } from '../algorithm/fault.js';
 import { counterexample, type Problem } from '../algorithm/property.js';
 import type { Simulator } from '../simulator/simulator.js';
@@ -47,7 +46,7 @@ export function runTrials(
   for (let i = 0; i < WARM_UP; i++) random.fraction();
   let [coin, failures] = [0, 0];
   let failing: number | undefined;
-  const simulator = given.of(withCoin(given.algorithm, () => coin));
+  const simulator = given.withCoin(() => coin);
   const problem = problemIn(simulator);
   for (let i = 0; i < count; i++) {
     coin = random.fraction();

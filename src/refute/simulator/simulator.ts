@@ -10,14 +10,16 @@ import {
 } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
+import { withCoin } from '../algorithm/coin.js';
 import { decidedValue } from '../algorithm/decided-value.js';
 import { describe, GivesPromise, ThrownByAlgorithm } from '../algorithm/describe.js';
 import { type MisbehaviourFault, NoAnswer, nondeterminism } from '../algorithm/fault.js';
 import { mutableCopy, NotData, sameData } from '../algorithm/message.js';
 import { InboxChanged, NoDecision } from '../algorithm/misbehaviour.js';
 import type { Decision, Outcome } from '../algorithm/outcome.js';
+import { type PlainProgram, wrappedProgram } from '../algorithm/plain-program.js';
 import { Recorder } from '../algorithm/recorder.js';
-import { isDeterministic, type SideEffects } from '../algorithm/side-effects.js';
+import { isDeterministic, type SideEffects, whyUnmerged } from '../algorithm/side-effects.js';
 import { FEWEST_PROCESSES, TableRunner } from '../merging/table-runner.js';
 import { FabricatedSignature } from '../messages/signatures.js';
 import { forging } from './forging.js';
@@ -59,12 +61,16 @@ export class Simulator {
   /** The functions to call in the current execution. */
   #calls: Algorithm;
 
-  /** @throws if `model` is invalid (check with `modelFault` first) */
+  /**
+   * @param plain how to make plain runs, if the runs of `algorithm` are not plain already
+   * @throws if `model` is invalid (check with `modelFault` first)
+   */
   constructor(
     readonly algorithm: Algorithm,
     readonly model: Model,
     readonly recorder: Recorder = Recorder.sized(model),
     readonly effects: SideEffects = { unchecked: 'host' },
+    readonly plain?: PlainProgram | undefined,
   ) {
     this.#early = algorithm.early === true;
     this.#calls = algorithm;
@@ -74,7 +80,20 @@ export class Simulator {
 
   /** A new simulator for a variant of the same algorithm. */
   of(algorithm: Algorithm): Simulator {
-    return new Simulator(algorithm, this.model, this.recorder, this.effects);
+    return new Simulator(algorithm, this.model, this.recorder, this.effects, this.plain);
+  }
+
+  /** A new simulator in which `init` receives the result of `coin`, also in plain runs. */
+  withCoin(coin: () => number | undefined): Simulator {
+    const tossing = (algorithm: Algorithm): Algorithm => withCoin(algorithm, coin);
+    const plain = this.plain && wrappedProgram(this.plain, tossing);
+    return new Simulator(tossing(this.algorithm), this.model, this.recorder, this.effects, plain);
+  }
+
+  /** A simulator whose runs are plain. That is this one if there is no other way to make them. */
+  plainRuns(): Simulator {
+    const algorithm = this.plain?.algorithm();
+    return algorithm ? new Simulator(algorithm, this.model, this.recorder, this.effects) : this;
   }
 
   /** A new simulator whose calls, including those that return forged messages, are wrapped. */
@@ -90,7 +109,7 @@ export class Simulator {
     const { algorithm, model, recorder, effects } = this;
     const simulator = this.of(algorithm);
     const isWorthwhile = model.n >= FEWEST_PROCESSES && !isByzantine(model);
-    if (isWorthwhile && isDeterministic(effects) && effects.changes === undefined)
+    if (isWorthwhile && isDeterministic(effects) && !whyUnmerged(effects) && !effects.replays)
       simulator.#tables = new TableRunner(algorithm, model, recorder);
     return simulator;
   }

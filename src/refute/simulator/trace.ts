@@ -14,6 +14,15 @@ export interface TracedMessage {
   readonly peers: readonly number[];
 }
 
+/** The parts of a step that led to a wrong decision. Messages are listed by the other process. */
+export interface TraceMarks {
+  readonly sends: readonly number[];
+  /** This includes the senders whose message is missing, if that matters. */
+  readonly receives: readonly number[];
+  readonly state: boolean;
+  readonly decides: boolean;
+}
+
 /**
  * What one process does in one round, as text. A process that crashes in the round still sends,
  * even if its messages are lost, but it has no state afterwards.
@@ -27,6 +36,8 @@ export interface TracedStep {
   readonly shownState?: string;
   /** The result of `decide`, or undefined if it was not called. */
   readonly decides: string | undefined;
+  /** Present in a counterexample, if some part of this step led to the wrong decision. */
+  readonly marks?: TraceMarks;
 }
 
 /** The steps of one round. Round 0 holds the initial states. */

@@ -4,11 +4,13 @@ import { sampledExecutions } from '../adversary/adversaries.js';
 import { NoAnswer, outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import { CONSENSUS } from '../algorithm/property.js';
+import { whyUnmerged } from '../algorithm/side-effects.js';
 import { exhausting, tableContext } from '../exhaustive/exhaust.js';
 import { limitsFor } from '../exhaustive/extent.js';
 import { unlessUnfit } from '../exhaustive/full-search.js';
 import { StateTables } from '../merging/state-tables.js';
 import { SymmetricTables } from '../merging/symmetric-tables.js';
+import { confirmOutcomes } from '../plain-runs/confirm.js';
 import type { Simulator } from '../simulator/simulator.js';
 import { ValenceGraph } from './graph.js';
 
@@ -21,8 +23,8 @@ const DRAWS = 100;
  * @throws LimitReached if there are more than `limit` states
  */
 export function* buildGraph(simulator: Simulator, limit: number): Work<ValenceGraph> {
-  const { effects } = simulator;
-  if (effects.changes) throw notMergeable(`it changes ${effects.changes}`);
+  const unmerged = whyUnmerged(simulator.effects);
+  if (unmerged) throw notMergeable(unmerged);
   // These come first, so that a fault is reported with its execution.
   const drawn: Outcome[] = [];
   for (const execution of sampledExecutions(simulator, 1)) {
@@ -31,6 +33,7 @@ export function* buildGraph(simulator: Simulator, limit: number): Work<ValenceGr
   }
   const graph = yield* merged(simulator, limit);
   for (const outcome of drawn) assertPredicted(graph, simulator, outcome);
+  confirmOutcomes(simulator, drawn);
   return graph;
 }
 

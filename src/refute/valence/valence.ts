@@ -16,7 +16,7 @@ import { LimitReached, runToEnd, type Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { mayCrashMidway } from '../adversary/fate.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
-import { COINS, checkedCoin, withCoin } from '../algorithm/coin.js';
+import { COINS, checkedCoin } from '../algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from '../algorithm/fault.js';
 import { adapted } from '../algorithm/guarded.js';
 import { modelOf, type NoModel, type Setting } from '../algorithm/judged-model.js';
@@ -24,7 +24,7 @@ import type { Recorder } from '../algorithm/recorder.js';
 import { reportedEffects, type SideEffects } from '../algorithm/side-effects.js';
 import { simplestFault } from '../counterexample/simplest-fault.js';
 import { allInputs } from '../executions/canonical.js';
-import { withModuleState } from '../module-state/index.js';
+import { crossChecked } from '../plain-runs/index.js';
 import { Simulator } from '../simulator/simulator.js';
 import { configurationOf, longestBivalentPath } from './adversary.js';
 import { assertPredicted, buildGraph } from './build-graph.js';
@@ -107,10 +107,10 @@ export function* findingValences(
   const fault = execution && validate(execution);
   if (fault) return { kind: 'no-execution', model, fault };
   const coin = its.usesCoin ? checkedCoin(request.coin ?? COINS[0]) : undefined;
-  return yield* withModuleState(new Simulator(its, model, recorder), request, job);
+  return yield* crossChecked(new Simulator(its, model, recorder), request, job);
 
   function* job(given: Simulator): Work<ValenceResult> {
-    const simulator = given.of(withCoin(given.algorithm, () => coin));
+    const simulator = given.withCoin(() => coin);
     try {
       const found = yield* answered(valencesIn(simulator, request));
       if (found.kind === 'valences') return { ...found, ...(coin !== undefined && { coin }) };
@@ -173,8 +173,8 @@ function* proofFor(
   known: ValenceGraph,
   limit: number,
 ): Work<Pick<Valences, 'proof' | 'tree'>> {
-  const { algorithm, model, recorder, effects } = given;
-  const simulator = new Simulator(algorithm, onePerRound(model), recorder, effects);
+  const { algorithm, model, recorder, effects, plain } = given;
+  const simulator = new Simulator(algorithm, onePerRound(model), recorder, effects, plain);
   const graph = model.failures === 'one-per-round' ? known : yield* buildGraph(simulator, limit);
   const initial = initialOf(graph, simulator);
   const proof = bivalenceProof(simulator, graph, initial);

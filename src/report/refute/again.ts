@@ -46,6 +46,7 @@ interface RunFlags {
   readonly python?: string | undefined;
   /** Whether the command reads the execution from standard input. */
   readonly isPiped?: boolean | undefined;
+  readonly isTraced?: boolean | undefined;
 }
 
 /** The `sameview run` command line that reproduces an execution. */
@@ -53,7 +54,7 @@ export function runCommand(
   reference: string,
   { execution, setting }: Repetition,
   shell: UserShell | undefined,
-  { timeout = 10, memory = 1024, first = 0, python, isPiped }: RunFlags = {},
+  { timeout = 10, memory = 1024, first = 0, python, isPiped, isTraced }: RunFlags = {},
 ): string {
   const notation = isPiped ? '-' : formatNumbered(execution, first);
   return [
@@ -63,6 +64,7 @@ export function runCommand(
     timeout !== 10 && `--timeout ${timeout}`,
     memory !== 1024 && `--memory ${memory}`,
     python !== undefined && `--python ${shellWord(python, shell)}`,
+    isTraced && '--trace',
   ]
     .filter(Boolean)
     .join(' ');

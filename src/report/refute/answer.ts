@@ -12,6 +12,7 @@ import { count, groupedCount } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import type { Style } from '../style.js';
 import { againLine } from './again.js';
+import { assumptionSentences, conditionWords } from './assumptions.js';
 import { renderDecisions } from './decisions.js';
 import { illFormedWords, malformedWords, SUGGESTIONS } from './forgeries.js';
 import { judgementData, replayData } from './json.js';
@@ -32,6 +33,7 @@ import {
 } from './judgement.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
+import { testedWords } from './tested.js';
 import { whoToldWhat } from './told.js';
 import { renderTrace } from './trace.js';
 import { trialsWords } from './trials.js';
@@ -49,20 +51,26 @@ export interface JudgementRemarks {
   readonly againMalformed?: string | undefined;
   /** Whether finding no counterexample counts as success, even without a proof. */
   readonly acceptUnproven: boolean;
+  /** Whether a proof only counts as success if it has no assumptions. */
+  readonly unconditional: boolean;
   /** Whether the text says how a counterexample was found. */
   readonly why: boolean;
 }
 
 export function judgementAnswer(
   judgement: Judgement,
-  { source, asked, notes, again, againMalformed, acceptUnproven, why }: JudgementRemarks,
+  { source, asked, notes, again, againMalformed, why, ...demands }: JudgementRemarks,
 ): Answer {
   const remark = (refuted: Refuted) => againLine(again, refuted);
-  const all = [...notes, ...uncountedNote(judgement)];
-  const remarks = [...sideEffectWords(judgement), ...forgeryNotes(judgement)];
-  const isEnough =
-    judgement.kind === 'not-found' && acceptUnproven && unreached(judgement).length === 0;
-  const outcome = isVacuous(judgement) ? 'fails' : OUTCOMES[judgement.kind];
+  const isEnough = isSuccess(judgement, demands);
+  const isRejected = judgement.kind === 'proven' && !isEnough;
+  const all = [...notes, ...uncountedNote(judgement), ...(isRejected ? [NOT_UNCONDITIONAL] : [])];
+  const remarks = [
+    ...sideEffectWords(judgement),
+    ...assumptionSentences(judgement.assumptions),
+    ...forgeryNotes(judgement),
+  ];
+  const outcome = isVacuous(judgement) || judgement.kind === 'refuted' ? 'fails' : 'incomplete';
   return {
     outcome: isEnough ? 'holds' : outcome,
     text: ({ style }) =>
@@ -80,7 +88,16 @@ function forgeryNotes(judgement: Judgement): readonly string[] {
   return attack ? [malformedWords(attack).replaceAll('\n', ' ')] : [];
 }
 
-const OUTCOMES = { refuted: 'fails', proven: 'holds', 'not-found': 'incomplete' } as const;
+const NOT_UNCONDITIONAL = 'The proof is conditional, so it fails because of --unconditional.';
+
+/** Whether a judgement is as strong as the caller requires. */
+export function isSuccess(
+  judgement: Judgement,
+  { acceptUnproven, unconditional }: Pick<JudgementRemarks, 'acceptUnproven' | 'unconditional'>,
+): boolean {
+  if (judgement.kind === 'proven') return !(unconditional && judgement.assumptions?.length);
+  return judgement.kind === 'not-found' && acceptUnproven && unreached(judgement).length === 0;
+}
 
 function judgementFinding(judgement: Judgement, source: string, isEnough: boolean): Finding {
   const { algorithm, model, problem } = judgement;
@@ -89,28 +106,34 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
     const message =
       `${refutedWords(judgement)}: in execution ${quotedExecution(counterexample.execution)}, ` +
       explainViolation(counterexample) +
-      toldWords(whoToldWhat(counterexample.execution, judgement.sent));
+      toldWords([
+        ...whoToldWhat(counterexample.execution, judgement.sent),
+        ...assumptionSentences(judgement.assumptions),
+      ]);
     return failure(source, 'algorithm.refuted', message);
   }
   const satisfies = `${algorithm} satisfies ${propertyNames(problem)}`;
+  const assumed = [...assumptionSentences(judgement.assumptions), ...testedWords(judgement)];
   const effects = sideEffectWords(judgement);
-  if (judgement.kind === 'proven')
-    return {
-      source,
-      verdict: 'proven',
-      conclusion: [
-        `${satisfies} in ${executionScope(judgement)}`,
-        ...scopeOf(judgement),
-        ...effects,
-        ...(judgement.malformed ? [malformedWords(judgement.malformed)] : []),
-      ]
-        .join(' ')
-        .replace(/\n */g, ' '),
-    };
+  if (judgement.kind === 'proven') {
+    const proof = [
+      `${satisfies} in ${executionScope(judgement)}`,
+      ...assumed,
+      ...scopeOf(judgement),
+      ...effects,
+      ...(judgement.malformed ? [malformedWords(judgement.malformed)] : []),
+    ]
+      .join(' ')
+      .replace(/\n */g, ' ');
+    return isEnough
+      ? { source, verdict: `proven${conditionWords(judgement.assumptions)}`, conclusion: proof }
+      : failure(source, 'algorithm.not-proven', `${NOT_UNCONDITIONAL} ${proof}`);
+  }
   const conclusion = [
     `No counterexample was found ${setting(model)}.`,
     `${satisfies} ${lookedWords(judgement)}.`,
     missingWords(judgement),
+    ...assumed,
     ...stopWords(judgement),
     ...searchScope(judgement),
     ...effects,

@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
-import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
+import { failuresName, isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import type { Reachability } from '../../refute/algorithm/algorithm.js';
 import { propertyName } from '../../refute/explanation.js';
 import type { Judgement } from '../../refute/refutation.js';
@@ -58,15 +58,36 @@ export function earliestGoal(faulty: number, model: Model): number {
 }
 
 /**
+ * What `earliestGoal` bounds for this problem, or undefined if it does not apply. Without uniform
+ * agreement it only bounds when a process can stop, and decisions can come a round earlier.
+ */
+export function boundedBy({
+  model,
+  problem,
+}: Pick<Judgement, 'model' | 'problem'>): string | undefined {
+  const { agreement, validity, properties } = problem;
+  const has = (...names: string[]): boolean => names.every((it) => properties.includes(it));
+  const isConsensus =
+    agreement === 1 &&
+    ['proposed', 'unanimous'].includes(validity) &&
+    has('validity', 'termination');
+  if (!isConsensus) return undefined;
+  if (isCleanCrash(model))
+    return has('agreement') || has('uniform') ? 'bound on deciding with clean crashes' : undefined;
+  return failuresName(model) === 'crash' && has('uniform')
+    ? "textbook bound on deciding uniformly: min(f'+2, f+1)"
+    : undefined;
+}
+
+/**
  * For an early-deciding algorithm, the latest decision round for each number of faulty processes.
  */
-export function renderLastDecisions(lastDecisions: readonly number[], model: Model): string {
+export function renderLastDecisions(lastDecisions: readonly number[], proven: Judgement): string {
+  const bound = boundedBy(proven);
   const rows = lastDecisions.map((round, faulty) => [
     `${faulty}`,
     `round ${round}`,
-    `round ${earliestGoal(faulty, model)}`,
+    ...(bound ? [`round ${earliestGoal(faulty, proven.model)}`] : []),
   ]);
-  const goal = isCleanCrash(model) ? 'bound for clean crashes' : "textbook bound min(f'+2, f+1)";
-  const heads = ["f' faulty", 'last decision after', goal];
-  return columns([heads, ...rows]);
+  return columns([["f' faulty", 'last decision after', ...(bound ? [bound] : [])], ...rows]);
 }

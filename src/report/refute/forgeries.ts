@@ -57,7 +57,6 @@ function roundsWords(all: readonly ForgedRound[]): string {
 export function uncoveredWords({
   forge,
   uncovered,
-  leftOut,
   rounds,
   isOpaque,
 }: ForgeryScope): readonly string[] {
@@ -74,13 +73,6 @@ export function uncoveredWords({
       ? ["A program's messages are opaque, so they were neither mixed nor damaged."]
       : []),
     ...(isCut ? ['Where mixtures are left out, they were too many to search.'] : []),
-    ...(leftOut === undefined
-      ? []
-      : [
-          'Executions in which a Byzantine message makes the algorithm throw were left out, so ' +
-            'this assumes that a real process would discard that message. For example, ' +
-            `${diagnose(leftOut).message}.`,
-        ]),
   ];
 }
 

@@ -18,7 +18,8 @@ import type { ProvenOverview } from '../../refute/search/overview.js';
 import type { Trials } from '../../refute/search/trials.js';
 import { type RunSetting, settingOf } from '../../refute/setting.js';
 import { exactNumber } from '../../text/json.js';
-import { earliestGoal } from './coverage.js';
+import { assumptionsData } from './assumptions.js';
+import { boundedBy, earliestGoal } from './coverage.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 import { scopeOf } from './judgement.js';
 import { whoToldWhat } from './told.js';
@@ -45,6 +46,9 @@ export function judgementData(
     model: modelData(model),
     problem,
     setting,
+    tested: judgement.tested,
+    assumptions: assumptionsData(judgement.assumptions),
+    difference: differenceData(judgement),
     notes,
   };
   if (judgement.kind === 'refuted') return { ...judged, ...refutedData(judgement, again) };
@@ -69,6 +73,7 @@ export function judgementData(
   const lastDecisions = judgement.lastDecisions?.map((round, faulty) => ({
     faulty,
     round,
+    bound: boundedBy(judgement) && earliestGoal(faulty, model),
     goal: earliestGoal(faulty, model),
   }));
   return {
@@ -77,6 +82,10 @@ export function judgementData(
     mostMessages: judgement.coverage.mostMessages,
     lastDecisions,
     scope: scopeOf(judgement),
+    plainRuns: judgement.plainRuns && {
+      ...judgement.plainRuns,
+      executions: String(judgement.plainRuns.executions),
+    },
     malformed: judgement.malformed && {
       ...malformedData(judgement.malformed),
       again: againMalformed,
@@ -90,6 +99,11 @@ export function modelData(full: AlgorithmModel): object {
   // The other fields of an algorithm's model are part of the setting.
   const { adversary, customProperty: _, forge: _forge, signatures: _signatures, ...model } = full;
   return adversary ? { ...model, failures: adversary } : model;
+}
+
+function differenceData({ sideEffects }: Judgement): object | undefined {
+  const difference = sideEffects?.discarded?.difference;
+  return difference && { ...difference, execution: formatExecution(difference.execution) };
 }
 
 function forgeriesData({ leftOut, ...scope }: ForgeryScope): object {
@@ -162,6 +176,7 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
     },
     told: toldData(shrunk.counterexample, refuted.sent),
     causes: refuted.causes,
+    trace: refuted.trace,
     unsettled: refuted.unsettled,
     again: again(refuted),
     coin,

@@ -20,16 +20,19 @@ import { unreached } from '../../refute/reach.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../refute/refutation.js';
 import type { Tipping } from '../../refute/search/tipping.js';
 import { type RunSetting, settingOf } from '../../refute/setting.js';
-import { abbreviated, count, groupedCount } from '../../text/count.js';
+import { abbreviated, count, grouped, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import type { Repetition } from './again.js';
+import { assumptionSentences, conditionWords } from './assumptions.js';
 import { renderLastDecisions, renderOverview, renderSometimes } from './coverage.js';
 import { renderDecisions } from './decisions.js';
 import { forgedMessageWords, malformedWords, SUGGESTIONS, uncoveredWords } from './forgeries.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
+import { testedWords } from './tested.js';
+import { renderTrace } from './trace.js';
 import { chainTrialsWords } from './trials.js';
 
 /** Optional sections below a counterexample. */
@@ -62,10 +65,12 @@ function renderRefuted(refuted: Refuted, style: Style, extras: Extras): string {
   const property = brokenProperty(counterexample.violation);
   const broken = `${style.bad(property)}: ${explainViolation(counterexample)}.`;
   const paragraphs = [
-    `${style.bad('refuted')}: ${refutedWords(refuted)}`,
+    [`${style.bad('refuted')}: ${refutedWords(refuted)}`, ...testedWords(refuted)].join('\n'),
     renderDecisions(counterexample, refuted, counterexample.violation, style).trimEnd(),
+    ...(refuted.trace === undefined ? [] : [renderTrace(refuted.trace).trimEnd()]),
     [broken, ...causes].map((line) => `  ${line}`).join('\n'),
     ...sideEffectWords(refuted, extras.waiver).slice(0, 1),
+    ...assumptionSentences(refuted.assumptions),
     ...(refuted.suggestions ?? []).map((it) => SUGGESTIONS[it]),
     ...(extras.remark === undefined ? [] : [extras.remark(refuted)]),
     ...(extras.why ? whyParagraphs(refuted) : []),
@@ -101,19 +106,25 @@ function renderSmallest(
 function renderProven(proven: Proven, style: Style, { waiver, againMalformed }: Extras): string {
   const { algorithm, model, problem, lastDecisions, overview, malformed } = proven;
   const again = againMalformed === undefined ? '' : `Reproduce: ${againMalformed}\n`;
+  const head = [
+    `This covers ${executionScope(proven)}`,
+    ...assumptionSentences(proven.assumptions),
+    ...testedWords(proven),
+  ];
   const scope = [...scopeOf(proven), ...sideEffectWords(proven, waiver)];
   return (
-    `${style.good('proven')}: ${algorithm} satisfies ${propertyNames(problem)}\n` +
-    `This covers ${executionScope(proven)}\n\n${coverageWords(proven)}\n` +
+    `${style.good('proven')}: ${algorithm} satisfies ${propertyNames(problem)}` +
+    `${conditionWords(proven.assumptions)}\n${head.join('\n')}\n\n` +
+    `${coverageWords(proven)}${plainRunsWords(proven)}\n` +
     messagesLine(proven) +
     `${scope.join('\n')}\n${renderSometimes(proven)}` +
     (malformed === undefined ? '' : `\n${malformedWords(malformed)}\n${again}`) +
-    (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, model)}`) +
+    (lastDecisions === undefined ? '' : `\n${renderLastDecisions(lastDecisions, proven)}`) +
     (overview === undefined ? '' : renderOverview(overview, model, style))
   );
 }
 
-/** States the assumptions of a proof, because a real network may behave worse than the model. */
+/** States the limits of the model, because a real network may behave worse than the model. */
 export function scopeOf({ model, addsMessages = false, forgeries }: Judgement): readonly string[] {
   const { proof, search } = adversaryOf(model).caveats(addsMessages);
   return proof.toSpliced(search.length, 0, ...(forgeries ? uncoveredWords(forgeries) : []));
@@ -141,7 +152,7 @@ function messagesLine({ coverage: { mostMessages } }: Proven): string {
 }
 
 function coverageWords({ coverage, executions, sideEffects, forgeries }: Proven): string {
-  if (coverage.kind === 'each' && sideEffects?.changes)
+  if (coverage.kind === 'each' && (sideEffects?.changes || sideEffects?.discarded))
     return `${groupedCount(coverage.executions, 'execution')} were run one by one.`;
   const all =
     executions === undefined
@@ -152,6 +163,12 @@ function coverageWords({ coverage, executions, sideEffects, forgeries }: Proven)
         `${groupedCount(coverage.states, 'state')}.`
     : `${groupedCount(coverage.executions, 'execution')} were run, and every other execution is ` +
         `indistinguishable from one of them. Merging was not possible because ${coverage.because}.`;
+}
+
+function plainRunsWords({ plainRuns }: Proven): string {
+  if (plainRuns === undefined) return '';
+  const runs = plainRuns.isAll ? 'all of them' : `a sample of ${grouped(plainRuns.executions)}`;
+  return ` Plain runs of ${runs} gave the same results.`;
 }
 
 function renderNotFound(notFound: NotFound, style: Style, { waiver }: Extras): string {
@@ -169,7 +186,12 @@ function renderNotFound(notFound: NotFound, style: Style, { waiver }: Extras): s
     `${verdict}: ${finding} ${setting(model)}\n` +
     `It satisfies ${propertyNames(problem)} ${lookedWords(notFound)}. ` +
     `${missingWords(notFound)}\n` +
-    [...searchScope(notFound), ...sideEffectWords(notFound, waiver)]
+    [
+      ...assumptionSentences(notFound.assumptions),
+      ...testedWords(notFound),
+      ...searchScope(notFound),
+      ...sideEffectWords(notFound, waiver),
+    ]
       .map((it) => `${it}\n`)
       .join('') +
     renderSometimes(notFound) +

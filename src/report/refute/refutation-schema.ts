@@ -1,5 +1,6 @@
 import { FORGES } from '../../lower-bound/failures/adversary.js';
 import type { ForEachOption } from '../../refute/setting.js';
+import { basis, plainRuns } from './assumption-schema.js';
 import {
   causes,
   coin,
@@ -20,6 +21,7 @@ import {
 } from './common-schema.js';
 import { forgeries, malformed } from './forgery-schema.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
+import { trace } from './trace-schema.js';
 
 /** Marks legacy fields from the first release. */
 const deprecated = true;
@@ -143,8 +145,11 @@ const lastDecisions = {
   type: 'array',
   description:
     'For an early-deciding algorithm, the round by which every correct process has ' +
-    'decided, for each number of faulty processes. The goal is min(faulty + 2, f + 1).',
-  items: object({ faulty: number, round: number, goal: number }),
+    'decided, for each number of faulty processes.',
+  items: object(
+    { faulty: number, round: number, goal: { ...number, deprecated } },
+    { bound: { ...number, description: 'The textbook bound on deciding, if one applies.' } },
+  ),
 };
 
 const sometimes = {
@@ -179,9 +184,11 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
       {
         setting,
+        ...basis,
         tipping,
         told,
         causes,
+        trace,
         unsettled: {
           type: 'array',
           items: object({ n: number, f: number }),
@@ -199,7 +206,7 @@ export const refutationSchema = {
         ),
         smallest: object(
           { model, ...refuted },
-          { algorithm: text, tipping, coin, told, causes },
+          { algorithm: text, tipping, coin, told, causes, trace },
           { description: 'The counterexample for the smallest n and f.' },
         ),
       },
@@ -208,9 +215,11 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'proven' }, ...judged, coverage },
       {
         setting,
+        ...basis,
         executions,
         mostMessages: { ...number, description: 'Maximum number of messages in any execution.' },
         lastDecisions,
+        plainRuns,
         sometimes,
         decisionRounds,
         forgeries,
@@ -218,7 +227,7 @@ export const refutationSchema = {
         example: object(outcome, {}, { description: 'A failure-free execution.' }),
         scope: {
           ...texts,
-          description: 'The assumptions of the model.',
+          description: 'The limits of the model.',
         },
         ...earlierSearch,
       },
@@ -227,6 +236,7 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'not-found' }, ...judged, coverage },
       {
         setting,
+        ...basis,
         provable,
         forgeries,
         executions,
@@ -239,34 +249,10 @@ export const refutationSchema = {
   ],
 };
 
-const shown = { ...text, description: 'The same value as reports show it, if it has such a text.' };
-
-const messages = {
-  type: 'array',
-  items: object({ message: text, peers: { type: 'array', items: number } }, { shown }),
-};
-
 const sent = {
   ...number,
   description:
     'Number of messages sent, including lost ones, but not those of Byzantine processes.',
-};
-
-const trace = {
-  type: 'array',
-  description:
-    'What happened in each round, with messages and states as text. Round 0 holds the initial ' +
-    'states. A process that crashes in the round has no state.',
-  items: object({
-    round: number,
-    steps: {
-      type: 'array',
-      items: object(
-        { process: number, sends: messages, receives: messages },
-        { state: text, shownState: shown, decides: text },
-      ),
-    },
-  }),
 };
 
 /** The JSON Schema (2020-12) for the output of `sameview run --json`. */

@@ -5,44 +5,38 @@ import { visible } from '../../text/escape.js';
 /** How to waive the check for module state, on the command line or in a test. */
 export const WAIVERS = { command: '--assume-stateless', test: 'assumeStateless: true' } as const;
 
-const UNCHECKED: Readonly<Record<NonNullable<SideEffects['unchecked']>, string>> = {
-  waived: 'You turned that check off.',
-  host: 'That cannot be checked here, but the sameview command checks it.',
-  module: 'That could not be checked, because the code uses hidden data or too much data.',
-};
-
-const PROGRAM: Readonly<Record<NonNullable<SideEffects['program']>, string>> = {
-  views: 'This assumes that the program is deterministic. Each view was played at least twice.',
-  states: 'This assumes that the program is deterministic, and that its printed state is complete.',
-};
-
 const SEND_CHANGES_STATE =
   "Note that send changes the process's state. It is called once per receiver, so later " +
   'receivers may get a different message.';
 
-/** What a verdict assumes about side effects, or why they prevent a proof. */
+/** How side effects have changed the search, and why they prevent a proof. */
 export function sideEffectWords(
   { kind, sideEffects = {} }: Pick<Judgement, 'kind' | 'sideEffects'>,
   waiver: string = WAIVERS.command,
 ): readonly string[] {
-  const { changes, isShared, unchecked, unrepeatable, program } = sideEffects;
+  const { changes, isShared, discarded } = sideEffects;
   const sentences = [
     ...(changes === undefined ? [] : changeWords(visible(changes), isShared === true)),
+    discarded !== undefined && discardedWords(discarded, sideEffects.replays === true),
     kind === 'refuted' && sideEffects.sendChangesState === true && SEND_CHANGES_STATE,
     kind === 'not-found' &&
       changes !== undefined &&
       `For a proof, move that data into the state or remove it. If it never affects a result, ` +
         `use ${waiver}.`,
-    kind === 'proven' &&
-      unchecked !== undefined &&
-      "This assumes that no variable outside a process's state affects what the process does. " +
-        UNCHECKED[unchecked],
-    kind === 'proven' &&
-      unrepeatable !== undefined &&
-      `This assumes that ${visible(unrepeatable)}, which the code uses, never affects a result.`,
-    kind === 'proven' && program !== undefined && PROGRAM[program],
+    kind === 'not-found' &&
+      discarded !== undefined &&
+      "For a faster search, keep all data in the process's state, as plain values.",
   ];
   return sentences.filter((it) => it !== false);
+}
+
+function discardedWords(
+  { reason, difference }: NonNullable<SideEffects['discarded']>,
+  replays: boolean,
+): string {
+  return difference || !replays
+    ? `A faster search was discarded, and only plain runs were used, because ${visible(reason)}.`
+    : `States were rebuilt by replaying their histories, because ${visible(reason)}.`;
 }
 
 function changeWords(name: string, isShared: boolean): readonly string[] {

@@ -8,15 +8,52 @@ const MOST_ROWS = 20;
 
 const WIDTH = 100;
 
+const MARK = '←';
+
 /** Up to 80 characters that end before a space, or else any 80. */
 const LINE = /\S.{0,79}(?= |$)|\S{80}/gu;
 
 /** Renders one table per round with the messages and state of each process. */
 export function renderTrace(rounds: readonly TracedRound[], first = 0): string {
   const n = rounds[0]?.steps.length ?? 0;
-  return shownTrace(rounds, first)
-    .map((it) => roundText(numberedFrom(first, it), n))
-    .join('\n');
+  const isMarked = rounds.some(({ steps }) => steps.some((it) => it.marks));
+  return [
+    ...shownTrace(rounds, first).map((it) => roundText(numberedFrom(first, withMarks(it)), n)),
+    ...(isMarked ? [`${MARK} marks what led to the violation.\n`] : []),
+  ].join('\n');
+}
+
+/** Adds the marks to the texts, and lists the marked messages that are missing. */
+function withMarks({ round, steps }: TracedRound): TracedRound {
+  const marked = (text: string | undefined, isMarked: boolean) =>
+    text !== undefined && isMarked ? `${text} ${MARK}` : text;
+  return {
+    round,
+    steps: steps.map(({ marks, ...step }) => {
+      if (marks === undefined) return step;
+      return {
+        ...step,
+        sends: markedMessages(step.sends, marks.sends),
+        receives: markedMessages(step.receives, marks.receives),
+        state: marked(step.state, marks.state),
+        decides: marked(step.decides, marks.decides),
+      };
+    }),
+  };
+}
+
+function markedMessages(
+  all: readonly TracedMessage[],
+  marks: readonly number[],
+): readonly TracedMessage[] {
+  const missing = marks.filter((p) => !all.some(({ peers }) => peers.includes(p)));
+  return [...all, { message: '(missing)', peers: missing }]
+    .flatMap(({ message, peers }) => [
+      { message, peers: peers.filter((p) => !marks.includes(p)) },
+      { message: `${message} ${MARK}`, peers: peers.filter((p) => marks.includes(p)) },
+    ])
+    .filter(({ peers }) => peers.length > 0)
+    .sort((a, b) => a.peers[0]! - b.peers[0]!);
 }
 
 /** Shifts the numbers of the processes and their peers for display. */

@@ -1,8 +1,10 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { assumptionsOf } from '../../refute/algorithm/side-effects.js';
 import type { RoundConfiguration } from '../../refute/valence/graph.js';
 import type { Valences } from '../../refute/valence/valence.js';
 import type { Answer, Finding } from '../answer.js';
+import { assumptionSentences } from '../refute/assumptions.js';
 import { VALENCE } from '../refute/formats.js';
 import { counterexampleData, modelData, outcomeData } from '../refute/json.js';
 import { modelWords } from '../refute/judgement.js';
@@ -24,7 +26,10 @@ export function valenceAnswer(
   const { verdict, words } = summaryOf(valences);
   const shown = violationShown(valences);
   // Valences cover all executions, so they rest on the same assumptions as a proof.
-  const notes = sideEffectWords({ ...valences, kind: 'proven' });
+  const notes = [
+    ...sideEffectWords({ ...valences, kind: 'proven' }),
+    ...assumptionSentences(assumptionsOf(valences.sideEffects ?? {})),
+  ];
   const message = `${words} (${modelWords(model)})`;
   const finding: Finding = shown
     ? { source, diagnostic: { code: 'algorithm.refuted', at: undefined, message } }

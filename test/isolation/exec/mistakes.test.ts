@@ -12,7 +12,7 @@ const IMPATIENT = '-n 3 -f 1 --timeout 4';
 test.concurrent.each([
   ['no-flush', 'probably forgot to flush', '> reset 0 3 1 0'],
   ['loop', 'did not finish its turn within 4 s', '> round 1'],
-  ['flood-blank', 'did not finish its turn within 4 s', '> round 1'],
+  ['flood-blank', 'blank lines in a row', '> round 1'],
 ])('a program that stalls (%s) is stopped, with the reason', async (mistake, reason, line) => {
   const { exit, output } = await refuteProgram(floodset(mistake), IMPATIENT);
   expect(output).toMatch(new RegExp(`algorithm.protocol: .*${reason}[\\s\\S]*${line}`));
@@ -59,8 +59,29 @@ test.each(['random', 'no-clear'])('a program with %s gets no verdict', async (mi
 
 test('data that survives a reset is not mistaken for a violation in one execution', async () => {
   // Every process would decide the 0 that is left over from asking for the number of rounds.
-  const { exit, stderr } = await sameview(['run', '--exec', floodset('no-clear'), '111', '-f1']);
+  const { stdout } = await sameview(['run', '--exec', floodset('no-clear'), '111', '-f1']);
+  expect(stdout).toMatch(/^holds/);
+});
+
+test('run still notices random numbers', async () => {
+  const { stderr } = await sameview(['run', '--exec', floodset('random'), '011', '-f1']);
   expect(stderr).toContain('algorithm.side-effect');
+});
+
+posixTest('run sends a number of commands that is linear in the rounds', async () => {
+  const log = join(folder, 'commands.log');
+  const command = `tee -a "${log}" | ${floodset('')}`;
+  const { stdout } = await sameview(['run', '--exec', command, '01', '-f1', '-r200']);
+  expect(stdout).toMatch(/^holds/);
+  expect(readFileSync(log, 'utf8').match(/^round/gm)!.length).toBeLessThan(2 * 200 * 6);
+});
+
+posixTest.each([
+  ["printf 'sameview 1\\nsend all \\200\\n'; cat", 'bytes that are not valid UTF-8'],
+  ['echo sameview 1; yes ""', 'blank lines in a row'],
+])('the program %s is told that it printed %s', async (command, reason) => {
+  const { exit, output } = await refuteProgram(command, '-n 3 -f 1');
+  expect(output).toMatch(new RegExp(`algorithm.protocol: .*${reason}`));
   expect(exit).toBe(2);
 });
 
@@ -127,3 +148,8 @@ posixTest.each(['state', 'loop'])(
     await expect.poll(() => pids.filter(isRunning), { timeout: 10_000 }).toEqual([]);
   },
 );
+
+posixTest('a program that starts slowly is told to raise the time limit', async () => {
+  const { output } = await refuteProgram(`sleep 1.3; ${floodset('')}`, '-n 3 -f 1 --timeout 1');
+  expect(output).toContain('raise --timeout');
+});

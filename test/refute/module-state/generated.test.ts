@@ -1,15 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
 import { refute } from '../../../src/refute/refute.js';
 import { replay } from '../../../src/refute/replay.js';
 import { sharedFolder } from '../../folder.js';
-import { draws, IN_CI } from '../../law.js';
 import { x } from '../../notation.js';
-import { everyExecution } from '../../oracle/enumerate.js';
-import { isBroken, run } from '../../oracle/run.js';
+import {
+  ALGORITHMS,
+  expectVerdictOf,
+  ownProcesses,
+  summaryOf,
+} from '../../oracle/own-processes.js';
 import { exhaustive } from '../request.js';
-import { loadedFrom, oracleOf, type Parts, STORES } from './stateful.js';
+import { HIDDEN_STORES, loadedFrom, type Parts, STORES, scriptOf } from './stateful.js';
 
 const folder = sharedFolder();
 const one = fc.constantFrom<string[]>;
@@ -20,8 +22,8 @@ const aWrite = (...conditions: string[]) =>
     .map(([condition, value]) => `if (${condition}) set(s, ${value})`);
 
 const someParts: fc.Arbitrary<Parts> = fc.record({
-  store: one(...Object.keys(STORES)),
-  isImported: fc.boolean(),
+  store: one(...Object.keys({ ...STORES, ...HIDDEN_STORES })),
+  place: fc.constantFrom('inline', 'file', 'package'),
   init: aWrite('false', 'v === 0'),
   send: aWrite('false', 'round === 2 && to === 0'),
   receive: aWrite('inbox.length < 2', 'round === 2 && inbox.length < 2 && s.known[0] === 2'),
@@ -29,27 +31,21 @@ const someParts: fc.Arbitrary<Parts> = fc.record({
   decision: one('least', 'get(s) === 1 ? 1 : least', 'get(s) > 6 ? 0 : least'),
 });
 
-test('an algorithm with module state gets the verdict of a brute force', async () => {
-  const model = { n: 3, f: 1, rounds: 2 };
-  const executions = everyExecution(model);
-  const verdicts = new Set<string>();
+const processes = ownProcesses(process.execPath, 'process.mjs');
+
+test('an algorithm with module state gets the verdict of separate processes', async () => {
+  const verdicts: string[] = [];
   const agrees = async (parts: Parts) => {
-    const oracle = oracleOf(parts);
-    const breaks = (it: (typeof executions)[0]) => isBroken(it, run(oracle, it, model), CONSENSUS);
     const result = refute(await loadedFrom(folder, parts), exhaustive(3, 1));
     // A counter can make the same execution end differently the second time.
-    if (result.kind === 'faulty' && result.fault.code === 'algorithm.not-deterministic') {
+    if (result.kind === 'faulty' && result.fault.code === 'algorithm.not-deterministic')
       expect(parts.decision + String(parts.message)).toContain('get(s)');
-      return;
-    }
-    expect(result.kind).toBe(executions.some(breaks) ? 'refuted' : 'proven');
-    if (result.kind === 'refuted')
-      expect(breaks(result.shrunk.counterexample.execution)).toBe(true);
-    verdicts.add(result.kind);
+    else expectVerdictOf(processes(scriptOf(parts)), result);
+    verdicts.push(summaryOf(result));
   };
-  await fc.assert(fc.asyncProperty(someParts, agrees), { numRuns: IN_CI ? draws(120) : 40 });
-  expect([...verdicts].sort()).toEqual(['proven', 'refuted']);
-}, 600_000);
+  await fc.assert(fc.asyncProperty(someParts, agrees), { numRuns: ALGORITHMS });
+  expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
+}, 3_600_000);
 
 /** p4 has this view in exactly one of the 255,872 executions with n=5 and f=2. */
 const RARE = `s.p === 4 && round === 2 && s.known.join('') === '22111' &&
@@ -63,7 +59,7 @@ test.each(SOME_STORES)(
   async (store) => {
     const parts = {
       store,
-      isImported: true,
+      place: 'file' as const,
       receive: `if (${RARE}) set(s, 1)`,
       decision: 'get(s) ? 1 : least',
     };

@@ -181,14 +181,14 @@ test.each<[string, (seen: number) => number]>([
   });
 });
 
-test('the `this` of an arrow function is followed only within an instance', () => {
+test('the `this` of an arrow function is an assumption, but an instance is still watched', () => {
   class Counting {
     readonly calls = [0];
     readonly send = (seen: number) => this.calls.push(0) && seen;
   }
   const instance = Object.assign(new Counting(), { ...floodset, send: new Counting().send });
   expect(refute({ ...instance }, exhaustive(3, 1))).toMatchObject({
-    sideEffects: { unchecked: 'module' },
+    assumptions: [{ kind: 'opaque', subject: 'this.send' }],
   });
   const { send: _, ...rest } = floodset;
   expect(refute(Object.assign(new Counting(), rest), exhaustive(3, 1))).toMatchObject({

@@ -1,8 +1,6 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { loadAlgorithm } from '../../../src/isolation/load/load.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
-import { inOwnInstances } from '../../oracle/own-instances.js';
+import { writerIn } from '../../folder.js';
 
 /**
  * Places to keep a number outside a process's state. Each defines `get(s)` and `set(s, v)`, where
@@ -36,10 +34,41 @@ export const STORES: Readonly<Record<string, string>> = {
     set = (s, v) => { globalThis.noted = v; };`,
 };
 
+/** (global (mut i32)), with the functions get and set. */
+const WASM =
+  '0061736d010000000109026000017f60017f0003030200010606017f0141000b070d02036765740000037365' +
+  '7400010a0d02040023000b0600200024000b';
+
+/** More places, which a snapshot cannot watch or which need more than swapping a value. */
+export const HIDDEN_STORES: Readonly<Record<string, string>> = {
+  'an arrow function': `const { get, set } = new (class { n = 0;
+    both = Object.assign(new (class {})(), { get: () => this.n, set: (s, v) => { this.n = v; } });
+  })().both;`,
+  'a bound generator': `const cell = (function* () { for (let n = 0; ; ) n = (yield n) ?? n; })();
+    const next = cell.next.bind(cell); next();
+    const get = () => next().value, set = (s, v) => next(v);`,
+  WebAssembly: `const bytes = Uint8Array.from('${WASM}'.match(/../g), (it) => parseInt(it, 16));
+    const { get: read, set: write } =
+      new WebAssembly.Instance(new WebAssembly.Module(bytes)).exports;
+    const get = () => read(), set = (s, v) => write(v);`,
+  'a global with a symbol': `const KEY = Symbol.for('store'),
+      box = () => (globalThis[KEY] ??= { n: 0 });
+    const get = () => box().n, set = (s, v) => { box().n = v; };`,
+  'a sparse array': `const table = new Array(128);
+    const get = () => Object.values(table).map(Number).at(-1) ?? 0,
+      set = (s, v) => { table[s.p] = v; };`,
+  'a proxy': `const box = new Proxy({ n: 0 }, {});
+    const get = () => box.n, set = (s, v) => { box.n = v; };`,
+  'search parameters': `const box = new URLSearchParams('n=0');
+    const get = () => Number(box.get('n')), set = (s, v) => box.set('n', v);`,
+};
+
+const ALL_STORES = { ...STORES, ...HIDDEN_STORES };
+
 /** Statements for the algorithm's functions, and expressions for its message and decision. */
 export interface Parts {
   readonly store: string;
-  readonly isImported: boolean;
+  readonly place: 'inline' | 'file' | 'package';
   readonly init?: string;
   readonly send?: string;
   readonly receive?: string;
@@ -63,10 +92,9 @@ function algorithmOf({ init = '', send = '', receive = '', message, decision }: 
   }`;
 }
 
-/** The algorithm as the brute force runs it. Each instance also has globals of its own. */
-export function oracleOf(parts: Parts): Algorithm {
-  const load = new Function('globalThis', `${STORES[parts.store]}\nreturn ${algorithmOf(parts)};`);
-  return inOwnInstances(() => load({})) as Algorithm;
+/** The body of a function that returns the algorithm, for the brute force. */
+export function scriptOf(parts: Parts): string {
+  return `${ALL_STORES[parts.store]}\nreturn ${algorithmOf(parts)};`;
 }
 
 let files = 0;
@@ -74,10 +102,15 @@ let files = 0;
 /** Writes the algorithm as an ES module, and loads it as the command line does. */
 export async function loadedFrom(folder: string, parts: Parts): Promise<Algorithm> {
   const name = `stateful-${files++}`;
-  const store = STORES[parts.store];
-  writeFileSync(join(folder, `${name}-store.mjs`), `${store}\nexport { get, set };`);
-  const head = parts.isImported ? `import { get, set } from './${name}-store.mjs';` : store;
-  writeFileSync(join(folder, `${name}.mjs`), `${head}\nexport default ${algorithmOf(parts)};`);
+  const [store, write] = [ALL_STORES[parts.store], writerIn(folder)];
+  write(`${name}-store.mjs`, `${store}\nexport { get, set };`);
+  write(`node_modules/${name}/index.js`, `${store}\nexports.get = get; exports.set = set;`);
+  const heads = {
+    inline: store,
+    file: `import { get, set } from './${name}-store.mjs';`,
+    package: `import { get, set } from '${name}';`,
+  };
+  write(`${name}.mjs`, `${heads[parts.place]}\nexport default ${algorithmOf(parts)};`);
   const loaded = await loadAlgorithm(`./${name}.mjs`, folder);
   if (loaded.kind !== 'loaded') throw new Error(JSON.stringify(loaded));
   return loaded.algorithm;

@@ -15,6 +15,9 @@ def normalised(value: Any) -> Any:
     kind = type(value)
     if kind is int:
         return value
+    if kind.__module__ == "numpy" and getattr(value, "shape", None) == ():
+        item = value.item()
+        return value if type(item) is kind else normalised(item)
     if kind is dict:
         return dict(sorted(map(normalised, value.items()), key=repr))
     if kind in (set, frozenset):

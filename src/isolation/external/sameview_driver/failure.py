@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import os
 import traceback
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from typing import Any
 
 DRIVER = os.path.dirname(__file__)
 MOST_FRAMES = 10
+OWN_PROCESS = os.getpid()
 
 
 class Failure(Exception):
@@ -27,6 +29,24 @@ class Failure(Exception):
             for it in self.frames
         ]
         return {"kind": self.kind, "reason": self.reason, "hint": self.hint, "frames": frames}
+
+
+def call(function: Callable[..., Any], *arguments: object) -> Any:
+    """Calls the user's code."""
+    try:
+        return function(*arguments)
+    except MemoryError:
+        raise Failure("memory", "") from None
+    except BaseException as error:
+        raise raised(error) from None
+    finally:
+        end_if_forked()
+
+
+def end_if_forked() -> None:
+    """A child that returned from the user's code would answer the same requests as its parent."""
+    if os.getpid() != OWN_PROCESS:
+        os._exit(0)
 
 
 def raised(error: BaseException, kind: str = "threw", hint: str = "") -> Failure:

@@ -1,9 +1,7 @@
-"""Imports the user's file, and finds the class and the settings of its algorithm."""
+"""Finds the class and the settings of the algorithm in the user's file."""
 
 from __future__ import annotations
 
-import codecs
-import importlib.util
 import inspect
 import os
 import sys
@@ -11,7 +9,11 @@ import types
 from collections.abc import Callable
 from typing import Any
 
-from .failure import Failure, raised
+from .failure import Failure
+from .importer import import_file
+
+if sys.version_info >= (3, 14):
+    import annotationlib
 
 METHODS = {
     "__init__": "self, p, n, f, value",
@@ -29,8 +31,10 @@ class Definition:
     """A class with the four methods, and the settings in that class or in its module."""
 
     def __init__(self, path: str, name: str | None) -> None:
-        self.module = import_file(path)
-        self.kind = choose_class(self.module, name)
+        self.path, self.module = path, import_file(path)
+        self.name = choose_class(self.module, name)
+        self.kind = getattr(self.module, self.name)
+        self.others = [] if name else untested(self.module, self.kind)
         self.uses_coin = takes_coin(self.kind)
         for method, parameters in METHODS.items():
             extra = ", coin" if method == "__init__" and self.uses_coin else ""
@@ -70,66 +74,38 @@ class Definition:
         raise Failure("shape", f'"{name}" is not a dict from names to functions', hint)
 
 
-def import_file(path: str) -> types.ModuleType:
-    """Imports the file under its own name, so its `if __name__ == "__main__"` block is skipped."""
-    folder, name = os.path.split(os.path.splitext(path)[0])
-    root, packages = folder, list[str]()
-    while os.path.isfile(os.path.join(root, "__init__.py")) and root != os.path.dirname(root):
-        root, package = os.path.split(root)
-        packages.insert(0, package)
-    sys.path[:0] = dict.fromkeys([folder, root])
-    sys.argv = [path]
-    name = ".".join([*packages, name.replace(".", "_")])
-    name = f"{name}_" if name in sys.modules else name
-    spec = importlib.util.spec_from_file_location(name, path)
-    module = sys.modules[name] = (
-        importlib.util.module_from_spec(spec) if spec else types.ModuleType(name)
-    )
-    module.__file__ = path
-    try:
-        with open(path, "rb") as file:
-            source = file.read()
-        # Windows PowerShell saves redirected output as UTF-16, which Python cannot read.
-        is_wide = source.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-        code = compile(
-            source.decode("utf-16") if is_wide else source, path, "exec", dont_inherit=True
-        )
-        exec(code, vars(module))
-    except BaseException as error:
-        raise raised(error, "unloadable", import_hint(error)) from None
-    return module
-
-
-def import_hint(error: BaseException) -> str:
-    if isinstance(error, ModuleNotFoundError):
-        return f"install it for {sys.executable}, or choose another interpreter with --python"
-    if isinstance(error, (EOFError, SystemExit)):
-        return 'move the script\'s main code under: if __name__ == "__main__":'
-    return ""
-
-
-def choose_class(module: types.ModuleType, name: str | None) -> Any:
-    """The named class, or else `Process`, or else the only class that looks like a process."""
+def choose_class(module: types.ModuleType, name: str | None) -> str:
+    """The given name, or else `Process`, or else the only class that looks like a process."""
     classes = {key: it for key, it in vars(module).items() if isinstance(it, type)}
     own = [key for key, it in classes.items() if it.__module__ == module.__name__]
     complete = [key for key in own if all(hasattr(classes[key], it) for it in METHODS)]
     if name is not None:
         if name in classes:
-            return classes[name]
+            return name
         hint = f"use {' or '.join(complete)}" if complete else STARTER
         raise Failure("shape", f'the file has no class named "{name}"', hint)
     if "Process" in own:
-        return classes["Process"]
+        return "Process"
     partial = [key for key in own if any(hasattr(classes[key], it) for it in list(METHODS)[1:])]
     imported = ["Process"] if hasattr(classes.get("Process"), "decide") else []
     candidates = complete or partial or imported
     if len(candidates) == 1:
-        return classes[candidates[0]]
+        return candidates[0]
     if not candidates:
         raise Failure("shape", "the file has no class with send, receive and decide", STARTER)
     example = f"{os.path.basename(module.__file__ or '')}#{candidates[0]}"
     reason = f"the file has several algorithms: {', '.join(candidates)}"
     raise Failure("shape", reason, f"choose one, for example {example}")
+
+
+def untested(module: types.ModuleType, kind: type) -> list[str]:
+    """The file's other classes that look like processes, except those that `kind` builds on."""
+    return [
+        name
+        for name, it in vars(module).items()
+        if isinstance(it, type) and it.__module__ == module.__name__ and it not in kind.__mro__
+        if all(hasattr(it, method) for method in METHODS)
+    ]
 
 
 def check_method(kind: type, name: str, parameters: str) -> None:
@@ -146,9 +122,19 @@ def check_method(kind: type, name: str, parameters: str) -> None:
         raise Failure("shape", f"{kind.__name__}.{name} has the wrong parameters", hint)
 
 
+def signature(function: Any, follow_wrapped: bool = True) -> inspect.Signature:
+    """Since Python 3.14, an annotation may use a name that only a type checker knows."""
+    if sys.version_info >= (3, 14):
+        unevaluated = annotationlib.Format.FORWARDREF
+        return inspect.signature(
+            function, follow_wrapped=follow_wrapped, annotation_format=unevaluated
+        )
+    return inspect.signature(function, follow_wrapped=follow_wrapped)
+
+
 def takes_coin(kind: Any) -> bool:
     try:
-        return list(inspect.signature(kind).parameters)[4:5] == ["coin"]
+        return list(signature(kind).parameters)[4:5] == ["coin"]
     except (TypeError, ValueError):
         return False
 
@@ -163,7 +149,7 @@ def with_problem(function: Any, problem: Problem) -> Callable[..., Any]:
 def problem_parameters(function: Any, given: int) -> list[str]:
     """The required parameters named `k` or `values` that follow the first `given` ones."""
     try:
-        parameters = inspect.signature(function).parameters.values()
+        parameters = signature(function).parameters.values()
     except (TypeError, ValueError):
         return []
     named = [it for it in list(parameters)[given:] if it.name in ("k", "values")]
@@ -173,7 +159,7 @@ def problem_parameters(function: Any, given: int) -> list[str]:
 def accepts(function: Any, count: int, may_learn: bool = True) -> bool:
     wanted = dict.fromkeys(problem_parameters(function, count) if may_learn else ())
     try:
-        inspect.signature(function, follow_wrapped=False).bind(*range(count), **wanted)
+        signature(function, follow_wrapped=False).bind(*range(count), **wanted)
     except (TypeError, ValueError):
         return False
     return True

@@ -11,13 +11,13 @@ import ast
 import contextlib
 import dataclasses
 import enum
-import inspect
 import keyword
 import math
 from collections.abc import Iterable
 from typing import Any
 
 from . import values
+from .load import signature
 from .names import Names
 from .values import Constants, Freezer, Thawer, Tree
 
@@ -65,7 +65,7 @@ class MessageText:
             return tree if self.is_bare(tree) else literal(tree)
         tag, *parts = tree
         if tag == values.CONSTANT:
-            return self.name(self.constants.objects[parts[0]])
+            return self.name(self.constants.at(parts[0]))
         if tag == values.BOOL:
             return repr(parts[0])
         if tag == values.FLOAT:
@@ -107,6 +107,8 @@ class MessageText:
     def reduced(self, tree: Tree) -> str:
         _, make, arguments, _, items, pairs, _ = tree
         parts = [self.expression(it) for it in items_of(arguments)]
+        if Thawer(self.constants).thaw(make) is values.container_of:
+            return f"{parts[0]}({parts[1]})"
         if items_of(items):
             parts.append(self.expression((values.LIST, *items_of(items))))
         if items_of(pairs):
@@ -117,7 +119,7 @@ class MessageText:
         if type(tree) is not tuple or tree[0] in LITERAL_TAGS:
             return literal(tree)
         if tree[0] == values.CONSTANT:
-            return self.name(self.constants.objects[tree[1]])
+            return self.name(self.constants.at(tree[1]))
         return parenthesised([self.raw(it) for it in tree])
 
     def name(self, constant: object) -> str:
@@ -173,7 +175,7 @@ def takes_attributes(kind: type, fields: dict[str, object]) -> bool:
     if dataclasses.is_dataclass(kind) or not values.is_plain_class(kind):
         return False
     try:
-        inspect.signature(kind).bind(**fields)
+        signature(kind).bind(**fields)
     except (TypeError, ValueError):
         return bool(fields)
     return False

@@ -6,7 +6,9 @@ can only refer to what is listed here, which leaves out library functions such a
 
 from __future__ import annotations
 
+import contextlib
 import enum
+import functools
 import importlib.util
 import math
 import sys
@@ -15,7 +17,8 @@ from collections import deque
 from collections.abc import Iterator
 from typing import Any
 
-from .shared import COLLECTIONS, IMMUTABLE, STANDARD_LIBRARY, is_internal
+from .importer import STANDARD_LIBRARY
+from .shared import COLLECTIONS, IMMUTABLE, is_internal
 from .values import cell_contents, slots_of
 
 LIBRARY = {
@@ -31,6 +34,7 @@ LIBRARY = {
     "random": "Random",
     "types": "MethodType SimpleNamespace",
     "uuid": "UUID",
+    "sameview_driver.values": "container_of",
     "numpy": "dtype ndarray",
     "numpy.core.multiarray": "_reconstruct scalar",
     "numpy._core.multiarray": "_reconstruct scalar",
@@ -104,13 +108,22 @@ LINKS = ("__class__", "__code__", "__defaults__", "__kwdefaults__", "__closure__
 
 
 def library_objects() -> Iterator[tuple[str, object]]:
+    import_library()
     for path, names in LIBRARY.items():
-        # The algorithm may import a module later, inside a function. NumPy is too slow to load.
-        is_needed = path not in sys.modules and not path.startswith("numpy") and is_standard(path)
-        module = importlib.import_module(path) if is_needed else sys.modules.get(path)
         prefix = "" if path in SHORT else f"{path.partition('.')[0]}."
-        known = getattr(module, "__dict__", {})
+        known = getattr(sys.modules.get(path), "__dict__", {})
         yield from ((prefix + it, known[it]) for it in names.split() if it in known)
+
+
+@functools.cache
+def import_library() -> None:
+    """The algorithm may import a module later, inside a function. NumPy is too slow to load."""
+    # The decimal module prints a warning if it finds a helper in place of this one.
+    for path in LIBRARY if is_standard("numbers") else ():
+        # An import fails if it needs a module whose name one of the user's helpers has taken.
+        with contextlib.suppress(ImportError, AttributeError):
+            if path not in sys.modules and not path.startswith("numpy") and is_standard(path):
+                importlib.import_module(path)
 
 
 def is_standard(module: str) -> bool:

@@ -5,8 +5,10 @@ A request that makes many calls writes a line with a number as each call begins.
 
 from __future__ import annotations
 
+import contextlib
 import io
 import json
+import operator
 import os
 import sys
 import threading
@@ -37,6 +39,8 @@ class Server:
         )
         self.started: float | None = None
         self.lock = threading.Lock()
+        if sys.platform != "win32":
+            os.register_at_fork(before=reap_children)
 
     def serve(self) -> NoReturn:
         threading.Thread(target=self.enforce_limits, daemon=True).start()
@@ -48,7 +52,7 @@ class Server:
                 if name == "load":
                     steps = Steps(self.begin_call, *arguments)
                     name, arguments = "describe", []
-                self.reply({"value": getattr(steps, name)(*arguments)})
+                self.reply({"value": operator.attrgetter(name)(steps)(*arguments)})
             except Failure as failure:
                 self.reply({"failure": failure.as_reply()})
             except Exception as error:
@@ -87,6 +91,13 @@ class Server:
             )
         finally:
             os._exit(1)
+
+
+def reap_children() -> None:
+    """Code that forks in every call and never waits would otherwise use up all process ids."""
+    with contextlib.suppress(ChildProcessError):
+        while os.waitpid(-1, os.WNOHANG)[0] != 0:
+            pass
 
 
 def peak_mebibytes() -> float:

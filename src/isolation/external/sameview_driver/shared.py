@@ -7,9 +7,9 @@ and compared after every call.
 
 from __future__ import annotations
 
+import contextlib
 import itertools
 import math
-import os
 import sys
 import types
 from collections import deque
@@ -17,12 +17,12 @@ from collections.abc import Callable, Iterable, Mapping
 from operator import is_
 from typing import Any, NamedTuple
 
-from .failure import DRIVER
+from .importer import STANDARD_LIBRARY, user_modules
 from .values import ATOMS, Constants, Freezer, Uncopyable, cell_contents, slots_of
 
-STANDARD_LIBRARY = os.path.join(os.path.dirname(os.__file__), "")
 IMMUTABLE = ATOMS | {bool}
 COLLECTIONS = (dict, list, set, deque, tuple, frozenset)
+LINKS = ("__wrapped__", "__func__", "__self__", "fget", "fset", "func", "args", "keywords")
 HARMLESS_LIBRARIES = ("logging", "re", "typing", "dataclasses", "pathlib", "_abc")
 
 
@@ -59,6 +59,8 @@ class SharedData:
         self.modules = [self.main, *user_modules()]
         self.module_names = {it.__name__ for it in self.modules}
         self.classes: list[type] = []
+        self.opaque: list[dict[str, str]] = []
+        """The assumptions about objects whose content cannot be read."""
         self.probes: list[Probe] = []
         self.namespaces: list[Mapping[str, object]] = []
         self.name_probes: list[Probe] = []
@@ -112,6 +114,11 @@ class SharedData:
             self.visit_object(value, place)
 
     def visit_module(self, module: types.ModuleType) -> None:
+        for name, value in list(vars(module).items()):
+            # Python 3.15 replaces a lazy import on first use, which would look like a change.
+            if type(value) is getattr(types, "LazyImportType", None):
+                with contextlib.suppress(Exception):
+                    setattr(module, name, value.resolve())
         prefix = "" if module is self.main else f"{module.__name__}."
         self.watch_names(vars(module), lambda name: variable("global", prefix, name))
 
@@ -132,7 +139,9 @@ class SharedData:
             hint = f"write {name}=None, and create the value inside the function"
             self.pending.append((default, Place(f"the default argument {name} of {owner}", hint)))
         for name, cell in zip(code.co_freevars, function.__closure__ or ()):
-            self.watch_cell(cell, variable("closure", "", name))
+            # Python 3.14 keeps a class's namespace here, which `visit_class` watches.
+            if name != "__classdict__":
+                self.watch_cell(cell, variable("closure", "", name))
         self.watch_names(vars(function), lambda name: variable("function", f"{owner}.", name))
 
     def visit_object(self, value: Any, place: Place) -> None:
@@ -141,15 +150,26 @@ class SharedData:
             self.watch_names(getattr(value, "__dict__", {}), lambda _: place)
             self.watch_parts(lambda: list(slots_of(value).values()), place)
         elif callable(value) or isinstance(value, (classmethod, staticmethod, property)):
-            links = ("__wrapped__", "__func__", "__self__", "fget", "fset", "func", "args")
-            self.pending.extend((getattr(value, it, None), place) for it in links)
+            self.pending.extend((getattr(value, it, None), place) for it in LINKS)
+            if (
+                hasattr(value, "cache_info")
+                and getattr(value, "__module__", "") in self.module_names
+            ):
+                self.assume(value.__qualname__, "a function with a cache")
         elif is_random(value) and value is sys.modules["random"].random.__self__:
             return
         elif type(value).__module__.split(".")[0] not in HARMLESS_LIBRARIES:
             is_watched = self.watch_value(lambda: content_of(value), place)
+            # An object from any other module is covered by the assumption about that module.
+            if not is_watched and type(value).__module__ in ("builtins", "_io", "itertools"):
+                self.assume(place.name, f"a {type(value).__name__} object")
             # A queue cannot be copied because of its lock, but its items are in a plain container.
             fields = [] if is_watched else getattr(value, "__dict__", {}).values()
             self.pending.extend((it, place) for it in fields if type(it) in COLLECTIONS)
+
+    def assume(self, subject: str, detail: str) -> None:
+        assumption = {"kind": "opaque", "subject": subject, "detail": detail}
+        self.opaque += [assumption] * (assumption not in self.opaque)
 
     def watch_cell(self, cell: types.CellType, place: Place) -> None:
         self.watch_parts(lambda: cell_contents(cell), place)
@@ -221,15 +241,3 @@ def is_random(value: object) -> bool:
 def is_internal(name: object) -> bool:
     """Python keeps caches of its own under names such as `__slotnames__`."""
     return isinstance(name, str) and len(name) > 2 and name[0] == name[-1] == "_"
-
-
-def user_modules() -> list[types.ModuleType]:
-    return [it for it in list(sys.modules.values()) if is_user_module(it)]
-
-
-def is_user_module(module: object) -> bool:
-    path = getattr(module, "__dict__", {}).get("__file__")
-    if not isinstance(path, str) or not path.endswith(".py"):
-        return False
-    is_installed = "site-packages" in path or "dist-packages" in path
-    return not is_installed and not path.startswith((STANDARD_LIBRARY, DRIVER))

@@ -10,14 +10,12 @@ import ast
 import functools
 import tokenize
 import types
-from collections.abc import Iterable
 from typing import Any
 
-from .shared import user_modules
+from .importer import user_modules
 
 REFLECTION = {"locals", "vars", "eval", "exec", "f_locals", "mapping"}
 DISPATCH = {"__new__", "__getattribute__", "__dict__", "setattr"}
-UNREPEATABLE = ("random", "secrets", "time", "datetime", "uuid")
 
 
 def ignores_receiver(send: object) -> bool:
@@ -29,17 +27,6 @@ def ignores_senders(receive: object) -> bool:
     """Whether the inbox is only used for its values and its size."""
     uses = uses_of_last_parameter(receive, "receive")
     return uses is not None and all(reads_no_key(use, receive) for use in uses)
-
-
-def unrepeatable_import(modules: Iterable[types.ModuleType]) -> str | None:
-    """The first imported module that can give different results in different runs."""
-    for module in modules:
-        for node in ast.walk(parse(module.__file__ or "")):
-            names = [it.name for it in node.names] if isinstance(node, ast.Import) else []
-            for name in [node.module] if isinstance(node, ast.ImportFrom) else names:
-                if name in UNREPEATABLE:
-                    return f"the {name} module"
-    return None
 
 
 Use = tuple[ast.AST, ...]

@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import operator
 import os
-import reprlib
 import types
 import warnings
 from collections import Counter
@@ -13,15 +12,18 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from . import parts, source
-from .copier import Copier
+from .assumptions import Reach
 from .decisions import Decisions, normalised
-from .failure import Failure, raised
-from .load import Definition, Problem, with_problem
+from .failure import Failure, call, raised
+from .hashing import SetUse
+from .load import Definition, Problem, untested, with_problem
 from .message_text import MessageText, NoText
 from .names import Names
+from .plain import Host, PlainSteps
 from .printed import unprinted
 from .shared import SharedData
-from .values import Constants, Freezer, Thawer, Tree, Uncopyable, slots_of
+from .store import PLAIN_DATA, Store, frozen, shown
+from .values import Freezer, Thawer, Tree, Uncopyable, leaves_of
 
 WAIVER = "If it never affects a result, use --assume-stateless"
 # Watched code that imports no clock and no random numbers is only spot-checked after a while.
@@ -34,18 +36,25 @@ class Steps:
     def __init__(self, begin_call: Callable[[int], None], path: str, name: str | None) -> None:
         self._begin_call = begin_call
         self._algorithm = Definition(path, name)
-        self._constants = Constants()
+        self._store = Store()
+        self._constants = self._store.constants
+        self._number, self._copy = self._store.number, self._store.copy
         warnings.filterwarnings("ignore", "Pickle, copy, and deepcopy", DeprecationWarning)
         self._shared = SharedData(self._algorithm.module, self._constants)
         self._is_watching = True
         self._is_trusted = False
         self._is_quick = False
         self._calls: Counter[str] = Counter()
-        self._trees: list[Tree] = []
-        self._numbers: dict[Tree, int] = {}
-        self._copier = Copier(self._constants)
         self._decisions = Decisions()
         self._text: MessageText | None = None
+        self._reach = Reach(self._shared.modules)
+        others = [
+            it for module in self._shared.modules for it in untested(module, self._algorithm.kind)
+        ]
+        self._sets = SetUse(self._reach.paths, set(others))
+        self.plain = PlainSteps(
+            Host(self._algorithm, self._store, self._names, self._decision, self._check_shared)
+        )
 
     def describe(self) -> object:
         algorithm, kind = self._algorithm, self._algorithm.kind
@@ -58,7 +67,9 @@ class Steps:
             "showsMessages": algorithm.show["message"] is not None,
             "ignoresReceiver": source.ignores_receiver(kind.send),
             "ignoresSenders": source.ignores_senders(kind.receive),
-            "unrepeatable": source.unrepeatable_import(self._shared.modules),
+            "className": algorithm.name,
+            "otherClasses": algorithm.others,
+            "assumptions": [*self._reach.assumptions, *self._shared.opaque],
             **{key: list(table) for key, table in algorithm.predicates.items()},
         }
 
@@ -66,7 +77,7 @@ class Steps:
         """Starts a search. `rounds` may have stored n and f in globals by now."""
         self._is_watching = is_watching
         self._shared.record()
-        self._is_trusted = is_watching and not source.unrepeatable_import(self._shared.modules)
+        self._is_trusted = is_watching and not self._reach.unrepeatable
 
     def rounds(self, problem: Problem, n: int, f: int) -> object:
         return self._plain(call(with_problem(self._algorithm.rounds, problem), n, f))
@@ -85,7 +96,7 @@ class Steps:
             return self._freeze(call(process.send, round, to), is_message=True)
 
         after, message = self._step("send", state, run)
-        return [after, None if message is None else self._number(message)]
+        return [after, None if message is None else self._store.number_of_message(message)]
 
     def receive(self, state: int, round: int, senders: list[int], messages: list[int]) -> object:
         def run(process: Any) -> None:
@@ -139,19 +150,24 @@ class Steps:
     def holds(self, table: str, name: str, fields: dict[str, Any]) -> object:
         """Evaluates a custom property or a check."""
         if "states" in fields:
-            fields["states"] = [None if it is None else self._copy(it) for it in fields["states"]]
+            fields["states"] = [None if it is None else self._state(it) for it in fields["states"]]
         fields["decisions"] = [self._decided(it) for it in fields["decisions"]]
         answer = call(self._algorithm.predicates[table][name], types.SimpleNamespace(**fields))
         self._check_shared(f'"{name}"')
         return answer if isinstance(answer, bool) else self._plain(answer)
 
     def show(self, kind: str, number: int) -> str:
-        """The user's function need not cope with what a Byzantine process sends."""
-        function = self._algorithm.show[kind]
-        if function is not None:
-            with contextlib.suppress(Exception):
-                return str(function(self._copy(number)))[:10_000]
-        return self._repr(self._copy(number))
+        if number < 0:
+            return self.plain.show(number)
+        return shown(self._copy(number), self._algorithm.show[kind], self._shared.classes)
+
+    def differ_only_in_order(self, one: int, other: int) -> bool:
+        """A copy of a set may iterate in another order, and so may any list or text made of it."""
+        trees = self._store.trees
+        return self._sets.uses_sets and leaves_of(trees[one]) == leaves_of(trees[other])
+
+    def may_depend_on_hash_seed(self, has_all_states: bool) -> bool:
+        return self._sets.may_depend_on_seed(self._store.trees, has_all_states)
 
     def byzantine_messages(self, problem: Problem, *arguments: int) -> list[int]:
         function = with_problem(self._algorithm.byzantine_messages, problem)
@@ -168,7 +184,7 @@ class Steps:
     def write_message(self, number: int) -> str:
         try:
             with unprinted():
-                return self._message_text().write(self._trees[number])
+                return self._message_text().write(self._store.trees[number])
         except NoText as error:
             reason = f"a Byzantine message cannot be written down, because it contains {error}"
             hint = "send numbers, strings, containers and instances of your own classes"
@@ -209,6 +225,12 @@ class Steps:
     def literal_message(self, value: int | str | None) -> int:
         return self._number(value)
 
+    def _state(self, number: int) -> object:
+        return self.plain.observed(number) if number < 0 else self._copy(number)
+
+    def _names(self) -> Names:
+        return self._message_text().names
+
     def _message_text(self) -> MessageText:
         if self._text is None or self._text.names.modules is not self._shared.modules:
             self._text = MessageText(Names(self._shared.modules), self._constants)
@@ -233,9 +255,8 @@ class Steps:
         return self._number(tree), result
 
     def _run(self, state: int, run: Callable[[Any], object]) -> tuple[Tree, object]:
-        tree, thawer = self._trees[state], Thawer(self._constants)
-        make = self._copier.maker(state, tree)
-        process = make() if make else thawer.thaw(tree)
+        tree, thawer = self._store.trees[state], Thawer(self._constants)
+        process = self._copy(state, thawer)
         before = self._freeze(process) if thawer.is_reordered else tree
         result = run(process)
         after = self._freeze(process)
@@ -256,12 +277,16 @@ class Steps:
         self._check_shared(last or name)
         if result == again:
             return result
-        culprit = source.unrepeatable_import(self._shared.modules)
+        culprit = self._reach.unrepeatable or next(iter(self._reach.kinds), None)
+        if not culprit:
+            # Each call may create its own class, for example, which plain runs do not mind.
+            reason = f"{name} gives results that cannot be compared with each other"
+            raise Failure("not-comparable", reason, PLAIN_DATA)
+        verb = "calls" if culprit.endswith("()") else "imports"
         raise Failure(
             "side-effect",
             f"{name} gave different results for the same state and arguments",
-            "remove random numbers, clocks, id() and files"
-            + (f" (the code imports {culprit})" if culprit else ""),
+            f"remove random numbers, clocks, id() and files (the code {verb} {culprit})",
         )
 
     def _check_shared(self, name: str) -> None:
@@ -271,28 +296,7 @@ class Steps:
             raise Failure("side-effect", reason, f"{place.hint}. {WAIVER}")
 
     def _freeze(self, value: object, is_message: bool = False) -> Tree:
-        try:
-            return Freezer(self._constants, is_message).freeze(value)
-        except (Uncopyable, RecursionError) as error:
-            is_deep = isinstance(error, RecursionError)
-            what = "data that is nested too deeply" if is_deep else f"a {error} object"
-            hint = "use a list, set, dict or ordinary object instead, such as list(…)"
-            if is_message:
-                raise Failure("message", f"{what}, which cannot be copied", hint) from None
-            raise Failure("not-comparable", f"a state holds {what}", hint) from None
-
-    def _number(self, tree: Tree) -> int:
-        number = self._numbers.setdefault(tree, len(self._trees))
-        if number == len(self._trees):
-            self._trees.append(tree)
-        return number
-
-    def _copy(self, number: int) -> Any:
-        tree = self._trees[number]
-        if type(tree) is not tuple:
-            return tree
-        make = self._copier.maker(number, tree)
-        return make() if make else Thawer(self._constants).thaw(tree)
+        return frozen(value, self._constants, is_message)
 
     def _plain(self, value: Any) -> object:
         """A result as JSON data. Anything that JSON cannot hold becomes {"repr": text}."""
@@ -329,36 +333,4 @@ class Steps:
             return Thawer(self._constants).thaw(self._message_text().read(data["$text"]))
 
     def _repr(self, value: object) -> str:
-        with fields_in_repr(self._shared.classes):
-            try:
-                return repr(value)[:10_000]
-            except Exception:
-                return f"an unprintable {type(value).__name__}"
-
-
-def call(function: Callable[..., Any], *arguments: object) -> Any:
-    try:
-        return function(*arguments)
-    except MemoryError:
-        raise Failure("memory", "") from None
-    except BaseException as error:
-        raise raised(error) from None
-
-
-@contextlib.contextmanager
-def fields_in_repr(classes: list[Any]) -> Iterator[None]:
-    """Makes classes without a `__repr__` print like dataclasses, rather than as addresses."""
-    bare = [it for it in classes if it.__repr__ is object.__repr__]
-    for kind in bare:
-        kind.__repr__ = show_fields
-    try:
-        yield
-    finally:
-        for kind in bare:
-            del kind.__repr__
-
-
-@reprlib.recursive_repr()
-def show_fields(value: object) -> str:
-    fields = {**getattr(value, "__dict__", {}), **slots_of(value)}
-    return f"{type(value).__name__}({', '.join(f'{k}={v!r}' for k, v in fields.items())})"
+        return shown(value, None, self._shared.classes)

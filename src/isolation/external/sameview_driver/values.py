@@ -7,8 +7,10 @@ no alternative, because equal values often have different pickles and it cannot 
 
 from __future__ import annotations
 
+import copyreg
 import enum
 import types
+from collections import Counter, OrderedDict, defaultdict, deque
 from collections.abc import Callable, Iterable
 from itertools import chain
 from operator import is_
@@ -38,12 +40,23 @@ class Constants:
         self.numbers: dict[int, int] = {}
         self.simple_classes: dict[int, Tree] = {}
         """By id, the classes whose instances were found to consist of just a `__dict__`."""
+        self.tuple_classes: dict[str, type] = {}
 
     def add(self, value: object) -> Tree:
         number = self.numbers.setdefault(id(value), len(self.objects))
         if number == len(self.objects):
             self.objects.append(value)
         return (CONSTANT, number)
+
+    def add_tuple_class(self, kind: Any) -> Tree:
+        """A method that defines a named tuple creates a class on each call. They count as one."""
+        if id(kind) in self.numbers or kind.__bases__ != (tuple,):
+            return self.add(kind)
+        key = repr((kind.__qualname__, kind._fields, kind._field_defaults, list(vars(kind))))
+        return self.add(self.tuple_classes.setdefault(key, kind))
+
+    def at(self, number: int) -> Any:
+        return self.objects[number]
 
 
 class Freezer:
@@ -113,10 +126,10 @@ class Freezer:
         if simple is not None:
             self.remember(value)
             return (INSTANCE, simple, self.freeze(value.__dict__))
-        if isinstance(value, SINGLETONS):
+        if isinstance(value, SINGLETONS) or is_logger(value):
             return constant(value)
         if isinstance(value, tuple) and hasattr(kind, "_fields") and not hasattr(value, "__dict__"):
-            return (NAMED_TUPLE, constant(kind), *self.each(value))
+            return (NAMED_TUPLE, self.constants.add_tuple_class(kind), *self.each(value))
         if kind is types.FunctionType:
             parts = (value.__defaults__, value.__closure__, value.__kwdefaults__, vars(value))
             head = (constant(value.__code__), constant(value.__globals__), value.__name__)
@@ -136,7 +149,7 @@ class Freezer:
     def freeze_reduced(self, value: object) -> Tree:
         """Uses the copy protocol for deques, defaultdicts, fractions and other library types."""
         try:
-            reduced = value.__reduce_ex__(4)
+            reduced = reduction_of(value)
         except Exception as error:
             raise Uncopyable(type(value).__name__) from error
         if isinstance(value, types.MethodType):
@@ -213,7 +226,7 @@ class Thawer:
         return cell
 
     def thaw_instance(self, tree: Tree) -> object:
-        value = self.new(object.__new__(self.constants.objects[tree[1][1]]))
+        value = self.new(object.__new__(self.constants.at(tree[1][1])))
         fields, *slots = self.each(tree[2:])
         if fields is not None:
             object.__setattr__(value, "__dict__", fields)
@@ -249,7 +262,7 @@ THAW: dict[int, Callable[[Thawer, Tree], Any]] = {
     BOOL: lambda _, tree: tree[1],
     FLOAT: lambda _, tree: float.fromhex(tree[1]),
     NAMED_TUPLE: lambda it, tree: tuple.__new__(it.thaw(tree[1]), it.each(tree[2:])),
-    CONSTANT: lambda it, tree: it.constants.objects[tree[1]],
+    CONSTANT: lambda it, tree: it.constants.at(tree[1]),
     ALIAS: lambda it, tree: it.made[tree[1]],
     INSTANCE: Thawer.thaw_instance,
     REDUCED: Thawer.thaw_reduced,
@@ -257,12 +270,59 @@ THAW: dict[int, Callable[[Thawer, Tree], Any]] = {
     CELL: Thawer.thaw_cell,
 }
 
-HEAP_TYPE = 1 << 9
+HEAP_TYPE, FIXED_TYPE = 1 << 9, 1 << 8 | 1 << 7
+"""A class that is written in C either lacks the first flag or has one of the others."""
+
+BASES: tuple[Any, ...] = (OrderedDict, defaultdict, deque, dict, list, set)
+
+
+def reduction_of(value: Any) -> Any:
+    """Like `__reduce_ex__`, but never runs the methods of the user's subclass of a container."""
+    kind = type(value)
+    base: Any = next((it for it in BASES if isinstance(value, it)), kind)
+    if kind in (base, Counter) or slots_of(value):
+        reduce = copyreg.dispatch_table.get(kind)
+        return reduce(value) if reduce else value.__reduce_ex__(4)
+    items = list(base.items(value) if issubclass(base, dict) else base.__iter__(value))
+    setting = {defaultdict: "default_factory", deque: "maxlen"}.get(base)
+    content = dict(items) if issubclass(base, dict) else items
+    return container_of, (kind, content, setting and getattr(value, setting))
+
+
+def container_of(kind: Any, content: Any, setting: object) -> object:
+    """Builds an instance of a container's subclass without calling any of its own methods."""
+    base = next(it for it in BASES if issubclass(kind, it))
+    value = base.__new__(kind)
+    if issubclass(base, dict):
+        base.__init__(value, *[setting] * (base is defaultdict))
+        for item in content.items():
+            base.__setitem__(value, *item)
+    else:
+        base.__init__(value, content, *[setting] * (base is deque))
+    return value
+
+
+def is_logger(value: object) -> bool:
+    return type(value).__module__ == "logging" and hasattr(value, "manager")
+
+
+def leaves_of(tree: Tree) -> Counter[object]:
+    """The atoms of a tree and the characters of its strings, without their order."""
+    leaves, pending = Counter[object](), [tree]
+    while pending:
+        part = pending.pop()
+        if type(part) is tuple:
+            pending.extend(part)
+        else:
+            leaves.update(part if isinstance(part, (str, bytes)) else [part])
+    return leaves
 
 
 def is_plain_class(kind: Any) -> bool:
     """Whether instances consist of nothing but their attributes."""
-    is_python = all(it.__flags__ & HEAP_TYPE for it in kind.__mro__[:-1])
+    is_python = all(
+        it.__flags__ & (HEAP_TYPE | FIXED_TYPE) == HEAP_TYPE for it in kind.__mro__[:-1]
+    )
     return is_python and kind.__new__ is object.__new__ and kind.__module__ != "logging"
 
 

@@ -1,0 +1,117 @@
+import type {
+  Algorithm,
+  AlgorithmCheck,
+  Predicate,
+  ProblemParameters,
+} from '../../refute/algorithm/algorithm.js';
+import { type MessageStructure, setMessageStructure } from '../../refute/messages/structure.js';
+import { forAnyProblem, type ProblemSetup } from './problem-setup.js';
+import type { PythonSession } from './python-session.js';
+import { fromPython, type PythonClass, type PythonState, type stepsOf } from './python-steps.js';
+
+/** A Python process that has imported the user's file. */
+export interface LoadedClass {
+  readonly session: PythonSession;
+  readonly found: PythonClass;
+}
+
+/**
+ * A Python class as an algorithm.
+ * @param init the request that creates a state for these steps
+ */
+export function adapterOf(
+  { session, found }: LoadedClass,
+  steps: ReturnType<typeof stepsOf>,
+  init: 'init' | 'plain.init',
+): Algorithm<PythonState, number> {
+  const messageText = messageTextOf(session);
+  setMessageStructure(messageText, structureOf(session, found));
+  return {
+    ...forAnyProblem((problem) => setupOf(session, found, problem, init)),
+    ...steps,
+    ...predicatesOf(session, found),
+    messageText,
+  };
+}
+
+function setupOf(
+  session: PythonSession,
+  { addsMessages, usesCoin }: PythonClass,
+  { agreement: k, values }: ProblemParameters,
+  init: string,
+): ProblemSetup<PythonState> {
+  const request = (method: string, given: readonly unknown[]) =>
+    [method, { k, values }, ...given] as const;
+  const askOnce = <T>(method: string, given: readonly unknown[]) =>
+    session.askOnce<T>(`${method} ${k} ${values} ${given}`, () => request(method, given));
+  return {
+    rounds: (...size) => fromPython(session.ask(request('rounds', size)), 'None') as number,
+    supportsSize: (...size) => session.ask(request('supports_size', size)),
+    init: (...given) => ({ id: askOnce(init, given.slice(0, usesCoin ? 5 : 4)) }),
+    ...(addsMessages && { byzantineMessages: (...given) => askOnce('byzantine_messages', given) }),
+  };
+}
+
+function messageTextOf(session: PythonSession): NonNullable<Algorithm['messageText']> {
+  const ask = <T>(method: string, given: unknown) =>
+    session.askOnce<T>(`${method} ${given}`, () => [method, given]);
+  return {
+    write: (id) => ask('write_message', id),
+    read(text) {
+      const { number, error } = ask<{ number?: number; error?: string }>('read_message', text);
+      if (error !== undefined) throw new SyntaxError(error);
+      return number;
+    },
+  };
+}
+
+/** Parts of messages are numbered like messages. See `parts.py`. */
+function structureOf(session: PythonSession, { showsMessages }: PythonClass): MessageStructure {
+  const ask = <T>(...request: readonly [string, ...unknown[]]) =>
+    session.askOnce<T>(JSON.stringify(request), () => request);
+  return {
+    open: (id) => ask('open_message', id),
+    builder: {
+      rebuilt: (id, parts, dropped) => ask('rebuild_message', id, parts, dropped) ?? undefined,
+      literal: (value) => ask('literal_message', value),
+    },
+    hasDefaultText: !showsMessages,
+  };
+}
+
+function predicatesOf(
+  session: PythonSession,
+  found: PythonClass,
+): Pick<Algorithm<PythonState>, 'properties' | 'checks'> {
+  const holds = (...request: readonly [string, string, object]) =>
+    fromPython(
+      session.askOnce(JSON.stringify(request), () => ['holds', ...request]),
+      'None',
+    ) as boolean | string;
+  const property =
+    (name: string): Predicate =>
+    ({ inputs, decisions, isCorrect, isMessageLost = false }) =>
+      holds('properties', name, {
+        inputs,
+        decisions,
+        is_correct: isCorrect,
+        is_message_lost: isMessageLost,
+      });
+  const check = (kind: AlgorithmCheck['kind'], name: string): AlgorithmCheck<PythonState> => ({
+    kind,
+    name,
+    holds: ({ states, decidedAfter, isMessageLost, ...rest }) =>
+      holds(kind, name, {
+        ...rest,
+        states: states.map((it) => it?.id),
+        decided_after: decidedAfter,
+        is_message_lost: isMessageLost,
+      }),
+  });
+  const kinds = ['always', 'sometimes'] as const;
+  const checks = kinds.flatMap((kind) => found[kind].map((name) => check(kind, name)));
+  return {
+    properties: Object.fromEntries(found.properties.map((name) => [name, property(name)])),
+    ...(checks.length > 0 && { checks }),
+  };
+}

@@ -1,0 +1,114 @@
+import { once } from '../../collections/lazy.js';
+import type { Algorithm } from '../../refute/algorithm/algorithm.js';
+import { guardedExternal } from '../../refute/algorithm/guarded.js';
+import type { PlainProgram } from '../../refute/algorithm/plain-program.js';
+import { adapterOf, type LoadedClass } from './python-adapter.js';
+import { inOwnInterpreters } from './python-apart.js';
+import type { PythonSession } from './python-session.js';
+import { fromPython, type PythonState, type StepResult, stepsOf } from './python-steps.js';
+
+/** Starting a process runs the user's file again, and each call is a round trip. */
+const COST = { start: 1000, call: 250 };
+
+/** Each of these reverses the order of a set of two strings with a probability of about 1/2. */
+const OTHER_HASH_SEEDS = [1, 2, 3, 4, 5, 6];
+
+/**
+ * Plain runs of a Python class.
+ * @param start loads the class again, in another interpreter whose output is hidden
+ */
+export function plainProgramOf(
+  loaded: LoadedClass,
+  start: (hashSeed: number) => LoadedClass,
+): PlainProgram {
+  const { session, found } = loaded;
+  const another = (hashSeed: number): LoadedClass => {
+    const other = start(hashSeed);
+    other.session.ask(['prepare', false]);
+    return other;
+  };
+  const host = (): Algorithm => {
+    const other = another(0);
+    other.session.isQuiet = false;
+    return plainAdapterOf(other);
+  };
+  const isAvailable = once(() => session.ask<boolean>(['plain.is_available']));
+  // A search makes too many runs to start interpreters, and a check must see all the states.
+  let isApart =
+    !session.options.isSearch &&
+    found.assumptions.some(({ kind }) => kind === 'library') &&
+    found.always.length + found.sometimes.length === 0;
+  const onTextless = (): void => {
+    isApart = false;
+  };
+  return {
+    algorithm() {
+      if (!isAvailable()) return undefined;
+      const together = plainAdapterOf(loaded);
+      return registered(isApart ? inOwnInterpreters(together, host, onTextless) : together);
+    },
+    cost: COST,
+    isSameMessage: (...both) =>
+      session.askOnce(`order ${both}`, () => ['differ_only_in_order', ...both]),
+    *variants() {
+      const assumption = { kind: 'hash-seed', subject: 'PYTHONHASHSEED' } as const;
+      const isPossible = session.ask(['may_depend_on_hash_seed', session.copiesStates]);
+      for (const seed of isPossible && isAvailable() ? OTHER_HASH_SEEDS : []) {
+        const other = another(seed);
+        try {
+          const algorithm = registered(plainAdapterOf(other));
+          yield { algorithm, name: `PYTHONHASHSEED=${seed}`, assumption };
+        } finally {
+          other.session.stop();
+        }
+      }
+    },
+  };
+}
+
+function registered(adapter: Algorithm): Algorithm {
+  return guardedExternal(adapter, { prepare: () => ({}) });
+}
+
+function plainAdapterOf(loaded: LoadedClass): Algorithm {
+  const { session, found } = loaded;
+  const steps = { ...stepsOf(session, found, () => undefined), ...plainStepsOf(session) };
+  return adapterOf(loaded, steps, 'plain.init');
+}
+
+/** The reply to `plain.send`: the message to each process, or false in the sender's own place. */
+type Sent = readonly [after: number, messages: readonly (number | null | false)[]];
+
+/**
+ * The steps of a Python class in plain runs. A state stands for a real object and its history. See
+ * `plain.py`.
+ */
+function plainStepsOf(
+  session: PythonSession,
+): Pick<Algorithm<PythonState, number>, 'send' | 'receive' | 'decide'> {
+  const ask = <T>(...request: readonly [string, ...unknown[]]): T =>
+    session.askOnce<T>(JSON.stringify(request), () => request);
+  const step = (state: PythonState, method: string, ...rest: readonly unknown[]): unknown => {
+    const [after, result] = ask<StepResult>(`plain.${method}`, state.id, ...rest);
+    state.id = after;
+    return fromPython(result);
+  };
+  let sending: { readonly id: number; readonly sent: Sent } | undefined;
+  return {
+    // One request makes the calls for all receivers, which every caller asks for in turn.
+    send(state, round, to) {
+      const { id } = state;
+      if (sending?.id !== id) sending = { id, sent: ask('plain.send', id, round) };
+      const [after, messages] = sending.sent;
+      if (to === messages.findLastIndex((it) => it !== false))
+        [state.id, sending] = [after, undefined];
+      return (messages[to] as number | null) ?? undefined;
+    },
+    receive(state, round, inbox) {
+      const [senders, messages] = [inbox.map((it) => it.from), inbox.map((it) => it.message)];
+      step(state, 'receive', round, senders, messages);
+      return state;
+    },
+    decide: (state) => step(state, 'decide') as number | undefined,
+  };
+}

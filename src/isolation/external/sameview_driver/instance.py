@@ -1,0 +1,109 @@
+"""A process's own instance of the user's modules, as if it ran in its own Python."""
+
+from __future__ import annotations
+
+import contextlib
+import enum
+import sys
+import types
+from collections import deque
+from collections.abc import Iterator
+from typing import Any
+
+from .importer import is_user_module, run_file
+from .load import Definition
+from .names import Names
+from .printed import unprinted
+from .shared import IMMUTABLE, content_of, random_state
+from .values import Constants, Tree, Uncopyable
+
+
+class Instance:
+    """Runs the user's file again, with new copies of the helper modules that it imports."""
+
+    def __init__(self, algorithm: Definition, original: Names, constants: Constants) -> None:
+        self.original = original
+        self.modules: dict[str, types.ModuleType] = {}
+        random = random_state()
+        with self.active(), unprinted():
+            self.module = run_file(algorithm.module.__name__, algorithm.path)
+        if random:
+            sys.modules["random"].setstate(random)
+        self.kind = getattr(self.module, algorithm.name)
+        self.algorithm = algorithm
+        self.names = Names([self.module, *self.modules.values()])
+        self.constants = OwnConstants(constants, original, self.names)
+
+    def function(self, name: str, original: object) -> Any:
+        """This instance's version of a function in the class or in the module."""
+        is_in_class = getattr(self.algorithm.kind, name, None) == original
+        return original and getattr(self.kind if is_in_class else self.module, name)
+
+    @contextlib.contextmanager
+    def active(self) -> Iterator[None]:
+        """Makes an import statement find this instance's modules."""
+        names = {it.__name__ for it in self.original.modules} & sys.modules.keys()
+        hidden = {name: sys.modules.pop(name) for name in names}
+        sys.modules.update(self.modules)
+        count = len(sys.modules)
+        try:
+            yield
+        finally:
+            if len(sys.modules) != count:
+                added = list(sys.modules.items())[count:]
+                self.modules.update(it for it in added if is_user_module(it[1]))
+            for name in self.modules:
+                sys.modules.pop(name, None)
+            sys.modules.update(hidden)
+
+
+class OwnConstants(Constants):
+    """Gives an instance's classes and constants the numbers of the original's with the same name.
+
+    So a message refers to them by name, as a pickle does, and its receiver gets its own.
+    """
+
+    def __init__(self, shared: Constants, original: Names, own: Names) -> None:
+        super().__init__()
+        self.shared = shared
+        self.numbers = dict(shared.numbers)
+        self.own: dict[int, object] = {}
+        self.contents: list[tuple[object, object]] = []
+        namespaces = {id(vars(it)) for it in original.modules}
+        for name, value in own.objects.items():
+            other = original.objects.get(name, value)
+            is_constant = id(other) in shared.numbers or id(other) in namespaces
+            is_alike = type(other).__qualname__ == type(value).__qualname__
+            if other is not value and is_constant and is_alike and type(value) not in IMMUTABLE:
+                self.pair(value, shared.add(other)[1])
+
+    def pair(self, value: object, number: int) -> None:
+        self.numbers.setdefault(id(value), number)
+        self.own.setdefault(number, value)
+        is_code = callable(value) or isinstance(value, (enum.Enum, types.ModuleType))
+        if not is_code and (hasattr(value, "__dict__") or isinstance(value, deque)):
+            with contextlib.suppress(Uncopyable, RecursionError):
+                self.contents.append((value, content_of(value)))
+
+    def forget_changed(self) -> None:
+        """An object that the process has changed is no constant, so a message must copy it."""
+        for value, content in self.contents:
+            if content_of(value) != content:
+                self.numbers.pop(id(value), None)
+
+    def add(self, value: object) -> Tree:
+        if id(value) in self.numbers:
+            return self.shared.add(self.shared.at(self.numbers[id(value)]))
+        # A combination of flags has no name.
+        if isinstance(value, enum.Enum) and id(type(value)) in self.numbers:
+            return self.shared.add(self.shared.at(self.numbers[id(type(value))])(value.value))
+        return self.shared.add(value)
+
+    def add_tuple_class(self, kind: Any) -> Tree:
+        return self.add(kind) if id(kind) in self.numbers else self.shared.add_tuple_class(kind)
+
+    def at(self, number: int) -> Any:
+        value = self.own.get(number, self.shared.at(number))
+        if number in self.own or not isinstance(value, enum.Enum):
+            return value
+        return self.at(self.shared.add(type(value))[1])(value.value)

@@ -1,0 +1,68 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { adversaryOf, sampledExecutions } from '../adversary/adversaries.js';
+import { SECOND_OF_WORK } from '../merging/work-meter.js';
+import type { Simulator } from '../simulator/simulator.js';
+
+/** Up to this many executions are all run. It is also the size of a sample that costs little. */
+const FEW = 200;
+
+/** Otherwise this many are run if they take no more than this work, and always at least two. */
+const SMALL = { executions: 32, work: 0.25 * SECOND_OF_WORK };
+
+/** The share of a search's work that its plain runs may add. */
+const SHARE = 0.05;
+
+/** Even a search that takes no time leaves this much for its plain runs. */
+const LEAST_WORK = 0.02 * SECOND_OF_WORK;
+
+/** Only plain runs can show that an assumption is false, so all are run if they take this much. */
+const WORK_IN_DOUBT = 3 * SECOND_OF_WORK;
+
+/** The cost of running an algorithm that needs no instances, and of passing one message. */
+const [OWN_COST, MESSAGE_COST] = [{ start: 0, call: 1 }, 2];
+
+/** A search begins with seed 1, and those executions have been run already. */
+const SEED = 2;
+
+/** The executions to compare with plain runs. */
+export interface ChosenExecutions {
+  readonly executions: Iterable<Execution>;
+  /** Whether every execution is indistinguishable from one of them. */
+  readonly isAll: boolean;
+}
+
+/**
+ * All executions if there are few, and otherwise failure-free ones and a seeded sample.
+ * @param work what the search has spent, in the units of a `WorkMeter`
+ */
+export function executionsToCompare(
+  simulator: Simulator,
+  { work, isInDoubt }: { readonly work: number; readonly isInDoubt: boolean },
+): ChosenExecutions {
+  const { model } = simulator;
+  const { start, call } = simulator.plain?.cost ?? OWN_COST;
+  const each = model.n * (start + model.rounds * (2 * call + model.n * MESSAGE_COST));
+  const fewest = Math.max(2, Math.min(SMALL.executions, SMALL.work / each));
+  const size = Math.ceil(Math.max(fewest, Math.min(FEW, (LEAST_WORK + SHARE * work) / each)));
+  const most = Math.max(FEW, isInDoubt ? WORK_IN_DOUBT / each : 0);
+  const { canonical, all } = adversaryOf(model);
+  const list = canonical ?? all;
+  const isFew = list && (list.count() ?? Number.POSITIVE_INFINITY) <= most;
+  return isFew
+    ? { executions: list.list(), isAll: true }
+    : { executions: sampleOf(simulator, size), isAll: false };
+}
+
+function* sampleOf(simulator: Simulator, size: number): Generator<Execution> {
+  const { n, values = 2 } = simulator.model;
+  const vectors = BigInt(values) ** BigInt(n);
+  const count = vectors < size / 2 ? Number(vectors) : Math.floor(size / 2);
+  // If there are too many input vectors, these are spread evenly from the first to the last.
+  for (let i = 0; i < count; i++) {
+    const index = (BigInt(i) * (vectors - 1n)) / BigInt(Math.max(1, count - 1));
+    const inputs = Array.from(index.toString(values).padStart(n, '0'), Number);
+    yield { inputs, crashes: [] };
+  }
+  const drawn = sampledExecutions(simulator, SEED);
+  for (let i = count; i < size; i++) yield drawn.next().value;
+}

@@ -1,0 +1,146 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { byzantineOf } from '../../lower-bound/failures/adversary.js';
+import { describe, safeSnippet } from '../algorithm/describe.js';
+import { NoAnswer, nondeterminism, type PlainDifference } from '../algorithm/fault.js';
+import { copyMessage, sameData } from '../algorithm/message.js';
+import { describeDecision } from '../algorithm/outcome.js';
+import { unpackDecision } from '../merging/packed-decision.js';
+import type { StepTables } from '../merging/step-tables.js';
+import type { Simulator, Trial } from '../simulator/simulator.js';
+import { runWatched } from '../simulator/watched.js';
+
+/** What the processes do in one execution. The lists are indexed by round − 1, then by process. */
+export interface Transcript {
+  readonly execution: Execution;
+  readonly trial: Trial;
+  /** The message to each receiver. Missing for a process that has crashed before the round. */
+  readonly sent: readonly (readonly (readonly unknown[] | undefined)[])[];
+  /** The senders in the inbox. Missing for a process that does not complete the round. */
+  readonly heard: readonly (readonly (readonly number[] | undefined)[])[];
+}
+
+export function transcriptOf(simulator: Simulator, execution: Execution): Transcript {
+  const sent: unknown[][][] = Array.from({ length: simulator.model.rounds }, () => []);
+  const heard: number[][][] = sent.map(() => []);
+  let [last, copy]: unknown[] = [];
+  const trial = runWatched(simulator, execution, {
+    sent(process, round, to, message) {
+      const isFirst = to === Number(process === 0);
+      if (isFirst) sent[round - 1]![process] = [];
+      // The simulator notices if one object changes between two receivers.
+      if (isFirst || message !== last) [last, copy] = [message, copyMessage(message)];
+      sent[round - 1]![process]![to] = copy;
+    },
+    stepped(process, round, inbox) {
+      if (round > 0) heard[round - 1]![process] = inbox.map(({ from }) => from);
+    },
+  });
+  return { execution, trial, sent, heard };
+}
+
+/**
+ * What the tables say about the execution of a plain run. That run only supplies which messages
+ * arrive, and what the Byzantine processes send.
+ * @throws whatever the tables throw
+ */
+export function transcriptByTables(tables: StepTables, plain: Transcript): Transcript {
+  const { execution, heard } = plain;
+  const byzantine = byzantineOf(tables.model, execution);
+  const locals = execution.inputs.map((it, p) =>
+    byzantine.has(p) ? undefined : tables.begin(p, it),
+  );
+  const sent = heard.map((inboxes, i) => {
+    const numbers = locals.map((local, p) => {
+      const own = plain.sent[i]![p];
+      if (own === undefined || local === undefined)
+        return own?.map((it) => (it === undefined ? 0 : tables.numberOfMessage(it)));
+      const outbox = tables.send(local, p, i + 1);
+      locals[p] = tables.afterSending(outbox);
+      return own.map((_, to) => tables.messageIn(outbox, to));
+    });
+    for (const [p, local] of locals.entries()) {
+      if (local === undefined || inboxes[p] === undefined) continue;
+      const inbox = new Int32Array(tables.model.n);
+      for (const from of inboxes[p]) inbox[from] = numbers[from]![p]!;
+      if (tables.isAnonymous) inbox.sort().reverse();
+      locals[p] = tables.receive(local, i + 1, inbox, p);
+    }
+    return numbers.map((all) => all && messagesOf(tables, all));
+  });
+  const decisions = locals.map((it) =>
+    unpackDecision(it === undefined ? 0 : tables.decisionOf(it)),
+  );
+  return { execution, trial: { kind: 'ran', execution, decisions }, sent, heard };
+}
+
+function messagesOf(tables: StepTables, numbers: readonly number[]): readonly unknown[] {
+  const copies = new Map<number, unknown>([[0, undefined]]);
+  return numbers.map((it) =>
+    (copies.has(it) ? copies : copies.set(it, tables.copyOfMessage(it))).get(it),
+  );
+}
+
+/** The earliest message of a correct process that differs, or else a decision that differs. */
+export function differenceBetween(
+  simulator: Simulator,
+  plain: Transcript,
+  searched: Transcript,
+): PlainDifference | undefined {
+  const { execution } = plain;
+  const byzantine = byzantineOf(simulator.model, execution);
+  const isSame = (one: unknown, other: unknown): boolean =>
+    sameData(one, other) ||
+    (one !== undefined && other !== undefined && !!simulator.plain?.isSameMessage?.(one, other));
+  for (const [i, outboxes] of plain.sent.entries())
+    for (const [process, own] of outboxes.entries()) {
+      const other = searched.sent[i]![process];
+      if (!own || !other || byzantine.has(process)) continue;
+      const to = own.findIndex((it, q) => q !== process && !isSame(it, other[q]));
+      if (to < 0) continue;
+      const [a, b] = [own[to], other[to]].map((it) => `sends ${messageWords(simulator, it)}`);
+      return { execution, process, message: { round: i + 1, to }, plain: a!, searched: b! };
+    }
+  return differenceInOutcome(plain.trial, searched.trial);
+}
+
+function messageWords({ algorithm: { showMessage } }: Simulator, message: unknown): string {
+  if (message === undefined) return 'nothing';
+  return showMessage
+    ? safeSnippet(() => String(Reflect.apply(showMessage, undefined, [message])), 200)
+    : describe(message);
+}
+
+/** A process that decides differently, or that breaks a rule in only one of the two runs. */
+export function differenceInOutcome(plain: Trial, searched: Trial): PlainDifference | undefined {
+  const fault = [plain, searched].find((it) => it.kind === 'faulty')?.fault;
+  if (fault && plain.kind === searched.kind) return undefined;
+  const found =
+    fault ?? (plain.kind === 'ran' && searched.kind === 'ran' && nondeterminism(plain, searched));
+  if (!found) return undefined;
+  const process = 'call' in found ? found.call.process : found.process;
+  const words = (trial: Trial): string => {
+    if (trial.kind === 'ran') return `decides ${describeDecision(trial.decisions[process])}`;
+    return 'error' in trial.fault
+      ? `throws ${trial.fault.error}`
+      : `fails with ${trial.fault.code}`;
+  };
+  return { execution: found.execution, process, plain: words(plain), searched: words(searched) };
+}
+
+/** The exception that discards a search. Its reason describes the difference. */
+export function discarding(difference: PlainDifference): NoAnswer {
+  const { execution, process, message, plain, searched } = difference;
+  const what = message ? ` to p${message.to} in round ${message.round}` : '';
+  const reason =
+    `p${process} ${plain}${what} in the plain run of execution ${quotedExecution(execution)}, ` +
+    `but ${searched} in the search`;
+  const hint = "keep all data in the process's state, as plain values";
+  return new NoAnswer({
+    code: 'algorithm.not-comparable',
+    reason,
+    hint,
+    needsPlainRuns: true,
+    difference,
+  });
+}

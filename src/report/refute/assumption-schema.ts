@@ -1,0 +1,37 @@
+import { counted, number, object, text, texts } from './common-schema.js';
+
+const KINDS = [
+  'opaque',
+  'library',
+  'unrepeatable',
+  'unchecked',
+  'program',
+  'printed-state',
+  'hash-seed',
+  'exception',
+];
+
+/** The fields of any verdict that say what it is about, and what it depends on. */
+export const basis = {
+  tested: object(
+    { file: text, kind: { enum: ['class', 'export'] }, others: texts },
+    { name: text },
+    { description: "The class or export that was tested, and the file's other algorithms." },
+  ),
+  assumptions: {
+    type: 'array',
+    description: 'What the verdict could not check. A proof is unconditional if this is empty.',
+    items: object({ kind: { enum: KINDS }, subject: text, statement: text }, { detail: text }),
+  },
+  difference: object(
+    { execution: text, process: number, plain: text, searched: text },
+    { message: object({ round: number, to: number }) },
+    { description: 'Where a plain run differed from a faster search, which was then discarded.' },
+  ),
+};
+
+export const plainRuns = object(
+  { executions: counted, isAll: { type: 'boolean' } },
+  {},
+  { description: 'The plain runs that gave the same messages and decisions as the search.' },
+);

@@ -1,0 +1,50 @@
+import type { Assumption } from '../../refute/algorithm/assumption.js';
+import { count } from '../../text/count.js';
+import { visible } from '../../text/escape.js';
+
+/** Maximum number of assumptions to list in text. JSON has all of them. */
+const MOST_LISTED = 10;
+
+const STATEMENTS: Readonly<
+  Record<Assumption['kind'], (subject: string, detail: string | undefined) => string>
+> = {
+  opaque: (subject, detail) =>
+    `${subject} (${detail}) keeps no data between calls that affects a result.`,
+  library: (subject) =>
+    `${subject} gives repeatable results, and keeps no data between calls that affects them.`,
+  unrepeatable: (subject) => `${subject}, which the code uses, never affects a result.`,
+  unchecked: (_, why) =>
+    `no variable outside a process's state affects what the process does. ${why}.`,
+  program: () => 'the program is deterministic, and forgets everything on "reset".',
+  'printed-state': () => 'the program has no hidden data, so its printed state is complete.',
+  'hash-seed': (_, example) =>
+    'every process runs with PYTHONHASHSEED=0. The result depends on the hash seed, which ' +
+    `determines the order of a set of strings. ${example}.`,
+  exception: (_, example) =>
+    'a real process discards a Byzantine message that makes the algorithm throw, because those ' +
+    `executions were left out. For example, ${example}.`,
+};
+
+/** An assumption as a clause that continues "It assumes that", possibly with more sentences. */
+function statementOf({ kind, subject, detail }: Assumption): string {
+  return visible(STATEMENTS[kind](subject, detail));
+}
+
+/** The end of a conditional verdict's first line, such as " under 1 assumption". */
+export function conditionWords(assumptions: readonly Assumption[] = []): string {
+  return assumptions.length === 0 ? '' : ` under ${count(assumptions.length, 'assumption')}`;
+}
+
+/** One sentence for each assumption. */
+export function assumptionSentences(assumptions: readonly Assumption[] = []): readonly string[] {
+  const listed = assumptions.slice(0, MOST_LISTED);
+  const rest = assumptions.length - listed.length;
+  return [
+    ...listed.map((it) => `This assumes that ${statementOf(it)}`),
+    ...(rest > 0 ? [`It makes ${count(rest, 'more assumption')}, which --json lists.`] : []),
+  ];
+}
+
+export function assumptionsData(assumptions: readonly Assumption[] = []): readonly object[] {
+  return assumptions.map((it) => ({ ...it, statement: statementOf(it) }));
+}

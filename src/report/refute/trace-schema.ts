@@ -1,0 +1,33 @@
+import { number, object, text } from './common-schema.js';
+
+const shown = { ...text, description: 'The same value as reports show it, if it has such a text.' };
+
+const messages = {
+  type: 'array',
+  items: object({ message: text, peers: { type: 'array', items: number } }, { shown }),
+};
+
+const peers = { type: 'array', items: number };
+
+const marks = object(
+  { sends: peers, receives: peers, state: { type: 'boolean' }, decides: { type: 'boolean' } },
+  {},
+  { description: 'What led to the wrong decision. Messages are listed by the other process.' },
+);
+
+export const trace = {
+  type: 'array',
+  description:
+    'What happened in each round, with messages and states as text. Round 0 holds the initial ' +
+    'states. A process that crashes in the round has no state.',
+  items: object({
+    round: number,
+    steps: {
+      type: 'array',
+      items: object(
+        { process: number, sends: messages, receives: messages },
+        { state: text, shownState: shown, decides: text, marks },
+      ),
+    },
+  }),
+};

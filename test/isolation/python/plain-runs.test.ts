@@ -1,0 +1,224 @@
+import { expect, test } from 'vitest';
+import { sameview } from '../../cli/sameview.js';
+import { recentPython } from '../../tool.js';
+import { needsPython, pythonFolder } from './python.js';
+
+needsPython();
+const { source, write } = pythonFolder();
+
+async function output(command: string, file: string, options: string): Promise<string> {
+  const { stdout, stderr } = await sameview([command, file, ...options.split(' ')]);
+  return stderr + stdout;
+}
+
+const refuting = (code: string, options = '-n 3 -f 1') => output('refute', source(code), options);
+
+/** FloodSet with one more attribute. */
+const holding = (declarations: string, value: string) => `
+${declarations}
+class Process(FloodSet):
+    def __init__(self, p, n, f, value):
+        super().__init__(p, n, f, value)
+        self.extra = ${value}`;
+
+const UNCONDITIONAL = /^proven: \w+ satisfies agreement, validity and termination\n/;
+
+test.each([
+  ['a logger', 'import logging; logging.basicConfig()', 'logging.getLogger(f"p{p}")'],
+  ['a pattern', 'import re', 're.compile("[01]")'],
+  [
+    'a subclass of defaultdict',
+    'import collections\nclass Votes(collections.defaultdict):\n' +
+      ' def __init__(s): super().__init__(int)',
+    'Votes()',
+  ],
+  ['a subclass of set', 'class Few(set):\n def __init__(s, a, b): s.update([a, b])', 'Few(n, f)'],
+  ['a subclass of list', 'class Log(list):\n def append(s, v): 1 / 0', 'Log([n])'],
+])('a state with %s is copied and merged', async (_, declarations, value) => {
+  const text = await refuting(holding(declarations, value), '-n 4 -f 2');
+  expect(text).toMatch(UNCONDITIONAL);
+  expect(text).not.toContain('replaying');
+});
+
+test.each([
+  ['self.extra holds a generator object', '', '(it for it in range(3))'],
+  ['self.extra holds a lock object', 'import queue', 'queue.Queue()'],
+  [
+    'sameview cannot copy one of its objects',
+    'class Key:\n def __init__(s): s.a = 1; s.all = {s}\n def __hash__(s): return s.a',
+    'Key()',
+  ],
+])('a state is rebuilt from its history if %s', async (reason, declarations, value) => {
+  const code = holding(declarations, value);
+  expect(await refuting(code)).toMatch(new RegExp(`^proven.*histories, because ${reason}`, 's'));
+  expect(await refuting(code, '-n 3 -f 1 -r 1')).toMatch(/^refuted/);
+});
+
+test('a named tuple may be defined in a method', async () => {
+  const code = `
+import collections
+class Process(FloodSet):
+    def send(self, round, to):
+        return collections.namedtuple("Message", "seen")(self.seen)
+    def receive(self, round, inbox):
+        self.seen = self.seen.union(*(it.seen for it in inbox.values()))`;
+  expect(await refuting(code)).toMatch(UNCONDITIONAL);
+});
+
+test('a cache that is keyed by the process does not hide a bug', async () => {
+  const code = `
+import functools
+class Process(FloodSet):
+    @functools.lru_cache(maxsize=None)
+    def decide(self):
+        return min(self.seen)
+    def send(self, round, to):
+        return {self.decide()}`;
+  expect(await refuting(code)).toMatch(/^refuted.*A faster search was discarded/s);
+});
+
+test('a list that is made from a set may have another order in a copy', async () => {
+  const code = `
+class Process:
+    def __init__(self, p, n, f, value):
+        self.pairs = {(p * 37, value)}
+    def send(self, round, to):
+        return list(self.pairs)
+    def receive(self, round, inbox):
+        for pairs in inbox.values():
+            self.pairs |= set(pairs)
+    def decide(self):
+        return min(value for _, value in self.pairs)`;
+  const text = await refuting(code, '-n 5 -f 1');
+  expect(text).toMatch(UNCONDITIONAL);
+  expect(text).not.toContain('discarded');
+});
+
+test.each([
+  ['min(self.seen)', UNCONDITIONAL],
+  [
+    'next(iter(self.seen))',
+    /^proven.* under 1 assumption\n.*\n.*with PYTHONHASHSEED=\d it decides/,
+  ],
+])('deciding %s among strings gives %s', async (choice, expected) => {
+  const code = `
+WORDS = ["abort", "commit"]
+class Process(FloodSet):
+    def __init__(self, p, n, f, value):
+        self.seen = {WORDS[value]}
+    def decide(self):
+        return WORDS.index(${choice})`;
+  expect(await refuting(code)).toMatch(expected);
+});
+
+test.each([
+  ['import time', 'time.time', 'the time module, which'],
+  ['from threading import get_ident', 'get_ident', 'the threading module'],
+  [
+    'import functools\n@functools.cache\ndef twice(v): return 2 * v',
+    'twice(n)',
+    'twice (a function',
+  ],
+  ['', 'id(self) and 0', 'id(), which'],
+])('a proof for code with %j is conditional', async (declarations, value, words) => {
+  const text = await refuting(holding(declarations, value));
+  expect(text).toMatch(/^proven.* under 1 assumption\n/);
+  expect(text).toContain(`This assumes that ${words}`);
+});
+
+test('what only the main block uses is no assumption', async () => {
+  const code = `${holding('import os, sys', 'sys.maxsize')}\nif __name__ == "__main__": os.abort()`;
+  expect(await refuting(code)).toMatch(UNCONDITIONAL);
+});
+
+test('a fork does not corrupt the protocol', async () => {
+  expect(await refuting(holding('import os', 'os.fork() and 0'))).toMatch(/^proven/);
+});
+
+test.each(['numbers', 'token'])('a helper may be called %s.py', async (name) => {
+  write(`${name}/${name}.py`, 'least = min');
+  const file = write(
+    `${name}/mine.py`,
+    `from ${name} import least
+def rounds(n, f): return f + 1
+class Process:
+    def __init__(self, p, n, f, v): self.v = v
+    def send(self, round, to): return self.v
+    def receive(self, round, inbox): self.v = least([self.v, *inbox.values()])
+    def decide(self): return self.v`,
+  );
+  expect(await output('refute', file, '-n 3 -f 1')).toMatch(UNCONDITIONAL);
+});
+
+test('the verdict names the class, and a subclass that was not tested', async () => {
+  const text = await refuting('\nclass Process(FloodSet): pass\nclass Hasty(Process): pass');
+  expect(text).toMatch(/\nTested: class Process in \S+\.py\.\nNot tested: Hasty .*\.py#Hasty\.\n/);
+});
+
+test.each([
+  ['a global', 'mine = []', 'mine.append(value)', 'mine[-1]'],
+  ["a helper's variable", 'import algorithms', 'algorithms.v = value', 'algorithms.v'],
+  ["a library's data", 'import os', 'os.environ["V"] = str(value)', 'int(os.environ["V"])'],
+])('run gives each process its own copy of %s', async (_, declarations, store, read) => {
+  const code = `
+${declarations}
+class Process(FloodSet):
+    def __init__(self, p, n, f, value):
+        super().__init__(p, n, f, value)
+        ${store}
+    def decide(self):
+        return ${read}`;
+  expect(await output('run', source(code), '011 -f 1')).toContain('p0 decides 0 and p1 decides 1');
+});
+
+test('run copies an object of the module that the sender has changed', async () => {
+  const code = `
+class Note: seen = None
+NOTE = Note()
+class Process(FloodSet):
+    def send(self, round, to):
+        NOTE.seen = self.seen
+        return NOTE
+    def receive(self, round, inbox):
+        assert all(type(it) is Note for it in inbox.values())
+        self.seen = self.seen.union(*(it.seen for it in inbox.values()))`;
+  expect(await output('run', source(code), '011 -f 1')).toMatch(/^holds/);
+});
+
+test('run still works if a message cannot travel between interpreters', async () => {
+  const code = `
+import os, re
+class Process(FloodSet):
+    def send(self, round, to):
+        return self.seen, re.compile(os.name)
+    def receive(self, round, inbox):
+        self.seen = self.seen.union(*(it[0] for it in inbox.values()))`;
+  expect(await output('run', source(code), '011 -f 1')).toMatch(/^holds/);
+});
+
+test.for([
+  [
+    'deferred annotations',
+    '\nclass Process(FloodSet):\n def decide(s) -> Unknown: return min(s.seen)',
+  ],
+  [
+    'a lazy import',
+    '\nlazy import heapq\nclass Process(FloodSet):\n' +
+      ' def decide(s): return heapq.nsmallest(1, s.seen)[0]',
+  ],
+])('Python 3.15 may use %s', async ([_, code], context) => {
+  const options = `-n 3 -f 1 --python ${recentPython(context)}`;
+  expect(await refuting(code!, options)).toMatch(UNCONDITIONAL);
+});
+
+test.for(['~np.bool_(0 in s.seen)', 'np.array([*s.seen]).min()'])(
+  'a decision may be %s, and NumPy is an assumption',
+  async (decision, context) => {
+    const code = `
+import numpy as np
+class Process(FloodSet):
+    def decide(s): return ${decision}`;
+    const text = await refuting(code, `-n 3 -f 1 --python ${recentPython(context)}`);
+    expect(text).toMatch(/^proven.* under 1 assumption\n.*\nThis assumes that the numpy module/);
+  },
+);

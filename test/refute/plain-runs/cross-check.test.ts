@@ -1,0 +1,191 @@
+import { expect, test } from 'vitest';
+import { loadAlgorithm } from '../../../src/isolation/load/load.js';
+import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
+import { guarded } from '../../../src/refute/algorithm/guarded.js';
+import { floodmin } from '../../../src/refute/bundled/floodmin.js';
+import { floodset } from '../../../src/refute/bundled/floodset.js';
+import { phaseKing } from '../../../src/refute/bundled/phase-king.js';
+import { refute } from '../../../src/refute/refute.js';
+import { replay } from '../../../src/refute/replay.js';
+import { sharedFolder, writerIn } from '../../folder.js';
+import { x } from '../../notation.js';
+import { HIDDEN_STORES, loadedFrom } from '../module-state/stateful.js';
+import { exhaustive } from '../request.js';
+
+const folder = sharedFolder();
+const write = writerIn(folder);
+let files = 0;
+
+async function loaded(source: string): Promise<Algorithm> {
+  const it = await loadAlgorithm(write(`case${files++}.mjs`, source), folder);
+  return it.kind === 'loaded' ? it.algorithm : expect.fail(JSON.stringify(it));
+}
+
+/** A module with FloodMin, some of whose functions are replaced. */
+const floodMin = (declarations: string, functions: string) =>
+  loaded(`${declarations}
+export default {
+  name: 'min', rounds: (n, f) => f + 1, init: (p, n, f, v) => v, send: (v) => v, decide: (v) => v,
+  receive: (v, round, inbox) => Math.min(v, ...inbox.map((it) => it.message)),
+  ${functions}
+};`);
+
+/** An algorithm whose further instances are not the one that is searched. */
+const posing = (searched: Algorithm, real: Algorithm) =>
+  guarded({ ...searched }, () => ({ ...real }));
+
+test('a proof is compared with all of a few executions, and with a sample of many', () => {
+  expect(refute(floodset, exhaustive(3, 1))).toMatchObject({
+    assumptions: [],
+    plainRuns: { executions: 152, isAll: true },
+  });
+  expect(refute(floodset, exhaustive(6, 3))).toMatchObject({ plainRuns: { isAll: false } });
+});
+
+test('a message that differs voids a proof, even if every decision is the same', () => {
+  const louder = {
+    ...floodset,
+    send: (seen: number) => seen | 4,
+    decide: (seen: number) => floodset.decide(seen & 3),
+  };
+  expect(refute(posing(floodset, louder), exhaustive(3, 1))).toMatchObject({
+    kind: 'proven',
+    coverage: { kind: 'each', executions: 152 },
+    sideEffects: { discarded: { difference: { message: { round: 1 }, plain: 'sends 6' } } },
+  });
+});
+
+test('if plain runs are too many to search, the result has the difference and is no proof', () => {
+  const louder = {
+    ...floodmin,
+    send: (v: number) => v + 0.125,
+    decide: (v: number) => Math.floor(v),
+  };
+  const request = { n: 7, f: 3, method: { kind: 'exhaustive', limit: 2000 } } as const;
+  expect(refute(posing(floodmin, louder), request)).toMatchObject({
+    kind: 'not-found',
+    sideEffects: { discarded: { reason: expect.stringContaining('sends 0.125 to p1 in round 1') } },
+  });
+});
+
+test('a proof against Byzantine processes is compared too', () => {
+  const request = { ...exhaustive(5, 1), failures: 'byzantine' } as const;
+  expect(refute(posing(phaseKing, phaseKing), request).kind).toBe('proven');
+  expect(refute(posing(phaseKing, { ...phaseKing, decide: () => 0 }), request).kind).toBe(
+    'refuted',
+  );
+});
+
+test.each<[string, Partial<Algorithm<number, number>>]>([
+  ['a counterexample', { decide: () => 0 }],
+  ['an exception', { send: () => JSON.parse('') }],
+])('%s that the plain run does not have is discarded', (_, own) => {
+  expect(refute(posing({ ...floodset, ...own }, floodset), { n: 3, f: 1 }).kind).toBe('proven');
+});
+
+test.each(Object.keys(HIDDEN_STORES))('a bug that hides in %s is found', async (store) => {
+  const receive = 'if (round === 2 && inbox.length < 2) set(s, 1)';
+  const parts = { store, place: 'inline', receive } as const;
+  const wrong = await loadedFrom(folder, { ...parts, decision: 'get(s) ? 1 : least' });
+  expect(refute(wrong, { n: 3, f: 1 }).kind).toBe('refuted');
+  const own = { init: 'set(s, v)', decision: 'Math.min(get(s), least)', receive: '' };
+  expect(refute(await loadedFrom(folder, { ...parts, ...own }), { n: 3, f: 1 }).kind).toBe(
+    'proven',
+  );
+});
+
+test.each([
+  ['an arrow function', 'get', 'an arrow function that uses "this"'],
+  ['a bound generator', 'next', 'a bound function'],
+  ['WebAssembly', 'read', 'a native function'],
+  ['a proxy', 'box', 'a proxy'],
+])('a proof for code that can reach %s is conditional', async (store, subject, detail) => {
+  const algorithm = await loadedFrom(folder, {
+    store,
+    place: 'inline',
+    decision: 'least + get(s)',
+  });
+  expect(refute(algorithm, { n: 5, f: 2 })).toMatchObject({
+    kind: 'proven',
+    assumptions: expect.arrayContaining([{ kind: 'opaque', subject, detail }]),
+  });
+});
+
+test("a package's variable is an assumption, and each process has its own", async () => {
+  const parts = { store: 'kept', place: 'package', decision: 'get(s) ? 1 : least' } as const;
+  const unused = await loadedFrom(folder, { ...parts, init: 'if (v > 1) set(s, 1)' });
+  expect(refute(unused, { n: 3, f: 1 })).toMatchObject({
+    assumptions: [{ kind: 'library', subject: expect.stringMatching(/^the package stateful/) }],
+  });
+  const used = await loadedFrom(folder, { ...parts, init: 'if (p === 0) set(s, 1)' });
+  expect(replay(used, x('000'), { f: 1 })).toMatchObject({
+    outcome: { decisions: [{ value: 1 }, { value: 0 }, { value: 0 }] },
+  });
+});
+
+test('a function as the state is an assumption, and a bug in its variables is found', async () => {
+  const source = (isWrong: string) => `
+    const start = (input) => {
+      const heard = new Set();
+      const at = (v, quits) => (round, inbox) => {
+        if (!inbox) return quits ? input : v;
+        const isNew = !heard.has(inbox.length);
+        heard.add(inbox.length);
+        return at(Math.min(v, ...inbox.map((it) => it.message)), isNew && ${isWrong});
+      };
+      return at(input, false);
+    };`;
+  const functions =
+    'init: (p, n, f, v) => start(v), send: (s) => s(), decide: (s) => s(), ' +
+    'receive: (s, round, inbox) => s(round, inbox)';
+  expect(refute(await floodMin(source('false'), functions), { n: 3, f: 1 })).toMatchObject({
+    assumptions: [{ subject: 'the state', detail: 'a function' }],
+  });
+  const wrong = await floodMin(source('round === 3 && inbox.length === 1'), functions);
+  expect(refute(wrong, { n: 4, f: 2 }).kind).toBe('refuted');
+});
+
+test.each([
+  'init(p, n, f, v) { N = n; return v; }',
+  'init: (p, n, f, v) => ((N = Math.max(n, f + 1)), v)',
+  'init(p, n, f, v) { const all = new Set([v]), size = n; [N] = [size]; return [...all][0]; }',
+])('the variable that "%s" sets is a constant', async (init) => {
+  const algorithm = await floodMin('let N;', `${init}, decide: (v) => (N === 5 ? v : 0)`);
+  const result = refute(algorithm, { n: 5, f: 3 });
+  expect(result).toMatchObject({ kind: 'proven', coverage: { kind: 'merged' }, assumptions: [] });
+});
+
+test.each([
+  'init(p, n, f, v) { N = p; return v; }',
+  'init(p, n, f, v) { if (p === 0) N = n; return v; }',
+  'init(p, n, f, v) { const old = N; N = n; return v; }',
+  'init(p, n, f, v) { const old = peek(); N = n; return v; }',
+  'init(p, n, f, v) { N = n; if (v) N = f; return v; }',
+  'init(p, n, f, v) { N = [n]; return v; }',
+  'init(p, n, f, v) { N = n; return v; }, send(v) { N--; return v; }',
+])('the variable that "%s" sets is not a constant', async (functions) => {
+  const algorithm = await floodMin('let N; const peek = () => N;', functions);
+  expect(refute(algorithm, { n: 3, f: 1 })).toMatchObject({ sideEffects: { changes: 'N' } });
+});
+
+test.each([
+  ['adds a method to arrays', 'Array.prototype.least = function () { return Math.min(...this); };'],
+  ['sets a global', 'globalThis.least = (all) => Math.min(...all);'],
+  ['awaits', 'await null;'],
+])('a module that %s when it is loaded is proven', async (_, declarations) => {
+  const decide = 'decide: (v) => [v].least?.() ?? globalThis.least?.([v]) ?? v';
+  const result = refute(await floodMin(declarations, decide), { n: 4, f: 2 });
+  Reflect.deleteProperty(Array.prototype, 'least');
+  Reflect.deleteProperty(globalThis, 'least');
+  expect(result).toMatchObject({ kind: 'proven', coverage: { kind: 'merged' }, assumptions: [] });
+});
+
+test('an exception in a plain run has the line of the source', async () => {
+  const algorithm = await floodMin(
+    "\nconst fail = () => null.x;\nimport 'node:path';",
+    'send: fail',
+  );
+  expect(replay(algorithm, x('000'), { f: 1 })).toMatchObject({
+    fault: { stack: [expect.stringMatching(/case\d+\.mjs:2\)$/)] },
+  });
+});
