@@ -2,6 +2,8 @@ import { Option } from '@commander-js/extra-typings';
 import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
+import { withPlainSigns } from '../lower-bound/chain/forgery-notation.js';
+import { parseSlideName } from '../lower-bound/chain/named-execution.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {
   type Arrangement,
@@ -11,13 +13,15 @@ import {
   lemmasOf,
 } from '../report/pictures/chain-picture.js';
 import { type Drawable, PICTURE_FORMATS } from '../report/pictures/render.js';
-import { range } from '../text/count.js';
+import { visible } from '../text/escape.js';
 import { animationOf, assertAnimatable, assertShort, drawAnimation } from './draw/animation.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
-import { type DrawOptions, selectionOf } from './draw/options.js';
+import { namedExcerpt } from './draw/named.js';
+import { type DrawOptions, type GivenOptions, selectionOf } from './draw/options.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
+import { exists } from './framework/files.js';
 import { type InputFile, openFor } from './framework/input.js';
 import { perform } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
@@ -26,18 +30,20 @@ import {
   failuresOrLyingOption,
   faultyOption,
   modelOf,
+  noCleanChain,
   type OrLying,
   processesOption,
   roundsOption,
   withoutLying,
 } from './options/model.js';
 import { firstOption } from './options/naming.js';
-import { bigNumber, processNumber } from './options/number.js';
-import { withPicture } from './options/picture.js';
+import { bigNumber } from './options/number.js';
+import { highlighted, withExecutionStyle, withPicture } from './options/picture.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Draw one execution with two rounds', 'draw "0110 p0@1-p3" -r 2'],
   ['Compare two executions', 'draw "0000 p0@1-p3" "0000 p0@1:p1"'],
+  ['Draw an execution from the slides', 'draw "alpha_1^2" -n 4 -f 1 --messages silenced'],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
   ['Animate a short chain', 'draw -n 3 -f 1 --animate -o proof.svg'],
   ['Draw one link of a long chain', 'draw -n 6 -f 4 --link 20000'],
@@ -51,12 +57,13 @@ export const declare: Declare = (command, context, answering) => {
     )
     .argument(
       '[what...]',
-      'one or two executions such as "0000 p0@1-p3", or a chain file (- for standard input)',
+      'one or two executions such as "0000 p0@1-p3", names such as alpha_1^2 (with -n and -f), ' +
+        'or a chain file (- for standard input)',
     )
     .addOption(processesOption('number of processes in the generated chain'))
     .addOption(faultyOption())
     .addOption(roundsOption())
-    .addOption(failuresOrLyingOption())
+    .addOption(failuresOrLyingOption('clean-crash'))
     .addOption(strategyOption())
     .addOption(firstOption())
     .addOption(
@@ -84,31 +91,10 @@ export const declare: Declare = (command, context, answering) => {
         'blank',
       ]),
     );
-  withPicture(ofChain, PICTURE_FORMATS)
-    .option(
-      '--highlight <process>',
-      'highlight the view of this process, such as p2',
-      processNumber,
-    )
-    .addOption(
-      new Option('--lost <how>', 'show or hide lost messages')
-        .choices(['show', 'hide'] as const)
-        .default('show' as const),
-    )
-    .addOption(
-      new Option(
-        '--messages <which>',
-        'draw all messages, or only those of the process being silenced',
-      )
-        .choices(['all', 'silenced'] as const)
-        .default('all' as const),
-    )
+  withPicture(withExecutionStyle(ofChain), PICTURE_FORMATS)
     .option('--no-decisions', 'omit the forced decisions below a chain')
-    .option('--no-labels', 'omit process and round labels')
     .option('--no-values', 'omit the inputs')
-    .option('--no-marks', 'do not mark what changes from one execution to the next')
     .option('--blank', 'draw only the process lines, for filling in by hand')
-
     .action(
       answering(async (what, options) => {
         if (options.animate) assertAnimatable(options);
@@ -131,20 +117,30 @@ type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimat
 async function draw(
   context: Context,
   what: readonly string[],
-  given: OrLying<DrawOptions>,
+  { failures, ...others }: OrLying<DrawOptions> | GivenOptions,
 ): Promise<Drawn> {
+  if (isExecution(what[0] ?? '') && others.processes === undefined) {
+    const isForged = what.some((text) => /^[^#]*\*/.test(withPlainSigns(text)));
+    if (failures !== 'lying' && (failures !== undefined || !isForged))
+      return drawSelected(context, givenExecutions(what, { ...others, failures }), others);
+    const { byzantinePicture } = await import('./draw/byzantine.js');
+    return { picture: byzantinePicture(what, others), first: others.first };
+  }
+  if (failures === 'clean-crash')
+    throw noCleanChain('--failures clean-crash requires an execution');
+  const given = { ...others, failures };
   const options = withoutLying(given);
   if (options === undefined) {
     if (what.length > 0)
       throw usageError(
-        '--failures byzantine cannot be combined with an execution or a file',
-        'use -n and -f to draw the generated proof',
+        '--failures byzantine cannot be combined with a file, or with -n and an execution',
+        'pass only the execution, or use -n and -f to draw the generated proof',
       );
     return drawWindows(context, given);
   }
   const { processes } = options;
   return processes === undefined
-    ? drawGiven(context, what, options)
+    ? drawFile(context, what, options)
     : drawGenerated(context, what, { ...options, processes });
 }
 
@@ -169,7 +165,7 @@ async function drawGenerated(
   options: DrawOptions & { readonly processes: number },
 ): Promise<Drawn> {
   const { processes, faulty, rounds, failures, strategy = 'textbook' } = options;
-  if (what.length > 0)
+  if (!what.every(parseSlideName))
     throw usageError(
       '-n cannot be combined with an execution or a file',
       'remove -n, which selects a generated chain',
@@ -178,6 +174,7 @@ async function drawGenerated(
     throw usageError('-n requires -f', 'add the maximum number of faulty processes, such as -f 1');
   const selection = selectionOf(options);
   const chain = chainFor(strategy, modelOf({ processes, faulty, rounds, failures }));
+  if (what.length > 0) return drawSelected(context, namedExcerpt(chain, what, options), options);
   const last = length(chain.derivation);
   if (options.animate) assertShort((selection?.to ?? last) - (selection?.from ?? 0n));
   if (selection === undefined && !options.ends && last > LONGEST_STRIP)
@@ -186,8 +183,8 @@ async function drawGenerated(
   return drawExcerpt(context, generatedExcerpt(chain, from, to), arrangement, options);
 }
 
-/** Draws executions from the command line, or a chain in a file. */
-async function drawGiven(
+/** Draws a chain in a file. */
+async function drawFile(
   context: Context,
   what: readonly string[],
   options: DrawOptions,
@@ -198,10 +195,8 @@ async function drawGiven(
       'nothing to draw',
       'pass an execution such as "0000 p0@1-p3", a chain file, or -n and -f',
     );
-  if (isExecution(first)) {
-    const arrangement = others.length === 0 ? 'single' : 'link';
-    return drawExcerpt(context, givenExecutions(what, options), arrangement, options);
-  }
+  if (parseSlideName(first) && !(await exists(context.files, first)))
+    throw usageError(`${visible(first)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
   if (others.length > 0) throw usageError('cannot draw several files', 'draw one file at a time');
   if ((options.faulty ?? options.rounds ?? options.failures) !== undefined)
     throw usageError(
@@ -226,17 +221,23 @@ function isExecution(text: string): boolean {
   return /^\d+(\s|$)/.test(text);
 }
 
+/** Draws one execution, or compares two. */
+function drawSelected(
+  context: Context,
+  excerpt: Excerpt,
+  options: Omit<DrawOptions, 'failures'>,
+): Promise<Drawn> {
+  return drawExcerpt(context, excerpt, excerpt.steps.length === 1 ? 'single' : 'link', options);
+}
+
 async function drawExcerpt(
   context: Context,
   excerpt: Excerpt,
   arrangement: Arrangement,
-  options: DrawOptions,
+  options: Omit<DrawOptions, 'failures'>,
 ): Promise<Drawn> {
-  const { n } = excerpt.model;
-  const { first = 0, highlight: named } = options;
-  const highlight = named === undefined ? undefined : named - first;
-  if (highlight !== undefined && (highlight < 0 || highlight >= n))
-    throw usageError(`--highlight p${named}: ${range('process', first, first + n - 1)}`);
+  const { first = 0 } = options;
+  const highlight = highlighted(options, excerpt.model.n);
   if (options.animate) return { animation: animationOf(excerpt, { ...options, highlight }), first };
   if (options.ends) {
     const broken = brokenLink(excerpt);

@@ -1,7 +1,6 @@
 import { Option } from '@commander-js/extra-typings';
 import type { Model } from '../kernel/model/model.js';
 import { isBinaryCrashModel } from '../lower-bound/chain/variant.js';
-import { failureFields, failuresName } from '../lower-bound/failures/adversary.js';
 import {
   canBeRenamed,
   estimate,
@@ -21,7 +20,12 @@ import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { performWithin } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
-import { type AlgorithmModelOptions, modelArguments, modelOf, withModel } from './options/model.js';
+import {
+  type AlgorithmModelOptions,
+  algorithmModelOf,
+  modelArguments,
+  withModel,
+} from './options/model.js';
 import { wholeNumber } from './options/number.js';
 import { jsonOption, outputOption } from './options/output.js';
 
@@ -88,8 +92,7 @@ export const declare: Declare = (command, context, answering) => {
 };
 
 async function graph(context: Context, options: GraphOptions): Promise<Answer> {
-  const { adversary, failures } = failureFields(failuresName(options));
-  const model = { ...modelOf({ ...options, failures }), ...(adversary && { adversary }) };
+  const model = algorithmModelOf(options);
   if (model.n > MOST_PROCESSES)
     throw usageError(
       `-n ${model.n}: a similarity graph can have at most ${MOST_PROCESSES} processes`,

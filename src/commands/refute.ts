@@ -1,5 +1,5 @@
 import { Option } from '@commander-js/extra-typings';
-import { type SvgOptions, svg } from '../draw/render/svg.js';
+import { svg } from '../draw/render/svg.js';
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import { provableRounds } from '../lower-bound/chain/provable.js';
@@ -8,11 +8,14 @@ import type { Judgement, Refuted, TooSlow } from '../refute/refutation.js';
 import type { Method } from '../refute/request.js';
 import { ordinaryExecution } from '../refute/search/overview.js';
 import { type FullSetting, settingOf } from '../refute/setting.js';
+import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { malformedRepetition, repetitionOf, runCommand } from '../report/refute/again.js';
 import { judgementAnswer } from '../report/refute/answer.js';
 import { isVacuous } from '../report/refute/judgement.js';
 import { mayFinish } from '../report/refute/stop.js';
 import { trialsPlot } from '../report/refute/trials.js';
+import { visible } from '../text/escape.js';
+import { type FigureOptions, figureReply, isDrawn } from './algorithm/figure.js';
 import { judge, refusedAlgorithm } from './algorithm/judgement.js';
 import { namesakeNotes } from './algorithm/namesake.js';
 import { CommandError, usageError } from './framework/command-error.js';
@@ -42,9 +45,11 @@ import {
   roundsOption,
 } from './options/model.js';
 import { wholeNumber } from './options/number.js';
-import { themeOption } from './options/picture.js';
+import { withOptionalPicture } from './options/picture.js';
 import { anySeed, seedOption } from './options/random.js';
-import { jsonReporterOption, reporterOption } from './reporters/report.js';
+import { reporterOption } from './reporters/report.js';
+
+const FORMATS = [...PICTURE_FORMATS, 'html'] as const;
 
 const HELP = `
 The algorithm runs in a separate process with time and memory limits. It is not sandboxed: it runs
@@ -57,6 +62,7 @@ incomplete.
 const EXAMPLES: readonly HelpExample[] = [
   ['Find a counterexample to FloodSet with too few rounds', 'refute floodset -n 4 -f 2 -r 2'],
   ['Test your own algorithm (see "sameview new")', 'refute floodset.py -n 4 -f 2'],
+  ['Save the counterexample as a figure', 'refute floodset -n 4 -f 2 -r 2 -o counterexample.svg'],
   ['Check every execution', 'refute early-floodset -n 4 -f 2 --exhaustive'],
   [
     'Refute a handshake over lossy links',
@@ -102,7 +108,6 @@ export const declare: Declare = (command, context, answering) => {
       ]),
     )
     .option('--plot <file>', 'plot the --trials failure rates against the bound 1/(L+1), as SVG')
-    .addOption(themeOption())
     .addOption(seedOption())
     .option(
       '--limit <count>',
@@ -126,21 +131,22 @@ export const declare: Declare = (command, context, answering) => {
     .option('--trace', 'show every message and state of the counterexample, and mark the cause')
     .option('--why', 'explain how the counterexample was found')
     .option('--watch', 'rerun whenever the file or its imports change');
-  withLimits(withProblem(withLanguages(ofAlgorithm)))
-    .addOption(reporterOption())
-    .addOption(jsonReporterOption())
+  const ofProblem = withLimits(withProblem(withLanguages(ofAlgorithm))).addOption(reporterOption());
+  withOptionalPicture(
+    ofProblem,
+    FORMATS,
+    'write the counterexample to this file, as a diagram or a page',
+  )
     .addHelpText('after', HELP)
     .action(
       answering((algorithm, options) => refute(context, referenceOf(algorithm, options), options)),
     );
 };
 
-interface RefuteOptions extends AlgorithmModelOptions, MethodOptions, LimitOptions {
+interface RefuteOptions extends AlgorithmModelOptions, MethodOptions, LimitOptions, FigureOptions {
   readonly coin?: number | undefined;
-  readonly theme?: SvgOptions['theme'];
   readonly shrink: number;
   readonly why?: true | undefined;
-  readonly trace?: true | undefined;
   readonly unconditional?: true | undefined;
   readonly watch?: true | undefined;
   readonly smallest?: true | undefined;
@@ -151,6 +157,7 @@ interface RefuteOptions extends AlgorithmModelOptions, MethodOptions, LimitOptio
 async function refute(context: Context, reference: string, options: RefuteOptions): Promise<Reply> {
   const { shrink, smallest = false } = options;
   const method = methodOf(options);
+  const hasFigure = isDrawn(options);
   if (options.watch) {
     if (!context.developerTools) throw needsShell('--watch');
     return context.developerTools.watch(reference);
@@ -160,7 +167,7 @@ async function refute(context: Context, reference: string, options: RefuteOption
     shrinkLimit: shrink,
     smallest,
     explain: true,
-    isTraced: options.trace === true,
+    isTraced: options.trace ?? hasFigure,
     overview: true,
     ...(method && { method }),
   };
@@ -169,7 +176,37 @@ async function refute(context: Context, reference: string, options: RefuteOption
   if (judgement.kind === 'faulty') throw refusedAlgorithm(context, reference, judgement, options);
   if (judgement.kind === 'too-slow')
     throw new CommandError(withoutChain(context, reference, judgement, options), source);
-  return reply(context, reference, judgement, options);
+  const verdict = {
+    ...(await reply(context, reference, options.trace ? judgement : untraced(judgement), options)),
+    form: { reporter: options.reporter },
+  };
+  return hasFigure ? withFigure(context, verdict, judgement, options) : verdict;
+}
+
+/** Removes a trace that was recorded for the figure alone. */
+function untraced(judgement: Judgement): Judgement {
+  if (judgement.kind !== 'refuted') return judgement;
+  const { trace: _, ...refuted } = judgement;
+  return refuted;
+}
+
+/** Adds the counterexample's figure. If that takes standard output, the verdict goes to standard error. */
+async function withFigure(
+  context: Context,
+  verdict: Reply,
+  judgement: Judgement,
+  options: RefuteOptions,
+): Promise<Reply> {
+  const { output = '-' } = options;
+  if (judgement.kind !== 'refuted') {
+    const file = output === '-' ? 'no diagram was written' : `${visible(output)} was not written`;
+    await context.note(`note: there is no counterexample, so ${file}\n`);
+    return verdict;
+  }
+  const { violation, ...outcome } = judgement.shrunk.counterexample;
+  const figure = await figureReply('fails', { ...judgement, outcome, violation }, options);
+  const all = { ...figure, ...(verdict.attachment && { attachment: verdict.attachment }) };
+  return output === '-' ? { ...all, error: verdict.text! } : { ...verdict, attachment: all };
 }
 
 function askedIn(options: RefuteOptions): FullSetting {

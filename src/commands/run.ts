@@ -1,17 +1,14 @@
 import { Option } from '@commander-js/extra-typings';
-import type { Picture } from '../draw/model/picture.js';
 import { replayIsolated } from '../isolation/isolate.js';
 import { isExternal } from '../isolation/load/modules.js';
 import { sourceOf } from '../isolation/load/reference.js';
-import { quotedExecution } from '../lower-bound/chain/notation.js';
+import type { Execution } from '../kernel/model/execution.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { diagnose } from '../refute/diagnose.js';
 import type { Replayed, ReplaySetting } from '../refute/replay.js';
-import { outcomePicture } from '../report/pictures/outcome-picture.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { replayAnswer } from '../report/refute/answer.js';
-import { sentRun } from '../report/refute/decisions.js';
-import { coinWords } from '../report/refute/judgement.js';
+import { type FigureOptions, figureReply, isDrawn } from './algorithm/figure.js';
 import { performIsolated, refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
 import { noteNamesake } from './algorithm/namesake.js';
 import { usageError } from './framework/command-error.js';
@@ -19,7 +16,7 @@ import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
 import { readLine, STDIN } from './framework/input.js';
-import type { Declare } from './framework/question.js';
+import type { Declare, Reply } from './framework/question.js';
 import {
   algorithmArgument,
   coinOption,
@@ -42,10 +39,9 @@ import {
 } from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { numberBetween } from './options/number.js';
-import { formatOption } from './options/output.js';
+import { withOptionalPicture } from './options/picture.js';
 import { anySeed, seedOption } from './options/random.js';
-import type { Reporter } from './reporters/report.js';
-import { jsonReporterOption, reporterOption } from './reporters/report.js';
+import { reporterOption } from './reporters/report.js';
 
 const HELP = `
 The algorithm is not sandboxed: it runs with your permissions.
@@ -80,7 +76,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
     .addOption(algorithmFailuresOption())
     .addOption(firstOption());
-  withLimits(withProblem(withLanguages(ofAlgorithm)))
+  const ofProblem = withLimits(withProblem(withLanguages(ofAlgorithm)))
     .option('--trace', 'show every message and state, round by round')
     .option('--why', 'explain the cause of a violation (runs extra executions)')
     .addOption(
@@ -100,45 +96,48 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(coinOption('0.5'))
     .addOption(trialsOption('in this execution'))
     .addOption(seedOption())
-    .addOption(reporterOption())
-    .addOption(jsonReporterOption())
-    .addOption(formatOption(PICTURE_FORMATS))
-    .option('-o, --output <file>', 'write a diagram to this file (- for standard output)')
+    .addOption(reporterOption());
+  withOptionalPicture(ofProblem, PICTURE_FORMATS, 'write a diagram to this file')
     .addHelpText('after', HELP)
     .action(
-      answering(async (one, two, options) => {
-        const [reference, text] = argumentsOf(one, two, options);
-        const { format, output, reporter, first } = options;
-        const isDrawn = (format ?? output) !== undefined;
-        const isReported = !isDrawn || reporter !== 'human';
-        if (isDrawn && isReported && (output ?? '-') === '-')
-          throw usageError(
-            'the diagram and the report cannot both go to standard output',
-            'add -o FILE',
-          );
-        const replayed = await replay(context, reference, text, options);
-        await noteNamesake(context, reference);
-        const answer = replayAnswer(replayed, sourceOf(reference, context.files.directory), first);
-        const picture = () => drawing(replayed, first);
-        const drawn = { outcome: answer.outcome, picture, form: { format, output } };
-        if (!isReported) return drawn;
-        return { ...answer, form: { reporter }, ...(isDrawn && { attachment: drawn }) };
-      }),
+      answering((one, two, options) => run(context, ...argumentsOf(one, two, options), options)),
     );
 };
+
+async function run(
+  context: Context,
+  reference: string,
+  text: string,
+  options: RunOptions,
+): Promise<Reply> {
+  const { reporter, first } = options;
+  const hasFigure = isDrawn(options);
+  const replayed = await replay(context, reference, text, options);
+  await noteNamesake(context, reference);
+  const source = sourceOf(reference, context.files.directory);
+  const answer = replayAnswer(withoutFigureDetails(replayed, options), source, first);
+  if (!hasFigure) return { ...answer, form: { reporter } };
+  const drawn = { ...replayed, violation: replayed.violations[0] };
+  const figure = await figureReply(answer.outcome, drawn, options);
+  return reporter === 'human' ? figure : { ...answer, form: { reporter }, attachment: figure };
+}
+
+/** Removes what was computed for the figure alone. */
+function withoutFigureDetails(replayed: Replayed, { trace, why }: RunOptions): Replayed {
+  const { causes, ...rest } = replayed;
+  return { ...rest, ...(why && causes && { causes }), trace: trace && replayed.trace };
+}
 
 interface RunOptions
   extends Omit<AlgorithmModelOptions, 'processes' | 'values'>,
     LimitOptions,
-    ProblemOptions {
-  readonly first?: number | undefined;
-  readonly reporter: Reporter;
+    ProblemOptions,
+    FigureOptions {
   readonly exec?: string | undefined;
   readonly assumeStateless?: true | undefined;
   readonly why?: true | undefined;
   readonly inspect?: true | undefined;
   readonly inspectPort?: number | undefined;
-  readonly trace?: true | undefined;
   readonly coin?: number | undefined;
   readonly trials?: number | undefined;
   readonly seed?: number | undefined;
@@ -173,7 +172,12 @@ async function replay(
     throw usageError('--seed requires --trials');
   const coins = { trials, seed: options.seed ?? anySeed() };
   const { execution, errorAt, locate } = await readExecution(context, text, options);
-  const setting = { execution, ...settingFrom(options), ...detailsOf(options), ...coins };
+  const setting = {
+    execution,
+    ...settingFrom(options),
+    ...detailsOf(options, execution),
+    ...coins,
+  };
   if (options.inspect) {
     if (isExternal(reference))
       throw usageError('--inspect only works for JavaScript and TypeScript', 'use --trace instead');
@@ -198,29 +202,22 @@ async function replay(
   }
 }
 
-/** What the report adds to the outcome. Reports for programs number the processes from 0. */
-function detailsOf({
-  trace,
-  why,
-  reporter,
-  first,
-}: RunOptions): Pick<ReplaySetting, 'isTraced' | 'explain' | 'first'> {
-  return { isTraced: trace, explain: why, first: reporter === 'human' ? first : 0 };
+/** With more processes than this, finding the path for a figure would take too long. */
+const MOST_MARKED = 100;
+
+/** What the report or figure adds to the outcome. Only the text report renumbers the processes. */
+function detailsOf(
+  options: RunOptions,
+  { inputs }: Execution,
+): Pick<ReplaySetting, 'isTraced' | 'explain' | 'first'> {
+  const { trace, why, reporter, first } = options;
+  const isMarked = isDrawn(options) && inputs.length <= MOST_MARKED;
+  const isText = reporter === 'human' && !isDrawn(options);
+  return { isTraced: trace ?? isMarked, explain: why ?? isMarked, first: isText ? first : 0 };
 }
 
 async function readExecution(context: Context, argument: string, options: RunOptions) {
   const [text, source] =
     argument === '-' ? [await readLine(context, argument), STDIN] : [argument, 'the execution'];
   return parseArgument(text, source, options.first, isByzantine(options));
-}
-
-function drawing(replayed: Replayed, first = 0): Picture {
-  const { algorithm, model, outcome, trace } = replayed;
-  const name = `${algorithm} in ${quotedExecution(outcome.execution, first)}${coinWords(replayed)}`;
-  return outcomePicture(outcome, model, {
-    name,
-    first,
-    trace,
-    run: sentRun(outcome.execution, model.rounds, replayed.sent),
-  });
 }

@@ -1,5 +1,6 @@
 import { similarity } from '../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
+import { writtenModel } from '../lower-bound/chain/variant.js';
 import type { Answer } from '../report/answer.js';
 import { renderStandings, similarityWords } from '../report/chain/similarity.js';
 import { count } from '../text/count.js';
@@ -71,7 +72,12 @@ function similar([one, other]: readonly [string, string], given: SimilarOptions)
     text: ({ style }) =>
       `${renderStandings(first, second, processes, style, options.first, typed)}\n` +
       `${similarityWords(model, result, style, options.first)}\n`,
-    data: { similar: isSimilar, model, witnesses, processes: processes.map(withParting) },
+    data: {
+      similar: isSimilar,
+      model: writtenModel(model),
+      witnesses,
+      processes: processes.map(withParting),
+    },
   };
 }
 

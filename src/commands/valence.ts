@@ -36,7 +36,7 @@ import {
 } from './options/model.js';
 import { wholeNumber } from './options/number.js';
 import { withPicture } from './options/picture.js';
-import { jsonReporterOption, reporterOption } from './reporters/report.js';
+import { reporterOption } from './reporters/report.js';
 
 const HELP = `
 With --format or -o, the output is the tree of configurations instead of the report.
@@ -78,7 +78,6 @@ export const declare: Declare = (command, context, answering) => {
     );
   withPicture(withLimits(withLanguages(ofAlgorithm)), PICTURE_FORMATS)
     .addOption(reporterOption())
-    .addOption(jsonReporterOption())
     .addHelpText('after', HELP)
     .action(
       answering(async (one, two, options): Promise<Reply> => {

@@ -1,4 +1,5 @@
 import type { Model } from '../kernel/model/model.js';
+import { writtenModel } from '../lower-bound/chain/variant.js';
 import type { Answer } from '../report/answer.js';
 import {
   knownInputs,
@@ -69,7 +70,12 @@ async function view(context: Context, text: string, options: ViewOptions): Promi
   return {
     outcome: 'holds',
     text: () => ({ task, pieces: lazily(views(), words) }),
-    documents: { json: () => ({ task, pieces: jsonPieces({ model }, 'processes', views()) }) },
+    documents: {
+      json: () => ({
+        task,
+        pieces: jsonPieces({ model: writtenModel(model) }, 'processes', views()),
+      }),
+    },
   };
 }
 

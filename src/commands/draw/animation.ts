@@ -2,6 +2,7 @@ import { type ChainAnimation, layOutAnimation } from '../../draw/layout/animatio
 import { animatedSvg } from '../../draw/render/animated-svg.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
 import { chainAnimation } from '../../report/pictures/chain-animation.js';
+import { withoutRemarks } from '../../report/pictures/drawable.js';
 import { renamePicture } from '../../report/pictures/naming.js';
 import { PICTURE_FORMATS } from '../../report/pictures/render.js';
 import { pixels } from '../../report/pictures/width.js';
@@ -34,19 +35,24 @@ export function assertShort(links: bigint): void {
     );
 }
 
-export function animationOf(excerpt: Excerpt, options: DrawOptions): ChainAnimation {
+export function animationOf(
+  excerpt: Excerpt,
+  options: Omit<DrawOptions, 'failures'>,
+): ChainAnimation {
   assertShort(BigInt(excerpt.steps.length - 1));
   return chainAnimation(excerpt, options);
 }
 
 /** Renders an animation as SVG. It cannot wrap, so it is scaled down to fit `width`. */
 export function drawAnimation(animation: ChainAnimation, options: PictureSize): string {
-  const { scale = 1, theme, legend, width } = options;
+  const { scale = 1, theme, legend, width, title, caption } = options;
   const naming = namingOf(options);
-  const scenes = animation.scenes.map((it) =>
-    naming ? { ...it, picture: renamePicture(it.picture, naming) } : it,
-  );
-  const figure = layOutAnimation({ ...animation, scenes }, legend);
+  const scenes = animation.scenes.map((scene) => {
+    const picture = caption === false ? withoutRemarks(scene.picture) : scene.picture;
+    return { ...scene, picture: naming ? renamePicture(picture, naming) : picture };
+  });
+  const heading = title && { title, showsTitle: true };
+  const figure = layOutAnimation({ ...animation, scenes, ...heading }, legend);
   const given = width?.kind === 'plain' ? width.value : Number.POSITIVE_INFINITY;
   const room = width?.kind === 'length' ? pixels(width.points) : given;
   return animatedSvg(figure, { scale: Math.min(scale, room / figure.width), theme });

@@ -5,6 +5,7 @@ import { length } from '../../lower-bound/chain/derivation.js';
 import { type Excerpt, excerpt, type NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { readExcerpt } from '../../lower-bound/chain/format/read-excerpt.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { failureFields } from '../../lower-bound/failures/adversary.js';
 import { FAILURES, failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import {
   FAILURE_SIGN,
@@ -16,7 +17,8 @@ import { CommandError, usageError } from '../framework/command-error.js';
 import { assertChainDrawable, MOST_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
 import type { InputFile } from '../framework/input.js';
 import { executionArgument } from '../options/execution.js';
-import type { DrawOptions } from './options.js';
+import type { AlgorithmModelOptions } from '../options/model.js';
+import type { GivenOptions, SelectionOptions } from './options.js';
 
 /**
  * The executions `from` to `to` of a generated chain.
@@ -72,16 +74,10 @@ function beyondEnd(asked: bigint, last: bigint): CommandError {
  * One or two executions from the command line, in the smallest model that contains them unless the
  * options specify another. An execution's comment is used as its name.
  */
-export function givenExecutions(lines: readonly string[], options: DrawOptions): Excerpt {
+export function givenExecutions(lines: readonly string[], options: GivenOptions): Excerpt {
   const parsed = lines.map((line) => textLine(line, 1));
   const texts = parsed.map((it) => it?.text ?? '');
-  if ((options.at ?? options.link ?? options.strip) !== undefined)
-    throw usageError('--at, --link and --strip require a chain');
-  if (texts.length > 2)
-    throw usageError(
-      `cannot draw ${texts.length} executions`,
-      'pass at most two, or put them in a chain file',
-    );
+  assertOneOrTwo(lines, options);
   const size = smallestModel(texts, options);
   const read = texts.map((text, i) => {
     const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
@@ -104,18 +100,31 @@ export function givenExecutions(lines: readonly string[], options: DrawOptions):
   return { model, steps };
 }
 
+/** @throws CommandError for too many executions, or options that select a part of a chain */
+export function assertOneOrTwo(what: readonly string[], options: SelectionOptions): void {
+  if ((options.at ?? options.link ?? options.strip) !== undefined)
+    throw usageError('--at, --link and --strip require a chain');
+  if (what.length > 2)
+    throw usageError(
+      `cannot draw ${what.length} executions`,
+      'pass at most two, or put them in a chain file',
+    );
+}
+
 const FAILURE = new RegExp(`p(\\d{1,4})${FAILURE_SIGN}(\\d{1,4})`, 'g');
 
 /** If f counts messages, it is set to allow losing all of them, since diagrams do not show f. */
 function smallestModel(
   texts: readonly string[],
-  { faulty, rounds, failures = mildestFailures(texts) }: DrawOptions,
-): { faulty: number; rounds: number; failures: Failures; values: number } {
+  { faulty, rounds, failures = mildestFailures(texts) }: GivenOptions,
+): Omit<AlgorithmModelOptions, 'processes'> {
   const named = texts.map((text) => [...text.matchAll(FAILURE)]);
   const faultyIn = named.map((matches) => new Set(matches.map((it) => it[1])).size);
   const roundsIn = named.flat().map((it) => Number(it[2]));
   const n = Math.min(...texts.map((text) => /\d+/.exec(text)?.[0].length ?? 1));
-  const f = failuresOf({ failures }).blamesProcesses ? Math.max(...faultyIn) : n * (n - 1);
+  const f = failuresOf(failureFields(failures)).blamesProcesses
+    ? Math.max(...faultyIn)
+    : n * (n - 1);
   return {
     faulty: faulty ?? f,
     rounds: rounds ?? faulty ?? Math.max(1, ...roundsIn),

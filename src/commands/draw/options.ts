@@ -1,3 +1,4 @@
+import type { Failures } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
 import type { PictureFormat } from '../../report/pictures/render.js';
@@ -16,6 +17,11 @@ export interface DrawOptions
   readonly strategy?: Strategy | undefined;
   readonly format?: PictureFormat | undefined;
   readonly output: string;
+}
+
+/** Executions on the command line may have failures for which there is no chain. */
+export interface GivenOptions extends Omit<DrawOptions, 'failures'> {
+  readonly failures?: Failures | 'clean-crash' | undefined;
 }
 
 /** The part of a chain to draw: its executions `from` to `to`, counted from 0. */

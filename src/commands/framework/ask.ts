@@ -1,4 +1,9 @@
-import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
+import {
+  Command,
+  CommanderError,
+  type CommandUnknownOpts,
+  Option,
+} from '@commander-js/extra-typings';
 import type { Answer } from '../../report/answer.js';
 import { quote } from '../../text/json.js';
 import { COMMANDS } from '../command-list.js';
@@ -176,6 +181,7 @@ export async function declareProgram(
     declare((await load()).declare, command);
     for (const it of withDescendants(command)) {
       addFileOptions(it as Command);
+      addJsonOption(it as Command);
       groupOptions(it);
     }
   }
@@ -188,4 +194,14 @@ function addFileOptions(command: Command): void {
   if (writes) command.option('--force', 'allow overwriting an input file or a read-only file');
   const reads = command.registeredArguments.some((it) => /file|folder/.test(it.name()));
   if (reads) command.option('--strict', 'disable lenient parsing');
+}
+
+/** Adds `--json` to every command with `--reporter`. It conflicts with the same options. */
+function addJsonOption(command: Command): void {
+  const reporter = command.options.find(({ long }) => long === '--reporter');
+  if (reporter === undefined) return;
+  // Commander's types omit this field.
+  const { conflictsWith } = reporter as unknown as { readonly conflictsWith: string[] };
+  const json = new Option('--json', 'short for --reporter json');
+  command.addOption(json.implies({ reporter: 'json' }).conflicts(conflictsWith));
 }

@@ -13,7 +13,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Exercise options:': `--exercises worksheet:--count --difficulty worksheet:--seed grade:--seed
     --salt --points --partial --edition --solution`,
   'Class options:': '--roster --variants --split --feedback --overrides --gradebook',
-  'Page options:': '--title --course --date --language --paper --hide-seed',
+  'Page options:': 'worksheet:--title grade:--title --course --date --language --paper --hide-seed',
   'Algorithm options:': `--algorithm --run --coin --property --validity --assume-stateless
     --exec --python --timeout --memory`,
   'Recovery options:': '--crash --logged',
@@ -26,9 +26,10 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Log options:': `--log --header --parser --separator --execution --checkpoint-event --crash-event
     --send-first --incomplete`,
   'Input options:': '--first --strict',
-  'Diagram options:': `--standalone --width --scale --theme --no-legend --process-names
-    --first-process --value-names --highlight --lost --no-labels --no-values --no-marks --blank
-    draw:--messages --no-decisions story:--slots --table`,
+  'Diagram options:': `--title --no-caption --standalone --width --scale --theme --no-legend
+    --process-names --first-process --value-names --highlight --lost --no-labels --no-values
+    --no-marks --blank draw:--messages run:--messages refute:--messages --no-decisions
+    story:--slots --table`,
   'Output options:': `--output --format --export --reporter --json --force --why --hints --all
     --steps --outcomes`,
 };

@@ -1,7 +1,6 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
-import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
 import { FORGERY_SIGN, withPlainSigns } from '../../lower-bound/chain/forgery-notation.js';
 import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
@@ -11,11 +10,12 @@ import {
   parseByzantineExecution,
   parseExecution,
 } from '../../lower-bound/chain/notation.js';
+import { executionFault } from '../../lower-bound/failures/execution-fault.js';
 import type { AlgorithmExecutionFault } from '../../lower-bound/failures/failure-kind.js';
 import { quote } from '../../text/json.js';
 import { asMeant } from '../../text/lookalike.js';
 import { CommandError } from '../framework/command-error.js';
-import { type ModelOptions, modelOf } from './model.js';
+import { type AlgorithmModelOptions, algorithmModelOf } from './model.js';
 
 /**
  * An execution given as an argument. `errorAt` builds an error that points at the part of the
@@ -80,7 +80,7 @@ function syntaxError(
     'format.syntax',
     at,
     `"${FORGERY_SIGN}" marks a Byzantine process, but this model has no Byzantine failures`,
-    'use "sameview run" with --failures byzantine',
+    'use "sameview run" or "sameview draw" with --failures byzantine',
   );
 }
 
@@ -114,11 +114,11 @@ const BYZANTINE_HINT = 'write the messages as in "0000 p1*1:p2=0,p3=nothing p1*2
 export function executionArgument(
   text: string,
   source: string,
-  options: Omit<ModelOptions, 'processes'> & { readonly first?: number | undefined },
+  options: Omit<AlgorithmModelOptions, 'processes'> & { readonly first?: number | undefined },
 ): { readonly execution: Execution; readonly model: Model } {
   const { execution, errorAt } = parseArgument(text, source, options.first);
-  const model = modelOf({ ...options, processes: execution.inputs.length });
-  const fault = new PackedExecution(model).load(execution);
+  const model = algorithmModelOf({ ...options, processes: execution.inputs.length });
+  const fault = executionFault(model, execution);
   if (fault) throw errorAt(fault, model);
   return { execution, model };
 }

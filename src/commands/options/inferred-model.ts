@@ -1,11 +1,12 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { type Failures, MAX_ROUNDS } from '../../kernel/model/model.js';
+import { failureFields } from '../../lower-bound/failures/adversary.js';
 import { FAILURES, failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
-import type { ModelOptions } from './model.js';
+import type { AlgorithmModelOptions } from './model.js';
 
 /** The model options of a command that takes executions, where n is the number of inputs. */
-export type ExecutionModelOptions = Partial<Omit<ModelOptions, 'processes'>>;
+export type ExecutionModelOptions = Partial<Omit<AlgorithmModelOptions, 'processes'>>;
 
 /**
  * Without `-f`, fills in the missing options with the smallest model that contains all the
@@ -14,14 +15,14 @@ export type ExecutionModelOptions = Partial<Omit<ModelOptions, 'processes'>>;
 export function inferredModel(
   executions: readonly Execution[],
   options: ExecutionModelOptions,
-): Omit<ModelOptions, 'processes'> {
+): Omit<AlgorithmModelOptions, 'processes'> {
   if (options.faulty !== undefined) return { ...options, faulty: options.faulty };
   const failures = options.failures ?? mildestFailures(executions);
   const used = executions.flatMap(({ crashes, omissions = [] }) => [...crashes, ...omissions]);
   const lastRound = used.reduce((last, { round }) => Math.max(last, round), 1);
   // Clamping keeps the model valid, so that an error is reported against the offending execution.
   const n = Math.min(...executions.map((it) => it.inputs.length));
-  const faulty = failuresOf({ failures }).blamesProcesses
+  const faulty = failuresOf(failureFields(failures)).blamesProcesses
     ? Math.min(n, Math.max(...executions.map((it) => faultyIn(it).size)))
     : Math.min(n * (n - 1), Math.max(...executions.map(lostPerRound)));
   return {

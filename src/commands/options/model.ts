@@ -12,6 +12,7 @@ import { notProvable } from '../../lower-bound/chain/provable.js';
 import { normalizeModel } from '../../lower-bound/chain/variant.js';
 import {
   type AlgorithmFailures,
+  type AlgorithmModel,
   failureFields,
   failuresName,
 } from '../../lower-bound/failures/adversary.js';
@@ -49,7 +50,7 @@ export function withExecutionModel<
   return command
     .addOption(faultyOption('maximum number of faulty processes (default: inferred)'))
     .addOption(roundsOption('number of rounds (default: same as -f, or inferred)'))
-    .addOption(failuresOption())
+    .addOption(failuresAmong([...FAILURES, 'clean-crash']))
     .addOption(valuesOption());
 }
 
@@ -67,10 +68,6 @@ export function roundsOption(description = 'number of rounds (default: same as -
   return new Option('-r, --rounds <count>', description).argParser(wholeNumber);
 }
 
-function failuresOption() {
-  return failuresAmong(FAILURES);
-}
-
 /** The `--failures` option with these choices. If `clean-crash` is missing, the error says why. */
 function failuresAmong<Name extends AlgorithmFailures>(names: readonly Name[]) {
   const option = new Option('--failures <kind>', 'failure model (default: crash)').choices(names);
@@ -78,27 +75,31 @@ function failuresAmong<Name extends AlgorithmFailures>(names: readonly Name[]) {
   return option.argParser((text): Name => {
     if (text !== 'clean-crash' || names.includes(text as Name))
       return parseChoice(text, undefined) as never;
-    throw usageError(
-      'this command does not support --failures clean-crash',
-      'one round solves consensus with clean crashes, so there is no chain; ' +
-        'use refute, run, valence or graph',
-    );
+    throw noCleanChain('this command does not support --failures clean-crash');
   });
 }
 
+export function noCleanChain(message: string): CommandError {
+  return usageError(
+    message,
+    'one round solves consensus with clean crashes, so there is no chain; ' +
+      'use refute, run, valence or graph',
+  );
+}
+
 /**
- * Like `failuresOption`, but also accepts `byzantine`. The parsed value is `lying`, which is the
- * name in files and JSON and remains a hidden alias.
+ * The `--failures` option for chains, with `byzantine` and any `others`. The parsed value of
+ * `byzantine` is `lying`, which is the name in files and JSON and remains a hidden alias.
  */
-export function failuresOrLyingOption() {
-  const option = failuresAmong([...FAILURES, 'byzantine']);
+export function failuresOrLyingOption<Other extends AlgorithmFailures = never>(...others: Other[]) {
+  const option = failuresAmong([...FAILURES, 'byzantine', ...others]);
   const parseChoice = option.parseArg!;
-  return option.argParser((text): Failures | 'lying' =>
+  return option.argParser((text): Failures | 'lying' | Other =>
     text === 'byzantine' || text === 'lying' ? 'lying' : (parseChoice(text, undefined) as never),
   );
 }
 
-/** Like `failuresOption`, with the additional failure models that an algorithm can be run in. */
+/** The `--failures` option with every failure model that an algorithm can be run in. */
 export function algorithmFailuresOption() {
   const option = failuresAmong(ALGORITHM_FAILURES);
   const parseChoice = option.parseArg!;
@@ -156,6 +157,12 @@ export function modelOf(options: ModelOptions): Model {
   const fault = modelFault(model);
   if (fault) throw refusedModel(fault, model);
   return model;
+}
+
+/** Like `modelOf`, for any failures that an algorithm can be run with. */
+export function algorithmModelOf(options: AlgorithmModelOptions): AlgorithmModel {
+  const { adversary, failures } = failureFields(failuresName(options));
+  return { ...modelOf({ ...options, failures }), ...(adversary && { adversary }) };
 }
 
 export function refusedModel(fault: ModelFault, model: Model): CommandError {

@@ -4,19 +4,24 @@ import {
   Option,
   type OptionValues,
 } from '@commander-js/extra-typings';
+import type { PictureOptions } from '../../draw/model/picture.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
 import { type PictureWidth, parseWidth } from '../../report/pictures/width.js';
+import { range } from '../../text/count.js';
+import { usageError } from '../framework/command-error.js';
 import {
   firstProcessOption,
   type NamingOptions,
   processNamesOption,
   valueNamesOption,
 } from './naming.js';
-import { positiveNumber } from './number.js';
+import { positiveNumber, processNumber } from './number.js';
 import { formatOption, outputOption } from './output.js';
 
-/** The size, theme and naming options that all drawing commands share. */
+/** The title, size, theme and naming options that all drawing commands share. */
 export interface PictureSize extends NamingOptions {
+  readonly title?: string | undefined;
+  readonly caption?: boolean | undefined;
   readonly standalone?: true | undefined;
   readonly width?: PictureWidth | undefined;
   readonly theme?: PictureTheme | undefined;
@@ -40,27 +45,107 @@ export function withPicture<
   G extends OptionValues,
   const F extends string,
 >(command: Command<A, O, G>, formats: readonly [F, ...F[]]): Command<A, O & PictureOutput<F>, G> {
-  const options: readonly Option[] = [
+  return withOptions(command, [
     formatOption(formats) as Option,
+    ...diagramOptions(),
+    outputOption() as Option,
+  ]);
+}
+
+/** The parsed options of a command that draws an algorithm's execution only if asked to. */
+export interface OptionalPicture<F extends string = string> extends PictureSize, ExecutionStyle {
+  readonly format?: F | undefined;
+  readonly output?: string | undefined;
+}
+
+/** Like `withPicture` and `withExecutionStyle`, for a command whose main output is a verdict. */
+export function withOptionalPicture<
+  A extends unknown[],
+  O extends OptionValues,
+  G extends OptionValues,
+  const F extends string,
+>(
+  command: Command<A, O, G>,
+  formats: readonly [F, ...F[]],
+  description: string,
+): Command<A, O & OptionalPicture<F>, G> {
+  return withOptions(command, [
+    formatOption(formats) as Option,
+    ...diagramOptions(),
+    ...styleOptions(),
+    new Option('-o, --output <file>', `${description} (- for standard output)`),
+  ]);
+}
+
+/** What to show of an execution with rounds. */
+export type ExecutionStyle = Pick<
+  PictureOptions,
+  'highlight' | 'lost' | 'messages' | 'labels' | 'marks'
+>;
+
+export function withExecutionStyle<
+  A extends unknown[],
+  O extends OptionValues,
+  G extends OptionValues,
+>(command: Command<A, O, G>): Command<A, O & ExecutionStyle, G> {
+  return withOptions(command, styleOptions());
+}
+
+function withOptions<T>(command: object, options: readonly Option[]): T {
+  for (const option of options) (command as Command).addOption(option);
+  return command as T;
+}
+
+function diagramOptions(): readonly Option[] {
+  return [
+    new Option('--title <text>', 'title above the diagram ("" for none)'),
+    new Option('--no-caption', 'omit the caption and notes below the diagram'),
+    new Option('--no-legend', 'omit the legend'),
     new Option('--standalone', 'write a complete LaTeX document (tikz and beamer)'),
     new Option(
       '--width <length>',
       'maximum width, such as 12cm, 307pt or \\textwidth; a bare number means pixels, ' +
         'or columns for text (default for tikz: 345pt)',
-    ).argParser(pictureWidth) as Option,
-    new Option('--scale <factor>', 'scale the diagram by this factor').argParser(
-      positiveNumber,
-    ) as Option,
-    themeOption() as Option,
-    new Option('--no-legend', 'omit the legend') as Option,
-    processNamesOption() as Option,
-    firstProcessOption() as Option,
-    valueNamesOption() as Option,
-    outputOption() as Option,
-  ];
-  const plain = command as unknown as Command;
-  for (const option of options) plain.addOption(option);
-  return plain as unknown as Command<A, O & PictureOutput<F>, G>;
+    ).argParser(pictureWidth),
+    new Option('--scale <factor>', 'scale the diagram by this factor').argParser(positiveNumber),
+    themeOption(),
+    processNamesOption(),
+    firstProcessOption(),
+    valueNamesOption(),
+  ] as Option[];
+}
+
+function styleOptions(): readonly Option[] {
+  return [
+    new Option('--highlight <process>', 'highlight the view of this process, such as p2').argParser(
+      processNumber,
+    ),
+    new Option('--lost <how>', 'show or hide lost messages')
+      .choices(['show', 'hide'] as const)
+      .default('show' as const),
+    new Option(
+      '--messages <which>',
+      'draw all messages, or only those of the process being silenced',
+    )
+      .choices(['all', 'silenced'] as const)
+      .default('all' as const),
+    new Option('--no-labels', 'omit process and round labels'),
+    new Option('--no-marks', 'do not mark what changes, or what leads to a violation'),
+  ] as Option[];
+}
+
+/**
+ * The process that `--highlight` names, counted from 0.
+ * @throws CommandError if there is no such process
+ */
+export function highlighted(
+  { highlight, first = 0 }: ExecutionStyle & { readonly first?: number | undefined },
+  n: number,
+): number | undefined {
+  if (highlight === undefined) return undefined;
+  if (highlight < first || highlight - first >= n)
+    throw usageError(`--highlight p${highlight}: ${range('process', first, first + n - 1)}`);
+  return highlight - first;
 }
 
 export function themeOption() {

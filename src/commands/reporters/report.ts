@@ -51,11 +51,6 @@ export function reporterOption() {
     .default('human' as const);
 }
 
-/** The short form of `--reporter json`. */
-export function jsonReporterOption() {
-  return new Option('--json', 'short for --reporter json').implies({ reporter: 'json' });
-}
-
 export function formatReport(report: Report, reporter: Exclude<Reporter, 'human'>): string {
   return REPORTERS[reporter](report);
 }

@@ -1,7 +1,7 @@
 import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
 import { measure } from '../model/label.js';
 import type { Picture } from '../model/picture.js';
-import { stack } from './arrange.js';
+import { space, stack } from './arrange.js';
 import { slotWidth } from './cells.js';
 import type { Block, Figure, Item, Point } from './figure.js';
 import { Geometry } from './geometry.js';
@@ -11,10 +11,13 @@ import { legendBlock, legendOf } from './legend.js';
 import { METRICS } from './metrics.js';
 import { disc, dot } from './signs.js';
 import { stepSlides } from './slides.js';
+import { titleBlock } from './title.js';
 
 /** A chain as a sequence of scenes, each of which shows two of its executions. */
 export interface ChainAnimation {
   readonly title: string;
+  /** Whether the title is shown above the animation. */
+  readonly showsTitle?: boolean | undefined;
   readonly description: string;
   readonly scenes: readonly AnimationScene[];
   /** The forced decision in each execution. */
@@ -61,7 +64,9 @@ export function layOutAnimation(animation: ChainAnimation, hasLegend = true): An
   const wordless = pictures.map((it) => ({ ...it, caption: undefined, notes: [] }));
   const pairs = stepSlides(wordless, room, false).map((pages) => stack(pages, GAP, 'centre'));
   const words = pictures.map((it) => stack(remarks(it, width, FONT, false), 0, 'centre'));
-  const wordsTop = MARGIN + GAP + Math.max(...pairs.map((it) => it.height));
+  const heading = animation.showsTitle ? titleBlock(title, width) : space(0);
+  const top = MARGIN + heading.height;
+  const wordsTop = top + GAP + Math.max(...pairs.map((it) => it.height));
   const trackTop = wordsTop + Math.max(...words.map((it) => it.height)) + GAP;
   const track = trackOf(animation, width, trackTop);
   const labelled = cells.map(({ diagram }) => diagram).filter(({ labels }) => labels && hasLegend);
@@ -78,7 +83,7 @@ export function layOutAnimation(animation: ChainAnimation, hasLegend = true): An
   const layers = scenes.flatMap(({ shown }, from): TimedLayer[] => {
     const slide = scenes[from - 1]?.shown[1] === shown[0] ? (width + slot) / 2 : undefined;
     return [
-      { items: [centred(pairs[from]!, MARGIN)], from, to: from + 1, slide },
+      { items: [centred(pairs[from]!, top)], from, to: from + 1, slide },
       { items: [centred(words[from]!, wordsTop), ...track.cursor(shown)], from, to: from + 1 },
     ];
   });
@@ -88,7 +93,10 @@ export function layOutAnimation(animation: ChainAnimation, hasLegend = true): An
     stroke: 1,
     width: width + 2 * MARGIN,
     height: track.bottom + GAP + legend.height + MARGIN,
-    items: [centred(legend, track.bottom + GAP)],
+    items: [
+      ...(heading.height > 0 ? [centred(heading, MARGIN)] : []),
+      centred(legend, track.bottom + GAP),
+    ],
     seconds: scenes.map((it) => it.seconds),
     layers: [...layers, ...track.layers],
   };

@@ -16,7 +16,7 @@ interface Writing extends Label {
  * panels.
  */
 export function arrowLabels(geometry: Geometry): readonly Item[] {
-  const { rows, arrows, marks } = geometry.diagram;
+  const { rows, arrows, marks, violation } = geometry.diagram;
   const contents = arrows.map((it) => it.label ?? omissionSign(it, rows));
   if (arrows.every(({ cut }, i) => contents[i] === undefined && cut === undefined)) return [];
   const { small, dot } = geometry.metrics;
@@ -33,7 +33,9 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
     const [content, { cut, hidden, from, tampered }] = [contents[i], it];
     if (content === undefined || cut === 'from') return [];
     const name = { arrow: stretches[i]!, content, hidden, width: measure(content, small), height };
-    if (it.label !== undefined && !rows[from.row]?.isByzantine) return [name];
+    const isOnPath = violation !== undefined && (it.changed || it.emphasis === 'lit');
+    const isFramed = rows[from.row]?.isByzantine || isOnPath;
+    if (it.label !== undefined && !isFramed) return [name];
     const frame = tampered ? 'change' : 'value';
     return [{ ...name, frame, width: name.width + 0.7 * small, height: 1.3 * small }];
   });
@@ -41,7 +43,12 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
   const decisions = marks.filter(({ kind }) => kind === 'decide');
   const boxes = [...geometry.margins(), ...decisions.map((mark) => geometry.decision(mark))];
   const letterPlaces = placeLabels(letters, { boxes, lines, arrows: stretches });
-  const heads = stretches.map(({ to }) => ({ at: to, width: 3 * dot, height: 4 * dot }));
+  // At the end of a round, thick arrowheads from all directions meet in one point.
+  const heads = stretches.map(({ to }, i) =>
+    arrows[i]!.to.side === 'end'
+      ? { at: to, width: 10 * dot, height: 8 * dot }
+      : { at: to, width: 3 * dot, height: 4 * dot },
+  );
   const taken = [...boxes, ...letterPlaces, ...heads];
   const namePlaces = placeLabels(names, { boxes: taken, lines, arrows: stretches });
   return [
@@ -155,7 +162,7 @@ function* placesFor({ arrow, width, height, near, frame }: Label): Generator<Cen
     return { at: { x, y }, width, height };
   };
   // A framed label leaves the arrowhead visible.
-  const last = Math.max(0.5, 1 - (width / 2 + 0.9 * height) / length);
+  const last = Math.max(0.5, 1 - (width / 2 + 1.5 * height) / length);
   if (frame) return yield* TOWARDS_SENDER.map((part) => placeAt(part * last, 0));
   const hidden = Math.min(width / Math.abs(dx), height / Math.abs(dy));
   const isLong = Math.max(hidden, height / length) <= MOST_HIDDEN;

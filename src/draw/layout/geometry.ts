@@ -171,7 +171,19 @@ export class Geometry {
     const { dot, pill } = this.metrics;
     const { x, y } = this.point(mark.at);
     const width = this.#decisionWidth(mark);
-    return { at: { x: x + width / 2 - dot, y }, width, height: 2 * pill };
+    if (!this.#isFramed(mark))
+      return { at: { x: x + width / 2 - dot, y }, width, height: 2 * pill };
+    // A frame would hide the arrowheads, so it starts after them. Other decisions line up with it.
+    const room = Math.max(dot, Math.min(pill, 0.9 * this.rowHeight - 2 * pill));
+    const frame = mark.isWrong ? room : 0;
+    const at = { x: x + (width + room + dot) / 2, y };
+    return { at, width: width + frame, height: 2 * pill + frame };
+  }
+
+  /** Whether a wrong decision is in the same column as this mark. */
+  #isFramed({ at }: Mark): boolean {
+    const { violation, marks } = this.diagram;
+    return !!violation && marks.some((other) => other.isWrong && other.at.column === at.column);
   }
 
   #decisionWidth({ text = '' }: Mark): number {
@@ -216,7 +228,11 @@ export class Geometry {
   #lastTextWidth(): number {
     const last = this.diagram.columns.length - 1;
     const texts = this.diagram.marks.filter((mark) => mark.at.column === last);
-    return Math.max(0, ...texts.map(({ text = '' }) => measure(text, this.metrics.small)));
+    const { small, pill } = this.metrics;
+    const widths = texts.map(
+      (mark) => measure(mark.text ?? '', small) + (this.#isFramed(mark) ? 1.5 * pill : 0),
+    );
+    return Math.max(0, ...widths);
   }
 }
 

@@ -16,7 +16,7 @@ import { box, group, line, text } from './items.js';
 import type { Metrics } from './metrics.js';
 import { slice, withLetters } from './panels.js';
 import { along, moved } from './plane.js';
-import { arrow, bar, cross, disc, dot, equality, halo } from './signs.js';
+import { arrow, bar, contradiction, cross, disc, dot, equality, halo } from './signs.js';
 
 /**
  * Laid-out items, keyed by what they show. The executions of a chain repeat the same few rounds
@@ -58,7 +58,8 @@ export function panelsOf(whole: Diagram, metrics: Metrics, width: number): reado
  */
 export function drawnPart(diagram: Diagram): Diagram {
   const arrows = diagram.arrows.filter(({ fate, to }) => fate !== 'unseen' || to.side !== 'end');
-  const isFaded = arrows.some(isNews) || hasHalo(diagram);
+  const isTampered = diagram.violation !== undefined && arrows.some((it) => it.tampered);
+  const isFaded = arrows.some(isNews) || hasHalo(diagram) || isTampered;
   const faded = (it: Arrow): Arrow =>
     it.emphasis === 'plain' && !it.tampered ? { ...it, emphasis: 'muted' } : it;
   return {
@@ -287,6 +288,10 @@ function mark(geometry: Geometry, it: Mark): readonly Item[] {
   }
   if (kind === 'decide') {
     const place = geometry.decision(it);
+    if (it.isWrong) {
+      const inner = place.width - place.height + 2 * pill;
+      return [contradiction(place), ...disc(place.at, words, metrics, emphasis, inner)];
+    }
     if (it.at.side !== 'middle') return disc(place.at, words, metrics, emphasis, place.width);
     const frame = box(place.at, place.width, place.height, 3, 'decide', emphasis);
     return [frame, text(place.at, 'middle', words, small, 'value')];

@@ -6,7 +6,7 @@ import { flowedRows, stack } from './arrange.js';
 import type { Block, Item } from './figure.js';
 import { box, group, line, text } from './items.js';
 import { drawnPart, hasCut, hasHalo, isCrowded, isNews, roleOf, shownEmphasis } from './layout.js';
-import { arrow, bar, cross, disc, dot, equality, halo, implies } from './signs.js';
+import { arrow, bar, contradiction, cross, disc, dot, equality, halo, implies } from './signs.js';
 
 /** The size of a legend symbol. */
 export const KEY = { width: 24, height: 16 } as const;
@@ -31,6 +31,8 @@ const SIGNS = {
   decide: ['decision', box(MIDDLE, 18, 13, 3, 'decide')],
   decided: ['decision (right)', ...disc(MIDDLE, '', DISC)],
   changed: ['differs', line(LEFT, RIGHT, 'process', 'changed')],
+  affected: ['affected', arrow(LEFT, RIGHT, 'lit')],
+  wrong: ['wrong decision', contradiction({ at: MIDDLE, width: 16, height: 16 })],
   unchanged: ['unchanged', arrow(LEFT, RIGHT, 'muted')],
   cause: ['causes this step', arrow(LEFT, RIGHT, 'changed')],
   seen: ['seen by', box(MIDDLE, 24, 14, 3, 'witness'), line(LEFT, RIGHT, 'process', 'lit')],
@@ -67,7 +69,8 @@ export const CHAIN_LEGEND: readonly LegendEntry[] = [
 ];
 
 /** The legend entries for the symbols that these diagrams use. */
-export function legendOf(diagrams: readonly Diagram[], own: LegendWords = {}): LegendEntry[] {
+export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}): LegendEntry[] {
+  const own = { ...violationWords(diagrams[0]), ...given };
   const found = new Set(diagrams.flatMap((it) => [...signsIn(drawnPart(it))]));
   const viewers = diagrams.flatMap(({ rows }) => rows.filter((it) => it.emphasis === 'lit'));
   const names = [...new Set(viewers.map((it) => it.name ?? `p${it.process}`))].join(', ');
@@ -82,6 +85,14 @@ export function legendOf(diagrams: readonly Diagram[], own: LegendWords = {}): L
     words,
   }));
   return [...entries, ...faults];
+}
+
+function violationWords(diagram: Diagram | undefined): LegendWords {
+  if (diagram?.violation === undefined) return {};
+  const { path, decisions } = diagram.violation;
+  const isFaded = drawnPart(diagram).arrows.some((it) => it.emphasis === 'muted');
+  const faded = isFaded && { message: '', unchanged: 'other message' };
+  return { input: 'input (left)', changed: path, affected: path, wrong: decisions, ...faded };
 }
 
 /** Adapts a symbol to the way these diagrams draw it. A change is a line, a ring or both. */
@@ -119,6 +130,8 @@ function signsIn(diagram: Diagram): ReadonlySet<string> {
     [hasViewer ? 'seen' : 'kept']: isLit,
     decide: marks.some((it) => it.kind === 'decide' && it.at.side === 'middle'),
     decided: marks.some((it) => it.kind === 'decide' && it.at.side !== 'middle'),
+    affected: diagram.violation && !hasViewer && arrows.some((it) => it.emphasis === 'lit'),
+    wrong: marks.some((it) => it.isWrong),
     cut: hasCut(diagram),
     same: rows.some((it) => it.sign === '='),
     notices: rows.some((it) => it.sign === '≠'),

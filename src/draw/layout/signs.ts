@@ -1,5 +1,5 @@
 import type { Emphasis } from '../model/diagram.js';
-import type { Item, Point, Role } from './figure.js';
+import type { CentredBox, Item, Point, Role } from './figure.js';
 import { box, line, text } from './items.js';
 import type { Metrics } from './metrics.js';
 import { moved } from './plane.js';
@@ -43,6 +43,11 @@ export function disc(
 /** The ring that marks an item of this size as changed. It is filled, so draw it first. */
 export function halo(at: Point, width: number, height: number): Item {
   return box(at, width + 0.44 * height, 1.44 * height, 0.72 * height, 'change', 'changed');
+}
+
+/** The frame around decisions that cannot be right. It is filled, so draw it first. */
+export function contradiction({ at, width, height }: CentredBox): Item {
+  return box(at, width, height, Math.min(width, height) / 6, 'change');
 }
 
 /**

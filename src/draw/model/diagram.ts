@@ -78,7 +78,17 @@ export interface Mark {
   readonly changed: boolean;
   /** Whether this crash hides a change from the other processes. */
   readonly hides?: boolean | undefined;
+  /** Whether this decision violates a property. */
+  readonly isWrong?: boolean | undefined;
   readonly hidden?: boolean | undefined;
+}
+
+/** What the marks in a counterexample's diagram mean, in the words of its legend. */
+export interface ViolationLegend {
+  /** For the messages that led to the violation, which are `changed`, or `lit` after a forgery. */
+  readonly path: string;
+  /** For the wrong decisions. */
+  readonly decisions: string;
 }
 
 /** A space-time diagram on an abstract grid. Renderers choose the coordinates. */
@@ -94,6 +104,8 @@ export interface Diagram {
   readonly cut: readonly (Spot | 'before' | 'after')[] | undefined;
   /** The decision that a chain forces in this execution, which is drawn below the diagram. */
   readonly decision?: ForcedDecision<string> | undefined;
+  /** Present in a counterexample. All messages that are not marked are then faded. */
+  readonly violation?: ViolationLegend | undefined;
   /** What the diagram leaves out. */
   readonly notes: readonly string[];
 }

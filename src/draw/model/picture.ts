@@ -30,6 +30,8 @@ export interface Picture {
   readonly caption: string | undefined;
   /** Notes that list everything the picture omits. */
   readonly notes: readonly string[];
+  /** Whether the title is shown above the diagrams. Otherwise it only names the file or slide. */
+  readonly showsTitle?: boolean | undefined;
   /** Whether to set the cells as a proof: in even rows, which name the processes only once. */
   readonly isChain?: boolean | undefined;
   /** For part of a chain: one briefly captioned picture per link, for slides. */

@@ -59,9 +59,10 @@ function senderLabelWidths(diagram: Diagram, spell: (text: string) => string) {
 /** Space for a decision or a checkpoint name at the end of a round. */
 function endWidth({ marks }: Diagram, column: number): number {
   const texts = marks.flatMap((mark) =>
-    mark.at.column === column && mark.text !== undefined ? [mark.text] : [],
+    mark.at.column === column && mark.text !== undefined ? [mark] : [],
   );
-  return texts.length === 0 ? 0 : Math.max(...texts.map((text) => stringWidth(text))) + 1;
+  const widths = texts.map(({ text = '', isWrong }) => stringWidth(text) + (isWrong ? 2 : 1));
+  return Math.max(0, ...widths);
 }
 
 /** The rows of the processes that send a message or crash in a column. */

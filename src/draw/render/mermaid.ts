@@ -32,6 +32,13 @@ export function mermaid({ title, description, cells, caption, notes }: Picture):
   ].join('\n');
 }
 
+/** The front matter that gives any Mermaid diagram a visible title. */
+export function mermaidTitle(title: string): string {
+  // A JSON string is a YAML string. Backticks could end the code fence around the diagram.
+  const quoted = JSON.stringify(visible(title)).replaceAll('`', '\\u0060');
+  return `---\ntitle: ${quoted}\n---\n`;
+}
+
 function participant(id: string, name = id): string {
   return name === id
     ? `  participant ${id}`
@@ -50,7 +57,7 @@ function cellLines(
   const heading = `${sign}${witness} ${name}`.trim();
   return [
     ...(heading === '' ? [] : [note(allProcesses, escapeMermaid(heading))]),
-    ...diagram.rows.flatMap(rowLines),
+    ...diagram.rows.flatMap((row) => rowLines(row, diagram.violation)),
     ...diagram.columns.flatMap((column, i) => [
       ...headerWords(column, diagram.roundWord).map((words) => note(allProcesses, words)),
       ...columnLines(diagram, i),
@@ -68,9 +75,10 @@ function headerWords(column: Column, word = 'round'): readonly string[] {
     : [`rounds ${column.from} to ${column.to} not shown`];
 }
 
-function rowLines({ process, value, changed, omits, isByzantine }: Row): readonly string[] {
+function rowLines(row: Row, violation: Diagram['violation']): readonly string[] {
+  const { process, value, changed, omits, isByzantine } = row;
   const about = (words: string, isChanged: boolean) =>
-    note(`p${process}`, `${words}${isChanged ? ' (changed)' : ''}`);
+    note(`p${process}`, isChanged ? `${words} (${markedWord('changed', violation)})` : words);
   return [
     ...(value === undefined ? [] : [about(escapeMermaid(value === '' ? '__' : value), changed)]),
     ...(omits === undefined ? [] : [about(omissionWords(omits.kinds), omits.changed)]),
@@ -79,14 +87,18 @@ function rowLines({ process, value, changed, omits, isByzantine }: Row): readonl
 }
 
 /** Lists the messages sent in a column first, followed by the other events. */
-function columnLines({ arrows, marks, rows }: Diagram, column: number): readonly string[] {
+function columnLines(diagram: Diagram, column: number): readonly string[] {
+  const { arrows, marks, rows, violation } = diagram;
   const nameOf = (row: number) => `p${rows[row]!.process}`;
   const messages = arrows
     .filter((arrow) => arrow.from.column === column)
-    .map((it) => `  ${nameOf(it.from.row)}${arrowSign(it)}${nameOf(it.to.row)}: ${arrowWords(it)}`);
+    .map((it) => {
+      const [from, to] = [nameOf(it.from.row), nameOf(it.to.row)];
+      return `  ${from}${arrowSign(it)}${to}: ${arrowWords(it, violation)}`;
+    });
   const events = marks
     .filter((mark) => mark.at.column === column && mark.kind !== 'compute')
-    .map((mark) => note(nameOf(mark.at.row), markWords(mark)));
+    .map((mark) => note(nameOf(mark.at.row), markWords(mark, violation)));
   return [...messages, ...events];
 }
 
@@ -95,16 +107,22 @@ function arrowSign({ fate, tampered }: Arrow): string {
   return { received: '->>', lost: '--x', unseen: '--)' }[fate];
 }
 
-function arrowWords({ label, fate, omitted, tampered, emphasis, changed }: Arrow): string {
+function arrowWords(arrow: Arrow, violation: Diagram['violation']): string {
+  const { label, fate, omitted, tampered, emphasis, changed } = arrow;
   const loss = isFault(omitted) ? `not ${{ send: 'sent', receive: 'received' }[omitted]}` : 'lost';
   const words = [
     ...(label === undefined ? [] : [escapeMermaid(label)]),
     ...(tampered ? [tampered] : fate === 'lost' ? [loss] : []),
     ...(fate === 'unseen' ? ['never received'] : []),
-    ...(emphasis === 'lit' ? ['seen'] : []),
-    ...(changed ? ['changed'] : []),
+    ...(emphasis === 'lit' ? [markedWord('seen', violation)] : []),
+    ...(changed ? [markedWord('changed', violation)] : []),
   ];
   return words.length === 0 ? BLANK : words.join(', ');
+}
+
+/** A counterexample has its own words for the marked messages. */
+function markedWord(usual: string, violation: Diagram['violation']): string {
+  return violation ? escapeMermaid(violation.path) : usual;
 }
 
 const VERBS = {
@@ -114,8 +132,10 @@ const VERBS = {
   checkpoint: 'checkpoint',
 };
 
-function markWords({ kind, text, changed }: Mark): string {
+function markWords(mark: Mark, violation: Diagram['violation']): string {
+  const { kind, text, changed, isWrong } = mark;
   const value = text === undefined ? '' : ` ${escapeMermaid(text)}`;
+  if (isWrong && violation) return `${VERBS[kind]}${value} (${escapeMermaid(violation.decisions)})`;
   return `${VERBS[kind]}${value}${changed ? ' (changed)' : ''}`;
 }
 

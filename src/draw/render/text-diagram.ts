@@ -165,7 +165,7 @@ export class TextDiagram {
     const signs = {
       crash: glyphs.crash + markOf(mark, glyphs),
       compute: glyphs.compute,
-      decide: `[${glyphs.text(text)}]`,
+      decide: `[${mark.isWrong ? '!' : ''}${glyphs.text(text)}]`,
       checkpoint: glyphs.checkpoint + glyphs.text(text),
     };
     this.#canvas.put(x, this.#y(at.row), signs[kind]);

@@ -16,6 +16,8 @@ export function textLegend(diagrams: readonly Diagram[], glyphs: Glyphs): readon
   const viewers = new Set(
     rows.filter((it) => it.emphasis === 'lit').map((it) => it.name ?? `p${it.process}`),
   );
+  const { violation } = diagrams[0] ?? {};
+  const isAffected = violation && viewers.size === 0 && arrows.some((it) => it.emphasis === 'lit');
   const heavy = viewers.size > 0 ? `seen by ${[...viewers].join(' and ')}` : 'kept';
   const entries: readonly (readonly [isUsed: boolean, ...parts: string[]])[] = [
     [arrows.length > 0, glyphs.send, 'sent'],
@@ -32,7 +34,13 @@ export function textLegend(diagrams: readonly Diagram[], glyphs: Glyphs): readon
     [kinds.has('compute'), glyphs.compute, 'local step'],
     [kinds.has('checkpoint'), glyphs.checkpoint, 'checkpoint'],
     [kinds.has('decide'), '[ ]', 'decision'],
-    [[...rows, ...arrows, ...faults].some((it) => it.changed), glyphs.changed, 'changed'],
+    [marks.some((it) => it.isWrong), '[! ]', violation?.decisions ?? ''],
+    [
+      [...rows, ...arrows, ...faults].some((it) => it.changed),
+      glyphs.changed,
+      violation?.path ?? 'changed',
+    ],
+    [isAffected === true, glyphs.heavy.repeat(2), violation?.path ?? ''],
     [faults.some((it) => it.hides && !it.changed), glyphs.hides, 'hides the change'],
     [arrows.some((it) => it.tells && !it.changed), glyphs.tells, 'reveals the change'],
     [viewers.size > 0 || rows.some((it) => it.lit), glyphs.heavy.repeat(2), heavy],

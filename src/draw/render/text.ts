@@ -115,6 +115,12 @@ function wordsOf(content: string): readonly string[] {
   return content.split(/ (?!\S*:(?: |$))/);
 }
 
+/** A title for any of the text renderings, followed by an empty line. */
+export function textTitle(title: string, { width = 80, ascii }: TextOptions = {}): string {
+  const glyphs = ascii ? ASCII : UNICODE;
+  return `${wrapped(glyphs.text(title).split(' '), ' ', width).join('\n')}\n\n`;
+}
+
 /** Wraps words into lines of at most `width`. A longer word gets a line of its own. */
 function wrapped(words: readonly string[], space: string, width: number): readonly string[] {
   const sized = words.map((word) => ({ word, width: stringWidth(word) }));

@@ -86,6 +86,34 @@ export function nearestCure(
   return cure?.outcome.execution;
 }
 
+/**
+ * The counterexample without the input value that its failures hide, if the property then holds. A
+ * value is hidden if one named process decides it, and no message path brings it to another.
+ */
+export function hiddenInput(
+  simulator: Simulator,
+  problem: Problem,
+  found: Counterexample,
+  sent: readonly MessageSlot[],
+): Execution | undefined {
+  const { execution, violation } = found;
+  if (byzantineIn(execution).size > 0) return undefined;
+  const pairs = involved(violation).flatMap((p) => involved(violation).map((q) => [p, q] as const));
+  const changed = pairs.flatMap(([p, q]) => {
+    const [value, other] = [decided(found, p), decided(found, q)];
+    if (value === other || typeof other !== 'number' || !execution.inputs.includes(other))
+      return [];
+    const origins = unheard(value, q, execution, sent).map(({ process }) => process);
+    const inputs = execution.inputs.map((input, at) => (origins.includes(at) ? other : input));
+    return origins.length > 0 ? [{ ...execution, inputs }] : [];
+  });
+  const broken = narrowedTo(found, problem);
+  return changed.slice(0, MOST_TRIED).find((other) => {
+    const outcome = simulator.observe(other);
+    return outcome.kind === 'ran' && holdsIn(outcome, broken);
+  });
+}
+
 /** The messages to running processes that are lost, forged or withheld. */
 function lostIn(execution: Execution, sent: readonly MessageSlot[]): readonly MessageSlot[] {
   return (byzantineIn(execution).size > 0 ? tamperedIn(execution) : sent).filter(

@@ -1,4 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import { type Counterexample, involved, type Problem } from '../algorithm/property.js';
 import type { Simulator } from '../simulator/simulator.js';
 import {
@@ -9,16 +11,17 @@ import {
   trace,
 } from '../simulator/trace.js';
 import { runNotingSent } from '../simulator/watched.js';
-import { nearestCure } from './cause.js';
+import { hiddenInput, nearestCure } from './cause.js';
 
 type Steps = (round: number, process: number) => TracedStep | undefined;
 
 /**
  * The trace of a counterexample's plain run, with marks on what led to the wrong decision.
  *
- * If undoing one failure makes the property hold, the marks are on the differences from that
- * execution that have a path to the decision. Otherwise they are on the steps in which a process
- * that the violation names changes its state.
+ * The marks are on the differences from up to three other executions, as far as they have a path to
+ * the decision: without the one failure that breaks the property, without all forgeries, and
+ * without the input that the failures hide. If there is no such execution, the marks are on the
+ * steps in which a process that the violation names changes its state.
  */
 export function markedTrace(
   simulator: Simulator,
@@ -27,9 +30,7 @@ export function markedTrace(
 ): readonly TracedRound[] {
   const traceOf = (execution: Execution) => trace(simulator.plainRuns(), execution);
   const rounds = traceOf(found.execution);
-  const { sent = [] } = runNotingSent(simulator, found.execution);
-  const cure = nearestCure(simulator, problem, found, sent);
-  const [own, cured] = [stepsIn(rounds), cure && stepsIn(traceOf(cure))];
+  const own = stepsIn(rounds);
   const { violation, decisions } = found;
   const named = involved(violation);
   const lastRound = 'round' in violation ? violation.round : undefined;
@@ -37,19 +38,38 @@ export function markedTrace(
     process,
     round: lastRound ?? decisions[process]?.round ?? simulator.model.rounds,
   }));
-  const marks = cured ? differences(own, cured, ends) : changes(own, ends);
+  const { sent = [] } = runNotingSent(simulator, found.execution);
+  const hidden = hiddenInput(simulator, problem, found, sent);
+  const cures = [nearestCure(simulator, problem, found, sent), withoutForgeries(found.execution)];
+  const all = [
+    ...cures.flatMap((cure) => (cure ? [differences(own, stepsIn(traceOf(cure)), ends)] : [])),
+    ...(hidden ? [hiddenPath(own, stepsIn(traceOf(hidden)), ends, simulator.model)] : []),
+  ];
+  if (all.length === 0) all.push(changes(own, ends));
   return rounds.map(({ round, steps }) => ({
     round,
     steps: steps.map((step) => {
-      const its = marks.get(`${round} ${step.process}`);
-      return its &&
-        Object.values(its)
-          .flat()
-          .some((it) => it !== false)
-        ? { ...step, marks: its }
-        : step;
+      const marks = united(all.flatMap((it) => it.get(`${round} ${step.process}`) ?? []));
+      return marks ? { ...step, marks } : step;
     }),
   }));
+}
+
+function withoutForgeries(execution: Execution): Execution | undefined {
+  const isForged = forgeriesIn(execution).some(({ peers }) => peers.length > 0);
+  if (!isForged) return undefined;
+  const omissions = forgeriesIn(execution).map((it) => ({ ...it, peers: [], forged: {} }));
+  return { ...execution, omissions };
+}
+
+/** Undefined if nothing is marked. */
+function united(all: readonly TraceMarks[]): TraceMarks | undefined {
+  const peers = (part: 'sends' | 'receives'): readonly number[] =>
+    [...new Set(all.flatMap((it) => it[part]))].sort((p, q) => p - q);
+  const [sends, receives] = [peers('sends'), peers('receives')];
+  const [state, decides] = [all.some((it) => it.state), all.some((it) => it.decides)];
+  const isMarked = sends.length > 0 || receives.length > 0 || state || decides;
+  return isMarked ? { sends, receives, state, decides } : undefined;
 }
 
 /** A process and the round after which its decision or state is wrong. */
@@ -96,6 +116,33 @@ function differences(own: Steps, cured: Steps, all: readonly End[]): Marks {
   return marks;
 }
 
+/**
+ * Follows an input to the processes whose decision depends on it, and marks the lost messages that
+ * would have brought it to the others. `changed` is the execution with another input.
+ */
+function hiddenPath(own: Steps, changed: Steps, ends: readonly End[], { n }: Model): Marks {
+  const marks = differences(own, changed, ends);
+  const add = (round: number, process: number, part: 'sends' | 'receives', peer: number): void => {
+    const its = marks.get(`${round} ${process}`) ?? UNMARKED;
+    marks.set(`${round} ${process}`, { ...its, [part]: [...its[part], peer] });
+  };
+  const unaware = ends.filter(
+    ({ round, process }) => own(round, process)?.decides === changed(round, process)?.decides,
+  );
+  for (const { process: to, round: last } of unaware)
+    for (let round = 1; round <= last; round++) {
+      const heard = new Set(own(round, to)?.receives.flatMap(({ peers }) => peers));
+      for (let from = 0; from < n; from++) {
+        const [a, b] = [own, changed].map((steps) => steps(round, from)?.sends ?? []);
+        const isSent = a!.some(({ peers }) => peers.includes(to));
+        if (heard.has(from) || !isSent || !differingPeers(a!, b!).includes(to)) continue;
+        add(round, from, 'sends', to);
+        add(round, to, 'receives', from);
+      }
+    }
+  return marks;
+}
+
 function changes(own: Steps, ends: readonly End[]): Marks {
   const marks: Marks = new Map();
   for (const { process, round: last } of ends)
@@ -119,5 +166,6 @@ function differingPeers(one: readonly TracedMessage[], other: readonly TracedMes
 }
 
 function stepsIn(rounds: readonly TracedRound[]): Steps {
-  return (round, process) => rounds[round]?.steps.find((it) => it.process === process);
+  const byProcess = rounds.map(({ steps }) => new Map(steps.map((it) => [it.process, it])));
+  return (round, process) => byProcess[round]?.get(process);
 }

@@ -1,4 +1,4 @@
-import { type Picture, single } from '../../draw/model/picture.js';
+import { type Picture, type PictureOptions, single } from '../../draw/model/picture.js';
 import type { Message, Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Model } from '../../kernel/model/model.js';
@@ -6,7 +6,7 @@ import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/simulator/trace.js';
 import { shownTrace } from '../refute/shown-trace.js';
-import { renamePicture } from './naming.js';
+import { type Naming, processName, renamePicture } from './naming.js';
 
 /** With more processes or longer text, there is no room to label arrows with their messages. */
 const [MOST_LABELLED, LONGEST_LABEL] = [5, 12];
@@ -23,25 +23,18 @@ const [LONGEST_LINE, MOST_LINES] = [160, 10];
 export function outcomePicture(
   outcome: Outcome,
   { rounds }: Model,
-  { name, trace: traced, run: sent, first }: OutcomeDetails = {},
+  { trace: traced, run: sent, naming, ...style }: OutcomeDetails = {},
 ): Picture {
-  const trace = traced && shownTrace(traced, first);
+  const trace = traced && shownTrace(traced, naming?.first);
   const run = decided(sent ?? unfold(outcome.execution, rounds), outcome);
-  const drawn = single({ run: trace ? labelled(run, trace) : run });
-  // The name and the states contain the user's text, so they are added after renaming.
-  const { title, cells, notes, ...rest } = first ? renamePicture(drawn, { first }) : drawn;
-  return {
-    ...rest,
-    title: name ?? title,
-    cells: cells.map((cell) => ({ ...cell, name })),
-    notes: [...(trace ? statesOf(trace, first) : []), ...notes],
-  };
+  const drawn = single({ run: trace ? labelled(run, trace) : run }, style);
+  // The states contain the user's text, so they are added after renaming.
+  const renamed = naming ? renamePicture(drawn, naming) : drawn;
+  return { ...renamed, notes: [...(trace ? statesOf(trace, naming) : []), ...renamed.notes] };
 }
 
-interface OutcomeDetails {
-  readonly name?: string;
-  /** The number shown for the first process. Default: 0. */
-  readonly first?: number | undefined;
+export interface OutcomeDetails extends PictureOptions {
+  readonly naming?: Naming | undefined;
   readonly trace?: Trace | undefined;
   /** The messages that were sent. By default, every process sends to all others. */
   readonly run?: Run | undefined;
@@ -77,23 +70,23 @@ function shortened(text: string): string {
 /** Labels the run's messages with their contents. */
 function labelled(run: Run, trace: Trace): Run {
   if (run.events.length > MOST_LABELLED) return run;
-  const messages = run.messages.map((message) => {
-    const label = textOf(message, trace);
-    return label === undefined || label.length > LONGEST_LABEL ? message : { ...message, label };
-  });
+  const messages = run.messages.map((message) => withContent(message, trace));
   return { ...run, messages };
 }
 
-function textOf({ from, to, round = 0 }: Message, trace: Trace): string | undefined {
+/** The message with its content as its label, if that is short enough. */
+export function withContent(message: Message, trace: Trace): Message {
+  const { from, to, round = 0 } = message;
   const step = trace[round]?.steps.find(({ process }) => process === from);
-  return step?.sends.find(({ peers }) => peers.includes(to))?.message;
+  const label = step?.sends.find(({ peers }) => peers.includes(to))?.message;
+  return label === undefined || label.length > LONGEST_LABEL ? message : { ...message, label };
 }
 
 /** One line of states per round, or no lines if they do not fit. */
-function statesOf(trace: Trace, first = 0): readonly string[] {
+function statesOf(trace: Trace, naming: Naming = {}): readonly string[] {
   const lines = trace.map(({ round, steps }) => {
     const states = steps.flatMap(({ process, state }) =>
-      state === undefined ? [] : [`p${process + first} ${state}`],
+      state === undefined ? [] : [`${processName(naming, process)} ${state}`],
     );
     return `after round ${round}: ${states.join(' · ')}`;
   });

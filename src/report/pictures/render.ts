@@ -4,13 +4,14 @@ import { layOutPicture, type SheetOptions } from '../../draw/layout/lay-out-pict
 import { overview } from '../../draw/layout/overview.js';
 import { type Ring, ringFigure, ringSlides } from '../../draw/layout/ring.js';
 import { outlineSlides, pictureSlides } from '../../draw/layout/slides.js';
+import { titled } from '../../draw/layout/title.js';
 import type { ChainOutline } from '../../draw/model/outline.js';
 import type { Picture } from '../../draw/model/picture.js';
 import { beamer } from '../../draw/render/beamer.js';
-import { mermaid, mermaidOutline, mermaidRing } from '../../draw/render/mermaid.js';
+import { mermaid, mermaidOutline, mermaidRing, mermaidTitle } from '../../draw/render/mermaid.js';
 import { svg } from '../../draw/render/svg.js';
 import type { PictureTheme } from '../../draw/render/svg-style.js';
-import { text, textOutline, textRing } from '../../draw/render/text.js';
+import { text, textOutline, textRing, textTitle } from '../../draw/render/text.js';
 import { tikz, UNIT } from '../../draw/render/tikz.js';
 import { slotFigure, slotFrames } from '../../draw/slots/slot-figure.js';
 import { renameServers, type SlotTables } from '../../draw/slots/slot-tables.js';
@@ -18,6 +19,7 @@ import { slotText } from '../../draw/slots/slot-text.js';
 import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
 import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
+import { type Drawable, withoutCaption, withoutTitle } from './drawable.js';
 import { type Naming, renamePicture, renameProcesses, renameRing, renameTree } from './naming.js';
 import { type PictureWidth, pixels, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
 
@@ -40,14 +42,31 @@ export interface Rendering {
   readonly theme?: PictureTheme | undefined;
   readonly legend?: SheetOptions['legend'];
   readonly naming?: Naming | undefined;
+  /** Replaces the title, and shows it above the figure. An empty title shows none. */
+  readonly title?: string | undefined;
+  /** `false` omits the caption and the notes. */
+  readonly caption?: boolean | undefined;
   /** The maximum height of TikZ output in points. Defaults to one page. */
   readonly height?: number | undefined;
 }
 
-/** Everything that can be written in all of these formats. */
-export type Drawable = Picture | ChainOutline | Ring | SlotTables | ConfigurationTree;
+export type { Drawable };
 
-export function render(it: Drawable, how: Rendering): string {
+export function render(original: Drawable, given: Rendering): string {
+  const captioned = given.caption === false ? withoutCaption(original) : original;
+  const drawn = given.title === undefined ? captioned : withoutTitle(captioned);
+  const own = 'cells' in drawn && drawn.showsTitle ? drawn.title : undefined;
+  const title = given.title ?? (own && renameProcesses(own, given.naming ?? {}));
+  const body = renderBody(drawn, { ...given, title });
+  const { format } = given;
+  if (!title) return body;
+  if (format === 'mermaid') return mermaidTitle(title) + body;
+  if (format !== 'text' && format !== 'ascii') return body;
+  return textTitle(title, { width: charactersOf(given), ascii: format === 'ascii' }) + body;
+}
+
+/** Only figures and slides include the title. */
+function renderBody(it: Drawable, how: Rendering): string {
   if ('windows' in it) return renderRing(it, how);
   if ('levels' in it) return renderTree(it, how);
   if ('tables' in it) return renderSlots(it, how);
@@ -122,8 +141,9 @@ function charactersOf({ width }: Rendering): number | undefined {
 type LayOut = (width?: number) => Figure;
 
 function renderFigure(layOut: LayOut, how: Rendering): string {
-  const { width, standalone, format } = how;
-  const { figure, scale } = fitted(layOut, how);
+  const { width, standalone, format, title } = how;
+  const whole: LayOut = title ? (limit) => titled(layOut(limit), title, limit) : layOut;
+  const { figure, scale } = fitted(whole, how);
   if (format !== 'tikz') return svg(figure, { scale, theme: how.theme });
   const within = width?.kind === 'tex' ? width.length : undefined;
   return tikz(figure, { scale, standalone, within, theme: how.theme });
@@ -132,7 +152,8 @@ function renderFigure(layOut: LayOut, how: Rendering): string {
 function slides(title: string, layOut: (room: Room) => readonly Figure[], how: Rendering): string {
   const { width } = how;
   const points = width?.kind === 'length' ? width.points : undefined;
-  return beamer(title, layOut, { ...how, width: width?.kind === 'tex' ? width.length : points });
+  const within = width?.kind === 'tex' ? width.length : points;
+  return beamer(how.title ?? title, layOut, { ...how, width: within });
 }
 
 /** The scale factors to try when fitting a picture on a page. */

@@ -75,7 +75,7 @@ function picture(outcome: Outcome, { model, sent, first }: Shown): string {
   if (n > MOST_DRAWN.n || n * n * rounds > MOST_DRAWN.slots)
     return '  The diagram is too large for a terminal. Use "sameview run … -o FILE.svg".\n\n';
   const run = sentRun(outcome.execution, rounds, sent);
-  const drawn = outcomePicture(outcome, model, { run, first });
+  const drawn = outcomePicture(outcome, model, { run, naming: first ? { first } : undefined });
   const text = renderPicture(drawn, {
     format: 'text',
     width: { kind: 'plain', value: 78 },

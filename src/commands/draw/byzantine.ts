@@ -1,0 +1,66 @@
+import { type DrawnStep, type Picture, single, strip } from '../../draw/model/picture.js';
+import type { Run } from '../../events/run.js';
+import { unfold } from '../../events/unfold.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
+import { adversaryOf } from '../../refute/adversary/adversaries.js';
+import { visible } from '../../text/escape.js';
+import { usageError } from '../framework/command-error.js';
+import { assertChainDrawable } from '../framework/drawable.js';
+import { parseArgument } from '../options/execution.js';
+import { inferredModel } from '../options/inferred-model.js';
+import { algorithmModelOf } from '../options/model.js';
+import { highlighted } from '../options/picture.js';
+import { assertOneOrTwo } from './excerpt.js';
+import type { DrawOptions } from './options.js';
+
+/**
+ * Draws one or two executions with Byzantine processes. Without an algorithm, it is unknown what a
+ * correct process would have sent, so two executions are shown without a relation between them.
+ */
+export function byzantinePicture(
+  texts: readonly string[],
+  options: Omit<DrawOptions, 'failures'>,
+): Picture {
+  assertOneOrTwo(texts, options);
+  if (options.ends) throw usageError('--ends requires a chain');
+  const read = texts.map((text, i) => {
+    const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
+    return parseArgument(text, source, options.first, true);
+  });
+  const executions = read.map(({ execution }) => execution);
+  const { faulty, rounds } = options;
+  // The number of rounds does not follow from f, so it is inferred even if f is given.
+  const size = inferredModel(executions, { rounds, failures: 'byzantine' });
+  const processes = executions[0]!.inputs.length;
+  if (executions.some(({ inputs }) => inputs.length !== processes))
+    throw usageError('the two executions have different numbers of processes');
+  const model = algorithmModelOf({ ...size, faulty: faulty ?? size.faulty, processes });
+  for (const { execution, errorAt } of read) {
+    const fault = adversaryOf(model).validate(execution);
+    if (fault) throw errorAt(fault, model);
+  }
+  assertChainDrawable(model, read.length);
+  const steps = executions.map(
+    (execution): DrawnStep => ({
+      run: withForgedTexts(unfold(execution, model.rounds), execution),
+      name: quotedExecution(execution),
+      relation: undefined,
+      blank: options.blank,
+    }),
+  );
+  const style = { ...options, highlight: highlighted(options, processes) };
+  return steps.length === 1 ? single(steps[0]!, style) : strip(steps, { ...style, marks: false });
+}
+
+function withForgedTexts(run: Run, execution: Execution): Run {
+  const forged = new Map(
+    forgeriesIn(execution).map((it) => [`${it.process} ${it.round}`, it.forged]),
+  );
+  const messages = run.messages.map((message) => {
+    const text = forged.get(`${message.from} ${message.round}`)?.[message.to];
+    return text === undefined ? message : { ...message, label: visible(text) };
+  });
+  return { ...run, messages };
+}

@@ -1,0 +1,169 @@
+import type { Arrow, Diagram, Mark, ViolationLegend } from '../../draw/model/diagram.js';
+import type { Picture } from '../../draw/model/picture.js';
+import type { Message, Run } from '../../events/run.js';
+import type { Model } from '../../kernel/model/model.js';
+import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import { hasSignatures } from '../../lower-bound/failures/adversary.js';
+import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { Outcome } from '../../refute/algorithm/outcome.js';
+import { involved, type Violation } from '../../refute/algorithm/property.js';
+import { brokenProperty, explainViolation } from '../../refute/explanation.js';
+import type { Judgement } from '../../refute/refutation.js';
+import type { TracedRound, TraceMarks } from '../../refute/simulator/trace.js';
+import { list } from '../../text/list.js';
+import { type Naming, renameProcesses } from '../pictures/naming.js';
+import { type OutcomeDetails, outcomePicture, withContent } from '../pictures/outcome-picture.js';
+import { sentRun } from './decisions.js';
+import { coinNote, coinWords, modelWords } from './judgement.js';
+import { shownTrace } from './shown-trace.js';
+import { whoToldWhat } from './told.js';
+
+/** What an algorithm did in one execution. All texts number the processes from 0. */
+export interface DrawnOutcome {
+  readonly algorithm: string;
+  readonly model: Model;
+  readonly problem: Judgement['problem'];
+  readonly outcome: Outcome;
+  readonly violation: Violation | undefined;
+  readonly coin?: number;
+  readonly sent?: readonly SentMessage[];
+  readonly causes?: readonly string[];
+  /** Its marks are the path to the violation. */
+  readonly trace?: readonly TracedRound[] | undefined;
+}
+
+export interface FigureOptions extends Omit<OutcomeDetails, 'trace' | 'run'> {
+  /** Whether to show the content of all messages, and the states. */
+  readonly isDetailed?: boolean | undefined;
+}
+
+/** With more processes than this, there is no room to label the path with its messages. */
+const MOST_LABELLED = 7;
+
+/**
+ * The figure of an algorithm's execution. A counterexample can be read without the report: the
+ * title states the violation, the wrong decisions are framed, the messages that led to them stand
+ * out, and the caption gives the cause.
+ */
+export function executionFigure(drawn: DrawnOutcome, options: FigureOptions = {}): Picture {
+  const { algorithm, model, outcome, violation, causes = [] } = drawn;
+  const { isDetailed, naming = {}, marks = true } = options;
+  const path = new Path(marks && violation ? drawn.trace : undefined, naming);
+  const run = path.labelled(sentRun(outcome.execution, model.rounds, drawn.sent));
+  const trace = isDetailed ? drawn.trace : undefined;
+  const picture = outcomePicture(outcome, model, { ...options, run, trace });
+  const notation = quotedExecution(outcome.execution, naming.first);
+  const cell = picture.cells[0]!;
+  if (violation === undefined) {
+    const name = `${algorithm} in ${notation}${coinWords(drawn)}`;
+    return { ...picture, title: name, cells: [{ ...cell, name }] };
+  }
+  const renamed = (text: string): string => renameProcesses(text, naming);
+  const how = renamed(explainViolation({ ...outcome, violation }));
+  const told = hasUnlabelledForgery(run) ? whoToldWhat(outcome.execution, drawn.sent) : [];
+  const diagram = marks ? marked(cell.diagram, run, path, violation, naming) : cell.diagram;
+  return {
+    ...picture,
+    title: `${algorithm} violates ${brokenProperty(violation)}: ${how}`,
+    showsTitle: true,
+    cells: [{ ...cell, diagram }],
+    caption: renamed([...told, ...causes].join(' ')) || undefined,
+    notes: [...picture.notes, renamed(settingWords(drawn))],
+  };
+}
+
+/** What a reader must know about the model to follow the figure. */
+function settingWords(drawn: DrawnOutcome): string {
+  const { model, problem, sent = [] } = drawn;
+  const isSigned = hasSignatures(model) && sent.some(({ text }) => text?.includes('⟨'));
+  return [
+    `The execution has ${modelWords(model)}${coinNote(drawn)}.`,
+    ...(problem.validity === 'sender' ? ['p0 broadcasts its input.'] : []),
+    ...(isSigned ? ['⟨v⟩ is v with the signature of the process in the subscript.'] : []),
+  ].join(' ');
+}
+
+function hasUnlabelledForgery({ messages }: Run): boolean {
+  return messages.some(({ tampered, label }) => tampered === 'forged' && label === undefined);
+}
+
+/** The parts of an execution that its trace marks. */
+class Path {
+  readonly #trace: readonly TracedRound[];
+  readonly #marks: readonly ReadonlyMap<number, TraceMarks | undefined>[];
+
+  constructor(trace: readonly TracedRound[] | undefined, { first }: Naming) {
+    this.#trace = shownTrace(trace ?? [], first);
+    this.#marks = this.#trace.map(
+      ({ steps }) => new Map(steps.map((it) => [it.process, it.marks])),
+    );
+  }
+
+  has({ from, to, round = 0 }: Message): boolean {
+    return this.#marks[round]?.get(to)?.receives.includes(from) ?? false;
+  }
+
+  /** Whether the path begins with this process's input, and not with a failure. */
+  startsAt(process: number, { messages }: Run): boolean {
+    const sends = (message: Message): boolean =>
+      message.from === process &&
+      (this.#marks[message.round ?? 0]?.get(process)?.sends.includes(message.to) ?? false);
+    return (this.#marks[0]?.get(process)?.state ?? false) && messages.some(sends);
+  }
+
+  labelled(run: Run): Run {
+    if (run.events.length > MOST_LABELLED) return run;
+    const messages = run.messages.map((it) =>
+      this.has(it) && it.label === undefined ? withContent(it, this.#trace) : it,
+    );
+    return { ...run, messages };
+  }
+}
+
+/** Forged messages have the colour of a change, so their effects are drawn like a view. */
+function marked(
+  diagram: Diagram,
+  run: Run,
+  path: Path,
+  violation: Violation,
+  naming: Naming,
+): Diagram {
+  const isForged = run.messages.some(({ tampered }) => tampered);
+  const markedArrow = (arrow: Arrow): Arrow => {
+    if (arrow.tampered || !path.has(run.messages[arrow.message]!)) return arrow;
+    return isForged ? { ...arrow, emphasis: 'lit' } : { ...arrow, changed: true };
+  };
+  const rows = diagram.rows.map((row) => ({ ...row, changed: path.startsAt(row.process, run) }));
+  const origins = rows.filter(({ changed }) => changed);
+  const legend: ViolationLegend = {
+    path: isForged ? 'affected by a Byzantine process' : pathWords(origins, naming),
+    decisions: `violates ${violation.property === 'own' ? 'the property' : brokenProperty(violation)}`,
+  };
+  const arrows = diagram.arrows.map(markedArrow);
+  return {
+    ...diagram,
+    rows,
+    arrows,
+    marks: withWrongDecisions(diagram, violation),
+    violation: legend,
+  };
+}
+
+function pathWords(origins: Diagram['rows'], naming: Naming): string {
+  if (origins[0] === undefined) return 'leads to the violation';
+  const names = origins.map(({ process }) => renameProcesses(`p${process}`, naming));
+  const { value } = origins[0];
+  return names.length > 2 ? `path of the ${value}` : `path of ${list(names)}'s ${value}`;
+}
+
+/** A process that fails to decide gets a mark at the end of its line. */
+function withWrongDecisions({ marks, columns }: Diagram, violation: Violation): readonly Mark[] {
+  const named = involved(violation);
+  const framed = marks.map((mark) =>
+    mark.kind === 'decide' && named.includes(mark.at.row) ? { ...mark, isWrong: true } : mark,
+  );
+  if (violation.property !== 'termination' || columns.length === 0) return framed;
+  const at = { row: violation.process, column: columns.length - 1, side: 'end' } as const;
+  const look = { emphasis: 'plain', changed: false, isWrong: true } as const;
+  return [...framed, { kind: 'decide', at, text: 'none', ...look }];
+}
