@@ -1,6 +1,4 @@
-import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import type { Work } from '../../work.js';
-import type { Assumption } from '../algorithm/assumption.js';
 import {
   type AlgorithmFault,
   type MisbehaviourFault,
@@ -12,6 +10,7 @@ import { describeDecision, type Outcome } from '../algorithm/outcome.js';
 import type { Judgement, TooSlow } from '../refutation.js';
 import type { Simulator, Trial } from '../simulator/simulator.js';
 import { differenceInOutcome, discarding } from './transcript.js';
+import { assumptionsFromVariants } from './variants.js';
 
 /**
  * Checks that a counterexample or a misbehaviour also occurs in the plain run of its execution.
@@ -72,26 +71,4 @@ function confirmNondeterminism(simulator: Simulator, fault: NotDeterministicFaul
 /** The misbehaviours that sameview's own copying or sharing could have caused. */
 function isInOneCall(fault: AlgorithmFault): fault is MisbehaviourFault {
   return ['algorithm.threw', 'algorithm.message', 'algorithm.decision'].includes(fault.code);
-}
-
-/** What must be assumed if a variant of the program does not reach one of these outcomes. */
-export function* assumptionsFromVariants(
-  simulator: Simulator,
-  outcomes: readonly Outcome[],
-): Work<readonly Assumption[]> {
-  for (const { algorithm, name, assumption } of simulator.plain?.variants?.() ?? []) {
-    const variant = simulator.of(algorithm);
-    for (const outcome of outcomes) {
-      const trial = variant.observe(outcome.execution);
-      const difference = differenceInOutcome(trial, { ...outcome, kind: 'ran' });
-      yield 0;
-      if (!difference) continue;
-      const { process, plain, searched, execution } = difference;
-      const detail =
-        `In execution ${quotedExecution(execution)}, p${process} ${searched}, ` +
-        `but with ${name} it ${plain}`;
-      return [{ ...assumption, detail }];
-    }
-  }
-  return [];
 }

@@ -7,7 +7,6 @@ import type { Outcome } from '../algorithm/outcome.js';
 import { counterexample, type Problem } from '../algorithm/property.js';
 import type { StepTables } from '../merging/step-tables.js';
 import type { Simulator } from '../simulator/simulator.js';
-import { assumptionsFromVariants } from './confirm.js';
 import { executionsToCompare } from './sample.js';
 import {
   differenceBetween,
@@ -16,6 +15,7 @@ import {
   transcriptByTables,
   transcriptOf,
 } from './transcript.js';
+import { assumptionsFromVariants } from './variants.js';
 
 /** The plain runs that gave the same messages and decisions as a search. */
 export interface PlainRuns {

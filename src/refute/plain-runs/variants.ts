@@ -1,0 +1,28 @@
+import { quotedExecution } from '../../lower-bound/chain/notation.js';
+import type { Work } from '../../work.js';
+import type { Assumption } from '../algorithm/assumption.js';
+import type { Outcome } from '../algorithm/outcome.js';
+import type { Simulator } from '../simulator/simulator.js';
+import { differenceInOutcome } from './transcript.js';
+
+/** What must be assumed if a variant of the program does not reach one of these outcomes. */
+export function* assumptionsFromVariants(
+  simulator: Simulator,
+  outcomes: readonly Outcome[],
+): Work<readonly Assumption[]> {
+  for (const { algorithm, name, assumption } of simulator.plain?.variants?.() ?? []) {
+    const variant = simulator.of(algorithm);
+    for (const outcome of outcomes) {
+      const trial = variant.observe(outcome.execution);
+      const difference = differenceInOutcome(trial, { ...outcome, kind: 'ran' });
+      yield 0;
+      if (!difference) continue;
+      const { process, plain, searched, execution } = difference;
+      const detail =
+        `In execution ${quotedExecution(execution)}, p${process} ${searched}, ` +
+        `but with ${name} it ${plain}`;
+      return [{ ...assumption, detail }];
+    }
+  }
+  return [];
+}
