@@ -190,7 +190,7 @@ function untraced(judgement: Judgement): Judgement {
   return refuted;
 }
 
-/** Adds the counterexample's figure. If that takes standard output, the verdict goes to standard error. */
+/** If the counterexample takes standard output, the verdict goes to standard error. */
 async function withFigure(
   context: Context,
   verdict: Reply,

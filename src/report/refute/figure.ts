@@ -32,7 +32,7 @@ export interface DrawnOutcome {
   readonly trace?: readonly TracedRound[] | undefined;
 }
 
-export interface FigureOptions extends Omit<OutcomeDetails, 'trace' | 'run'> {
+export interface FigureStyle extends Omit<OutcomeDetails, 'trace' | 'run'> {
   /** Whether to show the content of all messages, and the states. */
   readonly isDetailed?: boolean | undefined;
 }
@@ -45,7 +45,7 @@ const MOST_LABELLED = 7;
  * title states the violation, the wrong decisions are framed, the messages that led to them stand
  * out, and the caption gives the cause.
  */
-export function executionFigure(drawn: DrawnOutcome, options: FigureOptions = {}): Picture {
+export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}): Picture {
   const { algorithm, model, outcome, violation, causes = [] } = drawn;
   const { isDetailed, naming = {}, marks = true } = options;
   const path = new Path(marks && violation ? drawn.trace : undefined, naming);
@@ -135,9 +135,10 @@ function marked(
   };
   const rows = diagram.rows.map((row) => ({ ...row, changed: path.startsAt(row.process, run) }));
   const origins = rows.filter(({ changed }) => changed);
+  const property = violation.property === 'own' ? 'the property' : brokenProperty(violation);
   const legend: ViolationLegend = {
     path: isForged ? 'affected by a Byzantine process' : pathWords(origins, naming),
-    decisions: `violates ${violation.property === 'own' ? 'the property' : brokenProperty(violation)}`,
+    decisions: `violates ${property}`,
   };
   const arrows = diagram.arrows.map(markedArrow);
   return {

@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { Walk } from '../../src/lower-bound/chain/chain.js';
+import { crashChain } from '../../src/lower-bound/chain/crash-chain.js';
+import { namedExecution, parseSlideName } from '../../src/lower-bound/chain/named-execution.js';
+import { sameview } from '../cli/sameview.js';
+
+test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).slice(2))(
+  'every slide name in the chain for %o leads to its execution',
+  (model) => {
+    const chain = crashChain(model);
+    const walk = new Walk(chain, 0n);
+    let named = 0;
+    do {
+      if (!/^α\^\d$|_/.test(walk.name!)) continue;
+      expect(namedExecution(chain, parseSlideName(walk.name!)!)?.execution).toEqual(
+        walk.current.execution,
+      );
+      named++;
+    } while (walk.next());
+    expect(named).toBe(model.f === 1 ? model.n * (2 * model.n - 1) + 1 : model.n + 1);
+  },
+);
+
+test.each(['alpha_1^2', 'a_1^2', 'α^2_1', '\\alpha_{1}^{2}', 'α₁²'])(
+  '%s is α_1^2, which is execution 15',
+  async (name) => {
+    const model = ['-n', '4', '-f', '1'];
+    expect(await sameview(['draw', name, ...model])).toEqual(
+      await sameview(['draw', '--at', '15', ...model]),
+    );
+  },
+);
+
+test('two names are compared, and β_0^i is α^(i+1)', async () => {
+  const { stdout } = await sameview(['draw', 'β_1^0', 'β_0^0', '-n4', '-f1']);
+  expect(stdout).toContain('β_1^0 ~p1 α^1');
+});
+
+test.each([
+  [['α_4^0', '-n4', '-f1'], 'with i and j up to 3'],
+  [['α^5', '-n4', '-f1'], 'use α^0 to α^4'],
+  [['α_1^0', '-n4', '-f2'], 'only the one-round crash chain has α_j^i'],
+  [['α^1'], 'α^1 requires -n and -f'],
+  [['110 p2*2:p1=0 p1*1=0', '-f1'], 'execution.'],
+  [['110 p2*2:p1=0', '-r1'], 'execution.'],
+  [['110 p2*1:p1=0', '--failures', 'crash'], 'marks a Byzantine process'],
+  [['-n3', '-f1', '--failures', 'clean-crash'], 'requires an execution'],
+])('draw %j explains what is wrong', async (args, words) => {
+  const { exit, stderr } = await sameview(['draw', ...args]);
+  expect(exit).toBe(2);
+  expect(stderr).toContain(words);
+});
+
+test('a Byzantine execution is drawn with its forged messages, with or without --failures', async () => {
+  const drawn = await sameview(['draw', '110 p2*2:p1=[1,0],p0=nothing']);
+  expect(drawn.stdout).toMatch(/^p1 .*◊\[1,0\]/m);
+  expect(drawn.stdout).toContain('ø withheld');
+  const given = ['draw', '110 p2*2:p1=[1,0],p0=nothing', '--failures', 'byzantine'];
+  expect(await sameview(given)).toEqual(drawn);
+});
+
+test.each([['draw'], ['view'], ['similar', '111']])(
+  '%s accepts a clean crash, and rejects a partial one',
+  async (...command) => {
+    const withCrash = (crash: string, ...options: string[]) =>
+      sameview([...command, `110 ${crash}`, ...options]);
+    const clean = ['--failures', 'clean-crash'];
+    expect(await withCrash('p2@1-', ...clean)).toEqual(await withCrash('p2@1-'));
+    const { exit, stderr } = await withCrash('p2@1:p1', ...clean);
+    expect(exit).toBe(2);
+    expect(stderr).toContain('execution.unclean-crash');
+  },
+);
