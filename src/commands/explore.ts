@@ -2,6 +2,7 @@ import { Option } from '@commander-js/extra-typings';
 import { explorerPage } from '../explorer/html.js';
 import { generatedChainSubject } from '../explorer/subject/generated-chain.js';
 import type { GeneratedChain } from '../explorer/subject/subject.js';
+import { commandOf } from '../isolation/load/modules.js';
 import { isAdversary } from '../lower-bound/failures/adversary.js';
 import { shellWord } from '../text/shell.js';
 import { fileSubject } from './explore/file-subject.js';
@@ -11,7 +12,14 @@ import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Declare, Form } from './framework/question.js';
 import { windowsSubject } from './lying.js';
-import { ALGORITHMS, coinOption, withLimits, withProblem } from './options/algorithm.js';
+import {
+  ALGORITHMS,
+  coinOption,
+  referenceOf,
+  withLanguages,
+  withLimits,
+  withProblem,
+} from './options/algorithm.js';
 import { assertBuilt, strategyOption } from './options/chain.js';
 import { logOptionIn, withLogOptions } from './options/log.js';
 import {
@@ -35,6 +43,7 @@ const EXAMPLES: readonly HelpExample[] = [
     'explore -n 4 -f 2 --failures send-omission -o omission.html',
   ],
   ['Step through an algorithm', 'explore --algorithm floodset -n 4 -f 2 -r 2'],
+  ['Step through a counterexample to your own algorithm', 'explore --algorithm mine.py -n 4 -f 2'],
   [
     'Play a Byzantine process against phase king',
     'explore --algorithm phase-king -n 4 -f 1 --failures byzantine',
@@ -47,7 +56,15 @@ sameview.html and opened in a browser. Without arguments, the page opens on the 
 The exit code is 0 once the page is written, even if it shows a rejected chain.
 `;
 
-const OF_ALGORITHM = ['run', 'coin', 'property', 'agreement', 'validity'];
+const OF_ALGORITHM = [
+  'run',
+  'coin',
+  'property',
+  'agreement',
+  'validity',
+  'python',
+  'assumeStateless',
+];
 
 export const declare: Declare = (command, context, answering) => {
   const ofSubject = withExamples(command, EXAMPLES)
@@ -66,7 +83,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(strategyOption())
     .addOption(
       offering(
-        new Option('--algorithm <algorithm>', 'algorithm to run and debug in the page'),
+        new Option('--algorithm <algorithm>', 'algorithm to step through, such as mine.py'),
         ALGORITHMS,
       ),
     )
@@ -77,20 +94,23 @@ export const declare: Declare = (command, context, answering) => {
       '--crash <processes>',
       'processes to crash at the end of the run instead, such as p1,p2',
     );
-  withLimits(withLogOptions(withProblem(ofSubject)))
+  withLimits(withLogOptions(withProblem(withLanguages(ofSubject))))
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      answering(async (file, options) => {
+      answering(async (file, typed) => {
+        const hasAlgorithm = (typed.algorithm ?? typed.exec) !== undefined;
+        const algorithm = hasAlgorithm ? referenceOf(typed.algorithm, typed) : undefined;
+        const options = { ...typed, algorithm };
         if (file === undefined && options.header !== undefined)
           throw usageError('--header requires a log file');
-        const given = Object.keys(options).filter(
-          (it) => command.getOptionValueSource(it) === 'cli',
-        );
+        const given = Object.keys(typed).filter((it) => command.getOptionValueSource(it) === 'cli');
         const isLesson = file === undefined && given.every((it) => it === 'output');
         const stray = given.find((it) => OF_ALGORITHM.includes(it));
-        if (stray && options.algorithm === undefined)
-          throw usageError(`--${stray} requires --algorithm`);
+        if (stray && !hasAlgorithm) {
+          const { long } = command.options.find((it) => it.attributeName() === stray)!;
+          throw usageError(`${long} requires --algorithm`);
+        }
         const page = await (isLesson
           ? generatedPage(context, { ...options, processes: 4, faulty: 2 })
           : subjectPage(context, file, options));
@@ -127,8 +147,7 @@ async function subjectPage(
   if (/\.(py|[cm]?[jt]s)$/.test(file))
     throw usageError(
       'this file is an algorithm, but explore expects a chain, a proof, a run or a log',
-      'test it with "sameview refute FILE -n 4 -f 2", ' +
-        'or use --algorithm for JavaScript and TypeScript',
+      'test it with "sameview refute FILE -n 4 -f 2", or step through it with --algorithm FILE',
     );
   const subject = await fileSubject(context, file, ofProof(options));
   return explorerPage(subject, await context.pageAssets());
@@ -170,9 +189,11 @@ function missingSize({ shell }: Context, options: Given): CommandError {
   const { processes, faulty, rounds, failures = 'crash', algorithm } = options;
   const missing = [processes === undefined && '-n', faulty === undefined && '-f'].filter(Boolean);
   const f = faulty ?? Math.max(1, (processes ?? 4) - 2);
+  const program = commandOf(algorithm ?? '');
+  const option = program === undefined ? '--algorithm' : '--exec';
   const words = [
     'sameview explore',
-    algorithm !== undefined && `--algorithm ${shellWord(algorithm, shell)}`,
+    algorithm !== undefined && `${option} ${shellWord(program ?? algorithm, shell)}`,
     `-n ${processes ?? f + 2} -f ${f}`,
     rounds !== undefined && `-r ${rounds}`,
     failures !== 'crash' && `--failures ${failures}`,

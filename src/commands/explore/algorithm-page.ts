@@ -1,38 +1,48 @@
-import { basename } from 'node:path';
-import { platform } from '#platform';
-import { assertModule } from '../../explorer/algorithm/assert.js';
 import { type AlgorithmSubject, MOST_EXPLORED } from '../../explorer/algorithm/place.js';
+import { searchWords } from '../../explorer/algorithm/search-words.js';
 import { explorerPage } from '../../explorer/html.js';
 import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
 import { diagnosticOf } from '../../input/diagnostic.js';
-import { moduleGraph } from '../../isolation/load/module-graph.js';
 import { isExternal } from '../../isolation/load/modules.js';
-import { readReference } from '../../isolation/load/reference.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { isByzantine, isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { executionFault } from '../../lower-bound/failures/execution-fault.js';
-import { bundled } from '../../refute/bundled/bundled.js';
 import type { Refuted } from '../../refute/refutation.js';
+import type { Method } from '../../refute/request.js';
 import { ordinaryExecution } from '../../refute/search/overview.js';
 import { visible } from '../../text/escape.js';
-import { quote } from '../../text/json.js';
 import { judge, refusedAlgorithm } from '../algorithm/judgement.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import { settingFrom } from '../options/algorithm.js';
+import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 import { parseArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
 import type { SubjectOptions } from './options.js';
+import { pageCode } from './page-code.js';
+import { record } from './recording.js';
+import { tooFewProcesses } from './too-few-processes.js';
 
 type Options = Omit<SubjectOptions, 'failures'> & AlgorithmModelOptions;
+
+/** The execution that a page opens with, and what a search found. */
+interface Opening {
+  readonly model: Model;
+  readonly execution: Execution;
+  readonly coin?: number | undefined;
+  readonly refuted?: Refuted;
+  /** The result of a search of all executions that found no counterexample. */
+  readonly searched?: string;
+}
 
 /** The number of executions along the chain in which the algorithm runs. */
 const SAMPLES = 160;
 
+const NOT_REFUTED = 'No counterexample was found, so the page shows an execution without failures.';
+
 /**
- * The page that runs an algorithm. It includes the chain if the chain refutes the algorithm.
+ * The page for an algorithm, which opens on a counterexample if one is found.
  * @throws CommandError
  */
 export async function algorithmPage(
@@ -40,80 +50,105 @@ export async function algorithmPage(
   reference: string,
   options: Options,
 ): Promise<string> {
-  if (isExternal(reference))
-    throw usageError(
-      'a web page can only run algorithms written in JavaScript or TypeScript',
-      'use "sameview refute" to find a counterexample, and "sameview run --trace" to inspect it',
-    );
   if ((options.strategy ?? 'textbook') !== 'textbook')
     throw usageError(
       '--strategy cannot be combined with --algorithm',
       'remove --strategy, because algorithms always run along the textbook chain',
     );
-  const {
-    model,
-    execution,
-    coin = options.coin,
-    refuted,
-  } = await firstLook(context, reference, options);
-  const chain = refuted && generatedChainSubject(model, 'textbook', refuted);
-  const start = formatExecution(
-    options.run === undefined ? execution : executionIn(model, options.run),
-  );
-  const assets = await context.pageAssets();
-  const code = tooLarge(model) ?? codeOf(reference, context.files.directory);
-  if (code instanceof CommandError) {
-    if (chain === undefined) throw code;
-    await context.note(`The page shows only the chain, because ${visible(code.message)}.\n`);
-    return explorerPage(chain, assets);
-  }
-  const { timeout } = options;
-  const demands = settingFrom(options);
-  const data: AlgorithmSubject = {
-    reference,
-    ...code,
-    model,
-    demands,
-    start,
-    coin,
-    timeout,
-  };
-  const front = { script: assets.algorithm, worker: assets.algorithmWorker, data };
-  return explorerPage(chain, assets, front);
+  const found = await findOpening(context, reference, options);
+  const execution =
+    options.run === undefined ? found.execution : executionIn(found.model, options.run);
+  const page = await pageOf(context, reference, { ...found, execution }, options);
+  if (found.searched !== undefined) await context.note(`${NOT_REFUTED}\n`);
+  return page;
 }
 
-/** Finds the model and an initial execution. Any longer search is left to the reader. */
-async function firstLook(
+/**
+ * The same page for a counterexample that has already been found.
+ * @throws CommandError
+ */
+export function counterexamplePage(
+  context: Context,
+  reference: string,
+  refuted: Refuted,
+  options: SettingOptions & LimitOptions,
+): Promise<string> {
+  return pageOf(context, reference, openingOn(refuted), options);
+}
+
+/**
+ * Embeds the algorithm's code if a page can run it, and otherwise a recording. The page includes
+ * the chain if the chain refutes the algorithm.
+ */
+async function pageOf(
+  context: Context,
+  reference: string,
+  { model, execution, coin: itsCoin, refuted, searched }: Opening,
+  options: SettingOptions & LimitOptions,
+): Promise<string> {
+  const isOnChain = refuted?.found.method === 'proof' && hasChain(options);
+  const chain = isOnChain ? generatedChainSubject(model, 'textbook', refuted) : undefined;
+  const assets = await context.pageAssets();
+  const error = tooLarge(model);
+  if (error) {
+    if (chain === undefined) throw error;
+    await context.note(`The page shows only the chain, because ${error.message}.\n`);
+    return explorerPage(chain, assets);
+  }
+  const [coin, demands] = [itsCoin ?? options.coin, settingFrom(options)];
+  const { timeout, python } = options;
+  const start = formatExecution(execution);
+  const preface = [tooFewProcesses(reference, model, demands) ?? [], searched ?? []].flat();
+  const subject = { reference, model, demands, start, coin, timeout, python, preface };
+  const page = (data: AlgorithmSubject, worker: string): string =>
+    explorerPage(chain, assets, { script: assets.algorithm, worker, data });
+  const code = pageCode(reference, context.files.directory);
+  if ('modules' in code) return page({ ...subject, ...code }, assets.algorithmWorker);
+  const { rounds } = model;
+  const recording = await record(context, reference, execution, { ...options, rounds, coin });
+  if (code.obstacle !== undefined)
+    await context.note(`The page shows a recording, because ${visible(code.obstacle)}.\n`);
+  return page({ ...subject, modules: [], exported: undefined, recording }, '');
+}
+
+/**
+ * Searches briefly if the reader can go on in the page or has chosen an execution. Otherwise it
+ * searches as `refute` does.
+ */
+async function findOpening(
   context: Context,
   reference: string,
   options: Options,
-): Promise<
-  Pick<Refuted, 'model' | 'coin'> & { readonly execution: Execution; readonly refuted?: Refuted }
-> {
-  const asked = settingFrom(options);
-  const isConsensus =
-    !asked.properties && (asked.agreement ?? 1) === 1 && (asked.values ?? 2) === 2;
-  const hasChain = isConsensus && !isByzantine(options) && !isCleanCrash(options);
-  const method = hasChain
-    ? ({ kind: 'proof', samples: SAMPLES } as const)
-    : ({ kind: 'random', limit: 20 } as const);
-  const found = await judge(
-    context,
-    reference,
-    { n: options.processes, ...asked, method },
-    options,
-  );
-  if (found.kind === 'refuted')
-    return {
-      ...found,
-      execution: found.shrunk.counterexample.execution,
-      ...(hasChain && { refuted: found }),
-    };
-  if (found.kind !== 'faulty')
-    return { model: found.model, execution: ordinaryExecution(found.model) };
-  const { fault } = found;
-  if (fault.code === 'algorithm.threw' && fault.model) return { ...fault, model: fault.model };
-  throw refusedAlgorithm(context, reference, found, options);
+): Promise<Opening> {
+  const search = (method: Method | undefined) => {
+    const request = { n: options.processes, ...settingFrom(options), ...(method && { method }) };
+    return judge(context, reference, request, options);
+  };
+  const isThorough = isExternal(reference) && options.run === undefined;
+  const withoutChain: Method | undefined = isThorough ? undefined : { kind: 'random', limit: 20 };
+  let found = await search(hasChain(options) ? { kind: 'proof', samples: SAMPLES } : withoutChain);
+  if (isThorough && found.kind === 'too-slow') found = await search(undefined);
+  if (found.kind === 'refuted') return openingOn(found);
+  if (found.kind === 'faulty') {
+    const { fault } = found;
+    if (fault.code === 'algorithm.threw' && fault.model) return { ...fault, model: fault.model };
+    throw refusedAlgorithm(context, reference, found, options);
+  }
+  const ordinary = { model: found.model, execution: ordinaryExecution(found.model) };
+  if (!isThorough || found.kind === 'too-slow') return ordinary;
+  return { ...ordinary, searched: `${NOT_REFUTED} ${searchWords(found)}` };
+}
+
+function openingOn(refuted: Refuted): Opening {
+  const { model, coin, shrunk } = refuted;
+  return { model, coin, execution: shrunk.counterexample.execution, refuted };
+}
+
+/** Whether the lower bound's chain is about this problem and these failures. */
+function hasChain(options: SettingOptions): boolean {
+  const { property, agreement = 1, values = 2 } = options;
+  const isConsensus = property === undefined && agreement === 1 && values === 2;
+  return isConsensus && !isByzantine(options) && !isCleanCrash(options);
 }
 
 function executionIn(model: Model, text: string): Execution {
@@ -126,7 +161,7 @@ function executionIn(model: Model, text: string): Execution {
 function tooLarge(model: Model): CommandError | undefined {
   const { n, rounds } = MOST_EXPLORED;
   if (model.n <= n && model.rounds <= rounds) return undefined;
-  const message = `a page can run an algorithm with at most ${n} processes and ${rounds} rounds`;
+  const message = `a page can show an algorithm with at most ${n} processes and ${rounds} rounds`;
   return new CommandError(
     diagnosticOf(
       'picture.too-large',
@@ -135,39 +170,4 @@ function tooLarge(model: Model): CommandError | undefined {
       'use "sameview run --trace" for larger executions',
     ),
   );
-}
-
-function codeOf(reference: string, directory: string) {
-  if (bundled.has(reference)) return { modules: [], exported: undefined };
-  const { path, name } = readReference(reference, directory);
-  const { modules, missing } = moduleGraph(platform, path, directory);
-  const errorAt = (file: string, what: string) => {
-    const message = `${basename(file)} ${what}, so it cannot run in a page`;
-    return new CommandError(
-      diagnosticOf(
-        'algorithm.unloadable',
-        undefined,
-        message,
-        'use "sameview run --trace" to run it in Node',
-      ),
-      path,
-    );
-  };
-  // Packages often import optional modules, so their missing imports are ignored.
-  const needed = missing.find(
-    ({ name, from }) => !assertModule(name) && !from.includes('node_modules'),
-  );
-  if (needed) return errorAt(needed.from, `imports ${quote(needed.name)}`);
-  const waiting = modules.find(({ code }) => !isFunctionBody(code));
-  if (waiting) return errorAt(waiting.file, 'uses import.meta or top-level await');
-  return { modules: modules.map((it) => ({ ...it, file: basename(it.file) })), exported: name };
-}
-
-/** Compiles the code without running it. */
-function isFunctionBody(code: string): boolean {
-  try {
-    return Boolean(new Function(code));
-  } catch {
-    return false;
-  }
 }

@@ -11,6 +11,7 @@ export interface SubjectOptions
     LogFileOptions {
   readonly strategy?: Strategy | undefined;
   readonly algorithm?: string | undefined;
+  readonly assumeStateless?: true | undefined;
   readonly header?: string | undefined;
   readonly run?: string | undefined;
   readonly coin?: number | undefined;

@@ -1,17 +1,24 @@
 import { count } from '../../text/count.js';
-import type { Item } from '../layout/figure.js';
+import type { Item, Point } from '../layout/figure.js';
 import { box, line, text } from '../layout/items.js';
 import { type LegendEntry, legendOf, MIDDLE } from '../layout/legend.js';
 import { moved } from '../layout/plane.js';
-import { equality } from '../layout/signs.js';
-import type { Arrow, Diagram, Mark, Row } from '../model/diagram.js';
+import { arrow, equality } from '../layout/signs.js';
+import type { Arrow, Diagram, Emphasis, Mark, Row } from '../model/diagram.js';
 import { comparedRows } from '../model/execution-diagram.js';
-import { type Board, boardMessages, handleName, lineEnd } from './board.js';
-import { type BoardLayout, spotsOf } from './board-layout.js';
+import {
+  type Board,
+  boardMessages,
+  handleName,
+  lineEnd,
+  type MessageHandle,
+  spotsOf,
+} from './board.js';
+import type { BoardLayout } from './board-layout.js';
 
 /** The diagram of a board's execution. A lost message still passes through its bead. */
 export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
-  const { comparison, viewer, handles = [], round: now, tampering } = board;
+  const { comparison, viewer, round: now } = board;
   const { second, witnesses } = comparison;
   const { diagram } = layout.geometry;
   const marks = second.execution.crashes.map(({ process, round }): Mark => {
@@ -30,42 +37,61 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
       sign: lineEnd(board, p).sign || undefined,
     }),
   );
+  const cut =
+    now === undefined
+      ? undefined
+      : rows.map((_, row) => ({ row, column: now - 1, side: 'end' as const }));
+  return { ...diagram, rows, arrows: boardArrows(board, layout), marks, cut };
+}
+
+/** A violation's path is orange, or blue if orange is needed for forged and withheld messages. */
+function boardArrows(board: Board, layout: BoardLayout): readonly Arrow[] {
+  const { handles = [], round: now, tampering, violation } = board;
+  const messages = boardMessages(board);
   const beads = new Set(handles.map(handleName));
-  const arrows = boardMessages(board).map((it, message): Arrow => {
+  const isTampered = messages.some((it) => tampering?.(it)?.tampered);
+  const isOnPath = (it: MessageHandle): boolean => violation?.isOnPath(it) ?? false;
+  const hasPath = messages.some(isOnPath);
+  const emphasisOf = (it: MessageHandle): Emphasis => {
+    if (!hasPath) return it.round > (now ?? it.round) ? 'muted' : 'plain';
+    if (tampering?.(it)?.tampered) return 'plain';
+    if (!isOnPath(it)) return 'muted';
+    return isTampered ? 'lit' : 'plain';
+  };
+  return messages.map((it, message): Arrow => {
     return {
       ...spotsOf(it),
       message,
       fate: it.arrives ? 'received' : 'lost',
       reach: beads.has(handleName(it)) ? layout.share(it) : undefined,
-      changed: it.isNews,
+      changed: it.isNews || (isOnPath(it) && !isTampered),
       control: false,
-      emphasis: it.round > (now ?? it.round) ? 'muted' : 'plain',
+      emphasis: emphasisOf(it),
       label: undefined,
       cut: undefined,
-      ...tampering?.(it),
+      tampered: tampering?.(it)?.tampered,
     };
   });
-  const cut =
-    now === undefined
-      ? undefined
-      : rows.map((_, row) => ({ row, column: now - 1, side: 'end' as const }));
-  return { ...diagram, rows, arrows, marks, cut };
 }
 
 /** A board's legend also counts the crashes, and explains beads and decisions. */
 export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntry[] {
-  const { comparison, handles, wrong, decisions, tampering } = board;
-  // A board fades only the messages of later rounds.
-  const faded = diagram.arrows.some((it) => it.emphasis === 'muted') ? 'not sent yet' : '';
+  const { comparison, handles, wrong, decisions, tampering, violation } = board;
+  const { arrows, marks } = diagram;
+  const hasPath = boardMessages(board).some((it) => violation?.isOnPath(it));
+  const faint = hasPath ? 'other message' : 'not sent yet';
+  const faded = arrows.some((it) => it.emphasis === 'muted') ? faint : '';
+  const news = board.marks === 'zero' ? 'first brings the 0' : 'differs from before';
   const signs = legendOf([diagram], {
     input: '',
-    message: diagram.arrows.some(({ fate }) => fate === 'lost') ? '' : 'message',
-    crash: `${diagram.marks.length} of ${count(comparison.model.f, 'crash', 'crashes')}`,
+    message: hasPath || arrows.some(({ fate }) => fate === 'lost') ? '' : 'message',
+    crash: `${marks.length} of ${count(comparison.model.f, 'crash', 'crashes')}`,
     cut: 'now',
     unchanged: faded,
     outside: faded,
-    changed: board.marks === 'zero' ? 'first brings the 0' : 'differs from before',
+    changed: hasPath ? ON_PATH : news,
   });
+  if (violation) signs.push(...violationLegend(violation.processes, arrows));
   if (handles?.some(({ kind }) => kind === 'message'))
     signs.unshift({
       items: tampering
@@ -78,6 +104,22 @@ export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntr
     signs.push({ items: [text(MIDDLE, 'middle', '?', 16, 'bold')], words: 'unknown' });
   return signs;
 }
+
+function violationLegend(processes: readonly number[], arrows: readonly Arrow[]): LegendEntry[] {
+  const path = { items: [arrow(moved(MIDDLE, -11), moved(MIDDLE, 10), 'lit')], words: ON_PATH };
+  const words = processes.length > 1 ? 'conflicting decisions' : 'violation';
+  return [
+    ...(arrows.some((it) => it.emphasis === 'lit') ? [path] : []),
+    ...(processes.length > 0 ? [{ items: [violationFrame(MIDDLE, 14)], words }] : []),
+  ];
+}
+
+/** The frame around a decision that violates a property. It is filled, so draw it first. */
+export function violationFrame(at: Point, size: number): Item {
+  return box(at, size, size, size / 6, 'change');
+}
+
+const ON_PATH = 'led to the violation';
 
 const [MINUS, UPRIGHT] = [
   [3, 0],

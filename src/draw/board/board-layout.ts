@@ -1,11 +1,18 @@
 import type { Model } from '../../kernel/model/model.js';
-import type { Point } from '../layout/figure.js';
+import type { CentredBox, Point } from '../layout/figure.js';
 import { Geometry, stretched } from '../layout/geometry.js';
-import type { Spot } from '../layout/grid.js';
 import { METRICS, type Metrics } from '../layout/metrics.js';
 import { along, distance } from '../layout/plane.js';
 import type { Diagram } from '../model/diagram.js';
-import type { Handle, MessageHandle } from './board.js';
+import {
+  type Board,
+  byzantineOn,
+  type Handle,
+  handleName,
+  type MessageHandle,
+  spotsOf,
+} from './board.js';
+import { messageBoxes } from './board-labels.js';
 
 /** A touch within this distance of a handle selects it. */
 const REACH = 24;
@@ -29,14 +36,21 @@ export class BoardLayout {
   readonly isWide: boolean;
   /** The geometry of the empty diagram. */
   readonly geometry: Geometry;
+  readonly #boxes: ReadonlyMap<string, CentredBox>;
 
-  /** The names of the `byzantine` processes have a mark, which needs room. */
-  constructor(model: Model, width: number, height: number, byzantine: readonly number[] = []) {
+  /** With Byzantine failures, pass the `board`, because its names and labels need room. */
+  constructor(model: Model, width: number, height: number, board?: Board) {
     this.isWide = width > 620;
-    const diagram = emptyDiagram(model, byzantine);
+    const diagram = emptyDiagram(model, board ? byzantineOn(board) : []);
     const base = { ...LARGE, tail: this.isWide ? 190 : 60 };
     const limits = { row: [36, 110], column: [20, width] } as const;
     this.geometry = new Geometry(diagram, stretched(diagram, base, { width, height }, limits));
+    this.#boxes = board?.tampering ? messageBoxes(board, this.geometry) : new Map();
+  }
+
+  /** The place of a message's label or bead on a Byzantine board. */
+  box(message: MessageHandle): CentredBox | undefined {
+    return this.#boxes.get(handleName(message));
   }
 
   /** The point `shift` pixels to the right of the end of a process's line. */
@@ -50,7 +64,10 @@ export class BoardLayout {
   }
 
   /** How far along a message its bead is. A narrow board spaces beads a finger's width apart. */
-  share({ process, to }: MessageHandle): number {
+  share(message: MessageHandle): number {
+    const { process, to } = message;
+    const [box, [from, end]] = [this.box(message), this.ends(message)];
+    if (box) return distance(from, box.at) / distance(from, end);
     const shares = this.isWide ? [0.2, 0.42] : [0.25, process === 0 ? 0.39 : 0.78];
     return shares[Math.abs(process - to) - 1] ?? 0.45;
   }
@@ -72,11 +89,6 @@ export class BoardLayout {
       by((it) => (it.kind === 'message' ? foot(...this.ends(it), touch) : this.spot(it)))
     );
   }
-}
-
-export function spotsOf({ process, to, round }: MessageHandle): Record<'from' | 'to', Spot> {
-  const column = round - 1;
-  return { from: { row: process, column, side: 'start' }, to: { row: to, column, side: 'end' } };
 }
 
 function emptyDiagram({ n, rounds }: Model, byzantine: readonly number[]): Diagram {

@@ -1,13 +1,14 @@
 import { stack, textBlock } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point } from '../layout/figure.js';
 import { Geometry } from '../layout/geometry.js';
-import { text } from '../layout/items.js';
+import { box, text } from '../layout/items.js';
 import { layOutPanel } from '../layout/layout.js';
 import { legendBlock } from '../layout/legend.js';
 import { disc, equality } from '../layout/signs.js';
 import { elements } from '../render/svg.js';
 import {
   type Board,
+  boardMessages,
   boardWords,
   byzantineOn,
   type Handle,
@@ -15,7 +16,7 @@ import {
   lineEnd,
   messageWords,
 } from './board.js';
-import { boardDiagram, boardLegend } from './board-diagram.js';
+import { boardDiagram, boardLegend, violationFrame } from './board-diagram.js';
 import { BoardLayout } from './board-layout.js';
 import { tag } from './strip-svg.js';
 
@@ -45,7 +46,7 @@ export function boardSvg(board: Board, layout: BoardLayout): string {
 export function boardFigure(shown: Board, title: string): Figure {
   const board = { ...shown, handles: [] };
   const { model, processes } = board.comparison;
-  const layout = new BoardLayout(model, 520 + 120 * model.rounds, 70 * model.n);
+  const layout = new BoardLayout(model, 520 + 120 * model.rounds, 70 * model.n, board);
   const { width, height, items } = lines(board, layout);
   const parts = [
     textBlock(title, width, 18, 'name'),
@@ -57,7 +58,20 @@ export function boardFigure(shown: Board, title: string): Figure {
 
 function lines(board: Board, layout: BoardLayout): Block {
   const block = layOutPanel(new Geometry(boardDiagram(board, layout), layout.geometry.metrics));
-  return { ...block, items: [...block.items, ...headings(board, layout)] };
+  return {
+    ...block,
+    items: [...block.items, ...headings(board, layout), ...labels(board, layout)],
+  };
+}
+
+/** What the Byzantine processes send. */
+function labels(board: Board, layout: BoardLayout): readonly Item[] {
+  return boardMessages(board).flatMap((it) => {
+    const [own, place] = [board.tampering?.(it), layout.box(it)];
+    if (!own?.label || !place) return [];
+    const frame = box(place.at, place.width, place.height, 2, own.tampered ? 'change' : 'value');
+    return [frame, text(place.at, 'middle', own.label, layout.geometry.metrics.small, 'label')];
+  });
 }
 
 function headings(
@@ -80,11 +94,13 @@ function decision(board: Board, layout: BoardLayout, p: number): readonly Item[]
   const { comparison, decisions, wrong } = board;
   const at = (shift: number) => layout.after(p, shift);
   const { words } = lineEnd(board, p);
+  const value = (shift: number, it: string, pill: number) =>
+    disc(at(shift), it, { pill, small: 15 });
+  if (board.violation?.processes.includes(p))
+    return [violationFrame(at(42), 38), ...value(42, decisions[p]!, 14)];
   if (byzantineOn(board).includes(p))
     return [layout.isWide ? note(at(46), words) : note(at(38), 'faulty')];
   if (comparison.second.pattern.isFaulty(p)) return [note(at(38), words)];
-  const value = (shift: number, it: string, pill: number) =>
-    disc(at(shift), it, { pill, small: 15 });
   const isWrong = wrong?.processes.includes(p);
   const items = isWrong
     ? [
@@ -129,7 +145,7 @@ function button({ comparison, tampering }: Board, layout: BoardLayout, handle: H
   if (tampering) {
     const own = tampering(handle);
     const now = own ? ` (now ${own.label ?? 'nothing'})` : '';
-    return named(`Change ${messageWords(handle)}${now}`, bead(spot, 'change'));
+    return named(`Change ${messageWords(handle)}${now}`, own?.label ? '' : bead(spot, 'change'));
   }
   return comparison.second.pattern.hears(handle.to, process, handle.round)
     ? named(`Drop ${messageWords(handle)}`, bead(spot, 'drop'))

@@ -1,4 +1,5 @@
 import type { Comparison } from '../../lower-bound/link/comparison.js';
+import type { Spot } from '../layout/grid.js';
 import type { Arrow } from '../model/diagram.js';
 
 /** One execution, with its differences from the previous one and its interactive handles. */
@@ -10,6 +11,8 @@ export interface Board {
   /** What each process decides; `?` if only the algorithm knows. */
   readonly decisions: readonly string[];
   readonly wrong?: WrongDecisions | undefined;
+  /** Set if an algorithm goes wrong. The messages that did not lead to that are faint. */
+  readonly violation?: BoardViolation | undefined;
   /** The process highlighted by the band. Defaults to every witness. */
   readonly viewer?: number | undefined;
   /** Which messages an algorithm sends. Defaults to all of them. */
@@ -34,6 +37,12 @@ export interface WrongDecisions {
   readonly demanded: string;
 }
 
+/** The processes whose decisions violate a property, and the messages that led to that. */
+interface BoardViolation {
+  readonly processes: readonly number[];
+  readonly isOnPath: (message: MessageHandle) => boolean;
+}
+
 /** A part of the board that can be touched. */
 export type Handle =
   | { readonly kind: 'input' | 'decision'; readonly process: number }
@@ -52,6 +61,11 @@ export function handleName(handle: Handle): string {
   return handle.kind === 'message'
     ? `${handle.process}${handle.to}${handle.round}`
     : `${handle.kind[0]}${handle.process}`;
+}
+
+export function spotsOf({ process, to, round }: MessageHandle): Record<'from' | 'to', Spot> {
+  const column = round - 1;
+  return { from: { row: process, column, side: 'start' }, to: { row: to, column, side: 'end' } };
 }
 
 /** A message on the board. `isNews` is set if it differs from the previous execution's. */
@@ -126,8 +140,11 @@ export function boardWords(board: Board): string {
     const end = crash ? [`crashes in round ${crash.round}`] : [decides, lineEnd(board, p).words];
     return `p${p} has input ${second.execution.inputs[p]}, ${end.filter(Boolean).join(', ')}.`;
   });
-  const lost = boardMessages(board).filter(({ arrives }) => !arrives);
-  return [...lines, ...lost.map((it) => `Lost: ${messageWords(it)}.`)].join(' ');
+  const messages = boardMessages(board);
+  const lost = messages.filter(({ arrives }) => !arrives).map((it) => `Lost: ${messageWords(it)}.`);
+  const path = messages.filter((it) => board.violation?.isOnPath(it)).map(messageWords);
+  const led = path.length > 0 ? [`Led to the violation: ${path.join(', ')}.`] : [];
+  return [...lines, ...lost, ...led].join(' ');
 }
 
 export function messageWords({ process, to, round }: MessageHandle): string {

@@ -1,29 +1,26 @@
-import { type Handle, handleName, type MessageHandle } from '../../draw/board/board.js';
+import type { Handle } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import {
-  failuresName,
-  isByzantine,
-  withForgeriesDelivered,
-} from '../../lower-bound/failures/adversary.js';
-import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
+import { failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { crashRound } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { compare } from '../../lower-bound/link/comparison.js';
 import { settingOf } from '../../refute/setting.js';
 import { runCommand } from '../../report/refute/again.js';
-import { count, groupedCount } from '../../text/count.js';
-import { BoardView } from '../browser/board-view.js';
-import { button, textButton } from '../browser/controls.js';
+import { count } from '../../text/count.js';
+import { button } from '../browser/controls.js';
 import { each, fill, h, set } from '../browser/dom.js';
 import { arrowKeys, listenTo } from '../browser/keys.js';
+import { BoardFrame } from './board-frame.js';
 import { ByzantineControls } from './byzantine-controls.js';
 import { withMessageToggled, withNextInput } from './edits.js';
+import { failedRun } from './failed-run.js';
 import { withOnlyForgeries } from './forgeries.js';
-import { pinnedDecisions } from './pinned-decisions.js';
 import { type AlgorithmSubject, inModel, type RunPlace, readRun } from './place.js';
-import type { ShownRun } from './questions.js';
 import { RoundTable } from './round-table.js';
-import { AlgorithmRunner } from './runner.js';
+import { handleOf, runBoard, slotOf } from './run-board.js';
+import type { AlgorithmRunner, AnswerSource } from './runner.js';
+import { SearchControls } from './search-controls.js';
+import type { ShownRun } from './shown-run.js';
 import { ValenceLine } from './valence-line.js';
 
 const HOW: Readonly<Record<string, string>> = {
@@ -35,50 +32,52 @@ const HOW: Readonly<Record<string, string>> = {
     'all messages of the round.',
 };
 const USUAL_HOW = 'Click a message to drop or deliver it, or an input to change it.';
+const RECORDED_HOW = 'This execution is a recording. You can step through it, but not change it.';
 
-/** Shows an algorithm running in one execution, which the reader can step through and edit. */
+/** Shows an algorithm in one execution. The reader can edit it, unless it is a recording. */
 export class AlgorithmPage {
   readonly element: HTMLElement;
-  readonly #runner: AlgorithmRunner;
-  readonly #searcher: AlgorithmRunner;
-  readonly #table: RoundTable;
-  readonly #valence: ValenceLine;
+  readonly #runner: AlgorithmRunner | undefined;
+  readonly #search: SearchControls | undefined;
+  readonly #valence: ValenceLine | undefined;
   readonly #byzantine: ByzantineControls | undefined;
-  readonly #board = new BoardView((name) => this.#touch(this.#handles.get(name ?? '')));
+  readonly #table: RoundTable;
+  readonly #board = new BoardFrame((handle) => this.#touch(handle));
   readonly #title = h('h1');
   readonly #verdict = h('div', { class: 'outcome', role: 'status' });
   readonly #notice = h('p', { class: 'notice', role: 'status' });
   readonly #round = h('h2', { 'aria-live': 'polite' });
   readonly #command = h('code');
-  readonly #stop = textButton('Stop', () => this.tell('Stopped.'), { hidden: true });
   readonly #notation: HTMLInputElement = h('input', {
     spellcheck: 'false',
     onchange: () => this.#edit(readRun(this.#notation.value, this.subject.model)),
   });
-  #handles = new Map<string, Handle>();
   #shown: ShownRun | undefined;
 
   /** `onMove` is called with the reader's new position, and whether the execution was edited. */
   constructor(
     readonly subject: AlgorithmSubject,
-    worker: string,
+    readonly source: AnswerSource,
     public place: RunPlace,
     tools: readonly HTMLElement[],
     readonly onMove: (place: RunPlace, isEdit: boolean) => void,
   ) {
     const { model } = subject;
-    const runner = () => new AlgorithmRunner(subject, worker);
     const edit = (execution: Execution) => this.#edit(execution);
-    this.#runner = runner();
-    this.#searcher = runner();
-    this.#valence = new ValenceLine(runner());
-    if (isByzantine(model))
-      this.#byzantine = new ByzantineControls(runner(), edit, () => this.#drawRound());
-    this.#table = new RoundTable(model, edit, this.#byzantine);
-    Object.assign(this.#board.element.style, {
-      minWidth: `${10 + model.rounds * Math.max(6.5, 2 * model.n - 1.5)}em`,
-      height: `${3 + 4 * model.n}em`,
-    });
+    if ('newRunner' in source) {
+      const { newRunner } = source;
+      this.#runner = newRunner();
+      this.#search = new SearchControls(newRunner(), {
+        place: () => this.place,
+        go: (found) => this.#go(found),
+        say: (words) => fill(this.#notice, words),
+      });
+      if (isByzantine(model))
+        this.#byzantine = new ByzantineControls(model, newRunner(), edit, () => this.#drawRound());
+      else this.#valence = new ValenceLine(newRunner());
+    }
+    this.#notation.readOnly = !this.#runner;
+    this.#table = new RoundTable(model, this.#runner && edit, this.#byzantine);
     const condition = failuresOf(model).condition(model.f);
     const size = `${count(model.rounds, 'round')} with n=${count(model.n, 'process')}`;
     const header = h(
@@ -92,41 +91,37 @@ export class AlgorithmPage {
     listenTo(this.element, keys);
   }
 
+  /** The board comes right after the verdict, so that a phone shows both without scrolling. */
   #main(): HTMLElement {
-    const scrolling = (name: string, ...content: HTMLElement[]) =>
-      h('section', { 'aria-label': name, tabindex: 0 }, content);
-    const board = [
-      h('p', { class: 'how' }, HOW[failuresName(this.subject.model)] ?? USUAL_HOW),
-      this.#byzantine?.element,
-      scrolling('The execution', this.#board.element, pinnedDecisions(this.#board.element)),
-      this.#board.legend,
-    ];
+    const { model, preface } = this.subject;
+    const how = this.#runner ? (HOW[failuresName(model)] ?? USUAL_HOW) : RECORDED_HOW;
     const controls = h(
       'div',
       { class: 'controls row' },
       button('←', 'Previous round (←)', () => this.#step(-1)),
       this.#round,
       button('→', 'Next round (→)', () => this.#step(1)),
-      textButton('Find a counterexample from here', () => this.#search('fromHere')),
-      textButton('Search all executions', () => this.#search('anywhere')),
-      this.#stop,
+      this.#search?.elements,
       this.#notice,
     );
+    const board = [this.#board.element, this.#board.legend];
     return h(
       'main',
       {},
+      preface.map((it) => h('p', { class: 'preface' }, it)),
       this.#verdict,
-      this.subject.model.rounds > 0 ? board : undefined,
-      controls,
-      this.#valence.element,
-      scrolling('This round', this.#table.element),
+      model.rounds > 0 ? [board, controls, h('p', { class: 'how' }, how)] : controls,
+      this.#byzantine?.element,
+      this.#valence?.element,
+      h('section', { 'aria-label': 'This round', tabindex: 0 }, this.#table.element),
+      this.#table.legend,
       h('label', {}, 'Execution', this.#notation),
       h('p', { class: 'how' }, 'To reproduce this execution, share the URL or run ', this.#command),
     );
   }
 
-  /** Runs the algorithm in the execution at `place`, and shows the result. */
-  open(given: RunPlace): void {
+  /** Shows the execution at `given`, in its round or else in the round of a violation. */
+  open(given: RunPlace, opensOn: 'round' | 'violation' = 'round'): void {
     const { execution } = given;
     const place = this.#byzantine
       ? { ...given, execution: withOnlyForgeries(execution, this.subject.model) }
@@ -135,90 +130,78 @@ export class AlgorithmPage {
     this.#shown = undefined;
     this.tell('');
     this.#notation.value = formatExecution(place.execution);
+    const show = (shown: ShownRun): void => {
+      if (opensOn === 'violation' && shown.violation)
+        this.place = { ...this.place, round: shown.violation.round };
+      this.#show(shown);
+    };
     set(this.element, 'aria-busy', 'true');
-    this.#runner.ask('run', place, (reply) => {
-      if ('steps' in reply) return;
-      this.#shown = 'answer' in reply ? reply.answer : this.#failed(reply.error);
-      set(this.element, 'aria-busy', undefined);
-      this.#drawVerdict(this.#shown);
-      this.#byzantine?.show(this.#shown);
-      this.#drawRound();
-      this.#valence.open(this.place);
+    this.#runner?.ask('run', place, (reply) => {
+      if (!('steps' in reply)) show('answer' in reply ? reply.answer : this.#failed(reply.error));
     });
-    this.#valence.reset();
+    this.#valence?.reset();
     this.#byzantine?.open(place);
+    if ('recording' in this.source) show(this.source.recording);
   }
 
   /** Shows a notice next to the buttons, and stops any running search. */
   tell(words: string): void {
-    this.#searcher.stop();
-    this.#stop.hidden = true;
+    this.#search?.stop();
     this.#notice.textContent = words;
   }
 
   #failed(error: string): ShownRun {
-    const { execution, coin } = this.place;
-    return {
-      name: this.subject.reference,
-      coin,
-      holds: false,
-      sentences: [`The algorithm cannot run here: ${error}`],
-      decisions: execution.inputs.map(() => '?'),
-      trace: [],
-      sent: [],
-    };
+    const { execution, coin, round } = this.place;
+    const words = `The algorithm cannot run here: ${error}`;
+    return { name: this.subject.reference, coin, ...failedRun(execution, { words, round }) };
   }
 
-  #drawVerdict({ name, coin, holds, sentences }: ShownRun): void {
-    const { reference, model, demands } = this.subject;
+  #show(shown: ShownRun): void {
+    const { name, coin, violation, sentences } = shown;
+    const { reference, model, demands, python } = this.subject;
+    this.#shown = shown;
+    set(this.element, 'aria-busy', undefined);
     document.title = this.#title.textContent = coin === undefined ? name : `${name}, coin ${coin}`;
-    set(this.#verdict, 'data-holds', holds);
+    set(this.#verdict, 'data-holds', violation === undefined);
     fill(this.#verdict, each('p', sentences));
     this.#command.textContent = runCommand(
       reference,
       { execution: this.place.execution, setting: settingOf(demands, { model, coin }) },
       'posix',
+      { python },
     );
+    this.#byzantine?.show(shown);
+    this.#drawRound();
+    this.#valence?.open(this.place);
   }
 
   #drawRound(): void {
-    if (this.#shown === undefined) return;
-    const { decisions, sent, trace } = this.#shown;
-    const byzantine = this.#byzantine;
+    const shown = this.#shown;
+    if (shown === undefined) return;
     const { model } = this.subject;
     const { execution, round } = this.place;
-    const handles: readonly Handle[] = [
-      ...execution.inputs.map((_, process) => ({ kind: 'input', process }) as const),
-      ...(byzantine?.changeable() ?? sent).map(handleOf),
-    ];
-    this.#handles = new Map(handles.map((it) => [handleName(it), it]));
-    const tampering = byzantine && ((it: MessageHandle) => byzantine.tamperingAt(slotOf(it)));
-    const names = new Set(sent.map((it) => handleName(handleOf(it))));
-    const isSent = (it: MessageHandle) =>
-      names.has(handleName(it)) || tampering?.(it)?.tampered !== undefined;
-    const delivered = withForgeriesDelivered(execution);
-    const comparison = compare(model, delivered, delivered);
+    const inputs = execution.inputs.map((_, process): Handle => ({ kind: 'input', process }));
+    const sent = shown.sent.filter((it) => it.round < crashRound(execution, it.to));
+    const messages = (this.#byzantine?.changeable() ?? sent).map(handleOf);
+    const handles = this.#runner ? [...inputs, ...messages] : [];
     if (model.rounds > 0)
-      this.#board.show({ comparison, marks: 'none', decisions, handles, isSent, tampering, round });
+      this.#board.show({ ...runBoard(model, execution, shown), handles, round });
     this.#round.textContent = round === 0 ? 'Initial state' : `Round ${round} of ${model.rounds}`;
-    this.#table.show(execution, trace[round] ?? { round, steps: [] });
+    this.#table.show(execution, shown.trace[round] ?? { round, steps: [] });
   }
 
   #step(by: number): void {
-    const { rounds } = this.subject.model;
-    const round = Math.max(0, Math.min(rounds, this.place.round + by));
+    const round = Math.max(0, Math.min(this.subject.model.rounds, this.place.round + by));
     this.place = { ...this.place, round };
     this.onMove(this.place, false);
     this.#drawRound();
-    this.#valence.show(round);
-    const frame = this.#board.element.parentElement;
-    if (frame) frame.scrollLeft = ((frame.scrollWidth - frame.clientWidth) * round) / rounds;
+    this.#valence?.show(round);
   }
 
-  #touch(handle: Handle | undefined): void {
+  #touch(handle: Handle): void {
     const [{ execution }, { model }] = [this.place, this.subject];
-    if (handle?.kind === 'input') this.#edit(withNextInput(execution, handle.process, model));
-    if (handle?.kind !== 'message') return;
+    if (handle.kind === 'input') this.#edit(withNextInput(execution, handle.process, model));
+    if (handle.kind !== 'message') return;
     const slot = slotOf(handle);
     const next = this.#byzantine?.cycled(slot) ?? withMessageToggled(execution, slot, model);
     this.#edit(next, handle.round);
@@ -234,26 +217,4 @@ export class AlgorithmPage {
     this.open(place);
     this.onMove(this.place, true);
   }
-
-  #search(question: 'fromHere' | 'anywhere'): void {
-    this.tell('Searching …');
-    this.#stop.hidden = false;
-    this.#searcher.ask(question, this.place, (reply) => {
-      if ('steps' in reply)
-        this.#notice.textContent = `Searching: ${groupedCount(reply.steps, 'step')} …`;
-      else if ('error' in reply) this.tell(`The search failed: ${reply.error}`);
-      else {
-        if (reply.answer.place) this.#go(reply.answer.place);
-        this.tell(reply.answer.words);
-      }
-    });
-  }
-}
-
-function handleOf({ from, to, round }: MessageSlot): MessageHandle {
-  return { kind: 'message', process: from, to, round };
-}
-
-function slotOf({ process, to, round }: MessageHandle): MessageSlot {
-  return { from: process, to, round };
 }

@@ -1,5 +1,5 @@
-import type { Tampering } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
 import { NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
 import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
@@ -15,11 +15,12 @@ import {
 } from './forgeries.js';
 import type { MessageLabels, MessageTable } from './messages.js';
 import type { RunPlace } from './place.js';
-import type { ShownRun } from './questions.js';
 import type { AlgorithmRunner } from './runner.js';
+import { shortened } from './shortened.js';
+import type { ShownRun } from './shown-run.js';
 
-/** The maximum number of characters of a message on the board, and in a menu. */
-const LONGEST = { label: 9, option: 80 };
+/** The maximum number of characters of a message in a menu. */
+const LONGEST_OPTION = 80;
 
 /** Lets the reader pick the Byzantine processes and choose their messages. */
 export class ByzantineControls {
@@ -34,11 +35,11 @@ export class ByzantineControls {
 
   /** `onKnown` is called when there are more messages to choose from. */
   constructor(
+    readonly model: Model,
     readonly runner: AlgorithmRunner,
     readonly onEdit: (execution: Execution) => void,
     readonly onKnown: () => void,
   ) {
-    const { model } = runner.subject;
     this.#buttons = Array.from({ length: model.n }, (_, p) =>
       textButton(`p${p}`, () => onEdit(withByzantineToggled(this.#run, p, model)), {
         'aria-label': `p${p} is Byzantine`,
@@ -69,7 +70,7 @@ export class ByzantineControls {
 
   /** The messages that a click can change. A correct sender turns Byzantine, if f allows that. */
   changeable(): readonly MessageSlot[] {
-    const { n, f, rounds } = this.runner.subject.model;
+    const { n, f, rounds } = this.model;
     const byzantine = faultyIn(this.#run);
     const senders = byzantine.size < f ? [...Array(n).keys()] : [...byzantine];
     return Array.from({ length: rounds }, (_, i) =>
@@ -86,16 +87,6 @@ export class ByzantineControls {
       .filter((it) => it.to !== from && this.#choicesAt(it).length > 1);
   }
 
-  /** How a message looks on the board, or undefined if its sender is correct. */
-  tamperingAt(slot: MessageSlot): Tampering | undefined {
-    if (!faultyIn(this.#run).has(slot.from)) return undefined;
-    const [choice, honest] = [choiceAt(this.#run, slot), this.#honestAt(slot)];
-    const text = choice === NO_MESSAGE ? undefined : (choice ?? honest);
-    const label = text && shortened(this.#labelOf(text), LONGEST.label);
-    if (text === honest) return { label };
-    return { label, tampered: text === undefined ? 'withheld' : 'forged' };
-  }
-
   /** The execution after a click on a message. */
   cycled(slot: MessageSlot): Execution {
     const current = choiceAt(this.#run, slot);
@@ -109,7 +100,7 @@ export class ByzantineControls {
     const honest = this.#labelOf(this.#honestAt(slot) ?? NO_MESSAGE);
     const options = choices.map((it) => {
       const words = it === undefined ? `honest: ${honest}` : this.#labelOf(it);
-      return h('option', { selected: it === current }, shortened(words, LONGEST.option));
+      return h('option', { selected: it === current }, shortened(words, LONGEST_OPTION));
     });
     const onchange = () => this.onEdit(this.#with(slot, choices[list.selectedIndex]));
     const name = { id: `reach-${from}-${to}`, 'aria-label': `p${from}’s message to p${to}` };
@@ -132,7 +123,7 @@ export class ByzantineControls {
   }
 
   #with(slot: MessageSlot, choice: ForgeryChoice): Execution {
-    return withChoice(this.#run, slot, choice, this.runner.subject.model);
+    return withChoice(this.#run, slot, choice, this.model);
   }
 
   #honestAt({ from, to, round }: MessageSlot): string | undefined {
@@ -142,9 +133,4 @@ export class ByzantineControls {
   #knownAt({ from, round }: MessageSlot): readonly string[] {
     return this.#known[round]?.[from] ?? [];
   }
-}
-
-function shortened(text: string, most: number): string {
-  const characters = [...text];
-  return characters.length > most ? `${characters.slice(0, most - 1).join('')}…` : text;
 }

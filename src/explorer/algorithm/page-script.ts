@@ -1,11 +1,14 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { AddressBar } from '../browser/address-bar.js';
 import { textButton, themeButton } from '../browser/controls.js';
 import { h } from '../browser/dom.js';
 import { save } from '../browser/download.js';
 import { embeddedText } from '../browser/embedded.js';
 import { AlgorithmPage } from './algorithm-page.js';
-import { type AlgorithmSubject, hashOf, placeAt, readRun } from './place.js';
+import { type AlgorithmSubject, hashOf, placeAt, type RunPlace, readRun } from './place.js';
+import type { AnswerSource } from './runner.js';
+import { WorkerRunner } from './worker-runner.js';
 
 /*
  * The script for an algorithm's page. If the proof refutes the algorithm, the file also contains
@@ -31,7 +34,11 @@ const tools = [
   textButton('Save this execution', saveCopy),
   themeButton(),
 ];
-const page = new AlgorithmPage(subject, embeddedText('worker'), start, tools, (place, isEdit) =>
+const { recording } = subject;
+const source: AnswerSource = recording
+  ? { recording }
+  : { newRunner: () => new WorkerRunner(subject, embeddedText('worker')) };
+const page = new AlgorithmPage(subject, source, start, tools, (place, isEdit) =>
   addressBar[isEdit ? 'push' : 'write'](hashOf(place)),
 );
 let showsChain = false;
@@ -47,16 +54,27 @@ window.addEventListener('hashchange', () => {
 follow();
 
 function follow(): void {
-  const hash = addressBar.read() || (document.body.dataset['start'] ?? hashOf(start));
-  if (chainScript && !hash.startsWith('#run=')) showChain(chainScript);
+  const hash = addressBar.read() || document.body.dataset['start'];
+  if (hash && chainScript && !hash.startsWith('#run=')) showChain(chainScript);
   else if (showsChain) location.reload();
   else {
-    const place = placeAt(hash, subject.model);
     document.body.append(page.element);
-    page.open(typeof place === 'string' ? start : place);
-    if (typeof place === 'string')
-      page.tell(`The execution in the URL is not valid in this model: ${place}.`);
+    const place = hash ? allowedPlace(hash) : undefined;
+    if (typeof place === 'object') page.open(place);
+    else page.open(start, 'violation');
+    if (typeof place === 'string') page.tell(place);
   }
+}
+
+/** The position in a URL fragment, or a sentence that says why the page cannot show it. */
+function allowedPlace(hash: string): RunPlace | string {
+  const place = placeAt(hash, subject.model);
+  if (typeof place === 'string')
+    return `The execution in the URL is not valid in this model: ${place}.`;
+  const isOther = formatExecution(place.execution) !== formatExecution(start.execution);
+  return 'recording' in source && isOther
+    ? 'The execution in the URL is not the one that this page has recorded.'
+    : place;
 }
 
 function toChain(event: Event): void {

@@ -10,17 +10,20 @@ import {
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { executionFault } from '../../lower-bound/failures/execution-fault.js';
 import type { Demands } from '../../refute/simulator/problem.js';
+import type { ShownRun } from './shown-run.js';
 
 /** The largest model whose board is still readable and clickable. */
 export const MOST_EXPLORED = { n: 10, rounds: 60 };
 
-/** The data embedded in an algorithm's page, including the code that the page runs. */
+/** The data embedded in an algorithm's page, with the code to run or a recording. */
 export interface AlgorithmSubject {
   /** The algorithm as named on the command line, and the export that this name selects. */
   readonly reference: string;
   readonly exported: string | undefined;
-  /** Empty for a bundled algorithm. */
+  /** Empty for a bundled algorithm, and for a recording. */
   readonly modules: readonly TranslatedModule[];
+  /** What the algorithm does in `start`, if the page cannot run it. */
+  readonly recording?: ShownRun;
   readonly model: Model;
   readonly demands: Demands;
   /** The execution that the page opens with, in notation, and its coin. */
@@ -28,6 +31,10 @@ export interface AlgorithmSubject {
   readonly coin: number | undefined;
   /** The time limit for one execution, in seconds. */
   readonly timeout: number;
+  /** The interpreter that `--python` names, for the command that reproduces an execution. */
+  readonly python?: string | undefined;
+  /** Sentences about the algorithm as a whole, which come before the verdict on an execution. */
+  readonly preface: readonly string[];
 }
 
 /** The reader's position: an execution, and the round that has just ended. */

@@ -1,33 +1,22 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { forgeriesIn, isByzantine } from '../../lower-bound/failures/adversary.js';
-import { crashRound, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';
-import { valueText } from '../../refute/algorithm/decided-value.js';
 import { describeAtLength } from '../../refute/algorithm/describe.js';
 import { adapted } from '../../refute/algorithm/guarded.js';
 import { diagnose } from '../../refute/diagnose.js';
 import { failureAfter, MOST_AFTER } from '../../refute/exhaustive/failure-after.js';
-import { brokenProperty, explainViolation } from '../../refute/explanation.js';
 import { refuting } from '../../refute/refute.js';
 import { replay } from '../../refute/replay.js';
 import { problemFor } from '../../refute/simulator/problem.js';
 import { Simulator } from '../../refute/simulator/simulator.js';
-import { type TracedRound, trace } from '../../refute/simulator/trace.js';
+import { trace } from '../../refute/simulator/trace.js';
 import { findingValences } from '../../refute/valence/valence.js';
-import { assumptionSentences } from '../../report/refute/assumptions.js';
-import {
-  coinWords,
-  lookedWords,
-  missingWords,
-  propertyNames,
-  searchScope,
-} from '../../report/refute/judgement.js';
-import { shownTrace } from '../../report/refute/shown-trace.js';
-import { sideEffectWords } from '../../report/refute/side-effects.js';
+import { coinWords, searchScope } from '../../report/refute/judgement.js';
 import { grouped } from '../../text/count.js';
 import type { Work } from '../../work.js';
+import { failedRun } from './failed-run.js';
 import {
   honestMessages,
   knownMessages,
@@ -36,24 +25,8 @@ import {
   type MessageTable,
 } from './messages.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
-
-/** What an algorithm does in an execution, as the page shows it. */
-export interface ShownRun {
-  readonly name: string;
-  readonly coin: number | undefined;
-  readonly holds: boolean;
-  /** The verdict, followed by its causes. */
-  readonly sentences: readonly string[];
-  readonly decisions: readonly string[];
-  /** Ends early if the algorithm throws. */
-  readonly trace: readonly TracedRound[];
-  /** The messages that are sent to a running process. */
-  readonly sent: readonly MessageSlot[];
-  /** With Byzantine failures: the message to each receiver if it is not forged. */
-  readonly honest?: MessageTable<readonly (string | undefined)[]>;
-  /** With Byzantine failures: the labels of the honest and the forged messages. */
-  readonly labels?: MessageLabels;
-}
+import { searchWords } from './search-words.js';
+import { type ShownRun, shownRun } from './shown-run.js';
 
 /** The valences that the page shows for an execution. */
 export interface ShownValences {
@@ -83,37 +56,17 @@ function* run(
   const { execution } = place;
   const coin = coinOf(algorithm, place);
   const simulator = simulatorOf(algorithm, { model, demands }, coin);
-  const rounds = shownTrace(trace(simulator, execution, describeAtLength));
-  const sent = rounds
-    .flatMap(({ round, steps }) =>
-      steps.flatMap(({ process: from, sends }) =>
-        sends.flatMap(({ peers }) => peers.map((to) => ({ from, to, round }))),
-      ),
-    )
-    .filter(({ to, round }) => round < crashRound(execution, to));
+  const detailed = trace(simulator, execution, describeAtLength);
   const forgeable = isByzantine(model) && forgeableIn(simulator, execution);
-  const shown = { name: algorithm.name, coin, trace: rounds, sent, ...forgeable };
   yield 1;
-  const result = replay(algorithm, execution, { ...demands, ...model, coin, explain: true });
-  if (result.kind === 'faulty') {
-    const decisions = execution.inputs.map(() => '?');
-    return { ...shown, holds: false, sentences: [diagnose(result.fault).message], decisions };
-  }
-  if (result.kind !== 'replayed') throw new RangeError('not an execution of the model');
-  const { outcome, violations, problem, causes = [] } = result;
-  const broken = violations.map(
-    (violation) =>
-      `Violates ${brokenProperty(violation)}: ${explainViolation({ ...outcome, violation })}.`,
-  );
-  const holds = broken.length === 0;
-  return {
-    ...shown,
-    holds,
-    sentences: holds
-      ? [`This execution satisfies ${propertyNames(problem)}.`]
-      : [...broken, ...causes],
-    decisions: outcome.decisions.map((it) => valueText(it?.value, '–')),
-  };
+  const setting = { ...demands, ...model, coin, explain: true, isTraced: true };
+  const result = replay(algorithm, execution, setting);
+  if (result.kind === 'replayed') return { ...shownRun(result, detailed), ...forgeable };
+  if (result.kind !== 'faulty') throw new RangeError('not an execution of the model');
+  const { fault } = result;
+  const round = ('call' in fault ? fault.call?.round : undefined) ?? 0;
+  const failed = failedRun(execution, { words: diagnose(fault).message, round }, detailed);
+  return { name: algorithm.name, coin, ...failed, ...forgeable };
 }
 
 function forgeableIn(simulator: Simulator, execution: Execution): Partial<ShownRun> {
@@ -147,7 +100,7 @@ function* valences(
     case 'no-valences':
       return result.because === 'limit'
         ? `the model has more than ${grouped(MOST_CONFIGURATIONS)} configurations`
-        : 'Byzantine failures are not supported';
+        : 'it is unavailable with Byzantine failures';
     case 'faulty':
       return diagnose(result.fault).message;
     default:
@@ -157,9 +110,10 @@ function* valences(
 
 function* fromHere(
   algorithm: Algorithm,
-  { model, demands }: AlgorithmSubject,
+  subject: AlgorithmSubject,
   place: RunPlace,
 ): Work<SearchReply> {
+  const { model, demands } = subject;
   const { execution, round } = place;
   const coin = coinOf(algorithm, place);
   const simulator = simulatorOf(algorithm, { model, demands }, coin);
@@ -173,34 +127,25 @@ function* fromHere(
     return { words: 'There are too many executions to search, and none in a random sample fails.' };
   if (found === 'limit')
     return { words: `No counterexample in the first ${grouped(MOST_AFTER)} executions.` };
-  return { words: `Found a counterexample that ${past}.`, place: { ...place, execution: found } };
+  const words = `Found a counterexample that ${past}.`;
+  return { words, place: yield* atViolation(algorithm, subject, { execution: found, coin }) };
 }
 
 function* anywhere(
   algorithm: Algorithm,
-  { model, demands }: AlgorithmSubject,
+  subject: AlgorithmSubject,
   _: RunPlace,
 ): Work<SearchReply> {
-  const result = yield* refuting(algorithm, { ...demands, ...model });
+  const result = yield* refuting(algorithm, { ...subject.demands, ...subject.model });
   const words = 'Found a counterexample.';
   switch (result.kind) {
-    case 'refuted':
-      return {
-        words,
-        place: { execution: result.shrunk.counterexample.execution, round: 0, coin: result.coin },
-      };
+    case 'refuted': {
+      const found = { execution: result.shrunk.counterexample.execution, coin: result.coin };
+      return { words, place: yield* atViolation(algorithm, subject, found) };
+    }
     case 'proven':
-      return {
-        words: [
-          `Proven: every ${result.forgeries ? 'searched ' : ''}execution satisfies ` +
-            `${propertyNames(result.problem)}.`,
-          ...(isByzantine(model) ? searchScope(result) : []),
-          ...assumptionSentences(result.assumptions),
-          ...sideEffectWords(result),
-        ].join(' '),
-      };
     case 'not-found':
-      return { words: `The properties hold ${lookedWords(result)}. ${missingWords(result)}` };
+      return { words: searchWords(result) };
     case 'faulty': {
       const { fault } = result;
       if (fault.code !== 'algorithm.threw') return { words: diagnose(fault).message };
@@ -212,6 +157,15 @@ function* anywhere(
     default:
       throw new RangeError('not a model');
   }
+}
+
+function* atViolation(
+  algorithm: Algorithm,
+  subject: AlgorithmSubject,
+  found: Omit<RunPlace, 'round'>,
+): Work<RunPlace> {
+  const { violation } = yield* run(algorithm, subject, { ...found, round: 0 });
+  return { ...found, round: violation?.round ?? 0 };
 }
 
 function messagesTried({ byzantineMessages }: Algorithm, model: Model): readonly string[] {

@@ -3,7 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { crashRound, lossAt, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
-import type { TracedRound } from '../../refute/simulator/trace.js';
+import type { TracedMessage, TracedRound } from '../../refute/simulator/trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
 import { textButton } from '../browser/controls.js';
 import { type Child, fill, h, headRow } from '../browser/dom.js';
@@ -12,52 +12,76 @@ import { withCrash, withMessageToggled, withNextInput, withRevived } from './edi
 
 const HEADS = ['Process', 'Sends', 'Receives', 'New state', 'Decides'];
 
+const MARK = '←';
+
+/** A message, state or decision, and whether it led to the violation. */
+interface TableEntry {
+  readonly text: string | undefined;
+  readonly isMarked: boolean | undefined;
+}
+
 /** Shows what each process does in one round. Expanded values stay expanded in the next round. */
 export class RoundTable {
   readonly #body = h('tbody');
   readonly #opened = new Set<string>();
   readonly #heads: readonly string[];
   readonly element: HTMLElement;
+  readonly legend = h('p', { class: 'how' }, `${MARK} marks what led to the violation.`);
 
+  /** Without `onEdit`, the table has no controls. */
   constructor(
     readonly model: Model,
-    readonly onEdit: (execution: Execution) => void,
+    readonly onEdit: ((execution: Execution) => void) | undefined,
     readonly byzantine?: ByzantineControls,
   ) {
-    this.#heads = [...HEADS, ...(byzantine ? [] : ['Reaches']), 'Change'];
+    const controls = byzantine ? ['Change'] : ['Reaches', 'Change'];
+    this.#heads = [...HEADS, ...(onEdit ? controls : [])];
     this.element = h('table', {}, h('thead', {}, headRow(this.#heads)), this.#body);
+    this.legend.hidden = true;
   }
 
   show(run: Execution, { round, steps }: TracedRound): void {
     const focused = document.activeElement?.id;
     const rows = run.inputs.map((_, p) => {
-      const {
-        sends = [],
-        receives = [],
-        state,
-        decides,
-      } = steps.find(({ process }) => process === p) ?? {};
+      const step = steps.find(({ process }) => process === p);
+      const { sends = [], receives = [], state, decides, marks } = step ?? {};
       const crash = crashRound(run, p);
-      const receivers = [...run.inputs.keys()].filter(
-        (to) => round < crashRound(run, to) && sends.some(({ peers }) => peers.includes(to)),
-      );
+      const crashed = crash <= round ? `crashed in round ${crash}` : undefined;
       const cells = [
-        messageTexts(sends, this.model.n),
-        messageTexts(receives, this.model.n),
-        [state ?? (crash <= round ? `crashed in round ${crash}` : '')],
-        [decides ?? ''],
-      ].map((texts, column) =>
-        texts.filter(Boolean).map((text, i) => this.#value(text, `${p} ${column} ${i}`)),
-      );
-      const deliveries = receivers.map((to) => this.#delivery(run, { from: p, to, round }));
-      const controls = [...(this.byzantine ? [] : [deliveries]), this.#change(run, p, round)];
+        messageEntries(sends, marks?.sends ?? [], this.model.n),
+        messageEntries(receives, marks?.receives ?? [], this.model.n),
+        [{ text: state ?? crashed, isMarked: marks?.state }],
+        [{ text: decides, isMarked: marks?.decides }],
+      ].map((entries, column) => entries.map((it, i) => this.#entry(it, `${p} ${column} ${i}`)));
+      const controls = this.onEdit ? this.#controls(run, p, round, sends) : [];
       const all = [...cells, ...controls].map((it, i) =>
         h('td', { 'data-head': this.#heads[i + 1] }, it),
       );
       return h('tr', {}, h('th', { scope: 'row' }, `p${p}`), all);
     });
     fill(this.#body, rows);
+    this.legend.hidden = steps.every(({ marks }) => marks === undefined);
     if (focused) document.getElementById(focused)?.focus();
+  }
+
+  #entry({ text, isMarked }: TableEntry, key: string): Child {
+    if (!text) return undefined;
+    const value = this.#value(text, key);
+    return isMarked ? h('div', { class: 'marked' }, value, MARK) : value;
+  }
+
+  #controls(
+    run: Execution,
+    from: number,
+    round: number,
+    sends: readonly TracedMessage[],
+  ): readonly Child[] {
+    const change = this.#change(run, from, round);
+    if (this.byzantine) return [change];
+    const receivers = [...run.inputs.keys()].filter(
+      (to) => round < crashRound(run, to) && sends.some(({ peers }) => peers.includes(to)),
+    );
+    return [receivers.map((to) => this.#delivery(run, { from, to, round })), change];
   }
 
   #value(text: string, key: string): HTMLElement {
@@ -76,7 +100,7 @@ export class RoundTable {
   /** With many processes, this button is easier to click than the message on the board. */
   #delivery(run: Execution, slot: MessageSlot): HTMLElement {
     const { from, to } = slot;
-    return textButton(`p${to}`, () => this.onEdit(withMessageToggled(run, slot, this.model)), {
+    return textButton(`p${to}`, () => this.onEdit?.(withMessageToggled(run, slot, this.model)), {
       id: `reach-${from}-${to}`,
       'aria-label': `p${from} reaches p${to}`,
       'aria-pressed': String(!lossAt(run, slot)),
@@ -85,7 +109,7 @@ export class RoundTable {
 
   #change(run: Execution, p: number, round: number): Child {
     const offer = (words: string, next: Execution) =>
-      textButton(words, () => this.onEdit(next), { id: `change-${p}` });
+      textButton(words, () => this.onEdit?.(next), { id: `change-${p}` });
     const other = withNextInput(run, p, this.model);
     if (round === 0) return offer(`Give p${p} input ${other.inputs[p]}`, other);
     const { byzantine } = this;
@@ -98,4 +122,19 @@ export class RoundTable {
       ? offer(`Revive p${p}`, withRevived(run, p, this.model))
       : offer(`Crash p${p}`, withCrash(withRevived(run, p, this.model), p, round));
   }
+}
+
+/** Lists the messages of the `marked` peers first, including those that are missing. */
+function messageEntries(
+  all: readonly TracedMessage[],
+  marked: readonly number[],
+  n: number,
+): readonly TableEntry[] {
+  const missing = marked.filter((p) => !all.some(({ peers }) => peers.includes(p)));
+  return [true, false].flatMap((isMarked) => {
+    const messages = [...all, { message: '(missing)', peers: missing }]
+      .map((it) => ({ ...it, peers: it.peers.filter((p) => marked.includes(p) === isMarked) }))
+      .filter(({ peers }) => peers.length > 0);
+    return messageTexts(messages, n).map((text) => ({ text, isMarked }));
+  });
 }

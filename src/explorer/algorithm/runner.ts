@@ -1,12 +1,11 @@
 import type { Work } from '../../work.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
 import type { QUESTIONS } from './questions.js';
+import type { ShownRun } from './shown-run.js';
 
-type Question = keyof typeof QUESTIONS;
-type AnswerTo<Q extends Question> =
+export type Question = keyof typeof QUESTIONS;
+export type AnswerTo<Q extends Question> =
   ReturnType<(typeof QUESTIONS)[Q]> extends Work<infer A> ? A : never;
-
-const SEARCHES: readonly Question[] = ['fromHere', 'anywhere'];
 
 export interface RunnerRequest {
   readonly question: Question;
@@ -19,52 +18,22 @@ export type RunnerReply<Answer = AnswerTo<Question>> =
   | { readonly error: string }
   | { readonly steps: number };
 
-/**
- * Runs the user's code off the main thread. Each request terminates the previous worker and starts
- * a new one, so an infinite loop cannot freeze the page and no module state carries over.
- */
-export class AlgorithmRunner {
-  readonly #address: string;
-  #worker: Worker | undefined;
-  #timer: number | undefined;
-
-  constructor(
-    readonly subject: AlgorithmSubject,
-    script: string,
-  ) {
-    const functions = subject.modules.map(
-      ({ code }) => `function(module,exports,require){${code}\n}`,
-    );
-    const parts = [`const MODULES=[${functions.join(',\n')}];\n`, script];
-    this.#address = URL.createObjectURL(new Blob(parts, { type: 'text/javascript' }));
-  }
-
-  /** A search goes on until it is stopped. Every other request has a time limit. */
+/** Answers one of the page's questions at a time. A new question cancels the previous one. */
+export interface AlgorithmRunner {
+  /** `hear` gets any number of progress reports, and then one answer or error. */
   ask<Q extends Question>(
     question: Q,
     place: RunPlace,
     hear: (reply: RunnerReply<AnswerTo<Q>>) => void,
-  ): void {
-    this.stop();
-    const { subject } = this;
-    const end: typeof hear = (reply) => {
-      this.stop();
-      hear(reply);
-    };
-    const worker = new Worker(this.#address);
-    this.#worker = worker;
-    worker.onmessage = ({ data }) => ('steps' in data ? hear : end)(data);
-    worker.onerror = ({ message }) => end({ error: message });
-    worker.postMessage({ question, subject, place } satisfies RunnerRequest);
-    const error = `it did not finish within ${subject.timeout} s`;
-    if (!SEARCHES.includes(question))
-      this.#timer = window.setTimeout(end, Math.min(1000 * subject.timeout, 2 ** 31 - 1), {
-        error,
-      });
-  }
-
-  stop(): void {
-    this.#worker?.terminate();
-    window.clearTimeout(this.#timer);
-  }
+  ): void;
+  /** Cancels the current question, whose `hear` is then not called again. */
+  stop(): void;
 }
+
+/**
+ * Where a page gets its answers. Either it can run the algorithm, and starts a runner for each kind
+ * of question that it asks at the same time, or it has a recording of one execution.
+ */
+export type AnswerSource =
+  | { readonly newRunner: () => AlgorithmRunner }
+  | { readonly recording: ShownRun };

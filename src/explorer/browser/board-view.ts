@@ -1,4 +1,4 @@
-import { type Board, byzantineOn, handleName } from '../../draw/board/board.js';
+import { type Board, handleName } from '../../draw/board/board.js';
 import { boardDiagram, boardLegend } from '../../draw/board/board-diagram.js';
 import { BoardLayout } from '../../draw/board/board-layout.js';
 import { boardFigure, boardSvg } from '../../draw/board/board-svg.js';
@@ -110,7 +110,7 @@ function cueSvg({ handle, words }: NonNullable<Board['cue']>, layout: BoardLayou
 }
 
 function layoutOf(board: Board, width: number, height: number): BoardLayout {
-  return new BoardLayout(board.comparison.model, width, height, byzantineOn(board));
+  return new BoardLayout(board.comparison.model, width, height, board);
 }
 
 function nameOf(target: EventTarget | null): string | undefined {

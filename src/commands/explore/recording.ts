@@ -1,0 +1,28 @@
+import { type ShownRun, shownRun } from '../../explorer/algorithm/shown-run.js';
+import { replayIsolated } from '../../isolation/isolate.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import { performIsolated, refusedAlgorithm } from '../algorithm/judgement.js';
+import type { Context } from '../framework/context.js';
+import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
+
+/**
+ * Runs a valid execution, and records every state and message for a page that cannot run the
+ * algorithm itself.
+ * @throws CommandError if the algorithm throws or breaks the rules of the model
+ */
+export async function record(
+  context: Context,
+  reference: string,
+  execution: Execution,
+  options: SettingOptions & LimitOptions,
+): Promise<ShownRun> {
+  const setting = { ...settingFrom(options), execution, explain: true, isTraced: true };
+  // The search has already shown what the algorithm prints.
+  const log = (): void => undefined;
+  const result = await performIsolated(context, reference, options, (limits) =>
+    replayIsolated(reference, context.files.directory, setting, { ...limits, log }),
+  );
+  if (result.kind === 'faulty') throw refusedAlgorithm(context, reference, result, options);
+  if (result.kind !== 'replayed') throw new RangeError('not an execution of the model');
+  return shownRun(result);
+}

@@ -1,0 +1,25 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { TracedRound } from '../../refute/simulator/trace.js';
+import { shownTrace } from '../../report/refute/shown-trace.js';
+import type { ShownRun } from './shown-run.js';
+
+/** A run that ends in an error, with its trace up to that point. */
+export function failedRun(
+  execution: Execution,
+  error: { readonly words: string; readonly round: number },
+  traced: readonly TracedRound[] = [],
+): Omit<ShownRun, 'name' | 'coin'> {
+  const trace = shownTrace(traced);
+  const sent = trace.flatMap(({ round, steps }) =>
+    steps.flatMap(({ process: from, sends }) =>
+      sends.flatMap(({ message: text, peers }) => peers.map((to) => ({ from, to, round, text }))),
+    ),
+  );
+  return {
+    violation: { round: error.round, processes: [] },
+    sentences: [error.words],
+    decisions: execution.inputs.map(() => '?'),
+    trace,
+    sent,
+  };
+}

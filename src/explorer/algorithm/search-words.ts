@@ -1,0 +1,23 @@
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import type { NotFound, Proven } from '../../refute/refutation.js';
+import { assumptionSentences } from '../../report/refute/assumptions.js';
+import {
+  lookedWords,
+  missingWords,
+  propertyNames,
+  searchScope,
+} from '../../report/refute/judgement.js';
+import { sideEffectWords } from '../../report/refute/side-effects.js';
+
+/** What the page says about a search of all executions that found no counterexample. */
+export function searchWords(result: Proven | NotFound): string {
+  if (result.kind === 'not-found')
+    return `The properties hold ${lookedWords(result)}. ${missingWords(result)}`;
+  return [
+    `Proven: every ${result.forgeries ? 'searched ' : ''}execution satisfies ` +
+      `${propertyNames(result.problem)}.`,
+    ...(isByzantine(result.model) ? searchScope(result) : []),
+    ...assumptionSentences(result.assumptions),
+    ...sideEffectWords(result),
+  ].join(' ');
+}

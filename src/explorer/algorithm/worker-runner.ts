@@ -1,0 +1,54 @@
+import type { AlgorithmSubject, RunPlace } from './place.js';
+import type { AlgorithmRunner, AnswerTo, Question, RunnerReply, RunnerRequest } from './runner.js';
+
+const SEARCHES: readonly Question[] = ['fromHere', 'anywhere'];
+
+/**
+ * Runs the user's code off the main thread. Each request terminates the previous worker and starts
+ * a new one, so an infinite loop cannot freeze the page and no module state carries over.
+ */
+export class WorkerRunner implements AlgorithmRunner {
+  readonly #address: string;
+  #worker: Worker | undefined;
+  #timer: number | undefined;
+
+  constructor(
+    readonly subject: AlgorithmSubject,
+    script: string,
+  ) {
+    const functions = subject.modules.map(
+      ({ code }) => `function(module,exports,require){${code}\n}`,
+    );
+    const parts = [`const MODULES=[${functions.join(',\n')}];\n`, script];
+    this.#address = URL.createObjectURL(new Blob(parts, { type: 'text/javascript' }));
+  }
+
+  /** A search goes on until it is stopped. Every other request has a time limit. */
+  ask<Q extends Question>(
+    question: Q,
+    place: RunPlace,
+    hear: (reply: RunnerReply<AnswerTo<Q>>) => void,
+  ): void {
+    this.stop();
+    const { subject } = this;
+    const end: typeof hear = (reply) => {
+      this.stop();
+      hear(reply);
+    };
+    const worker = new Worker(this.#address);
+    this.#worker = worker;
+    worker.onmessage = ({ data }) => ('steps' in data ? hear : end)(data);
+    worker.onerror = ({ message }) => end({ error: message });
+    worker.postMessage({ question, subject, place } satisfies RunnerRequest);
+    const error = `it did not finish within ${subject.timeout} s`;
+    if (!SEARCHES.includes(question))
+      this.#timer = window.setTimeout(end, Math.min(1000 * subject.timeout, 2 ** 31 - 1), {
+        error,
+      });
+  }
+
+  stop(): void {
+    this.#worker?.terminate();
+    window.clearTimeout(this.#timer);
+  }
+}
