@@ -8,14 +8,17 @@ import type { Judgement, Refuted, TooSlow } from '../refute/refutation.js';
 import type { Method } from '../refute/request.js';
 import { ordinaryExecution } from '../refute/search/overview.js';
 import { type FullSetting, settingOf } from '../refute/setting.js';
-import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { malformedRepetition, repetitionOf, runCommand } from '../report/refute/again.js';
 import { judgementAnswer } from '../report/refute/answer.js';
 import { isVacuous } from '../report/refute/judgement.js';
 import { mayFinish } from '../report/refute/stop.js';
 import { trialsPlot } from '../report/refute/trials.js';
-import { visible } from '../text/escape.js';
-import { type FigureOptions, figureReply, isDrawn } from './algorithm/figure.js';
+import {
+  COUNTEREXAMPLE_FORMATS,
+  type FigureOptions,
+  isDrawn,
+  withCounterexample,
+} from './algorithm/figure.js';
 import { judge, refusedAlgorithm } from './algorithm/judgement.js';
 import { namesakeNotes } from './algorithm/namesake.js';
 import { CommandError, usageError } from './framework/command-error.js';
@@ -48,8 +51,6 @@ import { wholeNumber } from './options/number.js';
 import { withOptionalPicture } from './options/picture.js';
 import { anySeed, seedOption } from './options/random.js';
 import { reporterOption } from './reporters/report.js';
-
-const FORMATS = [...PICTURE_FORMATS, 'html'] as const;
 
 const HELP = `
 The algorithm runs in a separate process with time and memory limits. It is not sandboxed: it runs
@@ -134,7 +135,7 @@ export const declare: Declare = (command, context, answering) => {
   const ofProblem = withLimits(withProblem(withLanguages(ofAlgorithm))).addOption(reporterOption());
   withOptionalPicture(
     ofProblem,
-    FORMATS,
+    COUNTEREXAMPLE_FORMATS,
     'write the counterexample to this file, as a diagram or a page',
   )
     .addHelpText('after', HELP)
@@ -180,7 +181,7 @@ async function refute(context: Context, reference: string, options: RefuteOption
     ...(await reply(context, reference, options.trace ? judgement : untraced(judgement), options)),
     form: { reporter: options.reporter },
   };
-  return hasFigure ? withFigure(context, verdict, judgement, options) : verdict;
+  return hasFigure ? withCounterexample(context, reference, verdict, judgement, options) : verdict;
 }
 
 /** Removes a trace that was recorded for the figure alone. */
@@ -188,25 +189,6 @@ function untraced(judgement: Judgement): Judgement {
   if (judgement.kind !== 'refuted') return judgement;
   const { trace: _, ...refuted } = judgement;
   return refuted;
-}
-
-/** If the counterexample takes standard output, the verdict goes to standard error. */
-async function withFigure(
-  context: Context,
-  verdict: Reply,
-  judgement: Judgement,
-  options: RefuteOptions,
-): Promise<Reply> {
-  const { output = '-' } = options;
-  if (judgement.kind !== 'refuted') {
-    const file = output === '-' ? 'no diagram was written' : `${visible(output)} was not written`;
-    await context.note(`note: there is no counterexample, so ${file}\n`);
-    return verdict;
-  }
-  const { violation, ...outcome } = judgement.shrunk.counterexample;
-  const figure = await figureReply('fails', { ...judgement, outcome, violation }, options);
-  const all = { ...figure, ...(verdict.attachment && { attachment: verdict.attachment }) };
-  return output === '-' ? { ...all, error: verdict.text! } : { ...verdict, attachment: all };
 }
 
 function askedIn(options: RefuteOptions): FullSetting {

@@ -15,13 +15,16 @@ test.each([
   ['mmd', 'sequenceDiagram'],
   ['txt', 'round 1'],
   ['html', '<!doctype html>'],
-])('refute -o FILE.%s writes the counterexample and prints the same verdict', async (kind, start) => {
-  const file = join(folder, `counterexample.${kind}`);
-  const [plain, drawn] = [await sameview(FLOODSET), await sameview([...FLOODSET, '-o', file])];
-  expect(drawn).toEqual(plain);
-  expect(drawn.exit).toBe(1);
-  expect(readFileSync(file, 'utf8')).toContain(start);
-});
+])(
+  'refute -o FILE.%s writes the counterexample and prints the same verdict',
+  async (kind, start) => {
+    const file = join(folder, `counterexample.${kind}`);
+    const [plain, drawn] = [await sameview(FLOODSET), await sameview([...FLOODSET, '-o', file])];
+    expect(drawn).toEqual(plain);
+    expect(drawn.exit).toBe(1);
+    expect(readFileSync(file, 'utf8')).toContain(start);
+  },
+);
 
 test('the JSON report is the same with and without a figure', async () => {
   const file = join(folder, 'reported.svg');
@@ -34,7 +37,14 @@ test('the JSON report is the same with and without a figure', async () => {
 test('without a counterexample, nothing is written and a note says so', async () => {
   const [absent, kept] = [join(folder, 'absent.svg'), write('kept.svg', 'earlier')];
   for (const file of [absent, kept]) {
-    const { exit, stdout, stderr } = await sameview(['refute', 'floodset', '-n3', '-f1', '-o', file]);
+    const { exit, stdout, stderr } = await sameview([
+      'refute',
+      'floodset',
+      '-n3',
+      '-f1',
+      '-o',
+      file,
+    ]);
     expect([exit, stdout.split(':')[0]]).toEqual([0, 'proven']);
     expect(stderr).toBe(`note: there is no counterexample, so ${file} was not written\n`);
   }
@@ -43,7 +53,7 @@ test('without a counterexample, nothing is written and a note says so', async ()
 
 test('a figure on standard output moves the verdict to standard error', async () => {
   const { stdout, stderr } = await sameview([...FLOODSET, '--format', 'svg']);
-  expect(stdout).toMatch(/^<svg[^]*<\/svg>\n$/);
+  expect(stdout).toMatch(/^<svg.*<\/svg>\n$/s);
   expect(stderr).toBe((await sameview(FLOODSET)).stdout);
   expect((await sameview([...FLOODSET, '--format', 'svg', '--json'])).exit).toBe(2);
 });
@@ -67,11 +77,10 @@ test('the path of a hidden value leads to one decision, and is cut before the ot
 });
 
 test('a forged value is followed through the correct processes that pass it on', async () => {
-  const run = ['run', 'floodmin', '111 p0*1:p1=0', '-f1', '--failures', 'byzantine'];
+  const run = ['run', 'floodmin', '111 p0*1:p2=0', '-f1', '--failures', 'byzantine'];
   const lines = await mermaid(run);
-  expect(linesWith(lines, ', forged')).toEqual(['p0-->>p1']);
-  expect(linesWith(lines, 'affected by a Byzantine process')).toContain('p1->>p2');
-  expect(linesWith(lines, 'affected by a Byzantine process')).not.toContain('p2->>p1');
+  expect(linesWith(lines, ', forged')).toEqual(['p0-->>p2']);
+  expect(linesWith(lines, 'affected by a Byzantine process')).toEqual(['p2->>p1']);
 });
 
 test('a process that never decides is marked', async () => {
@@ -110,16 +119,27 @@ const DRAWING = [
 test.each(DRAWING.map((args) => [args.join(' '), args] as const))(
   '%s shows --title in every format',
   async (_, args) => {
-    const formats = args[0] === 'replicate' ? ['svg', 'tikz'] : ['svg', 'tikz', 'mermaid'];
+    const formats = /^(recover|replicate)$/.test(args[0]!)
+      ? ['svg', 'tikz']
+      : ['svg', 'tikz', 'mermaid'];
     for (const format of [...formats, 'beamer']) {
       const { stdout } = await sameview([...args, '--format', format, '--title', 'My own words']);
-      expect(stdout.replace(/<title>.*?<\/title>|accTitle.*/, ''), format).toContain('My own words');
+      expect(stdout.replace(/<title>.*?<\/title>|accTitle.*/, ''), format).toContain(
+        'My own words',
+      );
     }
   },
 );
 
 test('an empty title and --no-caption leave only the diagram and its legend', async () => {
-  const { stdout } = await sameview([...FLOODSET, '--format', 'text', '--title', '', '--no-caption']);
+  const { stdout } = await sameview([
+    ...FLOODSET,
+    '--format',
+    'text',
+    '--title',
+    '',
+    '--no-caption',
+  ]);
   expect(stdout).toMatch(/^ +round 1/);
   expect(stdout).not.toMatch(/because|The execution/);
   expect(stdout).toContain('violates agreement');

@@ -1,8 +1,15 @@
+import type { Judgement, Refuted } from '../../refute/refutation.js';
 import type { Answer } from '../../report/answer.js';
+import { PICTURE_FORMATS } from '../../report/pictures/render.js';
 import type { DrawnOutcome } from '../../report/refute/figure.js';
+import { visible } from '../../text/escape.js';
+import { tooFewProcesses } from '../explore/too-few-processes.js';
 import { usageError } from '../framework/command-error.js';
+import type { Context } from '../framework/context.js';
 import type { Reply } from '../framework/question.js';
+import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 import { namingOf } from '../options/naming.js';
+import { formatOf } from '../options/output.js';
 import { highlighted, type OptionalPicture } from '../options/picture.js';
 import type { Reporter } from '../reporters/report.js';
 
@@ -21,6 +28,50 @@ export function isDrawn({ format, output, reporter }: FigureOptions): boolean {
   if ((format ?? output) === undefined) return false;
   if (reporter === 'human' || (output ?? '-') !== '-') return true;
   throw usageError('the diagram and the report cannot both go to standard output', 'add -o FILE');
+}
+
+export const COUNTEREXAMPLE_FORMATS = [...PICTURE_FORMATS, 'html'] as const;
+
+type CounterexampleOptions = FigureOptions & SettingOptions & LimitOptions;
+
+/**
+ * Adds the counterexample to a verdict, as a figure or a page. If that takes standard output, the
+ * verdict goes to standard error.
+ */
+export async function withCounterexample(
+  context: Context,
+  reference: string,
+  verdict: Reply,
+  judgement: Judgement,
+  options: CounterexampleOptions,
+): Promise<Reply> {
+  const { output = '-' } = options;
+  if (judgement.kind !== 'refuted') {
+    const file = output === '-' ? 'no diagram was written' : `${visible(output)} was not written`;
+    await context.note(`note: there is no counterexample, so ${file}\n`);
+    return verdict;
+  }
+  const figure = await counterexampleReply(context, reference, judgement, options);
+  const all = { ...figure, ...(verdict.attachment && { attachment: verdict.attachment }) };
+  return output === '-' ? { ...all, error: verdict.text! } : { ...verdict, attachment: all };
+}
+
+async function counterexampleReply(
+  context: Context,
+  reference: string,
+  refuted: Refuted,
+  options: CounterexampleOptions,
+): Promise<Reply> {
+  const { format, output = '-' } = options;
+  if (formatOf<string>(COUNTEREXAMPLE_FORMATS, { format, output }) === 'html') {
+    const { counterexamplePage } = await import('../explore/algorithm-page.js');
+    const page = await counterexamplePage(context, reference, refuted, options);
+    return { outcome: 'fails', page, form: { format, output } };
+  }
+  const { violation, ...outcome } = refuted.shrunk.counterexample;
+  const tooFew = tooFewProcesses(reference, refuted.model, settingFrom(options));
+  const causes = [...(tooFew ? [tooFew] : []), ...(refuted.causes ?? [])];
+  return figureReply('fails', { ...refuted, outcome, violation, causes }, options);
 }
 
 /** The figure of an algorithm's execution, in the form that the options select. */
