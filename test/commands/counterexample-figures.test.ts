@@ -14,7 +14,7 @@ test.each([
   ['tex', 'tikzpicture'],
   ['mmd', 'sequenceDiagram'],
   ['txt', 'round 1'],
-  ['html', '<!doctype html>'],
+  ['html', '<!DOCTYPE html>'],
 ])(
   'refute -o FILE.%s writes the counterexample and prints the same verdict',
   async (kind, start) => {
