@@ -7,7 +7,7 @@ import { sharedFolder, writerIn } from '../folder.js';
 const folder = sharedFolder();
 const write = writerIn(folder);
 const FLOODSET = 'refute floodset -n 4 -f 2 -r 2'.split(' ');
-const TITLE = 'FloodSet violates agreement: p1 decides 0 and p2 decides 1, and both are correct';
+const TITLE = 'FloodSet violates agreement: p1 decides 0 and p2 decides 1';
 
 test.each([
   ['svg', '<svg'],

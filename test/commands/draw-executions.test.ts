@@ -51,7 +51,7 @@ test.each([
   expect(stderr).toContain(words);
 });
 
-test('a Byzantine execution is drawn with its forged messages, with or without --failures', async () => {
+test('forged messages are drawn, with or without --failures byzantine', async () => {
   const drawn = await sameview(['draw', '110 p2*2:p1=[1,0],p0=nothing']);
   expect(drawn.stdout).toMatch(/^p1 .*◊\[1,0\]/m);
   expect(drawn.stdout).toContain('ø withheld');

@@ -17,7 +17,6 @@ test.each([
   ['omissions.svg', "draw '0120 p0!1-p3' '0120 p3?1-p0' --format svg"],
   ['generals.svg', 'draw -n 2 -f 1 -r 1 --failures message-loss --width 700 --format svg'],
   ['lost-messages.svg', 'draw -n 3 -f 2 -r 1 --failures message-loss --strip 0..5 --format svg'],
-  ['counterexample.svg', "run floodset '1110 p0@2:p1 p3@1:p0' -f 2 -r 2 --format svg"],
   ['k-set.svg', "draw '01222 p0@1:p2 p1@1:p3' --format svg"],
   ['liars.svg', 'draw -n 3 -f 1 --failures lying --format svg'],
   ['domino.svg', 'recover scenarios/recover-domino/domino.run --steps --format svg'],
@@ -29,4 +28,9 @@ test.each([
   const { stdout, stderr } = await sameview(commandsOf(line)[0] ?? []);
   expect(stderr).toBe('');
   await expect(stdout).toMatchFileSnapshot(PICTURES + name);
+});
+
+test('the picture counterexample.svg is what refute draws today', async () => {
+  const { stdout } = await sameview('refute floodset -n 4 -f 2 -r 2 --format svg');
+  await expect(stdout).toMatchFileSnapshot(`${PICTURES}counterexample.svg`);
 });

@@ -1,5 +1,6 @@
 import type { Judgement, Refuted } from '../../refute/refutation.js';
 import type { Answer } from '../../report/answer.js';
+import { consensus, modelPhrase } from '../../report/chain/conclusion.js';
 import { PICTURE_FORMATS } from '../../report/pictures/render.js';
 import type { DrawnOutcome } from '../../report/refute/figure.js';
 import { visible } from '../../text/escape.js';
@@ -69,9 +70,15 @@ async function counterexampleReply(
     return { outcome: 'fails', page, form: { format, output } };
   }
   const { violation, ...outcome } = refuted.shrunk.counterexample;
-  const tooFew = tooFewProcesses(reference, refuted.model, settingFrom(options));
-  const causes = [...(tooFew ? [tooFew] : []), ...(refuted.causes ?? [])];
-  return figureReply('fails', { ...refuted, outcome, violation, causes }, options);
+  const remark =
+    tooFewProcesses(reference, refuted.model, settingFrom(options)) ?? tooFewRounds(refuted);
+  return figureReply('fails', { ...refuted, outcome, violation, remark }, options);
+}
+
+/** A counterexample on the lower bound's chain shows that no algorithm could do better. */
+function tooFewRounds({ found, model }: Refuted): string | undefined {
+  if (found.method !== 'proof' || found.tipping === undefined) return undefined;
+  return `No algorithm solves ${consensus(model)} ${modelPhrase(model)}.`;
 }
 
 /** The figure of an algorithm's execution, in the form that the options select. */

@@ -5,6 +5,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import { hasSignatures } from '../../lower-bound/failures/adversary.js';
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { involved, type Violation } from '../../refute/algorithm/property.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
@@ -28,6 +29,8 @@ export interface DrawnOutcome {
   readonly coin?: number;
   readonly sent?: readonly SentMessage[];
   readonly causes?: readonly string[];
+  /** Why the algorithm was bound to fail in this model, if that is known. It names n and f. */
+  readonly remark?: string | undefined;
   /** Its marks are the path to the violation. */
   readonly trace?: readonly TracedRound[] | undefined;
 }
@@ -59,32 +62,45 @@ export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}):
     return { ...picture, title: name, cells: [{ ...cell, name }] };
   }
   const renamed = (text: string): string => renameProcesses(text, naming);
-  const how = renamed(explainViolation({ ...outcome, violation }));
-  const told = hasUnlabelledForgery(run) ? whoToldWhat(outcome.execution, drawn.sent) : [];
+  const how = renamed(violationWords(outcome, violation));
+  const told = whoToldWhat(outcome.execution, drawn.sent);
+  // After the list of forgeries, one of their effects is enough.
+  const sentences = [
+    ...(drawn.remark ? [drawn.remark] : []),
+    ...told,
+    ...(told.length > 0 ? causes.slice(-1) : causes),
+  ];
+  const setting = settingWords(drawn);
   const diagram = marks ? marked(cell.diagram, run, path, violation, naming) : cell.diagram;
   return {
     ...picture,
     title: `${algorithm} violates ${brokenProperty(violation)}: ${how}`,
     showsTitle: true,
     cells: [{ ...cell, diagram }],
-    caption: renamed([...told, ...causes].join(' ')) || undefined,
-    notes: [...picture.notes, renamed(settingWords(drawn))],
+    caption: renamed(sentences.join(' ')) || undefined,
+    notes: setting ? [...picture.notes, renamed(setting)] : picture.notes,
   };
+}
+
+/** Does not call the processes correct, which readers take to mean that their decisions are. */
+function violationWords(outcome: Outcome, violation: Violation): string {
+  if (violation.property !== 'agreement') return explainViolation({ ...outcome, violation });
+  return list(
+    violation.processes.map((p) => `p${p} decides ${valueText(outcome.decisions[p]?.value)}`),
+  );
 }
 
 /** What a reader must know about the model to follow the figure. */
 function settingWords(drawn: DrawnOutcome): string {
-  const { model, problem, sent = [] } = drawn;
+  const { model, problem, remark, coin, sent = [] } = drawn;
   const isSigned = hasSignatures(model) && sent.some(({ text }) => text?.includes('⟨'));
   return [
-    `The execution has ${modelWords(model)}${coinNote(drawn)}.`,
+    ...(remark && coin === undefined
+      ? []
+      : [`The execution has ${modelWords(model)}${coinNote(drawn)}.`]),
     ...(problem.validity === 'sender' ? ['p0 broadcasts its input.'] : []),
     ...(isSigned ? ['⟨v⟩ is v with the signature of the process in the subscript.'] : []),
   ].join(' ');
-}
-
-function hasUnlabelledForgery({ messages }: Run): boolean {
-  return messages.some(({ tampered, label }) => tampered === 'forged' && label === undefined);
 }
 
 /** The parts of an execution that its trace marks. */
