@@ -1,4 +1,5 @@
 import { type Board, type Handle, handleName } from '../../draw/board/board.js';
+import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import { isSame } from '../../lower-bound/chain/same-execution.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { moved } from './move.js';
@@ -88,9 +89,20 @@ export class Game {
     const after = this.board(play);
     const before = { ...chainBoard(model, previous, run), marks: after.marks };
     const pair = pairOf({ ...before, ...draw?.(previous, model) }, after, problemOf(play, after));
-    return previous === run
-      ? { ...pair, captions: ['Starting execution', 'Your copy: make your move here'] }
-      : pair;
+    const isUnmoved = previous === run;
+    const name = isUnmoved ? 'Starting execution' : 'Previous execution';
+    const captions = [
+      this.puzzle.isFree ? name : `${name}: decides 0 ${this.#whyZero(previous)}`,
+      isUnmoved ? 'Your copy: make your move here' : pair.captions[1],
+    ] as const;
+    return { ...pair, captions };
+  }
+
+  /** Why the decision of an execution in the reader's chain is known. */
+  #whyZero(run: Execution): string {
+    const { model, start } = this.puzzle;
+    if (!isSame(run, start, model.rounds)) return 'by your chain';
+    return isUnanimous(start, 0) ? 'by validity' : 'by assumption';
   }
 
   #handles(play: Play): readonly Handle[] {

@@ -10,6 +10,7 @@ import type { BoardPair } from '../../../src/explorer/lesson/pair.js';
 import { ChainRide } from '../../../src/explorer/lesson/ride.js';
 import type { Play, Puzzle } from '../../../src/explorer/lesson/scene.js';
 import { breakIt, enough } from '../../../src/explorer/lesson/scenes/flooding.js';
+import { generals } from '../../../src/explorer/lesson/scenes/generals.js';
 import {
   contradiction,
   firstValue,
@@ -155,6 +156,29 @@ test('three taps break the one-round algorithm, whichever message is dropped', (
   expect(played(opening, '011-021-i1-i2').isDone).toBe(false);
 });
 
+test('a decision is unknown only if the inputs are mixed, so validity cannot force it', () => {
+  const progress = new LessonProgress();
+  const unknown = PUZZLES.filter((it) => it !== opening).flatMap((puzzle) =>
+    stumble(progress, puzzle, [])
+      .filter((play) => progress.game(puzzle).board(play).decisions.includes('?'))
+      .map(({ run }) => `${puzzle.name}: ${new Set(run.inputs).size} values`),
+  );
+  expect([...new Set(unknown)]).toEqual(
+    ['validity', 'witness', 'second-round', 'trick'].map((name) => `${name}: 2 values`),
+  );
+});
+
+test.each([
+  [witness, '021', 'by assumption'],
+  [trick, '031', 'by assumption'],
+  [trick, '322-031', 'by your chain'],
+  [trick, '322-322-031', 'by assumption'],
+  [generals, '011', 'by validity'],
+])('the caption says why the previous execution decides 0: case %#', (puzzle, actions, why) => {
+  const { captions } = new LessonProgress().game(puzzle).pair(played(puzzle, actions));
+  expect(captions[0]).toBe(`Previous execution: decides 0 ${why}`);
+});
+
 test('a chain ends with its first and last executions side by side', () => {
   const ride = new ChainRide(contradiction.chain(new LessonProgress().solutions));
   const { before, after, between } = ride.pair(ride.end);
@@ -190,7 +214,7 @@ test('progress that version 1.0 stored still solves every scene', () => {
 
 test('a scene goes on with the message that the reader took away in the one before', () => {
   expect(formatExecution(new LessonProgress('witness=011-d2').play(firstValue).run)).toBe(
-    '000 p0@1-p1',
+    '010 p0@1-p1',
   );
 });
 

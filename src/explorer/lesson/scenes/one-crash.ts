@@ -8,7 +8,8 @@ import { newsOf, stillZero } from '../step-words.js';
 /* Scenes showing that one round cannot tolerate one crash. */
 
 const model = { n: 3, f: 1, rounds: 1 };
-const start = { inputs: [0, 0, 0], crashes: [] };
+/** The inputs stay mixed when p0's input changes, so validity never forces the decision. */
+const start = { inputs: [0, 1, 0], crashes: [] };
 const MESSAGES = messagesOf(start, 0, 1);
 
 export const validity: Puzzle = {
@@ -26,7 +27,7 @@ export const validity: Puzzle = {
     'Without validity, an algorithm could ignore its inputs and always decide 0. The third ' +
     'rule is termination: every correct process must decide, here after one round.',
   model,
-  start: { inputs: [0, 1, 0], crashes: [] },
+  start,
   isFree: true,
   handles: () => [0, 1, 2].map(input),
   reply(play) {
@@ -63,17 +64,20 @@ export const witness: Puzzle = {
       'so it decides the same value in both. That process is a *witness*. With mixed inputs, ' +
       'only a witness can tell you the decision.',
   ],
-  task: 'All inputs are 0, so the decision is 0. Try the obvious step first: change p0’s input.',
+  task:
+    'The rules allow either decision here, so assume that the algorithm decides 0. Does it still ' +
+    'decide 0 if you change p0’s input? Try it.',
   more:
-    'A witness must be correct in both executions, because a crashed process decides nothing. ' +
-    'Textbooks call two executions with a witness similar, and write ~ between them.',
+    'The algorithm decides some value in the starting execution. If that value is 1, the same ' +
+    'argument keeps the 1. A witness must be correct in both executions, because a crashed ' +
+    'process decides nothing.',
   model,
   start,
   handles: ({ moves }) => (moves.length === 0 ? [input(0), ...MESSAGES] : [1, 2].map(decision)),
   reply({ comparison }, { kind, process }) {
     if (kind === 'input')
       return (
-        'Everyone notices, so the decision could change. Undo this and try a smaller step: ' +
+        'Everyone notices, so you cannot know the decision. Undo this and try a smaller step: ' +
         'crash p0 so that one message is lost.'
       );
     if (kind === 'message')
@@ -146,8 +150,8 @@ export const contradiction: Ride = {
       'inputs. No execution in it has more than one crash.',
   ],
   task:
-    'Validity forces the first execution to decide 0. Drag the 0 along the chain, or ' +
-    'press Play.',
+    'You need no assumption now, because validity forces the first execution to decide 0. Drag ' +
+    'the 0 along the chain, or press Play.',
   more:
     'You never looked at how the algorithm works. So this chain defeats every deterministic ' +
     'one-round algorithm: it must fail in one of these executions.',

@@ -10,13 +10,15 @@ export const secondRound: Puzzle = {
     'There is still one crash, but now a second round. Assume that each process reports all it ' +
       'knows, because no algorithm can learn more. p0 is already silent in round 2.',
   ],
-  task: 'To hide p0’s input, you must also drop its round-1 messages. Try one.',
+  task:
+    'The inputs are mixed, so assume again that the decision is 0. To hide p0’s input, you ' +
+    'must also drop its round-1 messages. Try one.',
   more:
     'A last-round message is easy to drop, because its receiver has no time to tell anyone. ' +
     'Each earlier round costs one more crash, so f crashes hide a change for only f rounds. ' +
     'In the same way, the proof for two crashes fails with three rounds.',
   model: { n: 3, f: 1, rounds: 2 },
-  start: { inputs: [0, 0, 0], crashes: [{ process: 0, round: 2, reaches: [] }] },
+  start: { inputs: [0, 1, 0], crashes: [{ process: 0, round: 2, reaches: [] }] },
   insists: true,
   handles: ({ run, isBroken }) =>
     isBroken ? [1, 2].flatMap((p) => messagesOf(run, p, 2)) : messagesOf(run, 0, 1),

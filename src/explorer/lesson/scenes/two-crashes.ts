@@ -9,13 +9,16 @@ import { newsOf, stillZero } from '../step-words.js';
  */
 
 const model = { n: 4, f: 2, rounds: 2 };
-const start = { inputs: [0, 0, 0, 0], crashes: [{ process: 0, round: 2, reaches: [] }] };
+const start = { inputs: [0, 1, 0, 1], crashes: [{ process: 0, round: 2, reaches: [] }] };
 const TARGET = message(0, 3, 1);
 
 export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
-  lead: ['Now n = 4 and f = 2. p0 is silent in round 2.'],
+  lead: [
+    'Now two of four processes may crash. p0 is silent in round 2. Assume again that the ' +
+      'starting execution decides 0.',
+  ],
   task:
     'Your goal is to drop the marked message with a witness at every move. First try dropping ' +
     'it directly, and see who notices.',
