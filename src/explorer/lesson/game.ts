@@ -3,7 +3,7 @@ import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import { isSame } from '../../lower-bound/chain/same-execution.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { moved } from './move.js';
-import { type BoardPair, chainBoard, contradictionPair, pairOf } from './pair.js';
+import { type BoardPair, chainBoard, contradictionPair, type LoneBoard, pairOf } from './pair.js';
 import type { Play, Puzzle, Scene, SceneReply, Solutions } from './scene.js';
 import { SCENES } from './scenes.js';
 
@@ -79,6 +79,15 @@ export class Game {
       ...draw?.(run, model),
       ...board?.(play),
     };
+  }
+
+  /** Only for a puzzle that has `alone`. */
+  lone(play: Play): LoneBoard {
+    const board = this.board(play);
+    const { upTo, caption } = this.puzzle.alone!(play);
+    const problem = problemOf(play, board);
+    const words = problem ? `In this execution, ${problem}` : caption;
+    return { board, upTo, caption: words, isAlarming: problem !== undefined };
   }
 
   pair(play: Play): BoardPair {

@@ -2,6 +2,7 @@ import type { Board } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { compare } from '../../lower-bound/link/comparison.js';
+import type { Reveal } from './scene.js';
 import { knownValues, type ViewsTable, viewsTable } from './views.js';
 
 /** The two executions that a scene shows. */
@@ -13,6 +14,12 @@ export interface BoardPair {
   readonly isAlarming: boolean;
   /** Their views, or the length of the chain between them if they are its two ends. */
   readonly between: ViewsTable | { readonly links: number };
+}
+
+/** The only execution of a scene that compares nothing. */
+export interface LoneBoard extends Reveal {
+  readonly board: Board;
+  readonly isAlarming: boolean;
 }
 
 /** A board next to the execution that it is compared with. */

@@ -39,6 +39,8 @@ export interface Puzzle extends SceneWords {
   readonly isFree?: boolean;
   /** True if the reader must repair a move that everyone notices, instead of undoing it. */
   readonly insists?: boolean;
+  /** Set if the scene comes before views are introduced, and so shows only one execution. */
+  readonly alone?: (play: Play) => Reveal;
   readonly handles: (play: Play) => readonly Handle[];
   /** Expands one tap into several moves; `given` is the solution to the previous puzzle. */
   readonly shortcut?: (move: Handle, given: readonly Handle[]) => readonly Handle[];
@@ -53,6 +55,12 @@ export interface Puzzle extends SceneWords {
   readonly draw?: (run: Execution, model: Model) => Partial<Board>;
   /** Overrides for the board of the current execution. */
   readonly board?: (play: Play) => Partial<Board>;
+}
+
+/** How much of a single execution is visible, from left to right. */
+export interface Reveal {
+  readonly upTo: 'inputs' | 'messages' | 'decisions';
+  readonly caption: string;
 }
 
 /** A sentence to show. The `done` form also ends the scene. */

@@ -151,9 +151,9 @@ test.each([
 
 test('three taps break the one-round algorithm, whichever message is dropped', () => {
   expect(played(opening, 'i1-i2-021').words).toContain('p1 decides 0 while p2 decides 1');
-  expect(played(opening, '011-i2-i1').words).toContain('p1 decides 1 while p2 decides 0');
+  expect(played(opening, 'i2-i1-011').words).toContain('p1 decides 1 while p2 decides 0');
   expect(played(opening, 'i1-i2-021').isDone).toBe(true);
-  expect(played(opening, '011-021-i1-i2').isDone).toBe(false);
+  expect(played(opening, 'i1-i0-011-021-i0-i2').isDone).toBe(false);
 });
 
 test('a decision is unknown only if the inputs are mixed, so validity cannot force it', () => {

@@ -3,6 +3,7 @@ import type { Play } from '../../lesson/scene.js';
 import type { BoardView } from '../board-view.js';
 import { textButton } from '../controls.js';
 import { set } from '../dom.js';
+import { LoneView } from './lone-view.js';
 import { PairView } from './pair-view.js';
 import type { LessonStage, SceneView } from './stage.js';
 
@@ -11,12 +12,10 @@ const SMALL_STEP = 1000;
 
 /** A scene in which the reader changes the execution on the board. */
 export class PuzzleView implements SceneView {
-  readonly #pair = new PairView((name) =>
-    name ? this.#act(name) : this.#draw(this.#play, 'pulse'),
-  );
+  readonly #boards: LoneView | PairView;
   readonly #undo = textButton('Undo', () => this.undo());
   readonly #help = textButton('', () => this.showMe());
-  readonly content = [this.#pair.element, this.#pair.legend];
+  readonly content: readonly HTMLElement[];
   readonly buttons = [this.#undo, this.#help];
   #actions: readonly string[];
   #play: Play;
@@ -26,6 +25,10 @@ export class PuzzleView implements SceneView {
     actions: readonly string[],
     readonly stage: LessonStage,
   ) {
+    const onTouch = (name: string | undefined): void =>
+      name ? this.#act(name) : this.#draw(this.#play, 'pulse');
+    this.#boards = game.puzzle.alone ? new LoneView(onTouch) : new PairView(onTouch);
+    this.content = [this.#boards.element, this.#boards.legend];
     this.#actions = actions;
     this.#play = game.replay(actions);
   }
@@ -61,7 +64,7 @@ export class PuzzleView implements SceneView {
 
   #run([frame, ...rest]: readonly Play[]): void {
     this.#draw(frame!, undefined);
-    set(this.#pair.element, 'aria-busy', rest.length > 0 && 'true');
+    set(this.#boards.element, 'aria-busy', rest.length > 0 && 'true');
     if (rest.length > 0) this.stage.later(() => this.#run(rest), SMALL_STEP);
   }
 
@@ -75,7 +78,8 @@ export class PuzzleView implements SceneView {
   }
 
   #draw(play: Play, motion: Parameters<BoardView['show']>[1]): void {
-    set(this.#pair.element, 'aria-busy', false);
-    this.#pair.show(this.game.pair(play), motion);
+    set(this.#boards.element, 'aria-busy', false);
+    if (this.#boards instanceof LoneView) this.#boards.show(this.game.lone(play), motion);
+    else this.#boards.show(this.game.pair(play), motion);
   }
 }

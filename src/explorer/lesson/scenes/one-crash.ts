@@ -29,6 +29,7 @@ export const validity: Puzzle = {
   model,
   start,
   isFree: true,
+  alone: () => ({ upTo: 'decisions', caption: 'An execution of an unknown algorithm' }),
   handles: () => [0, 1, 2].map(input),
   reply(play) {
     if (hasSeenAll(play, 0) && hasSeenAll(play, 1))

@@ -1,25 +1,31 @@
 import type { Handle } from '../../../draw/board/board.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { input, isSent, message } from '../move.js';
-import type { Puzzle } from '../scene.js';
+import type { Play, Puzzle, Reveal } from '../scene.js';
 
+const INPUTS = [0, 1, 2].map(input);
 const MESSAGES = [message(0, 1, 1), message(0, 2, 1)];
 
 /** The inputs with which p0's crash matters. */
 const LONE_ZERO = [0, 1, 1];
+
+/** Each of the first moves adds one element to the diagram. */
+const REVEALS: readonly Reveal[] = [
+  { upTo: 'inputs', caption: 'Three processes and their inputs' },
+  { upTo: 'messages', caption: 'One round of messages' },
+  { upTo: 'decisions', caption: 'An execution: inputs, messages and decisions' },
+];
 
 /** The reader breaks one algorithm, before the proof breaks all of them. */
 export const opening: Puzzle = {
   name: 'one-round',
   title: 'How many rounds to agree?',
   lead: [
-    'In *consensus*, each process has an input, 0 or 1, and all must decide the same value. In ' +
-      'each *round*, they all send and receive messages. Up to *f* processes may *crash*, even ' +
-      'halfway through sending. You will prove that this takes *f + 1 rounds*.',
-    'Here is an *execution* of a one-round algorithm for f = 1: send your input to the others, ' +
-      'then decide the smallest value you know.',
+    'In *consensus*, processes must all decide the same value, even if up to *f* of them crash. ' +
+      'You will prove that this takes *f + 1 rounds* of messages. First, break a one-round ' +
+      'algorithm in three taps.',
   ],
-  task: 'Break this algorithm in three taps. First, change the inputs of p1 and p2 to 1.',
+  task: 'Each process starts with an *input*, 0 or 1. Tap p1’s input to change it.',
   more:
     'Time runs from left to right, each line is a process, and each arrow is a message. A ' +
     'process that crashes reaches only some of the others in that round. It receives nothing ' +
@@ -27,8 +33,10 @@ export const opening: Puzzle = {
   model: { n: 3, f: 1, rounds: 1 },
   start: { inputs: [0, 0, 0], crashes: [] },
   isFree: true,
-  handles: () => [...[0, 1, 2].map(input), ...MESSAGES],
-  reply({ run }) {
+  alone: reveal,
+  handles: (play) => (reveal(play).upTo === 'decisions' ? [...INPUTS, ...MESSAGES] : INPUTS),
+  reply(play) {
+    const { run, moves } = play;
     const [, p1, p2] = decisionsIn(run);
     if (p1 !== p2)
       return {
@@ -36,21 +44,28 @@ export const opening: Puzzle = {
           `p0 crashed, and p1 decides ${p1} while p2 decides ${p2}. You broke the algorithm! ` +
           'Could a cleverer one-round algorithm survive a crash?',
       };
-    const wrong = wrongInput(run);
-    if (wrong >= 0)
-      return (
-        `They still agree on ${p1}. Make p0 the only process with input 0: change ` +
-        `p${wrong}’s input.`
-      );
-    return p1 === '0'
-      ? 'Only p0 has the 0. A message is lost only if its sender crashes, so drop one of p0’s ' +
-          'messages to crash p0.'
-      : 'Neither p1 nor p2 receives the 0, so they agree on 1. Restore one of p0’s messages.';
+    const news = [
+      'In a *round*, each process sends its input to the others.',
+      `Each process then *decides* the smallest value it knows, so all decide ${p1}.`,
+    ][moves.length - 1];
+    return `${news ?? `They still agree on ${p1}.`} ${advice(run)}`;
   },
   hint: ({ run }) => nextTap(run),
   draw: (run) => ({ marks: 'none', decisions: decisionsIn(run) }),
   board: ({ run, isDone }) => (isDone ? {} : { cue: { handle: nextTap(run), words: 'tap' } }),
 };
+
+function reveal({ moves }: Play): Reveal {
+  return REVEALS[moves.length] ?? REVEALS.at(-1)!;
+}
+
+function advice(run: Execution): string {
+  const wrong = wrongInput(run);
+  if (wrong >= 0) return `Make p0 the only process with input 0: change p${wrong}’s input.`;
+  return run.crashes.length === 0
+    ? 'Now *crash* p0 halfway through sending: tap a − to drop one message.'
+    : 'Neither p1 nor p2 receives the 0, so restore one of p0’s messages.';
+}
 
 function decisionsIn(run: Execution): readonly string[] {
   return run.inputs.map((_, p) => {
