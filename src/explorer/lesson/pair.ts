@@ -53,7 +53,10 @@ export function contradictionPair(
   return {
     before: chainBoard(model, first),
     after: { ...chainBoard(model, last), wrong },
-    captions: ['First execution: must decide 0', 'Last execution: must decide 1, but decides 0'],
+    captions: [
+      'First execution, α^0: must decide 0',
+      `Last execution, α^${model.n}: must decide 1, but decides 0`,
+    ],
     isAlarming: true,
     between: { links },
   };

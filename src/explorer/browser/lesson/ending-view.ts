@@ -8,20 +8,22 @@ import { BONUS, ENDING, LARGER } from '../../lesson/scenes.js';
 import { textButton } from '../controls.js';
 import { type Child, each, h } from '../dom.js';
 import { save, svgBlob } from '../download.js';
+import { emphasised } from './emphasised.js';
 import { type LessonStage, type SceneView, StripView } from './stage.js';
 
 const CLAIM = 'No algorithm solves consensus in 2 rounds with 4 processes and up to 2 crashes';
 
 const ARGUMENT = [
-  'Suppose that f rounds are enough. By validity, all-0 inputs decide 0 and all-1 inputs decide 1.',
-  'If a correct process has the same view in two executions, it decides the same value in both. ' +
-    'By agreement, so do all the others.',
-  'Such links lead from all-0 to all-1 inputs. For each process in turn, drop all its messages, ' +
-    'last round first. Then change its input, and restore the messages.',
+  'Suppose that f rounds are enough. By validity, α^0 (all inputs 0) decides 0, and α^n (all ' +
+    'n inputs 1) decides 1.',
+  'Two executions are similar (~) if a correct process has the same view in both. It decides ' +
+    'the same value in both, and by agreement so do all the others.',
+  'A chain of such links (≈) leads from α^0 to α^n. For each process in turn, drop all its ' +
+    'messages, last round first. Then change its input, and restore the messages.',
   'To drop a message, first silence its receiver in all later rounds in the same way, and ' +
     'restore it afterwards. This nests f deep, so it takes f crashes, one process that notices ' +
     'the innermost change, and a witness: f + 2 processes.',
-  'So the all-1 execution decides 0, a contradiction. FloodSet shows that f + 1 rounds suffice.',
+  'So α^n decides 0, a contradiction. FloodSet shows that f + 1 rounds suffice.',
 ];
 
 /** The final scene: the argument, the reader's proof to save and share, and the next steps. */
@@ -56,7 +58,7 @@ export function endingView(
     'section',
     {},
     h('h2', {}, 'The argument'),
-    h('ol', {}, each('li', ARGUMENT)),
+    h('ol', {}, each('li', ARGUMENT.map(emphasised))),
     link(`lesson=${LARGER[0]!.name}`, 'Watch it nest three deep'),
   );
   const bonus = h(

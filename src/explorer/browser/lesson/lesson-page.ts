@@ -5,10 +5,11 @@ import { trick } from '../../lesson/scenes/two-crashes.js';
 import { ENDING, SCENES, sceneNamed } from '../../lesson/scenes.js';
 import type { AddressBar } from '../address-bar.js';
 import { textButton, themeButton } from '../controls.js';
-import { type Child, each, fill, h, set } from '../dom.js';
+import { each, fill, h, set } from '../dom.js';
 import { helpButton } from '../help.js';
 import { listenTo, presenterKeys } from '../keys.js';
 import type { Mode } from '../page-frame.js';
+import { emphasised } from './emphasised.js';
 import { endingView } from './ending-view.js';
 import { PuzzleView } from './puzzle-view.js';
 import { RideView } from './ride-view.js';
@@ -170,14 +171,6 @@ export class LessonPage implements Mode, LessonStage {
     this.addressBar.push(`#lesson=${name}${this.#isPresented ? '&present' : ''}`);
     this.follow();
   }
-}
-
-/** Sets process names and `*key terms*` in bold, and keeps formulas on one line. */
-function emphasised(words: string): readonly Child[] {
-  return words
-    .replace(/ ([+=]) /g, '\u00a0$1\u00a0')
-    .split(/(\bp\d\b|\*[^*]+\*)/)
-    .map((part, i) => (i % 2 === 1 ? h('b', {}, part.replaceAll('*', '')) : part));
 }
 
 /** Stores `text`, if given, and returns the stored progress. Local storage may be unavailable. */

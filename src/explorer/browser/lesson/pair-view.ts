@@ -4,6 +4,7 @@ import type { BoardPair } from '../../lesson/pair.js';
 import type { ViewsRow, ViewsTable } from '../../lesson/views.js';
 import { BoardView } from '../board-view.js';
 import { type Child, each, fill, h, set } from '../dom.js';
+import { emphasised } from './emphasised.js';
 
 const VERDICTS = { '': '', '=': 'witness', '≠': 'notices' } as const;
 
@@ -35,7 +36,7 @@ export class PairView {
     const { before, after, captions, isAlarming, between } = pair;
     const { n, rounds } = after.comparison.model;
     const isEnd = 'links' in between;
-    for (const [i, it] of this.#captions.entries()) fill(it, captions[i]);
+    for (const [i, it] of this.#captions.entries()) fill(it, emphasised(captions[i]!));
     fill(this.#between, isEnd ? contradiction(between.links) : table(between));
     fill(this.#key, isEnd ? undefined : between.key);
     set(this.element, 'data-alarming', isAlarming);

@@ -1,5 +1,6 @@
 import { type Chain, stepsFrom } from '../../../lower-bound/chain/chain.js';
-import { fill, h } from '../dom.js';
+import { alphaName } from '../../lesson/step-words.js';
+import { fill, h, label } from '../dom.js';
 
 const KEY =
   'Each box is one execution, with its inputs above its decision. A dashed box has a crash, ' +
@@ -18,6 +19,7 @@ export class TrailView {
     const items = steps.map(({ execution, witness }, i) => {
       const isWrong = position === steps.length && i === position - 1;
       const known = isWrong ? '0≠1' : '0';
+      const name = h('span', {}, label(alphaName(execution) ?? '\u00a0'));
       const state = {
         'data-crash': execution.crashes.length > 0,
         'data-reached': i <= position,
@@ -28,7 +30,7 @@ export class TrailView {
         'li',
         {},
         witness === undefined ? undefined : h('span', {}, '~', h('small', {}, `p${witness}`)),
-        h('div', state, execution.inputs.join(''), h('b', {}, i <= position ? known : '?')),
+        h('div', state, name, execution.inputs.join(''), h('b', {}, i <= position ? known : '?')),
       );
     });
     fill(this.#list, items);

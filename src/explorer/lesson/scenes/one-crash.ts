@@ -61,9 +61,8 @@ export const witness: Puzzle = {
   title: 'Hide a change from one process',
   lead: [
     'A process decides from its *view* alone: its input and the messages it receives. If a ' +
-      'correct process has the same view in two executions, they are *indistinguishable* to it, ' +
-      'so it decides the same value in both. That process is a *witness*. With mixed inputs, ' +
-      'only a witness can tell you the decision.',
+      'correct process has the same view in two executions, it decides the same value in both. ' +
+      'That process is a *witness*, and the two executions are *similar*, written *~*.',
   ],
   task:
     'The rules allow either decision here, so assume that the algorithm decides 0. Does it still ' +
@@ -89,8 +88,8 @@ export const witness: Puzzle = {
     return comparison.witnesses.includes(process)
       ? {
           done:
-            `p${process} is the witness, so it still decides 0. p${3 - process} notices the ` +
-            `change, but agreement forces it to decide 0 too.`,
+            `The executions are similar (~), and their witness p${process} still decides 0. ` +
+            `p${3 - process} notices the change, but agreement forces it to decide 0 too.`,
         }
       : `p${process} misses p0’s message, so its view differs. Whose view is the same?`;
   },
@@ -113,9 +112,9 @@ export const firstValue: Puzzle = {
   name: 'first-value',
   title: 'Change one input',
   lead: [
-    'Two executions with a witness form a *link*, and have the same decision. Links form a ' +
-      '*chain*, and each link may have a different witness. Every move gives a new execution, ' +
-      'replayed from the start, so you can also take a crash back.',
+    'Two similar executions form a *link* (~). A *chain* of links, written *≈*, keeps the ' +
+      'decision, even if each link has a different witness. Every move gives a new execution, ' +
+      'so you can also take a crash back.',
   ],
   task:
     'Reach the execution in which p0 has input 1 and nothing crashes. Every move needs a ' +
@@ -136,8 +135,8 @@ export const firstValue: Puzzle = {
       ? `${stillZero(comparison)} p0 has input 1. Now remove the crash by restoring p0’s messages.`
       : {
           done:
-            `Your chain has ${moves.length} links. p0 has input 1, nothing crashes, and the ` +
-            'decision is still 0. The crash hid the change from a witness.',
+            `Your ${moves.length} links show that the starting execution ≈ this one. p0 has ` +
+            'input 1, nothing crashes, and the decision is still 0.',
         };
   },
   hint: ({ run }) => MESSAGES.find((it) => isSent(run, it) === (run.inputs[0] === 0)) ?? input(0),
@@ -147,14 +146,17 @@ export const contradiction: Ride = {
   name: 'contradiction',
   title: 'Change every input',
   lead: [
-    'Repeat your moves for p1 and then p2, and you have a chain from all-0 inputs to all-1 ' +
-      'inputs. No execution in it has more than one crash.',
+    'Let *α^i* be the execution with no crash in which only the first i processes have input 1. ' +
+      'Your moves work for any inputs, so repeat them for p0, p1 and p2. This gives ' +
+      'α^0 ≈ α^1 ≈ α^2 ≈ α^3, a chain from all-0 to all-1 inputs.',
   ],
   task:
-    'You need no assumption now, because validity forces the first execution to decide 0. Drag ' +
-    'the 0 along the chain, or press Play.',
+    'You need no assumption now, because validity forces α^0 to decide 0. Drag the 0 ' +
+    'along the chain, or press Play.',
   more:
     'You never looked at how the algorithm works. So this chain defeats every deterministic ' +
-    'one-round algorithm: it must fail in one of these executions.',
+    'one-round algorithm: it must fail in one of these executions. The full proof also names ' +
+    'the executions in between: α_j^i is α^i with j messages dropped, and β_j^i is the same ' +
+    'after the input has changed.',
   chain: (solutions) => ownChain(model, solutions(firstValue)),
 };

@@ -117,8 +117,9 @@ export const wholeChain: Ride = {
   name: 'chain',
   title: 'The whole chain',
   lead: [
-    'Silence p0, change its input, and bring it back. Then do the same for the others. In the ' +
-      'strip, a bar narrows as its process loses messages, and each small dip is your trick.',
+    'Silence p0, change its input, and bring it back: α^0 ≈ α^1. Do the same for the others, ' +
+      'up to α^4. In the strip, a bar narrows as its process loses messages, and each small dip ' +
+      'is your trick.',
   ],
   task: 'The strip below shows the whole chain. Drag the 0 along it, or press Play.',
   more:
