@@ -188,9 +188,9 @@ export class LessonProgress {
 
   isDone(scene: Scene): boolean {
     const actions = this.actions(scene);
-    return 'chain' in scene
-      ? actions.includes('done')
-      : actions.length > 0 && this.play(scene).isDone;
+    return 'model' in scene
+      ? actions.length > 0 && this.play(scene).isDone
+      : actions.includes('done');
   }
 
   game(puzzle: Puzzle): Game {

@@ -6,9 +6,6 @@ import { purposeOf } from '../purpose.js';
 import { type BoardPair, chainBoard, contradictionPair, pairOf } from './pair.js';
 import { firstToNotice, newsOf, stillZero } from './step-words.js';
 
-/** For longer chains, the strip shows only a sample of the executions. */
-const MOST_COLUMNS = 600;
-
 /**
  * A whole chain, with two executions and a sentence for each position. Position 0 is the first
  * execution, 1 to `steps` are the links, and `end` is the contradiction.
@@ -23,10 +20,7 @@ export class ChainRide {
     this.#indexed = indexChain(chain);
     this.steps = Number(this.#indexed.last);
     this.end = this.steps + 1;
-    const last = Math.min(this.steps, MOST_COLUMNS);
-    const executions = Array.from({ length: last + 1 }, (_, i) =>
-      this.#run(Math.round((i * this.steps) / last)),
-    );
+    const executions = Array.from({ length: this.end }, (_, i) => this.#run(i));
     this.strip = {
       model: chain.model,
       executions,

@@ -5,7 +5,7 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 
 /** One screen of the lesson. */
-export type Scene = Puzzle | Ride;
+export type Scene = Puzzle | Ride | Nesting;
 
 interface SceneWords {
   /** The scene's name in the URL. */
@@ -13,8 +13,6 @@ interface SceneWords {
   readonly title: string;
   /** Paragraphs that stay on screen throughout the scene. `*` encloses a key term. */
   readonly lead?: readonly string[];
-  /** The first instruction. Replies to the reader's moves replace it. */
-  readonly task: string;
   /** The text that the "More" button reveals. */
   readonly more: string;
 }
@@ -24,11 +22,20 @@ export type Solutions = (puzzle: Puzzle) => readonly Handle[];
 
 /** A scene in which the reader carries the decision 0 along a whole chain. */
 export interface Ride extends SceneWords {
+  /** The first instruction. */
+  readonly task: string;
   readonly chain: (solutions: Solutions) => Chain;
+}
+
+/** A scene in which the reader opens the recursion of a textbook chain, one level at a time. */
+export interface Nesting extends SceneWords {
+  readonly textbook: () => Chain;
 }
 
 /** A scene in which the reader changes an execution. */
 export interface Puzzle extends SceneWords {
+  /** The first instruction. Replies to the reader's moves replace it. */
+  readonly task: string;
   readonly model: Model;
   readonly start: Execution;
   /** The puzzle whose solution this one continues. */

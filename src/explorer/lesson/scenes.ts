@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { textbook } from '../../lower-bound/chain/textbook.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import type { Ride, Scene } from './scene.js';
+import type { Nesting, Ride, Scene } from './scene.js';
 import { breakIt, enough } from './scenes/flooding.js';
 import { generals } from './scenes/generals.js';
 import { contradiction, firstValue, validity, witness } from './scenes/one-crash.js';
@@ -39,14 +39,19 @@ export const SCENES: readonly Scene[] = [
 ];
 
 /** Textbook chains for models too large to solve by hand. */
-export const LARGER: readonly Ride[] = [3, 4].map((f) => ({
+export const LARGER: readonly Nesting[] = [3, 4].map((f) => ({
   name: `crashes-${f}`,
   title: `Bonus: ${f} crashes, ${f} rounds`,
-  task:
-    `With ${f} rounds the trick is nested: to silence a process, first silence its ` +
-    'receivers, one at a time. Play the chain to see how.',
-  more: 'Each level of the recursion starts one round later and needs one more crash.',
-  chain: () => textbook({ n: f + 2, f, rounds: f }),
+  lead: [
+    `With ${f} rounds, your trick is nested. Below, each box is an execution, and each *≈* is a ` +
+      'sub-proof that you can open. To *silence* a process from a round means to crash it, so ' +
+      'that it sends nothing from that round on.',
+  ],
+  more:
+    'To silence a process, drop its messages. To drop a message, silence its receiver from the ' +
+    `next round. Each repetition needs one more crash, so ${f} rounds need ${f} crashes. Two ` +
+    'more processes are needed in the last round: one notices, and one is the witness.',
+  textbook: () => textbook({ n: f + 2, f, rounds: f }),
 }));
 
 /** The optional scenes that the ending links to. */

@@ -5,7 +5,9 @@ export function emphasised(words: string): readonly Child[] {
   return words
     .replace(/ ([+=≈]) /g, '\u00a0$1\u00a0')
     .split(/(\bp\d\b|\*[^*]+\*)/)
-    .map((part, i) => (i % 2 === 1 ? h('b', {}, symbols(part.replaceAll('*', ''))) : symbols(part)));
+    .map((part, i) =>
+      i % 2 === 1 ? h('b', {}, symbols(part.replaceAll('*', ''))) : symbols(part),
+    );
 }
 
 function symbols(words: string): readonly Child[] {

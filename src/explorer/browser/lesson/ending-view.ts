@@ -59,7 +59,7 @@ export function endingView(
     {},
     h('h2', {}, 'The argument'),
     h('ol', {}, each('li', ARGUMENT.map(emphasised))),
-    link(`lesson=${LARGER[0]!.name}`, 'Watch it nest three deep'),
+    link(`lesson=${LARGER[0]!.name}`, 'Open the recursion level by level'),
   );
   const bonus = h(
     'p',

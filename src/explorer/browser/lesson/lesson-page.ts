@@ -1,4 +1,5 @@
 import { LessonProgress } from '../../lesson/game.js';
+import { ProofLevel } from '../../lesson/level.js';
 import { ChainRide } from '../../lesson/ride.js';
 import type { Scene } from '../../lesson/scene.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
@@ -11,6 +12,7 @@ import { listenTo, presenterKeys } from '../keys.js';
 import type { Mode } from '../page-frame.js';
 import { emphasised } from './emphasised.js';
 import { endingView } from './ending-view.js';
+import { LevelsView } from './levels-view.js';
 import { PuzzleView } from './puzzle-view.js';
 import { RideView } from './ride-view.js';
 import type { LessonStage, SceneView } from './stage.js';
@@ -116,6 +118,7 @@ export class LessonPage implements Mode, LessonStage {
     const progress = this.#shared ?? this.#progress;
     if (scene === ENDING) return endingView(progress, this.#shared !== undefined, this);
     const actions = progress.actions(scene);
+    if ('textbook' in scene) return new LevelsView(new ProofLevel(scene.textbook()), actions, this);
     return 'chain' in scene
       ? new RideView(new ChainRide(scene.chain(progress.solutions)), scene.task, actions, this)
       : new PuzzleView(progress.game(scene), actions, this);

@@ -27,7 +27,7 @@ export class LoneView {
 
   /** Tells the style sheet where the inputs and the messages end. */
   #measure({ geometry }: BoardLayout): void {
-    const ends = { inputs: geometry.value(0).x + 22, messages: geometry.end + 2 };
+    const ends = { inputs: geometry.value(0).x + 20, messages: geometry.end + 2 };
     for (const [name, pixels] of Object.entries(ends))
       this.element.style.setProperty(`--${name}`, `${pixels / 16}em`);
   }

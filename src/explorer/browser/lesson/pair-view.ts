@@ -37,7 +37,8 @@ export class PairView {
     const { n, rounds } = after.comparison.model;
     const isEnd = 'links' in between;
     for (const [i, it] of this.#captions.entries()) fill(it, emphasised(captions[i]!));
-    fill(this.#between, isEnd ? contradiction(between.links) : table(between));
+    const summary = isAlarming ? contradiction : collapsed;
+    fill(this.#between, isEnd ? summary(between.links) : table(between));
     fill(this.#key, isEnd ? undefined : between.key);
     set(this.element, 'data-alarming', isAlarming);
     set(this.element, 'data-end', isEnd);
@@ -81,6 +82,11 @@ function view(own: ViewsRow['before'], other: ViewsRow['after']): HTMLElement {
   if (own === undefined) return h('td', {}, h('small', {}, 'crashed'));
   const boxes = own.map((box, i) => h(other && other[i] !== box ? 'mark' : 'span', {}, box));
   return h('td', {}, h('span', { class: 'boxes' }, boxes));
+}
+
+function collapsed(links: number): HTMLElement {
+  const words = `${grouped(links)} links carry the decision 0`;
+  return h('p', { class: 'collapsed' }, h('strong', {}, '≈'), words);
 }
 
 function contradiction(links: number): HTMLElement {

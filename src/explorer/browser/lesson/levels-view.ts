@@ -1,0 +1,91 @@
+import type { Execution } from '../../../kernel/model/execution.js';
+import { count, groupedCount } from '../../../text/count.js';
+import type { ProofLevel } from '../../lesson/level.js';
+import { alphaName } from '../../lesson/step-words.js';
+import { textButton } from '../controls.js';
+import { each, fill, h, set } from '../dom.js';
+import { emphasised } from './emphasised.js';
+import { PairView } from './pair-view.js';
+import type { LessonStage, SceneView } from './stage.js';
+
+/** A scene in which the reader opens the recursion one level at a time. */
+export class LevelsView implements SceneView {
+  readonly #opened = h('ol', { class: 'opened', 'aria-label': 'Open levels' });
+  readonly #parts = h('ol', { class: 'sub-proofs', 'aria-label': 'Parts of this level' });
+  readonly #pair = new PairView(() => {});
+  readonly #up = textButton('Go up', () => this.undo());
+  readonly #down = textButton('', () => this.showMe());
+  readonly content = [this.#opened, this.#parts, this.#pair.element, this.#pair.legend];
+  readonly buttons = [this.#up, this.#down];
+  #level: ProofLevel;
+
+  /** `actions` are the numbers of the parts that the reader has opened. */
+  constructor(
+    readonly whole: ProofLevel,
+    actions: readonly string[],
+    readonly stage: LessonStage,
+  ) {
+    this.#level = whole.descend(actions.map(Number));
+  }
+
+  open(): void {
+    this.#go(this.#level);
+  }
+
+  showMe(): void {
+    this.#go(this.#level.isBaseCase ? this.whole : this.#level.deeper);
+  }
+
+  undo(): void {
+    this.#go(this.#level.parent ?? this.whole);
+  }
+
+  #go(level: ProofLevel): void {
+    this.#level = level;
+    this.stage.keep(level.path.slice(1).map(({ index }) => String(index)));
+    this.stage.say(level.words(), level.isBaseCase);
+    set(this.#up, 'aria-disabled', String(level === this.whole));
+    this.#down.textContent = level.isBaseCase ? 'Replay' : 'Go deeper';
+    this.#list(level.isLink ? level.parent! : level);
+    this.#pair.show(level.pair());
+  }
+
+  /** Lists the levels around a sub-proof, and its parts. The focus stays in these lists. */
+  #list(proof: ProofLevel): void {
+    const hasFocus = [this.#opened, this.#parts].some((it) => it.contains(document.activeElement));
+    const crumbs = proof.path.map((it) =>
+      textButton(emphasised(it.title), () => this.#go(it), {
+        'aria-current': it === proof && 'true',
+      }),
+    );
+    const { parts } = proof;
+    const buttons = parts.map((it) => this.#button(it));
+    const marked = buttons[(this.#level.isLink ? this.#level : proof.deeper).index]!;
+    set(marked, this.#level.isLink ? 'aria-current' : 'data-deeper', 'true');
+    const steps = parts.map((it, i) => [buttons[i], executionBox(it.last)]);
+    fill(this.#opened, each('li', crumbs));
+    fill(this.#parts, each('li', [executionBox(proof.first), ...steps]));
+    if (hasFocus) marked.focus();
+  }
+
+  #button(part: ProofLevel): HTMLElement {
+    const { isLink, title, links } = part;
+    const content = [
+      h('strong', {}, isLink ? '~' : '≈'),
+      h('span', {}, emphasised(title)),
+      h('small', {}, groupedCount(links, 'link')),
+    ];
+    return textButton(content, () => this.#go(part));
+  }
+}
+
+function executionBox(run: Execution): HTMLElement {
+  const name = alphaName(run);
+  const words = name ? emphasised(name) : count(run.crashes.length, 'crash', 'crashes');
+  return h(
+    'div',
+    { 'data-crash': !name },
+    h('code', {}, run.inputs.join('')),
+    h('span', {}, words),
+  );
+}
