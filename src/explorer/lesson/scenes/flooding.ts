@@ -35,7 +35,7 @@ const FLOODING = {
     return {
       done:
         `${subjectAnd(zero, 'decide')} 0 but ${subjectAnd(one, 'decide')} 1. One crash per ` +
-        'round broke FloodSet, and your chain shows that every two-round algorithm fails.',
+        'round broke FloodSet, as your chain predicted.',
     };
   },
   hint(play) {
@@ -73,8 +73,8 @@ export const breakIt: Puzzle = {
   title: 'Break a real algorithm',
   lead: ['*FloodSet* forwards all values and picks the smallest. Orange now traces the 0.'],
   task:
-    'Your chain says that FloodSet must fail in two rounds. Use two crashes to make correct ' +
-    'processes disagree. You need no witnesses here.',
+    'By your chain, FloodSet fails in two rounds. Use two crashes to make correct processes ' +
+    'disagree. You need no witnesses.',
   more:
     'This is the algorithm from the first scene, with a second round. Each crash keeps the 0 ' +
     'hidden from some process for one more round.',

@@ -16,8 +16,7 @@ export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
   lead: [
-    'Now two of four processes may crash. p0 is silent in round 2. Assume again that the ' +
-      'starting execution decides 0.',
+    'Now two processes may crash. p0 is silent in round 2. Assume again that the decision is 0.',
   ],
   task:
     'Your goal is to drop the marked message with a witness at every move. First try dropping ' +
@@ -68,8 +67,8 @@ export const shortcut: Puzzle = {
   name: 'shortcut',
   title: 'Silence p0 completely',
   lead: [
-    'Your trick works because the receiver of a last-round message has no time to tell anyone. ' +
-      'One tap on a message now plays the whole trick.',
+    'One tap now plays your whole trick: crash the receiver, drop the message, and take the ' +
+      'crash back.',
   ],
   task: 'Drop p0’s other round-1 messages. Once no process hears from p0, change its input.',
   more:
