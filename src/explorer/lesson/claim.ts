@@ -2,7 +2,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { type Derivation, effect } from '../../lower-bound/chain/derivation.js';
 
 /** What a part of the textbook chain changes between its first and its last execution. */
-export type Claim =
+export type LevelClaim =
   | { readonly kind: 'theorem' }
   | { readonly kind: 'turn' | 'input'; readonly process: number }
   | { readonly kind: 'silence' | 'restore'; readonly process: number; readonly round: number }
@@ -13,7 +13,7 @@ export type Claim =
       readonly round: number;
     };
 
-export function claimOf(part: Derivation): Claim {
+export function claimOf(part: Derivation): LevelClaim {
   const [change, other] = effect(part);
   if (other !== undefined || change === undefined || change.kind === 'omissions')
     return { kind: 'theorem' };
@@ -26,7 +26,7 @@ export function claimOf(part: Derivation): Claim {
   return { kind: isLost ? 'drop' : 'resend', process, to: receiver, round };
 }
 
-export function claimTitle(claim: Claim, { n }: Model): string {
+export function claimTitle(claim: LevelClaim, { n }: Model): string {
   switch (claim.kind) {
     case 'theorem':
       return `α^0 ≈ α^${n}`;
@@ -46,7 +46,7 @@ export function claimTitle(claim: Claim, { n }: Model): string {
 }
 
 /** How a claim that takes more than one link is proved from its parts. */
-export function claimProof(claim: Claim, { n, rounds }: Model): string {
+export function claimProof(claim: LevelClaim, { n, rounds }: Model): string {
   if (claim.kind === 'theorem')
     return (
       `The contradiction comes from α^0 ≈ α^${n}, which changes the ${n} inputs one at a time. ` +

@@ -1,14 +1,14 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { at, type Chain } from '../../lower-bound/chain/chain.js';
 import { ChainPart } from '../chain-part.js';
-import { type Claim, claimOf, claimProof, claimTitle } from './claim.js';
+import { claimOf, claimProof, claimTitle, type LevelClaim } from './claim.js';
 import { type BoardPair, chainBoard, pairOf } from './pair.js';
 import { newsOf, stillZero } from './step-words.js';
 
 /** One level of the textbook chain's recursion: the whole chain, a sub-proof or a single link. */
 export class ProofLevel {
   readonly #part: ChainPart;
-  readonly claim: Claim;
+  readonly claim: LevelClaim;
 
   /** Without a parent, the level is the whole chain. */
   constructor(

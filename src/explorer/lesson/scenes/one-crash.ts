@@ -135,8 +135,8 @@ export const firstValue: Puzzle = {
       ? `${stillZero(comparison)} p0 has input 1. Now remove the crash by restoring p0’s messages.`
       : {
           done:
-            `Your ${moves.length} links show that the starting execution ≈ this one. p0 has ` +
-            'input 1, nothing crashes, and the decision is still 0.',
+            `Your ${moves.length} links join the crash-free executions with inputs 010 and 110. ` +
+            'So 010 ≈ 110, and the decision is still 0.',
         };
   },
   hint: ({ run }) => MESSAGES.find((it) => isSent(run, it) === (run.inputs[0] === 0)) ?? input(0),
