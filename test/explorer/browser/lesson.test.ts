@@ -1,6 +1,6 @@
 import { parseXml } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
-import { BONUS, SCENES } from '../../../src/explorer/lesson/scenes.js';
+import { BONUS, SCENES, sceneNamed } from '../../../src/explorer/lesson/scenes.js';
 import { sameview } from '../../cli/sameview.js';
 import { sharedChromium } from './chromium.js';
 
@@ -36,6 +36,60 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   const note = await visit.text('.ending [role=status]:not(:empty)');
   const friend = await chromium.visit(/file:\S+/.exec(note)![0]);
   expect(await friend.text('.ending')).toContain('shared proof, rechecked: 100 links');
+});
+
+test('on a phone, the buttons and the slider cover nothing in any scene', async () => {
+  const viewport = { width: 390, height: 760 };
+  const visit = await chromium.visit(await lesson(), { viewport, reducedMotion: 'reduce' });
+  for (const { name } of [...SCENES, ...BONUS]) {
+    await visit.page.evaluate((hash) => location.assign(hash), `#lesson=${name}`);
+    await expect.poll(() => visit.page.title()).toContain(sceneNamed(name)!.title);
+    const parts = await visit.page.locator('.lesson :is(.mode > *, footer)').all();
+    const boxes = await Promise.all(parts.map((it) => it.boundingBox()));
+    const sorted = boxes.map((it) => it!).sort((a, b) => a.y - b.y);
+    const overlaps = sorted.slice(1).filter((it, i) => it.y < sorted[i]!.y + sorted[i]!.height - 1);
+    expect(overlaps, name).toEqual([]);
+  }
+});
+
+test('the first scene adds messages and then decisions to a single diagram', async () => {
+  const visit = await chromium.visit(await lesson(), { reducedMotion: 'reduce' });
+  // A point that is clipped away belongs to the surrounding figure.
+  const isVisible = (selector: string): Promise<boolean> =>
+    visit.page
+      .locator(selector)
+      .first()
+      .evaluate((it) => {
+        const { x, y, width, height } = it.getBoundingClientRect();
+        return Boolean(document.elementFromPoint(x + width / 2, y + height / 2)?.closest('.board'));
+      });
+  const shown = async () => [
+    await isVisible('.board svg'),
+    await isVisible('.decided'),
+    await visit.count('.bead'),
+  ];
+  expect([await visit.count('.board'), await visit.count('.lesson table')]).toEqual([1, 0]);
+  expect(await shown()).toEqual([false, false, 0]);
+  await visit.click('Change p1’s input');
+  expect(await shown()).toEqual([true, false, 0]);
+  await visit.click('Change p2’s input');
+  expect(await shown()).toEqual([true, true, 2]);
+});
+
+test('the keyboard opens the recursion level by level, and a reload keeps the level', async () => {
+  const visit = await chromium.visit(await lesson('#lesson=crashes-3'));
+  const signs = () => visit.page.locator('.sub-proofs strong').allTextContents();
+  await visit.sees('1,805 links');
+  await visit.press('Tab', 'Tab', 'Tab', 'Tab', 'Enter');
+  expect(await signs()).toEqual(['≈', '~', '≈']);
+  await visit.press('Enter', 'Enter', 'Enter', 'Enter', 'Enter', 'Enter');
+  expect(await visit.text('[aria-current]:focus')).toContain('drop p3→p2 in round 3');
+  expect(await visit.count('[data-verdict=witness]')).toBe(1);
+  visit.requests.length = 0;
+  await visit.page.reload();
+  await visit.click('silence p4 from round 2');
+  await visit.press('u');
+  expect(await visit.text('.sentence')).toMatch(/^p4 would report this change/);
 });
 
 test('the commands that the ending suggests work', async () => {
@@ -111,9 +165,14 @@ test.each([
       expect([await visit.violations(), await visit.overflow()], scene.name).toEqual([[], 0]);
       await visit.press('ArrowRight');
     }
-    for (const place of [BONUS[0]!.name, 'contradiction&trick=&contradiction=15-done']) {
+    for (const [place, selector] of [
+      ['generals', '.both'],
+      ['crashes-3', '.collapsed'],
+      ['crashes-4&trick=&crashes-4=1-0-1-0-1-0-1-0-0', '.between table'],
+      ['contradiction&trick=&contradiction=15-done', '.contradiction'],
+    ] as const) {
       await visit.page.goto(visit.page.url().replace(/#.*/, `#lesson=${place}`));
-      await visit.page.locator(place.endsWith('done') ? '.contradiction' : '.both').waitFor();
+      await visit.page.locator(selector).waitFor();
       expect([await visit.violations(), await visit.overflow()], place).toEqual([[], 0]);
     }
   },

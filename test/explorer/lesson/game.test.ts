@@ -5,6 +5,7 @@ import { BoardLayout } from '../../../src/draw/board/board-layout.js';
 import { distance } from '../../../src/draw/layout/plane.js';
 import { currentAddress } from '../../../src/explorer/address.js';
 import { LessonProgress } from '../../../src/explorer/lesson/game.js';
+import { ProofLevel } from '../../../src/explorer/lesson/level.js';
 import { chainFile } from '../../../src/explorer/lesson/own-chain.js';
 import type { BoardPair } from '../../../src/explorer/lesson/pair.js';
 import { ChainRide } from '../../../src/explorer/lesson/ride.js';
@@ -136,8 +137,11 @@ describe('whatever the reader touches', () => {
 });
 
 test('the sentences about a chain of three rounds are true of their pictures', () => {
-  const ride = new ChainRide(LARGER[0]!.chain(() => []));
-  for (let i = 1; i <= ride.steps / 5; i++) expectTrueOf(ride.pair(i), ride.words(i));
+  const visit = (level: ProofLevel): void => {
+    expectTrueOf(level.pair(), level.words());
+    level.parts.forEach(visit);
+  };
+  visit(new ProofLevel(LARGER[0]!.textbook()).deeper);
 });
 
 test.each([
@@ -154,6 +158,21 @@ test('three taps break the one-round algorithm, whichever message is dropped', (
   expect(played(opening, 'i2-i1-011').words).toContain('p1 decides 1 while p2 decides 0');
   expect(played(opening, 'i1-i2-021').isDone).toBe(true);
   expect(played(opening, 'i1-i0-011-021-i0-i2').isDone).toBe(false);
+});
+
+test.each([
+  [/similar/, '*similar*'],
+  [/~/, '*~*'],
+  [/≈/, '*≈*'],
+  [/α/, '*α^i*'],
+  [/\bviews?\b/, '*view*'],
+])('the first scene that uses %s defines it', (term, definition) => {
+  const progress = new LessonProgress();
+  const first = SCENES.find((scene) => {
+    const replies = 'model' in scene ? stumble(progress, scene, []).map((it) => it.words) : [];
+    return term.test([scene.lead, scene.more, ...replies].join());
+  });
+  expect(first?.lead?.join()).toContain(definition);
 });
 
 test('a decision is unknown only if the inputs are mixed, so validity cannot force it', () => {
