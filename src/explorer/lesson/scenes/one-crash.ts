@@ -65,8 +65,8 @@ export const witness: Puzzle = {
       'That process is a *witness*, and the two executions are *similar*, written *~*.',
   ],
   task:
-    'The rules allow either decision here, so assume that the algorithm decides 0. Does it still ' +
-    'decide 0 if you change p0’s input? Try it.',
+    'The inputs are mixed, so either decision is allowed. Assume that it is 0. Is it still 0 if ' +
+    'you change p0’s input? Try it.',
   more:
     'The algorithm decides some value in the starting execution. If that value is 1, the same ' +
     'argument keeps the 1. A witness must be correct in both executions, because a crashed ' +
