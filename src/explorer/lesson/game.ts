@@ -1,8 +1,9 @@
 import { type Board, type Handle, handleName } from '../../draw/board/board.js';
+import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import { isSame } from '../../lower-bound/chain/same-execution.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { moved } from './move.js';
-import { type BoardPair, chainBoard, contradictionPair, pairOf } from './pair.js';
+import { type BoardPair, chainBoard, contradictionPair, type LoneBoard, pairOf } from './pair.js';
 import type { Play, Puzzle, Scene, SceneReply, Solutions } from './scene.js';
 import { SCENES } from './scenes.js';
 
@@ -80,6 +81,15 @@ export class Game {
     };
   }
 
+  /** Only for a puzzle that has `alone`. */
+  lone(play: Play): LoneBoard {
+    const board = this.board(play);
+    const { upTo, caption } = this.puzzle.alone!(play);
+    const problem = problemOf(play, board);
+    const words = problem ? `In this execution, ${problem}` : caption;
+    return { board, upTo, caption: words, isAlarming: problem !== undefined };
+  }
+
   pair(play: Play): BoardPair {
     const { model, start, draw, isWholeChain } = this.puzzle;
     const { run, comparison, isDone, moves } = play;
@@ -88,9 +98,20 @@ export class Game {
     const after = this.board(play);
     const before = { ...chainBoard(model, previous, run), marks: after.marks };
     const pair = pairOf({ ...before, ...draw?.(previous, model) }, after, problemOf(play, after));
-    return previous === run
-      ? { ...pair, captions: ['Starting execution', 'Your copy: make your move here'] }
-      : pair;
+    const isUnmoved = previous === run;
+    const name = isUnmoved ? 'Starting execution' : 'Previous execution';
+    const captions = [
+      this.puzzle.isFree ? name : `${name}: decides 0 ${this.#whyZero(previous)}`,
+      isUnmoved ? 'Your copy: make your move here' : pair.captions[1],
+    ] as const;
+    return { ...pair, captions };
+  }
+
+  /** Why the decision of an execution in the reader's chain is known. */
+  #whyZero(run: Execution): string {
+    const { model, start } = this.puzzle;
+    if (!isSame(run, start, model.rounds)) return 'by your chain';
+    return isUnanimous(start, 0) ? 'by validity' : 'by assumption';
   }
 
   #handles(play: Play): readonly Handle[] {
@@ -167,9 +188,9 @@ export class LessonProgress {
 
   isDone(scene: Scene): boolean {
     const actions = this.actions(scene);
-    return 'chain' in scene
-      ? actions.includes('done')
-      : actions.length > 0 && this.play(scene).isDone;
+    return 'model' in scene
+      ? actions.length > 0 && this.play(scene).isDone
+      : actions.includes('done');
   }
 
   game(puzzle: Puzzle): Game {
