@@ -101,7 +101,7 @@ test('the first page shows the lesson above the fold, and leads into it', async 
   expect(skip!.y + skip!.height).toBeLessThan(viewport.height);
   await page.getByRole('link', { name: 'Start', exact: true }).click();
   await page.getByRole('button', { name: 'Change p1’s input' }).click();
-  await page.getByText('They still agree on 0').waitFor();
+  await page.getByText('each process sends its input').waitFor();
   await page.keyboard.press('End');
   const links = await page
     .locator('.ending a[target]')
