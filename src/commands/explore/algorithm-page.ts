@@ -125,9 +125,10 @@ async function findOpening(
     return judge(context, reference, request, options);
   };
   const isThorough = isExternal(reference) && options.run === undefined;
-  const withoutChain: Method | undefined = isThorough ? undefined : { kind: 'random', limit: 20 };
-  let found = await search(hasChain(options) ? { kind: 'proof', samples: SAMPLES } : withoutChain);
-  if (isThorough && found.kind === 'too-slow') found = await search(undefined);
+  const next: Method | undefined = isThorough ? undefined : { kind: 'random', limit: 20 };
+  const proof: Method = { kind: 'proof', ...(hasChain(options) && { samples: SAMPLES }) };
+  let found = await search(hasProof(options) ? proof : next);
+  if (found.kind === 'too-slow' && (isThorough || !hasChain(options))) found = await search(next);
   if (found.kind === 'refuted') return openingOn(found);
   if (found.kind === 'faulty') {
     const { fault } = found;
@@ -144,11 +145,15 @@ function openingOn(refuted: Refuted): Opening {
   return { model, coin, execution: shrunk.counterexample.execution, refuted };
 }
 
-/** Whether the lower bound's chain is about this problem and these failures. */
-function hasChain(options: SettingOptions): boolean {
+/** Whether the lower bound's proof is about this problem and these failures. */
+function hasProof(options: SettingOptions): boolean {
   const { property, agreement = 1, values = 2 } = options;
-  const isConsensus = property === undefined && agreement === 1 && values === 2;
-  return isConsensus && !isByzantine(options) && !isCleanCrash(options);
+  return property === undefined && agreement === 1 && values === 2 && !isCleanCrash(options);
+}
+
+/** Whether a page can show that proof as a chain. */
+function hasChain(options: SettingOptions): boolean {
+  return hasProof(options) && !isByzantine(options);
 }
 
 function executionIn(model: Model, text: string): Execution {

@@ -16,11 +16,11 @@ export function tooFewProcesses(
 ): string | undefined {
   const { n, f } = model;
   if (!isByzantine(model) || agreement > 1) return undefined;
-  const tooSmall = `so n=${n} is too small for f=${f}`;
+  const tooSmall = `n=${n} is too small for f=${f}`;
   if (PHASE_KINGS.includes(reference) && n <= 4 * f)
-    return `Phase king requires n > 4f, ${tooSmall}.`;
+    return `${tooSmall}: phase king requires n > 4f.`;
   const isCovered = properties === undefined && validity !== 'commit' && !hasSignatures(model);
   return isCovered && n >= 3 && n <= 3 * f
-    ? `Without signatures, every algorithm requires n > 3f, ${tooSmall}.`
+    ? `${tooSmall}: without signatures, every algorithm requires n > 3f.`
     : undefined;
 }

@@ -37,7 +37,11 @@ export function messageBoxes(board: Board, geometry: Geometry): ReadonlyMap<stri
     });
   const boxes = new Map<string, CentredBox>();
   let earlier: readonly CentredBox[] = [];
-  const all = [...new Map(named).values()].sort((a, b) => a.round - b.round);
+  // Wide boxes, and those on messages to a neighbouring line, fit in few places, so they go first.
+  const span = (it: MessageHandle): number => Math.abs(it.to - it.process);
+  const all = [...new Map(named).values()].sort(
+    (a, b) => a.round - b.round || textOf(b).length - textOf(a).length || span(a) - span(b),
+  );
   for (const [round, messages] of groupBy(all, (it) => it.round)) {
     const arrivals = [round - 1, round].filter((it) => it > 0).flatMap(arrivalsIn);
     const taken = [...geometry.margins(), ...arrivals, ...earlier];

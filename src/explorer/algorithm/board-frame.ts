@@ -1,12 +1,13 @@
-import { type Board, boardMessages, type Handle, handleName } from '../../draw/board/board.js';
+import { type Board, type Handle, handleName } from '../../draw/board/board.js';
 import type { BoardLayout } from '../../draw/board/board-layout.js';
+import { leastSize } from '../../draw/board/board-size.js';
 import { BoardView } from '../browser/board-view.js';
-import { h } from '../browser/dom.js';
+import { h, set } from '../browser/dom.js';
 import { pinnedColumn } from './pinned-column.js';
 
 /**
- * A board in a frame that scrolls sideways. It keeps the current round in view, between the process
- * names and the decisions.
+ * A board in a frame that scrolls sideways. It keeps the current round in view, between the inputs
+ * and the decisions.
  */
 export class BoardFrame {
   readonly element: HTMLElement;
@@ -24,9 +25,11 @@ export class BoardFrame {
     this.#view = new BoardView(touch, (layout) => this.#scroll(layout));
     const { element, legend } = this.#view;
     this.legend = legend;
+    // The copy of the inputs would hide their handles, so it only appears after scrolling.
+    const onscroll = () => set(this.element, 'data-scrolled', this.element.scrollLeft > 0);
     this.element = h(
       'section',
-      { 'aria-label': 'The execution', tabindex: 0 },
+      { 'aria-label': 'The execution', tabindex: 0, onscroll },
       pinnedColumn(element, 'names'),
       element,
       pinnedColumn(element, 'decisions'),
@@ -34,11 +37,11 @@ export class BoardFrame {
   }
 
   show(board: Board): void {
-    const { n, rounds } = board.comparison.model;
+    const { width, height } = leastSize(board);
     this.#board = board;
     Object.assign(this.#view.element.style, {
-      minWidth: `${10 + rounds * roundWidth(board)}em`,
-      height: `${3 + 4 * n}em`,
+      minWidth: `${width}em`,
+      height: `${height}em`,
     });
     this.#view.show(board);
   }
@@ -56,12 +59,4 @@ export class BoardFrame {
     const least = scale * (edges[round]! + width - edges.at(-1)!) - element.clientWidth;
     element.scrollLeft = Math.max(least, Math.min(most, element.scrollLeft));
   }
-}
-
-/** The minimum width of a round in em, which leaves room for its handles and labels. */
-function roundWidth(board: Board): number {
-  const { comparison, handles = [], tampering } = board;
-  const usual = handles.length > 0 || tampering ? Math.max(6.5, 2 * comparison.model.n - 1.5) : 4;
-  const labels = boardMessages(board).map((it) => [...(tampering?.(it)?.label ?? '')].length);
-  return usual + 0.6 * (Math.max(1, ...labels) - 1);
 }

@@ -1,9 +1,12 @@
 import { h } from '../browser/dom.js';
 
-/** What each column consists of, and its minimum width in the board's units. */
+/**
+ * The elements that locate each column, its minimum width, and how far it extends after those
+ * elements, in the board's units. The inputs come after the names.
+ */
 const COLUMNS = {
-  names: { selector: 'text.bold', narrowest: 0 },
-  decisions: { selector: '.decided', narrowest: 56 },
+  names: { selector: 'text.bold', narrowest: 0, after: 37 },
+  decisions: { selector: '.decided', narrowest: 56, after: 0 },
 } as const;
 
 const PADDING = 3;
@@ -11,8 +14,8 @@ const PADDING = 3;
 type ColumnName = keyof typeof COLUMNS;
 
 /**
- * A copy of a board's process names or decisions, to be placed before or after the board in a
- * scrolling frame. It lies exactly over the original, and sticks to the frame's edge while the
+ * A copy of a board's names and inputs, or of its decisions, to be placed before or after the board
+ * in a scrolling frame. It lies exactly over the original, and sticks to the frame's edge while the
  * original is out of view.
  */
 export function pinnedColumn(board: HTMLElement, name: ColumnName): HTMLElement {
@@ -30,10 +33,10 @@ export function pinnedColumn(board: HTMLElement, name: ColumnName): HTMLElement 
 
 /** Copies the board without its handles, and sets `style` to cover the original column. */
 function croppedCopy(svg: SVGSVGElement, name: ColumnName, style: CSSStyleDeclaration): Element {
-  const { selector, narrowest } = COLUMNS[name];
+  const { selector, narrowest, after } = COLUMNS[name];
   const boxes = [...svg.querySelectorAll<SVGGraphicsElement>(selector)].map((it) => it.getBBox());
   const from = Math.min(...boxes.map(({ x }) => x));
-  const to = Math.max(...boxes.map(({ x, width }) => x + width));
+  const to = Math.max(...boxes.map(({ x, width }) => x + width)) + after;
   const width = Math.max(narrowest, to - from + 2 * PADDING);
   const left = (from + to - width) / 2;
   const { a: scale, e: offset } = svg.getCTM()!;

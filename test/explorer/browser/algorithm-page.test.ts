@@ -45,7 +45,7 @@ test('a reader plays a Byzantine process with the mouse, the keyboard and the me
   const { page } = visit;
   const shows = (run: string) =>
     expect.poll(() => page.getByLabel('Execution', { exact: true }).inputValue()).toBe(run);
-  await visit.sees('Byzantine failures are not supported');
+  await visit.sees('This execution satisfies');
   await visit.click('p0 is Byzantine');
   await shows('0011 p0*');
   await visit.click('p1 is Byzantine');
@@ -62,6 +62,8 @@ test('a reader plays a Byzantine process with the mouse, the keyboard and the me
   await expect.poll(() => visit.text('.outcome')).toContain('{a}');
   await visit.click('Search all executions');
   await visit.sees('Violates agreement');
+  expect(await visit.text('h2')).toBe('Round 4 of 4');
+  expect(await visit.text('main')).not.toMatch(/valence|not supported/);
   expect(await visit.violations()).toEqual([]);
   const again = await chromium.visit(page.url());
   await again.sees('Violates agreement');
@@ -82,7 +84,9 @@ test('the valence follows the round and the crashes, and a phone shows the decis
   expect(await visit.text('[data-head=Sends]')).toBe('all: {0}');
   expect(await visit.count('.pinned svg')).toBe(0);
   await visit.page.setViewportSize({ width: 390, height: 844 });
-  await expect.poll(() => inView(visit, '.pinned .decided')).toEqual([true, true, true, true]);
+  await expect
+    .poll(() => inView(visit, '.pinned-decisions .decided'))
+    .toEqual([true, true, true, true]);
   await visit.press('ArrowRight', 'ArrowRight');
   expect(await inView(visit, '[data-head=Decides] code')).toEqual([true, true, true]);
   expect(await visit.overflow()).toBeLessThanOrEqual(0);
