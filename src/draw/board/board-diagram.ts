@@ -1,9 +1,9 @@
 import { count } from '../../text/count.js';
-import type { Item, Point } from '../layout/figure.js';
+import type { Item } from '../layout/figure.js';
 import { box, line, text } from '../layout/items.js';
 import { type LegendEntry, legendOf, MIDDLE } from '../layout/legend.js';
 import { moved } from '../layout/plane.js';
-import { arrow, equality } from '../layout/signs.js';
+import { arrow, contradiction, equality } from '../layout/signs.js';
 import type { Arrow, Diagram, Emphasis, Mark, Row } from '../model/diagram.js';
 import { comparedRows } from '../model/execution-diagram.js';
 import {
@@ -110,13 +110,10 @@ function violationLegend(processes: readonly number[], arrows: readonly Arrow[])
   const words = processes.length > 1 ? 'conflicting decisions' : 'violation';
   return [
     ...(arrows.some((it) => it.emphasis === 'lit') ? [path] : []),
-    ...(processes.length > 0 ? [{ items: [violationFrame(MIDDLE, 14)], words }] : []),
+    ...(processes.length > 0
+      ? [{ items: [contradiction({ at: MIDDLE, width: 14, height: 14 })], words }]
+      : []),
   ];
-}
-
-/** The frame around a decision that violates a property. It is filled, so draw it first. */
-export function violationFrame(at: Point, size: number): Item {
-  return box(at, size, size, size / 6, 'change');
 }
 
 const ON_PATH = 'led to the violation';

@@ -2,52 +2,82 @@ import { groupBy } from '../../collections/groups.js';
 import { type Label, placeLabels } from '../layout/arrow-labels.js';
 import type { CentredBox } from '../layout/figure.js';
 import type { Geometry } from '../layout/geometry.js';
-import { moved } from '../layout/plane.js';
+import { along, moved } from '../layout/plane.js';
 import { measure } from '../model/label.js';
 import { type Board, boardMessages, handleName, type MessageHandle, spotsOf } from './board.js';
 
 /** The height of a label, and the gap that is kept free around it, in pixels. */
 const [HEIGHT, GAP] = [17, 3];
 
-/** The area at the end of a round in which arrowheads meet, and lost messages stop. */
+/** The area at the end of a round in which arrowheads meet. */
 const ARRIVALS = { width: 26, height: 24 };
 
+/** A lost message stops within this last part of its round. */
+const STOPPING = 0.25;
+
+/** The places of a board's labels and beads, by handle name. */
+export interface MessageBoxes {
+  readonly places: ReadonlyMap<string, CentredBox>;
+  /** Whether one of them had to cover another one or an arrowhead. */
+  readonly isCrowded: boolean;
+}
+
 /**
- * Places one box on each message of a Byzantine board that has a label or a handle. A label serves
- * as its message's handle. The boxes avoid each other and the arrowheads, and are keyed by handle
- * name.
+ * Places one box on each message of a Byzantine board that has a label or a handle. A label is
+ * close to the receiver and serves as its message's handle. A bead is close to the sender.
  */
-export function messageBoxes(board: Board, geometry: Geometry): ReadonlyMap<string, CentredBox> {
+export function messageBoxes(board: Board, geometry: Geometry): MessageBoxes {
   const { handles = [], tampering, comparison } = board;
   const textOf = (it: MessageHandle): string => tampering?.(it)?.label ?? '';
-  const named = [...boardMessages(board).filter(textOf), ...handles]
+  const drawn = boardMessages(board);
+  const lost = drawn.filter(({ arrives }) => !arrives);
+  const named = [...drawn.filter(textOf), ...handles]
     .filter((it) => it.kind === 'message')
     .map((it) => [handleName(it), it] as const);
-  const labelOf = (it: MessageHandle): Label => {
-    const { from, to } = spotsOf(it);
-    const width = Math.max(HEIGHT, measure(textOf(it), geometry.metrics.small) + 9);
-    const arrow = { from: geometry.point(from), to: geometry.point(to) };
-    return { arrow, width: width + GAP, height: HEIGHT + GAP, frame: 'value' };
-  };
-  const lines = comparison.processes.map((p) => geometry.y(p));
-  const arrivalsIn = (round: number): readonly CentredBox[] =>
-    comparison.processes.map((row) => {
-      const end = geometry.point({ row, column: round - 1, side: 'end' });
-      return { at: moved(end, 2 - ARRIVALS.width / 2), ...ARRIVALS };
-    });
-  const boxes = new Map<string, CentredBox>();
-  let earlier: readonly CentredBox[] = [];
   // Wide boxes, and those on messages to a neighbouring line, fit in few places, so they go first.
   const span = (it: MessageHandle): number => Math.abs(it.to - it.process);
   const all = [...new Map(named).values()].sort(
     (a, b) => a.round - b.round || textOf(b).length - textOf(a).length || span(a) - span(b),
   );
+  const lines = comparison.processes.map((p) => geometry.y(p));
+  const places = new Map<string, CentredBox>();
+  let [isCrowded, earlier] = [false, [] as readonly CentredBox[]];
   for (const [round, messages] of groupBy(all, (it) => it.round)) {
-    const arrivals = [round - 1, round].filter((it) => it > 0).flatMap(arrivalsIn);
-    const taken = [...geometry.margins(), ...arrivals, ...earlier];
-    earlier = placeLabels(messages.map(labelOf), { boxes: taken, lines, arrows: [] });
-    for (const [i, { at, width }] of earlier.entries())
-      boxes.set(handleName(messages[i]!), { at, width: width - GAP, height: HEIGHT });
+    const ends = [round - 1, round].flatMap((it) => (it > 0 ? arrivals(geometry, it, lost) : []));
+    const boxes = [...geometry.margins(), ...ends, ...earlier];
+    const labels = messages.map((it) => labelOf(geometry, it, textOf(it)));
+    earlier = placeLabels(labels, { boxes, lines, arrows: [] });
+    for (const [i, place] of earlier.entries()) {
+      isCrowded ||= [...boxes, ...earlier.slice(0, i)].some((it) => overlap(it, place));
+      places.set(handleName(messages[i]!), { ...place, width: place.width - GAP, height: HEIGHT });
+    }
   }
-  return boxes;
+  return { places, isCrowded };
+}
+
+/** A framed label is placed close to the end of its arrow, so a bead's arrow is reversed. */
+function labelOf(geometry: Geometry, message: MessageHandle, text: string): Label {
+  const spots = spotsOf(message);
+  const [from, to] = [geometry.point(spots.from), geometry.point(spots.to)];
+  const arrow = text ? { from, to } : { from: along(from, to, 1 - STOPPING), to: from };
+  const width = Math.max(HEIGHT, measure(text, geometry.metrics.small) + 9);
+  return { arrow, width: width + GAP, height: HEIGHT + GAP, frame: 'value' };
+}
+
+/** Where the messages of a round end on each line. */
+function arrivals(geometry: Geometry, round: number, lost: readonly MessageHandle[]): CentredBox[] {
+  const stopping = STOPPING * (geometry.edges[round]! - geometry.edges[round - 1]!);
+  return geometry.diagram.rows.map((_, row) => {
+    const misses = lost.some((it) => it.round === round && it.to === row);
+    const width = Math.max(ARRIVALS.width, misses ? stopping : 0);
+    const end = geometry.point({ row, column: round - 1, side: 'end' });
+    return { at: moved(end, 2 - width / 2), width, height: ARRIVALS.height };
+  });
+}
+
+function overlap(a: CentredBox, b: CentredBox): boolean {
+  return (
+    Math.abs(a.at.x - b.at.x) < (a.width + b.width) / 2 &&
+    Math.abs(a.at.y - b.at.y) < (a.height + b.height) / 2
+  );
 }

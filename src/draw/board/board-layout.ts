@@ -12,7 +12,7 @@ import {
   type MessageHandle,
   spotsOf,
 } from './board.js';
-import { messageBoxes } from './board-labels.js';
+import { type MessageBoxes, messageBoxes } from './board-labels.js';
 
 /** A touch within this distance of a handle selects it. */
 const REACH = 24;
@@ -36,7 +36,7 @@ export class BoardLayout {
   readonly isWide: boolean;
   /** The geometry of the empty diagram. */
   readonly geometry: Geometry;
-  readonly #boxes: ReadonlyMap<string, CentredBox>;
+  readonly #boxes: MessageBoxes | undefined;
 
   /** With Byzantine failures, pass the `board`, because its names and labels need room. */
   constructor(model: Model, width: number, height: number, board?: Board) {
@@ -45,12 +45,17 @@ export class BoardLayout {
     const base = { ...LARGE, tail: this.isWide ? 190 : 60 };
     const limits = { row: [36, 110], column: [20, width] } as const;
     this.geometry = new Geometry(diagram, stretched(diagram, base, { width, height }, limits));
-    this.#boxes = board?.tampering ? messageBoxes(board, this.geometry) : new Map();
+    this.#boxes = board?.tampering && messageBoxes(board, this.geometry);
+  }
+
+  /** Whether a label or bead on a Byzantine board covers another one or an arrowhead. */
+  get isCrowded(): boolean {
+    return this.#boxes?.isCrowded ?? false;
   }
 
   /** The place of a message's label or bead on a Byzantine board. */
   box(message: MessageHandle): CentredBox | undefined {
-    return this.#boxes.get(handleName(message));
+    return this.#boxes?.places.get(handleName(message));
   }
 
   /** The point `shift` pixels to the right of the end of a process's line. */

@@ -1,16 +1,21 @@
-import { type Board, boardMessages } from './board.js';
+import type { Board } from './board.js';
+import { BoardLayout } from './board-layout.js';
+
+/** A board's units per em, and the room outside the rounds in em. */
+const [EM, MARGIN] = [16, 10];
+
+/** How often, and by what factor, the rounds are widened to make room for labels. */
+const [MOST_WIDENINGS, WIDENING] = [10, 1.2];
 
 /** The size in em that a board needs to keep its handles and labels apart. */
 export function leastSize(board: Board): { readonly width: number; readonly height: number } {
   const { comparison, handles = [], tampering } = board;
-  const { n, rounds } = comparison.model;
-  const usual = handles.length > 0 || tampering ? Math.max(6.5, 2 * n - 1.5) : 4;
-  const labels = boardMessages(board).flatMap((it) => tampering?.(it)?.label ?? []);
-  const longest = [...new Set(labels)].reduce((most, it) => Math.max(most, [...it].length), 1);
-  // The boxes of several senders lie side by side between two lines.
-  const senders = new Set(handles.filter((it) => it.kind === 'message').map((it) => it.process));
-  const crowd = tampering ? Math.max(0, senders.size - 1) * 0.3 * n : 0;
-  const faulty = comparison.processes.filter((p) => comparison.second.pattern.isFaulty(p)).length;
-  const round = usual + crowd + 0.6 * (longest - 1) * faulty;
-  return { width: 10 + rounds * round, height: 3 + 4 * n };
+  const { model } = comparison;
+  const height = 3 + 4 * model.n;
+  const round = handles.length > 0 || tampering ? Math.max(6.5, 2 * model.n - 1.5) : 4;
+  const widths = Array.from({ length: MOST_WIDENINGS + 1 }, (_, i) =>
+    Math.ceil(MARGIN + model.rounds * round * WIDENING ** i),
+  );
+  const fits = (width: number) => !new BoardLayout(model, EM * width, EM * height, board).isCrowded;
+  return { width: widths.find(fits) ?? widths.at(-1)!, height };
 }

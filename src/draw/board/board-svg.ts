@@ -4,7 +4,7 @@ import { Geometry } from '../layout/geometry.js';
 import { box, text } from '../layout/items.js';
 import { layOutPanel } from '../layout/layout.js';
 import { legendBlock } from '../layout/legend.js';
-import { disc, equality } from '../layout/signs.js';
+import { contradiction, disc, equality } from '../layout/signs.js';
 import { elements } from '../render/svg.js';
 import {
   type Board,
@@ -16,7 +16,7 @@ import {
   lineEnd,
   messageWords,
 } from './board.js';
-import { boardDiagram, boardLegend, violationFrame } from './board-diagram.js';
+import { boardDiagram, boardLegend } from './board-diagram.js';
 import { BoardLayout } from './board-layout.js';
 import { tag } from './strip-svg.js';
 
@@ -97,7 +97,7 @@ function decision(board: Board, layout: BoardLayout, p: number): readonly Item[]
   const value = (shift: number, it: string, pill: number) =>
     disc(at(shift), it, { pill, small: 15 });
   if (board.violation?.processes.includes(p))
-    return [violationFrame(at(42), 38), ...value(42, decisions[p]!, 14)];
+    return [contradiction({ at: at(42), width: 38, height: 38 }), ...value(42, decisions[p]!, 14)];
   if (byzantineOn(board).includes(p))
     return [layout.isWide ? note(at(46), words) : note(at(38), 'faulty')];
   if (comparison.second.pattern.isFaulty(p)) return [note(at(38), words)];

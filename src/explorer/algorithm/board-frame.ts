@@ -5,6 +5,9 @@ import { BoardView } from '../browser/board-view.js';
 import { h, set } from '../browser/dom.js';
 import { pinnedColumn } from './pinned-column.js';
 
+/** The width of the pinned decisions with their margin, in the board's units. */
+const DECISIONS = 76;
+
 /**
  * A board in a frame that scrolls sideways. It keeps the current round in view, between the inputs
  * and the decisions.
@@ -56,7 +59,7 @@ export class BoardFrame {
     const { edges, width } = geometry;
     const scale = this.#view.element.clientWidth / width;
     const most = scale * (edges[Math.max(0, round - 1)]! - edges[0]!);
-    const least = scale * (edges[round]! + width - edges.at(-1)!) - element.clientWidth;
+    const least = scale * (edges[round]! + DECISIONS) - element.clientWidth;
     element.scrollLeft = Math.max(least, Math.min(most, element.scrollLeft));
   }
 }

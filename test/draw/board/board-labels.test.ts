@@ -3,6 +3,7 @@ import { type Board, boardMessages } from '../../../src/draw/board/board.js';
 import { BoardLayout } from '../../../src/draw/board/board-layout.js';
 import { leastSize } from '../../../src/draw/board/board-size.js';
 import type { CentredBox } from '../../../src/draw/layout/figure.js';
+import { moved } from '../../../src/draw/layout/plane.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
 
 /** The first `faulty` processes are Byzantine, and the first `senders` have handles. */
@@ -26,7 +27,11 @@ function coversSomething(board: Board): boolean {
   const layout = new BoardLayout(board.comparison.model, 16 * width, 16 * height, board);
   const messages = boardMessages(board);
   const boxes = messages.flatMap((it) => layout.box(it) ?? []);
-  const heads = messages.map((it) => ({ at: layout.ends(it)[1], width: 20, height: 20 }));
+  const heads = messages.map((it) => ({
+    at: moved(layout.ends(it)[1], -8),
+    width: 20,
+    height: 20,
+  }));
   const overlap = (a: CentredBox, b: CentredBox) =>
     Math.abs(a.at.x - b.at.x) < (a.width + b.width) / 2 &&
     Math.abs(a.at.y - b.at.y) < (a.height + b.height) / 2;

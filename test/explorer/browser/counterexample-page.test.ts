@@ -19,7 +19,7 @@ async function open(options: string | readonly string[], hash = ''): Promise<Vis
 }
 
 test.each([
-  ['floodset -n 4 -f 2 -r 2', 'Round 2 of 2', 'p0’s round-2 message to p2'],
+  ['floodset -n 4 -f 2 -r 2', 'Round 2 of 2', 'p3’s round-1 message to p0'],
   ['phase-king -n 4 -f 1 --failures byzantine', 'Round 4 of 4', 'p1’s round-4 message to p3'],
   [`dolev-strong ${SIGNED} -r 2`, 'Round 2 of 2', 'p1’s round-2 message to p3'],
 ])('the page of %s opens on the violation, which a phone shows', async (options, round, cause) => {
@@ -97,7 +97,7 @@ test('without a counterexample, a recording says what the search found', async (
   await visit.sees('Proven: every execution satisfies');
 });
 
-/** Whether the last marked message is on the screen, and not under a pinned column. */
+/** Whether the last marked message is fully on the screen, and not under a pinned column. */
 function isLastMarkInView({ page }: Visit): Promise<boolean> {
   return page.evaluate(() => {
     const boxes = (selector: string) =>
