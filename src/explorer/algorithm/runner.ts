@@ -3,17 +3,17 @@ import type { AlgorithmSubject, RunPlace } from './place.js';
 import type { QUESTIONS } from './questions.js';
 import type { ShownRun } from './shown-run.js';
 
-export type Question = keyof typeof QUESTIONS;
-export type AnswerTo<Q extends Question> =
+export type PageQuestion = keyof typeof QUESTIONS;
+export type AnswerTo<Q extends PageQuestion> =
   ReturnType<(typeof QUESTIONS)[Q]> extends Work<infer A> ? A : never;
 
 export interface RunnerRequest {
-  readonly question: Question;
+  readonly question: PageQuestion;
   readonly subject: AlgorithmSubject;
   readonly place: RunPlace;
 }
 
-export type RunnerReply<Answer = AnswerTo<Question>> =
+export type RunnerReply<Answer = AnswerTo<PageQuestion>> =
   | { readonly answer: Answer }
   | { readonly error: string }
   | { readonly steps: number };
@@ -21,7 +21,7 @@ export type RunnerReply<Answer = AnswerTo<Question>> =
 /** Answers one of the page's questions at a time. A new question cancels the previous one. */
 export interface AlgorithmRunner {
   /** `hear` gets any number of progress reports, and then one answer or error. */
-  ask<Q extends Question>(
+  ask<Q extends PageQuestion>(
     question: Q,
     place: RunPlace,
     hear: (reply: RunnerReply<AnswerTo<Q>>) => void,

@@ -1,7 +1,13 @@
 import type { AlgorithmSubject, RunPlace } from './place.js';
-import type { AlgorithmRunner, AnswerTo, Question, RunnerReply, RunnerRequest } from './runner.js';
+import type {
+  AlgorithmRunner,
+  AnswerTo,
+  PageQuestion,
+  RunnerReply,
+  RunnerRequest,
+} from './runner.js';
 
-const SEARCHES: readonly Question[] = ['fromHere', 'anywhere'];
+const SEARCHES: readonly PageQuestion[] = ['fromHere', 'anywhere'];
 
 /**
  * Runs the user's code off the main thread. Each request terminates the previous worker and starts
@@ -24,7 +30,7 @@ export class WorkerRunner implements AlgorithmRunner {
   }
 
   /** A search goes on until it is stopped. Every other request has a time limit. */
-  ask<Q extends Question>(
+  ask<Q extends PageQuestion>(
     question: Q,
     place: RunPlace,
     hear: (reply: RunnerReply<AnswerTo<Q>>) => void,
