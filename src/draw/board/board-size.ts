@@ -1,0 +1,21 @@
+import type { Board } from './board.js';
+import { BoardLayout } from './board-layout.js';
+
+/** A board's units per em, and the room outside the rounds in em. */
+const [EM, MARGIN] = [16, 10];
+
+/** How often, and by what factor, the rounds are widened to make room for labels. */
+const [MOST_WIDENINGS, WIDENING] = [10, 1.2];
+
+/** The size in em that a board needs to keep its handles and labels apart. */
+export function leastSize(board: Board): { readonly width: number; readonly height: number } {
+  const { comparison, handles = [], tampering } = board;
+  const { model } = comparison;
+  const height = 3 + 4 * model.n;
+  const round = handles.length > 0 || tampering ? Math.max(6.5, 2 * model.n - 1.5) : 4;
+  const widths = Array.from({ length: MOST_WIDENINGS + 1 }, (_, i) =>
+    Math.ceil(MARGIN + model.rounds * round * WIDENING ** i),
+  );
+  const fits = (width: number) => !new BoardLayout(model, EM * width, EM * height, board).isCrowded;
+  return { width: widths.find(fits) ?? widths.at(-1)!, height };
+}
