@@ -44,7 +44,8 @@ export class ChainRide {
     if (step === this.end) {
       return (
         `The last execution must decide both 0 and 1. So no algorithm solves consensus in ` +
-        `${count(model.rounds, 'round')} with up to ${count(model.f, 'crash', 'crashes')}.`
+        `${count(model.rounds, 'round')} with ${model.n} processes and up to ` +
+        `${count(model.f, 'crash', 'crashes')}.`
       );
     }
     const { comparison } = this.pair(step).after;

@@ -43,9 +43,9 @@ export const LARGER: readonly Nesting[] = [3, 4].map((f) => ({
   name: `crashes-${f}`,
   title: `Bonus: ${f} crashes, ${f} rounds`,
   lead: [
-    `With ${f} rounds, your trick is nested. Below, each box is an execution, and each *≈* is a ` +
-      'sub-proof that you can open. To *silence* a process from a round means to crash it, so ' +
-      'that it sends nothing from that round on.',
+    `With ${f} rounds, your trick is nested. Below, each *≈* between two executions is a ` +
+      'sub-proof that you can open. A crashed process sends nothing in later rounds, so it must ' +
+      'be *silenced* from the last round backwards.',
   ],
   more:
     'To silence a process, drop its messages. To drop a message, silence its receiver from the ' +

@@ -12,7 +12,7 @@ export function subjectAnd(processes: readonly number[], verb: string): string {
 
 export function stillZero({ witnesses }: Comparison): string {
   const have = plural(witnesses.length, 'has', 'have');
-  return `${names(witnesses)} ${have} the same view, so all still decide 0.`;
+  return `${names(witnesses)} ${have} the same view as before, so all still decide 0.`;
 }
 
 /** The process that notices a step first, and after which round. */

@@ -35,7 +35,7 @@ const FLOODING = {
     return {
       done:
         `${subjectAnd(zero, 'decide')} 0 but ${subjectAnd(one, 'decide')} 1. One crash per ` +
-        'round broke FloodSet, as your chain predicted.',
+        'round broke FloodSet. Your chain showed that it must fail.',
     };
   },
   hint(play) {
@@ -96,7 +96,7 @@ export const enough: Puzzle = {
   model: { n: 4, f: 2, rounds: 3 },
   whenForbidden: () => ({
     done:
-      'That needs a third crash. Two crashes leave one round crash-free, and after it everyone ' +
+      'Stopping that needs a third crash. Two crashes leave one round crash-free, and after it everyone ' +
       'knows the same values. So three rounds are enough.',
   }),
 };

@@ -60,7 +60,7 @@ export const witness: Puzzle = {
   name: 'witness',
   title: 'Hide a change from one process',
   lead: [
-    'A process decides from its *view* alone: its input and the messages it receives. If a ' +
+    'A deterministic process decides from its *view*: its input and the messages it receives. If a ' +
       'correct process has the same view in two executions, it decides the same value in both. ' +
       'That process is a *witness*, and the two executions are *similar*, written *~*.',
   ],

@@ -8,7 +8,8 @@ export const secondRound: Puzzle = {
   title: 'Does the proof work for two rounds?',
   lead: [
     'There is still one crash, but now a second round. Assume that each process reports all it ' +
-      'knows, because no algorithm can learn more. p0 is already silent in round 2.',
+      'knows, because no algorithm can learn more. p0’s last-round messages were dropped as ' +
+      'before, so it is *silent* in round 2.',
   ],
   task:
     'The inputs are mixed, so assume again that the decision is 0. To hide p0’s input, you ' +

@@ -16,7 +16,7 @@ export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
   lead: [
-    'Now two processes may crash. p0 is silent in round 2. Assume again that the decision is 0.',
+    'Now two of four processes may crash. p0 is silent in round 2. Assume again that all decide 0.',
   ],
   task:
     'Your goal is to drop the marked message with a witness at every move. First try dropping ' +
@@ -55,7 +55,7 @@ function advice({ run, mistakes }: Play): string {
   const helper = run.crashes[1]?.process;
   if (!isSent(run, TARGET))
     return `Now restore p${helper}’s messages, to free that crash for later.`;
-  if (helper === 3) return 'Now p3 cannot tell everyone. Drop the marked message.';
+  if (helper === 3) return 'Now p3 cannot tell everyone, which is enough. Drop the marked message.';
   if (helper !== undefined)
     return `But p3 is the one to silence, so restore p${helper}’s messages.`;
   return mistakes > 1
