@@ -96,7 +96,7 @@ export const enough: Puzzle = {
   model: { n: 4, f: 2, rounds: 3 },
   whenForbidden: () => ({
     done:
-      'Stopping that needs a third crash. Two crashes leave one round crash-free, and after it everyone ' +
-      'knows the same values. So three rounds are enough.',
+      'Stopping that needs a third crash. Two crashes leave one round crash-free, and after it ' +
+      'everyone knows the same values. So three rounds are enough.',
   }),
 };

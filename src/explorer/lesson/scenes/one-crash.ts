@@ -60,9 +60,9 @@ export const witness: Puzzle = {
   name: 'witness',
   title: 'Hide a change from one process',
   lead: [
-    'A deterministic process decides from its *view*: its input and the messages it receives. If a ' +
-      'correct process has the same view in two executions, it decides the same value in both. ' +
-      'That process is a *witness*, and the two executions are *similar*, written *~*.',
+    'A deterministic process decides from its *view*: its input and the messages it receives. ' +
+      'If a correct process has the same view in two executions, it decides the same value in ' +
+      'both. That process is a *witness*, and the two executions are *similar*, written *~*.',
   ],
   task:
     'The inputs are mixed, so either decision is allowed. Assume that it is 0. Is it still 0 if ' +
