@@ -173,3 +173,13 @@ test('a picture is light, or on request dark or like the screen', async (context
   expect(light[0]).toBe('rgb(255, 255, 255)');
   expect(light.filter((colour, i) => colour === dark[i])).toEqual([]);
 });
+
+test('a superscript starts to the right of its slanted base', async (context) => {
+  const page = await open(context);
+  await page.setContent(svg(layOutPicture(single({ run: run('000', 1), name: 'α^i' }))));
+  const gap = await page.evaluate(() => {
+    const title = document.querySelector('text') as SVGTextElement;
+    return title.getStartPositionOfChar(1).x - title.getEndPositionOfChar(0).x;
+  });
+  expect(gap).toBeGreaterThan(1.5);
+});

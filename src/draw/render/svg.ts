@@ -220,6 +220,9 @@ function textElement(
   return `<text ${kind} ${at} font-size="${decimal(size)}"${end}>${content}</text>`;
 }
 
+/** The gap that keeps a superscript clear of its slanted base, at font size 1. */
+const KERN = 0.12;
+
 /**
  * Renders a label's parts in sequence. Raising or lowering text shifts everything after it, so each
  * part first undoes the previous shift.
@@ -248,8 +251,8 @@ function spans(label: string, size: number): string {
     const symbol =
       span(base, italic, 0) +
       (below && span(below, small, above ? 0.3 : 0.22)) +
-      (above && span(above, small, -0.44, low));
-    ahead = above ? Math.max(0, low - high) : 0;
+      (above && span(above, small, -0.44, low - KERN));
+    ahead = above ? Math.max(0, low - high - KERN) : 0;
     return symbol;
   });
   return parts.join('');
