@@ -30,7 +30,15 @@ export type { Size } from './layout/metrics.js';
 export type { OverviewOptions } from './layout/overview.js';
 export { overview } from './layout/overview.js';
 export type { ShownOmissions } from './model/describe.js';
-export type { Arrow, Diagram, Emphasis, Mark, Row } from './model/diagram.js';
+export type {
+  Arrow,
+  Diagram,
+  Emphasis,
+  LinePlace,
+  Mark,
+  RollbackArrow,
+  Row,
+} from './model/diagram.js';
 export type { ChainOutline } from './model/outline.js';
 export type { DrawnLink, DrawnRelation, DrawnStep, PictureCell } from './model/picture.js';
 export {

@@ -9,6 +9,8 @@ export interface Message {
   readonly from: number;
   readonly to: number;
   readonly lost: boolean;
+  /** When the message is lost, if the run's events have a `time`. */
+  readonly lostAt?: number;
   /**
    * Which process omitted the message: the sender (send omission) or the receiver (receive
    * omission). Absent if the sender crashed before sending it.
@@ -27,16 +29,18 @@ export interface Message {
 
 /**
  * An event at one process. `message` is an index into the run's messages. Rounds count from 1 and
- * are omitted if the run has none.
+ * are omitted if the run has none. `time` orders the events of all processes, if that order is
+ * known. Events with the same time are one step of one process.
  */
-export type Event =
+export type Event = { readonly time?: number } & (
   | { readonly kind: 'init'; readonly value: string }
   | { readonly kind: 'send'; readonly message: number }
   | { readonly kind: 'receive'; readonly message: number }
   | { readonly kind: 'compute'; readonly round?: number }
   | { readonly kind: 'decide'; readonly value: string }
   | { readonly kind: 'checkpoint'; readonly label?: string }
-  | { readonly kind: 'crash'; readonly round?: number };
+  | { readonly kind: 'crash'; readonly round?: number }
+);
 
 /** Event number `index` (from 0) of `process`. */
 export interface EventPosition {

@@ -1,5 +1,7 @@
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
+import { ROOT } from '../folder.js';
 import { refuses } from './refuses.js';
 
 /** Two processes that drive each other back to their initial states. */
@@ -88,21 +90,49 @@ describe('pictures', () => {
     );
   });
 
-  test('names of hosts, and of messages that have none, are told', async () => {
-    const log = 'x\nbank {"bank":1}\ny\nshop {"shop":1,"bank":1}\n';
-    const { stdout } = await recover('- --log --crash bank --format svg', log);
-    const texts = Array.from(stdout.matchAll(/<text.*?<\/text>/gs), ([text]) =>
-      text.replace(/<[^>]*>/g, ''),
-    );
-    expect(texts).toEqual([
-      'm1',
-      'p0',
-      'p1',
-      'message',
-      'crash',
-      'not kept',
-      'p0 is bank, p1 is shop',
-    ]);
+  /** The texts in a figure, without their markup. */
+  async function textsIn(line: string, stdin?: string): Promise<readonly string[]> {
+    const { stdout } = await recover(`${line} --format svg`, stdin);
+    return Array.from(stdout.matchAll(/<text.*?<\/text>/gs), ([it]) => it.replace(/<[^>]*>/g, ''));
+  }
+
+  test.each(['', '--width 345pt'])(
+    'one panel shows the line, the orphans and the numbered cascade %s',
+    async (width) => {
+      const texts = await textsIn(
+        `'${join(ROOT, 'scenarios/recover-domino/domino.run')}' ${width}`,
+      );
+      expect(texts[0]).toBe('Domino effect: p0 and p1 lose all their work');
+      expect(texts.filter((it) => it === 'p0')).toHaveLength(1);
+      expect(texts.filter((it) => /^\d+$/.test(it)).slice(0, 10)).toEqual(
+        Array.from({ length: 10 }, (_, i) => `${i + 1}`),
+      );
+      expect(texts).toEqual(expect.arrayContaining(['recovery line', 'orphan message']));
+      expect(texts.join(' ')).toContain('This makes it an orphan, so p0 must roll back');
+    },
+  );
+
+  test('a run that wraps has its recovery line once, and says that it continues', async () => {
+    const line = '- --width 160 --no-legend';
+    const { stdout } = await recover(`${line} --format svg`);
+    expect(stdout.match(/class="sv cut"/g)).toHaveLength(3);
+    expect((await textsIn(line)).join(' ')).toContain('continued from above');
+  });
+
+  const LOG = 'x\nbank {"bank":1}\ny\nshop {"shop":1,"bank":1}\n';
+
+  test.each(['text', 'svg', 'tikz', 'beamer'])('%s uses the names in a log', async (format) => {
+    for (const options of ['', '--steps', '--process-names bank,shop', '--first-process 1']) {
+      const { stdout } = await recover(`- --log --crash bank --format ${format} ${options}`, LOG);
+      expect(stdout).toMatch(/^shop [─━║]|>shop<|\{shop\}/m);
+      expect(stdout).not.toMatch(/\bp_?\{?\d|is bank/);
+    }
+  });
+
+  test('a note says which host is which if the figure has other names', async () => {
+    expect(await textsIn('- --log --process-names q,shop', LOG)).toContain('q is bank');
+    const long = 'b'.repeat(25);
+    expect(await textsIn('- --log', LOG.replaceAll('bank', long))).toContain(`p0 is ${long}`);
   });
 
   test.each(['', ' --first-process 1'])('processes may count from 1%s', async (option) => {

@@ -2,6 +2,7 @@ import type { Picture } from '../../draw/model/picture.js';
 import { formatRun } from '../../events/format/write.js';
 import type { NamedRun } from '../../events/named-run.js';
 import type { Answer, Screen } from '../../report/answer.js';
+import { renameProcesses } from '../../report/pictures/naming.js';
 import { FIGURE_FORMATS, renderPicture } from '../../report/pictures/render.js';
 import { recoveryDot } from '../../report/rollback-recovery/dot.js';
 import {
@@ -10,7 +11,12 @@ import {
   recoveryFinding,
   recoveryText,
 } from '../../report/rollback-recovery/findings.js';
-import { fitsText, recoveryPicture } from '../../report/rollback-recovery/picture.js';
+import {
+  fitsText,
+  nameRemarks,
+  recoveryFigure,
+  recoveryPicture,
+} from '../../report/rollback-recovery/picture.js';
 import { garbage, uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { patternOf } from '../../rollback-recovery/pattern.js';
 import { recover } from '../../rollback-recovery/recovery.js';
@@ -79,7 +85,7 @@ function answerTo(findings: Findings, source: string, options: LineOptions): Ans
       return recoveryData(findings);
     },
     findings: [recoveryFinding(source, subject, recovery)],
-    picture: () => pictureOf(findings, options),
+    picture: () => pictureOf(findings, options, recoveryFigure),
     documents: {
       dot: () => recoveryDot(findings),
       run: () => formatRun(subject.run, subject.names),
@@ -110,15 +116,30 @@ function textWithPicture(findings: Findings, options: LineOptions, screen: Scree
   if (!options.steps && !fitsText(findings.subject.run)) return words;
   const width = options.width ?? screen.width;
   const how = { format: 'text', width, naming: namingOf(options) } as const;
-  return `${words}\n${renderPicture(pictureOf(findings, options), how)}`;
+  return `${words}\n${renderPicture(pictureOf(findings, options, recoveryPicture), how)}`;
 }
 
-function pictureOf({ subject, recovery }: Findings, options: LineOptions): Picture {
+/** A diagram numbers a process whose name is longer than this. */
+const LONGEST_NAME = 24;
+
+function pictureOf(
+  { subject, recovery }: Findings,
+  options: LineOptions,
+  draw: typeof recoveryPicture,
+): Picture {
   const { steps = false, processNames, firstProcess } = options;
-  assertDrawable(subject.run, steps ? recovery.steps.length : 1);
-  if (!subject.first || (processNames ?? firstProcess) === undefined)
-    return recoveryPicture(subject, recovery, steps);
-  // These options rename p0, p1 …
-  const names = subject.names.map((name, p) => (name === `p${p + 1}` ? `p${p}` : name));
-  return recoveryPicture({ run: subject.run, names }, recovery, steps);
+  const { run, names, first = 0 } = subject;
+  assertDrawable(run, steps ? recovery.steps.length : 1);
+  const naming = namingOf(options) ?? {};
+  const isRenamed = (processNames ?? firstProcess) !== undefined;
+  // The options rename p0, p1 … when the picture is rendered.
+  const isNumbered = (name: string, p: number): boolean =>
+    naming.processes?.[p] !== undefined || (isRenamed && name === `p${p + first}`);
+  const drawn = names.map((name, p) => {
+    if (isNumbered(name, p)) return `p${p}`;
+    return name.length > LONGEST_NAME ? `p${isRenamed ? p : p + first}` : name;
+  });
+  const shown = drawn.map((it, p) => (renameProcesses(it, naming) === names[p] ? names[p]! : it));
+  const picture = draw({ run, names: drawn }, recovery, steps);
+  return { ...picture, notes: [...nameRemarks(subject, shown), ...picture.notes] };
 }

@@ -7,10 +7,10 @@ import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import type { Answer } from '../../report/answer.js';
 import { FIGURE_FORMATS } from '../../report/pictures/render.js';
 import { storyFinding } from '../../report/replication/findings.js';
-import { runPicture } from '../../report/replication/picture.js';
 import { changingSteps } from '../../report/replication/slot-grid.js';
 import { storyData, storyText } from '../../report/replication/story.js';
-import { slotsByEvent, slotsByStage, storyName } from '../../report/replication/story-slots.js';
+import { storyPicture } from '../../report/replication/story-picture.js';
+import { slotsByEvent, slotsByStage } from '../../report/replication/story-slots.js';
 import { count, groupedCount } from '../../text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { assertDrawable } from '../framework/drawable.js';
@@ -110,7 +110,7 @@ function answerTo(
     picture: () => {
       const run = runOf(story, found);
       assertDrawable(run);
-      return runPicture(run, storyName(story));
+      return storyPicture(story, found, run);
     },
   };
 }

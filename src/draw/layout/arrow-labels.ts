@@ -4,6 +4,8 @@ import { measure } from '../model/label.js';
 import type { CentredBox, Item, Point, Role } from './figure.js';
 import type { Geometry } from './geometry.js';
 import { box, text } from './items.js';
+import { numberPlaces } from './rollback-marks.js';
+import { isBoxed } from './step-box.js';
 
 /** An arrow's label: its name, or its letter at an end that continues in another panel. */
 interface Writing extends Label {
@@ -40,8 +42,13 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
     return [{ ...name, frame, width: name.width + 0.7 * small, height: 1.3 * small }];
   });
   const lines = rows.map((_, row) => geometry.y(row));
-  const decisions = marks.filter(({ kind }) => kind === 'decide');
-  const boxes = [...geometry.margins(), ...decisions.map((mark) => geometry.decision(mark))];
+  const decisions = marks.filter((it) => it.kind === 'decide' && !isBoxed(geometry.diagram, it));
+  const boxes = [
+    ...geometry.margins(),
+    ...decisions.map((mark) => geometry.decision(mark)),
+    ...rows.flatMap((_, row) => geometry.boxesIn(row)),
+    ...numberPlaces(geometry),
+  ];
   const letterPlaces = placeLabels(letters, { boxes, lines, arrows: stretches });
   // At the end of a round, thick arrowheads from all directions meet in one point.
   const heads = stretches.map(({ to }, i) =>

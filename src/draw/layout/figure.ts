@@ -28,6 +28,7 @@ export type Role =
   | 'value'
   | 'one'
   | 'decide'
+  | 'chosen'
   | 'checkpoint'
   | 'blank'
   | 'lemma'

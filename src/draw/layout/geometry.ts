@@ -6,6 +6,7 @@ import type { Column, Spot } from './grid.js';
 import type { Metrics } from './metrics.js';
 import { type ColumnRange, panels } from './panels.js';
 import { along, distance, moved } from './plane.js';
+import { boxSize, highestBox, isBoxed } from './step-box.js';
 
 /** Diagrams with up to this many rows use the full row height. */
 const ROOMY = 7;
@@ -24,9 +25,18 @@ export class Geometry {
   readonly isHeaded: boolean;
   readonly width: number;
   readonly height: number;
+  /** The height of the checkpoint names between the first row and its rollback arrows. */
+  readonly namesAbove: number;
   readonly #top: number;
   /** For each event column, the rows in which lost messages end. */
   readonly #losses: readonly ReadonlySet<number>[];
+  /** The width of an event column, without its lead. */
+  readonly #step: number;
+  /** The width of the box or the crash in each column of a timed diagram. */
+  readonly #marks = new Map<number, number>();
+  readonly #boxHeight: number;
+  /** The boxes by their y coordinate. */
+  #boxes: ReadonlyMap<number, readonly CentredBox[]> | undefined;
 
   constructor(
     readonly diagram: Diagram,
@@ -36,8 +46,14 @@ export class Geometry {
     const { edge, pad } = metrics;
     this.rowHeight = rows.length <= ROOMY ? metrics.row : metrics.crowdedRow;
     this.isHeaded = hasHeader(diagram, metrics);
-    const half = Math.min(this.rowHeight / 2, 2 * metrics.small);
-    this.#top = (this.isHeaded ? metrics.header : edge) + half;
+    this.#step = diagram.isTimed ? metrics.pill : metrics.event;
+    this.#boxHeight = highestBox(diagram, metrics);
+    let half = Math.max(Math.min(this.rowHeight / 2, 2 * metrics.small), this.#boxHeight / 2);
+    for (const it of diagram.isTimed ? diagram.marks : [])
+      this.#marks.set(it.at.column, isBoxed(diagram, it) ? boxSize(it, metrics).width : pad / 2);
+    if (diagram.rollbacks) half = Math.max(half, 2.1 * metrics.pill + 0.65 * metrics.small - edge);
+    this.namesAbove = diagram.rollbacks && hasNamesAbove(diagram) ? 1.2 * metrics.small : 0;
+    this.#top = (this.isHeaded ? metrics.header : edge) + half + this.namesAbove;
     this.height = this.#top + (rows.length - 1) * this.rowHeight + half + edge;
     this.valueWidth = valueWidthOf(diagram, metrics);
     this.start = edge + nameWidthOf(diagram, metrics) + this.valueWidth;
@@ -68,7 +84,11 @@ export class Geometry {
     // A diagram that was stretched to this width must fit despite rounding errors.
     const free = width - this.margin + 0.01;
     const isCut = this.edges.at(-1)! - this.edges[0]! > free && underway.some((it) => it > 0);
-    return panels(this.edges, underway, isCut ? free - event : free);
+    const room = isCut ? free - event : free;
+    if (!this.diagram.isTimed) return panels(this.edges, underway, room);
+    // A box stays in the same panel as the message that causes it.
+    const costs = underway.map((count, i) => count + (this.#marks.has(i) ? underway.length : 0));
+    return panels(this.edges, costs, room);
   }
 
   /** Space at a panel edge for the letters of the messages that are clipped there. */
@@ -100,7 +120,7 @@ export class Geometry {
     const places = {
       left: this.start + pad / 2,
       start: left + 2 * dot,
-      middle: left + this.#lead(column) + this.metrics.event / 2,
+      middle: left + this.#lead(column) + this.#step / 2,
       end: right - 2 * dot,
       right: this.end - pad,
     };
@@ -117,7 +137,10 @@ export class Geometry {
   }
 
   point(spot: Spot): Point {
-    return { x: this.x(spot), y: this.y(spot.row) };
+    // A message that is clipped between two rows stays clear of their boxes.
+    const share = spot.row % 1;
+    const inset = share && this.#boxHeight ? (1 - 2 * share) * (this.#boxHeight / 2) : 0;
+    return { x: this.x(spot), y: this.y(spot.row) + inset };
   }
 
   /** Where an arrow ends. A lost message ends on its receiver's line, before the arrowheads. */
@@ -134,6 +157,7 @@ export class Geometry {
    * an arrow from the next row passes clear of it.
    */
   #lossX(to: Spot): number {
+    if (this.diagram.isTimed) return this.x(to);
     if (to.side === 'middle') return this.edges[to.column]! + 0.65 * this.#lead(to.column);
     const { cross } = this.metrics;
     const end = this.x(to);
@@ -142,15 +166,31 @@ export class Geometry {
     return end - Math.max(2.8 * cross, clear);
   }
 
-  /** The space before a column's events that is reserved for the ends of lost messages. */
+  /** The space before a column's events, for a box or for the ends of lost messages. */
   #lead(column: number): number {
+    if (this.diagram.isTimed) return this.#marks.get(column) ?? 0;
     return this.#losses[column]?.size ? 4 * this.metrics.cross : 0;
   }
 
   /** A crash is drawn after the last messages that the process sends. */
   crash(at: Spot): Point {
+    if (this.diagram.isTimed) return moved(this.point(at), -this.#lead(at.column) / 2);
     const width = this.endOf(at.column) - this.edges[at.column]!;
     return moved(this.point(at), this.metrics.pad + (at.side === 'start' ? width / 10 : 0));
+  }
+
+  /** The box of a step in a timed diagram. It ends where the step's messages leave. */
+  box(mark: Mark): CentredBox {
+    const size = boxSize(mark, this.metrics);
+    return { at: moved(this.point(mark.at), -(size.width + this.metrics.dot) / 2), ...size };
+  }
+
+  boxesIn(row: number): readonly CentredBox[] {
+    this.#boxes ??= groupBy(
+      this.diagram.marks.filter((mark) => isBoxed(this.diagram, mark)).map((it) => this.box(it)),
+      ({ at }) => at.y,
+    );
+    return this.#boxes.get(this.y(row)) ?? [];
   }
 
   /** The centre of a row's input. */
@@ -197,7 +237,9 @@ export class Geometry {
     const busy = columns.map((): Set<number> => new Set());
     const spots = [...arrows.flatMap(({ from, to }) => [from, to]), ...marks.map(({ at }) => at)];
     for (const { row, column, side } of spots) if (side === 'middle') busy[column]?.add(row);
-    const decided = marks.filter(({ kind, at }) => kind === 'decide' && at.side === 'middle');
+    const decided = marks.filter(
+      ({ kind, at }) => kind === 'decide' && at.side === 'middle' && !this.diagram.isTimed,
+    );
     const decisions = groupBy(decided, ({ at }) => at.column);
     const free = rows.map(() => Number.NEGATIVE_INFINITY);
     const edges = [start];
@@ -214,9 +256,9 @@ export class Geometry {
   }
 
   #widthOf(column: Column): number {
-    const { gap, event, roundSlope, roundMin, roundMax } = this.metrics;
+    const { gap, roundSlope, roundMin, roundMax } = this.metrics;
     if (column.kind === 'gap') return gap;
-    if (column.kind === 'event') return event;
+    if (column.kind === 'event') return this.#step;
     const slope = roundSlope * (this.diagram.rows.length - 1) * this.rowHeight;
     // Arrows that cross need room for their labels on both sides of the crossing.
     const labels = this.diagram.arrows.map(({ label = '' }) => measure(label, this.metrics.small));
@@ -226,6 +268,7 @@ export class Geometry {
 
   /** Space for decisions and checkpoint names at the very end of the lines. */
   #lastTextWidth(): number {
+    if (this.diagram.isTimed) return 0;
     const last = this.diagram.columns.length - 1;
     const texts = this.diagram.marks.filter((mark) => mark.at.column === last);
     const { small, pill } = this.metrics;
@@ -247,6 +290,10 @@ function lossesOf({ columns, arrows }: Diagram): readonly ReadonlySet<number>[] 
 function hasHeader({ columns, labels }: Diagram, { isRoomy }: Metrics): boolean {
   const isInRounds = columns.some((column) => column.kind !== 'event');
   return labels && isInRounds && (columns.length > 1 || isRoomy);
+}
+
+function hasNamesAbove({ marks }: Diagram): boolean {
+  return marks.some(({ kind, at, text }) => kind === 'checkpoint' && at.row === 0 && text);
 }
 
 function nameWidthOf({ rows, labels }: Diagram, { font, pill }: Metrics): number {

@@ -1,4 +1,5 @@
 import { columns as causalColumns } from '../../events/causal.js';
+import { fates } from '../../events/fates.js';
 import type { Event, Run } from '../../events/run.js';
 
 /**
@@ -24,6 +25,8 @@ export interface Spot {
 /** The positions of a run's events. */
 export interface Grid {
   readonly columns: readonly Column[];
+  /** Whether the columns show the order of all events and losses, and not just causality. */
+  readonly isTimed?: boolean;
   /** Undefined for initial states, and for events that are left out. */
   readonly spotOf: (process: number, index: number) => Spot | undefined;
   /** Where a message that is not received would have arrived. */
@@ -33,9 +36,15 @@ export interface Grid {
 /** If there are more rounds than this, uneventful ones are left out. */
 const MOST_ROUNDS = 16;
 
-/** The columns are rounds if all messages and computations have a round, else causal steps. */
+/**
+ * The columns are rounds if all messages and computations have a round, and single events if all
+ * events have a time. Otherwise they are causal steps.
+ */
 export function grid(run: Run): Grid {
-  return isSynchronous(run) ? roundGrid(run) : eventGrid(run);
+  if (isSynchronous(run)) return roundGrid(run);
+  const events = run.events.flat();
+  const isTimed = events.length > 0 && events.every((event) => event.time !== undefined);
+  return isTimed ? timedGrid(run) : eventGrid(run);
 }
 
 function isSynchronous(run: Run): boolean {
@@ -46,7 +55,6 @@ function isSynchronous(run: Run): boolean {
 
 function eventGrid(run: Run): Grid {
   const table = causalColumns(run);
-  const middle = (row: number, column: number): Spot => ({ row, column, side: 'middle' });
   return {
     columns: Array.from({ length: eventWidth(run, table) }, () => ({ kind: 'event' })),
     spotOf: (process, index) => {
@@ -64,6 +72,62 @@ function eventWidth(run: Run, table: readonly (readonly number[])[]): number {
     for (const [index, event] of log.entries())
       width = Math.max(width, table[process]![index]! + (event.kind === 'send' ? 2 : 1));
   return width;
+}
+
+/** An event, or the end of a message that is not received. */
+type Moment = { readonly time: number } & (
+  | { readonly event: Event; readonly process: number; readonly index: number }
+  | { readonly message: number }
+);
+
+/** One column for each event and each loss, in order of time. A broadcast takes one column. */
+function timedGrid(run: Run): Grid {
+  const table = run.events.map((): number[] => []);
+  const ends = new Map<number, number>();
+  let last = -1;
+  for (const moment of momentsOf(run)) {
+    if ('message' in moment) ends.set(moment.message, ++last);
+    else {
+      const { event, process, index } = moment;
+      const isShared = sharesColumn(run, run.events[process]![index - 1], event);
+      table[process]!.push(isShared ? last : ++last);
+    }
+  }
+  return {
+    columns: Array.from({ length: last + 1 }, () => ({ kind: 'event' })),
+    isTimed: true,
+    spotOf: (process, index) => {
+      const column = table[process]?.[index];
+      return column === undefined ? undefined : middle(process, column);
+    },
+    targetOf: (message) => middle(run.messages[message]!.to, ends.get(message)!),
+  };
+}
+
+/** The moments in order. A message that stays in transit ends after the step that sends it. */
+function momentsOf(run: Run): readonly Moment[] {
+  const events = run.events.flatMap((log, process) =>
+    log.map((event, index) => ({ time: event.time!, event, process, index })),
+  );
+  const outcomes = fates(run);
+  const ends = events.flatMap(({ event, time }) =>
+    event.kind === 'send' && outcomes[event.message] !== 'received'
+      ? { time: run.messages[event.message]!.lostAt ?? time, message: event.message }
+      : [],
+  );
+  return [...events, ...ends].sort((a, b) => a.time - b.time);
+}
+
+/** A send shares the column of the local step that causes it, and of its copies to others. */
+function sharesColumn({ messages }: Run, before: Event | undefined, event: Event): boolean {
+  if (event.kind !== 'send' || before === undefined || before.time !== event.time) return false;
+  const { label } = messages[event.message]!;
+  if (before.kind === 'send') return messages[before.message]!.label === label;
+  return before.kind === (label === undefined ? 'decide' : 'compute');
+}
+
+function middle(row: number, column: number): Spot {
+  return { row, column, side: 'middle' };
 }
 
 function roundGrid(run: Run): Grid {

@@ -8,7 +8,9 @@ import {
   rowName,
 } from '../model/diagram.js';
 import { measure } from '../model/label.js';
+import { stack } from './arrange.js';
 import { arrowLabels } from './arrow-labels.js';
+import { bendsOf } from './detour.js';
 import type { Block, Item, Role } from './figure.js';
 import { Geometry } from './geometry.js';
 import type { Column } from './grid.js';
@@ -16,7 +18,9 @@ import { box, group, line, text } from './items.js';
 import type { Metrics } from './metrics.js';
 import { slice, withLetters } from './panels.js';
 import { along, moved } from './plane.js';
+import { recoveryLine, rollbackArrows } from './rollback-marks.js';
 import { arrow, bar, contradiction, cross, disc, dot, equality, halo } from './signs.js';
+import { highestBox, isBoxed, stepBox } from './step-box.js';
 
 /**
  * Laid-out items, keyed by what they show. The executions of a chain repeat the same few rounds
@@ -34,22 +38,69 @@ export function layOut(
   width: number,
   cache?: ItemCache,
 ): readonly Block[] {
-  return panelsOf(diagram, metrics, width).map((panel) => layOutPanel(panel, cache));
+  return panelsOf(diagram, metrics, width).map((panel, i) => {
+    // The cache's keys do not cover the boxes around which timed messages bend.
+    const block = layOutPanel(panel, diagram.isTimed ? undefined : cache);
+    return i > 0 && diagram.marksContinuation
+      ? stack([continuation(panel), block], 0, 'left')
+      : block;
+  });
+}
+
+/** The heading of a panel that continues the previous one. */
+function continuation({ diagram, metrics, width }: Geometry): Block {
+  const { small, edge } = metrics;
+  const hasLetters = diagram.arrows.some(({ cut }) => cut === 'from');
+  const full = 'continued from above; letters join the parts of a message';
+  const words = hasLetters && measure(full, small) < width ? full : 'continued from above';
+  const items = [text({ x: edge, y: small / 2 }, 'start', words, small, 'note')];
+  return { width, height: 1.2 * small, items };
 }
 
 export function panelsOf(whole: Diagram, metrics: Metrics, width: number): readonly Geometry[] {
   const diagram = drawnPart(whole);
-  const higher = diagram.arrows.some(isFlat) ? metrics.flat : 1;
-  const measures = {
-    ...metrics,
-    row: higher * metrics.row,
-    crowdedRow: higher * metrics.crowdedRow,
-  };
+  const measures = squeezed(diagram, heightened(diagram, metrics), width);
   const geometry = new Geometry(diagram, measures);
   const panels = geometry.panels(width);
   if (panels.length === 1) return [geometry];
   const lettered = withLetters(diagram, panels);
-  return panels.map(([from, to]) => new Geometry(slice(lettered, from, to), measures));
+  return panels.map(([from, to]) => {
+    const part = slice(lettered, from, to);
+    return new Geometry(part, part.isTimed ? withRoomForLetters(part, measures) : measures);
+  });
+}
+
+/** Makes the rows high enough for the letters at a panel's edges, unless their height is fixed. */
+function withRoomForLetters(panel: Diagram, metrics: Metrics): Metrics {
+  if (metrics.flat === 1) return metrics;
+  const ends = panel.arrows.flatMap((it) =>
+    it.cut ? `${it.cut} ${Math.floor(it[it.cut].row)}` : [],
+  );
+  const most = Math.max(0, ...[...groupBy(ends, (end) => end).values()].map((it) => it.length));
+  const row = Math.max(metrics.row, highestBox(panel, metrics) + 1.2 * metrics.small * (most + 1));
+  return { ...metrics, row, crowdedRow: row };
+}
+
+/** Makes the rows high enough for flat messages, rollback arrows and boxes. */
+function heightened(diagram: Diagram, metrics: Metrics): Metrics {
+  const { flat, pill } = metrics;
+  const factor = diagram.arrows.some(isFlat) ? flat : diagram.rollbacks ? (1 + flat) / 2 : 1;
+  const least = diagram.isTimed ? highestBox(diagram, metrics) + 2 * pill : 0;
+  const higher = (row: number): number => Math.max(least, factor * row);
+  return { ...metrics, row: higher(metrics.row), crowdedRow: higher(metrics.crowdedRow) };
+}
+
+/** Narrows the columns of a rollback if it then fits in one panel, and its labels still fit. */
+function squeezed(diagram: Diagram, metrics: Metrics, width: number): Metrics {
+  if (diagram.rollbacks === undefined) return metrics;
+  const excess = new Geometry(diagram, metrics).width - width;
+  const event = metrics.event - excess / diagram.columns.length;
+  const labels = [...diagram.arrows.map((it) => it.label), ...diagram.marks.map((it) => it.text)];
+  const least = Math.max(
+    1.3 * metrics.pill,
+    ...labels.map((it = '') => measure(it, metrics.small)),
+  );
+  return excess > 0 && event >= least ? { ...metrics, event } : metrics;
 }
 
 /**
@@ -115,6 +166,7 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
     layer('lines', rows, lifeline, (it) => JSON.stringify({ ...it, value: 0, changed: 0 })),
     layer('news', news, message, arrowKey),
     ...recoveryLine(geometry),
+    ...rollbackArrows(geometry),
     layer('marks', marks, mark),
     group(arrowLabels(geometry)),
     ...stops.map((ends) => layer('bars', ends, stop, barKey)),
@@ -132,10 +184,6 @@ export function roleOf({ fate, control, tampered }: Arrow): Role {
   if (fate !== 'received') return fate;
   if (tampered) return 'forged';
   return control ? 'control' : 'message';
-}
-
-export function hasCut({ cut = [] }: Diagram): boolean {
-  return cut.some((it) => it !== 'before') && cut.some((it) => it !== 'after');
 }
 
 function arrowKey(arrow: Arrow): string {
@@ -190,10 +238,14 @@ export function shownEmphasis(it: Arrow): Emphasis {
 function message(geometry: Geometry, it: Arrow): readonly Item[] {
   const [from, tip] = [geometry.point(it.from), geometry.tip(it)];
   const [role, emphasis] = [roleOf(it), shownEmphasis(it)];
-  if (it.fate === 'received' && it.cut !== 'to') return [arrow(from, tip, emphasis, role)];
-  if (role !== 'lost' || !it.reach) return [line(from, tip, role, emphasis)];
-  const bend = along(from, geometry.point(it.to), it.reach);
-  return [line(from, bend, role, emphasis), line(bend, tip, role, emphasis)];
+  const turn = role === 'lost' && it.reach ? [along(from, geometry.point(it.to), it.reach)] : [];
+  const bends = geometry.diagram.isTimed ? bendsOf(geometry, it) : turn;
+  const last = bends.at(-1) ?? from;
+  const arrives = it.fate === 'received' && it.cut !== 'to';
+  return [
+    ...bends.map((bend, i) => line(bends[i - 1] ?? from, bend, role, emphasis)),
+    arrives ? arrow(last, tip, emphasis, role) : line(last, tip, role, emphasis),
+  ];
 }
 
 /** Whether the rounds have so many messages that they would hide the lost ones. */
@@ -263,24 +315,12 @@ function start(geometry: Geometry, row: Row, y: number): readonly Item[] {
   return items;
 }
 
-/** The recovery line, from above the first row to below the last, if it is in this panel. */
-function recoveryLine(geometry: Geometry): readonly Item[] {
-  const { rowHeight, start, end, diagram, metrics } = geometry;
-  const { cut = [] } = diagram;
-  if (!hasCut(diagram)) return [];
-  const half = Math.min(0.3 * rowHeight, 2 * metrics.small);
-  const points = cut.flatMap((spot, row) => {
-    const x = spot === 'before' ? start : spot === 'after' ? end : geometry.endOf(spot.column);
-    return [-half, half].map((down) => ({ x, y: geometry.y(row) + down }));
-  });
-  return points.slice(1).map((point, i) => line(points[i]!, point, 'cut'));
-}
-
 function mark(geometry: Geometry, it: Mark): readonly Item[] {
   if (it.hidden) return [];
   const { kind, emphasis, text: words = '' } = it;
   const [{ metrics }, at] = [geometry, geometry.point(it.at)];
   const { pill, small, cross: radius } = metrics;
+  if (isBoxed(geometry.diagram, it)) return stepBox(it, geometry.box(it), small);
   if (kind === 'compute') return [dot(at, metrics.dot, emphasis)];
   if (kind === 'crash') {
     const end = geometry.crash(it.at);

@@ -5,8 +5,10 @@ import { measure } from '../model/label.js';
 import { flowedRows, stack } from './arrange.js';
 import type { Block, Item } from './figure.js';
 import { box, group, line, text } from './items.js';
-import { drawnPart, hasCut, hasHalo, isCrowded, isNews, roleOf, shownEmphasis } from './layout.js';
+import { drawnPart, hasHalo, isCrowded, isNews, roleOf, shownEmphasis } from './layout.js';
+import { stepNumber } from './rollback-marks.js';
 import { arrow, bar, contradiction, cross, disc, dot, equality, halo, implies } from './signs.js';
+import { isBoxed } from './step-box.js';
 
 /** The size of a legend symbol. */
 export const KEY = { width: 24, height: 16 } as const;
@@ -27,6 +29,7 @@ const SIGNS = {
   unseen: ['not received', line(LEFT, RIGHT, 'unseen')],
   crash: ['crash', line(MIDDLE, RIGHT, 'dead'), cross({ x: 6, y: 8 }, 4.5)],
   compute: ['local step', dot(MIDDLE, 3)],
+  sent: ['the process sends this message', box(MIDDLE, 20, 13, 3, 'link')],
   checkpoint: ['checkpoint', box(MIDDLE, 8, 13, 1, 'checkpoint')],
   decide: ['decision', box(MIDDLE, 18, 13, 3, 'decide')],
   decided: ['decision (right)', ...disc(MIDDLE, '', DISC)],
@@ -35,10 +38,17 @@ const SIGNS = {
   wrong: ['wrong decision', contradiction({ at: MIDDLE, width: 16, height: 16 })],
   unchanged: ['unchanged', arrow(LEFT, RIGHT, 'muted')],
   cause: ['causes this step', arrow(LEFT, RIGHT, 'changed')],
+  orphan: ['orphan message', arrow(LEFT, RIGHT, 'changed')],
+  rollback: [
+    'rollback, in order',
+    arrow({ x: 24, y: 8 }, { x: -2, y: 8 }, 'plain', 'process'),
+    ...stepNumber({ x: 14, y: 8 }, '1', 9),
+  ],
   seen: ['seen by', box(MIDDLE, 24, 14, 3, 'witness'), line(LEFT, RIGHT, 'process', 'lit')],
   outside: ['not seen', arrow(LEFT, RIGHT, 'muted')],
   kept: ['kept', line(LEFT, RIGHT, 'process', 'lit')],
   undone: ['not kept', arrow(LEFT, RIGHT, 'muted')],
+  rolledBack: ['undone', line(LEFT, RIGHT, 'process', 'muted')],
   cut: ['recovery line', line(LEFT, RIGHT, 'cut')],
   same: ['same view', ...equality(MIDDLE, '=', 5)],
   notices: ['notices', ...equality(MIDDLE, '≠', 5)],
@@ -112,32 +122,35 @@ function hasChangedLine({ arrows, rows }: Diagram): boolean {
 }
 
 function signsIn(diagram: Diagram): ReadonlySet<string> {
-  const { rows, arrows, marks } = diagram;
+  const { rows, arrows, rollbacks } = diagram;
+  // A box explains itself, unless it stands for a message.
+  const marks = diagram.marks.filter((it) => !isBoxed(diagram, it));
+  const hasCut = diagram.cut !== undefined;
   const hasViewer = rows.some((it) => it.emphasis === 'lit');
   const isLit = rows.some((it) => it.lit);
-  const isRollback =
-    !hasViewer &&
-    (isLit || diagram.cut !== undefined) &&
-    rows.some((it) => it.emphasis === 'muted');
+  const isRollback = !hasViewer && (isLit || hasCut) && rows.some((it) => it.emphasis === 'muted');
   const isCause = isRollback && arrows.some((it) => it.changed && it.from.side === 'middle');
-  const faded = isRollback ? 'undone' : 'unchanged';
+  const faded = isRollback ? (rollbacks ? 'rolledBack' : 'undone') : 'unchanged';
   const others = {
     input: rows.some((it) => it.value),
-    [isCause ? 'cause' : 'changed']: hasChangedLine(diagram) || hasHalo(diagram),
+    [rollbacks ? 'orphan' : isCause ? 'cause' : 'changed']:
+      hasChangedLine(diagram) || hasHalo(diagram),
     [hasViewer ? 'outside' : faded]:
-      (isRollback && hasCut(diagram)) ||
+      (isRollback && hasCut) ||
       arrows.some((it) => it.fate === 'received' && shownEmphasis(it) === 'muted'),
     [hasViewer ? 'seen' : 'kept']: isLit,
     decide: marks.some((it) => it.kind === 'decide' && it.at.side === 'middle'),
     decided: marks.some((it) => it.kind === 'decide' && it.at.side !== 'middle'),
     affected: diagram.violation && !hasViewer && arrows.some((it) => it.emphasis === 'lit'),
     wrong: marks.some((it) => it.isWrong),
-    cut: hasCut(diagram),
+    cut: hasCut,
+    rollback: rollbacks?.length,
+    sent: diagram.marks.some((it) => it.kind === 'compute' && isBoxed(diagram, it)),
     same: rows.some((it) => it.sign === '='),
     notices: rows.some((it) => it.sign === '≠'),
   };
   return new Set([
-    ...arrows.map((it) => it.tampered ?? roleOf(it)),
+    ...arrows.filter((it) => !(rollbacks && it.changed)).map((it) => it.tampered ?? roleOf(it)),
     ...marks.map((it) => it.kind).filter((kind) => kind !== 'decide'),
     ...Object.keys(others).filter((name) => others[name]),
   ]);

@@ -56,6 +56,7 @@ const LOOKS: Readonly<Record<Role, ItemLook>> = {
   value: HOLLOW,
   one: SOLID,
   decide: { ...HOLLOW, width: 1.8 },
+  chosen: { pen: 'ink', fill: 'tint0', width: 1.8 },
   checkpoint: HOLLOW,
   blank: { pen: 'ink' },
   lemma: { pen: 'line', fill: 'band' },

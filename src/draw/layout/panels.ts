@@ -1,5 +1,5 @@
 import { groupBy } from '../../collections/groups.js';
-import type { Arrow, Diagram, Row } from '../model/diagram.js';
+import type { Arrow, Diagram, LinePlace, Row } from '../model/diagram.js';
 import type { Spot } from './grid.js';
 
 /** The columns of a panel: up to, but not including, `to`. */
@@ -50,8 +50,15 @@ export function slice(diagram: Diagram, from: number, to: number): Diagram {
   const isWithin = (spot: Spot) => spot.column >= from && spot.column < to;
   const sent = diagram.arrows.filter((arrow) => isWithin(arrow.from));
   const received = diagram.arrows.filter((arrow) => isWithin(arrow.to));
-  const entering = crossings(received, from);
-  const leaving = crossings(sent, to);
+  const entering = crossings(received, from, diagram);
+  const leaving = crossings(sent, to, diagram);
+  const slicePlace = (place: LinePlace): LinePlace =>
+    typeof place === 'string' ? place : sliceSpot(place, from, to, 'before', 'after');
+  const columnOf = (place: LinePlace): number =>
+    place === 'before' ? 0 : place === 'after' ? diagram.columns.length - 1 : place.column;
+  /** Whether a line through these places is partly in the panel. */
+  const reaches = (places: readonly LinePlace[]): boolean =>
+    places.some((it) => columnOf(it) >= from) && places.some((it) => columnOf(it) < to);
   return {
     ...diagram,
     columns: diagram.columns.slice(from, to),
@@ -62,9 +69,10 @@ export function slice(diagram: Diagram, from: number, to: number): Diagram {
     arrows: diagram.arrows
       .filter((arrow) => isWithin(arrow.from) || isWithin(arrow.to))
       .map((arrow) => sliceArrow(arrow, from, to, entering.get(arrow), leaving.get(arrow))),
-    cut: diagram.cut?.map((spot) =>
-      typeof spot === 'string' ? spot : sliceSpot(spot, from, to, 'before', 'after'),
-    ),
+    cut: diagram.cut && reaches(diagram.cut) ? diagram.cut.map(slicePlace) : undefined,
+    rollbacks: diagram.rollbacks
+      ?.filter((it) => reaches([it.from, it.to]))
+      .map((it) => ({ ...it, from: slicePlace(it.from), to: slicePlace(it.to) })),
     marks: diagram.marks
       .filter((mark) => isWithin(mark.at))
       .map((mark) => ({ ...mark, at: moved(mark.at, from) })),
@@ -129,16 +137,26 @@ function sliceArrow(
  * The fractional rows at which messages cross the left edge of a column. Messages that cross
  * between the same two lines are evenly spaced.
  */
-function crossings(arrows: readonly Arrow[], column: number): ReadonlyMap<Arrow, number> {
+function crossings(
+  arrows: readonly Arrow[],
+  column: number,
+  { isTimed }: Diagram,
+): ReadonlyMap<Arrow, number> {
   const crossing = arrows
     .filter(({ from, to }) => from.column < column && to.column >= column)
-    .map((arrow) => ({ arrow, row: rowAt(arrow, column - 0.5) }))
+    .map((arrow) => ({ arrow, row: rowAt(isTimed ? lastStretch(arrow) : arrow, column - 0.5) }))
     .sort((a, b) => a.row - b.row);
   return new Map(
     [...groupBy(crossing, ({ row }) => Math.floor(row))].flatMap(([line, between]) =>
       between.map(({ arrow }, i) => [arrow, line + (i + 1) / (between.length + 1)] as const),
     ),
   );
+}
+
+/** In a timed diagram, a message in transit is always next to its receiver's row. */
+function lastStretch(arrow: Arrow): Arrow {
+  const { from, to } = arrow;
+  return { ...arrow, from: { ...from, row: to.row - Math.sign(to.row - from.row) } };
 }
 
 /** The fractional row at which a message crosses a column. */

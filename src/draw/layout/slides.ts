@@ -194,7 +194,9 @@ function grown(diagram: Diagram): readonly Diagram[] {
       `cannot animate ${grouped(columns.length)} steps: the limit for slides is ${MAX_STEPS}`,
       'draw a shorter part, or use --format pdf; for a Paxos log, --slots shows the last changes',
     );
-  return columns.length === 0 ? [diagram] : columns.map((column) => until(diagram, column));
+  return columns.length === 0
+    ? [diagram]
+    : [...columns.slice(0, -1).map((column) => until(diagram, column)), diagram];
 }
 
 /** The diagram up to a column, showing messages that have arrived by then or never will. */
@@ -203,6 +205,7 @@ function until(diagram: Diagram, last: number): Diagram {
     ...diagram,
     arrows: diagram.arrows.map((arrow) => ({ ...arrow, hidden: arrow.to.column > last })),
     marks: diagram.marks.map((mark) => ({ ...mark, hidden: mark.at.column > last })),
+    rollbacks: diagram.rollbacks && [],
   };
 }
 

@@ -69,7 +69,7 @@ export interface Arrow {
   readonly hidden?: boolean | undefined;
 }
 
-/** An event on a process's line. */
+/** An event on a process's line. A `compute` with a text is a step that sends that message. */
 export interface Mark {
   readonly kind: 'compute' | 'decide' | 'crash' | 'checkpoint';
   readonly at: Spot;
@@ -91,6 +91,17 @@ export interface ViolationLegend {
   readonly decisions: string;
 }
 
+/** A position on a process's line: after a spot, or before or after all spots. */
+export type LinePlace = Spot | 'before' | 'after';
+
+/** One step of a rollback, numbered from 1, which leads back along a row. */
+export interface RollbackArrow {
+  readonly step: number;
+  readonly row: number;
+  readonly from: LinePlace;
+  readonly to: LinePlace;
+}
+
 /** A space-time diagram on an abstract grid. Renderers choose the coordinates. */
 export interface Diagram {
   readonly columns: readonly Column[];
@@ -100,8 +111,17 @@ export interface Diagram {
   readonly labels: boolean;
   /** The word before the number of a round; default `round`. */
   readonly roundWord?: string | undefined;
-  /** The recovery line. In each row it crosses after a given spot, or before or after all spots. */
-  readonly cut: readonly (Spot | 'before' | 'after')[] | undefined;
+  /**
+   * Whether the columns show the order of all events and losses. Messages are then named by marks
+   * at their senders, because they may be in transit for many columns.
+   */
+  readonly isTimed?: boolean | undefined;
+  /** Whether to say that each panel after the first continues the same run. */
+  readonly marksContinuation?: boolean | undefined;
+  /** Where the recovery line crosses each row. */
+  readonly cut: readonly LinePlace[] | undefined;
+  /** The steps that lead to the recovery line. The `changed` messages are then orphans. */
+  readonly rollbacks?: readonly RollbackArrow[] | undefined;
   /** The decision that a chain forces in this execution, which is drawn below the diagram. */
   readonly decision?: ForcedDecision<string> | undefined;
   /** Present in a counterexample. All messages that are not marked are then faded. */
@@ -132,6 +152,8 @@ export interface DiagramOptions {
 export const MOST_MESSAGES = 1500;
 /** Longer text is truncated, and printed in full below the diagram. */
 const LONGEST_TEXT = 16;
+/** The same limit for a mark that wraps its text. */
+const LONGEST_WRAPPED = 160;
 
 /** The diagram of a run, synchronous or not. */
 export function diagram(run: Run, options: DiagramOptions = {}): Diagram {
@@ -140,14 +162,15 @@ export function diagram(run: Run, options: DiagramOptions = {}): Diagram {
   const drawn = builder.interesting(arrows);
   const rows = run.events.map((log, process) => builder.row(log, process));
   const marks = options.blank ? [] : builder.marks();
-  const { columns } = builder.grid;
+  const { columns, isTimed } = builder.grid;
   const notes = [
     ...gapNotes(columns),
     ...crowdNotes(arrows.length - drawn.length, run),
     ...builder.fullTexts,
   ];
   const labels = options.labels ?? true;
-  return { columns, rows, arrows: drawn, marks, labels, cut: builder.cut(), notes };
+  const cut = builder.cut();
+  return { columns, rows, arrows: drawn, marks, labels, cut, notes, ...(isTimed && { isTimed }) };
 }
 
 class DiagramBuilder {
@@ -253,7 +276,8 @@ class DiagramBuilder {
     if (fate !== 'received' && this.options.lost === 'hide') return [];
     const emphasis = this.#emphasis(this.#seen.has(message));
     const changed = changes?.messages.has(message) ?? false;
-    const text = labels === false || label === undefined ? undefined : this.#short(label);
+    const isLabelled = labels !== false && label !== undefined && !this.grid.isTimed;
+    const text = isLabelled ? this.#short(label) : undefined;
     const look = { omitted, control, emphasis, changed, label: text, cut: undefined };
     return [{ message, from, to, fate, ...look, ...(tampered && { tampered }) }];
   }
@@ -279,10 +303,26 @@ class DiagramBuilder {
   #mark(event: Event, process: number, index: number): readonly Mark[] {
     const at = this.grid.spotOf(process, index);
     const { kind } = event;
-    if (at === undefined || kind === 'init' || kind === 'send' || kind === 'receive') return [];
+    if (at === undefined || kind === 'init' || kind === 'receive') return [];
     const changed = kind === 'crash' && (this.options.changes?.crashes.has(process) ?? false);
-    const emphasis = this.#emphasis(index < (this.#lit?.[process] ?? 0));
-    return [{ kind, at, text: this.#textOf(event), emphasis, changed }];
+    const look = { at, emphasis: this.#emphasis(index < (this.#lit?.[process] ?? 0)), changed };
+    if (!this.grid.isTimed)
+      return kind === 'send' ? [] : [{ kind, text: this.#textOf(event), ...look }];
+    // Events that share a column get one mark, which the last of them names.
+    const isLast = this.grid.spotOf(process, index + 1)?.column !== at.column;
+    if (kind === 'decide')
+      return [{ kind, text: this.#wrapped(`decides ${event.value}`), ...look }];
+    if (kind !== 'send') return isLast ? [{ kind, text: this.#textOf(event), ...look }] : [];
+    const { label } = this.run.messages[event.message]!;
+    if (!isLast || label === undefined || this.options.labels === false) return [];
+    return [{ kind: 'compute', text: this.#wrapped(label), ...look }];
+  }
+
+  #wrapped(text: string): string {
+    return this.#short(
+      text.replace(/\S+/g, (word) => this.#short(word)),
+      LONGEST_WRAPPED,
+    );
   }
 
   #textOf(event: Event): string | undefined {
@@ -291,9 +331,9 @@ class DiagramBuilder {
     return event.label === undefined ? undefined : this.#short(event.label);
   }
 
-  #short(text: string): string {
-    if (text.length <= LONGEST_TEXT) return text;
-    const short = `${text.slice(0, LONGEST_TEXT - 4)}…`;
+  #short(text: string, longest = LONGEST_TEXT): string {
+    if (text.length <= longest) return text;
+    const short = `${text.slice(0, longest - 4)}…`;
     this.fullTexts.push(`${short} in full: ${text}`);
     return short;
   }

@@ -18,6 +18,9 @@ export interface Glyphs {
   readonly hides: string;
   readonly tells: string;
   readonly heavy: string;
+  /** The recovery line, and the arrow before the number of a rollback. */
+  readonly cut: string;
+  readonly back: string;
   /** Replaces unsupported characters in a piece of text. */
   readonly text: (text: string) => string;
   /** Replaces unsupported characters in a finished line. */
@@ -40,6 +43,8 @@ export const UNICODE: Glyphs = {
   hides: '†',
   tells: '+',
   heavy: '━',
+  cut: '║',
+  back: '←',
   text: visible,
   line: (line) => line,
 };
@@ -59,6 +64,8 @@ export const ASCII: Glyphs = {
   hides: '%',
   tells: '+',
   heavy: '=',
+  cut: ']',
+  back: '<',
   text: asciiText,
   line: (line) => line.replace(/[\u2500-\u257f]/gu, asciiBox),
 };

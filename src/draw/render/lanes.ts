@@ -1,6 +1,7 @@
 import stringWidth from 'fast-string-width';
 import type { Spot } from '../layout/grid.js';
-import type { Arrow, Diagram } from '../model/diagram.js';
+import { boxLines, isBoxed } from '../layout/step-box.js';
+import type { Arrow, Diagram, Mark } from '../model/diagram.js';
 
 /**
  * The columns of a text diagram, in characters from the start of the process lines. A vertical lane
@@ -80,7 +81,8 @@ function sendersIn({ arrows, marks }: Diagram, column: number): readonly number[
 export function eventLanes(diagram: Diagram, step: number): Lanes {
   const x = new Map<string, number>();
   const widths = labelWidths(diagram);
-  const starts = [2];
+  // A rollback to an initial state needs room for its number.
+  const starts = [diagram.rollbacks?.some(({ to }) => to === 'before') ? 4 : 2];
   for (const lane of new LaneOrder(diagram).lanes()) {
     const start = starts.at(-1)!;
     for (const spot of lane) x.set(key(spot), start);
@@ -92,6 +94,39 @@ export function eventLanes(diagram: Diagram, step: number): Lanes {
     edges: [0, starts.at(-1)!],
     breaks: [0, ...starts.slice(1).map((start) => start - 1)],
   };
+}
+
+/**
+ * Lanes for a timed diagram: one for each column, to the right of its box. A message that arrives
+ * in the next column stays in its lane.
+ */
+export function timedLanes(diagram: Diagram, spell: (text: string) => string): Lanes {
+  const boxes = diagram.marks.filter((mark) => isBoxed(diagram, mark));
+  const widths = new Map(boxes.map((it) => [it.at.column, textBox(it, spell).width]));
+  const direct = diagram.arrows.filter((it) => it.to.column === it.from.column + 1);
+  const joined = new Set(direct.map(({ to }) => to.column));
+  const [x, breaks] = [[] as number[], [0]];
+  let last = 0;
+  for (const column of diagram.columns.keys()) {
+    if (!joined.has(column)) {
+      if (last > 0) breaks.push(last + 1);
+      last += 2 + (widths.get(column) ?? 0);
+    }
+    x.push(last);
+  }
+  return { x: ({ column }) => x[column]!, edges: [0, last + 1], breaks };
+}
+
+/** A box as text: its first half on the process's line, and its second half below. */
+export function textBox(
+  { kind, text = '' }: Mark,
+  spell: (text: string) => string,
+): { readonly lines: readonly string[]; readonly width: number } {
+  const halves = boxLines(spell(text), 2);
+  const inner = Math.max(...halves.map((half) => stringWidth(half)));
+  const [open, close] = kind === 'decide' ? '[]' : '()';
+  const lines = halves.map((it) => open + it + ' '.repeat(inner - stringWidth(it)) + close);
+  return { lines, width: inner + 2 };
 }
 
 /** The width of the widest label at each spot. */
@@ -176,25 +211,33 @@ function key(spot: Spot | undefined): string {
 /**
  * The rows of a text diagram. Between two process lines are tracks, along which messages run from
  * the sender's lane to the receiver's. There are enough tracks to keep messages from overlapping,
- * plus one for labels. A message uses a track next to its receiver.
+ * plus one for labels. A message uses a track next to its receiver. Boxes and the numbers of
+ * rollbacks need an extra row below each line.
  */
 export class Tracks {
   readonly #trackOf = new Map<number, number>();
   /** For each gap between two lines: where the last message on each track ends. */
   readonly #ends: readonly number[][];
   readonly #rows: readonly number[];
+  /** The number of extra rows below each line. */
+  readonly #below: number;
 
-  constructor({ arrows, rows }: Diagram, lanes: Lanes) {
+  constructor(diagram: Diagram, lanes: Lanes) {
+    const { rows, isTimed, rollbacks } = diagram;
+    const arrows = isTimed
+      ? diagram.arrows.toSorted((a, b) => a.from.column - b.from.column)
+      : diagram.arrows;
+    this.#below = isTimed || rollbacks?.length ? 1 : 0;
     this.#ends = rows.map(() => []);
     for (const arrow of arrows) {
-      if (arrow.fate !== 'received' || arrow.to.side !== 'middle') continue;
+      if (!isRouted(diagram, arrow)) continue;
       const [from, to] = [lanes.x(arrow.from), lanes.x(arrow.to)];
       if (from !== to) this.#trackOf.set(arrow.message, this.#take(gapOf(arrow), from, to));
     }
     const label = arrows.some((arrow) => arrow.label !== undefined) ? 1 : 0;
     const heights = this.#ends.map(({ length }) => (length === 0 ? 1 : length + label));
     const lines = [0];
-    for (const height of heights) lines.push(lines.at(-1)! + 1 + height);
+    for (const height of heights) lines.push(lines.at(-1)! + 1 + this.#below + height);
     this.#rows = lines;
   }
 
@@ -205,7 +248,7 @@ export class Tracks {
 
   /** Where a message changes lanes. */
   track(arrow: Arrow): number {
-    return this.line(gapOf(arrow)) + 1 + (this.#trackOf.get(arrow.message) ?? 0);
+    return this.line(gapOf(arrow)) + 1 + this.#below + (this.#trackOf.get(arrow.message) ?? 0);
   }
 
   /**
@@ -219,6 +262,11 @@ export class Tracks {
     ends[track] = to;
     return track;
   }
+}
+
+/** Whether a message ends in a lane of its own. Otherwise it stays in the lane of its sender. */
+export function isRouted({ isTimed }: Diagram, { to, fate }: Arrow): boolean {
+  return to.side === 'middle' && (fate === 'received' || (isTimed === true && fate === 'lost'));
 }
 
 /** The row above the gap in which a message changes lanes. */

@@ -97,8 +97,8 @@ function columnLines(diagram: Diagram, column: number): readonly string[] {
       return `  ${from}${arrowSign(it)}${to}: ${arrowWords(it, violation)}`;
     });
   const events = marks
-    .filter((mark) => mark.at.column === column && mark.kind !== 'compute')
-    .map((mark) => note(nameOf(mark.at.row), markWords(mark, violation)));
+    .filter((mark) => mark.at.column === column && (mark.kind !== 'compute' || mark.text))
+    .map((mark) => note(nameOf(mark.at.row), markWords(mark, diagram)));
   return [...messages, ...events];
 }
 
@@ -132,8 +132,9 @@ const VERBS = {
   checkpoint: 'checkpoint',
 };
 
-function markWords(mark: Mark, violation: Diagram['violation']): string {
+function markWords(mark: Mark, { violation, isTimed }: Diagram): string {
   const { kind, text, changed, isWrong } = mark;
+  if (isTimed && text !== undefined) return escapeMermaid(text);
   const value = text === undefined ? '' : ` ${escapeMermaid(text)}`;
   if (isWrong && violation) return `${VERBS[kind]}${value} (${escapeMermaid(violation.decisions)})`;
   return `${VERBS[kind]}${value}${changed ? ' (changed)' : ''}`;

@@ -2,10 +2,26 @@ import stringWidth from 'fast-string-width';
 import { isFault, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
 import type { Column } from '../layout/grid.js';
 import { isImplicit } from '../layout/layout.js';
-import { type Arrow, type Diagram, type Mark, type Row, rowName } from '../model/diagram.js';
+import { isBoxed } from '../layout/step-box.js';
+import {
+  type Arrow,
+  type Diagram,
+  type LinePlace,
+  type Mark,
+  type Row,
+  rowName,
+} from '../model/diagram.js';
 import { Canvas } from './canvas.js';
 import type { Glyphs } from './glyphs.js';
-import { eventLanes, type Lanes, roundLanes, Tracks } from './lanes.js';
+import {
+  eventLanes,
+  isRouted,
+  type Lanes,
+  roundLanes,
+  Tracks,
+  textBox,
+  timedLanes,
+} from './lanes.js';
 
 /** A piece of a text diagram, measured in characters. */
 export interface TextBlock {
@@ -46,7 +62,9 @@ export class TextDiagram {
     this.#step = rows.length <= 5 && roomyWidth <= width ? 4 : 3;
     this.#lanes = isInRounds
       ? roundLanes(diagram, this.#step, glyphs.text)
-      : eventLanes(diagram, this.#step);
+      : diagram.isTimed
+        ? timedLanes(diagram, glyphs.text)
+        : eventLanes(diagram, this.#step);
     this.#tracks = new Tracks(diagram, this.#lanes);
     this.#top = labels && columns.some((column) => column.kind !== 'event') ? 1 : 0;
     this.#draw();
@@ -58,7 +76,10 @@ export class TextDiagram {
       const canvas = new Canvas();
       canvas.place(this.#margin, 0, this.#canvas.slice(from, to + 1));
       for (const [y, row] of rows.entries()) this.#label(canvas, row, this.#y(y), from === 0);
-      const height = this.#y(rows.length - 1) + 1;
+      const height = Math.max(
+        this.#y(rows.length - 1) + 1,
+        canvas.lines().findLastIndex(Boolean) + 1,
+      );
       return { canvas, width: this.#margin + to - from + 1, height, middle: this.#middle() };
     });
   }
@@ -74,10 +95,31 @@ export class TextDiagram {
     const { rows, arrows, marks } = this.diagram;
     if (this.#top > 0) this.#headers();
     for (const [y, row] of rows.entries()) this.#line(row, y);
-    for (const arrow of arrows) if (arrow.fate === 'received') this.#arrowLine(arrow);
-    for (const arrow of arrows) if (arrow.fate !== 'received') this.#dashedLine(arrow);
+    const isSolid = (it: Arrow) => it.fate === 'received' || isRouted(this.diagram, it);
+    for (const arrow of arrows) if (isSolid(arrow)) this.#arrowLine(arrow);
+    for (const arrow of arrows) if (!isSolid(arrow)) this.#dashedLine(arrow);
     for (const arrow of arrows) this.#arrowEnds(arrow);
     for (const mark of marks) if (!isImplicit(mark)) this.#mark(mark);
+    this.#rollbacks();
+  }
+
+  /** Each rollback's number below the state that it restores, and the recovery line after it. */
+  #rollbacks(): void {
+    const { rollbacks, cut = [], marks } = this.diagram;
+    if (rollbacks === undefined) return;
+    const xOf = (place: LinePlace): number =>
+      place === 'before'
+        ? -1
+        : place === 'after'
+          ? this.#lanes.edges.at(-1)! - 1
+          : this.#lanes.x(place);
+    for (const { step, row, to } of rollbacks)
+      this.#canvas.put(xOf(to) + 1, this.#y(row) + 1, `${this.glyphs.back}${step}`);
+    for (const [row, place] of cut.entries()) {
+      const column = typeof place === 'object' ? place.column : undefined;
+      const { text = '' } = marks.find(({ at }) => at.row === row && at.column === column) ?? {};
+      this.#canvas.put(xOf(place) + 1 + stringWidth(text), this.#y(row), this.glyphs.cut);
+    }
   }
 
   #label(canvas: Canvas, row: Row, y: number, isFirst: boolean): void {
@@ -153,15 +195,20 @@ export class TextDiagram {
     else this.#canvas.put((isDown ? target : x) + 1, Math.max(from, to) - 1, glyphs.text(label));
   }
 
-  /** In a round a message stays in the lane of its sender. */
-  #targetX({ from, to, fate }: Arrow): number {
-    return this.#lanes.x(to.side === 'middle' && fate === 'received' ? to : from);
+  #targetX(arrow: Arrow): number {
+    return this.#lanes.x(isRouted(this.diagram, arrow) ? arrow.to : arrow.from);
   }
 
   #mark(mark: Mark): void {
     const { kind, at, text = '' } = mark;
     const { glyphs } = this;
     const x = kind === 'crash' ? this.#crashX(at) : this.#lanes.x(at);
+    if (isBoxed(this.diagram, mark)) {
+      const { lines, width } = textBox(mark, glyphs.text);
+      for (const [i, line] of lines.entries())
+        this.#canvas.put(x - width, this.#y(at.row) + i, line);
+      return;
+    }
     const signs = {
       crash: glyphs.crash + markOf(mark, glyphs),
       compute: glyphs.compute,

@@ -1,5 +1,6 @@
 import { isFault } from '../../lower-bound/failures/omissions.js';
 import { isImplicit } from '../layout/layout.js';
+import { isBoxed } from '../layout/step-box.js';
 import { omissionLegend } from '../model/describe.js';
 import type { Diagram } from '../model/diagram.js';
 import type { Glyphs } from './glyphs.js';
@@ -8,7 +9,10 @@ import type { Glyphs } from './glyphs.js';
 export function textLegend(diagrams: readonly Diagram[], glyphs: Glyphs): readonly string[] {
   const rows = diagrams.flatMap((it) => it.rows);
   const arrows = diagrams.flatMap((it) => it.arrows);
-  const marks = diagrams.flatMap((it) => it.marks).filter((it) => !isImplicit(it));
+  const marks = diagrams.flatMap((diagram) =>
+    diagram.marks.filter((it) => !isImplicit(it) && !isBoxed(diagram, it)),
+  );
+  const cascades = diagrams.filter((it) => it.rollbacks?.length);
   const faults = [...marks, ...rows.flatMap((row) => row.omits ?? [])];
   const lost = arrows.filter((it) => it.fate === 'lost' && !isFault(it.omitted));
   const losses = new Set(lost.map((it) => it.tampered ?? 'lost'));
@@ -30,6 +34,7 @@ export function textLegend(diagrams: readonly Diagram[], glyphs: Glyphs): readon
     ...omissionLegend(diagrams).map((entry) => [true, entry] as const),
     [arrows.some((it) => it.tampered === 'forged'), glyphs.forged, 'forged'],
     [arrows.some((it) => it.fate === 'unseen'), glyphs.unseen, 'never received'],
+    [diagrams.some((it) => it.isTimed), `( )${glyphs.send}`, 'what is sent'],
     [kinds.has('crash'), glyphs.crash, 'crash'],
     [kinds.has('compute'), glyphs.compute, 'local step'],
     [kinds.has('checkpoint'), glyphs.checkpoint, 'checkpoint'],
@@ -38,12 +43,14 @@ export function textLegend(diagrams: readonly Diagram[], glyphs: Glyphs): readon
     [
       [...rows, ...arrows, ...faults].some((it) => it.changed),
       glyphs.changed,
-      violation?.path ?? 'changed',
+      violation?.path ?? (cascades.length > 0 ? 'orphan' : 'changed'),
     ],
     [isAffected === true, glyphs.heavy.repeat(2), violation?.path ?? ''],
     [faults.some((it) => it.hides && !it.changed), glyphs.hides, 'hides the change'],
     [arrows.some((it) => it.tells && !it.changed), glyphs.tells, 'reveals the change'],
     [viewers.size > 0 || rows.some((it) => it.lit), glyphs.heavy.repeat(2), heavy],
+    [cascades.length > 0, `${glyphs.back}1`, 'rollback'],
+    [cascades.some((it) => it.cut), glyphs.cut, 'recovery line'],
   ];
   return entries.flatMap(([isUsed, ...parts]) => (isUsed ? parts.join(' ') : []));
 }

@@ -79,7 +79,8 @@ function cellBlock(
   };
   centre(heading, 0);
   let y = heading.length;
-  for (const panel of panels) {
+  for (const [i, panel] of panels.entries()) {
+    if (i > 0 && diagram.marksContinuation) canvas.put(sign.length, y++, '(continued)');
     canvas.place(sign.length, y, panel.canvas);
     y += panel.height + 1;
   }

@@ -77,15 +77,19 @@ export const de: SheetTexts = {
     unseen: 'nicht empfangen',
     crash: 'Absturz',
     compute: 'lokaler Schritt',
+    sent: 'sendet',
     checkpoint: 'Checkpoint',
     decide: 'Entscheidung',
     changed: 'anders',
     unchanged: 'unverändert',
     cause: 'Ursache',
+    orphan: 'verwaiste Nachricht',
+    rollback: 'Rücksetzen, der Reihe nach',
     seen: 'Sicht von',
     outside: 'nicht gesehen',
     kept: 'bleibt',
     undone: 'zurückgenommen',
+    rolledBack: 'zurückgenommen',
     cut: 'Schnitt',
     same: 'sieht dasselbe',
     notices: 'merkt es',
@@ -243,8 +247,8 @@ export const de: SheetTexts = {
     question: 'Der Buchstabe der verletzten Regel:',
     head: 'was die Server tun',
     legend:
-      '1a, 1b: Phase 1 und ihre Antwort; @2: Ballot 2; 2a: Phase 2 mit Slot und Wert; Kasten: ' +
-      'Der Server weiß, dass der Wert gewählt ist',
+      'prepare, promise: Phase 1 und ihre Antwort; reports: meldet; accept, accepted: Phase 2 ' +
+      'und ihre Antwort; decides: Der Server weiß, dass der Wert gewählt ist',
     mistakes: {
       'own-value': 'ein Leader schlägt seinen eigenen Wert vor, egal was die Zusagen melden',
       'lowest-ballot': 'ein Leader schlägt den Wert mit dem niedrigsten Ballot vor',

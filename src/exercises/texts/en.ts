@@ -240,8 +240,8 @@ export const en = {
     question: 'The letter of the broken rule:',
     head: 'what the servers do',
     legend:
-      '1a, 1b: phase 1 request and reply; @2: ballot 2; 2a: phase 2 request, with slot and ' +
-      'value; box: the server learns that the value is chosen',
+      'prepare, promise: phase 1 request and reply; accept, accepted: phase 2 request and ' +
+      'reply; decides: the server learns that the value is chosen',
     mistakes: {
       'own-value': 'a leader proposes its own value in phase 2, whatever the promises report',
       'lowest-ballot': 'a leader proposes the value with the lowest ballot, not the highest',

@@ -1,5 +1,5 @@
 import type { Ballot } from './cluster.js';
-import { type SlotValue, shortValue } from './command.js';
+import type { SlotValue } from './command.js';
 
 /** The slots that a phase-1 message covers: those listed, plus `onward` and above. */
 export interface Slots {
@@ -31,23 +31,4 @@ export type MessageOf<Kind> = Extract<PaxosMessage, { readonly kind: Kind }>;
 /** Whether a phase-1 message covers this slot. */
 export function isAsked(slots: Slots, slot: number): boolean {
   return slot >= slots.onward || slots.listed.includes(slot);
-}
-
-/**
- * A message's label in a diagram: its phase, as in the slides, and its ballot or slot. Ballot 2 is
- * written `@2`, because `b2` is a command.
- */
-export function messageLabel(message: PaxosMessage): string {
-  switch (message.kind) {
-    case 'prepare':
-      return `1a @${message.ballot}`;
-    case 'promise':
-      return `1b @${message.ballot}`;
-    case 'accept':
-      return `2a ${message.slot}:${shortValue(message.value)}`;
-    case 'accepted':
-      return `2b ${message.slot}`;
-    case 'chosen':
-      return `${message.slot} chosen`;
-  }
 }

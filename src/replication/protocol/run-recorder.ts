@@ -1,9 +1,12 @@
 import { addToGroup } from '../../collections/groups.js';
 import type { Message as Arrow, Event, Run } from '../../events/run.js';
 import type { TraceEvent } from '../trace/event.js';
-import { shortName, traceEventOf } from '../trace/trace-of.js';
+import { traceEventOf } from '../trace/trace-of.js';
 import type { Cluster } from './cluster.js';
-import { messageLabel, type PaxosMessage } from './message.js';
+import { shortValue } from './command.js';
+import type { PaxosMessage } from './message.js';
+import { messageLabel, prepareLabel, promiseLabel, valueLabel } from './message-label.js';
+import type { PaxosEvent } from './reaction.js';
 import type { Server } from './server.js';
 import { type Action, serverOf, step, type Transition } from './step.js';
 
@@ -28,14 +31,15 @@ export function replay(
 interface Sending {
   readonly from: number;
   readonly label: string | undefined;
+  readonly time: number;
   readonly sent: Event[];
 }
 
-const DOWN: Event = { kind: 'checkpoint', label: 'down' };
+const DOWN = 'down';
 
 /**
- * Records simulated or logged events as a run that can be drawn. Phase-2 responses and
- * notifications of chosen values are unlabelled, because the diagram shows their effects.
+ * Records simulated or logged events as a run that can be drawn, with the time of every event and
+ * loss. Notifications of chosen values are unlabelled, because they follow a labelled decision.
  */
 export class RunRecorder {
   readonly #logs: readonly (readonly Event[])[][];
@@ -44,10 +48,11 @@ export class RunRecorder {
   readonly #sendings = new Map<string, Sending>();
   readonly #underway = new Map<string, number[]>();
   /** The first send event of each known message. Its duplicates are drawn from there too. */
-  readonly #originals = new Map<string, Event[]>();
+  readonly #originals = new Map<string, Sending>();
   /** Each server's latest proposal for each slot. */
   readonly #proposals = new Map<string, string>();
   readonly #steps: (readonly number[])[] = [];
+  #time = 0;
 
   constructor(servers: number) {
     this.#logs = Array.from({ length: servers }, () => []);
@@ -58,7 +63,11 @@ export class RunRecorder {
    */
   run(): Run {
     const events = this.#logs.map((log) => log.flat());
-    for (const log of events) if (log.at(-1) === DOWN) log.splice(-1, 1, { kind: 'crash' });
+    for (const log of events) {
+      const last = log.at(-1);
+      if (last?.kind === 'checkpoint' && last.label === DOWN)
+        log.splice(-1, 1, { kind: 'crash', time: last.time! });
+    }
     return { events, messages: this.#arrows };
   }
 
@@ -81,29 +90,33 @@ export class RunRecorder {
    */
   record(action: Action, { sent, events }: Transition): void {
     const server = serverOf(action);
-    if (action.kind === 'deliver') {
-      const key = JSON.stringify(action.message);
-      // The message may already have been in transit when recording began.
-      if (!this.#sendings.has(key)) this.#post(action.message);
-      this.#receive(server, key);
-    }
+    if (action.kind === 'deliver') this.#ensureSent(action.message);
+    this.#time++;
+    if (action.kind === 'deliver') this.#receive(server, JSON.stringify(action.message));
     if (events[0]?.kind === 'campaign') this.#add(server, { kind: 'compute' });
     for (const event of events) this.#mark(server, traceEventOf(event));
-    for (const message of sent) this.#post(message);
-  }
-
-  #post(message: PaxosMessage): void {
-    const [key, { kind, from, to }] = [JSON.stringify(message), message];
-    const isLabelled = kind !== 'accepted' && kind !== 'chosen';
-    this.#offer(from, key, isLabelled ? messageLabel(message) : undefined);
-    this.#send(key, to);
-    if (!this.#originals.has(key)) this.#originals.set(key, this.#sendings.get(key)!.sent);
+    for (const message of sent) this.#post(message, labelOf(message, events));
   }
 
   /** Marks one copy of a message as lost. */
   lose(message: PaxosMessage): void {
-    const number = this.#underway.get(JSON.stringify(message))?.shift();
-    if (number !== undefined) this.#arrows[number] = { ...this.#arrows[number]!, lost: true };
+    this.#ensureSent(message);
+    const number = this.#take(JSON.stringify(message), message.to);
+    this.#arrows[number] = { ...this.#arrows[number]!, lost: true, lostAt: ++this.#time };
+  }
+
+  /** A message may already have been in transit when recording began. */
+  #ensureSent(message: PaxosMessage): void {
+    if (this.#sendings.has(JSON.stringify(message))) return;
+    this.#time++;
+    this.#post(message, labelOf(message, []));
+  }
+
+  #post(message: PaxosMessage, label: string | undefined): void {
+    const key = JSON.stringify(message);
+    this.#offer(message.from, key, label);
+    this.#send(key, message.to);
+    if (!this.#originals.has(key)) this.#originals.set(key, this.#sendings.get(key)!);
   }
 
   /**
@@ -112,12 +125,15 @@ export class RunRecorder {
    */
   infer(server: number, it: TraceEvent): void {
     const [ballot, slot] = [`@${'ballot' in it && it.ballot}`, `${'slot' in it && it.slot}`];
-    if (it.event === 'prepare') this.#offer(server, ballot, `1a ${ballot}`);
-    else if (it.event === 'promise') this.#answer(server, ballot, '1b');
-    else if (it.event === 'accept') this.#answer(server, slot + ballot);
+    this.#time++;
+    if (it.event === 'prepare') this.#offer(server, ballot, prepareLabel(it.ballot));
+    else if (it.event === 'promise')
+      this.#answer(server, ballot, promiseLabel(it.ballot, it.accepted ?? []));
+    else if (it.event === 'accept')
+      this.#answer(server, slot + ballot, `accepted ${valueLabel(it)}`);
     else if (it.event === 'propose') {
       this.#collect(server, ballot);
-      this.#offer(server, slot + ballot, `2a ${slot}:${shortName(it.value)}`);
+      this.#offer(server, slot + ballot, `accept ${valueLabel(it)}`);
       this.#proposals.set(`${server} ${slot}`, slot + ballot);
     } else if (it.event === 'chosen') {
       const proposal = this.#proposals.get(`${server} ${slot}`);
@@ -129,39 +145,45 @@ export class RunRecorder {
   }
 
   #mark(server: number, it: TraceEvent): void {
-    if (it.event === 'crash') this.#add(server, DOWN);
+    if (it.event === 'crash') this.#add(server, { kind: 'checkpoint', label: DOWN });
     if (it.event === 'recover') this.#add(server, { kind: 'checkpoint', label: 'up' });
-    if (it.event === 'chosen')
-      this.#add(server, { kind: 'decide', value: `${it.slot} ${shortName(it.value)}` });
+    if (it.event === 'chosen') this.#add(server, { kind: 'decide', value: valueLabel(it) });
   }
 
-  #add(server: number, ...events: Event[]): Event[] {
-    this.#logs[server]!.push(events);
-    return events;
+  #add(server: number, event: Event): void {
+    this.#logs[server]!.push([{ ...event, time: this.#time }]);
   }
 
   #offer(from: number, key: string, label?: string): void {
-    this.#sendings.set(key, { from, label, sent: this.#add(from) });
+    const sent: Event[] = [];
+    this.#logs[from]!.push(sent);
+    this.#sendings.set(key, { from, label, time: this.#time, sent });
   }
 
   #send(key: string, to: number): void {
-    const { from, label, sent } = this.#sendings.get(key)!;
+    const latest = this.#sendings.get(key)!;
+    const original = latest.sent.length > 0 ? this.#originals.get(key) : undefined;
+    const { from, label, time, sent } = original ?? latest;
     const message = this.#arrows.push({ from, to, lost: false, ...(label && { label }) }) - 1;
-    const original = sent.length > 0 ? this.#originals.get(key) : undefined;
-    (original ?? sent).splice(original ? 1 : sent.length, 0, { kind: 'send', message });
+    sent.push({ kind: 'send', message, time });
     addToGroup(this.#underway, key, message);
+  }
+
+  /** Takes the oldest copy of a message out of transit. If there is none, a duplicate is sent. */
+  #take(key: string, to: number): number {
+    if (!this.#underway.get(key)?.length) this.#send(key, to);
+    return this.#underway.get(key)!.shift()!;
   }
 
   /** Records a receipt and returns the sender, or undefined if no other server sent the message. */
   #receive(server: number, key: string): number | undefined {
     const { from = server } = this.#sendings.get(key) ?? {};
     if (from === server) return undefined;
-    if (!this.#underway.get(key)?.length) this.#send(key, server);
-    this.#add(server, { kind: 'receive', message: this.#underway.get(key)!.shift()! });
+    this.#add(server, { kind: 'receive', message: this.#take(key, server) });
     return from;
   }
 
-  #answer(server: number, key: string, label?: string): void {
+  #answer(server: number, key: string, label: string): void {
     const to = this.#receive(server, key);
     if (to === undefined) return;
     this.#offer(server, `${to} for ${key}`, label);
@@ -172,4 +194,12 @@ export class RunRecorder {
     for (const message of this.#underway.get(`${server} for ${key}`)?.splice(0) ?? [])
       this.#add(server, { kind: 'receive', message });
   }
+}
+
+/** An `accepted` message has no value, so its label takes the value from its sender's events. */
+function labelOf(message: PaxosMessage, events: readonly PaxosEvent[]): string | undefined {
+  if (message.kind === 'chosen') return undefined;
+  const vote = message.kind === 'accepted' && events.find((it) => it.kind === 'accept');
+  if (!vote) return messageLabel(message);
+  return `accepted ${valueLabel({ slot: vote.slot, value: shortValue(vote.value) })}`;
 }

@@ -13,17 +13,25 @@ const MAX_IN_TEXT = 24;
 /** A text diagram to print below a report, or nothing if the run is too large. */
 export function smallPicture(run: Run, name: string): string {
   if (run.messages.length === 0 || run.messages.length > MAX_IN_TEXT) return '';
-  return `\n${renderPicture(runPicture(run, name), { format: 'text' })}`;
+  return `\n${renderPicture({ ...runPicture(run, name), notes: [] }, { format: 'text' })}`;
 }
 
-/** A diagram of the servers' messages. A decision is drawn where a server learns a chosen value. */
-export function runPicture(run: Run, name: string): Picture {
-  return single({ run, name }, { remarks: [LEGEND] });
+/**
+ * A diagram of the servers' messages, in the order in which they are sent, received and lost. A
+ * decision is drawn where a server learns a chosen value.
+ */
+export function runPicture(run: Run, name: string, caption?: string): Picture {
+  const picture = single({ run, name }, { remarks: [GLOSSARY] });
+  const cells = picture.cells.map((cell) => ({
+    ...cell,
+    diagram: { ...cell.diagram, marksContinuation: true },
+  }));
+  return { ...picture, cells, caption };
 }
 
-const LEGEND =
-  '1a, 1b: prepare and promise; @2: ballot 2; 2a: accept request, with slot and value; box: ' +
-  'the server learns the chosen value';
+const GLOSSARY =
+  'A leader sends prepare, and then accept once a quorum has promised. ' +
+  'A server decides when it learns that a quorum has accepted a value.';
 
 /** Replays actions. Returns the run, without undelivered messages, and one text line per action. */
 export function replayed(cluster: Cluster, start: readonly Server[], actions: readonly Action[]) {

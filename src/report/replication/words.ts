@@ -1,6 +1,7 @@
 import { formatValue, shortValue } from '../../replication/protocol/command.js';
 import type { Instance } from '../../replication/protocol/instance.js';
-import { messageLabel, type Slots, type Vote } from '../../replication/protocol/message.js';
+import type { Slots, Vote } from '../../replication/protocol/message.js';
+import { messageLabel } from '../../replication/protocol/message-label.js';
 import type { PaxosEvent, ProposalReason } from '../../replication/protocol/reaction.js';
 import { type Action, serverOf, type Transition } from '../../replication/protocol/step.js';
 import type { SafetyViolation } from '../../replication/protocol/violation.js';

@@ -1,11 +1,13 @@
-import type { Picture } from '../../draw/model/picture.js';
-import { type RollbackStage, rollback } from '../../draw/model/rollback.js';
+import { describe } from '../../draw/model/describe.js';
+import { type Picture, picture } from '../../draw/model/picture.js';
+import { cascadeDiagram, type RollbackStage, rollback } from '../../draw/model/rollback.js';
 import { type NamedRun, nameOf } from '../../events/named-run.js';
 import type { Run } from '../../events/run.js';
-import { keptBy } from '../../rollback-recovery/cut.js';
 import type { Recovery } from '../../rollback-recovery/recovery.js';
+import { renameProcesses } from '../pictures/naming.js';
+import { recoveryCaption, recoveryTitle } from './caption.js';
 import { withNames } from './row-names.js';
-import { EXTENT_WORDS, rollbackWords } from './words.js';
+import { rollbackWords } from './words.js';
 
 /** Limits beyond which a text diagram is too large to be useful. */
 const [MOST_PROCESSES, MOST_EVENTS] = [60, 180];
@@ -17,23 +19,32 @@ export function fitsText({ events }: Run): boolean {
 }
 
 /**
- * Draws the run and the part that survives recovery. With `steps`, draws one diagram of the whole
- * run and one for each rollback.
+ * Draws the recovery line, the orphans and the numbered rollbacks. With `steps`, draws one diagram
+ * of the whole run and one for each rollback.
  */
 export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
-  const { pattern, line, extent } = recovery;
-  const picture = rollback(
-    labelled(subject.run),
-    steps ? recoveryStages(subject, recovery) : [{ kept: keptBy(pattern, line) }],
-    `Recovery: ${EXTENT_WORDS[extent]}`,
-    { remarks: nameRemarks(subject) },
-  );
-  if (!subject.first) return picture;
-  const cells = picture.cells.map((it) => ({
-    ...it,
-    diagram: withNames(it.diagram, subject.names),
+  const { names } = subject;
+  const [run, stages] = [labelled(subject.run), recoveryStages(subject, recovery)];
+  const title = recoveryTitle(subject, recovery);
+  const cells = steps
+    ? rollback(run, stages, title).cells
+    : [{ diagram: cascadeDiagram(run, stages), name: undefined, relation: undefined }];
+  const events = renameProcesses(describe(run), { processes: names });
+  // Rows with default names stay unnamed, so that they can be renamed like the rest of the picture.
+  const own = names.map((name, p) => (name === `p${p}` ? undefined : name));
+  const named = cells.map((cell) => ({ ...cell, diagram: withNames(cell.diagram, own) }));
+  return picture(title, `${title}. ${events}`, named);
+}
+
+/** Like `recoveryPicture`, with a title and a caption for readers who have no report. */
+export function recoveryFigure(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
+  const caption = steps ? undefined : recoveryCaption(subject, recovery);
+  const drawn = recoveryPicture(subject, recovery, steps);
+  const cells = drawn.cells.map((cell) => ({
+    ...cell,
+    diagram: { ...cell.diagram, marksContinuation: true },
   }));
-  return { ...picture, cells };
+  return { ...drawn, cells, showsTitle: true, caption };
 }
 
 /** Labels every message, so that its name appears in the diagram. */
@@ -67,12 +78,13 @@ export function recoveryStages(
   return stages;
 }
 
-/**
- * Diagrams number processes from 0 and list their names below. Processes that are numbered from 1
- * already appear by name.
- */
-export function nameRemarks({ names, first }: NamedRun): readonly string[] {
-  return first || names.every((name, p) => name === `p${p}`)
-    ? []
-    : [names.map((name, p) => `p${p} is ${name}`).join(', ')];
+/** Says which process is which, for a diagram that shows other names (by default p0, p1 …). */
+export function nameRemarks(
+  { names, first = 0 }: NamedRun,
+  shown: readonly string[] = first ? names : names.map((_, p) => `p${p}`),
+): readonly string[] {
+  const others = names.flatMap((name, p) =>
+    name === shown[p] || name === `p${p + first}` ? [] : `${shown[p]} is ${name}`,
+  );
+  return others.length === 0 ? [] : [others.join(', ')];
 }

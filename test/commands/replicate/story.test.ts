@@ -26,7 +26,7 @@ describe('replicate tells a story', () => {
         '  slot  1\n  p0    -  leads ballot 1\n',
     );
     expect(stdout).toContain('6. p0 crashes\n  slot  1\n  p0    a1 @1  down, promised 1\n');
-    expect(stdout).toContain('"1a @1" from p0 to p2 is lost\n');
+    expect(stdout).toContain('"prepare ballot 1" from p0 to p2 is lost\n');
   });
 
   test('for programs: what was before, what happened, and what is after it', async () => {
@@ -47,7 +47,7 @@ describe('replicate tells a story', () => {
   test.each(['svg', 'tex'])('as a picture: %s', async (ending) => {
     const out = join(folder, `story.${ending}`);
     expect(await sameview(['replicate', SLIDES, '-o', out])).toMatchObject({ exit: 0, stdout: '' });
-    expect(readFileSync(out, 'utf8')).toContain('2a 16:d2');
+    expect(readFileSync(out, 'utf8')).toContain('for slot 16');
   });
 });
 

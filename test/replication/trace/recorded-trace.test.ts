@@ -31,23 +31,23 @@ test('an acceptor has received the proposal, and a learner its acceptance', asyn
   const { run, names } = (await recording(log, HEADER)).run;
   expect(names).toEqual(['a', 'b', 'c']);
   expect(run.messages.map(({ from, to, label }) => [from, to, label])).toEqual([
-    [0, 1, '1a @1'],
-    [1, 0, '1b'],
-    [0, 1, '2a 1:x'],
-    [1, 0, undefined],
+    [0, 1, 'prepare ballot 1'],
+    [1, 0, 'promise ballot 1'],
+    [0, 1, 'accept x for slot 1'],
+    [1, 0, 'accepted x for slot 1'],
     [0, 2, undefined],
   ]);
-  expect(run.events[0]).toEqual([
+  expect(run.events[0]).toMatchObject([
     { kind: 'send', message: 0 },
     { kind: 'receive', message: 1 },
     { kind: 'send', message: 2 },
     { kind: 'receive', message: 3 },
-    { kind: 'decide', value: '1 x' },
+    { kind: 'decide', value: 'x for slot 1' },
     { kind: 'send', message: 4 },
   ]);
-  expect(run.events[2]).toEqual([
+  expect(run.events[2]).toMatchObject([
     { kind: 'receive', message: 4 },
-    { kind: 'decide', value: '1 x' },
+    { kind: 'decide', value: 'x for slot 1' },
   ]);
 });
 

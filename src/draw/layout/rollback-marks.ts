@@ -1,0 +1,74 @@
+import type { LinePlace, RollbackArrow } from '../model/diagram.js';
+import { measure } from '../model/label.js';
+import type { CentredBox, Item, Point } from './figure.js';
+import type { Geometry } from './geometry.js';
+import { box, line, text } from './items.js';
+import { along, moved } from './plane.js';
+import { arrow } from './signs.js';
+
+/** The recovery line, from above the first row to below the last, if it is in this panel. */
+export function recoveryLine(geometry: Geometry): readonly Item[] {
+  const { rowHeight, start, end, diagram, metrics } = geometry;
+  const { cut = [] } = diagram;
+  const half = Math.min(0.3 * rowHeight, 2 * metrics.small);
+  const points = cut.flatMap((spot, row) => {
+    const x = spot === 'before' ? start : spot === 'after' ? end : geometry.endOf(spot.column);
+    return [-half, half].map((down) => ({ x, y: geometry.y(row) + down }));
+  });
+  return points.slice(1).map((point, i) => line(points[i]!, point, 'cut'));
+}
+
+/** The numbered arrows along which the processes roll back. */
+export function rollbackArrows(geometry: Geometry): readonly Item[] {
+  return (geometry.diagram.rollbacks ?? []).flatMap((it) => {
+    const [tail, first, second, head] = arcOf(geometry, it);
+    return [
+      line(tail, first, 'process'),
+      line(first, second, 'process'),
+      arrow(second, head, 'plain', 'process'),
+      ...stepNumber(along(first, second, 0.5), `${it.step}`, geometry.metrics.small),
+    ];
+  });
+}
+
+/** The places of the numbers, which labels must not cover. */
+export function numberPlaces(geometry: Geometry): readonly CentredBox[] {
+  return (geometry.diagram.rollbacks ?? []).map((it) => {
+    const [, first, second] = arcOf(geometry, it);
+    return badge(along(first, second, 0.5), `${it.step}`, geometry.metrics.small);
+  });
+}
+
+/** An arrow arcs above the first row, and below the others, so that it avoids most messages. */
+function arcOf(
+  geometry: Geometry,
+  { row, from, to }: RollbackArrow,
+): readonly [Point, Point, Point, Point] {
+  const { start, end, metrics, diagram } = geometry;
+  const { pill } = metrics;
+  const { crash } = diagram.rows[row]!;
+  const xOf = (place: LinePlace): number => {
+    if (typeof place === 'string') return place === 'before' ? start + 0.3 * pill : end;
+    const isCrash = place === from && typeof crash === 'object' && crash.column === place.column;
+    return isCrash ? geometry.crash(place).x : geometry.x(place);
+  };
+  const [left, right] = [xOf(to), xOf(from)];
+  const side = row === 0 ? -1 : 1;
+  const near = 0.9 * pill + (row === 0 ? geometry.namesAbove : 0);
+  const [y, rise] = [geometry.y(row) + side * near, side * 1.2 * pill];
+  const slant = Math.min(1.2 * pill, (right - left) / 3);
+  const tail: Point = { x: right - 0.3 * slant, y };
+  const head: Point = { x: left + 0.2 * slant, y };
+  return [tail, moved(tail, -slant, rise), moved(head, slant, rise), head];
+}
+
+/** The number of a rollback, in a solid badge. */
+export function stepNumber(at: Point, number: string, size: number): readonly Item[] {
+  const { width, height } = badge(at, number, size);
+  return [box(at, width, height, size / 4, 'one'), text(at, 'middle', number, size, 'inverse')];
+}
+
+function badge(at: Point, number: string, size: number): CentredBox {
+  const height = 1.3 * size;
+  return { at, width: Math.max(height, measure(number, size) + 0.3 * size), height };
+}

@@ -1,0 +1,76 @@
+import type { Picture } from '../../draw/model/picture.js';
+import type { Run } from '../../events/run.js';
+import { shortValue } from '../../replication/protocol/command.js';
+import type { PaxosEvent } from '../../replication/protocol/reaction.js';
+import type { Story, StoryOutcome } from '../../replication/story/story.js';
+import { plural } from '../../text/count.js';
+import { list } from '../../text/list.js';
+import { runPicture } from './picture.js';
+import { ranges, violationWords } from './words.js';
+
+/** The diagram of a story's run, with a title and a caption that say what happens. */
+export function storyPicture(story: Story, found: StoryOutcome, run: Run): Picture {
+  const events = found.events.flatMap((it) => (it.kind === 'action' ? it.transition.events : []));
+  const ending = found.violation ? [`This violates ${violationWords(found.violation)}.`] : [];
+  const caption = [...sentencesOf(events), ...ending].join(' ') || undefined;
+  return runPicture(run, story.title ?? titleOf(events, found), caption);
+}
+
+type Proposal = Extract<PaxosEvent, { readonly kind: 'propose' }>;
+
+function titleOf(events: readonly PaxosEvent[], { violation }: StoryOutcome): string {
+  if (violation) return `Multi-Paxos violates ${violationWords(violation)}`;
+  if (events.some((it) => it.kind === 'propose' && it.why.kind === 'reported'))
+    return 'Multi-Paxos: a new leader keeps a value that may have been chosen';
+  const slots = new Set(events.flatMap((it) => (it.kind === 'chosen' ? it.slot : [])));
+  if (slots.size === 0) return 'Multi-Paxos: no value is chosen';
+  const values = plural(slots.size, 'a value is', 'values are');
+  return `Multi-Paxos: ${values} chosen for ${slotsWords([...slots])}`;
+}
+
+/** Maximum number of sentences about the events, and of proposals in a sentence. */
+const [MOST_SENTENCES, MOST_PROPOSALS] = [5, 3];
+
+/** One sentence for each crash, and for each series of proposals that have the same reason. */
+function sentencesOf(events: readonly PaxosEvent[]): readonly string[] {
+  const parts: (string | Proposal[])[] = [];
+  for (const event of events) {
+    const last = parts.at(-1);
+    if (event.kind === 'crash') parts.push(`p${event.server} crashes.`);
+    if (event.kind === 'recover') parts.push(`p${event.server} recovers.`);
+    if (event.kind !== 'propose') continue;
+    if (Array.isArray(last) && isSameSeries(last[0]!, event)) last.push(event);
+    else parts.push([event]);
+  }
+  const all = parts
+    .slice(-MOST_SENTENCES)
+    .map((part, i, shown) => (Array.isArray(part) ? proposalSentence(part, shown[i - 1]) : part));
+  return parts.length > all.length ? ['…', ...all] : all;
+}
+
+function isSameSeries(a: Proposal, b: Proposal): boolean {
+  return a.server === b.server && a.ballot === b.ballot && a.why.kind === b.why.kind;
+}
+
+function proposalSentence(
+  proposals: readonly Proposal[],
+  before: string | Proposal[] | undefined,
+): string {
+  const { server, ballot, why } = proposals[0]!;
+  const { length } = proposals;
+  const slots = slotsWords(proposals.map(({ slot }) => slot));
+  if (why.kind === 'gap')
+    return `p${server} fills ${slots} with ${plural(length, 'a no-op', 'no-ops')}.`;
+  const each = proposals.map(({ slot, value }) => `${shortValue(value)} for slot ${slot}`);
+  const values = length > MOST_PROPOSALS ? `for ${slots}` : list(each);
+  const goesOn =
+    Array.isArray(before) && before[0]!.server === server && before[0]!.ballot === ballot;
+  const start = goesOn ? 'It then proposes' : `In ballot ${ballot}, p${server} proposes`;
+  if (why.kind === 'command') return `${start} the client ${plural(length, 'command')} ${values}.`;
+  const reason = `${plural(length, 'it was', 'they were')} accepted and may already be chosen`;
+  return `${start} the reported ${plural(length, 'value')} ${values}, because ${reason}.`;
+}
+
+function slotsWords(slots: readonly number[]): string {
+  return `${plural(slots.length, 'slot')} ${ranges(slots.toSorted((a, b) => a - b))}`;
+}
