@@ -11,7 +11,7 @@ test.each([
   ['slides-n4.svg', 'draw -n 4 -f 1 --messages silenced --format svg'],
   [
     'neighbours.svg',
-    'draw examples/slides/general.chain --link 3 --format svg ' +
+    'draw examples/slides/general.chain --link 3 --messages silenced --format svg ' +
       "--process-names 'p_0,…,p_{i-1},p_i,p_{i+1},…,p_{n-1}'",
   ],
   ['omissions.svg', "draw '0120 p0!1-p3' '0120 p3?1-p0' --format svg"],
@@ -19,7 +19,7 @@ test.each([
   ['lost-messages.svg', 'draw -n 3 -f 2 -r 1 --failures message-loss --strip 0..5 --format svg'],
   ['k-set.svg', "draw '01222 p0@1:p2 p1@1:p3' --format svg"],
   ['liars.svg', 'draw -n 3 -f 1 --failures lying --format svg'],
-  ['domino.svg', 'recover scenarios/recover-domino/domino.run --steps --format svg'],
+  ['domino.svg', 'recover scenarios/recover-domino/domino.run --format svg'],
   ['slots.svg', 'replicate scenarios/replicate-slides/slides.json --slots --format svg'],
   ['new-leader.svg', 'replicate scenarios/replicate-slides/slides.json --format svg'],
   ['backoff.svg', 'replicate simulate --trials 500 --format svg'],
