@@ -4,7 +4,7 @@ import { shortName } from '../trace/trace-of.js';
 import { shortValue } from './command.js';
 import type { PaxosMessage } from './message.js';
 
-/** A message in words, for narratives and diagrams, such as `accept a1 for slot 2`. */
+/** A message in words, such as `accept a1 for slot 2`. */
 export function messageLabel(message: PaxosMessage): string {
   switch (message.kind) {
     case 'prepare':
@@ -15,7 +15,7 @@ export function messageLabel(message: PaxosMessage): string {
         message.votes.map((vote) => ({ ...vote, value: shortValue(vote.value) })),
       );
     case 'accepted':
-      return `accepted for slot ${message.slot}`;
+      return `accepted slot ${message.slot}`;
     case 'accept':
     case 'chosen':
       return `${message.kind} ${valueLabel({ ...message, value: shortValue(message.value) })}`;

@@ -1,6 +1,6 @@
 import { formatValue, shortValue } from '../../replication/protocol/command.js';
 import type { Instance } from '../../replication/protocol/instance.js';
-import type { Slots, Vote } from '../../replication/protocol/message.js';
+import type { PaxosMessage, Slots, Vote } from '../../replication/protocol/message.js';
 import { messageLabel } from '../../replication/protocol/message-label.js';
 import type { PaxosEvent, ProposalReason } from '../../replication/protocol/reaction.js';
 import { type Action, serverOf, type Transition } from '../../replication/protocol/step.js';
@@ -46,7 +46,13 @@ export function reasonWords(why: ProposalReason): string {
 export function storyEventWords(event: StoryEvent): string {
   if (event.kind === 'action') return transitionWords(event.action, event.transition);
   const { from, to } = event.message;
-  return `"${messageLabel(event.message)}" from p${from} to p${to} is lost`;
+  return `"${messageName(event.message)}" from p${from} to p${to} is lost`;
+}
+
+/** A promise's report is left out, because the narrative gives it when the promise is made. */
+function messageName(message: PaxosMessage): string {
+  const isPhaseOne = message.kind === 'prepare' || message.kind === 'promise';
+  return isPhaseOne ? `${message.kind} ${message.ballot}` : messageLabel(message);
 }
 
 /** Describes an action and its effects in one line. */
@@ -71,7 +77,7 @@ function isImplied(it: PaxosEvent, all: readonly PaxosEvent[]): boolean {
 function actionWords(action: Action): string {
   switch (action.kind) {
     case 'deliver':
-      return `receives "${messageLabel(action.message)}" from p${action.message.from}`;
+      return `receives "${messageName(action.message)}" from p${action.message.from}`;
     case 'campaign':
       return 'campaigns';
     case 'request':

@@ -26,7 +26,7 @@ describe('replicate tells a story', () => {
         '  slot  1\n  p0    -  leads ballot 1\n',
     );
     expect(stdout).toContain('6. p0 crashes\n  slot  1\n  p0    a1 @1  down, promised 1\n');
-    expect(stdout).toContain('"prepare ballot 1" from p0 to p2 is lost\n');
+    expect(stdout).toContain('"prepare 1" from p0 to p2 is lost\n');
   });
 
   test('for programs: what was before, what happened, and what is after it', async () => {
