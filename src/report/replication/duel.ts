@@ -2,7 +2,7 @@ import type { Picture } from '../../draw/model/picture.js';
 import type { Run } from '../../events/run.js';
 import type { Lasso } from '../../replication/search/duel.js';
 import { renderPicture } from '../pictures/render.js';
-import { replayed, runPicture } from './picture.js';
+import { delivered, replayed, runPicture } from './picture.js';
 
 /** Describes an infinite schedule: its prefix and loop, what it demonstrates, and a diagram. */
 export function duelText(lasso: Lasso): string {
@@ -27,5 +27,5 @@ export function duelPicture(lasso: Lasso): Picture {
 
 /** The prefix and one iteration of the loop. */
 export function duelRun({ cluster, start, prefix, loop }: Lasso): Run {
-  return replayed(cluster, start.servers, [...prefix, ...loop]).run;
+  return delivered(replayed(cluster, start.servers, [...prefix, ...loop]).run);
 }

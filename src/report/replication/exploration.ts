@@ -7,7 +7,7 @@ import type { ScheduleTotals } from '../../replication/search/schedule.js';
 import type { Liveness } from '../../replication/search/stable-leader.js';
 import { count, grouped, groupedCount } from '../../text/count.js';
 import type { Style } from '../style.js';
-import { replayed, smallPicture } from './picture.js';
+import { delivered, replayed, smallPicture } from './picture.js';
 import { instanceWords, SAFETY_WORDS, violationWords } from './words.js';
 
 /** An exploration that has found a state in which safety is violated. */
@@ -27,7 +27,8 @@ export function isViolated(exploration: Exploration): exploration is Violated {
 
 /** A shortest run to a violation. */
 export function counterexampleRun({ instance, outcome }: Violated): Run {
-  return replayed(instance.cluster, startOf(instance), outcome.actions).run;
+  const { run } = replayed(instance.cluster, startOf(instance), outcome.actions);
+  return delivered(run, { keepSteps: true });
 }
 
 export function counterexampleName({ instance, outcome }: Violated): string {

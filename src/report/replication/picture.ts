@@ -1,4 +1,5 @@
 import { type Picture, single } from '../../draw/model/picture.js';
+import { fates } from '../../events/fates.js';
 import type { Event, Run } from '../../events/run.js';
 import type { Cluster } from '../../replication/protocol/cluster.js';
 import { replay } from '../../replication/protocol/run-recorder.js';
@@ -33,14 +34,30 @@ const GLOSSARY =
   'A leader sends prepare, and then accept once a quorum has promised. ' +
   'A server decides when it learns that a quorum has accepted a value.';
 
-/** Replays actions. Returns the run, without undelivered messages, and one text line per action. */
+/** Replays actions. Returns the run, and one text line per action. */
 export function replayed(cluster: Cluster, start: readonly Server[], actions: readonly Action[]) {
   const { steps, run } = replay(cluster, start, actions);
-  const received = new Set(run.events.flat().map((it) => it.kind === 'receive' && it.message));
-  const isShown = (it: Event) => it.kind !== 'send' || received.has(it.message);
   return {
-    run: { ...run, events: run.events.map((log) => log.filter(isShown)) },
+    run,
     lines: (width: number) =>
       steps.map((it, i) => `${`${i + 1}`.padStart(width)}  ${transitionWords(actions[i]!, it)}\n`),
   };
 }
+
+/**
+ * Leaves out the messages that are not delivered. With `keepSteps`, a labelled message stays if
+ * none of its copies is delivered, because it shows what its sender has proposed or accepted.
+ */
+export function delivered(run: Run, { keepSteps = false } = {}): Run {
+  const outcomes = fates(run);
+  const sends = run.events.flat().filter((event) => event.kind === 'send');
+  const isReceived = ({ message }: Send): boolean => outcomes[message] === 'received';
+  const stepOf = ({ time, message }: Send): string => `${time} ${run.messages[message]!.label}`;
+  const visible = new Set(sends.filter(isReceived).map(stepOf));
+  const isOnlyTrace = (send: Send): boolean =>
+    keepSteps && run.messages[send.message]!.label !== undefined && !visible.has(stepOf(send));
+  const isShown = (it: Event): boolean => it.kind !== 'send' || isReceived(it) || isOnlyTrace(it);
+  return { ...run, events: run.events.map((log) => log.filter(isShown)) };
+}
+
+type Send = Extract<Event, { readonly kind: 'send' }>;

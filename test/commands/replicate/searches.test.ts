@@ -100,3 +100,9 @@ refuses('replicate simulate', '', [
   ['--format tikz', 'Allowed choices are text, json, svg'],
   ['--break own-value', "unknown option '--break'"],
 ]);
+
+test('a counterexample shows a proposal even if no other server receives it', async () => {
+  const { stdout } = await sameview('replicate explore --break lowest-ballot --format svg');
+  // p0 proposes a1 in ballot 1, where only it accepts the value, and again in ballot 3.
+  expect(stdout.match(/>accept a1</g)).toHaveLength(2);
+});

@@ -7,6 +7,8 @@ import { along } from '../../../src/draw/layout/plane.js';
 import type { Diagram } from '../../../src/draw/model/diagram.js';
 import { timedLanes } from '../../../src/draw/render/lanes.js';
 import { runFault } from '../../../src/events/fault.js';
+import { readRun } from '../../../src/events/format/read.js';
+import { runToJson } from '../../../src/events/format/write.js';
 import { newServers } from '../../../src/replication/protocol/instance.js';
 import { playStory } from '../../../src/replication/story/play-story.js';
 import { runOf } from '../../../src/replication/story/run-of.js';
@@ -160,4 +162,9 @@ test('a figure names the messages in words, and says why a new leader keeps a va
   expect(caption).toContain(
     'p0 crashes. In ballot 2, p1 proposes the reported value a1 for slot 1',
   );
+});
+
+test('a timed run is written as JSON that can be read again', async () => {
+  const { story, ...found } = await played({ steps: TAKEOVER });
+  expect(await readRun(runToJson(runOf(story, found)))).toMatchObject({ run: {} });
 });
