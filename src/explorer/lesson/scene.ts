@@ -5,7 +5,7 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 
 /** One screen of the lesson. */
-export type Scene = Puzzle | Ride;
+export type Scene = Puzzle | Ride | Nesting;
 
 interface SceneWords {
   /** The scene's name in the URL. */
@@ -13,8 +13,6 @@ interface SceneWords {
   readonly title: string;
   /** Paragraphs that stay on screen throughout the scene. `*` encloses a key term. */
   readonly lead?: readonly string[];
-  /** The first instruction. Replies to the reader's moves replace it. */
-  readonly task: string;
   /** The text that the "More" button reveals. */
   readonly more: string;
 }
@@ -24,11 +22,20 @@ export type Solutions = (puzzle: Puzzle) => readonly Handle[];
 
 /** A scene in which the reader carries the decision 0 along a whole chain. */
 export interface Ride extends SceneWords {
+  /** The first instruction. */
+  readonly task: string;
   readonly chain: (solutions: Solutions) => Chain;
+}
+
+/** A scene in which the reader opens the recursion of a textbook chain, one level at a time. */
+export interface Nesting extends SceneWords {
+  readonly textbook: () => Chain;
 }
 
 /** A scene in which the reader changes an execution. */
 export interface Puzzle extends SceneWords {
+  /** The first instruction. Replies to the reader's moves replace it. */
+  readonly task: string;
   readonly model: Model;
   readonly start: Execution;
   /** The puzzle whose solution this one continues. */
@@ -39,6 +46,8 @@ export interface Puzzle extends SceneWords {
   readonly isFree?: boolean;
   /** True if the reader must repair a move that everyone notices, instead of undoing it. */
   readonly insists?: boolean;
+  /** Set if the scene comes before views are introduced, and so shows only one execution. */
+  readonly alone?: (play: Play) => Reveal;
   readonly handles: (play: Play) => readonly Handle[];
   /** Expands one tap into several moves; `given` is the solution to the previous puzzle. */
   readonly shortcut?: (move: Handle, given: readonly Handle[]) => readonly Handle[];
@@ -53,6 +62,12 @@ export interface Puzzle extends SceneWords {
   readonly draw?: (run: Execution, model: Model) => Partial<Board>;
   /** Overrides for the board of the current execution. */
   readonly board?: (play: Play) => Partial<Board>;
+}
+
+/** How much of a single execution is visible, from left to right. */
+export interface Reveal {
+  readonly upTo: 'inputs' | 'messages' | 'decisions';
+  readonly caption: string;
 }
 
 /** A sentence to show. The `done` form also ends the scene. */

@@ -5,11 +5,13 @@ import { BoardLayout } from '../../../src/draw/board/board-layout.js';
 import { distance } from '../../../src/draw/layout/plane.js';
 import { currentAddress } from '../../../src/explorer/address.js';
 import { LessonProgress } from '../../../src/explorer/lesson/game.js';
+import { ProofLevel } from '../../../src/explorer/lesson/level.js';
 import { chainFile } from '../../../src/explorer/lesson/own-chain.js';
 import type { BoardPair } from '../../../src/explorer/lesson/pair.js';
 import { ChainRide } from '../../../src/explorer/lesson/ride.js';
 import type { Play, Puzzle } from '../../../src/explorer/lesson/scene.js';
 import { breakIt, enough } from '../../../src/explorer/lesson/scenes/flooding.js';
+import { generals } from '../../../src/explorer/lesson/scenes/generals.js';
 import {
   contradiction,
   firstValue,
@@ -135,8 +137,11 @@ describe('whatever the reader touches', () => {
 });
 
 test('the sentences about a chain of three rounds are true of their pictures', () => {
-  const ride = new ChainRide(LARGER[0]!.chain(() => []));
-  for (let i = 1; i <= ride.steps / 5; i++) expectTrueOf(ride.pair(i), ride.words(i));
+  const visit = (level: ProofLevel): void => {
+    expectTrueOf(level.pair(), level.words());
+    level.parts.forEach(visit);
+  };
+  visit(new ProofLevel(LARGER[0]!.textbook()).deeper);
 });
 
 test.each([
@@ -150,9 +155,47 @@ test.each([
 
 test('three taps break the one-round algorithm, whichever message is dropped', () => {
   expect(played(opening, 'i1-i2-021').words).toContain('p1 decides 0 while p2 decides 1');
-  expect(played(opening, '011-i2-i1').words).toContain('p1 decides 1 while p2 decides 0');
+  expect(played(opening, 'i2-i1-011').words).toContain('p1 decides 1 while p2 decides 0');
   expect(played(opening, 'i1-i2-021').isDone).toBe(true);
-  expect(played(opening, '011-021-i1-i2').isDone).toBe(false);
+  expect(played(opening, 'i1-i0-011-021-i0-i2').isDone).toBe(false);
+});
+
+test.each([
+  [/similar/, '*similar*'],
+  [/~/, '*~*'],
+  [/≈/, '*≈*'],
+  [/α/, '*α^i*'],
+  [/\bviews?\b/, '*view*'],
+])('the first scene that uses %s defines it', (term, definition) => {
+  const progress = new LessonProgress();
+  const first = SCENES.find((scene) => {
+    const replies = 'model' in scene ? stumble(progress, scene, []).map((it) => it.words) : [];
+    return term.test([scene.lead, scene.more, ...replies].join());
+  });
+  expect(first?.lead?.join()).toContain(definition);
+});
+
+test('a decision is unknown only if the inputs are mixed, so validity cannot force it', () => {
+  const progress = new LessonProgress();
+  const unknown = PUZZLES.filter((it) => it !== opening).flatMap((puzzle) =>
+    stumble(progress, puzzle, [])
+      .filter((play) => progress.game(puzzle).board(play).decisions.includes('?'))
+      .map(({ run }) => `${puzzle.name}: ${new Set(run.inputs).size} values`),
+  );
+  expect([...new Set(unknown)]).toEqual(
+    ['validity', 'witness', 'second-round', 'trick'].map((name) => `${name}: 2 values`),
+  );
+});
+
+test.each([
+  [witness, '021', 'by assumption'],
+  [trick, '031', 'by assumption'],
+  [trick, '322-031', 'by your chain'],
+  [trick, '322-322-031', 'by assumption'],
+  [generals, '011', 'by validity'],
+])('the caption says why the previous execution decides 0: case %#', (puzzle, actions, why) => {
+  const { captions } = new LessonProgress().game(puzzle).pair(played(puzzle, actions));
+  expect(captions[0]).toBe(`Previous execution: decides 0 ${why}`);
 });
 
 test('a chain ends with its first and last executions side by side', () => {
@@ -190,7 +233,7 @@ test('progress that version 1.0 stored still solves every scene', () => {
 
 test('a scene goes on with the message that the reader took away in the one before', () => {
   expect(formatExecution(new LessonProgress('witness=011-d2').play(firstValue).run)).toBe(
-    '000 p0@1-p1',
+    '010 p0@1-p1',
   );
 });
 

@@ -4,6 +4,7 @@ import type { BoardPair } from '../../lesson/pair.js';
 import type { ViewsRow, ViewsTable } from '../../lesson/views.js';
 import { BoardView } from '../board-view.js';
 import { type Child, each, fill, h, set } from '../dom.js';
+import { emphasised } from './emphasised.js';
 
 const VERDICTS = { '': '', '=': 'witness', '≠': 'notices' } as const;
 
@@ -35,8 +36,9 @@ export class PairView {
     const { before, after, captions, isAlarming, between } = pair;
     const { n, rounds } = after.comparison.model;
     const isEnd = 'links' in between;
-    for (const [i, it] of this.#captions.entries()) fill(it, captions[i]);
-    fill(this.#between, isEnd ? contradiction(between.links) : table(between));
+    for (const [i, it] of this.#captions.entries()) fill(it, emphasised(captions[i]!));
+    const summary = isAlarming ? contradiction : collapsed;
+    fill(this.#between, isEnd ? summary(between.links) : table(between));
     fill(this.#key, isEnd ? undefined : between.key);
     set(this.element, 'data-alarming', isAlarming);
     set(this.element, 'data-end', isEnd);
@@ -80,6 +82,11 @@ function view(own: ViewsRow['before'], other: ViewsRow['after']): HTMLElement {
   if (own === undefined) return h('td', {}, h('small', {}, 'crashed'));
   const boxes = own.map((box, i) => h(other && other[i] !== box ? 'mark' : 'span', {}, box));
   return h('td', {}, h('span', { class: 'boxes' }, boxes));
+}
+
+function collapsed(links: number): HTMLElement {
+  const words = `${grouped(links)} links carry the decision 0`;
+  return h('p', { class: 'collapsed' }, h('strong', {}, '≈'), words);
 }
 
 function contradiction(links: number): HTMLElement {

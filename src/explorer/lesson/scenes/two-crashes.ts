@@ -9,13 +9,15 @@ import { newsOf, stillZero } from '../step-words.js';
  */
 
 const model = { n: 4, f: 2, rounds: 2 };
-const start = { inputs: [0, 0, 0, 0], crashes: [{ process: 0, round: 2, reaches: [] }] };
+const start = { inputs: [0, 1, 0, 1], crashes: [{ process: 0, round: 2, reaches: [] }] };
 const TARGET = message(0, 3, 1);
 
 export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
-  lead: ['Now n = 4 and f = 2. p0 is silent in round 2.'],
+  lead: [
+    'Now two processes may crash. p0 is silent in round 2. Assume again that the decision is 0.',
+  ],
   task:
     'Your goal is to drop the marked message with a witness at every move. First try dropping ' +
     'it directly, and see who notices.',
@@ -65,8 +67,8 @@ export const shortcut: Puzzle = {
   name: 'shortcut',
   title: 'Silence p0 completely',
   lead: [
-    'Your trick works because the receiver of a last-round message has no time to tell anyone. ' +
-      'One tap on a message now plays the whole trick.',
+    'One tap now plays your whole trick: crash the receiver, drop the message, and take the ' +
+      'crash back.',
   ],
   task: 'Drop p0’s other round-1 messages. Once no process hears from p0, change its input.',
   more:
@@ -114,8 +116,9 @@ export const wholeChain: Ride = {
   name: 'chain',
   title: 'The whole chain',
   lead: [
-    'Silence p0, change its input, and bring it back. Then do the same for the others. In the ' +
-      'strip, a bar narrows as its process loses messages, and each small dip is your trick.',
+    'Silence p0, change its input, and bring it back: α^0 ≈ α^1. Do the same for the others, ' +
+      'up to α^4. In the strip, a bar narrows as its process loses messages, and each small dip ' +
+      'is your trick.',
   ],
   task: 'The strip below shows the whole chain. Drag the 0 along it, or press Play.',
   more:
