@@ -38,6 +38,7 @@ export type {
   Mark,
   RollbackArrow,
   Row,
+  ViolationLegend,
 } from './model/diagram.js';
 export type { ChainOutline } from './model/outline.js';
 export type { DrawnLink, DrawnRelation, DrawnStep, PictureCell } from './model/picture.js';
