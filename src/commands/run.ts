@@ -117,7 +117,7 @@ async function run(
   const source = sourceOf(reference, context.files.directory);
   const answer = replayAnswer(withoutFigureDetails(replayed, options), source, first);
   if (!hasFigure) return { ...answer, form: { reporter } };
-  const drawn = { ...replayed, violation: replayed.violations[0] };
+  const drawn = { ...replayed, violation: replayed.violations[0], first: firstInCauses(options) };
   const figure = await figureReply(answer.outcome, drawn, options);
   return reporter === 'human' ? figure : { ...answer, form: { reporter }, attachment: figure };
 }
@@ -205,15 +205,19 @@ async function replay(
 /** With more processes than this, finding the path for a figure would take too long. */
 const MOST_MARKED = 100;
 
-/** What the report or figure adds to the outcome. Only the text report renumbers the processes. */
+/** What the report or figure adds to the outcome. */
 function detailsOf(
   options: RunOptions,
   { inputs }: Execution,
 ): Pick<ReplaySetting, 'isTraced' | 'explain' | 'first'> {
-  const { trace, why, reporter, first } = options;
+  const { trace, why } = options;
   const isMarked = isDrawn(options) && inputs.length <= MOST_MARKED;
-  const isText = reporter === 'human' && !isDrawn(options);
-  return { isTraced: trace ?? isMarked, explain: why ?? isMarked, first: isText ? first : 0 };
+  return { isTraced: trace ?? isMarked, explain: why ?? isMarked, first: firstInCauses(options) };
+}
+
+/** Reports for programs number the processes from 0. */
+function firstInCauses({ reporter, first }: RunOptions): number | undefined {
+  return reporter === 'human' ? first : 0;
 }
 
 async function readExecution(context: Context, argument: string, options: RunOptions) {

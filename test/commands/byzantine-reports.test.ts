@@ -46,7 +46,7 @@ test.each(['', '--format text', '--reporter github'])(
   async (flags) => {
     const file = algorithmFile(folder, 'stubborn', 'decide: () => 1');
     const { stdout } = await run('000 p1*1=p7', `--first 1 ${flags}`, file);
-    expect(stdout).toContain('000 p1*1=p7');
+    expect(stdout).toContain(flags === '--format text' ? "tells p2 and p3 'p7'" : '000 p1*1=p7');
     expect(stdout).not.toContain('p8');
   },
 );

@@ -13,6 +13,7 @@ import {
 } from '../../report/rollback-recovery/findings.js';
 import {
   fitsText,
+  LONGEST_NAME,
   nameRemarks,
   recoveryFigure,
   recoveryPicture,
@@ -118,9 +119,6 @@ function textWithPicture(findings: Findings, options: LineOptions, screen: Scree
   const how = { format: 'text', width, naming: namingOf(options) } as const;
   return `${words}\n${renderPicture(pictureOf(findings, options, recoveryPicture), how)}`;
 }
-
-/** A diagram numbers a process whose name is longer than this. */
-const LONGEST_NAME = 24;
 
 function pictureOf(
   { subject, recovery }: Findings,

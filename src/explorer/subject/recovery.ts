@@ -1,6 +1,11 @@
 import { MOST_MESSAGES as MOST_DRAWN_MESSAGES } from '../../draw/model/diagram.js';
 import { type NamedRun, nameOf } from '../../events/named-run.js';
-import { labelled, nameRemarks, recoveryStages } from '../../report/rollback-recovery/picture.js';
+import {
+  LONGEST_NAME,
+  labelled,
+  nameRemarks,
+  recoveryStages,
+} from '../../report/rollback-recovery/picture.js';
 import { EXTENT_WORDS, shortList, verdictWords } from '../../report/rollback-recovery/words.js';
 import { uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { type Recovery, recover } from '../../rollback-recovery/recovery.js';
@@ -16,15 +21,17 @@ export function recoverySubject(subject: NamedRun, file: string): SubjectResult 
   if (steps.length > MOST_STEPS || messages > MOST_MESSAGES)
     return tooLarge(steps.length, messages);
   const verdict = { tone: TONES[extent], words: sentence(verdictWords(subject, recovery)) };
+  const isNamed = subject.first || subject.names.every(({ length }) => length <= LONGEST_NAME);
+  const names = isNamed ? subject.names : undefined;
   return runSubject({
     file,
     title: `Recovery: ${EXTENT_WORDS[extent]}`,
     verdict,
     run: labelled(subject.run),
-    names: subject.first ? subject.names : undefined,
+    names,
     steps: stepsOf(subject, recovery),
     remarks: [
-      ...nameRemarks(subject),
+      ...nameRemarks(subject, names),
       ...messageRemarks(subject),
       ...uselessRemarks(subject, recovery),
     ],

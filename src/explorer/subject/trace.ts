@@ -63,9 +63,7 @@ export function replicationSubject(
   });
 }
 
-const LEGEND =
-  'Events up to this step are highlighted. 1a and 1b are the phase-1 request and reply, 2a is ' +
-  'a phase-2 proposal with its slot and command, and @4 means ballot 4.';
+const LEGEND = 'Events up to this step are highlighted.';
 
 function storyVerdict({ violation, underway }: StoryOutcome): AnnotatedRun['verdict'] {
   if (violation !== undefined)

@@ -56,7 +56,7 @@ export function render(original: Drawable, given: Rendering): string {
   const captioned = given.caption === false ? withoutCaption(original) : original;
   const drawn = given.title === undefined ? captioned : withoutTitle(captioned);
   const own = 'cells' in drawn && drawn.showsTitle ? drawn.title : undefined;
-  const title = given.title ?? (own && renameProcesses(own, given.naming ?? {}));
+  const title = given.title ?? (own && given.naming ? renameProcesses(own, given.naming) : own);
   const body = renderBody(drawn, { ...given, title });
   const { format } = given;
   if (!title) return body;

@@ -19,7 +19,7 @@ import { coinNote, coinWords, modelWords } from './judgement.js';
 import { shownTrace } from './shown-trace.js';
 import { whoToldWhat } from './told.js';
 
-/** What an algorithm did in one execution. All texts number the processes from 0. */
+/** What an algorithm did in one execution. */
 export interface DrawnOutcome {
   readonly algorithm: string;
   readonly model: Model;
@@ -29,6 +29,8 @@ export interface DrawnOutcome {
   readonly coin?: number;
   readonly sent?: readonly SentMessage[];
   readonly causes?: readonly string[];
+  /** The number by which `causes` refer to the first process. Default: 0. */
+  readonly first?: number | undefined;
   /** Why the algorithm was bound to fail in this model, if that is known. It names n and f. */
   readonly remark?: string | undefined;
   /** Its marks are the path to the violation. */
@@ -61,14 +63,16 @@ export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}):
     const name = `${algorithm} in ${notation}${coinWords(drawn)}`;
     return { ...picture, title: name, cells: [{ ...cell, name }] };
   }
-  const renamed = (text: string): string => renameProcesses(text, naming);
-  const how = renamed(violationWords(outcome, violation));
-  const told = whoToldWhat(outcome.execution, drawn.sent);
+  const { first = 0 } = naming;
+  const how = renamed(violationWords(outcome, violation, first), first, naming);
+  const told = whoToldWhat(outcome.execution, drawn.sent, first);
   // After the list of forgeries, one of their effects is enough.
   const sentences = [
     ...(drawn.remark ? [drawn.remark] : []),
-    ...told,
-    ...(told.length > 0 ? causes.slice(-1) : causes),
+    ...told.map((sentence) => renamed(sentence, first, naming)),
+    ...causes
+      .slice(told.length > 0 ? -1 : 0)
+      .map((cause) => renamed(cause, drawn.first ?? 0, naming)),
   ];
   const setting = settingWords(drawn);
   const diagram = marks ? marked(cell.diagram, run, path, violation, naming) : cell.diagram;
@@ -77,16 +81,24 @@ export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}):
     title: `${algorithm} violates ${brokenProperty(violation)}: ${how}`,
     showsTitle: true,
     cells: [{ ...cell, diagram }],
-    caption: renamed(sentences.join(' ')) || undefined,
-    notes: setting ? [...picture.notes, renamed(setting)] : picture.notes,
+    caption: sentences.join(' ') || undefined,
+    notes: setting ? [...picture.notes, renamed(setting, 0, naming)] : picture.notes,
   };
 }
 
+/** A text may quote the user's own "p1", so it is left alone if it has the right numbers. */
+function renamed(text: string, first: number, naming: Naming): string {
+  if (naming.processes === undefined && first === (naming.first ?? 0)) return text;
+  return renameProcesses(renameProcesses(text, { first: -first }), naming);
+}
+
 /** Does not call the processes correct, which readers take to mean that their decisions are. */
-function violationWords(outcome: Outcome, violation: Violation): string {
-  if (violation.property !== 'agreement') return explainViolation({ ...outcome, violation });
+function violationWords(outcome: Outcome, violation: Violation, first: number): string {
+  if (violation.property !== 'agreement') return explainViolation({ ...outcome, violation }, first);
   return list(
-    violation.processes.map((p) => `p${p} decides ${valueText(outcome.decisions[p]?.value)}`),
+    violation.processes.map(
+      (p) => `p${p + first} decides ${valueText(outcome.decisions[p]?.value)}`,
+    ),
   );
 }
 

@@ -78,6 +78,9 @@ export function recoveryStages(
   return stages;
 }
 
+/** A diagram numbers a process whose name is longer than this. */
+export const LONGEST_NAME = 24;
+
 /** Says which process is which, for a diagram that shows other names (by default p0, p1 …). */
 export function nameRemarks(
   { names, first = 0 }: NamedRun,
