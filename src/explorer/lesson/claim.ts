@@ -65,8 +65,8 @@ export function claimProof(claim: LevelClaim, { n, rounds }: Model): string {
         ? `The recursion ends here. Round ${rounds} is the last, so a receiver cannot tell ` +
             `anyone, and each of ${p}’s messages takes just one link.`
         : `To silence ${p} from round ${claim.round}, first silence it from round ` +
-            `${claim.round + 1}, which uses the same crash. Then drop its round-${claim.round} ` +
-            'messages to running processes, one at a time.';
+            `${claim.round + 1}, with the same crash. Then drop each round-${claim.round} ` +
+            'message to a running process.';
     case 'restore':
       return (
         `Restoring ${p} from round ${claim.round} is silencing it in reverse, because a link ` +

@@ -11,8 +11,8 @@ export function subjectAnd(processes: readonly number[], verb: string): string {
 }
 
 export function stillZero({ witnesses }: Comparison): string {
-  const have = plural(witnesses.length, 'has', 'have');
-  return `${names(witnesses)} ${have} the same view as before, so all still decide 0.`;
+  const have = plural(witnesses.length, 'has an unchanged view', 'have unchanged views');
+  return `${names(witnesses)} ${have}, so all still decide 0.`;
 }
 
 /** The process that notices a step first, and after which round. */

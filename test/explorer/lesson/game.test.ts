@@ -66,7 +66,7 @@ function expectTrueOf(pair: BoardPair, words: string): void {
   expect([words, words.split(' ').length <= 27, disagreements(words)]).toEqual([words, true, []]);
   expect(words).not.toMatch(/undefined|NaN/);
   const equal = board.comparison.processes.filter((p) => lineEnd(board, p).sign === '=');
-  const same = /^((?:p\d|, | and )+) ha(?:s|ve) the same view/.exec(words);
+  const same = /^((?:p\d|, | and )+) ha(?:s an|ve) unchanged view/.exec(words);
   if (same) expect(named(same[1])).toEqual(equal);
   if (/Everyone notices|Both notice/.test(words)) expect(equal).toEqual([]);
   const news = /p(\d) (misses|now receives) p(\d)’s round-(\d) message, ([^.]*)/.exec(words);
