@@ -4,6 +4,7 @@ import { readReference } from '../load/reference.js';
 import { loadProgram } from './exec.js';
 import type { ExternalOptions } from './options.js';
 import { loadPython } from './python.js';
+import { processHost } from './python-process.js';
 
 /*
  * Algorithms in other languages. Each runs in a child process and is wrapped as an ordinary
@@ -11,6 +12,7 @@ import { loadPython } from './python.js';
  *
  *   python.ts         a Python class, run by the driver in sameview_driver/
  *   python-plain.ts   its plain runs
+ *   python-host.ts    where its interpreters run, which can also be a web worker
  *   exec.ts           any program that speaks the line protocol of protocol.ts
  *   program.ts        blocking input and output for a child process
  */
@@ -22,7 +24,7 @@ export function loadExternal(
   options: ExternalOptions,
 ): Algorithm {
   const command = commandOf(reference);
-  return command === undefined
-    ? loadPython(readReference(reference, directory), directory, options)
-    : loadProgram(command, directory, options);
+  if (command !== undefined) return loadProgram(command, directory, options);
+  const host = processHost(directory, options);
+  return loadPython(readReference(reference, directory), directory, options, host);
 }

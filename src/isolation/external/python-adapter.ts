@@ -9,7 +9,7 @@ import { forAnyProblem, type ProblemSetup } from './problem-setup.js';
 import type { PythonSession } from './python-session.js';
 import { fromPython, type PythonClass, type PythonState, type stepsOf } from './python-steps.js';
 
-/** A Python process that has imported the user's file. */
+/** A Python interpreter that has imported the user's file. */
 export interface LoadedClass {
   readonly session: PythonSession;
   readonly found: PythonClass;

@@ -2,7 +2,7 @@ import type { Algorithm, ForProblem, ProblemParameters } from '../../refute/algo
 import { NoAnswer } from '../../refute/algorithm/fault.js';
 
 /** This many processes get their own interpreter. Any others share those. */
-const MOST_INTERPRETERS = 16;
+export const MOST_INTERPRETERS = 16;
 
 interface HostedState {
   readonly host: Algorithm;

@@ -11,7 +11,7 @@ import { fromPython, type PythonState, type StepResult, stepsOf } from './python
 const COST = { start: 1000, call: 250 };
 
 /** Each of these reverses the order of a set of two strings with a probability of about 1/2. */
-const OTHER_HASH_SEEDS = [1, 2, 3, 4, 5, 6];
+export const OTHER_HASH_SEEDS: readonly number[] = [1, 2, 3, 4, 5, 6];
 
 /**
  * Plain runs of a Python class.

@@ -1,9 +1,8 @@
 import { safeSnippet, ThrownByAlgorithm } from '../../refute/algorithm/describe.js';
 import { type AlgorithmFault, NoAnswer } from '../../refute/algorithm/fault.js';
 import { NotData } from '../../refute/algorithm/message.js';
-import { startPython } from './find-python.js';
 import type { ExternalOptions } from './options.js';
-import { exitWords, type NoLine, type Program } from './program.js';
+import type { PythonHost, PythonInterpreter } from './python-host.js';
 
 /** A request to the driver: the name of a method in `steps.py`, and its arguments. */
 type PythonRequest = readonly [string, ...unknown[]];
@@ -36,8 +35,6 @@ interface PythonFailure {
   }[];
 }
 
-/** The driver enforces the time limit itself, unless a C function holds the interpreter's lock. */
-const GRACE_MS = 1000;
 /** A larger cache is cleared. A Map holds at most 2^24 entries. */
 const MOST_CACHED = 1 << 21;
 
@@ -45,26 +42,27 @@ const MOST_CACHED = 1 << 21;
 const MOST_LINES = 20;
 const HIDDEN = '(Further output is hidden. "sameview run" shows all output of one execution.)\n';
 
-/** A Python process that runs the driver, with a cache of its replies. */
+/** A Python interpreter that runs the driver, with a cache of its replies. */
 export class PythonSession {
-  readonly #program: Program;
+  readonly #host: PythonHost;
+  readonly #interpreter: PythonInterpreter;
   readonly #replies = new Map<string, PythonReply>();
   #printedLines = 0;
   /** Whether the algorithm's output is hidden. */
   isQuiet = false;
   /** False once a state could not be copied. */
   copiesStates = true;
-  /** Set once the process cannot be used any more. */
+  /** Set once the interpreter cannot be used any more. */
   #fatal: NoAnswer | undefined;
 
   /** @throws NoAnswer if there is no interpreter */
   constructor(
-    directory: string,
+    host: PythonHost,
     readonly options: ExternalOptions,
     hashSeed = 0,
   ) {
-    this.#program = startPython(directory, options, hashSeed);
-    this.#program.onStderr = (text) => this.#print(text);
+    this.#host = host;
+    this.#interpreter = host.start(hashSeed, (text) => this.#print(text));
   }
 
   /**
@@ -104,26 +102,14 @@ export class PythonSession {
   }
 
   stop(): void {
-    this.#program.stop('process');
+    this.#interpreter.stop();
   }
 
   #exchange(request: PythonRequest, onCall?: (number: number) => void): PythonReply {
     if (this.#fatal) throw this.#fatal;
-    this.#program.write(`${JSON.stringify(request)}\n`);
-    for (;;) {
-      const read = this.#program.read(performance.now() + this.options.timeout + GRACE_MS);
-      if (typeof read === 'string') throw this.#end(this.#silence(read));
-      if (read.line.startsWith('{')) return JSON.parse(read.line) as PythonReply;
-      onCall?.(Number(read.line));
-    }
-  }
-
-  #silence(why: NoLine): AlgorithmFault {
-    const { exit } = this.#program;
-    const where = { execution: undefined, call: undefined };
-    if (why === 'timeout') return { code: 'algorithm.time', ...where };
-    if (!exit || exit.signal === 'SIGKILL') return { code: 'algorithm.memory', ...where };
-    return { code: 'algorithm.exited', ...where, error: `Python ${exitWords(exit)}` };
+    const reply = this.#interpreter.exchange(JSON.stringify(request), onCall);
+    if (typeof reply !== 'string') throw this.#end(reply);
+    return JSON.parse(reply) as PythonReply;
   }
 
   #resultOf<T>({ value, failure, printed }: PythonReply, isPrinted: boolean): T {
@@ -140,7 +126,7 @@ export class PythonSession {
         throw new NotData(reason, hint);
       case 'not-comparable':
         this.copiesStates = false;
-        // Plain runs copy no states, so the process is still of use.
+        // Plain runs copy no states, so the interpreter is still of use.
         throw new NoAnswer({
           code: 'algorithm.not-comparable',
           reason,
@@ -166,7 +152,7 @@ export class PythonSession {
     if (room < 0 || this.isQuiet) return;
     const lines = text.split(/(?<=\n)/);
     this.#printedLines += lines.length;
-    process.stderr.write(lines.slice(0, room).join('') + (lines.length > room ? HIDDEN : ''));
+    this.#host.print(lines.slice(0, room).join('') + (lines.length > room ? HIDDEN : ''));
   }
 
   #end(fault: AlgorithmFault): NoAnswer {

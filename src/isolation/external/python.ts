@@ -1,4 +1,3 @@
-import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
@@ -7,6 +6,7 @@ import type { SideEffects } from '../../refute/algorithm/side-effects.js';
 import type { Reference } from '../load/reference.js';
 import type { ExternalOptions } from './options.js';
 import { adapterOf, type LoadedClass } from './python-adapter.js';
+import type { PythonHost } from './python-host.js';
 import { plainProgramOf } from './python-plain.js';
 import { PythonSession } from './python-session.js';
 import { type PythonClass, stepsOf } from './python-steps.js';
@@ -20,12 +20,13 @@ export function loadPython(
   { path, name }: Reference,
   directory: string,
   options: ExternalOptions,
+  host: PythonHost,
 ): Algorithm {
   const file = resolve(directory, path);
-  if (!statSync(file, { throwIfNoEntry: false })?.isFile())
+  if (!host.isFile(file))
     throw new NoAnswer({ code: 'algorithm.unloadable', reason: 'no such file' });
   const start = (hashSeed: number, isQuiet = true): LoadedClass => {
-    const session = new PythonSession(directory, options, hashSeed);
+    const session = new PythonSession(host, options, hashSeed);
     session.isQuiet = isQuiet;
     return { session, found: session.ask<PythonClass>(['load', file, name]) };
   };

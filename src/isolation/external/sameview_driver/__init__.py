@@ -1,6 +1,8 @@
 """Runs a user's Python algorithm for sameview, one call per request. See ../python.ts.
 
 serve.py         reads requests, writes replies, and enforces the time and memory limits
+embedded.py      takes the place of serve.py in a browser
+dispatch.py      turns a request into a call
 load.py          checks the user's class, which importer.py imports
 steps.py         calls the class on copies of states, for a search
 plain.py         calls the class on real objects, each in its own instance.py of the user's modules

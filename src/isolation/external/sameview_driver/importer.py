@@ -81,6 +81,8 @@ LOADERS = (
 
 def import_hint(error: BaseException) -> str:
     if isinstance(error, ModuleNotFoundError):
+        if sys.platform == "emscripten":
+            return "the playground has only the standard library; install sameview to use packages"
         return f"install it for {sys.executable}, or choose another interpreter with --python"
     if isinstance(error, (EOFError, SystemExit)):
         return 'move the script\'s main code under: if __name__ == "__main__":'

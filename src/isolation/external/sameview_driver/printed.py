@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import io
+import sys
 from collections.abc import Iterator
 from typing import Any
 
@@ -30,6 +31,12 @@ class Printed(io.BytesIO):
 
 
 PRINTED = Printed()
+
+
+def collect_output() -> None:
+    sys.stdout = sys.stderr = io.TextIOWrapper(
+        PRINTED, "utf-8", "backslashreplace", newline="\n", write_through=True
+    )
 
 
 @contextlib.contextmanager

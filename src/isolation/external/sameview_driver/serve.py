@@ -1,4 +1,4 @@
-"""Answers one JSON request per line, such as ["decide", 3], with one JSON reply per line.
+"""Answers one request per line with one reply per line, in a process of its own.
 
 A request that makes many calls writes a line with a number as each call begins.
 """
@@ -6,9 +6,6 @@ A request that makes many calls writes a line with a number as each call begins.
 from __future__ import annotations
 
 import contextlib
-import io
-import json
-import operator
 import os
 import sys
 import threading
@@ -16,9 +13,9 @@ import time
 import traceback
 from typing import NoReturn
 
-from .failure import Failure, raised
-from .printed import PRINTED
-from .steps import Steps
+from .dispatch import Dispatcher, Reply, encoded
+from .failure import Failure
+from .printed import collect_output
 
 if sys.platform != "win32":
     import resource
@@ -34,9 +31,7 @@ class Server:
         self.replies = os.fdopen(os.dup(1), "wb")
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.dup2(2, 1)
-        sys.stdout = sys.stderr = io.TextIOWrapper(
-            PRINTED, "utf-8", "backslashreplace", newline="\n", write_through=True
-        )
+        collect_output()
         self.started: float | None = None
         self.lock = threading.Lock()
         if sys.platform != "win32":
@@ -44,20 +39,10 @@ class Server:
 
     def serve(self) -> NoReturn:
         threading.Thread(target=self.enforce_limits, daemon=True).start()
-        steps = None
+        dispatcher = Dispatcher(self.begin_call, self.reply)
         for line in self.requests:
-            name, *arguments = json.loads(line)
             self.started = time.monotonic()
-            try:
-                if name == "load":
-                    steps = Steps(self.begin_call, *arguments)
-                    name, arguments = "describe", []
-                self.reply({"value": operator.attrgetter(name)(steps)(*arguments)})
-            except Failure as failure:
-                self.reply({"failure": failure.as_reply()})
-            except Exception as error:
-                # Copying a value can run the user's __hash__, __eq__ or __reduce__.
-                self.reply({"failure": raised(error).as_reply()})
+            dispatcher.answer(line)
         # A normal exit would wait for the algorithm's threads.
         os._exit(0)
 
@@ -67,10 +52,10 @@ class Server:
             self.started = time.monotonic()
             os.write(self.replies.fileno(), b"%d\n" % number)
 
-    def reply(self, content: dict[str, object]) -> None:
+    def reply(self, content: Reply) -> None:
         with self.lock:
             self.started = None
-            self.replies.write(f"{json.dumps({**content, 'printed': PRINTED.take()})}\n".encode())
+            self.replies.write(f"{encoded(content)}\n".encode())
             self.replies.flush()
 
     def enforce_limits(self) -> NoReturn:

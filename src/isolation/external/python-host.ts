@@ -1,0 +1,25 @@
+import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
+
+/** Where Python runs: in child processes (`python-process.ts`) or in a web worker. */
+export interface PythonHost {
+  /** Whether an interpreter would find a file at this absolute path. */
+  isFile(path: string): boolean;
+  /**
+   * Starts a new interpreter with this `PYTHONHASHSEED`.
+   * @param onOutput receives any output that bypasses `sys.stdout` and `sys.stderr`
+   * @throws NoAnswer
+   */
+  start(hashSeed: number, onOutput: (text: string) => void): PythonInterpreter;
+  /** Shows the algorithm's output to the user. */
+  print(text: string): void;
+}
+
+/** An interpreter that runs the driver, and enforces the time limit of each call. */
+export interface PythonInterpreter {
+  /**
+   * Sends a request as JSON (see `dispatch.py`). Returns the reply, or the reason why none came.
+   * @param onCall is told when each call of a batch begins
+   */
+  exchange(request: string, onCall?: (number: number) => void): string | AlgorithmFault;
+  stop(): void;
+}

@@ -1,0 +1,44 @@
+import { statSync } from 'node:fs';
+import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
+import { startPython } from './find-python.js';
+import type { ExternalOptions } from './options.js';
+import { exitWords, type NoLine, type Program } from './program.js';
+import type { PythonHost, PythonInterpreter } from './python-host.js';
+
+/** The driver enforces the time limit itself, unless a C function holds the interpreter's lock. */
+const GRACE_MS = 1000;
+
+/** Runs each interpreter in a child process. See `serve.py`. */
+export function processHost(directory: string, options: ExternalOptions): PythonHost {
+  return {
+    isFile: (path) => statSync(path, { throwIfNoEntry: false })?.isFile() === true,
+    start(hashSeed, onOutput) {
+      const program = startPython(directory, options, hashSeed);
+      program.onStderr = onOutput;
+      return interpreterIn(program, options);
+    },
+    print: (text) => void process.stderr.write(text),
+  };
+}
+
+function interpreterIn(program: Program, { timeout }: ExternalOptions): PythonInterpreter {
+  return {
+    exchange(request, onCall) {
+      program.write(`${request}\n`);
+      for (;;) {
+        const read = program.read(performance.now() + timeout + GRACE_MS);
+        if (typeof read === 'string') return faultOf(program, read);
+        if (read.line.startsWith('{')) return read.line;
+        onCall?.(Number(read.line));
+      }
+    },
+    stop: () => program.stop('process'),
+  };
+}
+
+function faultOf({ exit }: Program, why: NoLine): AlgorithmFault {
+  const where = { execution: undefined, call: undefined };
+  if (why === 'timeout') return { code: 'algorithm.time', ...where };
+  if (!exit || exit.signal === 'SIGKILL') return { code: 'algorithm.memory', ...where };
+  return { code: 'algorithm.exited', ...where, error: `Python ${exitWords(exit)}` };
+}
