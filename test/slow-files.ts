@@ -10,7 +10,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/explorer/browser/**',
   'test/formal/**',
   'test/isolation/python/**',
-  'test/playground/{page,scenarios}.test.ts',
+  'test/playground/{page,python,scenarios}.test.ts',
   'test/report/replication/labels.test.ts',
   'test/lower-bound/similarity-graph/solvers.test.ts',
   'test/cli/{cluster,completion,man,write-picture}.test.ts',

@@ -12,7 +12,7 @@
  *   job/         what to do with it, and the confirmation of a counterexample in a fresh thread
  *   node/        a child process with time and memory limits, or the caller's own thread
  *   external/    algorithms in Python, and programs that speak the line protocol
- *   browser/     a web worker, and modules that are kept in memory
+ *   browser/     a web worker, modules that are kept in memory, and Python through Pyodide
  *   platform.ts  the interface that node/ and browser/ implement
  *
  * An algorithm that is given as a file runs under supervision. One that is given as an object

@@ -25,10 +25,10 @@ export interface Platform {
    */
   instantiator?(path: string, directory: string): () => Exports;
   /**
-   * Starts a Python file or a program. Missing on platforms that cannot start processes.
-   * @throws NoAnswer
+   * Starts a Python file or a program.
+   * @throws NoAnswer, also if this platform cannot run it
    */
-  loadExternal?(reference: string, directory: string, options: ExternalOptions): Promise<Algorithm>;
+  loadExternal(reference: string, directory: string, options: ExternalOptions): Promise<Algorithm>;
 }
 
 /** Both methods throw if the module is missing or invalid. */

@@ -12,17 +12,20 @@ export interface PlaygroundParts {
   readonly explorer: EmbeddedAssets;
   readonly style: string;
   readonly examples: readonly Example[];
+  /** Set for the site's copy, which downloads Python from the site. */
+  readonly hasPython: boolean;
 }
 
 /**
- * The playground as one self-contained file. Its content security policy forbids network requests.
- * Unlike our other pages it allows eval, to run the algorithms that the user writes.
+ * The playground as one self-contained file. Its content security policy forbids network requests,
+ * except those for Python. Unlike our other pages it allows eval, to run the user's algorithms.
  */
 export function playgroundPage(parts: PlaygroundParts): string {
   const { script, steps, editor, algorithm } = parts.explorer;
   const scripts = [parts.page, script, steps, editor, algorithm].map(escapedScript);
   const allowed = [
-    `script-src 'unsafe-eval' ${named(...scripts)}`,
+    `script-src 'unsafe-eval' ${named(...scripts)}${parts.hasPython ? ' blob:' : ''}`,
+    ...(parts.hasPython ? ["connect-src 'self' blob:"] : []),
     "style-src 'unsafe-inline'",
     'frame-src blob:',
   ];

@@ -1,12 +1,15 @@
 import type { Remark } from '../editor/editor.js';
 import { embeddedText } from '../explorer/browser/embedded.js';
 import type { PageAssets } from '../explorer/html.js';
+import type { PythonAssets } from '../isolation/browser/python-assets.js';
 
 /** A command pipeline: each command's arguments, and the files available to the commands. */
 export interface ProgramInput {
   readonly commands: readonly (readonly string[])[];
   readonly files: readonly (readonly [path: string, content: string | Uint8Array])[];
   readonly folder: string;
+  /** Set if the commands can run Python. */
+  readonly python?: PythonAssets | undefined;
 }
 
 /** The scripts that a worker gets from the page. */
@@ -35,8 +38,10 @@ export interface FileRemark extends Remark {
   readonly file: string;
 }
 
-/** The time limit for a command, in seconds. */
-export const LONGEST = 30;
+/** The time limit for a pipeline, in seconds. Python's includes starting its interpreters. */
+export function timeLimitOf({ python }: ProgramInput): number {
+  return python ? 120 : 30;
+}
 
 /**
  * Runs command lines in workers, which can be terminated at any time. A spare worker is always
@@ -83,7 +88,7 @@ export class PlaygroundProgram {
       const timer = setTimeout(() => {
         worker.terminate();
         resolve(undefined);
-      }, LONGEST * 1000);
+      }, timeLimitOf(input) * 1000);
       worker.onerror = ({ message }) => reject(new Error(message));
       worker.onmessage = ({ data }: MessageEvent<ProgramOutput>) => {
         clearTimeout(timer);

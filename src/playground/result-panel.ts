@@ -48,10 +48,10 @@ export class ResultPanel {
   }
 
   /** Removes the old verdict and its text immediately. The diagram stays, but is dimmed. */
-  wait(): void {
+  wait(words = 'Working …'): void {
     set(this.element, 'aria-busy', 'true');
     this.#verdict.className = 'verdict';
-    fill(this.#verdict, 'Working …');
+    fill(this.#verdict, words);
   }
 
   /** `command` is the name of the command that produced the output. */

@@ -1,9 +1,12 @@
-/** Each tab's initial content: a bundled scenario, and a task whose outcome is certain. */
-export const STARTS: readonly {
+/** A tab's initial content: an example, and a task whose outcome is certain. */
+export interface TabStart {
   readonly tab: string;
   readonly example: string;
   readonly hint: string;
-}[] = [
+}
+
+/** Each of these examples is a bundled scenario. */
+export const STARTS: readonly TabStart[] = [
   {
     tab: 'Chain',
     example: 'slides-n3-by-hand',
@@ -16,7 +19,8 @@ export const STARTS: readonly {
     example: 'refute-my-module',
     hint:
       'This algorithm violates agreement. To fix it, keep the smallest vote instead of the ' +
-      'majority, and add a round: with n ≥ f+2, every algorithm needs f+1 rounds.',
+      'majority, and add a round: with n ≥ f+2, every algorithm needs f+1 rounds. To test ' +
+      'Python, use the playground on the documentation site.',
   },
   {
     tab: 'Proof',
@@ -60,6 +64,7 @@ export const CHOSEN: readonly { readonly title: string; readonly example: string
   { title: 'One Byzantine process out of three', example: 'liars-by-hand' },
   { title: 'The proof for 100 processes', example: 'proof-n100' },
   { title: 'FloodSet stops a round too early', example: 'refute-floodset-a-round-short' },
+  { title: 'Two rounds of voting, in TypeScript', example: 'refute-my-module' },
   { title: 'Rolling back after a bank crashes', example: 'recover-imported-log' },
   { title: 'A Paxos server forgets its promise', example: 'trace-forgotten-promise' },
 ];

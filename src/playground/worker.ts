@@ -22,7 +22,7 @@ const nothing = async (): Promise<void> => undefined;
 /** Runs a pipeline on in-memory files. The page stops it by terminating the worker. */
 async function serveProgram(input: ProgramInput & ProgramScripts): Promise<ProgramOutput> {
   const files = new MemoryFiles(input.files, input.folder, true);
-  Object.assign(place, { files: files.contents, script: input.script });
+  Object.assign(place, { files: files.contents, script: input.script, python: input.python });
   const host: QuietHost = {
     files,
     signal: new AbortController().signal,

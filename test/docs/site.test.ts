@@ -1,51 +1,15 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { dirname, extname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
 import { parseSession } from '../../src/playground/session.js';
 import { layerMap } from '../../tools/pictures/layer-map.js';
 import { Chromium } from '../explorer/browser/chromium.js';
 import { LAYERS } from '../layers.js';
+import { DIST, fileOf, servedSite } from './served-site.js';
 
-const DIST = fileURLToPath(new URL('../../tools/site/dist/', import.meta.url));
-const TYPES: Record<string, string> = {
-  '.html': 'text/html',
-  '.js': 'text/javascript',
-  '.css': 'text/css',
-  '.svg': 'image/svg+xml',
-  '.png': 'image/png',
-};
-
+const site = servedSite();
 const chromium = new Chromium();
-let server: Server;
-let home: string;
-
-beforeEach((context) => context.skip(!existsSync(DIST), 'the site is not built: npm run site'));
-beforeAll(async () => {
-  server = createServer(({ url = '/' }, response) => {
-    const file = fileOf(url);
-    if (file === undefined) return void response.writeHead(404).end();
-    response
-      .setHeader('Content-Type', TYPES[extname(file)] ?? 'text/plain')
-      .end(readFileSync(file));
-  });
-  await new Promise<void>((started) => server.listen(0, '127.0.0.1', started));
-  home = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-});
-afterAll(async () => {
-  server.close();
-  await chromium.close();
-});
-
-/** What a static host sends for an address. */
-function fileOf(address: string): string | undefined {
-  const path = join(DIST, decodeURIComponent(new URL(address, 'http://host').pathname));
-  return [path, `${path}.html`, join(path, 'index.html')].find(
-    (file) => extname(file) !== '' && existsSync(file),
-  );
-}
+afterAll(() => chromium.close());
 
 test('no link of the site is broken, nor the place in the page to which it leads', () => {
   const pages = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter(
@@ -93,7 +57,7 @@ test('indices and exponents are set as such, and names with an underscore stay',
 test('the first page shows the lesson above the fold, and leads into it', async (context) => {
   await chromium.start(context);
   const viewport = { width: 1280, height: 640 };
-  const { page, complaints } = await chromium.visit(home, { viewport });
+  const { page, complaints } = await chromium.visit(site.home, { viewport });
   const skip = await page
     .frameLocator('iframe')
     .getByRole('button', { name: 'Skip' })
@@ -113,7 +77,7 @@ test('the first page shows the lesson above the fold, and leads into it', async 
 test('a command of a tutorial is copied alone, and opens in the playground', async (context) => {
   await chromium.start(context);
   const permissions = ['clipboard-read', 'clipboard-write'];
-  const { page } = await chromium.visit(`${home}docs/tutorials/first-proof`, { permissions });
+  const { page } = await chromium.visit(`${site.home}docs/tutorials/first-proof`, { permissions });
   await page.waitForFunction(() => '__vue_app__' in document.querySelector('#app')!);
   const block = page.locator('.language-console', { hasText: 'check two-rounds.chain' }).first();
   await block.locator('button.copy').click();
@@ -127,23 +91,25 @@ test('a command of a tutorial is copied alone, and opens in the playground', asy
   ]);
   await playground.locator('.result', { hasText: 'two-rounds.chain:5:2' }).waitFor();
   await playground.getByRole('link', { name: 'Documentation' }).click();
-  await playground.waitForURL(`${home}docs/`);
+  await playground.waitForURL(`${site.home}docs/`);
 });
 
 test('the search finds a diagnostic, and no request leaves the host', async (context) => {
   await chromium.start(context);
-  const { page, requests, complaints } = await chromium.visit(home);
+  const { page, requests, complaints } = await chromium.visit(site.home);
   await page.getByRole('button', { name: 'Search' }).click();
   await page.getByRole('searchbox').fill('link.view-differs');
   await page.locator('.result').filter({ hasText: 'link.view-differs' }).first().click();
   await page.waitForURL(/diagnostics\/chains(?:\.html)?#linkview-differs$/);
-  expect(requests.filter((url) => !url.startsWith(home) && !url.startsWith('data:'))).toEqual([]);
+  expect(requests.filter((url) => !url.startsWith(site.home) && !url.startsWith('data:'))).toEqual(
+    [],
+  );
   expect(complaints).toEqual([]);
 });
 
 test('a search for "notation" finds the page on notation first', async (context) => {
   await chromium.start(context);
-  const { page } = await chromium.visit(home);
+  const { page } = await chromium.visit(site.home);
   await page.getByRole('button', { name: 'Search' }).click();
   await page.getByRole('searchbox').fill('notation');
   expect(await page.locator('a.result').first().getAttribute('href')).toContain('/notation');
@@ -153,7 +119,7 @@ test.for(['tutorials/first-proof', 'explanation/speed', 'explanation/graph'])(
   'in a window of 1280 pixels no output and no table is cut off in %s',
   async (path, context) => {
     await chromium.start(context);
-    const { page } = await chromium.visit(`${home}docs/${path}`);
+    const { page } = await chromium.visit(`${site.home}docs/${path}`);
     const boxes = page.locator('.vp-doc :is(pre, table)');
     const cutOff = await boxes.evaluateAll((all) =>
       all
@@ -173,6 +139,6 @@ test.for([
   ['docs/explanation/architecture', 'light'],
 ] as const)('axe-core finds no fault in /%s, %s', async ([path, colorScheme], context) => {
   await chromium.start(context);
-  const visit = await chromium.visit(home + path, { colorScheme });
+  const visit = await chromium.visit(site.home + path, { colorScheme });
   expect(await visit.violations()).toEqual([]);
 });

@@ -85,9 +85,9 @@ test('stops an algorithm that loops, and says in which call', async () => {
   expect(await visit.text('.result pre')).toContain('receive');
 });
 
-test('explains that it cannot run Python', async () => {
+test('says where Python is available', async () => {
   const visit = await open({ line: 'refute mine.py -n 3 -f 1', files: { 'mine.py': 'pass' } });
-  expect(await visit.text('.result pre')).toContain('can only run JavaScript and TypeScript');
+  expect(await visit.text('.result pre')).toContain('the playground on the documentation site');
 });
 
 test('refutes an algorithm that is too fast, and draws and explores the failure', async () => {

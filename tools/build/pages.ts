@@ -4,7 +4,8 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { playgroundPage } from '../../src/playground/html.js';
 import type { EmbeddedAssets } from '../../src/playground/program.js';
-import type { Example } from '../../src/playground/session.js';
+import { PYTHON_START } from '../../src/playground/python/start.js';
+import type { Example, Session } from '../../src/playground/session.js';
 import { CHOSEN, STARTS } from '../../src/playground/starts.js';
 import { licensesIn } from './licenses.js';
 import { origin } from './origin.js';
@@ -106,14 +107,28 @@ async function algorithmScript(): Promise<string> {
 }
 
 function algorithmWorker(): Promise<string> {
-  return bundled('src/explorer/algorithm/worker-script.ts', {
+  return searchWorker('src/explorer/algorithm/worker-script.ts');
+}
+
+/** The script for the workers in which the site's playground runs Python. */
+export function pythonWorker(): Promise<string> {
+  return searchWorker('src/playground/python/worker.ts');
+}
+
+function searchWorker(file: string): Promise<string> {
+  return bundled(file, {
     define: { 'import.meta.url': '"/"' },
-    // This worker does without the schema validator.
+    // These workers do without the schema validator.
     plugins: [standIns({ ...STAND_INS, 'node:module': 'parser-only.ts' })],
   });
 }
 
-async function playground(explorer: EmbeddedAssets): Promise<string> {
+/** The site's playground, whose Algorithm tab starts with this Python example. */
+export async function sitePlayground(python: Session): Promise<string> {
+  return playground(await explorerAssets(), { ...python, name: PYTHON_START.example });
+}
+
+async function playground(explorer: EmbeddedAssets, python?: Example): Promise<string> {
   const [program, page, style] = await Promise.all([
     bundled('src/playground/worker.ts', {
       define: {
@@ -126,10 +141,11 @@ async function playground(explorer: EmbeddedAssets): Promise<string> {
       },
       plugins: [standIns()],
     }),
-    bundled('src/playground/page.ts'),
+    bundled(python ? 'src/playground/python/page.ts' : 'src/playground/page.ts'),
     bundled('src/playground/page.css'),
   ]);
-  return playgroundPage({ program, page, style, explorer, examples: examples() });
+  const examples = [...scenarios(), ...(python ? [python] : [])];
+  return playgroundPage({ program, page, style, explorer, examples, hasPython: Boolean(python) });
 }
 
 async function bundled(
@@ -148,8 +164,9 @@ async function bundled(
 }
 
 /** The scenarios that the playground offers. People read words, so none of them asks for JSON. */
-function examples(): readonly Example[] {
-  return [...STARTS, ...CHOSEN].map(({ example: name }) => {
+function scenarios(): readonly Example[] {
+  const names = new Set([...STARTS, ...CHOSEN].map((it) => it.example));
+  return [...names].map((name) => {
     const folder = join('scenarios', name);
     const { run } = JSON.parse(readFileSync(join(folder, 'scenario.json'), 'utf8')) as {
       readonly run: string;

@@ -2,6 +2,9 @@ import { execFileSync, execSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { sitePlayground } from '../build/pages.js';
+import { writePython } from './python.js';
+import { readmeExample } from './readme-example.js';
 
 /** Builds the site into tools/site/dist, a folder for any static host: npm run site. */
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -19,8 +22,9 @@ const sameview = (line: string, page: string): void =>
   run('bin/sameview.js', ...line.split(' '), '-o', join(DIST, page));
 sameview('lesson', 'lesson.html');
 sameview('explore --algorithm floodset -n 4 -f 2', 'bivalence.html');
-linkToDocs(join(ROOT, 'dist/playground.html'), 'playground.html');
-linkToDocs(join(DIST, 'lesson.html'), 'lesson.html');
+linkToDocs(await sitePlayground(readmeExample()), 'playground.html');
+linkToDocs(readFileSync(join(DIST, 'lesson.html'), 'utf8'), 'lesson.html');
+await writePython(join(DIST, 'python'));
 for (const path of linkedSources()) {
   mkdirSync(join(DIST, 'source', dirname(path)), { recursive: true });
   writeFileSync(join(DIST, 'source', `${path}.txt`), textOf(path));
@@ -31,9 +35,8 @@ function run(...words: readonly string[]): void {
   execFileSync(process.execPath, words, { cwd: ROOT, stdio: 'inherit' });
 }
 
-/** Copies a page into the site, and tells it where the documentation is. */
-function linkToDocs(source: string, page: string): void {
-  const html = readFileSync(source, 'utf8');
+/** Writes a page into the site, and tells it where the documentation is. */
+function linkToDocs(html: string, page: string): void {
   writeFileSync(
     join(DIST, page),
     html.replace('</title>', '</title><link rel="help" href="docs/">'),

@@ -2,23 +2,28 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Call } from '../../refute/algorithm/fault.js';
 import type { SearchProgress } from '../../refute/algorithm/limits.js';
 import { type CurrentCall, Recorder } from '../../refute/algorithm/recorder.js';
+import { DEFAULT_OPTIONS } from '../external/options.js';
 import { judge, watchBuiltIns } from '../job/judge.js';
 import { largestModel, type Task, type TaskResult } from '../job/task.js';
-import { loadAlgorithm } from '../load/load.js';
+import { loadWith } from '../load/load.js';
 import { place } from './place.js';
+import type { PythonAssets } from './python-assets.js';
 
 /** The worker's input, including every file that the module may import. */
 export interface AlgorithmInput {
   readonly task: Task;
-  readonly files: Map<string, Uint8Array>;
+  readonly files: ReadonlyMap<string, Uint8Array>;
+  /** Time limit in milliseconds. */
+  readonly timeout: number;
+  readonly python: PythonAssets | undefined;
 }
 
 /**
- * A message from the worker. `started` means that sameview has loaded, and `begun` reports
- * progress.
+ * A message from the worker. `started` means that sameview has loaded, `paused` that it is loading
+ * more, and `begun` reports progress.
  */
 export type AlgorithmMessage =
-  | { readonly kind: 'started' }
+  | { readonly kind: 'started' | 'paused' }
   | {
       readonly kind: 'begun';
       readonly begun: SearchProgress;
@@ -27,21 +32,35 @@ export type AlgorithmMessage =
   | { readonly kind: 'printed'; readonly text: string }
   | { readonly kind: 'answer'; readonly answer: TaskResult };
 
+/** Bound before any user code can replace it. */
+export const say: (message: AlgorithmMessage) => void = self.postMessage.bind(self);
+
 /** Checks one algorithm in this worker and reports the result. */
-export async function serveAlgorithm({ task, files }: AlgorithmInput): Promise<void> {
-  const say: (message: AlgorithmMessage) => void = self.postMessage.bind(self);
-  say({ kind: 'started' });
-  place.files = files;
+export async function serveAlgorithm(input: AlgorithmInput): Promise<void> {
+  place.files = input.files;
   for (const name of ['log', 'info', 'warn', 'error', 'debug'] as const)
     console[name] = (...words) =>
       say({ kind: 'printed', text: `${words.map(String).join(' ')}\n` });
+  say({ kind: 'answer', answer: await performTask(input) });
+}
+
+/** Loads the algorithm and runs the job, while reporting progress. */
+export async function performTask({ task, timeout }: AlgorithmInput): Promise<TaskResult> {
+  const { reference, directory, job } = task;
+  say({ kind: 'started' });
   const changedBuiltIn = watchBuiltIns();
-  const loaded = await loadAlgorithm(task.reference, task.directory);
-  const { cells } = Recorder.sized(largestModel(task.job));
+  const { cells } = Recorder.sized(largestModel(job));
   const recorder = new TellingRecorder(cells, (begun, current) =>
     say({ kind: 'begun', begun, current }),
   );
-  say({ kind: 'answer', answer: judge(loaded, task.job, recorder, changedBuiltIn) });
+  const loaded = await loadWith(reference, directory, new Map(), {
+    ...DEFAULT_OPTIONS,
+    timeout,
+    size: job.setting,
+    isSearch: job.kind !== 'replay',
+    keepAlive: () => recorder.keepAlive(),
+  });
+  return judge(loaded, job, recorder, changedBuiltIn);
 }
 
 /** Number of initial calls to report individually, since most infinite loops occur early. */
@@ -84,10 +103,15 @@ class TellingRecorder extends Recorder {
     this.tell(this.begun, this.current);
   }
 
-  #tellNowAndThen(): void {
+  /** Restarts the supervisor's time limit, while the algorithm's loader enforces its own. */
+  keepAlive(): void {
     const now = performance.now();
-    if (this.#told < FIRST || now - this.#last < INTERVAL) return;
+    if (now - this.#last < INTERVAL) return;
     this.#last = now;
-    this.tell(this.begun, undefined);
+    this.tell(this.begun, this.#told < FIRST ? this.current : undefined);
+  }
+
+  #tellNowAndThen(): void {
+    if (this.#told >= FIRST) this.keepAlive();
   }
 }

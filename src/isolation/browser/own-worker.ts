@@ -2,6 +2,7 @@ import type { Limits } from '../../refute/algorithm/limits.js';
 import type { CurrentCall } from '../../refute/algorithm/recorder.js';
 import { performConfirmed } from '../job/confirm.js';
 import { stopped, type Task, type TaskResult } from '../job/task.js';
+import { isPython } from '../load/modules.js';
 import type { AlgorithmInput, AlgorithmMessage } from './algorithm-worker.js';
 import { place } from './place.js';
 
@@ -16,7 +17,8 @@ const LOOK_EVERY_MS = 50;
 async function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
   // A page opened from a file may not load its own script URL here.
   const address = URL.createObjectURL(new Blob([place.script]));
-  const worker = new Worker(address);
+  const python = isPython(task.reference) ? place.python : undefined;
+  const worker = python ? new Worker(python.worker, { type: 'module' }) : new Worker(address);
   try {
     return await answerOf(worker, task, limits);
   } finally {
@@ -38,7 +40,7 @@ function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResul
     signal?.addEventListener('abort', () => reject(signal.reason));
     worker.onerror = ({ message }) => resolve(stopped('algorithm.exited', last ?? {}, message));
     worker.onmessage = ({ data }: MessageEvent<AlgorithmMessage>) => {
-      since = performance.now();
+      since = data.kind === 'paused' ? Number.POSITIVE_INFINITY : performance.now();
       if (data.kind === 'printed') log?.(data.text);
       else if (data.kind === 'begun') {
         last = data.current;
@@ -48,7 +50,7 @@ function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResul
         resolve(data.answer);
       }
     };
-    const input: AlgorithmInput = { task, files: place.files };
+    const input: AlgorithmInput = { task, files: place.files, timeout, python: place.python };
     worker.postMessage(input);
   });
 }

@@ -1,9 +1,27 @@
+import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { isPython } from '../load/modules.js';
 import type { Platform } from '../platform.js';
 import { importModule, moduleReader } from './import-module.js';
 import { performInWorker } from './own-worker.js';
+import { place } from './place.js';
+
+const NO_PYTHON = {
+  reason: 'this copy of the playground can only run JavaScript and TypeScript',
+  hint: 'for Python, use the playground on the documentation site, or install sameview',
+};
+const NO_PROGRAMS = {
+  reason: 'a web page cannot start other programs',
+  hint: 'install sameview to test algorithms in other languages',
+};
 
 export const platform: Platform = {
   importModule,
   moduleReader,
   performSupervised: performInWorker,
+  async loadExternal(reference, directory, options) {
+    if (isPython(reference) && place.loadPython)
+      return place.loadPython(reference, directory, options);
+    const words = isPython(reference) ? NO_PYTHON : NO_PROGRAMS;
+    throw new NoAnswer({ code: 'algorithm.unloadable', ...words });
+  },
 };

@@ -42,20 +42,16 @@ export async function loadWith(
 ): Promise<Loaded> {
   if (!isExternal(reference)) return load(reference, directory, translations, guarded);
   try {
-    const algorithm = await platform.loadExternal?.(reference, directory, options);
-    return algorithm ? { kind: 'loaded', algorithm } : { kind: 'faulty', fault: ONLY_SCRIPTS };
+    return {
+      kind: 'loaded',
+      algorithm: await platform.loadExternal(reference, directory, options),
+    };
   } catch (error) {
     const fault =
       error instanceof NoAnswer ? error.fault : unloadable(error, sourceOf(reference, directory));
     return { kind: 'faulty', fault };
   }
 }
-
-const ONLY_SCRIPTS: AlgorithmFault = {
-  code: 'algorithm.unloadable',
-  reason: 'a web page can only run JavaScript and TypeScript',
-  hint: 'install sameview to test algorithms in other languages',
-};
 
 /** Loads an algorithm for a debugger, which needs the module's unwrapped functions. */
 export function loadForDebugger(reference: string, directory: string): Promise<Loaded> {

@@ -23,9 +23,14 @@ export function commandOf(reference: string): string | undefined {
   return reference.startsWith(EXEC) ? reference.slice(EXEC.length) : undefined;
 }
 
-/** Whether a reference names a program, or a Python file with an optional `#Class`. */
+/** Whether a reference names a program or a Python file. */
 export function isExternal(reference: string): boolean {
-  return reference.startsWith(EXEC) || /\.py(#[^#/\\.]+)?$/i.test(reference);
+  return reference.startsWith(EXEC) || isPython(reference);
+}
+
+/** Whether a reference names a Python file with an optional `#Class`. */
+export function isPython(reference: string): boolean {
+  return !reference.startsWith(EXEC) && /\.py(#[^#/\\.]+)?$/i.test(reference);
 }
 
 /** Matches `sameview` and its subpaths. */

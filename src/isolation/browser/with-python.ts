@@ -1,0 +1,82 @@
+import { describe } from '../../refute/algorithm/describe.js';
+import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { loadPython } from '../external/python.js';
+import { MOST_INTERPRETERS } from '../external/python-apart.js';
+import type { PythonHost } from '../external/python-host.js';
+import { OTHER_HASH_SEEDS } from '../external/python-plain.js';
+import { readReference } from '../load/reference.js';
+import { existsSync, place } from './place.js';
+import { type PyodideSetup, startPyodide } from './pyodide.js';
+
+/** What `withPython` tells its caller. */
+export interface PythonObserver {
+  /** Receives the algorithm's output. */
+  readonly print: (text: string) => void;
+  /** Called before interpreters start, which must not count towards a time limit. */
+  readonly pause: () => void;
+}
+
+/**
+ * Runs `job`, during which `loadWith` can load a Python file.
+ *
+ * A search is synchronous, but an interpreter starts asynchronously. So if the job asks for one that
+ * is not ready, for another hash seed or for a process of its own, its result is discarded, and it
+ * runs again with more interpreters. The result is therefore checked as it is in Node.
+ * @throws NoAnswer if Python cannot start
+ */
+export async function withPython<T>(
+  setup: PyodideSetup,
+  observer: PythonObserver,
+  job: () => Promise<T>,
+): Promise<T> {
+  place.files = setup.files;
+  const printer = withoutRepetition(observer.print);
+  for (const seeds = [0]; ; ) {
+    observer.pause();
+    const ready = await interpretersFor(setup, seeds);
+    const print = printer();
+    let missing: readonly number[] | undefined;
+    place.loadPython = (reference, directory, options) => {
+      const start: PythonHost['start'] = (seed, onOutput) => {
+        const index = ready.findIndex((it) => it.seed === seed);
+        if (index >= 0) return ready.splice(index, 1)[0]!.take({ ...options, onOutput });
+        const hosts = Math.min(options.size.n, MOST_INTERPRETERS);
+        missing ??= seed === 0 ? Array.from({ length: hosts }, () => 0) : OTHER_HASH_SEEDS;
+        throw new NoAnswer({ code: 'algorithm.unloadable', reason: 'no interpreter is ready' });
+      };
+      const host = { isFile: existsSync, start, print };
+      return loadPython(readReference(reference, directory), directory, options, host);
+    };
+    const result = await job();
+    if (missing === undefined) return result;
+    seeds.push(...missing);
+  }
+}
+
+async function interpretersFor(setup: PyodideSetup, seeds: readonly number[]) {
+  try {
+    return await Promise.all(
+      seeds.map(async (seed) => ({ seed, take: await startPyodide(setup, seed) })),
+    );
+  } catch (error) {
+    throw new NoAnswer({
+      code: 'algorithm.unloadable',
+      reason: `cannot start Python in this browser: ${describe(error)}`,
+      hint: 'use a recent browser, or install sameview',
+    });
+  }
+}
+
+/** Gives each attempt a function that skips the output that an earlier attempt has printed. */
+function withoutRepetition(print: (text: string) => void): () => (text: string) => void {
+  let shown = 0;
+  return () => {
+    let position = 0;
+    return (text) => {
+      const fresh = text.slice(Math.max(0, shown - position));
+      position += text.length;
+      shown = Math.max(shown, position);
+      if (fresh !== '') print(fresh);
+    };
+  };
+}
