@@ -18,7 +18,7 @@ export interface PyodideListener {
   /** Receives any output that bypasses `sys.stdout` and `sys.stderr`. */
   readonly onOutput: (text: string) => void;
   /** Called often while Python runs within the time limit. */
-  readonly keepAlive: (() => void) | undefined;
+  readonly keepAlive?: () => void;
 }
 
 /** The part of Pyodide's interface that is used here. Only the site depends on the package. */
