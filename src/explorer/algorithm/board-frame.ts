@@ -1,0 +1,65 @@
+import { type Board, type Handle, handleName } from '../../draw/board/board.js';
+import type { BoardLayout } from '../../draw/board/board-layout.js';
+import { leastSize } from '../../draw/board/board-size.js';
+import { BoardView } from '../browser/board-view.js';
+import { h, set } from '../browser/dom.js';
+import { pinnedColumn } from './pinned-column.js';
+
+/** The width of the pinned decisions with their margin, in the board's units. */
+const DECISIONS = 76;
+
+/**
+ * A board in a frame that scrolls sideways. It keeps the current round in view, between the inputs
+ * and the decisions.
+ */
+export class BoardFrame {
+  readonly element: HTMLElement;
+  readonly legend: HTMLElement;
+  readonly #view: BoardView;
+  #board: Board | undefined;
+  /** The round and the widths for which the frame was last scrolled. */
+  #scrolledFor = '';
+
+  constructor(onTouch: (handle: Handle) => void) {
+    const touch = (name: string | undefined): void => {
+      const handle = this.#board?.handles?.find((it) => handleName(it) === name);
+      if (handle) onTouch(handle);
+    };
+    this.#view = new BoardView(touch, (layout) => this.#scroll(layout));
+    const { element, legend } = this.#view;
+    this.legend = legend;
+    // The copy of the inputs would hide their handles, so it only appears after scrolling.
+    const onscroll = () => set(this.element, 'data-scrolled', this.element.scrollLeft > 0);
+    this.element = h(
+      'section',
+      { 'aria-label': 'The execution', tabindex: 0, onscroll },
+      pinnedColumn(element, 'names'),
+      element,
+      pinnedColumn(element, 'decisions'),
+    );
+  }
+
+  show(board: Board): void {
+    const { width, height } = leastSize(board);
+    this.#board = board;
+    Object.assign(this.#view.element.style, {
+      minWidth: `${width}em`,
+      height: `${height}em`,
+    });
+    this.#view.show(board);
+  }
+
+  /** Scrolls no further than is needed to show the current round, or at least its end. */
+  #scroll({ geometry }: BoardLayout): void {
+    const { element } = this;
+    const { round = 0 } = this.#board!;
+    const state = `${round} ${element.clientWidth} ${element.scrollWidth}`;
+    if (state === this.#scrolledFor) return;
+    this.#scrolledFor = state;
+    const { edges, width } = geometry;
+    const scale = this.#view.element.clientWidth / width;
+    const most = scale * (edges[Math.max(0, round - 1)]! - edges[0]!);
+    const least = scale * (edges[round]! + DECISIONS) - element.clientWidth;
+    element.scrollLeft = Math.max(least, Math.min(most, element.scrollLeft));
+  }
+}
