@@ -2,6 +2,7 @@ import type { StreamParser } from '@codemirror/language';
 import { typescript } from '@codemirror/legacy-modes/mode/javascript';
 import type { Extension } from '@codemirror/state';
 import { unpackText } from '../editor/packed-text.js';
+import type { RunnerOffer } from '../explorer/algorithm/runner.js';
 import { menu, textButton, themeButton } from '../explorer/browser/controls.js';
 import { each, fill, h, set } from '../explorer/browser/dom.js';
 import { editorParts, embeddedText } from '../explorer/browser/embedded.js';
@@ -22,6 +23,8 @@ export interface PythonSupport {
   readonly start: TabStart;
   readonly mode: StreamParser<unknown>;
   download(): Promise<PythonAssets>;
+  /** Runs the algorithm of the explorer's page that these commands write. */
+  runners(input: ProgramInput, assets: PythonAssets): RunnerOffer;
 }
 
 /** Fills the page. The program and the examples are stored in separate, inert elements. */
@@ -271,9 +274,12 @@ class Playground {
 
   async #explore(commands = exploringOf(commandsOf(this.#session.line))): Promise<void> {
     if (commands === undefined) return;
+    fill(this.#exploring, 'Opening …');
     await this.#prepare(commands);
-    const page = await this.#program.aside(this.#input(commands));
-    if (page?.exit === 0) this.#explorer.show(page.stdout);
+    const input = this.#input(commands);
+    const page = await this.#program.aside(input).finally(() => fill(this.#exploring, 'Explore'));
+    if (page?.exit === 0)
+      this.#explorer.show(page.stdout, input.python && this.python?.runners(input, input.python));
     else if (page) this.#result.show(page);
   }
 

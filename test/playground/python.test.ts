@@ -70,7 +70,16 @@ describe('Python on the site', { timeout: 2 * PATIENCE }, () => {
     await page.locator('.picture svg').waitFor();
     expect(await visit.violations()).toEqual([]);
 
-    // EXPLORER
+    await visit.click('Explore');
+    const explorer = page.frameLocator('iframe');
+    await explorer.getByText('Violates agreement').waitFor();
+    await explorer.getByLabel('Change p0’s input').press('Enter');
+    await explorer.getByText('This execution satisfies').waitFor();
+    expect(await explorer.getByLabel('Execution', { exact: true }).inputValue()).toMatch(/^111 /);
+    expect(await visit.violations()).toEqual([]);
+    await explorer.getByRole('button', { name: 'Search all executions' }).click();
+    await explorer.getByText('Violates agreement').waitFor();
+    await visit.click('Close');
 
     const [wrong, right] = Array.from(PYTHON_START.hint.matchAll(/“(.*?)”/g), ([, it]) => it!);
     const fixed = EARLY.replace(wrong!, right!);

@@ -7,7 +7,7 @@ import { save } from '../browser/download.js';
 import { embeddedText } from '../browser/embedded.js';
 import { AlgorithmPage } from './algorithm-page.js';
 import { type AlgorithmSubject, hashOf, placeAt, type RunPlace, readRun } from './place.js';
-import type { AnswerSource } from './runner.js';
+import type { AnswerSource, OfferingFrame } from './runner.js';
 import { WorkerRunner } from './worker-runner.js';
 
 /*
@@ -34,10 +34,7 @@ const tools = [
   textButton('Save this execution', saveCopy),
   themeButton(),
 ];
-const { recording } = subject;
-const source: AnswerSource = recording
-  ? { recording }
-  : { newRunner: () => new WorkerRunner(subject, embeddedText('worker')) };
+const source = answerSource();
 const page = new AlgorithmPage(subject, source, start, tools, (place, isEdit) =>
   addressBar[isEdit ? 'push' : 'write'](hashOf(place)),
 );
@@ -52,6 +49,13 @@ window.addEventListener('hashchange', () => {
   follow();
 });
 follow();
+
+function answerSource(): AnswerSource {
+  const { recording } = subject;
+  if (!recording) return { newRunner: () => new WorkerRunner(subject, embeddedText('worker')) };
+  const offer = (frameElement as OfferingFrame | null)?.runners;
+  return offer ? { newRunner: () => offer.newRunner(subject) } : { recording };
+}
 
 function follow(): void {
   const hash = addressBar.read() || document.body.dataset['start'];

@@ -4,7 +4,7 @@ import { forgeriesIn, isByzantine } from '../../lower-bound/failures/adversary.j
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';
 import { describeAtLength } from '../../refute/algorithm/describe.js';
-import { adapted } from '../../refute/algorithm/guarded.js';
+import { adapted, originOf } from '../../refute/algorithm/guarded.js';
 import { diagnose } from '../../refute/diagnose.js';
 import { failureAfter, MOST_AFTER } from '../../refute/exhaustive/failure-after.js';
 import { refuting } from '../../refute/refute.js';
@@ -178,8 +178,12 @@ function simulatorOf(
   { model, demands }: Pick<AlgorithmSubject, 'model' | 'demands'>,
   coin: number | undefined,
 ) {
-  const tossing = withCoin(adapted(algorithm, { ...demands, ...model }), () => coin);
-  return new Simulator(tossing, model);
+  // Nothing cross-checks this simulator, so code in another language makes plain runs.
+  const { prepare, plain } = originOf(algorithm);
+  const effects = prepare?.(demands);
+  const replaying = effects && plain?.algorithm();
+  const tossing = withCoin(adapted(replaying ?? algorithm, { ...demands, ...model }), () => coin);
+  return new Simulator(tossing, model, undefined, replaying && { ...effects, replays: true });
 }
 
 function coinOf({ usesCoin }: Algorithm, { coin = COINS[0] }: RunPlace): number | undefined {

@@ -37,3 +37,15 @@ export interface AlgorithmRunner {
 export type AnswerSource =
   | { readonly newRunner: () => AlgorithmRunner }
   | { readonly recording: ShownRun };
+
+/** Runs an algorithm for a page that has only a recording. The site's playground offers Python. */
+export interface RunnerOffer {
+  newRunner(subject: AlgorithmSubject): AlgorithmRunner;
+  /** Stops all runners for good. */
+  close(): void;
+}
+
+/** The frame element in which a page looks for such an offer. */
+export interface OfferingFrame {
+  runners?: RunnerOffer | undefined;
+}

@@ -20,19 +20,29 @@ const REPORT_EVERY_MS = 200;
 const say: (reply: RunnerReply) => void = self.postMessage.bind(self);
 
 /** Runs the algorithm in this worker, and posts the progress and the answer to the page. */
-export function serveQuestion({ question, subject, place }: RunnerRequest): void {
+export function serveQuestion(request: RunnerRequest): void {
+  say(replyTo(request, () => algorithmOf(request.subject)));
+}
+
+/** Answers a question about the algorithm that `load` returns, and posts the progress. */
+export function replyTo(request: RunnerRequest, load: () => Algorithm): RunnerReply {
+  const { question, subject, place } = request;
   try {
-    const work = QUESTIONS[question](guarded(algorithmOf(subject)), subject, place);
+    const work = QUESTIONS[question](guarded(load()), subject, place);
     let step = work.next();
     for (let [steps, told] = [0, Date.now()]; !step.done; steps++, step = work.next()) {
       if (Date.now() - told < REPORT_EVERY_MS) continue;
       told = Date.now();
       say({ steps });
     }
-    say({ answer: step.value });
+    return { answer: step.value };
   } catch (error) {
-    say({ error: error instanceof NoAnswer ? diagnose(error.fault).message : describe(error) });
+    return errorReply(error);
   }
+}
+
+export function errorReply(error: unknown): RunnerReply {
+  return { error: error instanceof NoAnswer ? diagnose(error.fault).message : describe(error) };
 }
 
 function algorithmOf({ reference, exported, modules }: AlgorithmSubject): Algorithm {

@@ -1,12 +1,19 @@
+import type { RunnerRequest } from '../../explorer/algorithm/runner.js';
 import { type AlgorithmInput, performTask, say } from '../../isolation/browser/algorithm-worker.js';
 import { withPython } from '../../isolation/browser/with-python.js';
 import type { TaskResult } from '../../isolation/job/task.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
+import type { QuestionSetup } from './runners.js';
+import { servePythonQuestion } from './serve-question.js';
 
-/* The script for the workers that run Python. Each handles a single request. */
+/* The script for the workers that run Python. Each handles one task, or one question of a page. */
 
-self.onmessage = async ({ data }: MessageEvent<AlgorithmInput>) => {
-  say({ kind: 'answer', answer: await resultOf(data) });
+self.onmessage = async ({ data }: MessageEvent<AlgorithmInput | QuestionSetup>) => {
+  if ('task' in data) return say({ kind: 'answer', answer: await resultOf(data) });
+  const request = new Promise<RunnerRequest>((resolve) => {
+    self.onmessage = (next) => resolve(next.data);
+  });
+  await servePythonQuestion(data.setup, request);
 };
 
 async function resultOf(input: AlgorithmInput): Promise<TaskResult> {
