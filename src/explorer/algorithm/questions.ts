@@ -180,7 +180,7 @@ function simulatorOf(
 ) {
   // Nothing cross-checks this simulator, so code in another language makes plain runs.
   const { prepare, plain } = originOf(algorithm);
-  const effects = prepare?.(demands);
+  const effects = prepare?.({});
   const replaying = effects && plain?.algorithm();
   const tossing = withCoin(adapted(replaying ?? algorithm, { ...demands, ...model }), () => coin);
   return new Simulator(tossing, model, undefined, replaying && { ...effects, replays: true });

@@ -1,11 +1,14 @@
-import type { AlgorithmSubject } from '../../explorer/algorithm/place.js';
+import type { AlgorithmSubject, RunPlace } from '../../explorer/algorithm/place.js';
 import type {
   AlgorithmRunner,
   RunnerOffer,
   RunnerReply,
   RunnerRequest,
 } from '../../explorer/algorithm/runner.js';
+import type { ShownRun } from '../../explorer/algorithm/shown-run.js';
 import type { PyodideSetup } from '../../isolation/browser/pyodide.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
 
 /** A worker's first message, on which it starts Python. Its second is a `RunnerRequest`. */
 export interface QuestionSetup {
@@ -44,6 +47,11 @@ export class PythonRunners implements RunnerOffer {
         if (!('steps' in reply)) stop();
         (hear as (it: RunnerReply) => void)(reply);
       };
+      const answer = question === 'run' && recordedRun(subject, place);
+      if (answer) {
+        timer = window.setTimeout(tell, 0, { answer });
+        return;
+      }
       const error = `a call did not finish within ${subject.timeout} s`;
       worker = this.#takeWorker(timeout);
       worker.onerror = ({ message }) => tell({ error: message });
@@ -76,4 +84,13 @@ export class PythonRunners implements RunnerOffer {
     this.#spare = start();
     return worker;
   }
+}
+
+/** Lets the page open without waiting for Python. Editing forgeries needs more than a recording. */
+function recordedRun(
+  subject: AlgorithmSubject,
+  { execution, coin }: RunPlace,
+): ShownRun | undefined {
+  const isStart = formatExecution(execution) === subject.start && coin === subject.coin;
+  return isStart && !isByzantine(subject.model) ? subject.recording : undefined;
 }
