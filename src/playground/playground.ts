@@ -54,7 +54,7 @@ function notationOnHover(name: string): Extension {
 }
 
 /** Wrapped lines would hide Python's indentation. */
-const UNWRAPPED = '.cm-content[data-language=python] { white-space: pre; flex-shrink: 0 }';
+const UNWRAPPED = 'div.cm-content[data-language=python] { white-space: pre; flex-shrink: 0 }';
 
 function usesPython(commands: ProgramInput['commands']): boolean {
   return commands.flat().some(isPython);

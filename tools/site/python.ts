@@ -7,8 +7,9 @@ import { pythonWorker } from '../build/pages.js';
 const PYODIDE = 'tools/node_modules/pyodide';
 const DRIVER = 'src/isolation/external/sameview_driver';
 
-const NOTICE = `This folder contains Pyodide ${version} (Mozilla Public License 2.0), which includes CPython
-(Python Software Foundation License). Its source code is at https://github.com/pyodide/pyodide.
+const NOTICE = `This folder contains Pyodide ${version} (Mozilla Public License 2.0),
+which includes CPython (Python Software Foundation License).
+Its source code is at https://github.com/pyodide/pyodide.
 sameview's driver and compiled bytecode were added to ${PYTHON_FILES.library}.
 `;
 

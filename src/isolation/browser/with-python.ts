@@ -19,9 +19,9 @@ export interface PythonObserver {
 /**
  * Runs `job`, during which `loadWith` can load a Python file.
  *
- * A search is synchronous, but an interpreter starts asynchronously. So if the job asks for one that
- * is not ready, for another hash seed or for a process of its own, its result is discarded, and it
- * runs again with more interpreters. The result is therefore checked as it is in Node.
+ * A search is synchronous, but an interpreter starts asynchronously. So if the job asks for one
+ * that is not ready, for another hash seed or for a process of its own, its result is discarded,
+ * and it runs again with more interpreters. The result is therefore checked as it is in Node.
  * @throws NoAnswer if Python cannot start
  */
 export async function withPython<T>(
