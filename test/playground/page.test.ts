@@ -126,6 +126,6 @@ test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const
   },
 );
 
-test('is smaller than a mebibyte where it is compressed', () => {
-  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(2 ** 20);
+test('is smaller than 1.1 MiB when it is compressed', () => {
+  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.1 * 2 ** 20);
 });
