@@ -90,8 +90,21 @@ function heightened(diagram: Diagram, metrics: Metrics): Metrics {
   return { ...metrics, row: higher(metrics.row), crowdedRow: higher(metrics.crowdedRow) };
 }
 
+/** Narrows a counterexample's rounds if that keeps its path in one panel, with room for labels. */
+function withNarrowRounds(diagram: Diagram, metrics: Metrics, width: number): Metrics {
+  const { margin, width: natural } = new Geometry(diagram, metrics);
+  const round = (width - margin) / diagram.columns.length;
+  const least = diagram.arrows.reduce(
+    (most, { label = '' }) => Math.max(most, measure(label, metrics.small) + 6 * metrics.pill),
+    0.6 * metrics.roundMin,
+  );
+  const fits = natural > width && round >= least;
+  return fits ? { ...metrics, roundMin: round, roundMax: round } : metrics;
+}
+
 /** Narrows the columns of a rollback if it then fits in one panel, and its labels still fit. */
 function squeezed(diagram: Diagram, metrics: Metrics, width: number): Metrics {
+  if (diagram.violation) return withNarrowRounds(diagram, metrics, width);
   if (diagram.rollbacks === undefined) return metrics;
   const excess = new Geometry(diagram, metrics).width - width;
   const event = metrics.event - excess / diagram.columns.length;

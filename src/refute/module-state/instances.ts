@@ -34,7 +34,7 @@ export function attemptToLoad(load: () => Algorithm): Algorithm | undefined {
 /**
  * Plain runs with a new instance of the module for each process. Instances still share the global
  * object, so the cells that are known to change, or that loading changes, are swapped as well.
- * @param shared.cells all that is watched while the plain runs are made
+ * @param shared.cells everything that is watched while the plain runs are made
  */
 export function plainProgram(
   { algorithm, recorder }: Simulator,

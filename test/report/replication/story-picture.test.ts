@@ -109,7 +109,7 @@ law([anyStory, fc.constantFrom(400, 900, 100_000)], { numRuns: 400 })(
 );
 
 law([anyStory, fc.constantFrom(600, 900, 100_000)], { numRuns: 200 })(
-  'no message passes behind a box',
+  'no message is covered by a box',
   (story, width) => {
     const found = playStory(story);
     const { diagram } = storyPicture(story, found, runOf(story, found)).cells[0]!;
