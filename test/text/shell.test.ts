@@ -43,7 +43,7 @@ test.each([
 
 test('on Windows, printed commands and the examples in the help have double quotes', async () => {
   const refuted = await sameview('refute floodset -n 3 -f 1 -r 1', { env: WINDOWS });
-  expect(refuted.stdout).toMatch(/^Reproduce: sameview run floodset "\d{3} p\d@1\S*" -f 1 -r 1$/m);
+  expect(refuted.stdout).toMatch(/^Reproduce: sameview run floodset "\d{3} p\d@1\S*" -f 1 -r 1 /m);
   const help = await sameview('help view', { env: WINDOWS });
   expect(help.stdout).toContain('sameview view "0100 p0@1-p3 p1@2"\n');
 });

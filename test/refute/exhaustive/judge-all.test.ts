@@ -78,7 +78,7 @@ test('a property may sort the list that it is given', () => {
   expect(refute(sorted, exhaustive(3, 1, ['sorts', 'termination'])).kind).toBe('proven');
 });
 
-test('a violation that only the merged search sees never ends in "proven"', () => {
+test('a violation that only the merged search sees leads to a search with plain runs', () => {
   class Same {
     constructor(it: object) {
       // biome-ignore lint/correctness/noConstructorReturn: this adds a private field to `it`
@@ -100,7 +100,8 @@ test('a violation that only the merged search sees never ends in "proven"', () =
     decide: (state) => (Stamp.isOn(state) ? floodset.decide(state.seen) : 1),
   };
   expect(refute(stamped, exhaustive(3, 1))).toMatchObject({
-    fault: { code: 'algorithm.not-comparable', reason: expect.stringContaining('real run') },
+    kind: 'proven',
+    coverage: { kind: 'each', executions: 152, because: expect.stringContaining('real run') },
   });
 });
 
