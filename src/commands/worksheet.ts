@@ -93,7 +93,13 @@ function notesOn(
 ): readonly string[] {
   const revised = [...new Set(names.filter((it) => it in FIRST_EDITION))];
   const mayBeOld = options.solution && options.seed !== undefined && !options.edition && !variant;
+  const printsSeed = !options.hideSeed && !['form', 'moodle'].includes(formatOf(FORMATS, options));
   return [
+    printsSeed &&
+      !options.solution &&
+      options.salt === undefined &&
+      'The worksheet shows its seed, with which students can print the solution. For graded ' +
+        'work, add --salt or --hide-seed.',
     shared.length > 0 &&
       `Some worksheets share an exercise because there are too few distinct ones for ` +
         `${list(shared)}. Increase -n or --difficulty to get more.`,

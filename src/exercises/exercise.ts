@@ -45,6 +45,8 @@ interface ChainForm {
   readonly demands: ChainDemands;
   /** True if each link is the student's own work, and so can earn a share of the points. */
   readonly isDivisible?: boolean;
+  /** True if checking the unchanged form would answer the question, so no command is printed. */
+  readonly isSolvedByCheck?: boolean;
 }
 
 /** A task and its solution. Students submit its `chain` if it has one, or else short answers. */

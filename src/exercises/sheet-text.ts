@@ -70,9 +70,10 @@ export function preface(
   { naming }: SheetStyle,
 ): readonly Prose[] {
   const words = texts.preface;
-  const hasRounds = isAbout(names, 'chain', 'views');
+  const inModel = names.flatMap((name, i) => (isAbout([name], 'chain', 'views') ? `${i + 1}` : []));
+  const scope = inModel.length < names.length ? `${words.scope(inModel)} ` : '';
   return [
-    ...(hasRounds ? [words.model(model)] : []),
+    ...(inModel.length > 0 ? [scope + words.model(model)] : []),
     ...(isAbout(names, 'chain') ? [words.similar, words.notation(model.n)] : []),
     ...(isAbout(names, 'valence') ? [words.valence] : []),
   ].map((it) => prose(it, naming));
@@ -145,6 +146,7 @@ function handIn(exercise: Exercise, number: number, sheet: Worksheet, style: She
     ...(sheet.isPartial && isDivisible(exercise) ? [chain ? words.eachLink : words.eachLine] : []),
     ...(chain || style.naming?.processes ? namesInFiles(sheet, style) : []),
     chain ? words.chain(`answer${number}.chain`) : words.lines(`answer${number}.txt`),
+    ...(chain && !chain.isSolvedByCheck ? [words.check(`answer${number}.chain`)] : []),
   ].join(' ');
 }
 

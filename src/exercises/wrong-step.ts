@@ -45,6 +45,7 @@ export const wrongStep: MakeExercise = (source) => {
       form: chainFile(model, wrong),
       solution: chainFile(model, renamed(right)),
       demands: { ...sameEnds(model, wrong), links: fewest },
+      isSolvedByCheck: true,
     },
     room: 3,
     answer: `${answer(index)} ${texts.noWitness(witness!, compared)}`,

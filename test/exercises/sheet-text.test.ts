@@ -64,3 +64,27 @@ test('the rules for pictures stand once in the sheets of a class', () => {
   expect(styles(html(sheet, PAPER))).toContain('stroke');
   expect(styles(html([sheet, sheet], PAPER))).toBe(styles(html(sheet, PAPER)));
 });
+
+test('no printed command says which link is the mistake', async () => {
+  const { stdout } = await sameview('worksheet --seed 7 --exercises witness,mistake');
+  expect(stdout.match(/sameview check.*/g)).toEqual([expect.stringContaining('answer1.chain')]);
+});
+
+test.each([
+  ['', true],
+  ['--salt tea', false],
+  ['--hide-seed', false],
+  ['--solution', false],
+])('with "%s", the instructor is warned about the printed seed: %s', async (options, warns) => {
+  const { stderr } = await sameview(`worksheet --seed 7 ${options}`.trim());
+  expect(stderr.includes('add --salt or --hide-seed')).toBe(warns);
+});
+
+test('the model names its exercises if others have their own', async () => {
+  const sheet = async (names: string) =>
+    (await sameview(`worksheet --seed 7 --exercises ${names}`)).stdout;
+  expect(await sheet('witness,line,view')).toContain(
+    'applies only to exercises 1 and 3. The system',
+  );
+  expect(await sheet('witness,view')).not.toContain('applies only');
+});

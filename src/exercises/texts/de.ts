@@ -47,6 +47,9 @@ export const de: SheetTexts = {
     edition: (edition) => `Ausgabe ${edition}.`,
   },
   preface: {
+    scope: (exercises) =>
+      `Dieser Absatz gilt nur für ${plural(exercises.length, 'Aufgabe', 'die Aufgaben')} ` +
+      `${exercises.join(', ')}.`,
     model: ({ n, f, rounds }) =>
       `Es gibt n=${n} Prozesse, von denen höchstens ${f === 1 ? 'einer' : f} ` +
       `${plural(f, 'abstürzt', 'abstürzen')}, und ${count(rounds, 'Runde', 'Runden')}. In ` +
@@ -96,7 +99,8 @@ export const de: SheetTexts = {
   },
   handIn: {
     chain: (file) =>
-      `Kopieren Sie zur Abgabe diese Vorlage in eine Datei \`${file}\` und füllen Sie sie aus. ` +
+      `Kopieren Sie zur Abgabe diese Vorlage in eine Datei \`${file}\` und füllen Sie sie aus.`,
+    check: (file) =>
       `So prüfen Sie die Schritte: \`sameview check --claim similar --hints few ${file}\``,
     lines: (file) =>
       `Kopieren Sie zur Abgabe diese Vorlage in eine Datei \`${file}\` und ersetzen Sie das ` +

@@ -62,6 +62,10 @@ export const en = {
     edition: (edition: number) => `Edition ${edition}.`,
   },
   preface: {
+    /** Precedes `model` if other exercises on the worksheet have their own. */
+    scope: (exercises: readonly string[]) =>
+      `This paragraph applies only to ${plural(exercises.length, 'exercise', 'exercises')} ` +
+      `${list(exercises)}.`,
     model: ({ n, f, rounds }: Model) =>
       `The system has n=${n} processes and runs for ${count(rounds, 'round')}, with up to ` +
       `${count(f, 'crash', 'crashes')}. In each round, every process sends a message to every ` +
@@ -86,8 +90,9 @@ export const en = {
   signs: { cut: 'cut' } as LegendWords,
   handIn: {
     chain: (file: string) =>
-      `To submit your answer, copy this form into \`${file}\` and fill it in. To check your ` +
-      `links, run \`sameview check --claim similar --hints few ${file}\``,
+      `To submit your answer, copy this form into \`${file}\` and fill it in.`,
+    check: (file: string) =>
+      `To check your links, run \`sameview check --claim similar --hints few ${file}\``,
     lines: (file: string) =>
       `To submit your answer, copy this form into \`${file}\` and replace the \`?\` after ` +
       'each colon.',
