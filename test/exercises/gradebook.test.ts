@@ -168,3 +168,12 @@ test('grades typed into a filled gradebook survive, and the others are recompute
     files = { ...files, ...written };
   }
 });
+
+test('without its record, a filled gradebook is recomputed and backed up', async () => {
+  const earlier = (await graded(CANVAS, CANVAS_LINE)).text('c-filled.csv');
+  const files = { ...CANVAS, 'c-filled.csv': earlier, 'in/liwei_501_9004_answer2.chain': TWO };
+  const { text, stdout } = await graded(files, CANVAS_LINE);
+  expect(text('c-filled.csv')).toContain('wl1,A,10.00');
+  expect(text('c-filled.csv.bak').trim()).toBe(earlier.trim());
+  expect(stdout).toContain('were recomputed: Li, Wei (5.00 to 10.00).');
+});

@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path';
 import { readTable, type SavedTable } from '../../exercises/class/table.js';
 import { fillGradebook } from '../../exercises/gradebook/fill-gradebook.js';
-import { withHandEdits } from '../../exercises/gradebook/hand-edits.js';
+import { changesFrom, withHandEdits } from '../../exercises/gradebook/hand-edits.js';
 import type { PlatformGradebook } from '../../exercises/gradebook/platform-gradebook.js';
 import type { Gradebook } from '../../exercises/grading/grade.js';
 import { list } from '../../text/list.js';
@@ -11,6 +11,7 @@ import { backUp } from './outputs.js';
 /**
  * Writes the export at `path` with its grades as FILE-filled.csv, and returns a report. A hidden
  * file records what was computed, so that the next run can tell which cells were edited by hand.
+ * Without that record, an edit looks like an outdated result, so every cell is recomputed.
  */
 export async function writeFilled(
   files: Files,
@@ -23,9 +24,11 @@ export async function writeFilled(
   for (const it of [target, memory]) await files.assertWritable(it);
   const computed = fillGradebook(sheet, book);
   const [edited, baseline] = [await tableAt(files, target), await tableAt(files, memory)];
-  const { rows, names } = edited
-    ? withHandEdits(sheet, computed.rows, edited, baseline)
-    : { rows: computed.rows, names: [] };
+  const { rows, names } =
+    edited && baseline
+      ? withHandEdits(sheet, computed.rows, edited, baseline)
+      : { rows: computed.rows, names: [] };
+  const changes = edited && !baseline ? changesFrom(sheet, rows, edited) : [];
   const text = sheet.format(rows);
   const before = sheet.format(baseline?.rows.map((it) => it.cells) ?? []);
   const copy = await backUp(files, target, text, before);
@@ -34,6 +37,8 @@ export async function writeFilled(
   return [
     `${target}: ${computed.report}`,
     names.length > 0 && `Your edits for ${list(names)} were kept. Empty a cell to recompute it.`,
+    changes.length > 0 &&
+      `There is no record of the last run, so these entries were recomputed: ${list(changes)}.`,
     copy && `The previous file is saved as ${copy}.`,
   ]
     .filter(Boolean)

@@ -6,17 +6,16 @@ type Rows = readonly (readonly string[])[];
 
 /**
  * Copies the grades and comments that were typed into `edited` to the newly computed `rows`. A cell
- * counts as typed if it differs from `baseline`, which the last run computed. Without a baseline,
- * it must differ from both the export and the new result. Also returns the affected students'
- * names.
+ * counts as typed if it differs from `baseline`, which the last run computed. Also returns the
+ * affected students' names.
  */
 export function withHandEdits(
   sheet: PlatformGradebook,
   rows: Rows,
   edited: SavedTable,
-  baseline: SavedTable | undefined,
+  baseline: SavedTable,
 ): { readonly rows: Rows; readonly names: readonly string[] } {
-  const [typedIn, computedIn] = [lookupIn(edited, sheet), baseline && lookupIn(baseline, sheet)];
+  const [typedIn, computedIn] = [lookupIn(edited, sheet), lookupIn(baseline, sheet)];
   const names = new Set<string>();
   const merged = rows.map((cells, row) =>
     cells.map((cell, column) => {
@@ -24,13 +23,33 @@ export function withHandEdits(
       if (!student || (column !== sheet.gradeColumn && column !== sheet.feedbackColumn))
         return cell;
       const typed = typedIn(row, column) ?? '';
-      const before = computedIn?.(row, column) ?? cellOf(sheet.rows[row]!, column);
+      const before = computedIn(row, column) ?? cellOf(sheet.rows[row]!, column);
       if (typed.trim() === '' || isSame(typed, before) || isSame(typed, cell)) return cell;
       names.add(student.name);
       return typed;
     }),
   );
   return { rows: merged, names: [...names] };
+}
+
+/** Describes how `rows` differ from the grades and comments that are in `earlier`. */
+export function changesFrom(
+  sheet: PlatformGradebook,
+  rows: Rows,
+  earlier: SavedTable,
+): readonly string[] {
+  const earlierIn = lookupIn(earlier, sheet);
+  const { gradeColumn, feedbackColumn } = sheet;
+  return sheet.students.flatMap((student, row) => {
+    const replaced = (column: number | undefined): string | undefined => {
+      const before = column === undefined ? '' : (earlierIn(row, column)?.trim() ?? '');
+      return before === '' || isSame(before, rows[row]![column!] ?? '') ? undefined : before;
+    };
+    if (!student) return [];
+    const grade = replaced(gradeColumn);
+    if (grade) return [`${student.name} (${grade} to ${rows[row]![gradeColumn] || 'no grade'})`];
+    return replaced(feedbackColumn) ? [`${student.name} (comment)`] : [];
+  });
 }
 
 /** Finds a cell of `sheet` in a copy whose rows and columns may have been moved. */
