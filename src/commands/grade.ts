@@ -1,5 +1,7 @@
 import { basename, resolve } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
+import { type AuthorsFile, authorsFileOf } from '../exercises/class/authors-file.js';
+import type { Roster } from '../exercises/class/roster.js';
 import {
   gradebookCsv,
   gradebookSpreadsheet,
@@ -81,6 +83,8 @@ export const declare: Declare = (command, context, answering) => {
       ).choices(FORMATS),
     )
     .option('--feedback <folder>', 'write one feedback file per student to a folder or NAME.zip')
+    .option('--authors <file>', 'CSV file that says which student wrote a submission')
+    .option('--why', 'list which submission was matched to each student, and why')
     .option('--overrides <file>', 'preserve manual edits from this grade table')
     .option(
       '--gradebook <file>',
@@ -100,6 +104,8 @@ export const declare: Declare = (command, context, answering) => {
 };
 
 interface GradeOptions extends SheetChoice {
+  readonly authors?: string | undefined;
+  readonly why?: true | undefined;
   readonly overrides?: string | undefined;
   readonly gradebook?: string | undefined;
   readonly first?: number | undefined;
@@ -155,11 +161,19 @@ async function graded(
   const assignment = await assignmentFor(context, sheet, options, roster);
   if (path === undefined) throw usageError('nothing to grade', 'specify a folder or a zip archive');
   const { hints = assignment.hints, strict, first } = options;
-  const own = [sheet, options.roster, options.output, options.overrides, options.feedback];
+  const own = [
+    sheet,
+    options.roster,
+    options.authors,
+    options.output,
+    options.overrides,
+    options.feedback,
+  ];
   const handedIn = {
     files: withoutCourseFiles(await submittedIn(files, path), files.directory, path, own),
     name: basename(resolve(files.directory, path), '.zip'),
     roster,
+    authors: await authorsFor(files, options, roster),
     reading: () => new Reading(strict, first),
   };
   const task = { doing: 'graded', unit: 'students' };
@@ -167,6 +181,17 @@ async function graded(
   if (book.students.every((it) => it.isAbsent || it.grades.length === 0))
     throw usageError(`there is nothing to grade in ${path}`);
   return book;
+}
+
+async function authorsFor(
+  files: Files,
+  { authors, why }: GradeOptions,
+  roster: Roster | undefined,
+): Promise<AuthorsFile | undefined> {
+  if (roster === undefined && (authors ?? why) !== undefined)
+    throw usageError(`${why ? '--why' : '--authors'} requires --roster`);
+  if (roster === undefined || authors === undefined) return undefined;
+  return unlessInvalid(authorsFileOf(await tableIn(files, authors), roster), authors);
 }
 
 /** The overrides file may also be the output, in which case it need not exist yet. */
@@ -200,7 +225,7 @@ function tableFormat({ format, output = '-', overrides, language }: GradeOptions
 /** The report, the table, or both. Only the human-readable report includes the warnings. */
 function replyOf(book: Gradebook, path: string, options: GradeOptions): Reply {
   const { format, output = '-', reporter } = options;
-  const answer = gradingAnswer(book, path);
+  const answer = gradingAnswer(book, path, { why: options.why ?? false });
   const documents = { csv: () => gradebookCsv(book), excel: () => gradebookSpreadsheet(book) };
   const table = { ...answer, documents, form: { format: tableFormat(options), output } };
   const error = () => book.warnings.map((it) => `${visible(it)}\n`).join('');

@@ -1,11 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withOrigins } from '../../src/exercises/class/download.js';
 import { type Roster, rosterOf } from '../../src/exercises/class/roster.js';
-import { seated } from '../../src/exercises/class/seating.js';
+import { seatsOf } from '../../src/exercises/class/seats.js';
 import { readTable, type SavedTable } from '../../src/exercises/class/table.js';
 import { PartNames } from '../../src/exercises/handed-in/sections.js';
-import { submissionsIn } from '../../src/exercises/handed-in/submission.js';
 import { bytesOf } from '../../src/input/bytes.js';
 import { law } from '../law.js';
 import { graded, ONE, SHEET, TWO, WRONG } from './graded.js';
@@ -59,6 +57,12 @@ const PATHS: Readonly<Record<string, (person: Person) => string>> = {
   gradescope: (it) => `export/submission_${it.id}/answer1.chain`,
   blackboard: (it) => `${attempt(it)}_answer1.chain`,
   ilias: (it) => `HW/Abgaben/${it.last}_${it.first}_${it.login}_${it.id}/answer1.chain`,
+  'canvas quiz': (it) =>
+    `${slug(`${it.last} ${it.first}`, '_')}${it.id}_question_1001_9${it.id}_answer1.chain`,
+  'ilias teams': (it) =>
+    `Abgaben/Team ${it.id}/${it.last}_${it.first}_${it.login}_${it.id}/answer1.chain`,
+  brightspace: (it) => `${it.id}-1002 - ${nameOf(it)} - May 17, 2026 1001 AM/answer1.chain`,
+  teams: (it) => `Submitted files/${nameOf(it)}/HW/Version 1001/answer1.chain`,
   classroom: (it) => `hw-3-${it.login}/answer1.chain`,
   'classroom with a year': (it) => `ds-2026-${it.login}/answer1.chain`,
   name: (it) => `${nameOf(it)}/answer1.chain`,
@@ -78,13 +82,14 @@ function manifestsOf(platform: string, authors: readonly Person[]): readonly [st
 }
 
 /** For each student, the paths credited to them, and whether missing answers stay open. */
-async function seatsOf(
+async function seatsIn(
   platform: string,
   all: readonly Person[],
   authors: readonly Person[],
   hasIds: boolean,
 ) {
-  const idHeader = { moodle: 'participant', canvas: 'canvas id' }[platform] ?? 'other';
+  const idHeader =
+    { moodle: 'participant', canvas: 'canvas id', 'canvas quiz': 'canvas id' }[platform] ?? 'other';
   const rows = [
     ['name', 'number', 'login', idHeader],
     ...all.map((it) => [nameOf(it), it.number, it.login, hasIds ? it.id : '']),
@@ -97,15 +102,9 @@ async function seatsOf(
     path,
     read: async () => ({ kind: 'bytes' as const, bytes: bytesOf(text) }),
   }));
-  const submissions = submissionsIn(
-    await withOrigins(files, 'in'),
-    new PartNames(['answer1']),
-    'in',
-  );
-  return seated(submissions, rosterOf({ kind: 'table', separator: ',', rows }, 1) as Roster).slice(
-    0,
-    all.length,
-  );
+  const roster = rosterOf({ kind: 'table', separator: ',', rows }, 1) as Roster;
+  const { seats } = await seatsOf({ files, name: 'in', roster }, 'HW', new PartNames(['answer1']));
+  return seats.slice(0, all.length);
 }
 
 const submitted = fc.array(fc.boolean(), { minLength: 8, maxLength: 8 });
@@ -118,7 +117,7 @@ law([fc.constantFrom(...Object.keys(PATHS)), classes, submitted, fc.boolean()], 
     const spellsOut = (author: Person, other: Person) =>
       other !== author && PATHS[platform]!(author).startsWith(`${other.login}-${other.number}/`);
     fc.pre(authors.every((author) => all.every((other) => !spellsOut(author, other))));
-    const seats = await seatsOf(platform, all, authors, hasIds);
+    const seats = await seatsIn(platform, all, authors, hasIds);
     for (const [i, { files, mayHaveMore }] of seats.entries()) {
       const own = hasSubmitted[i] ? [PATHS[platform]!(all[i]!)] : [];
       expect(files.map((it) => it.path)).toEqual(mayHaveMore && files.length === 0 ? [] : own);
@@ -126,10 +125,12 @@ law([fc.constantFrom(...Object.keys(PATHS)), classes, submitted, fc.boolean()], 
   },
 );
 
-law([fc.constantFrom('moodle', 'canvas', 'gradescope', 'blackboard'), classes], { numRuns: 200 })(
+law([fc.constantFrom('moodle', 'canvas', 'canvas quiz', 'gradescope', 'blackboard'), classes], {
+  numRuns: 200,
+})(
   "a platform's identifiers match every student, however similar the names are",
   async (platform, all) => {
-    const seats = await seatsOf(platform, all, all, true);
+    const seats = await seatsIn(platform, all, all, true);
     expect(seats.map((it) => it.files.length)).toEqual(all.map(() => 1));
   },
 );

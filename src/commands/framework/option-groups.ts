@@ -12,7 +12,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Requirements:': '--claim check:--from --to --require-witnesses --min-links',
   'Exercise options:': `--exercises worksheet:--count --difficulty worksheet:--seed grade:--seed
     --salt --points --partial --edition --solution`,
-  'Class options:': '--roster --variants --split --feedback --overrides --gradebook',
+  'Class options:': '--roster --authors --variants --split --feedback --overrides --gradebook',
   'Page options:': 'worksheet:--title grade:--title --course --date --language --paper --hide-seed',
   'Algorithm options:': `--algorithm --run --coin --property --validity --assume-stateless
     --exec --python --timeout --memory`,

@@ -1,45 +1,114 @@
-import { addToGroup } from '../../collections/groups.js';
+import { addToGroup, groupBy } from '../../collections/groups.js';
 import { readableText } from '../../input/bytes.js';
 import { visible } from '../../text/escape.js';
+import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
 import type { SubmittedFile } from '../handed-in/submission.js';
 import { type DownloadLayout, type LearningPlatform, PLATFORMS } from './platforms.js';
 import type { Student } from './student.js';
+import { wordsOf } from './student-index.js';
+
+/** A class's files with the authors that a learning platform recorded. */
+export interface Download {
+  readonly files: readonly SubmittedFile[];
+  readonly warnings: readonly string[];
+}
+
+/** What is known about a class before its files are read. */
+export interface DownloadSetting {
+  /** The name of the folder or archive. */
+  readonly root: string;
+  /** The assignment's title. */
+  readonly title: string;
+  /** With a roster: how many students these files can be traced to. */
+  readonly recognised?: ((files: readonly SubmittedFile[]) => number) | undefined;
+}
 
 /**
  * Sets the origin of each file that a learning platform has named, and drops the platform's own
- * files. A group's file is returned once per member. `root` names the folder or archive.
+ * files. A group's file is returned once per member.
+ *
+ * A layout that hand-named files can have too applies only if most files have its form, and if it
+ * finds at least as many students on the roster as the plain names do.
  */
-export async function withOrigins(
+export async function readDownload(
   files: readonly SubmittedFile[],
-  root: string,
-): Promise<readonly SubmittedFile[]> {
-  let all = files;
-  for (const { download } of Object.values<LearningPlatform>(PLATFORMS))
-    if (download && !all.some((it) => it.origin)) all = await attributed(all, root, download);
-  return all;
+  setting: DownloadSetting,
+): Promise<Download> {
+  const { recognised } = setting;
+  for (const { download: layout } of Object.values<LearningPlatform>(PLATFORMS)) {
+    const read = layout && (await attributed(files, setting, layout));
+    if (!read) continue;
+    if (!layout.isAmbiguous || !recognised || recognised(read.files) >= recognised(files))
+      return read;
+  }
+  return { files, warnings: [] };
 }
 
+/** The named groups of a layout's path. */
+type Fields = Readonly<
+  Partial<Record<'label' | 'id' | 'time' | 'file' | 'team' | 'assignment', string>>
+>;
+
+/** Undefined if the files do not have this layout. */
 async function attributed(
-  files: readonly SubmittedFile[],
-  root: string,
+  all: readonly SubmittedFile[],
+  { root, title }: DownloadSetting,
   layout: DownloadLayout,
-): Promise<readonly SubmittedFile[]> {
-  const pathOf = (it: SubmittedFile) => `/${root}/${it.path}`.normalize();
-  const groupsOf = (it: SubmittedFile) => layout.path.exec(pathOf(it))?.groups;
-  const { authors, generated } = await manifestsIn(files, pathOf, layout);
-  if (layout.manifest?.isRequired && generated.size === 0) return files;
-  if (layout.isFlat && !isFlatDownload(files, groupsOf)) return files;
-  return files.flatMap((it) => {
-    const groups = groupsOf(it);
-    if (generated.has(it)) return [];
-    if (groups === undefined) return [it];
-    const { label = '', id = '', time, file: name = pathOf(it).split('/').at(-1)! } = groups;
-    return (authors.get(label) ?? [layout.author(label, id)]).map((author) => ({
-      ...it,
-      time: time === undefined ? it.time : secondsOf(time),
-      origin: { author: shown(author), name },
+): Promise<Download | undefined> {
+  const pathOf = (file: SubmittedFile): string => `/${root}/${file.path}`.normalize();
+  const fieldsOf = (file: SubmittedFile): Fields | undefined =>
+    layout.path.exec(pathOf(file))?.groups;
+  const entries = all.flatMap((file) => fieldsOf(file) ?? []);
+  if (entries.length === 0) return undefined;
+  const { authors, generated } = await manifestsIn(all, pathOf, layout);
+  if (layout.manifest?.isRequired && generated.size === 0) return undefined;
+  if (layout.isAmbiguous && !isPlausible(all, fieldsOf, layout)) return undefined;
+  const authorOf = ({ label = '', id = '' }: Fields): Student => layout.author(label, id);
+  const teams = membersByTeam(entries, authorOf);
+  const { isWanted, isClear, warnings } = assignmentAmong(entries, title);
+  const files = all.flatMap((file): readonly SubmittedFile[] => {
+    const fields = fieldsOf(file);
+    if (generated.has(file) || layout.ignored?.test(pathOf(file))) return [];
+    if (fields === undefined) return [file];
+    if (!isWanted(fields)) return [];
+    const { label = '', team, file: name = pathOf(file).split('/').at(-1)! } = fields;
+    const time = (fields.time ? layout.seconds?.(fields.time) : undefined) ?? file.time;
+    return (teams.get(team) ?? authors.get(label) ?? [authorOf(fields)]).map((author) => ({
+      ...file,
+      time: isClear ? time : undefined,
+      origin: { author: shown(author), name, isShared: team !== undefined },
     }));
   });
+  return { files, warnings };
+}
+
+function membersByTeam(
+  entries: readonly Fields[],
+  authorOf: (fields: Fields) => Student,
+): ReadonlyMap<string | undefined, readonly Student[]> {
+  const inTeams = entries.filter(({ team }) => team !== undefined);
+  const members = new Map(inTeams.map((fields) => [`${fields.team}/${fields.id}`, fields]));
+  const teams = groupBy([...members.values()], ({ team }) => team);
+  return new Map([...teams].map(([team, all]) => [team, all.map(authorOf)]));
+}
+
+/**
+ * Selects the assignment with this title, if a download has several. If none has it, all files
+ * count, but it is not clear which of them is the latest attempt.
+ */
+function assignmentAmong(entries: readonly Fields[], title: string) {
+  const found = [...new Set(entries.flatMap(({ assignment }) => assignment ?? []))];
+  const own = found.filter((name) => wordsOf(name).join() === wordsOf(title).join());
+  const isClear = found.length <= 1 || own.length === 1;
+  const warning =
+    `The download has the assignments ${list(found.map(quote))}, and none is called ` +
+    `${quote(title)}. Select one with --title.`;
+  return {
+    isWanted: ({ assignment }: Fields): boolean => own.length !== 1 || assignment === own[0],
+    isClear,
+    warnings: isClear ? [] : [warning],
+  };
 }
 
 /** The authors by label, and the manifests that contain nothing a student wrote. */
@@ -68,31 +137,38 @@ async function manifestsIn(
 }
 
 /**
- * True if most files match, all in one folder that has no sibling, and no file name repeats if
- * there is only one author. This rules out `ada/hw_3_2026_answer1.chain` and
- * `hw_3_NUMBER_answer1.chain`.
+ * True if most files have a layout's form, and an author has only one ID. This rules out
+ * `Submissions/DS_HW_3_NUMBER/`.
  */
-function isFlatDownload(
+function isPlausible(
   files: readonly SubmittedFile[],
-  groupsOf: (file: SubmittedFile) => Readonly<Record<string, string>> | undefined,
+  fieldsOf: (file: SubmittedFile) => Fields | undefined,
+  { isFlat, author }: DownloadLayout,
 ): boolean {
-  const folderOf = ({ path }: SubmittedFile) => path.slice(0, path.lastIndexOf('/') + 1);
-  const matching = files.filter(groupsOf);
+  const matching = files.filter(fieldsOf);
   if (matching.length <= files.length / 2) return false;
-  const folder = folderOf(matching[0]!);
-  const names = matching.map(groupsOf).map((it) => `${it?.['id']}/${it?.['file']}`);
-  const isOneAuthor = new Set(names.map((it) => it.split('/')[0])).size === 1;
-  return (
-    matching.every((it) => folderOf(it) === folder) &&
-    files.every((it) => it.path.startsWith(folder) || folder.startsWith(folderOf(it))) &&
-    (!isOneAuthor || new Set(names).size === names.length)
+  const entries = matching.map((file) => fieldsOf(file)!);
+  const ids = new Set(entries.map(({ id }) => id));
+  const authors = new Set(
+    entries.map(({ label = '', id = '' }) => JSON.stringify(author(label, id))),
   );
+  if (authors.size < ids.size) return false;
+  // One student's files have different names, unlike hw_3_NUMBER_answer1.chain.
+  const isRepeated = new Set(entries.map(({ file }) => file)).size < entries.length;
+  return !isFlat || (isInOneFolder(matching, files) && !(ids.size === 1 && isRepeated));
 }
 
-/** Parses a time such as `2026-11-01-10-15-00` to seconds. */
-function secondsOf(time: string): number {
-  const [year = 0, month = 1, ...rest] = time.split('-').map(Number);
-  return Date.UTC(year, month - 1, ...rest) / 1000;
+/** True if the matching files are in one folder without siblings, unlike `ada/hw_3_1_a.chain`. */
+function isInOneFolder(
+  matching: readonly SubmittedFile[],
+  files: readonly SubmittedFile[],
+): boolean {
+  const folderOf = ({ path }: SubmittedFile): string => path.slice(0, path.lastIndexOf('/') + 1);
+  const folder = folderOf(matching[0]!);
+  return (
+    matching.every((it) => folderOf(it) === folder) &&
+    files.every((it) => it.path.startsWith(folder) || folder.startsWith(folderOf(it)))
+  );
 }
 
 function shown({ name, number, logins, ...ids }: Student): Student {

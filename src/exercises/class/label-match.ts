@@ -2,12 +2,16 @@ import { groupBy } from '../../collections/groups.js';
 import { folded, type Student } from './student.js';
 import { type StudentIndex, spellingsOf, wordsOf } from './student-index.js';
 
+export type Clue = 'name' | 'number' | 'login' | 'platform ID' | 'authors file';
+
 /** What a submission's name and identifiers say about its author. */
 export interface AuthorMatch<S> {
   /** Set only if nothing points to another student. */
   readonly student: S | undefined;
   /** Everyone whose full name or identifier appears. */
   readonly candidates: readonly S[];
+  /** What identifies the student. */
+  readonly clue?: Clue | undefined;
 }
 
 /**
@@ -25,6 +29,8 @@ export function labelMatcher<S extends Student>(
     (it) => it,
   );
   const usage: LabelUsage = {
+    start: commonStart(labels.map(wordsOf)),
+    isAlone: labels.length <= 1,
     isSharedPrefix: (prefix) =>
       (sharing.get(prefix.join())?.length ?? 0) >= (labels.length === 2 ? 2 : FEWEST_SHARING),
     isCommonWord: (word) =>
@@ -33,7 +39,23 @@ export function labelMatcher<S extends Student>(
   return (label) => wholeMatch(label, index) ?? partialMatch(label, index, usage);
 }
 
+/** The longest sequence of words that most labels, and at least two, begin with. */
+function commonStart(labels: readonly (readonly string[])[]): readonly string[] {
+  const start: string[] = [];
+  for (let sharing = labels; ; ) {
+    const groups = groupBy(sharing, (words) => words[start.length]);
+    const [word, most] =
+      [...groups].find(([, all]) => all.length > Math.max(1, labels.length / 2)) ?? [];
+    if (word === undefined || most === undefined) return start;
+    start.push(word);
+    sharing = most;
+  }
+}
+
 interface LabelUsage {
+  /** The words that most labels begin with. */
+  readonly start: readonly string[];
+  readonly isAlone: boolean;
   /** True if several labels have these words before a login. */
   readonly isSharedPrefix: (words: readonly string[]) => boolean;
   /** True if nearly all labels have this word, like a course number. */
@@ -74,7 +96,10 @@ function wholeMatch<S extends Student>(
     ...(literal.length > 0 ? literal : index.withIdWords(words)),
     ...both,
   ]);
-  return { student: fits.size === 1 ? [...fits][0] : undefined, candidates };
+  const student = fits.size === 1 ? [...fits][0] : undefined;
+  const isNumber = student?.number !== undefined && words.includes(folded(student.number));
+  const isName = student !== undefined && index.named(label).includes(student);
+  return { student, candidates, clue: isName ? 'name' : isNumber ? 'number' : 'login' };
 }
 
 /** The students whose name is spelled exactly like this, or all of them if there is none. */
@@ -126,7 +151,8 @@ function partialMatch<S extends Student>(
   const fits = [...byLogin, ...byNumber, ...longest];
   const students = new Set(fits.map((it) => it.student));
   const candidates = [...new Set([...named, ...[...endings, ...numbers].map((it) => it.student)])];
-  return { student: students.size === 1 ? [...students][0] : undefined, candidates };
+  const clue = byNumber.length > 0 ? 'number' : 'login';
+  return { student: students.size === 1 ? [...students][0] : undefined, candidates, clue };
 }
 
 /** True if a word belongs to the name or an identifier of other students only. */
@@ -145,14 +171,23 @@ function pointedTo<S extends Student>(word: string, index: StudentIndex<S>): Rea
   return new Set([...index.withWord(word), ...index.named(word), ...ids]);
 }
 
-/** `homework-3-meier` ends in the login `meier`, but `anna-meier` may be someone else's login. */
+/**
+ * A login must be all that follows the prefix that the labels share, because `homework-3-pl-dev`
+ * is not from `dev`. Without such a prefix, `homework-3-meier` ends in the login `meier`, but
+ * `anna-meier` may be someone else's login.
+ */
 function hasPlausiblePrefix(mention: Mention<Student>, usage: LabelUsage): boolean {
   const { student, before } = mention;
   const own = spellingsOf(student.name).flat();
   const prefix = before.filter((it) => !own.includes(it));
   if (usage.isSharedPrefix(prefix)) return true;
   if (prefix.some((_, i) => i > 0 && usage.isSharedPrefix(prefix.slice(0, i)))) return false;
-  return !isPartOfName(mention) || ASSIGNMENT.test(prefix.at(-1) ?? '');
+  const { start, isAlone } = usage;
+  const hasStart = start.length > 0 && start.every((word, i) => word === before[i]);
+  if (hasStart && before.slice(start.length).some((word) => !own.includes(word))) return false;
+  if (ASSIGNMENT.test(prefix.at(-1) ?? '')) return true;
+  const isShared = before.every((word, i) => word === start[i] || own.includes(word));
+  return !isPartOfName(mention) && (isShared || (isAlone && prefix.length === 1));
 }
 
 function isPartOfName({ student, id }: Mention<Student>): boolean {

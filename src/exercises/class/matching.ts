@@ -1,11 +1,11 @@
-import { type AuthorMatch, labelMatcher, preferExact } from './label-match.js';
+import { type AuthorMatch, type Clue, labelMatcher, preferExact } from './label-match.js';
 import type { Student } from './student.js';
 import { StudentIndex, wordsOf } from './student-index.js';
 
 export interface RosterMatch<S> extends AuthorMatch<S> {
   /** True if an identifier that a platform recorded confirms the match. */
   readonly isById?: boolean;
-  /** If no student was found, the students whose names share a word with the author's. */
+  /** If no student was found, the students with a login or a part of their name in the author's. */
   readonly similar: readonly S[];
 }
 
@@ -31,11 +31,25 @@ export function matcherOf<S extends Student>(
     return {
       ...match,
       student: match.student && !isRuledOut(match.student, author) ? match.student : undefined,
-      similar: possible([
-        ...new Set(words.flatMap((it) => (/^\D{2}/.test(it) ? index.withWord(it) : []))),
-      ]),
+      similar: possible([...new Set(resembling(words, index))]),
     };
   };
+}
+
+/** Maximum number of words in a login that is looked for inside a name. */
+const LOGIN_WORDS = 4;
+
+/** A second repository is called `homework-3-alove-1`, so a login may be anywhere. */
+function resembling<S extends Student>(
+  words: readonly string[],
+  index: StudentIndex<S>,
+): readonly S[] {
+  return words.flatMap((word, from) => {
+    if (/^\d+$/.test(word)) return [];
+    const runs = words.slice(from, from + LOGIN_WORDS).map((_, i, all) => all.slice(0, i + 1));
+    const named = /^\D{2}/.test(word) ? index.withWord(word) : [];
+    return [...named, ...runs.flatMap((run) => index.withIdWords(run))];
+  });
 }
 
 /** Like `matcherOf`, but returns only the student. */
@@ -61,22 +75,30 @@ function recordMatch<S extends Student>(
   index: StudentIndex<S>,
   sharesLogins: boolean,
 ): Omit<RosterMatch<S>, 'similar'> | undefined {
-  const { name, number, account, logins = [] } = author;
+  const { name, number, account, user, logins = [] } = author;
   const ids = [...(number ? [number] : []), ...logins];
   const byPlatform = index.withPlatformId(author);
   const byId = [byPlatform, ...ids.map((it) => index.withId(it))].filter((it) => it.length > 0);
-  if (byId.length === 0 && ids.length === 0 && !account) return undefined;
+  if (byId.length === 0 && ids.length === 0 && !account && !user) return undefined;
   const isById = byId.length > 0;
   const named = isById && logins.includes(name) ? [] : index.named(name);
   const clues = named.length > 0 ? [...byId, named] : byId;
   const candidates = [...new Set(clues.flat())];
   const agreed = candidates.filter((it) => clues.every((clue) => clue.includes(it)));
-  const [student, rival] = account && !isById ? agreed : preferExact(agreed, name);
+  const [student, rival] = (account ?? user) && !isById ? agreed : preferExact(agreed, name);
   if (student === undefined || rival) return { student: undefined, candidates };
   const isContradicted = isById
     ? byPlatform.length === 0 && resemblesAnother(author, student, index)
     : hasOtherIds(student, author, sharesLogins);
-  return { student: isContradicted ? undefined : student, candidates, isById };
+  const clue = clueIn(author, index);
+  return { student: isContradicted ? undefined : student, candidates, isById, clue };
+}
+
+/** The most specific field of an author's record that is on the roster. */
+function clueIn(author: Student, index: StudentIndex<Student>): Clue {
+  if (index.withPlatformId(author).length > 0) return 'platform ID';
+  if (author.number && index.withId(author.number).length > 0) return 'number';
+  return author.logins?.some((login) => index.withId(login).length > 0) ? 'login' : 'name';
 }
 
 /** True if another student's name shares more words with the author's name. */

@@ -9,13 +9,20 @@ export interface LearningPlatform {
 export interface DownloadLayout {
   /**
    * Matches the path of a submitted file. The group `label` identifies the author. If present,
-   * `file` is the name that the student gave the file, and `time` is when it was submitted.
+   * `file` is the name that the student gave the file, `time` says when it was submitted, `team`
+   * names the authors who share their files, and `assignment` is the assignment's title.
    */
   readonly path: RegExp;
   /** The author according to the path alone. */
   readonly author: (label: string, id: string) => Student;
-  /** True if hand-named files can match `path`, so the download must also be one flat folder. */
+  /** Converts `time` to seconds, or to anything else in the same order. */
+  readonly seconds?: (time: string) => number | undefined;
+  /** True if hand-named files can match `path` too, so the layout needs more evidence. */
+  readonly isAmbiguous?: true;
+  /** True if all files of a download are in one folder. */
   readonly isFlat?: true;
+  /** Matches the paths of files that no student submitted. */
+  readonly ignored?: RegExp;
   readonly manifest?: {
     readonly path: RegExp;
     /** True if `DownloadLayout.path` applies only to a download that has a manifest. */
@@ -45,6 +52,8 @@ export interface RosterLayout {
   readonly columns: Readonly<Record<string, RosterField>>;
   /** Matches the name in a row that is not a student, if that row has no student number. */
   readonly otherRows?: RegExp;
+  /** Matches what the platform puts before every identifier. */
+  readonly idPrefix?: RegExp;
 }
 
 /** The first platform that recognises a file applies, so folder layouts come before file names. */
@@ -73,15 +82,46 @@ export const PLATFORMS = {
     },
     roster: { signatures: [['sid']], columns: { sid: 'number' } },
   },
-  // Abgaben/Lovelace_Ada_alove_4711/answer1.chain. The number is not a student number.
+  // 152001-351000 - Ada Lovelace - May 17, 2026 930 AM/answer1.chain, with a folder per upload.
+  brightspace: {
+    download: {
+      path: new RegExp(
+        '/#?(?<id>\\d+)-\\d+ - (?<label>[^/]+?) ?- (?<time>[^/-]*\\d{4}[^/-]*?)' +
+          '(?:/| - (?<file>[^/]+)$)',
+      ),
+      author: (name, user) => ({ name, participant: undefined, user }),
+      seconds: brightspaceSeconds,
+      ignored: /^(?!.*\/#?\d+-\d+ - ).*\/index\.html$/,
+    },
+    roster: {
+      signatures: [['orgdefinedid'], ['endoflineindicator']],
+      columns: { orgdefinedid: 'number' },
+      idPrefix: /^#/,
+    },
+  },
+  // Submitted files/Ada Lovelace/Homework 3/Version 2/answer1.chain, for all assignments at once.
+  teams: {
+    download: {
+      path: /\/Submitted files\/(?<label>[^/]+)\/(?<assignment>[^/]+)\/Version (?<time>\d{1,6})\//,
+      author: (name) => ({ name, participant: undefined }),
+      seconds: (version) => 60 * Number(version),
+      ignored: /^(?!.*\/Submitted files\/).*\/Working files\//,
+    },
+  },
+  // Abgaben/Lovelace_Ada_alove_4711/answer1.chain, or Abgaben/Team 31/Lovelace_Ada_alove_4711/….
+  // The number is not a student number.
   ilias: {
     download: {
-      path: /\/(?:Abgaben|Submissions)\/(?<label>[^/_]+_[^/_]+_[^/]+)_\d+\//,
+      path: new RegExp(
+        '/(?:Abgaben|Submissions)/(?:(?<team>Team \\d+)/)?' +
+          '(?<label>[^/_]+_[^/_]+_[^/]+)_(?<id>\\d+)/',
+      ),
       author: (label) => ({
         name: label.slice(0, label.lastIndexOf('_')).replace('_', ', ').replaceAll('_', ' '),
         participant: undefined,
         logins: suffixes(label, 2),
       }),
+      isAmbiguous: true,
     },
   },
   // Homework 3_alove_attempt_2026-11-01-10-15-00_answer1.chain, and a receipt for each attempt.
@@ -91,6 +131,10 @@ export const PLATFORMS = {
       author: (label) => {
         const logins = suffixes(label, 1);
         return { name: logins[0] ?? label, participant: undefined, logins };
+      },
+      seconds: (time) => {
+        const [year = 0, month = 1, ...rest] = time.split('-').map(Number);
+        return Date.UTC(year, month - 1, ...rest) / 1000;
       },
       manifest: {
         path: /\/(?<label>[^/]+)_attempt_\d{4}(?:-\d\d){5}\.txt$/,
@@ -104,13 +148,15 @@ export const PLATFORMS = {
     },
   },
   // lovelaceada_LATE_4711_90101_answer1.chain, with the IDs of the user and of the file.
+  // A quiz has lovelace_ada4711_question_771_90101_answer1.chain, with the question's ID too.
   canvas: {
     download: {
       path: new RegExp(
-        '/(?<label>[^/\\sA-Z]+?)(?:_LATE|_late)?_(?<id>\\d+)_' +
-          '(?:\\d+_|(?=(?:text|link)\\.html$))(?<file>[^/]+)$',
+        '/(?<label>[^/\\sA-Z]+?)(?:(?:_LATE|_late)?_|(?=\\d+_question_))(?<id>\\d+)_' +
+          '(?:(?:question_\\d+_)?\\d+_|(?=(?:text|link)\\.html$))(?<file>[^/]+)$',
       ),
       author: (name, account) => ({ name, participant: undefined, account }),
+      isAmbiguous: true,
       isFlat: true,
     },
     roster: {
@@ -136,6 +182,18 @@ function suffixes(label: string, skipped: number): readonly string[] {
   const pieces = label.split('_').slice(skipped).slice(-4);
   return pieces.map((_, i) => pieces.slice(-1 - i).join('_'));
 }
+
+/** Reads `May 17, 2026 930 AM` or `17 May 2026 2130`. Undefined for other languages. */
+function brightspaceSeconds(time: string): number | undefined {
+  const [, date = '', hours, minutes, half] =
+    /^(.*\d{4}),? (\d\d?)[:_]?(\d\d)(?:\s([AP])M)?$/i.exec(time) ?? [];
+  const midnight = Date.parse(`${date} UTC`) / 1000;
+  if (hours === undefined || !MONTH.test(date) || Number.isNaN(midnight)) return undefined;
+  const hour = half ? (Number(hours) % 12) + (/p/i.test(half) ? 12 : 0) : Number(hours);
+  return midnight + 3600 * hour + 60 * Number(minutes);
+}
+
+const MONTH = /\b(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)/;
 
 /** A Blackboard receipt begins with `Name: Ada Lovelace (alove)`. */
 function receiptAuthor(text: string, label: string): readonly (readonly [string, Student])[] {

@@ -60,7 +60,7 @@ export function rosterOf(
   // Moodle's first column is called "ID", but does not hold a student number.
   const fields = head.cells.map((it, i) => (ofMoodle && i === 0 ? undefined : fieldOf(it, layout)));
   const all = rows.map((row, i) => ({
-    ...entryOf(row, fields, table.separator),
+    ...entryOf(withoutPrefixes(row, layout), fields, table.separator),
     ...ofMoodle?.[i],
   }));
   const isEnrolled = (it: Student): boolean =>
@@ -147,6 +147,11 @@ function isStudent(row: SavedRow, head: SavedRow): boolean {
 function plainNumber(cell: string): string {
   const text = cell.normalize('NFKC').replace(/^(\d+)[.,]00?$/, '$1');
   return /^\d{1,3}(?:[ .,]\d{3})+$/.test(text) ? text.replace(/\D/g, '') : text;
+}
+
+function withoutPrefixes(row: SavedRow, layout: RosterLayout | undefined): SavedRow {
+  const prefix = layout?.idPrefix;
+  return prefix ? { ...row, cells: row.cells.map((cell) => cell.replace(prefix, '')) } : row;
 }
 
 function entryOf(saved: SavedRow, fields: readonly (RosterField | undefined)[], separator: string) {

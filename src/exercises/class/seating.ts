@@ -1,5 +1,7 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Submission } from '../handed-in/submission.js';
+import type { SettledAuthors } from './authors-file.js';
+import type { Clue } from './label-match.js';
 import { isRuledOut, matcherOf, type RosterMatch } from './matching.js';
 import type { Roster } from './roster.js';
 import type { Student } from './student.js';
@@ -12,6 +14,14 @@ export interface Seat extends Submission {
   readonly candidates?: readonly Student[];
   /** True if an unlisted submission may be this student's. */
   readonly mayHaveMore?: boolean;
+  /** The submissions that were credited to this student. */
+  readonly matches?: readonly SeatMatch[];
+}
+
+/** A submission's name, and why it was credited to a student. */
+export interface SeatMatch {
+  readonly submission: string;
+  readonly by: Clue;
 }
 
 interface Claim extends RosterMatch<Student> {
@@ -19,29 +29,47 @@ interface Claim extends RosterMatch<Student> {
 }
 
 /** Every student on the roster, with or without files, and then the unmatched submissions. */
-export function seated(submissions: readonly Submission[], { students }: Roster): readonly Seat[] {
-  const match = matcherOf(
-    students,
-    submissions.map((it) => it.student),
-  );
-  const claims = submissions.map((submission) => ({ submission, ...match(submission.student) }));
+export function seated(
+  submissions: readonly Submission[],
+  roster: Roster,
+  settled: SettledAuthors = new Map(),
+): readonly Seat[] {
+  const { students } = roster;
+  const claims = claimsOf(submissions, roster).map((claim): Claim => {
+    if (!settled.has(claim.submission)) return claim;
+    const student = settled.get(claim.submission);
+    return {
+      submission: claim.submission,
+      student,
+      candidates: [],
+      similar: [],
+      clue: 'authors file',
+    };
+  });
   const claimed = groupBy(claims, (it) => it.student);
   const credited = students.map((it) => undisputed(claimed.get(it) ?? []));
-  const settled = new Set(credited.flat());
-  const unmatched = claims.filter((it) => !settled.has(it));
+  const matched = new Set(credited.flat());
+  const unmatched = claims.filter((it) => !matched.has(it));
   const suspected = new Set(unmatched.flatMap(candidatesOf));
   // Unless it is a tie between known students, a submission could be from anyone who seems absent.
-  const anonymous = unmatched.filter((it) => it.candidates.length < 2);
+  const anonymous = unmatched.filter((it) => it.candidates.length < 2 && !isSettled(it));
+  // A team's folder does not name the members who uploaded nothing.
+  const hasTeams = submissions.some(({ files }) => files.some(({ origin }) => origin?.isShared));
   const listed = students.map((student, i) => {
     const own = credited[i]!.map((it) => it.submission);
     const idOf = (key: 'participant' | 'account') =>
       student[key] ?? own.find((it) => it.student[key])?.student[key];
     const mayBeAnonymous =
-      own.length === 0 && anonymous.some((it) => !isRuledOut(student, it.submission.student));
+      own.length === 0 &&
+      (hasTeams || anonymous.some((it) => !isRuledOut(student, it.submission.student)));
     return {
       student: { ...student, participant: idOf('participant'), account: idOf('account') },
       variant: student.variant,
       files: own.flatMap((it) => it.files),
+      matches: credited[i]!.map(({ submission, clue = 'name' }) => ({
+        submission: submission.student.name,
+        by: clue,
+      })),
       mayHaveMore: suspected.has(student) || mayBeAnonymous,
     };
   });
@@ -53,6 +81,29 @@ export function seated(submissions: readonly Submission[], { students }: Roster)
   return [...listed, ...unlisted];
 }
 
+/**
+ * How many students the submissions can be traced to. A tie between students counts if a platform
+ * named the author, since that confirms the platform's layout.
+ */
+export function recognisedIn(submissions: readonly Submission[], roster: Roster): number {
+  const students = claimsOf(submissions, roster).flatMap(({ student, candidates, submission }) =>
+    student ? [student] : submission.files[0]?.origin ? candidates : [],
+  );
+  return new Set(students).size;
+}
+
+function claimsOf(submissions: readonly Submission[], { students }: Roster): readonly Claim[] {
+  const match = matcherOf(
+    students,
+    submissions.map((it) => it.student),
+  );
+  return submissions.map((submission) => ({ submission, ...match(submission.student) }));
+}
+
+function isSettled({ clue }: Claim): boolean {
+  return clue === 'authors file';
+}
+
 function candidatesOf({ candidates, similar }: Claim): readonly Student[] {
   return [...new Set([...candidates, ...similar])];
 }
@@ -60,8 +111,8 @@ function candidatesOf({ candidates, similar }: Claim): readonly Student[] {
 /** Two users of a platform are two people, so a shared name does not make them one student. */
 function undisputed(claims: readonly Claim[]): readonly Claim[] {
   const users = claims.flatMap(
-    ({ submission: { student } }) =>
-      student.participant ?? student.account ?? student.logins?.[0] ?? student.number ?? [],
+    ({ submission: { student: it } }) =>
+      it.participant ?? it.account ?? it.user ?? it.logins?.[0] ?? it.number ?? [],
   );
-  return new Set(users).size > 1 ? claims.filter((it) => it.isById) : claims;
+  return new Set(users).size > 1 ? claims.filter((it) => it.isById || isSettled(it)) : claims;
 }

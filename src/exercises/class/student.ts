@@ -6,6 +6,8 @@ export interface Student {
   readonly participant: string | undefined;
   /** The user ID in Canvas, which is unrelated to the student number. */
   readonly account?: string | undefined;
+  /** An ID on a platform whose rosters lack it. It tells two authors apart, but names neither. */
+  readonly user?: string | undefined;
   /** The student number. */
   readonly number?: string | undefined;
   /** Usernames and email addresses that a folder may be named after. */

@@ -27,14 +27,14 @@ const MOST_MISTAKES = 5;
 /** Maximum number of possible authors shown for an unmatched submission. */
 const MOST_CANDIDATES = 3;
 
-/** Reports a class's grades. `folder` contains the submissions. */
-export function gradingAnswer(book: Gradebook, folder: string): Answer {
+/** Reports a class's grades. `folder` contains the submissions, and `why` lists the matches. */
+export function gradingAnswer(book: Gradebook, folder: string, { why = false } = {}): Answer {
   const { students, assignment } = book;
   const isRight = (it: Grade) =>
     it.override === undefined ? it.status === 'right' : it.override === it.part?.points;
   return {
     outcome: students.every((it) => it.grades.every(isRight)) ? 'holds' : 'fails',
-    text: ({ style }) => reportOf(book, style),
+    text: ({ style }) => reportOf(book, style, why),
     data: gradebookData(book),
     findings: students.flatMap(({ student, grades }) =>
       grades.map((it) => findingOf(student, it, folder, assignment.hints)),
@@ -42,13 +42,14 @@ export function gradingAnswer(book: Gradebook, folder: string): Answer {
   };
 }
 
-function reportOf(book: Gradebook, style: Style): string {
+function reportOf(book: Gradebook, style: Style, why: boolean): string {
   const { students, assignment, warnings } = book;
   const present = students.filter((it) => !it.isAbsent);
   const names = (all: readonly StudentGrades[]) => all.map((it) => [it.student.name]);
   const sections: Readonly<Record<string, Rows>> = {
     ...(present.length > 1 && summaryRows(book)),
     'Manual overrides': students.flatMap((it) => overrideRows(it, mostPoints(assignment))),
+    'Matched submissions': why ? students.flatMap(matchRows) : [],
     'No submission': names(students.filter((it) => it.isAbsent && openGrades(it).length === 0)),
     'Not on the roster': students.filter((it) => it.isUnlisted).map(unlistedRow),
     'Needs review': students.flatMap((it) =>
@@ -65,6 +66,10 @@ function reportOf(book: Gradebook, style: Style): string {
     ),
     [verdictOf(students), ...warnings.map(visible), ''].join('\n'),
   ].join('\n');
+}
+
+function matchRows({ student, matches = [] }: StudentGrades): Rows {
+  return matches.map(({ submission, by }) => [student.name, submission, `by ${by}`]);
 }
 
 function unlistedRow({ student, candidates = [] }: StudentGrades): readonly Cell[] {

@@ -17,6 +17,7 @@ export function gradebookData(book: Gradebook): object {
       isAbsent: it.isAbsent,
       isUnlisted: it.isUnlisted,
       candidates: it.candidates?.map(({ name, number }) => ({ name, number })),
+      matches: it.matches,
       points: totalOf(it) ?? null,
       submissions: it.grades.map(submissionData),
     })),

@@ -1,22 +1,15 @@
 import type { Reading } from '../../input/reading.js';
 import { list } from '../../text/list.js';
 import type { AsyncWork } from '../../work.js';
-import { withOrigins } from '../class/download.js';
-import type { Roster } from '../class/roster.js';
-import { type Seat, seated } from '../class/seating.js';
+import { type ClassFiles, seatsOf } from '../class/seats.js';
 import { PartNames } from '../handed-in/sections.js';
-import { type SubmittedFile, submissionsIn } from '../handed-in/submission.js';
 import type { Assignment, Part } from './assignment.js';
 import { type Grade, type Gradebook, hasFault, marked, type StudentGrades } from './grade.js';
 import { gradeStudent } from './grade-student.js';
 import { onlyChains } from './sheet-assignment.js';
 
 /** A class's submissions. */
-export interface HandedIn {
-  readonly files: readonly SubmittedFile[];
-  /** The name of the folder or archive. */
-  readonly name: string;
-  readonly roster?: Roster | undefined;
+export interface HandedIn extends ClassFiles {
   readonly reading: () => Reading;
 }
 
@@ -25,12 +18,11 @@ export async function* gradeClass(
   assignment: Assignment,
   handedIn: HandedIn,
 ): AsyncWork<Gradebook> {
-  const { files, name, roster, reading } = handedIn;
+  const { reading } = handedIn;
   const { parts, variants = [parts] } = assignment;
   const names = new PartNames(parts.map((it) => it.name));
   const students: StudentGrades[] = [];
-  const submissions = submissionsIn(await withOrigins(files, name), names, name);
-  const seats: readonly Seat[] = roster ? seated(submissions, roster) : submissions;
+  const { seats, warnings } = await seatsOf(handedIn, assignment.title, names);
   for (const { files: own, mayHaveMore = false, ...seat } of seats) {
     const sheet = variants.length === 1 ? parts : variants[(seat.variant ?? 0) - 1];
     const grades = sheet
@@ -46,23 +38,18 @@ export async function* gradeClass(
   students.sort(
     ({ student: a }, { student: b }) => Number(a.name > b.name) - Number(a.name < b.name),
   );
-  const advice = seats.some((it) => it.mayHaveMore) ? [UNMATCHED] : [];
-  const book = { assignment, students, warnings: [...(assignment.warnings ?? []), ...advice] };
+  const book = { assignment, students, warnings: [...(assignment.warnings ?? []), ...warnings] };
   return assignment.variants ? withOtherSheets(book, variants.length > 1) : book;
 }
 
-const UNMATCHED =
-  'Some submissions could not be matched to a student on the roster. Rename each one to the ' +
-  'student ' +
-  'number, or add the student or the login to the roster, and grade again.';
-
-/** A missing answer stays open while it may be in a submission that was credited to no one. */
+/** No answer loses points while a better one may be in a submission that was credited to no one. */
 function unlessUnmatched(grade: Grade, mayHaveMore: boolean): Grade {
-  if (!mayHaveMore || grade.status !== 'wrong' || !hasFault(grade, 'submission.missing'))
-    return grade;
+  const { part, status } = grade;
+  if (!mayHaveMore || status !== 'wrong' || part === undefined) return grade;
+  const what = hasFault(grade, 'submission.missing') ? part.name : `another answer to ${part.name}`;
   // Students read this message, so it does not name the other submission.
-  const message = `${grade.part?.name} may be in a submission that was not matched to a student`;
-  return { part: grade.part, ...marked('open', 'submission.missing', message) };
+  const message = `${what} may be in a submission that was not matched to a student`;
+  return { part, file: grade.file, ...marked('open', 'submission.missing', message) };
 }
 
 function unknownSheet(part: Part): Grade {

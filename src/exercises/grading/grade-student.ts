@@ -268,7 +268,13 @@ function namesOf(attempts: readonly Attempt[], all = attempts): string {
   const files = [...new Set(attempts.map((it) => it.file))];
   const names = files.slice(0, 4).map(({ name, path }) => {
     const isUnique = all.every(({ file }) => file.name !== name || file.path === path);
-    return quote(isUnique ? name : path.slice(-40));
+    return quote(isUnique ? name : shortPath(path));
   });
   return list(files.length > 4 ? [...names, `${files.length - 4} more`] : names);
+}
+
+const LONGEST_PATH = 60;
+
+function shortPath(path: string): string {
+  return path.length > LONGEST_PATH ? `…${path.slice(-LONGEST_PATH)}` : path;
 }

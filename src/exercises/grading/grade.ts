@@ -1,6 +1,7 @@
 import type { Code } from '../../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Hints } from '../../lower-bound/chain/explain-fault.js';
+import type { SeatMatch } from '../class/seating.js';
 import type { Student } from '../class/student.js';
 import { shareOf, sumOf } from '../points.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';
@@ -93,6 +94,8 @@ export interface StudentGrades {
   readonly isUnlisted?: boolean;
   /** The students on the roster to whom an unlisted submission may belong. */
   readonly candidates?: readonly Student[];
+  /** With a roster: the submissions that were credited to the student. */
+  readonly matches?: readonly SeatMatch[];
   /** Manual edits from the grade table. */
   readonly override?: {
     readonly total: number | undefined;

@@ -15,7 +15,12 @@ export interface SubmittedFile {
    */
   readonly time?: number | undefined;
   /** The author and the original file name, where a learning platform has recorded them. */
-  readonly origin?: { readonly author: Student; readonly name: string };
+  readonly origin?: {
+    readonly author: Student;
+    readonly name: string;
+    /** True if the file is a team's, which may have members who are not named. */
+    readonly isShared?: boolean;
+  };
   readonly read: () => Promise<SubmittedBytes>;
 }
 

@@ -1,0 +1,44 @@
+import type { PartNames } from '../handed-in/sections.js';
+import { type SubmittedFile, submissionsIn } from '../handed-in/submission.js';
+import { type AuthorsFile, settledBy } from './authors-file.js';
+import { readDownload } from './download.js';
+import type { Roster } from './roster.js';
+import { recognisedIn, type Seat, seated } from './seating.js';
+
+/** A class's files, and what is known about their authors. */
+export interface ClassFiles {
+  readonly files: readonly SubmittedFile[];
+  /** The name of the folder or archive. */
+  readonly name: string;
+  readonly roster?: Roster | undefined;
+  readonly authors?: AuthorsFile | undefined;
+}
+
+/** Divides a class's files among the students. Without a roster, each author is a student. */
+export async function seatsOf(
+  { files, name, roster, authors }: ClassFiles,
+  title: string,
+  parts: PartNames,
+): Promise<{ readonly seats: readonly Seat[]; readonly warnings: readonly string[] }> {
+  const download = await readDownload(files, {
+    root: name,
+    title,
+    recognised: roster && ((read) => recognisedIn(submissionsIn(read, parts, name), roster)),
+  });
+  const submissions = submissionsIn(download.files, parts, name);
+  if (roster === undefined) return { seats: submissions, warnings: download.warnings };
+  const { settled, warnings = [] } = authors ? settledBy(authors, submissions) : {};
+  const seats = seated(submissions, roster, settled);
+  const advice = seats.some((it) => it.mayHaveMore)
+    ? [seats.some((it) => it.isUnlisted) ? UNMATCHED : IN_TEAMS]
+    : [];
+  return { seats, warnings: [...download.warnings, ...warnings, ...advice] };
+}
+
+const UNMATCHED =
+  'Some submissions could not be matched to a student on the roster. Name their authors in a ' +
+  'CSV file with the columns submission and student, and grade again with --authors FILE.';
+
+const IN_TEAMS =
+  'The download names only the team members who uploaded a file, so students without a ' +
+  'submission need review.';
