@@ -1,4 +1,4 @@
-name: Grade chains of executions
+name: Grade chains and algorithms
 description: Grades the answers in a repository against an assignment and annotates mistakes.
 inputs:
   assignment:
@@ -10,6 +10,9 @@ inputs:
   hints:
     description: "Feedback detail: all, few or none (default: the assignment's setting)"
     default: ""
+  trust:
+    description: Set to true to run the algorithms in the repository, which are not sandboxed
+    default: "false"
 runs:
   using: composite
   steps:
@@ -27,10 +30,12 @@ runs:
         ASSIGNMENT: ${{ inputs.assignment }}
         ANSWERS: ${{ inputs.answers }}
         HINTS: ${{ inputs.hints }}
+        TRUST: ${{ inputs.trust == 'true' && '--trust' || '' }}
       run: |
         feedback=$(mktemp -d)
         verdict=0
         node "$GITHUB_ACTION_PATH/bin/sameview.js" grade "$ASSIGNMENT" "$ANSWERS" \
-          ${HINTS:+--hints "$HINTS"} --feedback "$feedback" --reporter github || verdict=$?
+          ${HINTS:+--hints "$HINTS"} ${TRUST:+--trust} \
+          --feedback "$feedback" --reporter github || verdict=$?
         cat "$feedback"/*.md >>"$GITHUB_STEP_SUMMARY" || true
         exit "$verdict"

@@ -21,8 +21,9 @@ export const SLOW_FILES: readonly string[] = [
   // These start many processes, or send them signals.
   'test/cli/{developer-tools,files,interrupts,launcher,process}.test.ts',
   'test/commands/{again,merge,refute,refute-schemas,scenarios,valence}.test.ts',
-  'test/commands/{byzantine-reports,forgeries}.test.ts',
+  'test/commands/{byzantine-reports,counterexample-figures,forgeries}.test.ts',
   'test/commands/shard/result-file.test.ts',
+  'test/exercises/algorithms.test.ts',
   'test/isolation/{byzantine,isolate,misbehaving}.test.ts',
   'test/isolation/exec/{languages,mistakes}.test.ts',
   'test/testing/other-languages.test.ts',

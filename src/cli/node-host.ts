@@ -44,6 +44,7 @@ export function nodeHost(io: Surroundings, argv: readonly string[]): QuietHost {
     progress: () => ({ at: yieldToEventLoop, end: async () => undefined }),
     pageAssets,
     checkPool: async (jobs) => (await import('./check-pool.js')).checkPool(jobs),
+    scratch: async () => (await import('./scratch-space.js')).scratchSpace,
     print: async (source, format) => (await import('./print.js')).print(io, source, format),
   };
 }

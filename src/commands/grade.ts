@@ -11,7 +11,6 @@ import { gradingAnswer } from '../exercises/gradebook/grading-answer.js';
 import { platformGradebook } from '../exercises/gradebook/platform-gradebook.js';
 import { FEEDBACK_HINTS, type FeedbackHints } from '../exercises/grading/assignment.js';
 import type { Gradebook } from '../exercises/grading/grade.js';
-import { gradeClass } from '../exercises/grading/grade-class.js';
 import { Reading } from '../input/reading.js';
 import { visible } from '../text/escape.js';
 import { shellWord } from '../text/shell.js';
@@ -19,11 +18,11 @@ import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { exists, type Files } from './framework/files.js';
-import { perform } from './framework/perform.js';
 import type { Declare, Reply } from './framework/question.js';
 import { assignmentFor } from './grade/assignment-for.js';
 import { withoutCourseFiles } from './grade/course-files.js';
 import { writeFilled } from './grade/filled-gradebook.js';
+import { gradeAll, rulesFiles } from './grade/grade-all.js';
 import { backUp, writeFeedback } from './grade/outputs.js';
 import { submittedIn } from './grade/submitted.js';
 import { strategyOption } from './options/chain.js';
@@ -41,6 +40,7 @@ const HELP = `
 repeat the options that you used to create the worksheet.
 
 Name submissions ada/answer1.chain or ada-answer1.chain. One file with all answers also works.
+An algorithm is submitted as ada/king.py, king.ts or king.js, and is only run with --trust.
 
 The "excel" format is CSV for spreadsheets. It replaces csv as the default when you use --overrides
 or --language.
@@ -72,6 +72,8 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(roundsOption())
     .addOption(strategyOption())
     .addOption(firstOption())
+    .option('--trust', 'run the submitted algorithms, which are not sandboxed')
+    .option('--python <path>', 'interpreter for .py submissions')
     .option('--strict', 'disable lenient parsing')
     .addOption(reporterOption())
     .option('-o, --output <file>', 'write the grade table to this file')
@@ -104,6 +106,8 @@ export const declare: Declare = (command, context, answering) => {
 };
 
 interface GradeOptions extends SheetChoice {
+  readonly trust?: true | undefined;
+  readonly python?: string | undefined;
   readonly authors?: string | undefined;
   readonly why?: true | undefined;
   readonly overrides?: string | undefined;
@@ -168,6 +172,7 @@ async function graded(
     options.output,
     options.overrides,
     options.feedback,
+    ...rulesFiles(assignment, sheet),
   ];
   const handedIn = {
     files: withoutCourseFiles(await submittedIn(files, path), files.directory, path, own),
@@ -176,8 +181,7 @@ async function graded(
     authors: await authorsFor(files, options, roster),
     reading: () => new Reading(strict, first),
   };
-  const task = { doing: 'graded', unit: 'students' };
-  const book = await perform(context, task, gradeClass({ ...assignment, hints }, handedIn));
+  const book = await gradeAll(context, { ...assignment, hints }, handedIn, { ...options, sheet });
   if (book.students.every((it) => it.isAbsent || it.grades.length === 0))
     throw usageError(`there is nothing to grade in ${path}`);
   return book;

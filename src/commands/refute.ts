@@ -33,6 +33,7 @@ import {
   type LimitOptions,
   type ProblemOptions,
   referenceOf,
+  rulesOption,
   settingFrom,
   TAKES_NO_COIN,
   trialsOption,
@@ -128,6 +129,7 @@ export const declare: Declare = (command, context, answering) => {
       wholeNumber,
       1000,
     )
+    .addOption(rulesOption())
     .option('--smallest', 'also find the smallest n, and then f, with a counterexample')
     .option('--trace', 'show every message and state of the counterexample, and mark the cause')
     .option('--why', 'explain how the counterexample was found')

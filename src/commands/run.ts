@@ -23,6 +23,7 @@ import {
   type LimitOptions,
   type ProblemOptions,
   referenceOf,
+  rulesOption,
   settingFrom,
   TAKES_NO_COIN,
   trialsOption,
@@ -77,6 +78,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(algorithmFailuresOption())
     .addOption(firstOption());
   const ofProblem = withLimits(withProblem(withLanguages(ofAlgorithm)))
+    .addOption(rulesOption().conflicts(['inspect', 'inspectPort']))
     .option('--trace', 'show every message and state, round by round')
     .option('--why', 'explain the cause of a violation (runs extra executions)')
     .addOption(

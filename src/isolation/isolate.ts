@@ -81,9 +81,10 @@ export async function performIsolatedTask(
   if (fault) return { kind: 'no-model', fault };
   limits.signal?.throwIfAborted();
   const known = bundled.get(task.reference);
-  if (known && isSmall(known, task.job, limits)) return runToEnd(performing(known, task.job));
+  if (known && !limits.rules && isSmall(known, task.job, limits))
+    return runToEnd(performing(known, task.job));
   const answer = await platform.performSupervised(
-    { ...task, isBundled: known !== undefined, python: limits.python },
+    { ...task, isBundled: known !== undefined, python: limits.python, rules: limits.rules },
     limits,
   );
   if (answer.kind === 'bug') throw new Error(answer.error);

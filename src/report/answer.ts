@@ -51,9 +51,18 @@ export interface Screen {
  * The result for one file or argument (`source`): either a conclusion or a diagnostic. `verdict`
  * summarises the conclusion in a word or two, and defaults to "accepted".
  */
-export type Finding =
-  | { readonly source: string; readonly conclusion: string; readonly verdict?: string }
-  | { readonly source: string; readonly diagnostic: Diagnostic };
+export type Finding = { readonly source: string; readonly score?: () => Score } & (
+  | { readonly conclusion: string; readonly verdict?: string }
+  | { readonly diagnostic: Diagnostic }
+);
+
+/** The points for a graded answer, and what its author is told about it. */
+interface Score {
+  readonly name: string;
+  readonly points: number;
+  readonly most: number;
+  readonly feedback: string;
+}
 
 /** The part of an answer that reporters receive. */
 export interface Report {

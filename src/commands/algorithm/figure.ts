@@ -65,6 +65,8 @@ async function counterexampleReply(
 ): Promise<Reply> {
   const { format, output = '-' } = options;
   if (formatOf<string>(COUNTEREXAMPLE_FORMATS, { format, output }) === 'html') {
+    if (options.rules !== undefined)
+      throw usageError('a page cannot apply --rules', 'write a diagram instead, such as FILE.svg');
     const { counterexamplePage } = await import('../explore/algorithm-page.js');
     const page = await counterexamplePage(context, reference, refuted, options);
     return { outcome: 'fails', page, form: { format, output } };

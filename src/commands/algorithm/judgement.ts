@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { refuteIsolated } from '../../isolation/isolate.js';
 import { sourceOf } from '../../isolation/load/reference.js';
 import type { Unjudged } from '../../refute/algorithm/fault.js';
@@ -92,13 +93,14 @@ function roundWords({ round }: SearchProgress): string {
 export async function performIsolated<T>(
   context: Context,
   algorithm: string,
-  { timeout, memory, python }: LimitOptions,
+  { timeout, memory, python, rules }: LimitOptions,
   run: (limits: Limits) => Promise<T>,
   total?: number,
 ): Promise<T> {
   const { files } = context;
   if (!ALGORITHMS.includes(algorithm))
     await files.assertRunnable(algorithm, sourceOf(algorithm, files.directory));
+  if (rules !== undefined) await files.assertRunnable(rules, rules);
   const supervisor = new Supervisor(context, {
     doing: 'tried',
     unit: 'executions',
@@ -112,6 +114,7 @@ export async function performIsolated<T>(
       timeout: timeout * 1000,
       memory,
       python,
+      rules: rules === undefined ? undefined : { file: resolve(files.directory, rules) },
       signal: context.signal,
       log: (text) => printed.add(text),
       progress: (begun) => void supervisor.look(begun[begun.unit], begun.unit + roundWords(begun)),

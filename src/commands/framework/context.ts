@@ -21,6 +21,18 @@ export interface System {
   /** The shell for which printed commands are quoted. The default is a POSIX shell. */
   readonly shell?: UserShell | undefined;
   readonly developerTools?: DeveloperTools | undefined;
+  /** Absent if the host has no disk. */
+  readonly scratch?: (() => Promise<ScratchSpace>) | undefined;
+}
+
+/** Temporary folders, for running several programs side by side. */
+export interface ScratchSpace {
+  readonly cores: number;
+  /** Calls `work` with a new folder that has these files, and then deletes the folder. */
+  withCopy<T>(
+    files: ReadonlyMap<string, Uint8Array>,
+    work: (directory: string) => Promise<T>,
+  ): Promise<T>;
 }
 
 /** Receives a task's progress. Awaiting it gives signal handlers a chance to run. */

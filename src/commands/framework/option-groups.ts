@@ -15,7 +15,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Class options:': '--roster --authors --variants --split --feedback --overrides --gradebook',
   'Page options:': 'worksheet:--title grade:--title --course --date --language --paper --hide-seed',
   'Algorithm options:': `--algorithm --run --coin --property --validity --assume-stateless
-    --exec --python --timeout --memory`,
+    --exec --python --rules grade:--trust --timeout --memory`,
   'Recovery options:': '--crash --logged',
   'Search options:': `--exhaustive --random --limit --symmetry --no-symmetry --eccentricity
     --shrink --smallest --accept-unproven`,

@@ -69,6 +69,7 @@ export function contextOf(
   return {
     ...{ files, signal, progress, holdInterrupts, pageAssets, checkPool, shell },
     developerTools: host.developerTools,
+    scratch: host.scratch,
     stdin: () =>
       sources.record(STDIN, host.stdinIsTerminal ? typedInput(host) : performOn(host, host.stdin)),
     reading(source) {

@@ -22,7 +22,8 @@ export function withoutCourseFiles(
   const hasFolders = submitted.some((it) => it.path.includes('/'));
   return submitted.filter(
     ({ path }) =>
-      !paths.some((it) => path === it || (path.startsWith(`${it}/`) && path.endsWith('.md'))) &&
-      !(hasFolders && REPOSITORY_FILE.test(path)),
+      !paths.some(
+        (it) => path === it || (path.startsWith(`${it}/`) && /\.(?:md|svg)$/.test(path)),
+      ) && !(hasFolders && REPOSITORY_FILE.test(path)),
   );
 }

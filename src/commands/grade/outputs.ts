@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import { zipSync } from 'fflate';
 import { fileNames } from '../../exercises/class/student.js';
 import { feedbackMarkdown, feedbackPage } from '../../exercises/gradebook/feedback.js';
@@ -19,8 +20,18 @@ export async function writeFeedback(
     return files.write(target, (sink) => sink.write(zipSync(Object.fromEntries(pages))));
   }
   const paths = await pathsIn(files, target, fileNames(all, 'feedback', 'md'));
-  for (const [i, path] of paths.entries())
-    await files.write(path, (sink) => sink.write(feedbackMarkdown(assignment, students[i]!)));
+  for (const [i, path] of paths.entries()) {
+    const figures = new Map<string, string>();
+    const text = feedbackMarkdown(assignment, students[i]!, (svg) => {
+      const name = `${basename(path, '.md')}.${figures.size + 1}.svg`;
+      figures.set(name, svg);
+      return encodeURIComponent(name).replaceAll('(', '%28').replaceAll(')', '%29');
+    });
+    const places = figures.size > 0 ? await pathsIn(files, target, [...figures.keys()]) : [];
+    for (const [k, svg] of [...figures.values()].entries())
+      await files.write(places[k]!, (sink) => sink.write(svg));
+    await files.write(path, (sink) => sink.write(text));
+  }
 }
 
 /**

@@ -121,7 +121,7 @@ function tooLarge(size: number): Invalid | undefined {
 
 /** True for hidden, temporary and backup files that operating systems and editors create. */
 function isBeside(name: string): boolean {
-  return /^\.|^(?:__MACOSX|node_modules|Thumbs\.db|desktop\.ini|Icon\r)$|^~\$|~$|\.bak$/i.test(
-    name,
-  );
+  return /^\.|^~\$|~$|\.bak$/i.test(name) || GENERATED.test(name);
 }
+
+const GENERATED = /^(?:__MACOSX|__pycache__|node_modules|venv|Thumbs\.db|desktop\.ini|Icon\r)$/i;

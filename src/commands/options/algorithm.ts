@@ -73,6 +73,14 @@ export interface LimitOptions {
   readonly timeout: number;
   readonly memory: number;
   readonly python?: string | undefined;
+  readonly rules?: string | undefined;
+}
+
+export function rulesOption() {
+  return new Option(
+    '--rules <file>',
+    "JavaScript module whose properties and byzantineMessages replace the algorithm's own",
+  );
 }
 
 export function withLimits<A extends unknown[], O extends OptionValues, G extends OptionValues>(

@@ -4,6 +4,7 @@ import { EARLIER_CODES } from '../../input/earlier-codes.js';
 import type { Report } from '../../report/answer.js';
 import { jsonDocument } from '../../text/json.js';
 import { github } from './github.js';
+import { gradescope } from './gradescope.js';
 import { junit } from './junit.js';
 import { sarif } from './sarif.js';
 
@@ -13,6 +14,7 @@ const REPORTERS = {
   github,
   sarif,
   junit,
+  gradescope,
 } as const;
 
 /** The diagnostics in a JSON report, for one file or for several. */

@@ -15,36 +15,67 @@ import {
 const MOST_SHOWN = 5;
 
 interface Block {
-  readonly kind: 'heading' | 'paragraph' | 'item';
+  /** The text of a figure is its description. */
+  readonly kind: 'heading' | 'paragraph' | 'item' | 'code' | 'figure';
   readonly text: string;
   readonly hint?: string | undefined;
+  readonly svg?: string;
 }
 
-/** One student's feedback, as Markdown. */
-export function feedbackMarkdown(assignment: Assignment, grades: StudentGrades): string {
-  const marks = { heading: '## ', paragraph: '', item: '- ' };
-  const blocks = blocksOf(assignment, grades).map(({ kind, text, hint }, i, all) => {
-    const gap = kind === 'item' && all[i - 1]?.kind === 'item' ? '' : '\n';
-    const advice = hint ? `  (${escapeMarkdown(hint)})\n` : '';
-    return `${gap}${marks[kind]}${escapeMarkdown(text)}\n${advice}`;
+/**
+ * One student's feedback, as Markdown.
+ * @param save stores a figure, and returns its URL
+ */
+export function feedbackMarkdown(
+  assignment: Assignment,
+  grades: StudentGrades,
+  save: (svg: string) => string,
+): string {
+  const blocks = blocksOf(assignment, grades).map((block, i, all) => {
+    const gap = block.kind === 'item' && all[i - 1]?.kind === 'item' ? '' : '\n';
+    return `${gap}${markdownOf(block, save)}\n`;
   });
   return `# ${escapeMarkdown(`${assignment.title}: ${grades.student.name}`)}\n${blocks.join('')}`;
 }
 
-/** The feedback as an HTML fragment, for a Moodle comment. */
+function markdownOf({ kind, text, hint, svg = '' }: Block, save: (svg: string) => string): string {
+  if (kind === 'figure') return `![${escapeMarkdown(text)}](${save(svg)})`;
+  // An indented block cannot be ended by its content, unlike a fenced one.
+  if (kind === 'code') return text.trimEnd().replace(/^(?=.)/gm, '    ');
+  const marks = { heading: '## ', paragraph: '', item: '- ' };
+  return `${marks[kind]}${escapeMarkdown(text)}${hint ? `\n  (${escapeMarkdown(hint)})` : ''}`;
+}
+
+/** The feedback as an HTML fragment, for a Moodle comment. It has no room for reports of tests. */
 export function feedbackHtml(assignment: Assignment, grades: StudentGrades): string {
-  const blocks = blocksOf(assignment, grades).map(({ kind, text, hint }) => {
-    const html = linesHtml(hint ? `${text}\n(${hint})` : text);
-    return `<p>${kind === 'heading' ? `<strong>${html}</strong>` : html}</p>`;
-  });
-  return blocks.join('');
+  return blocksOf({ ...assignment, isBrief: true }, grades)
+    .map(htmlOf)
+    .join('');
+}
+
+function htmlOf({ kind, text, hint, svg = '' }: Block): string {
+  if (kind === 'code') return `<pre>${escapeXml(text)}</pre>`;
+  if (kind === 'figure') {
+    const source = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+    return `<p><img alt="${escapeXml(text)}" src="${source}"></p>`;
+  }
+  const html = linesHtml(hint ? `${text}\n(${hint})` : text);
+  return `<p>${kind === 'heading' ? `<strong>${html}</strong>` : html}</p>`;
+}
+
+/** The feedback on one part as plain text, without its heading. */
+export function feedbackText(assignment: Assignment, grade: Grade): string {
+  return section(grade, assignment, pointsOf(grade) === undefined)
+    .filter(({ kind }) => kind !== 'heading' && kind !== 'figure')
+    .map(({ text, hint }) => (hint ? `${text}\n(${hint})` : text.trimEnd()))
+    .join('\n\n');
 }
 
 /** The feedback as a complete HTML page. */
 export function feedbackPage(assignment: Assignment, grades: StudentGrades): string {
   const title = escapeXml(`${assignment.title}: ${grades.student.name}`);
   const head = `<html lang="${assignment.texts.language}"><meta charset="utf-8">`;
-  const body = `<h1>${title}</h1>${feedbackHtml(assignment, grades)}`;
+  const body = `<h1>${title}</h1>${blocksOf(assignment, grades).map(htmlOf).join('')}`;
   return `<!doctype html>\n${head}<title>${title}</title>\n${body}</html>\n`;
 }
 
@@ -63,7 +94,9 @@ export function remarks(assignment: Assignment, { grades }: StudentGrades): stri
   return lines.join('\n');
 }
 
-function blocksOf(assignment: Assignment, own: StudentGrades): readonly Block[] {
+type Audience = Assignment & { readonly isBrief?: true };
+
+function blocksOf(assignment: Audience, own: StudentGrades): readonly Block[] {
   const { earned, changed } = assignment.texts.feedback;
   const { total, comment = '' } = own.override ?? {};
   const open = openGrades(own);
@@ -77,7 +110,7 @@ function blocksOf(assignment: Assignment, own: StudentGrades): readonly Block[] 
   ];
 }
 
-function section(grade: Grade, assignment: Assignment, isOpen: boolean): readonly Block[] {
+function section(grade: Grade, assignment: Audience, isOpen: boolean): readonly Block[] {
   const { part, file = '', status, tally, proven, notes = [], override } = grade;
   const words = assignment.texts.feedback;
   const heading = part
@@ -96,7 +129,17 @@ function section(grade: Grade, assignment: Assignment, isOpen: boolean): readonl
       override !== undefined && words.changed,
       notes.length > 0 && `${words.note}: ${notes.join('; ')}`,
     ),
+    ...(assignment.isBrief || assignment.hints === 'none' ? [] : testReports(grade, assignment)),
   ];
+}
+
+/** The figure and the report of each test of an algorithm. */
+function testReports({ tests = [] }: Grade, { texts }: Assignment): readonly Block[] {
+  return tests.flatMap(({ title, status, figure, report }, i): readonly Block[] => [
+    ...paragraphs(texts.feedback.test(i + 1, title, status)),
+    ...(figure ? [{ kind: 'figure', text: figure.title, svg: figure.svg } as const] : []),
+    ...(report ? [{ kind: 'code', text: report } as const] : []),
+  ]);
 }
 
 /** Lists an answer's errors, without repeating a hint. */

@@ -17,6 +17,7 @@ import {
   pointsOf,
   type StudentGrades,
 } from '../grading/grade.js';
+import { feedbackText } from './feedback.js';
 import { gradebookData, summaryOf } from './summary.js';
 
 type Rows = readonly (readonly Cell[])[];
@@ -37,7 +38,17 @@ export function gradingAnswer(book: Gradebook, folder: string, { why = false } =
     text: ({ style }) => reportOf(book, style, why),
     data: gradebookData(book),
     findings: students.flatMap(({ student, grades }) =>
-      grades.map((it) => findingOf(student, it, folder, assignment.hints)),
+      grades.map((it) => ({
+        ...findingOf(student, it, folder, assignment.hints),
+        score: () => ({
+          name: [students.length > 1 && student.name, it.part?.name ?? it.file]
+            .filter(Boolean)
+            .join(': '),
+          points: pointsOf(it) ?? 0,
+          most: it.part?.points ?? 0,
+          feedback: feedbackText(assignment, it),
+        }),
+      })),
     ),
   };
 }
@@ -136,7 +147,7 @@ function overrideRows({ student, grades, override }: StudentGrades, most: number
 }
 
 function summaryRows(book: Gradebook): Readonly<Record<string, Rows>> {
-  const { parts, mistakes, equalWrongAnswers } = summaryOf(book);
+  const { parts, mistakes, equalFailures, equalWrongAnswers } = summaryOf(book);
   return {
     'Points per exercise': parts.map((it) => [
       it.part,
@@ -145,8 +156,13 @@ function summaryRows(book: Gradebook): Readonly<Record<string, Rows>> {
       count(it.different, 'distinct answer'),
     ]),
     'Most frequent mistakes': mistakes
+      .filter(({ part }) => !equalFailures.some((it) => it.part === part))
       .slice(0, MOST_MISTAKES)
       .map((it) => [`${it.students}×`, it.part, it.mistake]),
+    'Algorithms that fail in the same way': equalFailures.flatMap((it) => [
+      [`${it.students.length}×`, it.part, visible(it.failure)],
+      ['', '', list(it.students)],
+    ]),
     'Identical wrong answers': equalWrongAnswers.map((it) => [it.part, list(it.students)]),
   };
 }

@@ -36,6 +36,12 @@ function submissionData(grade: Grade): object {
     of: part?.points,
     override,
     ...(tally && { [tally.unit]: tally.of, right: tally.right }),
+    tests: grade.tests?.map(({ title, status, weight, failure }) => ({
+      title,
+      status,
+      weight,
+      failure,
+    })),
     diagnostics: grade.faults('all'),
     notes,
   };
@@ -69,6 +75,16 @@ export function summaryOf({ assignment, students }: Gradebook) {
         })),
       )
       .sort((a, b) => b.students - a.students),
+    /** The students whose algorithms fail a test in the same way. */
+    equalFailures: wrong
+      .flatMap(({ part, entries }) =>
+        grouped(entries, (it) => (it.tests ? mistakesOf(it) : [])).map(([failure, who]) => ({
+          part,
+          failure,
+          students: who,
+        })),
+      )
+      .sort((a, b) => b.students.length - a.students.length),
     /** Correct answers are often identical, so only identical wrong ones are of interest. */
     equalWrongAnswers: wrong.flatMap(({ part, entries }) =>
       grouped(entries, (it) => (it.content ? [it.content] : [])).flatMap(([, who]) =>

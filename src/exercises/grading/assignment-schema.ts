@@ -1,9 +1,10 @@
 import { modelSchema } from '../../lower-bound/chain/format/schema.js';
+import { algorithmSchema } from '../algorithms/test-schema.js';
 import { FEEDBACK_HINTS } from './assignment.js';
 
 const part = {
   type: 'object',
-  description: 'A chain to submit, and its requirements beyond valid links.',
+  description: 'A chain or an algorithm to submit, and its requirements.',
   properties: {
     name: {
       type: 'string',
@@ -15,7 +16,11 @@ const part = {
       minimum: 0,
       description: 'Points for a correct answer. The default is 1.',
     },
-    partial: { type: 'boolean', description: 'Whether each correct link earns partial credit.' },
+    partial: {
+      type: 'boolean',
+      description: 'Whether each correct link or passed test earns partial credit.',
+    },
+    algorithm: algorithmSchema,
     model: modelSchema,
     claim: { enum: ['bound', 'similar'], description: 'What the chain must prove.' },
     from: { type: 'string', description: 'The first execution, as in "0000 p0@1-p3".' },
@@ -27,7 +32,10 @@ const part = {
       description: 'The minimum number of links, not counting links between equal executions.',
     },
   },
-  required: ['name', 'model'],
+  required: ['name'],
+  if: { properties: { algorithm: false } },
+  // biome-ignore lint/suspicious/noThenProperty: this is a keyword of JSON Schema
+  then: { properties: { model: true }, required: ['model'] },
   additionalProperties: false,
 } as const;
 

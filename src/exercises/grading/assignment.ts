@@ -1,4 +1,7 @@
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import type { Assumption } from '../../refute/algorithm/assumption.js';
+import type { Method } from '../../refute/request.js';
+import type { RunSetting } from '../../refute/setting.js';
 import type { Question } from '../exercise.js';
 import type { SheetTexts } from '../texts/en.js';
 
@@ -15,7 +18,10 @@ export interface Assignment {
   readonly warnings?: readonly string[];
 }
 
-export type Part = ChainTask | FormTask;
+export type Part = TextPart | AlgorithmTask;
+
+/** A part whose answer is read rather than run. */
+export type TextPart = ChainTask | FormTask;
 
 interface AnyPart {
   /** The file name without its extension, such as `answer1`. */
@@ -41,6 +47,33 @@ export interface FormTask extends AnyPart {
   readonly first: number;
   readonly questions: readonly Question[];
   readonly texts: SheetTexts;
+}
+
+/** An algorithm to implement, in a file such as `king.py`. */
+export interface AlgorithmTask extends AnyPart {
+  readonly tests: readonly AlgorithmTest[];
+  /** The instructor's module with properties and forged messages, relative to the assignment. */
+  readonly rules?: string | undefined;
+}
+
+/** One search, with the options of `refute`. */
+export interface AlgorithmTest {
+  readonly setting: RunSetting;
+  readonly method: Method | undefined;
+  readonly maxRounds: number | undefined;
+  /** The test's share of the part's points, relative to the other tests. */
+  readonly weight: number;
+  /** The kinds of incomplete results that count as correct. */
+  readonly accept: readonly Acceptable[];
+  /** Seconds for one execution and for the whole test, and MiB. */
+  readonly limits: Readonly<Record<'timeout' | 'totalTimeout' | 'memory', number>>;
+}
+
+/** An assumption, a proof that leaves out mixtures of messages, or a search without a proof. */
+export type Acceptable = Assumption['kind'] | 'whole-messages' | 'unproven';
+
+export function isAlgorithmTask(part: Part): part is AlgorithmTask {
+  return 'tests' in part;
 }
 
 /**

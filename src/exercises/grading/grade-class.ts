@@ -1,9 +1,13 @@
+import { inParallel } from '../../collections/parallel.js';
 import type { Reading } from '../../input/reading.js';
 import { list } from '../../text/list.js';
 import type { AsyncWork } from '../../work.js';
+import { type AlgorithmTester, gradeAlgorithm } from '../algorithms/grade-algorithm.js';
+import type { Seat } from '../class/seating.js';
 import { type ClassFiles, seatsOf } from '../class/seats.js';
 import { PartNames } from '../handed-in/sections.js';
-import type { Assignment, Part } from './assignment.js';
+import { type NamedFile, SOURCE_FILE } from '../handed-in/submission.js';
+import { type Assignment, isAlgorithmTask, type Part, type TextPart } from './assignment.js';
 import { type Grade, type Gradebook, hasFault, marked, type StudentGrades } from './grade.js';
 import { gradeStudent } from './grade-student.js';
 import { onlyChains } from './sheet-assignment.js';
@@ -11,6 +15,12 @@ import { onlyChains } from './sheet-assignment.js';
 /** A class's submissions. */
 export interface HandedIn extends ClassFiles {
   readonly reading: () => Reading;
+  /** Required if the assignment has an algorithm. */
+  readonly runTests?: AlgorithmTester | undefined;
+  /** How many students to grade at once. Default: 1. */
+  readonly jobs?: number | undefined;
+  /** Receives the number of students before the first one is graded. */
+  readonly onSeated?: (students: number) => void;
 }
 
 /** Grades every student and yields progress. A bad file never stops the run. */
@@ -18,28 +28,54 @@ export async function* gradeClass(
   assignment: Assignment,
   handedIn: HandedIn,
 ): AsyncWork<Gradebook> {
-  const { reading } = handedIn;
   const { parts, variants = [parts] } = assignment;
   const names = new PartNames(parts.map((it) => it.name));
   const students: StudentGrades[] = [];
   const { seats, warnings } = await seatsOf(handedIn, assignment.title, names);
-  for (const { files: own, mayHaveMore = false, ...seat } of seats) {
+  const gradeSeat = async ({
+    files,
+    mayHaveMore = false,
+    ...seat
+  }: Seat): Promise<StudentGrades> => {
     const sheet = variants.length === 1 ? parts : variants[(seat.variant ?? 0) - 1];
     const grades = sheet
-      ? await gradeStudent(own, { parts: sheet, names, reading })
+      ? await gradeParts(files, sheet, names, handedIn)
       : parts.map(unknownSheet);
-    yield students.push({
+    return {
       ...seat,
       grades: grades.map((it) => unlessUnmatched(it, mayHaveMore)),
-      isAbsent: own.length === 0,
-    });
-  }
+      isAbsent: files.length === 0,
+    };
+  };
+  handedIn.onSeated?.(seats.length);
+  for (const graded of inParallel(seats, handedIn.jobs ?? 1, gradeSeat))
+    yield students.push(await graded);
   if (wasOnPaper(assignment, students)) return yield* gradeClass(onlyChains(assignment), handedIn);
   students.sort(
     ({ student: a }, { student: b }) => Number(a.name > b.name) - Number(a.name < b.name),
   );
   const book = { assignment, students, warnings: [...(assignment.warnings ?? []), ...warnings] };
   return assignment.variants ? withOtherSheets(book, variants.length > 1) : book;
+}
+
+/** Source files belong to the algorithms, and are not searched for the other answers. */
+async function gradeParts(
+  files: readonly NamedFile[],
+  parts: readonly Part[],
+  names: PartNames,
+  { reading, runTests }: HandedIn,
+): Promise<readonly Grade[]> {
+  const written = parts.filter((part): part is TextPart => !isAlgorithmTask(part));
+  const texts =
+    written.length === parts.length ? files : files.filter(({ name }) => !SOURCE_FILE.test(name));
+  const read =
+    written.length > 0 ? [...(await gradeStudent(texts, { parts: written, names, reading }))] : [];
+  const grades: Grade[] = [];
+  for (const part of parts)
+    grades.push(
+      isAlgorithmTask(part) ? await gradeAlgorithm(files, part, runTests!) : read.shift()!,
+    );
+  return [...grades, ...read];
 }
 
 /** No answer loses points while a better one may be in a submission that was credited to no one. */

@@ -7,14 +7,14 @@ import { readFiles } from '../handed-in/read-files.js';
 import { ALL_ANSWERS, type PartNames } from '../handed-in/sections.js';
 import { doubtfulLine, hasNotation, type SkippedLine } from '../handed-in/skipped-lines.js';
 import type { NamedFile } from '../handed-in/submission.js';
-import type { Part } from './assignment.js';
+import type { TextPart } from './assignment.js';
 import { type Grade, hasFault, type Marking, marked } from './grade.js';
 import { markChain } from './mark-chain.js';
 import { markForm } from './mark-form.js';
 
 /** What one student had to submit, and how to read it. */
 export interface StudentTask {
-  readonly parts: readonly Part[];
+  readonly parts: readonly TextPart[];
   readonly names: PartNames;
   readonly reading: () => Reading;
 }
@@ -30,7 +30,7 @@ export async function gradeStudent(
   const all = await withParts(read.attempts, task);
   const loose = all.filter((it) => !task.parts.some(({ name }) => name === it.part));
   const fragments = all.filter((it) => it.mayBeFragment);
-  const answered = new Map<Part, Grade>();
+  const answered = new Map<TextPart, Grade>();
   for (const part of task.parts) {
     const own = all.filter((it) => it.part === part.name);
     const found = own.length === 0 && task.parts.length === 1 ? loose.splice(0) : own;
@@ -115,7 +115,7 @@ function preferred(attempts: readonly Attempt[]): readonly Attempt[] {
 async function gradeOf(
   found: readonly Attempt[],
   { loose, fragments }: Record<'loose' | 'fragments', readonly Attempt[]>,
-  part: Part,
+  part: TextPart,
   task: StudentTask,
 ): Promise<Grade> {
   const attempts = preferred(found);
@@ -155,7 +155,7 @@ function unlessSkipped(
   marking: Marking,
   attempt: Attempt,
   fragments: readonly Attempt[],
-  part: Part,
+  part: TextPart,
 ): Marking {
   if (marking.status !== 'wrong') return marking;
   const { skipped = [], file } = attempt;
@@ -190,7 +190,7 @@ const UNFILLED = /^[^#\n]*\?/m;
 async function rivalsOf(
   wrong: Attempt,
   all: readonly Attempt[],
-  part: Part,
+  part: TextPart,
   task: StudentTask,
 ): Promise<readonly Attempt[]> {
   const rivals: Attempt[] = [];
@@ -204,7 +204,7 @@ async function rivalsOf(
 
 async function markingOf(
   attempt: Attempt,
-  part: Part,
+  part: TextPart,
   reading: Reading,
   task: StudentTask,
 ): Promise<Marking> {
@@ -218,7 +218,7 @@ async function markingOf(
   return marking;
 }
 
-function fileNotes(attempt: Attempt, all: readonly Attempt[], part: Part): readonly string[] {
+function fileNotes(attempt: Attempt, all: readonly Attempt[], part: TextPart): readonly string[] {
   const { name } = attempt.file;
   const others = all.filter((it) => it !== attempt);
   if (others.length === 0)
@@ -231,17 +231,17 @@ function fileNotes(attempt: Attempt, all: readonly Attempt[], part: Part): reado
   return [`${namesOf([attempt], all)} ${why}, not ${namesOf(others, all)}`];
 }
 
-function unreadable(part: Part, { file, fault }: Attempt): Grade {
+function unreadable(part: TextPart, { file, fault }: Attempt): Grade {
   return { part, file: file.path, status: 'open', faults: always([fault!]) };
 }
 
-function twice(part: Part, attempts: readonly Attempt[]): Grade {
+function twice(part: TextPart, attempts: readonly Attempt[]): Grade {
   const message = `${part.name} was submitted ${attempts.length} times: ${namesOf(attempts)}`;
   return { part, ...marked('open', 'submission.twice', message, 'submit only one file per part') };
 }
 
 /** A missing answer stays open if it may be in an unreadable file or folder. */
-function missing(part: Part, loose: readonly Attempt[]): Grade {
+function missing(part: TextPart, loose: readonly Attempt[]): Grade {
   const closed = loose.find((it) => it.file.path.endsWith('/'));
   if (closed) return unreadable(part, closed);
   const message = `${part.name} was not submitted`;
@@ -257,7 +257,7 @@ function missing(part: Part, loose: readonly Attempt[]): Grade {
   };
 }
 
-function stray({ name, path }: NamedFile, parts: readonly Part[]): Grade {
+function stray({ name, path }: NamedFile, parts: readonly TextPart[]): Grade {
   const message = `the name ${quote(name)} does not match any part`;
   const hint = `the parts are ${list(parts.map((it) => it.name))}`;
   return { part: undefined, file: path, ...marked('wrong', 'submission.part', message, hint) };

@@ -27,6 +27,21 @@ export interface Marking {
   readonly proven?: readonly string[];
   /** Identical for equivalent answers. Omitted if nothing was filled in. */
   readonly content?: string | undefined;
+  /** For an algorithm: the result of each test. */
+  readonly tests?: readonly TestResult[];
+}
+
+/** The result of one test of an algorithm. */
+export interface TestResult extends Pick<Marking, 'status'> {
+  readonly title: string;
+  readonly weight: number;
+  /** Missing if the test passed. */
+  readonly diagnostic?: Diagnostic;
+  /** A few words that are equal for algorithms that fail in the same way. */
+  readonly failure?: string;
+  /** What `refute --trace` prints, or the details of an error. */
+  readonly report?: string;
+  readonly figure?: { readonly title: string; readonly svg: string } | undefined;
 }
 
 /** One student's result for one part, or for a file that matches no part. */
@@ -62,14 +77,19 @@ export function hasFault({ faults }: Marking, ...codes: readonly Code[]): boolea
   return faults('few').some((it) => codes.includes(it.code));
 }
 
+/** What students read instead of these diagnostics if they get no hints. */
+const VERDICTS: Readonly<Partial<Record<Code, string>>> = {
+  'answer.wrong': 'at least one line is wrong',
+  'algorithm.refuted': 'the algorithm fails at least one test',
+};
+
 /** The diagnostics that a student may see at this hint level. */
 export function diagnosticsFor({ faults }: Grade, hints: FeedbackHints): readonly Diagnostic[] {
   const all = faults(hints === 'all' ? 'all' : 'few');
-  const isSecret = ({ code }: Diagnostic) => code.startsWith('link.') || code === 'answer.wrong';
+  const isSecret = ({ code }: Diagnostic) => code.startsWith('link.') || code in VERDICTS;
   const code = all.find(isSecret)?.code;
   if (hints !== 'none' || code === undefined) return all;
-  const message =
-    code === 'answer.wrong' ? 'at least one line is wrong' : 'at least one link is invalid';
+  const message = VERDICTS[code] ?? 'at least one link is invalid';
   return [...all.filter((it) => !isSecret(it)), diagnosticOf(code, undefined, message)];
 }
 

@@ -14,6 +14,7 @@ import {
 } from '../../lower-bound/chain/explain-execution.js';
 import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import { parseExecution } from '../../lower-bound/chain/notation.js';
+import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
 import { en } from '../texts/en.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';
 import { assignmentSchema } from './assignment-schema.js';
@@ -22,6 +23,8 @@ interface PartData {
   readonly name: string;
   readonly points?: number;
   readonly partial?: boolean;
+  readonly algorithm?: AlgorithmData;
+  /** Missing only for an algorithm. */
   readonly model: Model;
   readonly claim?: Claim;
   readonly from?: string;
@@ -56,11 +59,34 @@ function parseAssignment(bytes: Uint8Array): Assignment | Invalid {
         json.at([...path, 'name']),
         `two parts are named ${it.name}`,
       );
-    const part = partOf(it, json, path);
+    const part = it.algorithm
+      ? algorithmPartOf(it, it.algorithm, json, path)
+      : partOf(it, json, path);
     if ('kind' in part) return part;
     parts.push(part);
   }
   return { title, hints, parts, texts: en };
+}
+
+const CHAIN_FIELDS = ['model', 'claim', 'from', 'to', 'witnesses', 'links'];
+
+function algorithmPartOf(
+  data: PartData,
+  algorithm: AlgorithmData,
+  json: Located,
+  path: Path,
+): Part | Invalid {
+  const other = CHAIN_FIELDS.find((field) => field in data);
+  if (other !== undefined)
+    return invalid(
+      'format.schema',
+      json.at([...path, other]),
+      `"${other}" cannot be used with "algorithm"`,
+    );
+  const tests = testsOf(algorithm, json, [...path, 'algorithm']);
+  if ('kind' in tests) return tests;
+  const { name, points = 1, partial = algorithm.tests.some((test) => 'weight' in test) } = data;
+  return { name, points, isPartial: partial, tests, rules: algorithm.rules };
 }
 
 function partOf(data: PartData, json: Located, path: Path): Part | Invalid {

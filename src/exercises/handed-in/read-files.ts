@@ -6,10 +6,10 @@ import type { PartNames } from './sections.js';
 import type { NamedFile } from './submission.js';
 
 /** Maximum number of files in one student's submission. */
-const MOST_FILES = 1000;
+export const MOST_FILES = 1000;
 
 /** Maximum size of one student's text. Images and other binary files are not kept in memory. */
-const MOST_TEXT_MIB = 16;
+export const MOST_TEXT_MIB = 16;
 
 /** Reads one student's files, and stops as soon as they exceed a limit. */
 export async function readFiles(
@@ -30,7 +30,7 @@ export async function readFiles(
   return { kind: 'read', attempts };
 }
 
-function tooLarge(limit: string): Invalid {
+export function tooLarge(limit: string): Invalid {
   const message = `the submission was not graded because it has more than ${limit}`;
   return invalid('format.too-long', undefined, message, 'remove the files that are not answers');
 }

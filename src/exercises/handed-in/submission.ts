@@ -43,7 +43,7 @@ export interface Submission {
 /**
  * Groups files by student, using the folder (`ada/answer1.chain`) or the prefix
  * (`ada-answer1.chain`). A bare `answer1.chain`, and any files next to it that name no part, belong
- * to the student `whole`.
+ * to the student `whole`. So does source code in a folder that has no answer of its own.
  */
 export function submissionsIn(
   files: readonly SubmittedFile[],
@@ -55,14 +55,24 @@ export function submissionsIn(
     whole,
   );
   const isOwn = all.some((it) => ownerOf(it) === '');
+  const answering = new Set(all.filter(isNamedAfterPart).map(ownerOf));
+  const isPackage = (it: Placed) => SOURCE_FILE.test(it.file.name) && !answering.has(ownerOf(it));
   const authorOf = (it: Placed) => {
-    const isBeside = isOwn && isLoose(it);
+    const isBeside =
+      isOwn && (isLoose(it) || (it.before !== '' && it.folders.length > 0 && isPackage(it)));
     return it.participant ?? studentOf(isBeside ? whole : ownerOf(it) || whole);
   };
   return [...groupBy(all, (it) => JSON.stringify(authorOf(it))).values()].map((own) => ({
     student: authorOf(own[0]!),
     files: own.map((it) => it.file),
   }));
+}
+
+/** The extension of a file that may contain an algorithm. */
+export const SOURCE_FILE = /\.(?:py|[cm]?[jt]s)$/i;
+
+function isNamedAfterPart({ file, before }: Placed): boolean {
+  return file.part !== undefined && before === '';
 }
 
 interface Placed {

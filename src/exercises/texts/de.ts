@@ -305,6 +305,9 @@ export const de: SheetTexts = {
     right: () => 'Richtig.',
     links: (right, all) => `Richtige Schritte: ${right} von ${all}.`,
     lines: (right, all) => `Richtige Zeilen: ${right} von ${all}.`,
+    test: (number, title, status) =>
+      `Test ${number} (${title}): ` +
+      `${{ right: 'bestanden', wrong: 'nicht bestanden', open: 'offen' }[status]}.`,
     line: 'Zeile',
     place: (line, column) => `Zeile ${line}, Spalte ${column}`,
     more: (more) => `… und ${more} weitere`,

@@ -301,6 +301,9 @@ export const en = {
       `${right} of ${count(all, 'link')} ${plural(right, 'is', 'are')} correct.`,
     lines: (right: number, all: number) =>
       `${right} of ${count(all, 'line')} ${plural(right, 'is', 'are')} correct.`,
+    test: (number: number, title: string, status: 'right' | 'wrong' | 'open') =>
+      `Test ${number} (${title}) ` +
+      `${{ right: 'passed', wrong: 'failed', open: 'is undecided' }[status]}.`,
     line: 'line',
     place: (line: number, column: number) => `Line ${line}, column ${column}`,
     more: (more: number) => `… and ${more} more`,

@@ -5,7 +5,7 @@ import { type CurrentCall, Recorder } from '../../refute/algorithm/recorder.js';
 import { DEFAULT_OPTIONS } from '../external/options.js';
 import { judge, watchBuiltIns } from '../job/judge.js';
 import { largestModel, type Task, type TaskResult } from '../job/task.js';
-import { loadWith } from '../load/load.js';
+import { loadTask } from '../load/load-task.js';
 import { place } from './place.js';
 import type { PythonAssets } from './python-assets.js';
 
@@ -46,14 +46,14 @@ export async function serveAlgorithm(input: AlgorithmInput): Promise<void> {
 
 /** Loads the algorithm and runs the job, while reporting progress. */
 export async function performTask({ task, timeout }: AlgorithmInput): Promise<TaskResult> {
-  const { reference, directory, job } = task;
+  const { job } = task;
   say({ kind: 'started' });
   const changedBuiltIn = watchBuiltIns();
   const { cells } = Recorder.sized(largestModel(job));
   const recorder = new TellingRecorder(cells, (begun, current) =>
     say({ kind: 'begun', begun, current }),
   );
-  const loaded = await loadWith(reference, directory, new Map(), {
+  const loaded = await loadTask(task, new Map(), {
     ...DEFAULT_OPTIONS,
     timeout,
     size: job.setting,

@@ -21,6 +21,7 @@ export interface Task {
   readonly isBundled?: boolean;
   /** The interpreter for a Python file. */
   readonly python?: string | undefined;
+  readonly rules?: Limits['rules'];
   readonly job:
     | { readonly kind: 'refute'; readonly setting: Request }
     | { readonly kind: 'malformed'; readonly setting: Request }

@@ -102,7 +102,7 @@ function instancesOf(
 }
 
 /** A bare name may be a typo, so the hint lists the bundled algorithms. */
-function unloadable(error: unknown, path: string): AlgorithmFault {
+export function unloadable(error: unknown, path: string): AlgorithmFault {
   const code = 'algorithm.unloadable';
   const reason = reasonOf(error);
   if (isFile(path) && /^Cannot find (module|package) '[^./]/.test(reason))

@@ -32,6 +32,7 @@ export async function performInProcess(task: Task, limits: Limits): Promise<Task
   const mark = randomBytes(16).toString('hex');
   // The child leads its own process group, so that the whole group can be killed.
   const child = spawn(process.execPath, [HOST], {
+    cwd: limits.workingDirectory,
     detached: true,
     env: { ...process.env, [MARK]: mark },
     stdio: ['pipe', 'pipe', 'pipe', 'pipe'],

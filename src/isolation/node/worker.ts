@@ -2,7 +2,7 @@ import { workerData } from 'node:worker_threads';
 import { Recorder } from '../../refute/algorithm/recorder.js';
 import { judge, watchBuiltIns } from '../job/judge.js';
 import type { ThreadMessage, WorkerInput } from '../job/task.js';
-import { loadWith } from '../load/load.js';
+import { loadTask } from '../load/load-task.js';
 
 /*
  * The worker thread that runs user code. It performs one task and replies once. See host.ts.
@@ -18,7 +18,7 @@ const say: (message: ThreadMessage) => void = port.postMessage.bind(port);
 const changedBuiltIn = watchBuiltIns();
 
 const recorder = new Recorder(cells);
-const loaded = await loadWith(task.reference, task.directory, translations, {
+const loaded = await loadTask(task, translations, {
   ...limits,
   size: { n: task.job.setting.n, f: task.job.setting.f },
   python: task.python,

@@ -165,7 +165,12 @@ export function guardedExternal(
 
 /** The guarded algorithm, with additional checks. */
 export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck[]): Algorithm {
-  const its = { ...guarded(algorithm), checks: [algorithm.checks ?? [], checks].flat() };
+  const all = [algorithm.checks ?? [], checks].flat();
+  return withFields(algorithm, { ...guarded(algorithm), checks: all });
+}
+
+/** Registers `its` as a version of an algorithm that has the same steps. */
+export function withFields(algorithm: Algorithm, its: Algorithm): Algorithm {
   origins.set(its, originOf(algorithm));
   return its;
 }

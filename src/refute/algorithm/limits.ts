@@ -23,6 +23,13 @@ export interface Limits {
   readonly memory: number;
   /** The interpreter for a Python file. Default: the active environment's, or one on the PATH. */
   readonly python?: string | undefined;
+  /**
+   * Replaces the algorithm's own properties, checks and declared messages with the `properties` and
+   * `byzantineMessages` that the module `file` exports, or with none.
+   */
+  readonly rules?: { readonly file?: string | undefined } | undefined;
+  /** The working directory of the code. Default: that of this process. */
+  readonly workingDirectory?: string | undefined;
   /** Receives whatever the code prints. */
   readonly log?: (text: string) => void;
   /** Called periodically with the progress so far. */

@@ -44,6 +44,7 @@ interface RunFlags {
   readonly memory?: number;
   readonly first?: number | undefined;
   readonly python?: string | undefined;
+  readonly rules?: string | undefined;
   /** Whether the command reads the execution from standard input. */
   readonly isPiped?: boolean | undefined;
   readonly isTraced?: boolean | undefined;
@@ -54,7 +55,7 @@ export function runCommand(
   reference: string,
   { execution, setting }: Repetition,
   shell: UserShell | undefined,
-  { timeout = 10, memory = 1024, first = 0, python, isPiped, isTraced }: RunFlags = {},
+  { timeout = 10, memory = 1024, first = 0, python, rules, isPiped, isTraced }: RunFlags = {},
 ): string {
   const notation = isPiped ? '-' : formatNumbered(execution, first);
   return [
@@ -64,6 +65,7 @@ export function runCommand(
     timeout !== 10 && `--timeout ${timeout}`,
     memory !== 1024 && `--memory ${memory}`,
     python !== undefined && `--python ${shellWord(python, shell)}`,
+    rules !== undefined && `--rules ${shellWord(rules, shell)}`,
     isTraced && '--trace',
   ]
     .filter(Boolean)

@@ -1,0 +1,72 @@
+import { dirname, join } from 'node:path';
+import { type Assignment, isAlgorithmTask } from '../../exercises/grading/assignment.js';
+import type { Gradebook } from '../../exercises/grading/grade.js';
+import { gradeClass, type HandedIn } from '../../exercises/grading/grade-class.js';
+import { usageError } from '../framework/command-error.js';
+import type { Context } from '../framework/context.js';
+import { needsShell } from '../framework/host.js';
+import { perform } from '../framework/perform.js';
+
+interface RunOptions {
+  /** The path of the assignment file. */
+  readonly sheet: string;
+  readonly trust?: true | undefined;
+  readonly python?: string | undefined;
+}
+
+/**
+ * Grades a class and shows the progress. Algorithms are tested on all cores.
+ * @throws CommandError if there are algorithms that may not be run
+ */
+export async function gradeAll(
+  context: Context,
+  assignment: Assignment,
+  handedIn: HandedIn,
+  { sheet, trust, python }: RunOptions,
+): Promise<Gradebook> {
+  const task: { doing: string; unit: string; total?: number } = {
+    doing: 'graded',
+    unit: 'students',
+  };
+  const onSeated = (students: number): void => {
+    task.total = students;
+  };
+  const grade = (more?: Partial<HandedIn>): Promise<Gradebook> =>
+    perform(context, task, gradeClass(assignment, { ...handedIn, onSeated, ...more }));
+  const algorithms = assignment.parts.filter(isAlgorithmTask);
+  if (algorithms.length === 0) return grade();
+  if (!trust)
+    throw usageError(
+      "grading an algorithm runs the students' code with your permissions, and it is not sandboxed",
+      'add --trust, preferably in a disposable container without network access or credentials',
+    );
+  await context.files.assertRunnable('the submissions', sheet);
+  const scratch = await context.scratch?.();
+  if (scratch === undefined) throw needsShell('grading algorithms');
+  const { Tester } = await import('./algorithm-tester.js');
+  const tester = new Tester(context, scratch, sheet, python);
+  const running = new Set<Promise<unknown>>();
+  // After Ctrl-C, the programs must be stopped and their copies deleted.
+  const release = context.holdInterrupts();
+  try {
+    for (const part of algorithms) await tester.checkRules(part);
+    return await grade({
+      jobs: scratch.cores,
+      runTests: (...given) => {
+        const results = tester.run(...given);
+        running.add(results);
+        return results.finally(() => running.delete(results));
+      },
+    });
+  } finally {
+    await Promise.allSettled(running);
+    await release();
+  }
+}
+
+/** The instructor's modules, which are not submissions even if they are in the same folder. */
+export function rulesFiles({ parts }: Assignment, sheet: string): readonly string[] {
+  return parts
+    .filter(isAlgorithmTask)
+    .flatMap(({ rules }) => (rules ? join(dirname(sheet), rules) : []));
+}

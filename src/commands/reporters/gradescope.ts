@@ -1,0 +1,23 @@
+import type { Finding, Report } from '../../report/answer.js';
+import { jsonDocument } from '../../text/json.js';
+
+/**
+ * The findings as the `results.json` of a Gradescope autograder, with one test each. A finding
+ * without points of its own is worth one. The format is specified at
+ * https://gradescope-autograders.readthedocs.io/en/latest/specs/
+ */
+export function gradescope({ findings }: Report): string {
+  return jsonDocument({ tests: findings.map(testOf) });
+}
+
+function testOf(finding: Finding): object {
+  const isPassed = 'conclusion' in finding;
+  const { name, points, most, feedback } = finding.score?.() ?? {
+    name: finding.source,
+    points: Number(isPassed),
+    most: 1,
+    feedback: isPassed ? finding.conclusion : finding.diagnostic.message,
+  };
+  const status = isPassed ? 'passed' : 'failed';
+  return { name, score: points, max_score: most, status, output: feedback, output_format: 'text' };
+}

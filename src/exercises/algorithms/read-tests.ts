@@ -1,0 +1,83 @@
+import { type Invalid, invalid, refused } from '../../input/diagnostic.js';
+import type { Located } from '../../input/located.js';
+import { modelFault, type Path } from '../../kernel/model/model.js';
+import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
+import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { modelWith } from '../../refute/algorithm/judged-model.js';
+import { DEMANDS } from '../../refute/algorithm/property.js';
+import type { Method } from '../../refute/request.js';
+import type { RunSetting } from '../../refute/setting.js';
+import { quote } from '../../text/json.js';
+import type { AlgorithmTest } from '../grading/assignment.js';
+
+/** The field `algorithm` of a part, after validation against its schema. */
+export interface AlgorithmData {
+  readonly tests: readonly TestData[];
+  readonly rules?: string;
+}
+
+interface TestData
+  extends RunSetting,
+    Partial<AlgorithmTest['limits']>,
+    Partial<Pick<AlgorithmTest, 'maxRounds' | 'weight' | 'accept'>> {
+  readonly method?: 'exhaustive' | 'random';
+  readonly limit?: number;
+  readonly seed?: number;
+}
+
+/** Rejects tests that no algorithm can be run in, since every student would fail them. */
+export function testsOf(
+  { tests, rules }: AlgorithmData,
+  json: Located,
+  path: Path,
+): readonly AlgorithmTest[] | Invalid {
+  for (const [i, data] of tests.entries()) {
+    const at = (...field: Path) => json.at([...path, 'tests', i, ...field]);
+    const model = modelWith(data, data.rounds ?? 0);
+    const fault = modelFault(model);
+    if (fault) return refused({ code: fault.code, at: at(), ...explainModelFault(fault, model) });
+    const [field, message] = conflictIn(data, rules) ?? [];
+    if (field && message) return invalid('format.schema', at(field), message);
+  }
+  return tests.map(testOf);
+}
+
+function conflictIn(
+  data: TestData,
+  rules: string | undefined,
+): readonly [keyof TestData, string] | undefined {
+  const { rounds, maxRounds, method, properties = [] } = data;
+  const custom = properties.find((name) => name !== 'all' && !DEMANDS.some((it) => it === name));
+  const requirements: readonly (readonly [keyof TestData, boolean, string])[] = [
+    ['maxRounds', rounds === undefined || maxRounds === undefined, 'cannot be used with "rounds"'],
+    ['forge', isByzantine(data), 'requires Byzantine failures'],
+    ['signatures', isByzantine(data), 'requires Byzantine failures'],
+    ['limit', method !== undefined, 'requires a "method"'],
+    ['seed', method === 'random', 'requires the method "random"'],
+    [
+      'properties',
+      custom === undefined || rules !== undefined,
+      `has ${quote(custom)}, which requires "rules"`,
+    ],
+  ];
+  const [field, , words] = requirements.find(([name, isMet]) => name in data && !isMet) ?? [];
+  return field && [field, `"${field}" ${words}`];
+}
+
+function testOf(data: TestData): AlgorithmTest {
+  const { method, limit, seed, maxRounds, weight = 1, accept = [], ...others } = data;
+  const { timeout = 10, totalTimeout = 120, memory = 1024, ...setting } = others;
+  const properties = setting.properties?.flatMap((name): readonly string[] =>
+    name === 'all' ? DEMANDS : [name],
+  );
+  const search: Method | undefined =
+    method && (method === 'random' ? { kind: method, limit, seed } : { kind: method, limit });
+  return {
+    setting: { ...setting, properties },
+    method: search,
+    maxRounds,
+    weight,
+    accept,
+    limits: { timeout, totalTimeout, memory },
+  };
+}

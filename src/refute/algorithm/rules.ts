@@ -1,0 +1,34 @@
+import type { Algorithm } from './algorithm.js';
+import { writeData } from './data-text.js';
+import { guarded, originOf, withFields } from './guarded.js';
+import { readMessage } from './message-text.js';
+
+/** What an algorithm is tested against, if someone other than its author decides that. */
+export type TestRules = Pick<Algorithm, 'properties' | 'byzantineMessages'>;
+
+/** Explains why a module's exports are not rules. Returns undefined if they are. */
+export function rulesFault({
+  properties,
+  byzantineMessages,
+}: Partial<Record<keyof TestRules, unknown>>): string | undefined {
+  if (properties === undefined && byzantineMessages === undefined)
+    return 'the rules export neither "properties" nor "byzantineMessages"';
+  if (byzantineMessages !== undefined && typeof byzantineMessages !== 'function')
+    return '"byzantineMessages" is not a function';
+  const wrong = Object.entries(Object(properties)).find(([, it]) => typeof it !== 'function');
+  return wrong && `the property "${wrong[0]}" is not a function`;
+}
+
+/** The algorithm with these rules instead of its own properties, checks and declared messages. */
+export function withRules(algorithm: Algorithm, rules: TestRules): Algorithm {
+  const own = guarded(algorithm);
+  const { properties = {}, byzantineMessages: declared } = rules;
+  // The messages of an algorithm in another language stay there, so plain data is sent as text.
+  const isExternal = originOf(own).prepare !== undefined;
+  const byzantineMessages: Algorithm['byzantineMessages'] =
+    declared && isExternal
+      ? (...given) => declared(...given).map((message) => readMessage(own, writeData(message)))
+      : declared;
+  const { checks: _checks, byzantineMessages: _messages, ...rest } = own;
+  return withFields(own, { ...rest, properties, ...(byzantineMessages && { byzantineMessages }) });
+}
