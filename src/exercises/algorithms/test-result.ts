@@ -48,8 +48,8 @@ function verdictOf(test: AlgorithmTest, run: TestRun, place: TestPlace): Verdict
       return unproven(`the search did not finish in ${test.limits.totalTimeout} s`);
     default: {
       const doubt = doubtAbout(run, test);
-      const report = renderJudgement(run, PLAIN);
-      return doubt ? { ...unproven(doubt), report } : { status: 'right', report };
+      if (doubt === undefined) return { status: 'right' };
+      return { ...unproven(doubt), report: renderJudgement(run, PLAIN) };
     }
   }
 }
