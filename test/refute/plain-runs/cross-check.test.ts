@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { refuteIsolated } from '../../../src/isolation/isolate.js';
 import { loadAlgorithm } from '../../../src/isolation/load/load.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { guarded } from '../../../src/refute/algorithm/guarded.js';
@@ -22,13 +23,14 @@ async function loaded(source: string): Promise<Algorithm> {
 }
 
 /** A module with FloodMin, some of whose functions are replaced. */
-const floodMin = (declarations: string, functions: string) =>
-  loaded(`${declarations}
+const floodMinSource = (declarations: string, functions: string) => `${declarations}
 export default {
   name: 'min', rounds: (n, f) => f + 1, init: (p, n, f, v) => v, send: (v) => v, decide: (v) => v,
   receive: (v, round, inbox) => Math.min(v, ...inbox.map((it) => it.message)),
   ${functions}
-};`);
+};`;
+const floodMin = (declarations: string, functions: string) =>
+  loaded(floodMinSource(declarations, functions));
 
 /** An algorithm whose further instances are not the one that is searched. */
 const posing = (searched: Algorithm, real: Algorithm) =>
@@ -174,9 +176,10 @@ test.each([
   ['awaits', 'await null;'],
 ])('a module that %s when it is loaded is proven', async (_, declarations) => {
   const decide = 'decide: (v) => [v].least?.() ?? globalThis.least?.([v]) ?? v';
-  const result = refute(await floodMin(declarations, decide), { n: 4, f: 2 });
-  Reflect.deleteProperty(Array.prototype, 'least');
-  Reflect.deleteProperty(globalThis, 'least');
+  // The module reaches the global object, which in this thread has whatever other tests left there.
+  const file = write(`case${files++}.mjs`, floodMinSource(declarations, decide));
+  const limits = { timeout: 30_000, memory: 1024 };
+  const result = await refuteIsolated(file, folder, { n: 4, f: 2 }, limits);
   expect(result).toMatchObject({ kind: 'proven', coverage: { kind: 'merged' }, assumptions: [] });
 });
 
