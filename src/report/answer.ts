@@ -51,18 +51,19 @@ export interface Screen {
  * The result for one file or argument (`source`): either a conclusion or a diagnostic. `verdict`
  * summarises the conclusion in a word or two, and defaults to "accepted".
  */
-export type Finding = { readonly source: string; readonly score?: () => Score } & (
+export type Finding = {
+  readonly source: string;
+  /** For a graded answer: its points, and what its author is told about it. */
+  readonly score?: () => {
+    readonly name: string;
+    readonly points: number;
+    readonly most: number;
+    readonly feedback: string;
+  };
+} & (
   | { readonly conclusion: string; readonly verdict?: string }
   | { readonly diagnostic: Diagnostic }
 );
-
-/** The points for a graded answer, and what its author is told about it. */
-interface Score {
-  readonly name: string;
-  readonly points: number;
-  readonly most: number;
-  readonly feedback: string;
-}
 
 /** The part of an answer that reporters receive. */
 export interface Report {
