@@ -1,4 +1,4 @@
-import assert from 'node:assert';
+import importedAssert from 'node:assert';
 import * as fs from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
@@ -143,6 +143,8 @@ test('a WeakMap that the processes must share is left without interceptors', () 
 
 const TABLE = Array.from({ length: 5000 }, (_, seen) => ({ least: seen & 1 ? 0 : 1 }));
 const notes: unknown[] = [];
+// Vite would reach an import through a proxy, which makes a proof conditional.
+const assert: typeof importedAssert = importedAssert;
 
 test.each<[string, Partial<Algorithm<number, number>>]>([
   ['a large constant table', { decide: (seen) => TABLE[seen]!.least }],
