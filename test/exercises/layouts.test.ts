@@ -1,6 +1,5 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { law } from '../law.js';
+import { tried } from '../law.js';
 import { graded, ONE, SHEET, TWO, WRONG } from './graded.js';
 
 const LINE = `grade 7 in ${SHEET}`;
@@ -43,42 +42,47 @@ const LAYOUTS: Readonly<Record<string, (it: Author, upload: 1 | 2) => string>> =
 };
 
 /** A student's uploads. The last one is the answer that should count. */
-const uploads = fc.constantFrom<string[]>([], [ONE], [WRONG], [WRONG, ONE]);
+const UPLOADS = [[], [ONE], [WRONG], [WRONG, ONE]];
 
-law([fc.constantFrom(...Object.keys(LAYOUTS)), fc.tuple(uploads, uploads, uploads), fc.boolean()], {
-  numRuns: 300,
-})(
-  "nobody gets another's work, and a correct answer never gets a final 0",
-  async (layout, given, hasStranger) => {
-    const present = given.filter((it) => it.length > 0).length;
-    // A lone stranger whose ID is a student's number looks exactly like that student's own file.
-    fc.pre(present > 0);
-    const authors = [...STUDENTS.map((it, i) => [it, given[i]!] as const)];
-    if (hasStranger) authors.push([STRANGER, [ONE]]);
-    const owners = new Map<string, string>();
-    const files = authors.flatMap(([author, texts]) =>
-      texts.map((text, i) => {
-        const path = LAYOUTS[layout]!(author, i === 0 ? 1 : 2);
-        owners.set(path, author.name);
-        return [`in/${path}`, text];
-      }),
-    );
-    const { data, points } = await graded({ r: ROSTER, ...Object.fromEntries(files) }, WITH_ROSTER);
-    const students = data!['students'] as {
-      name: string;
-      isUnlisted?: true;
-      submissions: { file?: string }[];
-    }[];
-    for (const { name, submissions } of students.filter((it) => !it.isUnlisted))
-      for (const { file } of submissions) if (file) expect(owners.get(file)).toBe(name);
-    for (const [i, { name }] of STUDENTS.entries()) {
-      const own = students.findIndex((it) => it.name === name && !it.isUnlisted);
-      expect(own).toBeGreaterThanOrEqual(0);
-      if (given[i]!.includes(ONE)) expect(points[name]![0]).not.toBe(0);
-      if (given[i]!.length === 1 && given[i]![0] === ONE) expect(points[name]![0]).toBe(1);
-    }
+// A lone stranger whose ID is a student's number looks exactly like that student's own file.
+const classes = UPLOADS.flatMap((a) => UPLOADS.flatMap((b) => UPLOADS.map((c) => [a, b, c])))
+  .filter((given) => given.some((it) => it.length > 0))
+  .flatMap((given) => [false, true].map((hasStranger) => ({ given, hasStranger })));
+
+test.each(Object.keys(LAYOUTS))(
+  "%s: nobody gets another's work, and a correct answer never gets a final 0",
+  async (layout) => {
+    for (const it of tried(classes)) await expectFairGrades(layout, it);
   },
 );
+
+async function expectFairGrades(layout: string, { given, hasStranger }: (typeof classes)[number]) {
+  const authors = [...STUDENTS.map((it, i) => [it, given[i]!] as const)];
+  if (hasStranger) authors.push([STRANGER, [ONE]]);
+  const owners = new Map<string, string>();
+  const files = authors.flatMap(([author, texts]) =>
+    texts.map((text, i) => {
+      const path = LAYOUTS[layout]!(author, i === 0 ? 1 : 2);
+      owners.set(path, author.name);
+      return [`in/${path}`, text];
+    }),
+  );
+  const label = [...owners.keys()].join('\n');
+  const { data, points } = await graded({ r: ROSTER, ...Object.fromEntries(files) }, WITH_ROSTER);
+  const students = data!['students'] as {
+    name: string;
+    isUnlisted?: true;
+    submissions: { file?: string }[];
+  }[];
+  for (const { name, submissions } of students.filter((it) => !it.isUnlisted))
+    for (const { file } of submissions) if (file) expect(owners.get(file), label).toBe(name);
+  for (const [i, { name }] of STUDENTS.entries()) {
+    const own = students.findIndex((it) => it.name === name && !it.isUnlisted);
+    expect(own).toBeGreaterThanOrEqual(0);
+    if (given[i]!.includes(ONE)) expect(points[name]![0], label).not.toBe(0);
+    if (given[i]!.length === 1 && given[i]![0] === ONE) expect(points[name]![0], label).toBe(1);
+  }
+}
 
 test("Brightspace's latest upload of each part counts, and its roster loses the #", async () => {
   const { points, data } = await graded(

@@ -29,7 +29,8 @@ export interface DownloadSetting {
  * files. A group's file is returned once per member.
  *
  * A layout that hand-named files can have too applies only if most files have its form, and if it
- * finds at least as many students on the roster as the plain names do.
+ * finds at least as many students on the roster as the plain names do. Team folders settle the
+ * question, because a team's ID can look like a student's number.
  */
 export async function readDownload(
   files: readonly SubmittedFile[],
@@ -39,8 +40,8 @@ export async function readDownload(
   for (const { download: layout } of Object.values<LearningPlatform>(PLATFORMS)) {
     const read = layout && (await attributed(files, setting, layout));
     if (!read) continue;
-    if (!layout.isAmbiguous || !recognised || recognised(read.files) >= recognised(files))
-      return read;
+    const isCertain = !layout.isAmbiguous || read.files.some((it) => it.origin?.isShared);
+    if (isCertain || !recognised || recognised(read.files) >= recognised(files)) return read;
   }
   return { files, warnings: [] };
 }
