@@ -170,8 +170,12 @@ export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck
 }
 
 /** Registers `its` as a version of an algorithm that has the same steps. */
-export function withFields(algorithm: Algorithm, its: Algorithm): Algorithm {
-  origins.set(its, originOf(algorithm));
+export function withFields(
+  algorithm: Algorithm,
+  its: Algorithm,
+  origin: Pick<AlgorithmOrigin, 'plain'> = {},
+): Algorithm {
+  origins.set(its, { ...originOf(algorithm), ...origin });
   return its;
 }
 

@@ -2,6 +2,7 @@ import type { Algorithm } from './algorithm.js';
 import { writeData } from './data-text.js';
 import { guarded, originOf, withFields } from './guarded.js';
 import { readMessage } from './message-text.js';
+import { wrappedProgram } from './plain-program.js';
 
 /** What an algorithm is tested against, if someone other than its author decides that. */
 export type TestRules = Pick<Algorithm, 'properties' | 'byzantineMessages'>;
@@ -21,14 +22,26 @@ export function rulesFault({
 
 /** The algorithm with these rules instead of its own properties, checks and declared messages. */
 export function withRules(algorithm: Algorithm, rules: TestRules): Algorithm {
-  const own = guarded(algorithm);
+  const { prepare, plain } = originOf(algorithm);
+  const apply = (it: Algorithm): Algorithm => ruled(guarded(it), rules, prepare !== undefined);
+  const its = apply(algorithm);
+  // Plain runs of code in another language use algorithms that its loader creates separately.
+  return plain ? withFields(its, { ...its }, { plain: wrappedProgram(plain, apply) }) : its;
+}
+
+function ruled(own: Algorithm, rules: TestRules, isExternal: boolean): Algorithm {
   const { properties = {}, byzantineMessages: declared } = rules;
   // The messages of an algorithm in another language stay there, so plain data is sent as text.
-  const isExternal = originOf(own).prepare !== undefined;
   const byzantineMessages: Algorithm['byzantineMessages'] =
     declared && isExternal
       ? (...given) => declared(...given).map((message) => readMessage(own, writeData(message)))
       : declared;
-  const { checks: _checks, byzantineMessages: _messages, ...rest } = own;
-  return withFields(own, { ...rest, properties, ...(byzantineMessages && { byzantineMessages }) });
+  const { checks: _checks, byzantineMessages: _messages, messageText, ...rest } = own;
+  return withFields(own, {
+    ...rest,
+    properties,
+    ...(byzantineMessages && { byzantineMessages }),
+    // The search skips messages that an author's notation cannot write, so only a driver's stays.
+    ...(isExternal && messageText && { messageText }),
+  });
 }

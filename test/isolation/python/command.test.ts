@@ -16,6 +16,31 @@ function sameview(line: string, env: NodeJS.ProcessEnv = {}) {
   });
 }
 
+test("the messages that an instructor's rules declare reach a Python algorithm", () => {
+  const file = source(`
+class Process:
+    def __init__(self, p, n, f, value): self.value = 0
+    def send(self, round, to): return "hello"
+    def receive(self, round, inbox): self.value = int({"open": [7]} in inbox.values())
+    def decide(self): return self.value`);
+  const property = 'export const properties = { zero: (it) => !it.decisions.includes(1) };';
+  const messages = 'export const byzantineMessages = () => [{ open: [7] }];';
+  const line = `refute ${file} -n 4 -f 1 --failures byzantine --property zero --rules`;
+  expect(sameview(`${line} ${write('plain.mjs', property)}`).status).toBe(0);
+  const { status, stdout } = sameview(`${line} ${write('open.mjs', property + messages)}`);
+  expect([status, stdout]).toEqual([1, expect.stringContaining('violates "zero"')]);
+});
+
+test("an instructor's property replaces a Python algorithm's own in plain runs too", () => {
+  const file = source('\nProcess = FloodSet\nproperties = {"ones": lambda outcome: True}');
+  const ones = 'export const properties = { ones: (it) => !it.decisions.includes(0) };';
+  for (const line of [`refute ${file} -n 3`, `run ${file} 000`]) {
+    const own = `${line} -f 1 --property ones`;
+    expect(sameview(own).status).toBe(0);
+    expect(sameview(`${own} --rules ${write('ones.mjs', ones)}`).status).toBe(1);
+  }
+});
+
 /** A file with FloodSet and a statement in `receive`, on line 7. It records its process id. */
 const running = (statement: string) =>
   source(`
