@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
-import { sharedFolder } from '../folder.js';
+import { sharedFolder, writerIn } from '../folder.js';
 import { graded, ONE } from './graded.js';
 
 const root = sharedFolder();
@@ -87,6 +87,16 @@ test('each submission gets its own verdict, whatever the others do', async () =>
   expect(readFileSync(join(folder, 'notes/fast too.1.svg'), 'utf8')).toContain('violates');
 }, 180_000);
 
+test('an answer whose helper was submitted under another name needs review', async () => {
+  const { marks } = await grade({
+    'hw.json': assignment({ tests: [SMALL] }),
+    'in/ada-flood.mjs': module('send: same', "import { same } from './same.mjs';"),
+    'in/ada-same.mjs': 'export const same = (v) => v;',
+    'in/bob-flood.mjs': module('send: ('),
+  });
+  expect(marks).toMatchObject({ ada: 'null algorithm.unloadable', bob: '0 algorithm.unloadable' });
+});
+
 test('weights give partial credit, and a test can accept an assumption', async () => {
   const tests = [
     { ...SMALL, weight: 1, accept: ['opaque'] },
@@ -112,6 +122,15 @@ test("the instructor's properties replace a submission's, also in the Reproduce 
   const run = ['run', join(folder, 'in/ada/flood.mjs'), execution, '-f1', '--property', 'ones'];
   expect((await sameview(run)).exit).toBe(0);
   expect((await sameview([...run, '--rules', join(folder, 'rules.mjs')])).exit).toBe(1);
+});
+
+test("under the instructor's rules, a submission's notation rules out no message", async () => {
+  const write = writerIn(root);
+  const file = write('narrow.mjs', module('messageText: { write: String, read: () => 1 }'));
+  const rules = write('rules.mjs', 'export const properties = {};');
+  const run = ['run', file, '111 p0*2:p1=0', '-f1', '--failures', 'byzantine'];
+  expect((await sameview(run)).exit).toBe(0);
+  expect((await sameview([...run, '--rules', rules])).exit).toBe(1);
 });
 
 test("an error in the instructor's rules costs nobody any points", async () => {

@@ -84,14 +84,20 @@ function refutedVerdict(
   };
 }
 
-/** An error is the student's, unless it says that the search could not be completed. */
+/** How Python and Node report an import that they cannot resolve. */
+const MISSING_IMPORT = /\bModuleNotFoundError\b|\bCannot find (?:module|package)\b/;
+
+/**
+ * An error is the student's, unless the search could not be completed or an import is missing. The
+ * file may have been submitted under another name, or the grader may lack the package.
+ */
 function faultVerdict({ setting }: AlgorithmTest, { fault }: Unjudged, place: TestPlace): Verdict {
   const found = faultDiagnostic(fault, setting, place.directory, place.again);
   const { code, message, hint = '' } = withoutFolder(found, place.directory);
   const isLimit =
     'search' in fault || (isIncomplete(code) && !/^algorithm\.(?:time|memory)$/.test(code));
   return {
-    status: isLimit ? 'open' : 'wrong',
+    status: isLimit || MISSING_IMPORT.test(message) ? 'open' : 'wrong',
     diagnostic: diagnosticOf(code, undefined, message),
     failure: CODES[code],
     report: hint.split('\n').map(visible).join('\n'),
