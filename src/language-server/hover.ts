@@ -5,6 +5,7 @@ import { liarWords } from '../lower-bound/lying/explain.js';
 import { checkWindows } from '../lower-bound/lying/format.js';
 import { knownInputs, processView, renderProcessView } from '../report/chain/process-view.js';
 import { renderStandings, similarityWords } from '../report/chain/similarity.js';
+import { typedLink } from '../report/chain/typed-link.js';
 import { EXTENT_WORDS, rollbackWords, verdictWords } from '../report/rollback-recovery/words.js';
 import { PLAIN } from '../report/style.js';
 import { withCrashes } from '../rollback-recovery/pattern.js';
@@ -61,7 +62,8 @@ function linkWords(document: TextDocument, model: TextModel, line: number): stri
   const link = linkTo(document, model, line);
   if (link === undefined) return undefined;
   const { before, after, standings } = link;
-  const table = renderStandings(before, after, standings, PLAIN, model.first);
+  const names = typedLink([before, after], line + 1, (it) => lineOf(document, it - 1), model.first);
+  const table = renderStandings(before, after, standings, PLAIN, model.first, names);
   return `${table}\n${similarityWords(model, { kind: 'compared', ...link }, PLAIN, model.first)}`;
 }
 

@@ -25,6 +25,19 @@ describe('check', () => {
     );
   });
 
+  test.each([
+    ['~p2', /^ +000 p0@1:p1,p2 +000 p0@1:p1$/m],
+    ['~p0', /first +000 p0@1:p1,p2\n +second +000 p0@1:p1\n/],
+  ])('the table for the witness %s shows both executions as they were typed', async (link, row) => {
+    const stdin = `sameview/chain 1\nn=3 f=1\n000 p0@1:p1,p2\n\n# next\n${link} 000  p0@1:p1 # x\n`;
+    expect((await sameview('check -', { stdin })).stdout).toMatch(row);
+  });
+
+  test('the table shows a wrapped execution in full, not one of its lines', async () => {
+    const stdin = 'sameview/chain 1\nn=3 f=1\n000\n~p2 000\n  p0@1:p1\n';
+    expect((await sameview('check -', { stdin })).stdout).toMatch(/^ +000 +000 p0@1-p2$/m);
+  });
+
   test('states the bound for a complete chain, even if less is claimed', async () => {
     const stdin = (await sameview('generate -n 3 -f 1')).stdout;
     const { stdout } = await sameview('check - --claim similar', { stdin });

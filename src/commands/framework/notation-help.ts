@@ -2,14 +2,15 @@
 export const NOTATION_HELP = `\
 An execution is one input digit per process, p0 first, followed by its failures.
 Quote it on the command line, as in: sameview draw '0110 p0@1-p3'
+":" lists who gets the message and "-" who misses it, so they are opposites.
 
   0110         p1 and p2 have input 1, and no process fails
   p0@2         p0 crashes in round 2, and no process receives its last message
-  p0@2:p1,p3   p0 crashes in round 2, and only p1 and p3 receive its message
+  p0@2:p3      p0 crashes in round 2, and only p3 receives its message
   p0@2-p3      p0 crashes in round 2, and only p3 misses its message
   p0@2-        p0 crashes in round 2 after sending to every process
 Other kinds of failure (select them with --failures):
-  p0!2-p3      send omission: p0 does not send its round-2 message to p3
+  p0!2-p1,p3   send omission: p0 does not send its round-2 message to p1 or p3
   p0?2-p3      receive omission: p0 does not receive p3's round-2 message
   p0/2-p3      message loss: the network loses p0's round-2 message to p3
   p0*2:p1=0,p3=nothing   Byzantine: in round 2, p0 sends 0 to p1, nothing to p3
@@ -21,7 +22,6 @@ A chain file has a header, the model, and one execution per line:
   000                # a comment
   ~p1 000 p0@1-p2    # p1 has the same view as in the previous execution
   ~ 000 p0@1         # the witness is optional
-
 In output, ~ joins similar executions, and ≈ joins the two ends of a chain.
 α^i is the failure-free execution in which the first i processes have input 1.
 `;

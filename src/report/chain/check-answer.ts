@@ -7,7 +7,7 @@ import { heard } from '../../kernel/model/view.js';
 import type { FaultyChain } from '../../lower-bound/chain/chain-judge.js';
 import { linkHeadline } from '../../lower-bound/chain/explain-rejection.js';
 import { differenceStory } from '../../lower-bound/chain/explain-standing.js';
-import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
@@ -24,6 +24,7 @@ import {
   reasoning,
 } from './conclusion.js';
 import { renderStandings } from './similarity.js';
+import { typedLink } from './typed-link.js';
 
 /** The answer for an accepted file of any format: what it proves, one sentence per line. */
 export function acceptedAnswer(file: string, sentences: readonly string[], data: object): Answer {
@@ -86,21 +87,23 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
   };
 }
 
+type FirstFault = Readonly<{ file: string; diagnostic: Diagnostic; model: Model; links: number }>;
+
 /**
  * The answer for a chain that was checked up to its first error, after `links` valid links.
  * Without `rejected`, the reader is left to work out why a link is invalid.
  */
 export function firstFaultAnswer(
-  result: Readonly<{ file: string; diagnostic: Diagnostic; model: Model; links: number }>,
+  result: FirstFault,
   rejected: Rejected | undefined,
   first = 0,
 ): Answer {
-  const { file, diagnostic, model, links } = result;
+  const { file, diagnostic, links } = result;
   const several = `links 1 ${links === 2 ? 'and' : 'to'} ${links} are`;
   const valid = ` (${links === 1 ? 'link 1 is' : several} valid)`;
   const verdict = whatIsWrong(diagnostic, links) + (links === 0 ? '' : valid);
   const report = (style: Style): string => {
-    const link = rejected && brokenLink(rejected, model, style, first);
+    const link = rejected && brokenLink(rejected, result, style, first);
     if (link === undefined) return renderDiagnostic(diagnostic, file, style);
     const { hint, ...located } = diagnostic;
     const head = renderDiagnostic({ ...located, message: link.headline }, file, style);
@@ -144,21 +147,24 @@ export function allFaultsAnswer(
 /** Compares the two executions of an invalid link. Returns undefined for any other error. */
 function brokenLink(
   { fault, before, execution }: Rejected,
-  model: Model,
+  { file, diagnostic, model }: FirstFault,
   style: Style,
   first: number,
 ): { readonly headline: string; readonly details: string } | undefined {
   if (before === undefined || execution === undefined) return undefined;
+  const pair = [before, execution] as const;
+  const lineAt = (line: number): string | undefined => style.sourceLine?.(file, line);
+  const names = typedLink(pair, diagnostic.at?.line ?? 0, lineAt, first);
   switch (fault.code) {
     case 'link.view-differs': {
       const { witness, standings } = fault;
-      const story = differenceStory(witness, standings, first, [before, execution]);
-      const views = viewsOf(standings[witness]!, model, before, execution, style, first);
+      const story = differenceStory(witness, standings, first, pair);
+      const views = viewsOf(standings[witness]!, model, pair, names, style, first);
       return { headline: linkHeadline(fault, first), details: `  ${story}.\n\n${views}` };
     }
     case 'link.no-witness':
     case 'link.witness-faulty': {
-      const details = renderStandings(before, execution, fault.standings, style, first);
+      const details = renderStandings(before, execution, fault.standings, style, first, names);
       return { headline: linkHeadline(fault, first), details };
     }
     default:
@@ -170,18 +176,17 @@ function brokenLink(
 function viewsOf(
   { process, difference }: ProcessComparison,
   model: Model,
-  before: Execution,
-  execution: Execution,
+  executions: readonly [Execution, Execution],
+  names: readonly string[],
   style: Style,
   first: number,
 ): string {
-  const [left, right] = [before, execution].map((it) => viewRows(model, it, process, first));
+  const [left, right] = executions.map((it) => viewRows(model, it, process, first));
   const rows = left!.map(([when, what], round): Cell[] => {
     const remark = round === difference?.round ? remarkOn(difference, first) : '';
     return [when, what, right![round]![1], remark];
   });
-  const head = ['', briefExecution(before, first), briefExecution(execution, first), ''];
-  return columns([head, ...around(rows, difference?.round ?? 0)], style);
+  return columns([['', ...names, ''], ...around(rows, difference?.round ?? 0)], style);
 }
 
 /** Shortens a long table to its first row and the rows around `at`. */

@@ -1,0 +1,50 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import {
+  briefExecution,
+  formatExecution,
+  parseExecution,
+} from '../../lower-bound/chain/notation.js';
+
+/** Maximum number of lines, counting comments and blank ones, that a link is looked for in. */
+const MOST_LINES = 20;
+
+/** Maximum length of an execution that is shown as typed. */
+const LONGEST = 160;
+
+/**
+ * Names the two executions of the link that ends on `line`, as the user typed them: `p0@1:p1` and
+ * `p0@1-p2` can be the same crash. An execution gets its standard notation if `lineAt` does not
+ * have it on one line in plain notation.
+ */
+export function typedLink(
+  executions: readonly [Execution, Execution],
+  line: number,
+  lineAt: (line: number) => string | undefined,
+  first = 0,
+): readonly string[] {
+  const count = Math.min(MOST_LINES, line);
+  const typed = Array.from({ length: count }, (_, i) => lineAt(line - count + 1 + i) ?? '')
+    .map(executionText)
+    .filter((text) => text !== '');
+  return executions.map((execution, i) => {
+    const text = typed.at(i - executions.length) ?? '';
+    return text.length <= LONGEST && denotes(text, execution, first)
+      ? text
+      : briefExecution(execution, first);
+  });
+}
+
+/** Removes a line's witness and comment. */
+function executionText(line: string): string {
+  const [code = ''] = line.split('#', 1);
+  return code
+    .replace(/^\s*~(?:p\d+)?/, '')
+    .replace(/\s+/g, ' ')
+    .trim();
+}
+
+function denotes(text: string, execution: Execution, first: number): boolean {
+  const notation = parseExecution(text, 0, execution.inputs.length, first);
+  if (notation.kind === 'invalid') return false;
+  return formatExecution(notation.execution) === formatExecution(execution);
+}
