@@ -23,7 +23,7 @@ runs:
     - name: Build sameview
       shell: bash
       working-directory: ${{ github.action_path }}
-      run: test -d dist || { npm ci --ignore-scripts --no-audit --no-fund && npm run build:code; }
+      run: test -d dist || { npm ci --ignore-scripts --no-audit --no-fund && npm run build -- code; }
     - name: Grade the answers
       shell: bash
       env:

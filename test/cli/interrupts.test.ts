@@ -24,7 +24,7 @@ async function interrupted(line: string, atWork: number) {
   return running.interrupt('SIGINT');
 }
 
-/** `npm run fuzz:signals` sends others, at any moment. */
+/** `npx jiti test/fuzz/signals.ts` sends others, at any moment. */
 test.each(tried(LONG_WORK))('Ctrl-C ends "%s" by the signal while it works', async (line) => {
   const { status, after } = await interrupted(line, AT_WORK);
   expect(status).toBe('SIGINT');

@@ -12,7 +12,7 @@ function split(map: string): { readonly drawing: string; readonly lines: readonl
   return { drawing: map.replace(/[\d,]+ lines/g, ''), lines };
 }
 
-test('the map has the modules, layers and arrows of the code (npm run map draws it)', () => {
+test('the map has the modules, layers and arrows of the code (npm run docs draws it)', () => {
   const [drawn, fresh] = [split(MAP.exec(page)?.[0] ?? ''), split(layerMap())];
   expect(drawn.drawing).toBe(fresh.drawing);
   // A module may grow by half before the map must be drawn again.

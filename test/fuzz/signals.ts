@@ -7,8 +7,9 @@ import { LONG_WORK, WAITING, writeLargeFiles } from '../cli/long-work.js';
 import { Running } from '../cli/running.js';
 
 /*
- * npm run fuzz:signals [SIGNALS] [FIRST]: sends signals to commands at any moment, and looks at how
- * they end and at what they leave. The same number is always the same command, signal and moment.
+ * npx jiti test/fuzz/signals.ts [SIGNALS] [FIRST] sends signals to commands at any moment, and
+ * checks how they end and what they leave behind. A number always selects the same command, signal
+ * and moment. Build the program first.
  */
 
 /** These write a file within a second. After a signal it is there as a whole, or not at all. */

@@ -2,9 +2,9 @@ import { type Figure, type Run, recorded } from './record.js';
 
 /*
  * Compares the commit of the last recorded run with the one measured before it on the same machine:
- * `npm run bench:compare [PERCENT]`. Exit 1 where something is worse by more than this many percent
- * (15 if no number is given). Other work on the machine only ever slows a run, so each commit counts
- * with the best figures of its runs.
+ * `npm run bench -- compare [PERCENT]`. Exits with 1 if a figure is worse by more than PERCENT (15
+ * by default). Other work on the machine only ever slows a run, so each commit counts with the best
+ * figures of its runs.
  */
 const PERCENT = Number(process.argv[2] ?? 15);
 

@@ -12,7 +12,7 @@ import { textbook } from '../../src/lower-bound/chain/textbook.js';
  * the screen, for the page as it opens and for an address that leads to a link; and from a key to
  * the next link drawn and laid out. Beside the clock stands the processor time of the page's
  * thread, which other programs on the machine hardly change: that of a step is all of it, with the
- * outline and the painting. Needs the built program: npm run bench:explore.
+ * outline and the painting. Needs the built program: npm run bench -- explore.
  */
 
 const PROGRAM = fileURLToPath(new URL('../../bin/sameview.js', import.meta.url));

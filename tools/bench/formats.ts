@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
 /*
- * npm run bench:formats -- [--runs 3] [CHAIN...]
+ * npm run bench -- formats [--runs 3] [CHAIN...]
  *
  * Compares the text format with NDJSON and with check.c, using default options. The programs take
  * turns, and each figure is the median of the turns. It needs gcc, GNU time, and 4 GB in the

@@ -8,7 +8,7 @@ import { type Measured, measure, measureBrief } from './measure.js';
 import { fullTree, search } from './spin.js';
 
 /*
- * npm run bench:pairs -- [--runs 3] [--before FOLDER] [ROW...]
+ * npm run bench -- pairs [--runs 3] [--before FOLDER] [ROW...]
  *
  * Runs sameview and its peers in turn, so that all meet the same load, and prints medians of
  * processor time, peak memory, and the ratio within a turn. FOLDER is another built checkout, which

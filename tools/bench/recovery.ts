@@ -13,7 +13,8 @@ import {
 
 /*
  * How long it takes to analyse the crash of p0 in runs of n processes and m messages, from the text
- * as text to the answer. With two numbers, only that size: `npm run bench:recovery 1000 1000000`.
+ * as text to the answer. To measure a single size:
+ * `npm run bench -- recovery 1000 1000000`.
  */
 
 const given = process.argv.slice(2).map(Number);

@@ -7,7 +7,7 @@ import { measure } from './measure.js';
 /**
  * How fast `replicate trace` reads and checks logs of a million events, in processor time of the
  * whole command, and how much memory it takes. A number of events may be given: `npm run
- * bench:trace 5000000`.
+ * bench -- trace 5000000`.
  */
 const PROGRAM = fileURLToPath(new URL('../../bin/sameview.js', import.meta.url));
 const EVENTS = Number(process.argv[2] ?? 1_000_000);

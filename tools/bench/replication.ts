@@ -2,7 +2,7 @@ import { explore, runToEnd, usualInstance } from '../../src/replication/index.js
 
 /*
  * How many states of Multi-Paxos are visited in a second. With numbers, that instance: `npm run
- * bench:replication SERVERS LEADERS SLOTS BALLOTS CRASHES`; every would-be leader has as many
+ * bench -- replication SERVERS LEADERS SLOTS BALLOTS CRASHES`; every would-be leader has as many
  * commands as there are slots.
  */
 

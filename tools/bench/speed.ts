@@ -6,7 +6,7 @@ import { starts } from './start.js';
 /*
  * How fast the program is, all in one run: `npm run bench`, or with `-- --quick` small sizes only.
  * It prints the figures. With `-- --record` it also adds them to results.ndjson as a line;
- * `npm run bench:compare` compares the last two commits there.
+ * `npm run bench -- compare` compares the last two commits there.
  */
 const quick = process.argv.includes('--quick');
 const SIZES = quick

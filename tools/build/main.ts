@@ -1,8 +1,8 @@
 import { mkdirSync, rmSync } from 'node:fs';
 
 /*
- * The build: `node tools/build/run.js STEP…` runs the named steps, `clean` first and the
- * others concurrently.
+ * The build: `npm run build -- STEP…` runs the named steps, `clean` first and the others
+ * concurrently. Without a step, it builds everything that the package ships.
  */
 
 const STEPS = {
@@ -17,19 +17,20 @@ const STEPS = {
 
 type Step = keyof typeof STEPS;
 
-/**
- * `npm ci` builds only what the commands need. An install from a git URL runs `npm install`, and
- * must build everything that the package ships.
- */
-function stepsOfInstall(): readonly Step[] {
-  const isCi = process.env['npm_command'] === 'ci';
-  return isCi
-    ? ['clean', 'code', 'pages']
-    : ['clean', 'code', 'playground', 'man', 'reference', 'types'];
+const EVERYTHING: readonly Step[] = ['clean', 'code', 'playground', 'man', 'reference', 'types'];
+
+function stepsNamed(names: readonly string[]): readonly Step[] {
+  // `npm ci` builds only what the commands need. An install from a git URL runs `npm install`, and
+  // must build everything.
+  if (names[0] === 'install')
+    return process.env['npm_command'] === 'ci' ? ['clean', 'code', 'pages'] : EVERYTHING;
+  const unknown = names.find((name) => !Object.hasOwn(STEPS, name));
+  if (unknown === undefined) return names.length > 0 ? (names as Step[]) : EVERYTHING;
+  console.error(`build: unknown step ${unknown}; use ${Object.keys(STEPS).join(', ')}`);
+  process.exit(2);
 }
 
-const given = process.argv.slice(2);
-const steps = given[0] === 'install' ? stepsOfInstall() : (given as Step[]);
+const steps = stepsNamed(process.argv.slice(2));
 if (steps.includes('clean')) await STEPS.clean();
 mkdirSync('dist', { recursive: true });
 await Promise.all(steps.filter((step) => step !== 'clean').map((step) => STEPS[step]()));

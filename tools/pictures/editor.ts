@@ -7,7 +7,8 @@ import { fileURLToPath } from 'node:url';
 import { escapeXml } from '../../src/text/escape.js';
 
 /*
- * Takes the picture of the language server in Neovim, which runs in tmux: npm run pictures:editor.
+ * Takes the picture of the language server in Neovim, which runs in tmux:
+ * npx jiti tools/pictures/editor.ts.
  */
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));

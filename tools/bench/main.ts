@@ -1,0 +1,26 @@
+/*
+ * `npm run bench -- [NAME] [ARGUMENT…]` runs one benchmark, by default `speed`. The comment at the
+ * top of each file describes its arguments.
+ */
+
+const BENCHMARKS: Readonly<Record<string, () => Promise<unknown>>> = {
+  speed: () => import('./speed.js'),
+  compare: () => import('./compare.js'),
+  explore: () => import('./explore.js'),
+  formats: () => import('./formats.js'),
+  pairs: () => import('./pairs.js'),
+  proof: () => import('./certificates.js'),
+  recovery: () => import('./recovery.js'),
+  refute: () => import('./refute.js'),
+  replication: () => import('./replication.js'),
+  trace: () => import('./replication-trace.js'),
+};
+
+// A benchmark reads its own arguments from `process.argv`, so its name is removed first.
+const hasName = /^[^-]/.test(process.argv[2] ?? '');
+const [name = 'speed'] = process.argv.splice(2, hasName ? 1 : 0);
+if (Object.hasOwn(BENCHMARKS, name)) await BENCHMARKS[name]?.();
+else {
+  console.error(`bench: unknown benchmark ${name}; use ${Object.keys(BENCHMARKS).join(', ')}`);
+  process.exitCode = 2;
+}
