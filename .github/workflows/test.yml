@@ -1,4 +1,4 @@
-# Runs the README's two commands on every supported system. `.ci/run` has the full checks.
+# Runs the README's two commands on every supported system, and the full checks on Linux.
 name: Test
 on:
   push:
@@ -7,6 +7,20 @@ on:
 permissions:
   contents: read
 jobs:
+  full:
+    runs-on: ubuntu-latest
+    # `.ci/run` installs its tools from Debian's packages and from conda-forge.
+    container:
+      image: node:20-bookworm
+      options: --init
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: git config --global --add safe.directory "$PWD"
+      - run: .ci/run
   readme:
     strategy:
       fail-fast: false
