@@ -51,6 +51,11 @@ test('the README has at most 120 lines', () => {
   expect(textOf('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(120);
 });
 
+test('no page names a release by its commit', () => {
+  const hash = /`(?=\d*[a-f])(?=[a-f]*\d)[\da-f]{7,8}`/;
+  expect([...PAGES, 'CHANGELOG.md'].filter((page) => hash.test(textOf(page)))).toEqual([]);
+});
+
 test('the generated reference has the help of every command, and every code', () => {
   const page = textOf('docs/reference/generated/commands.md');
   const hasHelp = ({ name }: { readonly name: string }) =>

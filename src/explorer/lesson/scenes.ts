@@ -57,7 +57,7 @@ export const LARGER: readonly Nesting[] = [3, 4].map((f) => ({
 /** The optional scenes that the ending links to. */
 export const BONUS: readonly Scene[] = [generals, ...LARGER];
 
-/** The names and numbers that URLs used in version 1.0, with the scenes that have that content. */
+/** The names and numbers that earlier URLs used, with the scenes that have that content. */
 const RELEASED: readonly (readonly [name: string, scene: Scene])[] = [
   ['validity', validity],
   ['noticed', witness],

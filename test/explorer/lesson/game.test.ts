@@ -205,7 +205,7 @@ test('a chain ends with its first and last executions side by side', () => {
   expect([ends, between, after.wrong?.demanded]).toEqual([['000', '111'], { links: 15 }, '1']);
 });
 
-test('every scene name and number of version 1.0 opens the scene with that content', () => {
+test('every earlier scene name and number opens the scene with that content', () => {
   const released =
     'validity noticed witness first-value contradiction second-round trick shortcut chain ' +
     'third-round break enough generals end';
@@ -218,7 +218,7 @@ test('every scene name and number of version 1.0 opens the scene with that conte
     expect(sceneNamed(currentAddress(`#tour=${old}`, undefined).slice(8))).toBeDefined();
 });
 
-test('progress that version 1.0 stored still solves every scene', () => {
+test('progress that the 14-scene lesson stored still solves every scene', () => {
   const progress = new LessonProgress(
     'validity=i1-i0-i1-i2&noticed=i0&witness=021-d1&first-value=011-i0-011-021&' +
       'contradiction=15-done&second-round=021-212&trick=031-undo-322-031-322&shortcut=021-011-i0&' +
