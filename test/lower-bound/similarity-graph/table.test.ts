@@ -46,10 +46,10 @@ test.each([
   }
 });
 
-test('the page shows the table of the data', () => {
+test('the page shows the table of the data, up to six processes', () => {
   const grouped = (number: string | undefined): string => BigInt(number ?? '').toLocaleString('en');
   const expected = rows
-    .filter(([, , rounds]) => Number(rounds) > 1)
+    .filter(([n, , rounds]) => Number(n) <= 6 && Number(rounds) > 1)
     .map(([n, f, rounds, shortest, facets, views, components]) => {
       const figures = [shortest, facets, views, components].map(grouped);
       return `| ${[n, f, rounds, ...figures].join(' | ')} |`;
