@@ -74,7 +74,7 @@ test('every page is linked from the list of all pages, or from the index of code
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
-test('every lemma that the kernel is tagged with is in the table of lemmas, with its file', () => {
+test('every lemma that the kernel is tagged with is in the list of lemmas, with its file', () => {
   const kernel = readdirSync(`${ROOT}src/kernel`, { recursive: true, encoding: 'utf8' });
   const tagged = kernel
     .filter((file) => file.endsWith('.ts'))
@@ -87,11 +87,11 @@ test('every lemma that the kernel is tagged with is in the table of lemmas, with
       ),
     );
   const rows = textOf('docs/explanation/trust.md')
-    .split('\n')
-    .filter((line) => /^\| L\d /.test(line));
+    .split(/\n(?! )/)
+    .filter((item) => /^- \*\*L\d\*\*/.test(item));
   const missing = tagged.filter(
     ({ file, lemma }) =>
-      !rows.some((row) => row.startsWith(`| ${lemma} `) && row.includes(`src/kernel/${file}`)),
+      !rows.some((row) => row.startsWith(`- **${lemma}**`) && row.includes(`src/kernel/${file}`)),
   );
   expect(tagged.length).toBeGreaterThan(4);
   expect(missing).toEqual([]);

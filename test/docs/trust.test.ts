@@ -5,7 +5,7 @@ import { importsOf, sources } from '../layers.js';
 
 const PAGE = new URL('../../docs/explanation/trust.md', import.meta.url);
 
-/** The modules that produce each verdict, in table order. */
+/** The modules that produce each verdict, in the page's order. */
 const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`Checker` in a program': ['kernel/chain/checker.ts'],
   '`check` of a chain': [
@@ -26,17 +26,20 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
   '`refute`, `run`': ['isolation/job/judge.ts', 'isolation/isolate.ts'],
 };
 
-const [TABLE] = /^\| Verdict .*?\n\n/ms.exec(readFileSync(PAGE, 'utf8'))!;
+const [SECTION] = /^## What each verdict .*?^## /ms.exec(readFileSync(PAGE, 'utf8'))!;
+const UTILITIES = pathsIn(/_utilities_.*?\n\n/s.exec(SECTION)![0]);
 
+/** The trusted code of each verdict, which is the first sentence of its item. */
 const ROWS = new Map(
-  Array.from(TABLE.matchAll(/^\| ([^|]*?) +\| ([^|]*?) +\|/gm))
-    .slice(2)
-    .map(([, verdict, code]) => [verdict!, pathsIn(code!)]),
+  Array.from(SECTION.matchAll(/^- \*\*(.*?)\*\*:(.*?)\.\s/gms), ([, verdict, code]) => [
+    verdict!,
+    [...pathsIn(code!), ...(/the\s+utilities/.test(code!) ? UTILITIES : [])],
+  ]),
 );
 
-/** The files and folders that a cell links to, relative to `src`. */
-function pathsIn(cell: string): readonly string[] {
-  return Array.from(cell.matchAll(/\]\(\.\.\/\.\.\/src\/([^)]*)\)/g), ([, path]) => path!);
+/** The files and folders that a text links to, relative to `src`. */
+function pathsIn(text: string): readonly string[] {
+  return Array.from(text.matchAll(/\]\(\.\.\/\.\.\/src\/([^)]*)\)/g), ([, path]) => path!);
 }
 
 /** The source files that these files import, transitively, ignoring type imports. */
