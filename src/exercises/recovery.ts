@@ -7,7 +7,7 @@ import { recoveryPicture } from '../report/rollback-recovery/picture.js';
 import { crossing, keptBy } from '../rollback-recovery/cut.js';
 import { uselessCheckpoints } from '../rollback-recovery/garbage.js';
 import { type CheckpointPattern, patternOf, withCrashes } from '../rollback-recovery/pattern.js';
-import { recover } from '../rollback-recovery/recovery.js';
+import { type Recovery, recover } from '../rollback-recovery/recovery.js';
 import { simulate } from '../rollback-recovery/simulate.js';
 import { workload } from '../rollback-recovery/workload.js';
 import {
@@ -46,7 +46,10 @@ export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
 
 /** Asks where each process restarts after a crash. */
 export const recoveryLine: MakeExercise = ({ random, difficulty, texts }) => {
-  const run = smallRun(random, difficulty, (it) => recover(it).extent === 'propagated');
+  const run = smallRun(random, difficulty, (it) => {
+    const targets = forcedStates(recover(it));
+    return targets.length > 0 && !targets.includes(0);
+  });
   return recoveryOf(run, 'line', texts);
 };
 
@@ -57,11 +60,20 @@ export const dominoes: MakeExercise = ({ random, difficulty, texts }) =>
 /** The edition 1 version, in which a process might have no checkpoint to lose. */
 export const anyDominoes: MakeExercise = ({ random, difficulty, texts }) => {
   const run = smallRun(random, difficulty, (it) => {
-    const { extent, steps } = recover(it);
-    return extent === 'domino' && steps.length > 2;
+    const recovery = recover(it);
+    return forcedStates(recovery).includes(0) && recovery.steps.length > 2;
   });
   return recoveryOf(run, 'dominoes', texts);
 };
+
+/**
+ * The states to which orphans force processes back; 0 is the initial state. A seed must keep its
+ * exercises, so runs are selected by these states rather than by the verdict, which also counts
+ * initial checkpoints.
+ */
+function forcedStates({ steps }: Recovery): readonly number[] {
+  return steps.filter(({ reason }) => reason.kind === 'orphan').map(({ to }) => to);
+}
 
 /** Asks which checkpoints are in no consistent cut. The run has both useless and useful ones. */
 export const useless: MakeExercise = (source) => uselessAmong(source, 1);

@@ -5,7 +5,7 @@ import { type CheckpointPattern, patternOf } from './pattern.js';
 /**
  * How far a rollback spreads. `none`: no process crashes. `contained`: only crashed processes roll
  * back. `propagated`: others roll back too. `domino`: cascading rollbacks force a process back to
- * its initial state.
+ * its initial state, or to an initial checkpoint (one that precedes all its application events).
  */
 export type RollbackExtent = 'none' | 'contained' | 'propagated' | 'domino';
 
@@ -44,22 +44,36 @@ export interface Recovery extends Propagation {
 export function recover(run: Run, logged: ReadonlySet<number> = new Set()): Recovery {
   const pattern = patternOf(run, logged);
   const propagation = propagate(pattern);
+  const losses = propagation.line.map((state, p) => lossOf(pattern, p, state));
   return {
     ...propagation,
     pattern,
-    extent: extentOf(pattern, propagation),
-    losses: propagation.line.map((state, p) => lossOf(pattern, p, state)),
+    extent: extentOf({ ...propagation, losses }),
+    losses,
     inTransit: inTransit(pattern, propagation, logged),
   };
 }
 
-function extentOf({ crashed, states }: CheckpointPattern, { steps }: Propagation): RollbackExtent {
-  if (crashed.length === 0) return 'none';
-  const pushed = steps.filter((step) => step.reason.kind === 'orphan');
-  if (pushed.length === 0) return 'contained';
-  return pushed.some(({ process, to }) => states[process]![to]!.kind === 'initial')
-    ? 'domino'
-    : 'propagated';
+type Rollbacks = Pick<Recovery, 'steps' | 'line' | 'losses'>;
+
+function extentOf(rollbacks: Rollbacks): RollbackExtent {
+  const { steps } = rollbacks;
+  if (steps.length === 0) return 'none';
+  if (steps.every(({ reason }) => reason.kind === 'crash')) return 'contained';
+  return dominoSteps(rollbacks).length > 0 ? 'domino' : 'propagated';
+}
+
+/** The steps in which an orphan forces a process back to its start, at most one per process. */
+export function dominoSteps({ steps, line, losses }: Rollbacks): readonly Rollback[] {
+  return steps.filter(
+    ({ process, to, reason }) =>
+      reason.kind === 'orphan' && to === line[process] && isTotal(losses[process]!),
+  );
+}
+
+/** Whether a process keeps none of its work, as in its initial state or an initial checkpoint. */
+export function isTotal({ events, of }: Loss): boolean {
+  return events === of;
 }
 
 function lossOf({ run, states }: CheckpointPattern, p: number, state: number): Loss {

@@ -27,6 +27,16 @@ describe('recover line', () => {
     );
   });
 
+  test.each([
+    ['', 'domino effect: cascading rollbacks force p0 and p1 back to their initial checkpoints'],
+    ['--format json', '"verdict": "domino"'],
+    ['--format svg', 'Domino effect: p0 and p1 lose all their work'],
+    ['--reporter github', 'line=2,col=11,title=recovery.domino'],
+  ])('a rollback to initial checkpoints is a domino effect: %s', async (options, words) => {
+    const { stdout } = await recover(`- ${options}`.trim(), DOMINO.replaceAll(':', ': []'));
+    expect(stdout).toContain(words);
+  });
+
   test('with logged messages it replays', async () => {
     const text = 'p0: [] u? a! x\np1: u! a?\n';
     const { exit, stdout } = await recover('- --logged u', text);

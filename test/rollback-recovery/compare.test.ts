@@ -56,8 +56,8 @@ test.each([
   ],
   [
     'two others that go back',
-    'p0: a? [] c! d! x\np1: [] a! [] c?\np2: []\np3: [] d?\n',
-    { process: 0, domino: false, steps: 3, others: 2, past: 0, lost: 4, of: 6 },
+    'p0: a? [] c! d! x\np1: [] a! [] c?\np2: []\np3: . [] d?\n',
+    { process: 0, domino: false, steps: 3, others: 2, past: 0, lost: 4, of: 7 },
   ],
 ])('a crash with %s costs what is undone', async (_, text, cost) => {
   expect(costOf(recover(await runIn(text)), cost.process)).toEqual(cost);

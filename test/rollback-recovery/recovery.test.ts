@@ -10,7 +10,7 @@ import {
   lineByCheckpointGraph,
   lineByRollbackGraph,
 } from '../../src/rollback-recovery/rollback-graph.js';
-import { runIn } from '../events/format/run-in.js';
+import { readIn, runIn } from '../events/format/run-in.js';
 import { checkpoints, maximum } from './oracle.js';
 import { aCase, always, type Case } from './runs.js';
 
@@ -70,10 +70,30 @@ ofEveryRecovery('a process loses what it did after the line', ({ run, losses }, 
 test.each([
   ['none', 'p0: a!\np1: a?\n'],
   ['contained', 'p0: a!\np1: a? x\n'],
-  ['propagated', 'p0: [] a?\np1: [] a! x\n'],
+  ['contained', 'p0: [] a!\np1: [] a? x\n'],
+  ['propagated', 'p0: . [] a?\np1: [] a! x\n'],
+  ['domino', 'p0: [] a?\np1: [] a! x\n'],
+  ['domino', 'p0: =1 [] *m? [] a?\np1: *m! [] a! x\n'],
   ['domino', 'p0: a?\np1: [] a! x\n'],
 ])('a rollback spreads like this: %s', async (extent, text) => {
   expect(recover(await runIn(text)).extent).toBe(extent);
+});
+
+ofEveryRecovery('initial checkpoints change neither the verdict nor the work lost', (it) => {
+  const events = it.run.events.map((log) =>
+    log.toSpliced(log[0]?.kind === 'init' ? 1 : 0, 0, { kind: 'checkpoint' }),
+  );
+  const { extent, losses } = recover({ ...it.run, events }, it.logged);
+  expect(extent).toBe(it.extent);
+  expect(losses.map((loss) => loss.events)).toEqual(it.losses.map((loss) => loss.events));
+});
+
+test('a checkpoint that follows missing events is not an initial checkpoint', async () => {
+  const extentFrom = async (count: number) => {
+    const log = `a {"a":1} x\nb {"b":${count}} checkpoint\nb {"a":1,"b":${count + 1}} y`;
+    return recover(withCrashes((await readIn(log, { isIncomplete: true })).run, [0])).extent;
+  };
+  expect([await extentFrom(1), await extentFrom(2)]).toEqual(['domino', 'propagated']);
 });
 
 test('to compute and to decide is work that can be lost', async () => {

@@ -1,11 +1,11 @@
 import { type NamedRun, nameOf } from '../../events/named-run.js';
-import { type Recovery, totalLoss } from '../../rollback-recovery/recovery.js';
+import { isTotal, type Recovery, totalLoss } from '../../rollback-recovery/recovery.js';
 import { count, plural } from '../../text/count.js';
 import { shortList } from './words.js';
 
 /** The title of a recovery's figure, which says how far the rollback spreads. */
 export function recoveryTitle({ names }: NamedRun, recovery: Recovery): string {
-  const { extent, pattern, line } = recovery;
+  const { extent, losses } = recovery;
   if (extent === 'none') return 'Recovery: no process crashes';
   const { processes } = totalLoss(recovery);
   const listed = (some: readonly number[]): string =>
@@ -14,7 +14,7 @@ export function recoveryTitle({ names }: NamedRun, recovery: Recovery): string {
       : shortList(some.map((p) => names[p]!));
   const roll = `${listed(processes)} ${plural(processes.length, 'rolls', 'roll')} back`;
   if (extent !== 'domino') return `Recovery: ${extent === 'contained' ? 'only ' : ''}${roll}`;
-  const reset = processes.filter((p) => pattern.states[p]![line[p]!]!.kind === 'initial');
+  const reset = processes.filter((p) => isTotal(losses[p]!));
   const lose = plural(reset.length, 'loses all its work', 'lose all their work');
   return `Domino effect: ${listed(reset)} ${lose}`;
 }

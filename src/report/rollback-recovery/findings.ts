@@ -3,7 +3,7 @@ import type { EventPosition } from '../../events/run.js';
 import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Garbage } from '../../rollback-recovery/garbage.js';
 import type { Checkpoint } from '../../rollback-recovery/pattern.js';
-import type { Recovery } from '../../rollback-recovery/recovery.js';
+import { dominoSteps, type Recovery } from '../../rollback-recovery/recovery.js';
 import { count } from '../../text/count.js';
 import type { Finding } from '../answer.js';
 import type { Style } from '../style.js';
@@ -143,9 +143,8 @@ export function recoveryFinding(source: string, named: NamedRun, recovery: Recov
 }
 
 /** The receive event that forces a process back to its initial state. */
-function lastDomino({ steps, pattern }: Recovery): EventPosition {
-  for (const { process, to, reason } of steps)
-    if (reason.kind === 'orphan' && pattern.states[process]![to]!.kind === 'initial')
-      return { process, index: pattern.receivedAt[reason.message]! };
-  throw new Error('there is no domino effect');
+function lastDomino(recovery: Recovery): EventPosition {
+  const [step] = dominoSteps(recovery);
+  if (step?.reason.kind !== 'orphan') throw new Error('there is no domino effect');
+  return { process: step.process, index: recovery.pattern.receivedAt[step.reason.message]! };
 }

@@ -1,6 +1,6 @@
 import { type NamedRun, nameOf } from '../../events/named-run.js';
 import type { CheckpointPattern } from '../../rollback-recovery/pattern.js';
-import { type Recovery, type Rollback, totalLoss } from '../../rollback-recovery/recovery.js';
+import { dominoSteps, type Recovery, type Rollback, totalLoss } from '../../rollback-recovery/recovery.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
@@ -79,10 +79,12 @@ export function verdictWords(subject: NamedRun, recovery: Recovery): string {
       `the rollback spreads to ${names(others)}, but forces no process back to its ` +
       `initial state. ${sum}`
     );
-  const driven = others.filter((p) => pattern.states[p]![line[p]!]!.kind === 'initial');
+  const driven = dominoSteps(recovery).map(({ process }) => process);
+  const isSaved = driven.every((p) => pattern.states[p]![line[p]!]!.checkpoint > 0);
+  const start = `initial ${isSaved ? 'checkpoint' : 'state'}`;
   return (
     `cascading rollbacks force ${names(driven)} back to ` +
-    `${plural(driven.length, 'its initial state', 'their initial states')}. ${sum}`
+    `${plural(driven.length, `its ${start}`, `their ${start}s`)}. ${sum}`
   );
 }
 

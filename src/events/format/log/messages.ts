@@ -136,7 +136,7 @@ export function eventsOfRun(
     if (isCheckpoint(entry.text)) return { kind: 'checkpoint' };
     return received.has(entry) || sent.has(entry) ? undefined : { kind: 'compute' };
   };
-  return entries.flatMap((entry) => {
+  const drafts = entries.flatMap((entry) => {
     const receipts = (received.get(entry) ?? []).map(
       (message): Event => ({ kind: 'receive', message }),
     );
@@ -147,4 +147,20 @@ export function eventsOfRun(
     const events = [...receipts, ...(isLast ? [...sends, ...own] : [...own, ...sends])];
     return events.map((event) => ({ event, entry }));
   });
+  return withMissingWork(drafts);
+}
+
+/**
+ * A checkpoint that follows missing events is not an initial checkpoint, even if no work was logged
+ * before it. One computation step then represents the missing events.
+ */
+function withMissingWork(drafts: readonly DraftedEvent[]): readonly DraftedEvent[] {
+  let count = 0;
+  for (const [i, { event, entry }] of drafts.entries()) {
+    if (event.kind !== 'checkpoint') break;
+    if (countOf(entry) > count + 1)
+      return drafts.toSpliced(i, 0, { event: { kind: 'compute' }, entry });
+    count = countOf(entry);
+  }
+  return drafts;
 }
