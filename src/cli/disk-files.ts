@@ -33,6 +33,7 @@ const PIECE = 1 << 18;
 /** The disk, for one command. `isForced` lets it overwrite inputs and read-only files. */
 export class DiskFiles implements Files {
   readonly #inputs = new Set<string>();
+  readonly #results = new Map<string, ResultFile>();
 
   constructor(
     readonly io: Surroundings,
@@ -98,10 +99,14 @@ export class DiskFiles implements Files {
     });
   }
 
-  resultFile(path: string): ResultFile {
-    return new GuardedResultFile(path, this.io.began, this.isForced, (text, publish) =>
-      this.write(path, (sink) => sink.write(text), publish),
-    );
+  async resultFile(path: string): Promise<ResultFile> {
+    const file =
+      this.#results.get(path) ??
+      (await GuardedResultFile.open(path, this.isForced, (text, publish) =>
+        this.write(path, (sink) => sink.write(text), publish),
+      ));
+    this.#results.set(path, file);
+    return file;
   }
 
   async #protect(input: string): Promise<void> {

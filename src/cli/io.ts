@@ -19,8 +19,6 @@ export interface Io {
   readonly stdout: Output;
   readonly stderr: Output;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** When this process began, in milliseconds since 1970, if it runs only one command. */
-  readonly began?: number;
   /** Aborted by Ctrl-C while interrupts are held, or if standard output cannot be written. */
   readonly signal: AbortSignal;
   /** Aborted, with `ClosedPipe` as reason, when the output pipe is closed. */
@@ -33,7 +31,7 @@ export interface Io {
 }
 
 /** The process without its streams. */
-export type Surroundings = Pick<Io, 'env' | 'signal' | 'began' | 'holdInterrupts'>;
+export type Surroundings = Pick<Io, 'env' | 'signal' | 'holdInterrupts'>;
 
 /** The reader of our output has closed the pipe, as in `| head`. This is not an error. */
 export class ClosedPipe extends Error {}
@@ -57,7 +55,6 @@ export function nodeIo(): Io {
     // Still open after Ctrl-C, to report how far the command got.
     stderr: output(stderr),
     env,
-    began: Date.now() - 1000 * process.uptime(),
     signal: abort.signal,
     closed: closed.signal,
     holdInterrupts: interruptsOf(abort),

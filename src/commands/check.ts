@@ -98,7 +98,11 @@ async function check(
   if (first === undefined)
     return (await import('./check/generated-chain.js')).checkGeneratedChain(context, options);
   refuseGeneratedOptions(options);
-  if (options.result !== undefined) await context.files.assertWritable(options.result);
+  if (options.result !== undefined) {
+    await context.files.assertWritable(options.result);
+    // Opening it now reveals whether another command writes to it during this check.
+    await context.files.resultFile(options.result);
+  }
   const answers: [Answer, ...Answer[]] = [await checkFile(context, first, options)];
   for (const file of others) answers.push(await checkFile(context, file, options));
   return answerToAll(answers);

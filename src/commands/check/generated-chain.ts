@@ -88,7 +88,7 @@ async function checked(
   options: CheckOptions,
 ): Promise<Similar | Rejected> {
   const { result, resume, checkpoint } = options;
-  const file = result === undefined ? undefined : context.files.resultFile(result);
+  const file = result === undefined ? undefined : await context.files.resultFile(result);
   const known = file && resume ? await earlierResult(context, file, origin, chain) : undefined;
   if (known?.kind === 'complete') return known;
   const save = async (outcome: ShardOutcome): Promise<void> => {

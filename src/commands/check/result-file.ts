@@ -22,7 +22,8 @@ export async function keepResult(
       : { ...found, kind: 'complete', links: BigInt(found.links) };
   const { formatResult } = await import('../../lower-bound/chain/shard/format-result.js');
   const text = formatResult({ tool: version(), model, shard, generated: undefined, outcome });
-  await context.files.resultFile(result).write(text);
+  const file = await context.files.resultFile(result);
+  await file.write(text);
 }
 
 /** Reads a shard's result. The schema validator is imported lazily because it loads slowly. */

@@ -25,7 +25,8 @@ export interface Files {
   /** Rejects user code that may not run. `source` is the file or package in `reference`. */
   assertRunnable(reference: string, source: string): Promise<void>;
   makeFolder(path: string): Promise<void>;
-  resultFile(path: string): ResultFile;
+  /** Opens a result file. What other commands write to it after the first call is protected. */
+  resultFile(path: string): Promise<ResultFile>;
 }
 
 export interface FolderEntry {

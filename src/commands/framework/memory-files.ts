@@ -68,7 +68,7 @@ export class MemoryFiles implements Files {
     this.#folder(this.#whole(path));
   }
 
-  resultFile(path: string): ResultFile {
+  async resultFile(path: string): Promise<ResultFile> {
     return {
       path,
       read: async () => this.contents.get(this.#whole(path)),

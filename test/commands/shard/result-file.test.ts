@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
+import { sameview } from '../../cli/sameview.js';
 import { PROGRAM, sharedFolder } from '../../folder.js';
 
 const folder = sharedFolder();
@@ -16,12 +16,15 @@ function start(line: string) {
   return spawn(process.execPath, words, { cwd: folder, stdio: 'ignore' });
 }
 
-/** Starts a check that waits for the end of its input, so that it cannot finish before another. */
-async function startPaused(line: string) {
-  const pause = `console.log('paused'); await process.stdin.toArray();`;
-  const words = [`--import=data:text/javascript,${pause}`, PROGRAM, 'check', ...line.split(' ')];
+/** More than a pipe can hold, so writing it ends only after the reader has started to read. */
+const COMMENTS = `#${' '.repeat(1023)}\n`.repeat(4096);
+
+/** Starts a check of a shard on standard input, which cannot finish before that input is closed. */
+async function startReading(shard: string) {
+  const { stdout: chain } = await sameview(`generate -n 4 -f 2 --shard ${shard}`);
+  const words = [PROGRAM, 'check', '-', '--shard', shard, '--result', 'same.json'];
   const child = spawn(process.execPath, words, { cwd: folder });
-  await once(child.stdout, 'data');
+  await new Promise((resolve) => child.stdin.write(chain + COMMENTS, resolve));
   return child;
 }
 
@@ -32,10 +35,7 @@ async function check(line: string): Promise<number> {
 
 test('of two checks that write the same result at once, one is refused', async () => {
   const shards = ['1/2', '2/2'];
-  const lines = shards.map((it) => `-n 4 -f 2 --shard ${it} --result same.json`);
-  const checks = await Promise.all(lines.map(startPaused));
-  // File timestamps are coarse, so both must have begun well before either writes.
-  await setTimeout(500);
+  const checks = await Promise.all(shards.map(startReading));
   const ended = checks.map((it) => once(it, 'exit'));
   for (const it of checks) it.stdin.end();
   const exits = (await Promise.all(ended)).map(([exit]) => exit);
