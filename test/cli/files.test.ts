@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, linkSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
+import { text as textOf } from 'node:stream/consumers';
 import { expect, test, vi } from 'vitest';
 import { emptyFolder, PROGRAM } from '../folder.js';
 import { sameview } from './sameview.js';
@@ -62,16 +62,16 @@ test.each(['SIGHUP', 'SIGTERM', 'SIGINT'] as const)(
   '%s ends a command that writes, also when it comes twice, and leaves no temporary file',
   async (signal) => {
     const child = spawn(process.execPath, [
+      `--import=${new URL('repeat-signal.mjs', import.meta.url)}`,
       PROGRAM,
       ...'generate -n 9 -f 7 -o'.split(' '),
       at('x'),
     ]);
-    const closed = once(child, 'close');
+    const [closed, printed] = [once(child, 'close'), textOf(child.stdout)];
     await vi.waitUntil(() => readdirSync(folder).length > 0, { interval: 5, timeout: 50_000 });
     child.kill(signal);
-    await wait(1);
-    child.kill(signal);
     expect(await closed).toEqual([null, signal]);
+    expect(await printed).toBe(`${signal}\n`.repeat(2));
     expect(readdirSync(folder)).toEqual([]);
   },
   60_000,
