@@ -1,5 +1,7 @@
+import { withPlainSpaces } from '../text/lookalike.js';
 import { GrowingBuffer, isSpace } from './bytes.js';
 import type { Position } from './diagnostic.js';
+import { positionOf } from './encoding.js';
 import type { Reading } from './reading.js';
 
 /** Markup that can surround pasted third-party text, such as a log. */
@@ -28,6 +30,17 @@ export function withoutFrame(whole: string, reading: Reading): string {
     text = text.replaceAll(pattern, '');
   }
   return withoutMargin(text);
+}
+
+/** Replaces the no-break spaces and similar characters that web pages and slides leave behind. */
+export function withoutSpecialSpaces(whole: string, reading: Reading): string {
+  if (reading.isStrict) return whole;
+  const noted = new Set<string>();
+  return withPlainSpaces(whole, (offset, message) => {
+    // Finding a position takes linear time, so it is done only once per kind of character.
+    if (!noted.has(message)) reading.note(positionOf(whole, offset, START), message);
+    noted.add(message);
+  });
 }
 
 /** Strips ANSI colour codes. */

@@ -19,6 +19,9 @@ const LOOKALIKES: Readonly<Record<string, readonly [name: string, write: string]
   '\u3000': ['a full-width space', 'a space'],
   '\u00ad': ['a soft hyphen', ''],
   '\u200b': ['a zero-width space', ''],
+  '\u200e': ['a left-to-right mark', ''],
+  '\u200f': ['a right-to-left mark', ''],
+  '\u2060': ['a word joiner', ''],
   '\ufeff': ['a byte-order mark', ''],
   '\u0440': ['a Cyrillic letter', 'p'],
   '\u0420': ['a Cyrillic letter', 'p'],
@@ -60,7 +63,7 @@ export function withoutLookalikes(text: string): string {
 /**
  * Matches quotation marks, which the notation ignores, and everything that `asMeant` may change.
  */
-const [QUOTATION, MEANT] = [/["'`“”„‟‘’‚‛«»‹›]/, /[^\0-\x7f]|["'`]|P(?=\d)/gu];
+const [QUOTATION, MEANT] = [/["'`“”„‟‘’‚‛«»‹›]/, /[^\0-\x7f]|["'`]|P(?=[\d₀-₉])/gu];
 
 /** Whether `asMeant` might change the text. */
 export function hasOtherSigns(text: string): boolean {
@@ -71,20 +74,34 @@ export function hasOtherSigns(text: string): boolean {
  * Normalises a line of notation, and calls `note` for each change. Visible characters keep their
  * positions.
  */
-export function asMeant(text: string, note: (offset: number, message: string) => void): string {
+export function asMeant(text: string, note: NoteChange): string {
   return text.replace(MEANT, (found, offset: number) => {
     const plain = QUOTATION.test(found) ? ' ' : found === 'P' ? 'p' : withoutLookalikes(found);
-    if (plain !== found) {
-      const code = (found.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
-      const shown = /[\s\p{Cf}]/u.test(found) ? `U+${code}` : found;
-      note(offset, plain.trim() === '' ? `ignored ${shown}` : `read ${shown} as ${plain}`);
-    }
+    if (plain !== found) note(offset, changeWords(found, plain));
     return plain;
   });
 }
 
-/** Uses Unicode normalisation for subscripts, superscripts and full-width characters. */
+/** Normalises only spaces and invisible characters, for a text that is not in our notation. */
+export function withPlainSpaces(text: string, note: NoteChange): string {
+  return text.replace(/(?! )[\p{Zs}\p{Cf}]/gu, (found, offset: number) => {
+    const plain = withoutLookalikes(found);
+    if (plain !== found) note(offset, changeWords(found, plain));
+    return plain;
+  });
+}
+
+type NoteChange = (offset: number, message: string) => void;
+
+function changeWords(found: string, plain: string): string {
+  const code = (found.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
+  const shown = /[\s\p{Cf}]/u.test(found) ? `U+${code}` : found;
+  return plain.trim() === '' ? `ignored ${shown}` : `read ${shown} as ${plain}`;
+}
+
+/** Recognises all other spaces, and subscripts, superscripts and full-width characters. */
 function compatible(character: string): readonly [name: string, write: string] | undefined {
+  if (/\p{Zs}/u.test(character)) return ['a typographic space', 'a space'];
   const plain = character.normalize('NFKC');
   if (!/^[!-~]$/.test(plain)) return undefined;
   if (/[\u2080-\u2089]/.test(character)) return ['a subscript', plain];

@@ -1,6 +1,6 @@
 import { readableText } from '../../input/bytes.js';
 import { decode } from '../../input/encoding.js';
-import { withoutFrame } from '../../input/frame.js';
+import { withoutFrame, withoutSpecialSpaces } from '../../input/frame.js';
 import type { TextSource } from '../../input/input.js';
 import { read, WholeReader } from '../../input/reader.js';
 import { TextReader } from '../../input/text-reader.js';
@@ -35,11 +35,10 @@ function readRaw(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
         const decoded = decode(bytes, { line: 1, column: 1 }, reading);
         if (decoded.kind === 'invalid') return decoded;
         // A user who supplies a pattern knows what the log contains.
-        return readLog(
-          log.parser ? decoded.text : withoutFrame(decoded.text, reading),
-          log,
-          reading,
-        );
+        const text = log.parser
+          ? decoded.text
+          : withoutFrame(withoutSpecialSpaces(decoded.text, reading), reading);
+        return readLog(text, log, reading);
       });
     }
     return isJson

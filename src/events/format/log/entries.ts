@@ -13,6 +13,7 @@ import {
   type Source,
 } from './clock.js';
 import { type Layout, placeIn, type Span, type WrittenEvent } from './layout.js';
+import { type HostAt, hostsOfPlaces } from './positions.js';
 
 /** One event of a log. `start` is the offset of its clock in the text. */
 export interface Entry<C = Clock> {
@@ -62,12 +63,7 @@ export interface Entries {
 }
 
 /** Finds the events in a part of a log. Lines that belong to no event are ignored. */
-export function entriesOf(
-  whole: string,
-  span: Span,
-  layout: Layout,
-  isIncomplete: boolean,
-): Entries | Invalid {
+export function entriesOf(whole: string, span: Span, layout: Layout): Entries | Invalid {
   const hosts = new Map<string, Entry<Clock | ClockOfPlaces>[]>();
   const ignored: Span[] = [];
   let at = span.start;
@@ -86,7 +82,8 @@ export function entriesOf(
   if (hosts.size === 0) return noEvent(whole, span);
   const named = namePlaces(hosts, whole);
   if ('kind' in named) return named;
-  return inOrder(named, whole, isIncomplete) ?? { kind: 'entries', hosts: named, ignored };
+  for (const entries of named.values()) entries.sort((a, b) => countOf(a) - countOf(b));
+  return { kind: 'entries', hosts: named, ignored };
 }
 
 function parseEntry(
@@ -104,12 +101,11 @@ function parseEntry(
 }
 
 /**
- * Sorts each host's events, and checks that its clock counts them and never decreases. If events
- * may be missing, the clock may skip numbers.
+ * Checks that each host's clock counts its events and never decreases. If events may be missing,
+ * the clock may skip numbers.
  */
-function inOrder(hosts: Named, whole: string, isIncomplete: boolean): Invalid | undefined {
+export function clockGap(hosts: Hosts, whole: string, isIncomplete: boolean): Invalid | undefined {
   for (const entries of hosts.values()) {
-    entries.sort((a, b) => countOf(a) - countOf(b));
     for (const [i, entry] of entries.entries()) {
       const before = entries[i - 1];
       const message =
@@ -150,10 +146,7 @@ type Written = ReadonlyMap<string, Entry<Clock | ClockOfPlaces>[]>;
 type Placed = ReadonlyMap<string, Entry<ClockOfPlaces>[]>;
 type Named = ReadonlyMap<string, Entry[]>;
 
-/**
- * Assigns host names to the positions in positional clocks. A host's position is the one that
- * counts its events.
- */
+/** Replaces the positions in positional clocks with host names. */
 function namePlaces(written: Written, whole: string): Named | Invalid {
   const entries = [...written.values()].flat();
   const named = entries.find(({ clock }) => clock instanceof Map);
@@ -162,50 +155,19 @@ function namePlaces(written: Written, whole: string): Named | Invalid {
   const at = placeIn(whole, placed.start);
   if (named !== undefined)
     return invalid('log.clock', at, 'this clock has no host names, but other clocks do');
-  const places = placesOf(written as Placed);
-  const all = [...places.values()].flat();
-  const isClear = (found: readonly number[]) =>
-    found.length === 1 && all.indexOf(found[0]!) === all.lastIndexOf(found[0]!);
-  const unclear = [...places].filter(([, found]) => !isClear(found)).map(([host]) => host);
-  if (unclear.length > 0)
-    return invalid(
-      'log.clock',
-      at,
-      `cannot determine which clock entry belongs to ${list(unclear, 'or')}`,
-      'include host names in the clocks, as in {"a":1,"b":2}',
-    );
-  return withNames(written as Placed, places);
+  const found = hostsOfPlaces(written as Placed);
+  if (typeof found === 'function') return withNames(written as Placed, found);
+  return invalid(
+    'log.clock',
+    at,
+    `cannot determine which clock entry belongs to ${list(found, 'or')}`,
+    'include host names in the clocks, as in {"a":1,"b":2}, or number the hosts in clock order',
+  );
 }
 
-/** The candidate positions for each host, excluding those that belong to another host. */
-function placesOf(hosts: Placed): ReadonlyMap<string, readonly number[]> {
-  let places = new Map([...hosts].map(([host, entries]) => [host, countingPlaces(entries)]));
-  for (let i = 0; i < hosts.size; i++) {
-    const taken = new Set([...places.values()].filter((found) => found.length === 1).flat());
-    const free = (found: readonly number[]) => found.filter((place) => !taken.has(place));
-    places = new Map(
-      [...places].map(([host, found]) => [host, found.length > 1 ? free(found) : found]),
-    );
-  }
-  return places;
-}
-
-/** The clock positions whose values count these events: 1, 2, 3 … */
-function countingPlaces(entries: readonly Entry<ClockOfPlaces>[]): readonly number[] {
-  return [...entries[0]!.clock.keys()].filter((place) => {
-    const counts = new Set(entries.map(({ clock }) => clock[place]));
-    return counts.size === entries.length && entries.every((_, i) => counts.has(i + 1));
-  });
-}
-
-function withNames(hosts: Placed, places: ReadonlyMap<string, readonly number[]>): Named {
-  const names = new Map([...places].map(([host, [place]]) => [place, host]));
+function withNames(hosts: Placed, hostAt: HostAt): Named {
   const clockOf = (counts: ClockOfPlaces): Clock =>
-    new Map(
-      counts.flatMap((count, place) =>
-        count > 0 ? [[names.get(place) ?? `host ${place + 1}`, count] as const] : [],
-      ),
-    );
+    new Map(counts.flatMap((count, place) => (count > 0 ? [[hostAt(place), count] as const] : [])));
   return new Map(
     [...hosts].map(([host, entries]) => [
       host,

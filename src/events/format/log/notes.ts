@@ -1,6 +1,8 @@
+import { type Invalid, refused } from '../../../input/diagnostic.js';
 import { count, plural } from '../../../text/count.js';
 import { quote } from '../../../text/json.js';
 import { list } from '../../../text/list.js';
+import { lookalikeIn } from '../../../text/lookalike.js';
 import { checkpointNote, firstOf, MANY } from '../notes.js';
 import { type Entry, type Hosts, withFollowers } from './entries.js';
 import { type Layout, type LogText, placeIn, type Span } from './layout.js';
@@ -78,6 +80,27 @@ export function ignoredNotes(
     );
   const more = lines.length - texts.length;
   return [`ignored ${count(lines.length, 'line')} outside any event: ${firstOf(texts, more)}`];
+}
+
+/** Matches part of a vector clock, such as `"a":1}` or `[1, 0`. */
+const CLOCK_PART = /[:=,>]\s{0,9}\d{1,15}\s{0,9}[,})\]>]|[[<(]\d{1,15},/;
+
+/** Extends an error about a missing event with the first ignored line that may be that event. */
+export function withIgnoredEvent(
+  error: Invalid,
+  ignored: readonly Span[],
+  { text: whole, inFile }: LogText,
+): Invalid {
+  const line = ignored
+    .flatMap((span) => linesIn(whole, span))
+    .find(({ start, end }) => CLOCK_PART.test(whole.slice(start, end)));
+  if (line === undefined) return error;
+  const { line: number } = inFile(placeIn(whole, line.start));
+  const cause = lookalikeIn(whole.slice(line.start, line.end))?.message;
+  const message =
+    `${error.diagnostic.message}; line ${number} was ignored because it does not match the ` +
+    `layout${cause === undefined ? '' : ` (${cause})`}`;
+  return refused({ ...error.diagnostic, message });
 }
 
 /** The non-blank lines in a range of the log, trimmed. */

@@ -5,7 +5,7 @@ import { CHECKPOINT } from '../notes.js';
 import { blamedEvent, type RunResult, refuseRun } from '../result.js';
 import { searchEach, timed, unlessHanging } from '../time-limit.js';
 import { chooseLayout, hasPrefixes, uploadForm } from './choose-layout.js';
-import { type Entries, type Entry, entriesOf, withFollowers } from './entries.js';
+import { clockGap, type Entries, type Entry, entriesOf, withFollowers } from './entries.js';
 import {
   type Layout,
   type LogText,
@@ -30,6 +30,7 @@ import {
   layoutNotes,
   missingNotes,
   recoveryNotes,
+  withIgnoredEvent,
 } from './notes.js';
 
 /** Options for reading a log. Omitted options are detected from the log. */
@@ -87,16 +88,18 @@ function readText(log: LogText, options: LogOptions): RunResult {
     ? layoutOf(options.parser, 'the given expression')
     : (head?.layout ?? chooseLayout(whole, span));
   if ('kind' in layout) return layout;
-  const entries = entriesOf(whole, span, layout, options.isIncomplete ?? false);
+  const entries = entriesOf(whole, span, layout);
   return entries.kind === 'entries' ? runOf(entries, log, layout, options) : entries;
 }
 
 function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOptions): RunResult {
   const whole = text.text;
   const { isIncomplete = false } = options;
+  const gap = clockGap(entries.hosts, whole, isIncomplete);
+  if (gap) return withIgnoredEvent(gap, entries.ignored, text);
   const hosts = isIncomplete ? withMissingEvents(entries.hosts) : entries.hosts;
   const found = messagesOf(hosts, whole, isIncomplete);
-  if (found.kind === 'invalid') return found;
+  if (found.kind === 'invalid') return withIgnoredEvent(found, entries.ignored, text);
   const logs = [...hosts.values()].map(withFollowers);
   const { checkpoint, crash, isSendFirst = false } = options;
   const kinds: EventKinds = {

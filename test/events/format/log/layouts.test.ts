@@ -141,3 +141,23 @@ test('the lines of containers may be mixed, and keep their places', async () => 
 test('a text before a bar is kept where the log can be read with it', async () => {
   expect(await told('checkpoint | a {"a":1}\nstop | a {"a":2}', {})).toContain('p0 a: [] .');
 });
+
+const SPACES = [...'\u00a0\u1680\u2000\u2003\u2006\u200a\u202f\u205f\u3000', ' \u200b', '\u2060 '];
+
+law([fc.constantFrom(...SAMPLES), fc.infiniteStream(any([' ', ...SPACES]))])(
+  'a log tells the same run with any kind of space',
+  async ({ log }, spaces) => {
+    const pasted = log.replaceAll(' ', () => spaces.next().value);
+    expect(await told(pasted, {})).toBe(await told(log, {}));
+  },
+);
+
+test.each([
+  ['a\u00a0{"a":1} sent\nb {"a":1,"b":1} got it', 'log.unknown-event', 'a non-breaking space'],
+  ['a{"a":1} sent\na {"a":2} sent', 'log.clock-gap', 'does not match the layout'],
+])('an error about a missing event names an ignored line: %j', async (log, code, cause) => {
+  const error = await told(`starting\n${log}`, {
+    parser: /^(?<host>\S+) (?<clock>\{.*\}) (?<event>.*)/,
+  });
+  expect(error).toMatch(new RegExp(`${code}: .*; line 2 was ignored .*${cause}`));
+});
