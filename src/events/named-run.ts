@@ -39,3 +39,8 @@ function visibleEvent(event: Event): Event {
 export function nameOf(run: Run, message: number): string {
   return run.messages[message]?.label ?? `m${message + 1}`;
 }
+
+/** The labels of a process's checkpoints, in order. Checkpoint 1 is at index 0. */
+export function checkpointLabels(run: Run, process: number): readonly (string | undefined)[] {
+  return run.events[process]!.flatMap((it) => (it.kind === 'checkpoint' ? [it.label] : []));
+}

@@ -33,7 +33,19 @@ export function recognize(
   if (isJson) return undeclaredJson(text);
   // The first line may be longer than this, as that of a run can be.
   const begun = inText(`${text}\n`, isStrict);
-  return begun === 'unclear' ? undefined : begun;
+  return begun === 'unclear' ? namedRun(text) : begun;
+}
+
+/** Matches a name followed by a checkpoint, a send or a receive, such as `Pi: [] a!`. */
+const NAMED_PROCESS =
+  /^\s*[\p{L}\p{N}][^\s:]*\s*:\s*(?:(?:\.|=\S+)\s+)*(?:\[(?![\d ]+,)|[^\s!?]+[!?])/u;
+
+/** Detects a run whose processes have only names. A title can look the same, so this comes last. */
+function namedRun(text: string): Recognized | undefined {
+  const lines = text.split('\n');
+  const index = lines.findIndex((it) => /^\s*[^\s#]/.test(it));
+  const isRun = !text.includes('sameview/') && NAMED_PROCESS.test(lines[index] ?? '');
+  return isRun ? { name: 'run', at: { line: index + 1, column: 1 }, isDeclared: false } : undefined;
 }
 
 /** Matches a trace header inside an array or other text, or an etcd Raft event. */

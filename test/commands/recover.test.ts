@@ -13,6 +13,45 @@ function recover(line: string, stdin: string = DOMINO) {
   return sameview(`recover ${line}`, { stdin });
 }
 
+describe('names from a textbook', () => {
+  const BOOK = 'Pi: [Ci0] *m! a! [C1.1] [last] x\nPj: [Cj0] *m? a? [Cj1] [last]\n';
+
+  test.each([
+    ['cut - Ci0 Cj1', 'cut - Pi.1 Pj.2'],
+    ['cut - C1.1 Pj.last', 'cut - p0.2 p1.3'],
+    ['zigzag - Ci0 p1.Cj1', 'zigzag - Pi.1 Pj.2'],
+    ['- --logged *m', '- --logged m'],
+    ['- --process-names λ,q --crash q', '- --process-names λ,q --crash Pj'],
+  ])('%s means %s', async (line, numbered) => {
+    const { exit, stdout } = await recover(numbered, BOOK);
+    expect(exit).toBeLessThan(2);
+    expect(await recover(line, BOOK)).toMatchObject({ exit, stdout });
+  });
+
+  test('a label that several checkpoints have is rejected', async () => {
+    const { exit, stderr } = await recover('cut - last', BOOK);
+    expect([exit, stderr]).toEqual([2, expect.stringContaining('write one of Pi.3 and Pj.3')]);
+  });
+
+  test('a label does not change the meaning of a checkpoint number', async () => {
+    const { stdout } = await recover('cut - p0.1', 'p0: [p0.0] . [p0.1]');
+    expect(stdout).toContain('p0 at checkpoint 1 (p0.0)');
+  });
+
+  test('checkpoints are listed with their labels', async () => {
+    expect((await recover('-', BOOK)).stdout).toContain('discarded: Pi.0, Pi.1 (Ci0), Pi.2 (C1.1)');
+  });
+
+  test('a process whose name contains a comma can crash', async () => {
+    const { stdout } = await recover('- --crash a,b', 'p0 a,b: []');
+    expect(stdout).toContain('a,b rolls back');
+  });
+
+  test('other commands recognise the file as a run', async () => {
+    expect((await sameview('check -', { stdin: BOOK })).stdout).toContain('this is a run');
+  });
+});
+
 describe('recover line', () => {
   test('crashes other processes instead, or none', async () => {
     expect((await recover('- --crash p0')).stdout).toContain(

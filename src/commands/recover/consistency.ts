@@ -33,7 +33,10 @@ export const declareCut: Declare = (recover, context, answering) => {
       'Checks whether a cut is consistent, and lists orphan and in-transit messages. The cut ' +
         'consists of the given checkpoints and the current state of every other process.',
     )
-    .argument('<checkpoints...>', "checkpoints such as p0.2 p1.0 (p0.2 is p0's second checkpoint)")
+    .argument(
+      '<checkpoints...>',
+      "checkpoints such as p0.2 (p0's second checkpoint), or their labels",
+    )
     .addOption(formatOption(FORMATS))
     .addOption(reporterOption().conflicts('format'))
     .addOption(outputOption())
@@ -82,7 +85,7 @@ export const declareZigzag: Declare = (recover, context, answering) => {
         'itself. No consistent cut contains two checkpoints with a zigzag path between them, or ' +
         'a checkpoint on a zigzag cycle.',
     )
-    .argument('<from>', "a checkpoint, such as p0.2 (p0's second checkpoint)")
+    .argument('<from>', "a checkpoint, such as p0.2 (p0's second checkpoint), or its label")
     .argument('[to]', 'another checkpoint (default: the same one)')
     .option('--limit <paths>', 'maximum number of paths to list', numberBetween(1, MOST), 100)
     .addOption(formatOption(FORMATS))

@@ -62,7 +62,8 @@ export const declareLine: Declare = (recoverCommand, context, answering) => {
     .action(
       answering(async (file, options) => {
         const read = await readRunFile(context, file, options);
-        const run = options.crash === undefined ? read : crashedRun(read, options.crash);
+        const drawn = namingOf(options)?.processes;
+        const run = options.crash === undefined ? read : crashedRun(read, options.crash, drawn);
         const findings = findingsOf(run, options.logged);
         return answerTo(findings, sourceName(file), options);
       }),

@@ -1,14 +1,23 @@
 import { groupBy } from '../../collections/groups.js';
-import { type NamedRun, nameOf } from '../../events/named-run.js';
+import { checkpointLabels, type NamedRun, nameOf } from '../../events/named-run.js';
+import { shortList } from '../../report/rollback-recovery/words.js';
 import { type Checkpoint, withCrashes } from '../../rollback-recovery/pattern.js';
 import { count } from '../../text/count.js';
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import { usageError } from '../framework/command-error.js';
 
-/** The run in which exactly the listed processes (such as `p1,p2`) crash at the end. */
-export function crashedRun(named: NamedRun, listed: string): NamedRun {
-  const processes = words(listed).map((name) => processNamed(named, name));
+/**
+ * The run in which exactly the listed processes (such as `p1,p2`) crash at the end. `drawn` has the
+ * names that a diagram shows instead of the run's own.
+ */
+export function crashedRun(
+  named: NamedRun,
+  listed: string,
+  drawn: readonly string[] = [],
+): NamedRun {
+  const names = named.names.includes(listed) ? [listed] : words(listed);
+  const processes = names.map((name) => processNamed(named, name, drawn));
   return { ...named, run: withCrashes(named.run, processes) };
 }
 
@@ -16,39 +25,69 @@ export function crashedRun(named: NamedRun, listed: string): NamedRun {
 export function messagesNamed({ run }: NamedRun, listed: string): ReadonlySet<number> {
   const numbers = groupBy(run.messages.keys(), (m) => nameOf(run, m));
   const found = words(listed).flatMap((name) => {
-    const called = numbers.get(name);
+    // Diagrams mark control messages with a star.
+    const called = numbers.get(name) ?? numbers.get(name.replace(/^\*/, ''));
     if (called === undefined) throw usageError(`the run has no message ${quote(name)}`);
     return called;
   });
   return new Set(found);
 }
 
-/** Parses a checkpoint such as `p0.2`. `p0.0` is the initial state. */
+/**
+ * Parses a checkpoint such as `p0.2`, where `p0.0` is the initial state. A label such as `Ci1`
+ * works too, or `p0.Ci1` if other processes use the same label.
+ */
 export function checkpointNamed(named: NamedRun, word: string): Checkpoint {
-  const [, name, number] = /^(.+)\.(\d{1,9})$/.exec(word) ?? [];
-  if (name === undefined)
+  const [, name = '', number] = /^(.+)\.(\d{1,9})$/.exec(word) ?? [];
+  const isNumbered = number !== undefined && findProcess(named, name) !== undefined;
+  const labelled = isNumbered ? undefined : checkpointLabelled(named, word);
+  if (labelled) return labelled;
+  if (number === undefined)
     throw usageError(
       `${quote(word)} is not a checkpoint`,
-      "write p0.2 for p0's second checkpoint, or p0.0 for its initial state",
+      "write p0.2 for p0's second checkpoint, p0.0 for its initial state, or a checkpoint's label",
     );
   const process = processNamed(named, name);
-  const all = named.run.events[process]!.filter((it) => it.kind === 'checkpoint').length;
+  const all = checkpointLabels(named.run, process).length;
   if (Number(number) > all)
     throw usageError(`there is no checkpoint ${word}: ${name} has ${count(all, 'checkpoint')}`);
   return { process, checkpoint: Number(number) };
 }
 
-function processNamed({ names, first = 0 }: NamedRun, name: string): number {
-  const process = [
-    names.indexOf(name),
-    names.indexOf(name.replace(/^\[(.+)\]:?$/, '$1')),
-    Number(/^p(\d{1,9})$/i.exec(name)?.[1]) - first,
-  ].find((it) => names[it] !== undefined);
-  if (process !== undefined) return process;
+function checkpointLabelled(named: NamedRun, word: string): Checkpoint | undefined {
+  const isNamed = (label: string, process: number): boolean =>
+    word === label ||
+    (word.endsWith(`.${label}`) &&
+      findProcess(named, word.slice(0, -label.length - 1)) === process);
+  const found = named.names.flatMap((_, process) =>
+    checkpointLabels(named.run, process).flatMap((label, i) =>
+      label !== undefined && isNamed(label, process) ? [{ process, checkpoint: i + 1 }] : [],
+    ),
+  );
+  if (found.length <= 1) return found[0];
+  const names = found.map((it) => `${named.names[it.process]}.${it.checkpoint}`);
+  throw usageError(
+    `${quote(word)} is the label of ${count(found.length, 'checkpoint')}`,
+    `write one of ${shortList(names)}`,
+  );
+}
+
+function processNamed(named: NamedRun, name: string, drawn: readonly string[] = []): number {
+  const { names } = named;
+  const process = findProcess(named, name) ?? drawn.indexOf(name);
+  if (names[process] !== undefined) return process;
   throw usageError(
     `there is no process ${quote(name)}: the processes are ` +
       `${names.length > 6 ? `${names[0]} to ${names.at(-1)}` : list(names)}`,
   );
+}
+
+function findProcess({ names, first = 0 }: NamedRun, name: string): number | undefined {
+  return [
+    names.indexOf(name),
+    names.indexOf(name.replace(/^\[(.+)\]:?$/, '$1')),
+    Number(/^p(\d{1,9})$/i.exec(name)?.[1]) - first,
+  ].find((it) => names[it] !== undefined);
 }
 
 function words(listed: string): readonly string[] {

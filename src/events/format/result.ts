@@ -3,6 +3,7 @@ import { range } from '../../text/count.js';
 import { type RunFault, runFault } from '../fault.js';
 import { type NamedRun, nameOf } from '../named-run.js';
 import type { Run } from '../run.js';
+import { firstOf } from './notes.js';
 
 /** A run that was read from a file. */
 export interface ReadRun extends NamedRun {
@@ -18,17 +19,19 @@ export function complete(run: Run, names?: readonly string[]): ReadRun {
   return { kind: 'run', run, names: names ?? run.events.map((_, p) => `p${p}`), notes: [] };
 }
 
+type Naming = number | readonly string[];
+
 /**
  * Reports a malformed run at the error's location in the file.
- * `first` is the number of the first process.
+ * `naming` is the number of the first process, or the names if the file has no numbers.
  */
 export function refuseRun(
   run: Run,
   placeOf: (fault: RunFault) => Position,
-  first = 0,
+  naming: Naming = 0,
 ): Invalid | undefined {
   const fault = runFault(run);
-  return fault && invalid(fault.code, placeOf(fault), ...explain(fault, run, first));
+  return fault && invalid(fault.code, placeOf(fault), ...explain(fault, run, naming));
 }
 
 /** Log and span readers build the messages themselves, so only an event can be at fault. */
@@ -40,11 +43,12 @@ export function blamedEvent<T>(fault: RunFault, events: readonly (readonly T[])[
 
 const OWN_NAME = 'give each message a unique name';
 
-function explain(fault: RunFault, run: Run, first: number): [message: string, hint?: string] {
+function explain(fault: RunFault, run: Run, naming: Naming): [message: string, hint?: string] {
   if (fault.code === 'run.empty')
     return ['the run has no processes', 'write one line per process, as in "p0: [] a! x"'];
   const { messages, events } = run;
-  const p = (process: number) => `p${process + first}`;
+  const p = (process: number): string =>
+    typeof naming === 'number' ? `p${process + naming}` : naming[process]!;
   const who = p(fault.at === 'message' ? messages[fault.message]!.from : fault.at.process);
   const name = 'message' in fault ? nameOf(run, fault.message) : '';
   switch (fault.code) {
@@ -57,7 +61,10 @@ function explain(fault: RunFault, run: Run, first: number): [message: string, hi
       return [`there is no message ${fault.message}`, `messages are numbered from 0, and ${all}`];
     }
     case 'run.process-range': {
-      const all = range('process', first, events.length - 1 + first);
+      const all =
+        typeof naming === 'number'
+          ? range('process', naming, events.length - 1 + naming)
+          : `the run defines only ${firstOf(naming)}`;
       return [`${name} has a sender or receiver that does not exist: ${all}`];
     }
     case 'run.to-itself':

@@ -5,6 +5,7 @@ import { quote } from '../../text/json.js';
 import { hasOtherSigns } from '../../text/lookalike.js';
 import type { RunFault } from '../fault.js';
 import type { Event, EventPosition, Message, Run } from '../run.js';
+import { type Head, headOf } from './process-name.js';
 import { complete, type RunResult, refuseRun } from './result.js';
 import { type EventToken, tokens } from './token.js';
 
@@ -24,7 +25,8 @@ type Draft = { -readonly [Key in keyof Message]: Message[Key] };
  * The text format for runs, with one line per process: `p0: [] a! b? [] c! x`. `a!` sends a, `a?`
  * receives it, `[]` is a checkpoint and `x` is a crash. If a message is never received, the send
  * names its destination (`a!p2`, or `a!-p2` if it is lost). A process may have a name:
- * `p0 bank: []`. If there is no line for p0, processes are numbered from 1.
+ * `p0 bank: []`. If there is no line for p0, processes are numbered from 1. If all lines have only
+ * names (`bank: []`), processes are numbered in the order of their lines.
  */
 export class RunGrammar implements TextGrammar<RunResult> {
   readonly format = 'run';
@@ -33,7 +35,12 @@ export class RunGrammar implements TextGrammar<RunResult> {
   /** The positions of each process's events on its line, computed lazily. */
   readonly #columns: number[][] = [];
   readonly #names: string[] = [];
-  readonly #taken = new Set<string>();
+  /** The number of the process with each name, as the file counts. */
+  readonly #processes = new Map<string, number>();
+  /** The receivers that are given by name. Their lines may come later. */
+  readonly #receivers = new Map<number, string>();
+  /** The start of the first line, which decides whether lines have numbers. */
+  #firstHead: Head | undefined;
   readonly #events: Event[][] = [];
   readonly #messages: Draft[] = [];
   readonly #numbers = new Map<string, number>();
@@ -48,22 +55,23 @@ export class RunGrammar implements TextGrammar<RunResult> {
     const at = { line, column: indent + 1 };
     const head = headOf(text);
     if (head === undefined) return notAProcess(text.slice(indent), at);
-    const { process, name } = head;
+    this.#firstHead ??= head;
+    if ((head.number === undefined) !== (this.#firstHead.number === undefined))
+      return partlyNumbered(head.number === undefined ? head : this.#firstHead, at);
+    const { name } = head;
+    const process = head.number ?? this.#processes.get(name) ?? this.#lines.length;
+    const who = head.number === undefined ? name : `p${process}`;
     if (process >= MAX_PROCESSES)
-      return invalid(
-        'run.processes',
-        at,
-        `p${process}: a run has at most ${MAX_PROCESSES} processes`,
-      );
+      return invalid('run.processes', at, `${who}: a run has at most ${MAX_PROCESSES} processes`);
     if (this.#lines[process] !== undefined)
       return invalid(
         'run.process-twice',
         at,
-        `p${process} is already defined on line ${this.#lines[process].line}`,
+        `${who} is already defined on line ${this.#lines[process].line}`,
       );
-    if (this.#taken.has(name))
+    if (this.#processes.has(name))
       return invalid('run.name-twice', at, `another process is already named ${quote(name)}`);
-    this.#taken.add(name);
+    this.#processes.set(name, process);
     this.#names[process] = name;
     this.#lines[process] = { text, line, start: head.length };
     return this.#read(process);
@@ -81,9 +89,12 @@ export class RunGrammar implements TextGrammar<RunResult> {
         `p${last} is defined but p${missing} is not; number processes from 0 or 1 without gaps`,
       );
     }
+    for (const [message, name] of this.#receivers)
+      this.#messages[message]!.to = this.#processes.get(name) ?? MAX_PROCESSES + first;
     if (first === 1) this.#countFromZero();
     const run: Run = { events: this.#events, messages: this.#messages };
-    const error = refuseRun(run, (it) => this.#place(it) ?? end, first) ?? this.#unaddressed();
+    const naming = this.#firstHead?.number === undefined ? this.#names : first;
+    const error = refuseRun(run, (it) => this.#place(it) ?? end, naming) ?? this.#unaddressed();
     const placeOf = (event: EventPosition): Position => this.#placeOf(event);
     const counting = first === 1 && {
       first,
@@ -127,7 +138,8 @@ export class RunGrammar implements TextGrammar<RunResult> {
     if (token.kind !== 'send' || message.from >= 0) return number;
     message.from = process;
     message.lost = token.lost;
-    if (token.to !== undefined) message.to = token.to;
+    if (typeof token.to === 'string') this.#receivers.set(number, token.to);
+    else if (token.to !== undefined) message.to = token.to;
     if (token.round !== undefined) message.round = token.round;
     return number;
   }
@@ -182,28 +194,6 @@ export class RunGrammar implements TextGrammar<RunResult> {
   }
 }
 
-interface Head {
-  readonly process: number;
-  readonly name: string;
-  readonly length: number;
-}
-
-/**
- * Parses the start of a line, such as `p0:` or `p0 bank:`. The colon after a name must be followed
- * by whitespace, so that a name may be an address with a port.
- */
-function headOf(text: string): Head | undefined {
-  const match = /^\s*p(\d{1,15})[ \t]*(:?)/.exec(text);
-  if (match === null) return undefined;
-  const [start, digits, colon] = match;
-  const process = Number(digits);
-  if (colon !== '') return { process, name: `p${process}`, length: start.length };
-  const end = text.slice(start.length).search(/:(?:\s|$)/);
-  if (end < 0 || !/[ \t]$/.test(start)) return undefined;
-  const name = text.slice(start.length, start.length + end).trimEnd();
-  return { process, name, length: start.length + end + 1 };
-}
-
 function isReadable(text: string): boolean {
   const head = headOf(text);
   if (head === undefined) return false;
@@ -211,8 +201,17 @@ function isReadable(text: string): boolean {
   return true;
 }
 
+function partlyNumbered({ name }: Head, at: Position): Invalid {
+  return invalid(
+    'format.syntax',
+    at,
+    `${quote(name)} has no process number, but other lines have one`,
+    'number every process, as in "p0 bank:", or none; start a title with #',
+  );
+}
+
 function notAProcess(text: string, at: Position): Invalid {
-  const hint = 'write a line such as "p0: [] a! b? x" or "p0 bank: [] a! b? x"';
+  const hint = 'write a line such as "p0: [] a! b? x" or "bank: [] a! b? x"';
   return invalid(
     'format.syntax',
     at,

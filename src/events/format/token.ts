@@ -1,11 +1,13 @@
 import type { Event } from '../run.js';
+import { isProcessNumber, PROCESS_NAME } from './process-name.js';
 
 /** One event in the text. It refers to its message by name rather than by index. */
 export type EventToken =
   | {
       readonly kind: 'send';
       readonly name: string;
-      readonly to: number | undefined;
+      /** The receiver's number or name, if the send gives it. */
+      readonly to: number | string | undefined;
       readonly lost: boolean;
       readonly round: number | undefined;
     }
@@ -15,9 +17,13 @@ export type EventToken =
 /** A message name. The name of a control message is prefixed with `*`. */
 export const NAME = /^[^\s!?:[\]()#=@*,]+$/u;
 
-const SENT = /!(?<lost>-(?=p\d))?(?:p(?<to>\d{1,15}))?(?:@(?<sent>\d{1,15}))?/u;
+const RECEIVER = [
+  String.raw`p(?<to>\d{1,15})(?![\p{L}\p{N}_-])`,
+  String.raw`(?<named>${PROCESS_NAME.source})(?![^\s@])`,
+].join('|');
+const SENT = String.raw`!(?:(?<lost>-)?(?:${RECEIVER}))?(?:@(?<sent>\d{1,15}))?`;
 const EVENTS = [
-  new RegExp(`(?<name>\\*?[^\\s!?:[\\]()#=@*,]+)(?:(?<receive>\\?)|${SENT.source})`),
+  new RegExp(`(?<name>\\*?[^\\s!?:[\\]()#=@*,]+)(?:(?<receive>\\?)|${SENT})`, 'u'),
   /\[(?<label>[^\]]*)\]/u,
   /=(?<init>[^\s()]+)/u,
   /\((?<decide>[^\s()]+)\)/u,
@@ -39,6 +45,10 @@ export function* tokens(
     EVENT.lastIndex = at;
     const found = EVENT.exec(text);
     if (found === null) return yield { token: undefined, column: at + 1 };
+    const { named = '' } = found.groups!;
+    // A receiver such as P1 is a number, which lenient parsing respells.
+    if (named !== '' && isProcessNumber(named))
+      return yield { token: undefined, column: text.indexOf('!', at) + 2 };
     const end = EVENT.lastIndex;
     const next = skip(text, end);
     if (next === end && end < text.length) return yield { token: undefined, column: end + 1 };
@@ -54,10 +64,12 @@ function skip(text: string, from: number): number {
 }
 
 function tokenOf(groups: Record<string, string | undefined>): EventToken {
-  const { name, receive, lost, to, sent, label, init, decide, step, round } = groups;
+  const { name, receive, lost, to, named, sent, label, init, decide, step, round } = groups;
   if (name !== undefined && receive) return { kind: 'receive', name };
-  if (name !== undefined)
-    return { kind: 'send', name, to: numberOf(to), lost: lost === '-', round: numberOf(sent) };
+  if (name !== undefined) {
+    const receiver = named ?? numberOf(to);
+    return { kind: 'send', name, to: receiver, lost: lost === '-', round: numberOf(sent) };
+  }
   if (label?.trim()) return { kind: 'checkpoint', label: label.trim() };
   if (label !== undefined) return { kind: 'checkpoint' };
   if (init !== undefined) return { kind: 'init', value: init };

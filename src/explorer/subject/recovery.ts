@@ -6,7 +6,11 @@ import {
   nameRemarks,
   recoveryStages,
 } from '../../report/rollback-recovery/picture.js';
-import { EXTENT_WORDS, shortList, verdictWords } from '../../report/rollback-recovery/words.js';
+import {
+  checkpointList,
+  EXTENT_WORDS,
+  verdictWords,
+} from '../../report/rollback-recovery/words.js';
 import { uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { type Recovery, recover } from '../../rollback-recovery/recovery.js';
 import { grouped, groupedCount } from '../../text/count.js';
@@ -80,9 +84,9 @@ function orphanWords({ run, names }: NamedRun, orphan: number): string {
   return `${nameOf(run, orphan)} is an orphan: ${reason}`;
 }
 
-function uselessRemarks({ names }: NamedRun, { pattern }: Recovery): readonly string[] {
-  const useless = uselessCheckpoints(pattern).map((it) => `${names[it.process]}.${it.checkpoint}`);
-  return useless.length === 0
-    ? []
-    : [`Useless checkpoints, which no consistent cut contains: ${shortList(useless)}.`];
+function uselessRemarks(subject: NamedRun, { pattern }: Recovery): readonly string[] {
+  const useless = uselessCheckpoints(pattern);
+  if (useless.length === 0) return [];
+  const listed = checkpointList(subject, useless);
+  return [`Useless checkpoints, which no consistent cut contains: ${listed}.`];
 }

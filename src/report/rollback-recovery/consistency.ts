@@ -10,7 +10,7 @@ import type { ZigzagPaths } from '../../rollback-recovery/zigzag.js';
 import { count } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import { PLAIN, type Style } from '../style.js';
-import { shortList, stateWords } from './words.js';
+import { checkpointWords, shortList, stateWords } from './words.js';
 
 /**
  * Reports whether a cut is consistent, where it lies, and which messages cross it. Orphans are
@@ -70,7 +70,7 @@ export function zigzagAnswer(source: string, named: NamedRun, found: ZigzagPaths
 function zigzagWords(named: NamedRun, found: ZigzagPaths, style: Style): string {
   const { from, to, paths, complete } = found;
   const isCycle = from.process === to.process && from.checkpoint === to.checkpoint;
-  const [start, end] = [from, to].map((it) => `${named.names[it.process]}.${it.checkpoint}`);
+  const [start, end] = [from, to].map((it) => checkpointWords(named, it));
   const noun = isCycle ? 'zigzag cycle' : 'zigzag path';
   const between = isCycle ? `through ${start}` : `from ${start} to ${end}`;
   if (paths.length === 0)

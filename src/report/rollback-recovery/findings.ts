@@ -8,7 +8,14 @@ import { count } from '../../text/count.js';
 import type { Finding } from '../answer.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
-import { EXTENT_WORDS, rollbackWords, shortList, stateWords, verdictWords } from './words.js';
+import {
+  checkpointList,
+  EXTENT_WORDS,
+  rollbackWords,
+  shortList,
+  stateWords,
+  verdictWords,
+} from './words.js';
 
 /** The recovery of a run, its useless checkpoints, and what can be deleted. */
 export interface Findings {
@@ -70,8 +77,7 @@ function remarks({ subject, recovery, useless, garbage }: Findings): string {
   const { lost, replayed, underway } = recovery.inTransit;
   const names = (messages: readonly number[]) =>
     shortList(messages.map((m) => nameOf(subject.run, m)));
-  const checkpoints = (states: readonly Checkpoint[]) =>
-    shortList(states.map(({ process, checkpoint }) => `${subject.names[process]}.${checkpoint}`));
+  const checkpoints = (states: readonly Checkpoint[]) => checkpointList(subject, states);
   const entries: readonly (readonly [readonly unknown[], string])[] = [
     [
       lost,

@@ -1,6 +1,11 @@
-import { type NamedRun, nameOf } from '../../events/named-run.js';
-import type { CheckpointPattern } from '../../rollback-recovery/pattern.js';
-import { dominoSteps, type Recovery, type Rollback, totalLoss } from '../../rollback-recovery/recovery.js';
+import { checkpointLabels, type NamedRun, nameOf } from '../../events/named-run.js';
+import type { Checkpoint, CheckpointPattern } from '../../rollback-recovery/pattern.js';
+import {
+  dominoSteps,
+  type Recovery,
+  type Rollback,
+  totalLoss,
+} from '../../rollback-recovery/recovery.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
@@ -12,6 +17,11 @@ export function shortList(names: readonly string[]): string {
   return names.length <= MANY
     ? list(names)
     : `${names.slice(0, MANY - 2).join(', ')} and ${names.length - MANY + 2} more`;
+}
+
+/** Like `shortList`, for checkpoints. Labels are looked up only for those that can be shown. */
+export function checkpointList(subject: NamedRun, all: readonly Checkpoint[]): string {
+  return shortList(all.map((it, i) => (i < MANY ? checkpointWords(subject, it) : '')));
 }
 
 /** Describes a process state, such as `checkpoint 2`. */
@@ -34,10 +44,14 @@ export function stateWords(
     : `${stored} (replaying all later events)`;
 }
 
+/** Names a checkpoint, such as `p0.2`, or `p0.2 (Ci1)` if it has a label. */
+export function checkpointWords(subject: NamedRun, { process, checkpoint }: Checkpoint): string {
+  return `${subject.names[process]}.${checkpoint}${labelOf(subject, process, checkpoint)}`;
+}
+
 function labelOf({ run }: NamedRun, process: number, checkpoint: number): string {
-  const events = (run.events[process] ?? []).filter((event) => event.kind === 'checkpoint');
-  const event = events[checkpoint - 1];
-  return event?.label === undefined ? '' : ` (${event.label})`;
+  const label = checkpointLabels(run, process)[checkpoint - 1];
+  return label === undefined ? '' : ` (${label})`;
 }
 
 /** Describes one rollback step: how far a process rolls back, and why. */

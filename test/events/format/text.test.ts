@@ -55,6 +55,15 @@ describe('a run as text', () => {
     ).toBe('sameview/run 1\np0: a!\np1: a?\n');
   });
 
+  test.each([
+    ['Pi: a!Pk b!-Pj@2\nPj:\nPk :[]', 'p0 Pi: a!p2 b!-p1@2\np1 Pj:\np2 Pk: []'],
+    ['p2 shop: a!bank\np1 bank:', 'p0 bank:\np1 shop: a!p0'],
+    ['P2: a!P1\nP₁: b!-p₂', 'p0 p1: b!-p1\np1 p2: a!p0'],
+    ['λ:\u2005a!p2p\np2p:', 'p0 λ: a!p1\np1 p2p:'],
+  ])('processes and receivers can be given by name: %j', async (text, written) => {
+    expect(await rewritten(text)).toBe(`sameview/run 1\n${written}\n`);
+  });
+
   test('each event has a place', async () => {
     const result = await readIn('p0: a!\n  p1:  [] a?\n');
     expect(result.placeOf?.({ process: 1, index: 1 })).toEqual({ line: 2, column: 11 });
@@ -127,6 +136,13 @@ law([aCase, fc.integer({ min: 7, max: 500 })], { numRuns: 500 })(
     expect(await readRun(json)).toMatchObject({ kind: 'run', run, names });
   },
 );
+
+law([aCase])('a run is the same with names instead of process numbers', async ({ run }) => {
+  const text = formatRun(run);
+  const named = await readIn(text.replaceAll(/\bp(\d)/g, (_, p) => `P${'ijkl'[p]}`));
+  expect(formatRun(named.run)).toBe(text);
+  expect(named.names).toEqual(['Pi', 'Pj', 'Pk', 'Pl'].slice(0, run.events.length));
+});
 
 law([fc.string({ unit: 'grapheme', maxLength: 60 }), fc.constantFrom('p0: ', 'p0: a! ', '')], {
   numRuns: 1000,

@@ -1,0 +1,42 @@
+import { asMeant } from '../../text/lookalike.js';
+
+/** A process name that can be written without a number, as in `Pi:` and `a!Pi`. */
+export const PROCESS_NAME = /[\p{L}\p{N}][\p{L}\p{M}\p{N}_.-]*/u;
+
+/** Whether a name is a process number in some spelling, such as `p1`, `P1` or `p₁`. */
+export function isProcessNumber(name: string): boolean {
+  return /^p\d+$/.test(asMeant(name, () => undefined));
+}
+
+/** The start of a process's line. `number` is undefined if the line has only a name. */
+export interface Head {
+  readonly number: number | undefined;
+  readonly name: string;
+  readonly length: number;
+}
+
+/** Parses the start of a line, such as `p0:`, `p0 bank:` or `bank:`. */
+export function headOf(text: string): Head | undefined {
+  return numberedHead(text) ?? namedHead(text);
+}
+
+/** The colon after a name must be followed by whitespace, so that a name may contain a port. */
+function numberedHead(text: string): Head | undefined {
+  const match = /^\s*p(\d{1,15})[ \t]*(:?)/.exec(text);
+  if (match === null) return undefined;
+  const [start, digits, colon] = match;
+  const number = Number(digits);
+  if (colon !== '') return { number, name: `p${number}`, length: start.length };
+  const end = text.slice(start.length).search(/:(?:\s|$)/);
+  if (end < 0 || !/[ \t]$/.test(start)) return undefined;
+  const name = text.slice(start.length, start.length + end).trimEnd();
+  return { number, name, length: start.length + end + 1 };
+}
+
+const NAMED_HEAD = new RegExp(String.raw`^\s*(${PROCESS_NAME.source})[ \t]*:`, 'u');
+
+function namedHead(text: string): Head | undefined {
+  const [start = '', name] = NAMED_HEAD.exec(text) ?? [];
+  if (name === undefined || isProcessNumber(name)) return undefined;
+  return { number: undefined, name, length: start.length };
+}
