@@ -141,7 +141,7 @@ export const CODES = {
   'trace.ballot-of-another': "a server starts or proposes in another server's ballot",
   'trace.ballot-reused': 'after a crash, a server restarts a ballot or proposes a new value in it',
   'trace.ballot-below-first': 'a ballot is lower than the first ballot declared in the header',
-  'trace.ballot-not-higher': 'a server starts a ballot lower than one it has already started',
+  'trace.ballot-not-higher': 'a server starts a ballot lower than one it has started in that slot',
   'trace.promise-before-prepare': 'an acceptor promises a ballot before its proposer starts it',
   'trace.promise-not-higher':
     'an acceptor promises a ballot lower than one it has already promised or accepted',

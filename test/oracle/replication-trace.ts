@@ -241,13 +241,16 @@ class Judge {
     return (range.slots ?? []).includes(slot) || (range.from !== undefined && slot >= range.from);
   }
 
+  /** The untruncated slots of a range, up to where neither it nor the other ranges change. */
+  slotsIn(range: Event, others: readonly Event[]): readonly number[] {
+    const named = [range, ...others].flatMap((it) => [...(it.slots ?? []), it.from ?? 0]);
+    const all = Array.from({ length: Math.max(...named, this.truncated) + 2 }, (_, slot) => slot);
+    return all.filter((slot) => slot > this.truncated && this.covers(range, slot));
+  }
+
   /** Is there a slot that is not truncated and in both? */
   meet(a: Event, b: Event): boolean {
-    const starts = [a, b].flatMap((it) => [...(it.slots ?? []), it.from ?? 1]);
-    const slots = [...starts, Math.max(...starts), this.truncated + 1];
-    return slots.some(
-      (slot) => slot > this.truncated && this.covers(a, slot) && this.covers(b, slot),
-    );
+    return this.slotsIn(a, [b]).some((slot) => this.covers(b, slot));
   }
 
   isAnothers(it: Event): boolean {
@@ -257,11 +260,13 @@ class Judge {
       ({ event, ballot: other }) =>
         (event === 'prepare' || event === 'propose') && other === ballot,
     );
-    return users.some(({ server }) => server !== it.server);
+    const rangeOf = (use: Event): Event =>
+      use.event === 'propose' ? { ...use, slots: [use.slot!] } : use;
+    return users.some((use) => use.server !== it.server && this.meet(rangeOf(use), rangeOf(it)));
   }
 
   prepare(it: Event): void {
-    const mine = this.by(it.server!).filter(({ event }) => event === 'prepare');
+    const mine = this.by(it.server!).filter((p) => p.event === 'prepare' && this.meet(p, it));
     const again = mine.find(({ ballot }) => ballot === it.ballot);
     this.break('ballot-of-another', this.isAnothers(it));
     const isForgotten = this.header.stable !== 'all';
@@ -270,11 +275,22 @@ class Judge {
       'ballot-not-higher',
       again === undefined && mine.some(({ ballot }) => this.isLower(it.ballot!, ballot!)),
     );
-    const promised = this.before.some(
-      (p) => p.event === 'promise' && p.ballot === it.ballot && p.server !== it.server,
+    const same = this.before.filter((p) => p.ballot === it.ballot);
+    const isBegun = same.some((p) => p.event === 'prepare' && this.meet(p, it));
+    const promises = same.filter((p) => p.event === 'promise' && p.server !== it.server);
+    const firsts = this.slotsIn(it, promises).flatMap((slot) =>
+      this.servers.flatMap(
+        (server) => promises.find((p) => p.server === server && this.covers(p, slot)) ?? [],
+      ),
     );
-    const begun = this.before.some((p) => p.event === 'prepare' && p.ballot === it.ballot);
-    this.break('promise-before-prepare', promised && !begun);
+    // Whether a promise was asked for depends on the slots that were left at that time.
+    const isUnasked = (p: Event): boolean => {
+      const then = new Judge(this.header, this.before.slice(0, this.before.indexOf(p)));
+      return !then.before.some(
+        (q) => q.event === 'prepare' && q.ballot === p.ballot && then.meet(q, p),
+      );
+    };
+    this.break('promise-before-prepare', !isBegun && firsts.some(isUnasked));
   }
 
   promise(it: Event): void {
@@ -333,7 +349,7 @@ class Judge {
     this.value(it);
   }
 
-  /** Whether a new proposal is in a ballot that had begun before its proposer crashed. */
+  /** Whether a new proposal is in a ballot that had begun in its slot before its proposer crashed. */
   isForgotten(it: Event): boolean {
     const isNew = !this.before.some(
       (p) =>
@@ -342,6 +358,7 @@ class Judge {
     const begun = this.before.findIndex(
       (p) =>
         p.ballot === it.ballot &&
+        (p.event === 'propose' ? p.slot === it.slot : this.covers(p, it.slot!)) &&
         (p.event === 'promise' ||
           (['prepare', 'propose'].includes(p.event) && p.server === it.server)),
     );

@@ -1,6 +1,6 @@
 import { addToGroup } from '../../collections/groups.js';
 import type { Message as Arrow, Event, Run } from '../../events/run.js';
-import type { TraceEvent } from '../trace/event.js';
+import type { PrepareEvent, TraceEvent } from '../trace/event.js';
 import { traceEventOf } from '../trace/trace-of.js';
 import type { Cluster } from './cluster.js';
 import { shortValue } from './command.js';
@@ -51,6 +51,8 @@ export class RunRecorder {
   readonly #originals = new Map<string, Sending>();
   /** Each server's latest proposal for each slot. */
   readonly #proposals = new Map<string, string>();
+  /** The latest logged "prepare" for each ballot, and for each ballot in a slot that it lists. */
+  readonly #prepares = new Map<string, string>();
   readonly #steps: (readonly number[])[] = [];
   #time = 0;
 
@@ -126,13 +128,14 @@ export class RunRecorder {
   infer(server: number, it: TraceEvent): void {
     const [ballot, slot] = [`@${'ballot' in it && it.ballot}`, `${'slot' in it && it.slot}`];
     this.#time++;
-    if (it.event === 'prepare') this.#offer(server, ballot, prepareLabel(it.ballot));
-    else if (it.event === 'promise')
-      this.#answer(server, ballot, promiseLabel(it.ballot, it.accepted ?? []));
-    else if (it.event === 'accept')
+    if (it.event === 'prepare') this.#prepare(server, ballot, it);
+    else if (it.event === 'promise') {
+      const label = promiseLabel(it.ballot, it.accepted ?? []);
+      this.#answer(server, this.#prepareFor(ballot, it.slots?.[0]), label);
+    } else if (it.event === 'accept')
       this.#answer(server, slot + ballot, `accepted ${valueLabel(it)}`);
     else if (it.event === 'propose') {
-      this.#collect(server, ballot);
+      this.#collect(server, this.#prepareFor(ballot, it.slot));
       this.#offer(server, slot + ballot, `accept ${valueLabel(it)}`);
       this.#proposals.set(`${server} ${slot}`, slot + ballot);
     } else if (it.event === 'chosen') {
@@ -142,6 +145,18 @@ export class RunRecorder {
     }
     this.#mark(server, it);
     if (it.event === 'chosen' && !this.#sendings.has(slot)) this.#offer(server, slot);
+  }
+
+  /** If each slot has its own phase 1, several requests can have the same ballot. */
+  #prepare(server: number, ballot: string, it: PrepareEvent): void {
+    const slots = it.from === undefined ? (it.slots ?? []) : [];
+    const key = `prepare ${slots}${ballot}`;
+    for (const slot of ['', ...slots]) this.#prepares.set(slot + ballot, key);
+    this.#offer(server, key, prepareLabel(it.ballot));
+  }
+
+  #prepareFor(ballot: string, slot: number | undefined): string {
+    return this.#prepares.get(slot + ballot) ?? this.#prepares.get(ballot) ?? ballot;
   }
 
   #mark(server: number, it: TraceEvent): void {

@@ -15,7 +15,7 @@ const KINDS = {
   accept: 30,
   chosen: 6,
   execute: 18,
-  prepare: 3,
+  prepare: 9,
   crash: 2,
   recover: 4,
   install: 2,

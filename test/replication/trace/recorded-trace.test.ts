@@ -51,6 +51,12 @@ test('an acceptor has received the proposal, and a learner its acceptance', asyn
   ]);
 });
 
+test('a promise answers the request for its own slot, if two have the same ballot', async () => {
+  const log = paxos('a prepare 1 slots=[1]; b prepare 1 slots=[2]; c promise 1 slots=[1]');
+  const { messages } = (await recording(log, HEADER)).run.run;
+  expect(messages.map(({ from, to }) => `${from} to ${to}`)).toEqual(['0 to 2', '2 to 0']);
+});
+
 test('a page has a step for each event, up to the one that breaks a rule', async () => {
   const log = paxos('a prepare 1; a propose 1 1 x');
   expect(traceSubject(await recording(log, HEADER), 'a.ndjson')).toMatchObject({

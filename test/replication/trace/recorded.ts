@@ -7,6 +7,7 @@ import type {
   TraceHeader,
   TraceValue,
 } from '../../../src/replication/trace/event.js';
+import { runInstances } from './instances.js';
 
 /** A trace, as data. */
 export interface Recorded {
@@ -24,11 +25,7 @@ interface Setup {
   readonly seed: number;
 }
 
-/**
- * Traces of a Multi-Paxos that does everything right, while messages are lost, duplicated and
- * reordered, and servers crash and recover.
- */
-export const recorded: fc.Arbitrary<Recorded> = fc
+const withLeaders: fc.Arbitrary<Recorded> = fc
   .record<Setup>({
     servers: fc.integer({ min: 1, max: 5 }),
     flexible: fc.boolean(),
@@ -38,6 +35,15 @@ export const recorded: fc.Arbitrary<Recorded> = fc
     seed: fc.noBias(fc.nat()),
   })
   .map((setup) => new System(setup).run());
+
+/**
+ * Traces of a Multi-Paxos that does everything right, while messages are lost, duplicated and
+ * reordered, and servers crash and recover. Phase 1 covers either many slots or only one.
+ */
+export const recorded: fc.Arbitrary<Recorded> = fc.oneof(
+  { arbitrary: withLeaders, weight: 3 },
+  { arbitrary: fc.noBias(fc.nat()).map((seed) => runInstances(seed)), weight: 1 },
+);
 
 interface Ballot {
   readonly round: number;

@@ -1,44 +1,36 @@
 import type { Path } from '../../../kernel/model/model.js';
-import type { BallotName, SlotRange } from '../event.js';
+import type { BallotName } from '../event.js';
 import { Rank } from '../rank.js';
 import { fault, type TraceFault } from '../rule.js';
+import { Coverage } from './coverage.js';
 
-/** A ballot and what the trace has shown about it so far. */
+/**
+ * A ballot and what the trace has shown about it so far. Each slot is a separate instance of
+ * consensus, so the same ballot can have a different history, and even owner, in each one.
+ */
 export class BallotRecord extends Rank {
-  /** The server that may propose in this ballot. A numeric ballot belongs to its first user. */
-  owner = this.place < 0 ? undefined : this.place;
-  /** The line on which its owner starts phase 1, or 0 until then. */
-  begunIn = 0;
-  /** The first line on which its owner uses it, or 0 until then. */
-  usedIn = 0;
-  /** The servers that have promised it, and for which slots. */
-  readonly promises = new Map<number, Coverage>();
-}
+  /** The first "prepare" or "propose" in each slot. Its server owns the ballot there. */
+  readonly uses = new Coverage<{ readonly place: number; readonly line: number }>();
+  /** The line on which phase 1 starts in each slot. */
+  readonly begunIn = new Coverage<number>();
+  /** Each server's promises. `isAnswer` means that a "prepare" for one of its slots came first. */
+  readonly promises = new Map<
+    number,
+    Coverage<{ readonly line: number; readonly isAnswer: boolean }>
+  >();
 
-/** The slots a promise covers: individual slots, plus `from` and above. `from` may be Infinity. */
-export type PromisedSlots = Required<SlotRange>;
-
-/** The slots for which one server has promised one ballot. */
-export class Coverage {
-  #from = Number.POSITIVE_INFINITY;
-  readonly #slots = new Set<number>();
-
-  /** `line` is the line of the first promise. */
-  constructor(readonly line: number) {}
-
-  add({ slots, from }: PromisedSlots): void {
-    this.#from = Math.min(this.#from, from);
-    for (const slot of slots) if (slot < this.#from) this.#slots.add(slot);
-  }
-
-  has(slot: number): boolean {
-    return slot >= this.#from || this.#slots.has(slot);
+  /** Forgets the individual slots below `first`, and returns whether any others remain. */
+  dropBelow(first: number): boolean {
+    const all = [this.uses, this.begunIn, ...this.promises.values()];
+    return all.map((coverage) => coverage.dropBelow(first)).includes(true);
   }
 }
 
 /** The ballots in a trace, with one record each. */
 export class BallotTable {
   readonly known = new Map<BallotName, BallotRecord>();
+  /** The ballots that may have records for individual slots, so a truncation need not visit all. */
+  readonly #active = new Set<BallotRecord>();
   /** No ballot may be below this one. */
   readonly #first: BallotRecord | undefined;
 
@@ -59,7 +51,14 @@ export class BallotTable {
 
   /** Looks up a ballot by name. Returns a fault at `path` if the name is invalid. */
   find(name: BallotName, path?: Path): BallotRecord | TraceFault {
-    return this.known.get(name) ?? this.#add(name, path ?? ['ballot']);
+    const found = this.known.get(name) ?? this.#add(name, path ?? ['ballot']);
+    if (found instanceof BallotRecord) this.#active.add(found);
+    return found;
+  }
+
+  /** Forgets what is known about the individual slots below `first`. */
+  dropBelow(first: number): void {
+    for (const ballot of this.#active) if (!ballot.dropBelow(first)) this.#active.delete(ballot);
   }
 
   #add(name: BallotName, path: Path): BallotRecord | TraceFault {

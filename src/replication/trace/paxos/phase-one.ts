@@ -2,58 +2,86 @@ import {
   type PrepareEvent,
   type PromiseEvent,
   type ReportedProposal,
-  type SlotRange,
   sameTraceValue,
   showValue,
 } from '../event.js';
 import { early, fault, type TraceFault } from '../rule.js';
-import { type BallotRecord, Coverage, type PromisedSlots } from './ballot.js';
+import type { BallotRecord } from './ballot.js';
+import { Coverage, type SlotSet, slotsAbove } from './coverage.js';
 import { showVote } from './slot.js';
 import { beforeFirst, type PaxosContext } from './state.js';
 
-/** A proposer begins a ballot, or repeats its request for promises. */
+/**
+ * A proposer begins a ballot in some slots. If it has already begun that ballot in one of them, it
+ * repeats its request for promises. What it has done in other slots does not matter.
+ */
 export function checkPrepare(at: PaxosContext, event: PrepareEvent): TraceFault | undefined {
-  const ballot = at.state.ballots.find(event.ballot);
+  const { state, server, line } = at;
+  const ballot = state.ballots.find(event.ballot);
   if ('code' in ballot) return ballot;
-  const isNew = ballot.begunIn === 0;
-  const broken = claimBallot(at, ballot) ?? (isNew ? beginsLate(at, ballot) : reuses(at, ballot));
-  if (broken || !isNew) return broken;
-  ballot.begunIn = at.line;
-  at.server.begun = ballot;
+  const range = slotsAbove(event, state.truncated);
+  const preparing = { state, server, line, ballot, range };
+  const isNew = ballot.begunIn.find(range) === undefined;
+  const broken =
+    claimBallot(at, ballot, range) ??
+    (isNew ? (beginsLower(preparing) ?? beginsLate(preparing)) : reuses(preparing));
+  if (broken) return broken;
+  ballot.begunIn.add(range, line);
+  server.begun.add(range, { ballot, line });
   return undefined;
 }
 
-/** Assigns an unowned ballot to the proposer. Fails if the ballot belongs to another proposer. */
-export function claimBallot(at: PaxosContext, ballot: BallotRecord): TraceFault | undefined {
-  const { state, server, line } = at;
+interface Preparing extends PaxosContext {
+  readonly ballot: BallotRecord;
+  readonly range: SlotSet;
+}
+
+/** Gives the proposer a ballot in some slots. Fails if it belongs to another proposer there. */
+export function claimBallot(
+  { state, server, line }: PaxosContext,
+  ballot: BallotRecord,
+  range: SlotSet,
+): TraceFault | undefined {
   const wrong = server.lacksRole('proposer');
   if (wrong) return wrong;
-  ballot.owner ??= server.place;
-  ballot.usedIn ||= line;
-  if (ballot.owner === server.place) return undefined;
-  const owner = state.names[ballot.owner];
-  const message = `${server.name} uses ballot ${ballot.name}, which belongs to ${owner}`;
+  const rival = ballot.uses.find(range, ({ place }) => place !== server.place);
+  const owner = ballot.place < 0 ? (rival ?? server).place : ballot.place;
+  if (owner === server.place) return void ballot.uses.add(range, { place: owner, line });
+  const other = state.names[owner];
+  const whose = ballot.place < 0 ? `${other} used on line ${rival?.line}` : `belongs to ${other}`;
+  const message = `${server.name} uses ballot ${ballot.name}, which ${whose}`;
   return fault('trace.ballot-of-another', ['ballot'], message);
 }
 
-function beginsLate({ state, server }: PaxosContext, ballot: BallotRecord): TraceFault | undefined {
-  const { begun } = server;
-  const words = `${server.name} begins ballot ${ballot.name}`;
-  if (begun !== undefined && ballot.isBelow(begun)) {
-    const message = `${words}, but it began ballot ${begun.name} on line ${begun.begunIn}`;
-    return fault('trace.ballot-not-higher', ['ballot'], message);
-  }
-  const answer = [...ballot.promises].find(([place]) => place !== server.place);
-  if (answer === undefined || !state.isOrdered) return undefined;
-  const [other, { line }] = answer;
-  const message = `${words}, but ${state.names[other]} already promised it on line ${line}`;
-  return fault('trace.promise-before-prepare', ['ballot'], message);
+function beginsLower({ server, ballot, range }: Preparing): TraceFault | undefined {
+  const before = server.begun.over(range);
+  if (before === undefined || !ballot.isBelow(before.ballot)) return undefined;
+  const message =
+    `${server.name} begins ballot ${ballot.name}, but it began ballot ${before.ballot.name} on ` +
+    `line ${before.line}`;
+  return fault('trace.ballot-not-higher', ['ballot'], message);
 }
 
-function reuses({ state, server }: PaxosContext, ballot: BallotRecord): TraceFault | undefined {
-  if (state.areProposersStable || !server.hasCrashedSince(ballot.begunIn)) return undefined;
+/** An acceptor may promise more slots than it was asked for, but must have been asked for one. */
+function beginsLate({ state, server, ballot, range }: Preparing): TraceFault | undefined {
+  if (!state.isOrdered) return undefined;
+  for (const [place, promises] of ballot.promises) {
+    const unasked = promises.find(range, ({ isAnswer }) => !isAnswer);
+    if (unasked === undefined || place === server.place) continue;
+    const message =
+      `${server.name} begins ballot ${ballot.name}, but ${state.names[place]} already promised ` +
+      `it on line ${unasked.line}`;
+    return fault('trace.promise-before-prepare', ['ballot'], message);
+  }
+  return undefined;
+}
+
+function reuses({ state, server, ballot, range }: Preparing): TraceFault | undefined {
+  if (state.areProposersStable) return undefined;
+  const begunIn = ballot.begunIn.find(range, (line) => server.hasCrashedSince(line));
+  if (begunIn === undefined) return undefined;
   const message =
-    `${server.name} began ballot ${ballot.name} on line ${ballot.begunIn}, crashed on line ` +
+    `${server.name} began ballot ${ballot.name} on line ${begunIn}, crashed on line ` +
     `${server.crashedIn}, and begins it again`;
   return fault('trace.ballot-reused', ['ballot'], message);
 }
@@ -68,7 +96,7 @@ export function checkPromise(at: PaxosContext, event: PromiseEvent): TraceFault 
     const broken = checkReport(promise, report, i);
     if (broken) return broken;
   }
-  const range = beyond(event, state.truncated);
+  const range = slotsAbove(event, state.truncated);
   const lower = isBelowPromise(promise, range);
   if (lower) return lower;
   for (const slot of [...range.slots, ...server.accepted.from(range.from)]) {
@@ -76,8 +104,9 @@ export function checkPromise(at: PaxosContext, event: PromiseEvent): TraceFault 
     if (broken) return broken;
   }
   server.promised.add(range, { ballot, line });
-  if (!ballot.promises.has(server.place)) ballot.promises.set(server.place, new Coverage(line));
-  ballot.promises.get(server.place)!.add(range);
+  if (!ballot.promises.has(server.place)) ballot.promises.set(server.place, new Coverage());
+  const isAnswer = ballot.begunIn.find(range) !== undefined;
+  ballot.promises.get(server.place)!.add(range, { line, isAnswer });
   return undefined;
 }
 
@@ -85,14 +114,6 @@ interface Promising extends PaxosContext {
   readonly ballot: BallotRecord;
   /** For each slot, the highest ballot that the promise reports. */
   readonly reported: Map<number, BallotRecord>;
-}
-
-/** The part of a slot range above `through`. */
-function beyond({ slots, from }: SlotRange, through: number): PromisedSlots {
-  return {
-    slots: slots?.filter((slot) => slot > through) ?? [],
-    from: Math.max(from ?? (slots ? Number.POSITIVE_INFINITY : 0), through + 1),
-  };
 }
 
 function checkReport(at: Promising, report: ReportedProposal, i: number): TraceFault | undefined {
@@ -117,7 +138,7 @@ function checkReport(at: Promising, report: ReportedProposal, i: number): TraceF
   return undefined;
 }
 
-function isBelowPromise(at: Promising, range: PromisedSlots): TraceFault | undefined {
+function isBelowPromise(at: Promising, range: SlotSet): TraceFault | undefined {
   const before = at.server.promised.over(range);
   if (before === undefined || !at.ballot.isBelow(before.ballot)) return undefined;
   const how = `promises ballot ${at.ballot.name}, but it promised ballot ${before.ballot.name}`;

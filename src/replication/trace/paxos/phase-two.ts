@@ -17,7 +17,8 @@ export function checkPhaseTwo(at: PaxosContext, event: Voting['event']): TraceFa
   if ('code' in slot) return slot;
   const voting = { state, server, line, event, ballot, slot };
   if (event.event === 'accept') return isOutdated(voting) ?? accept(voting);
-  return claimBallot(at, ballot) ?? propose(voting, event.promises);
+  const range = { slots: [event.slot], from: Number.POSITIVE_INFINITY };
+  return claimBallot(at, ballot, range) ?? propose(voting, event.promises);
 }
 
 interface Voting extends PaxosContext {
@@ -68,14 +69,15 @@ function addVote({ state, server, line, event, slot }: Voting, proposal: Proposa
 }
 
 /**
- * After a crash, a proposer may continue in an earlier ballot only if it keeps its proposals in
- * stable storage.
+ * After a crash, a proposer may continue in a ballot that had already begun in this slot only if it
+ * keeps its proposals in stable storage.
  */
 function goesOnAfterCrash(at: Voting): TraceFault | undefined {
-  const { state, server, ballot } = at;
+  const { state, server, event, ballot } = at;
   if (server.crashedIn === 0 || state.areProposersStable) return undefined;
-  const promisedIn = state.isOrdered ? [...ballot.promises.values()].map(({ line }) => line) : [];
-  if (!server.hasCrashedSince(Math.min(ballot.usedIn, ...promisedIn))) return undefined;
+  const signs = [ballot.uses, ...(state.isOrdered ? ballot.promises.values() : [])];
+  const lines = signs.flatMap((coverage) => coverage.at(event.slot)?.line ?? []);
+  if (!lines.some((line) => server.hasCrashedSince(line))) return undefined;
   const message =
     `${words(at)}, but this ballot predates its crash on line ${server.crashedIn}, and the ` +
     'header does not say that proposers have stable storage';
@@ -125,7 +127,7 @@ function namesOutsider(at: Voting, names: readonly string[] = []): TraceFault | 
 }
 
 function hasPromised({ ballot, event }: Voting, place: number): boolean {
-  return ballot.promises.get(place)?.has(event.slot) ?? false;
+  return ballot.promises.get(place)?.at(event.slot) !== undefined;
 }
 
 /**

@@ -11,7 +11,9 @@ export const TRACE_RULES = {
     'persist their proposals',
   'trace.ballot-below-first':
     'use no ballot below "firstBallot", which skips phase 1 only because it is the lowest',
-  'trace.ballot-not-higher': 'start a ballot higher than any that this proposer has used',
+  'trace.ballot-not-higher':
+    'start a ballot higher than any that this proposer has used in these slots, or log "slots" ' +
+    'if each slot has its own ballots',
   'trace.promise-before-prepare': 'log "prepare" before sending the request',
   'trace.promise-not-higher':
     "never lower an acceptor's ballot, or a stale proposer could reach a quorum",

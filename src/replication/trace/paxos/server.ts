@@ -1,15 +1,16 @@
 import { bisect } from '../../../collections/bisect.js';
 import { fault, type TraceFault } from '../rule.js';
 import { TracedServer } from '../traced-server.js';
-import type { BallotRecord, PromisedSlots } from './ballot.js';
+import type { BallotRecord } from './ballot.js';
+import type { SlotSet } from './coverage.js';
 
 /** What the trace has shown so far about one Multi-Paxos server. */
 export class ServerRecord extends TracedServer {
-  readonly promised = new Promised();
+  readonly promised = new HighestBallots();
   /** The slots in which it has accepted a value. */
   readonly accepted = new SlotList();
-  /** The highest ballot that it has begun. */
-  begun: BallotRecord | undefined;
+  /** The ballots that it has begun as a proposer. */
+  readonly begun = new HighestBallots();
   /** A server that is not an acceptor in the header can become one later. */
   readonly roles = { proposer: true, acceptor: true };
 
@@ -36,69 +37,68 @@ const FORGOTTEN = {
   'trace.accept-below-accepted': 'trace.accepted-forgotten',
 } as const;
 
-/** A promise to reject ballots below this one, and its line in the trace. */
-interface Pledge {
+/** A ballot that a server has begun or promised, and the line on which it did. */
+interface BallotEvent {
   readonly ballot: BallotRecord;
   readonly line: number;
 }
 
 /**
- * One server's highest promise for each slot. Open-ended promises form a step function with
- * increasing ballots. A new promise is never lower than those it covers, so it replaces every step
- * that starts at or after its first slot.
+ * The highest ballot in each slot among one server's "prepare" or "promise" events. The open-ended
+ * events form a step function with increasing ballots.
  */
-class Promised {
+class HighestBallots {
   readonly #first: number[] = [];
-  readonly #steps: Pledge[] = [];
-  readonly #single = new Map<number, Pledge>();
-  #highestSingle: Pledge | undefined;
+  readonly #steps: BallotEvent[] = [];
+  readonly #single = new Map<number, BallotEvent>();
+  #highestSingle: BallotEvent | undefined;
 
-  at(slot: number): Pledge | undefined {
+  at(slot: number): BallotEvent | undefined {
     return higher(this.#step(slot), this.#single.size === 0 ? undefined : this.#single.get(slot));
   }
 
-  /** The highest open-ended promise that covers this slot. */
-  #step(slot: number): Pledge | undefined {
+  /** The highest open-ended event that covers this slot. */
+  #step(slot: number): BallotEvent | undefined {
     return this.#steps[countBelow(this.#first, slot + 1) - 1];
   }
 
-  /** The highest promise for any slot of a range. */
-  over({ slots, from }: PromisedSlots): Pledge | undefined {
-    let found: Pledge | undefined;
+  /** The highest ballot in any slot of a range. */
+  over({ slots, from }: SlotSet): BallotEvent | undefined {
+    let found: BallotEvent | undefined;
     for (const slot of slots) found = higher(found, this.at(slot));
     if (from === Number.POSITIVE_INFINITY) return found;
     found = higher(found, this.#steps.at(-1));
     if (higher(found, this.#highestSingle) === found) return found;
-    for (const [slot, pledge] of this.#single) if (slot >= from) found = higher(found, pledge);
+    for (const [slot, event] of this.#single) if (slot >= from) found = higher(found, event);
     return found;
   }
 
-  /** Adds a promise, which must not be lower than what `over` returns for its range. */
-  add({ slots, from }: PromisedSlots, pledge: Pledge): void {
-    for (const slot of slots) if (isHigher(pledge, this.at(slot))) this.#addSingle(slot, pledge);
-    if (from === Number.POSITIVE_INFINITY || !isHigher(pledge, this.#step(from))) return;
+  add({ slots, from }: SlotSet, event: BallotEvent): void {
+    for (const slot of slots) if (isHigher(event, this.at(slot))) this.#addSingle(slot, event);
+    if (from === Number.POSITIVE_INFINITY || !isHigher(event, this.#step(from))) return;
     const kept = countBelow(this.#first, from);
-    this.#first.splice(kept, Number.POSITIVE_INFINITY, from);
-    this.#steps.splice(kept, Number.POSITIVE_INFINITY, pledge);
+    const end = bisect(kept, this.#steps.length, (i) => !isHigher(event, this.#steps[i]));
+    this.#first.splice(kept, end - kept, from);
+    this.#steps.splice(kept, end - kept, event);
   }
 
-  #addSingle(slot: number, pledge: Pledge): void {
-    this.#single.set(slot, pledge);
-    this.#highestSingle = higher(this.#highestSingle, pledge);
+  #addSingle(slot: number, event: BallotEvent): void {
+    this.#single.set(slot, event);
+    this.#highestSingle = higher(this.#highestSingle, event);
   }
 
-  /** Deletes the promises for single slots below `first`. */
+  /** Deletes the events for single slots below `first`. */
   dropBelow(first: number): void {
     for (const slot of this.#single.keys()) if (slot < first) this.#single.delete(slot);
   }
 }
 
-function isHigher(a: Pledge, b: Pledge | undefined): boolean {
+function isHigher(a: BallotEvent, b: BallotEvent | undefined): boolean {
   return b === undefined || b.ballot.isBelow(a.ballot);
 }
 
-/** The higher of two promises. On a tie, returns the first, which is older. */
-function higher(a: Pledge | undefined, b: Pledge | undefined): Pledge | undefined {
+/** The event with the higher ballot. On a tie, returns the first, which is older. */
+function higher(a: BallotEvent | undefined, b: BallotEvent | undefined): BallotEvent | undefined {
   return b !== undefined && isHigher(b, a) ? b : a;
 }
 

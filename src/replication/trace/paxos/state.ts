@@ -83,10 +83,12 @@ export class TraceState {
 
   truncate(through: number, line: number): void {
     for (let number = this.truncated + 1; number <= through; number++) this.slots.delete(number);
-    for (const { accepted, promised } of this.servers.values()) {
+    for (const { accepted, promised, begun } of this.servers.values()) {
       accepted.dropBelow(through + 1);
       promised.dropBelow(through + 1);
+      begun.dropBelow(through + 1);
     }
+    this.ballots.dropBelow(through + 1);
     this.truncated = through;
     this.truncatedIn = line;
   }
