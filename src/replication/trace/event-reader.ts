@@ -8,6 +8,7 @@ import { etcdEventIn, etcdSchema } from './etcd/event.js';
 import { withVoterLog } from './etcd/vote-line.js';
 import type { TraceHeader } from './event.js';
 import { type EventShapes, isEventOf } from './fields.js';
+import { unrounded } from './large-integers.js';
 import { Mapper } from './mapping.js';
 import type { PassedLines } from './passed-lines.js';
 import { EVENT_FIELDS } from './paxos/shapes.js';
@@ -33,15 +34,16 @@ export function eventReader(header: TraceHeader, passed: PassedLines): EventRead
   const mapper = new Mapper(header.mapping ?? {}, known);
   const own: EventReader['read'] = (record) => {
     const { value } = record;
-    if (isEventOf(shapes, value)) return { event: value, record };
+    if (isEventOf(shapes, value)) return { event: exactValue(record), record };
     return (
       ofOtherProtocol(header, record, mapper.nameIn(value) ?? '', false) ??
       refused(validate({ kind: 'value', value, at: (path) => placeIn(record, path) })!)
     );
   };
   const mapped: EventReader['read'] = (record) => {
-    const name = mapper.nameIn(record.value);
-    const found = name === undefined ? undefined : mapper.eventIn(record.value, name);
+    const value = exactValue(record);
+    const name = mapper.nameIn(value);
+    const found = name === undefined ? undefined : mapper.eventIn(value, name);
     const event = found && record.parser ? withVoterLog(found, record.text) : found;
     if (event === undefined) passed.add(record.value, name, record.line);
     if (mapper.doubtfulKey) passed.cutCommand ??= { line: record.line, key: mapper.doubtfulKey };
@@ -80,6 +82,11 @@ function vocabulary(shapes: EventShapes) {
 
 const [PAXOS, RAFT] = [vocabulary(EVENT_FIELDS), vocabulary(RAFT_FIELDS)];
 const wrongEtcd = validator(etcdSchema, 'write each event as an etcd-io/raft TracingEvent');
+
+/** The groups of a parser are text, so only JSON can have been rounded. */
+function exactValue({ value, text, parser }: LogRecord): object {
+  return parser ? value : unrounded(text, value);
+}
 
 function kindOf(event: object): string {
   return (event as { readonly event: string }).event;

@@ -1,6 +1,9 @@
 import { quote } from '../../text/json.js';
 
-/** A ballot: a number such as `7`, or `5.p1` for server p1's ballot in round 5. */
+/**
+ * A ballot: an integer such as `7`, or `5.p1` for server p1's ballot in round 5. Give an integer
+ * above 2^53 as a string of digits, because a number would be rounded.
+ */
 export type BallotName = string | number;
 
 /** The slots that a promise covers: `slots`, plus `from` and above. Default: all slots. */

@@ -16,21 +16,22 @@ export const whole = (minimum: number, description: string): Field => ({
   isValid: (value) => Number.isSafeInteger(value) && (value as number) >= minimum,
 });
 
-const PAIR = /^(?:0|[1-9]\d{0,14})\../s;
+const BALLOT = /^(?:0|[1-9]\d*)(?:$|\..)/s;
 
 export const ballot: Field = {
   schema: {
     description:
-      'A number, or a round and its owner such as "5.p1". Use one form throughout a trace.',
+      'An integer of any size, which may be in quotes, or a round and its owner such as "5.p1". ' +
+      'Use one form throughout a trace.',
     if: { type: 'string' },
     // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
-    then: { type: 'string', pattern: '^(0|[1-9][0-9]{0,14})\\..' },
-    else: { type: 'integer', minimum: 0, maximum: Number.MAX_SAFE_INTEGER },
+    then: { type: 'string', pattern: '^(0|[1-9][0-9]*)($|\\..)' },
+    else: { type: 'integer', minimum: 0 },
   },
   isValid: (value) =>
     typeof value === 'string'
-      ? PAIR.test(value)
-      : Number.isSafeInteger(value) && (value as number) >= 0,
+      ? BALLOT.test(value)
+      : Number.isInteger(value) && (value as number) >= 0,
 };
 
 const command: Field = {

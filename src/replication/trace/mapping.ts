@@ -3,6 +3,7 @@ import { sortedJson } from '../../text/json.js';
 import type { TraceMapping } from './event.js';
 import { type EventShapes, isEventOf, isRequest } from './fields.js';
 import {
+  ballotIn,
   type CommandBounds,
   commandFieldIn,
   commandIn,
@@ -107,8 +108,10 @@ export class Mapper {
       case 'acceptors':
       case 'voters':
         return each(listIn(found), (it) => each(serverName(it), serverName));
+      case 'ballot':
+        return ballotIn(found);
       case 'slots':
-        return each(listIn(found), scalarIn);
+        return typeof found === 'number' ? [found] : each(listIn(found), scalarIn);
       case 'accepted':
         return each(reportsIn(found), (it) => this.#reportOf(it));
       default:
@@ -121,7 +124,7 @@ export class Mapper {
     const [slot, ballot, value] = report;
     return {
       slot: scalarIn(slot),
-      ballot: scalarIn(ballot),
+      ballot: ballotIn(ballot),
       value: this.#converted('value', value),
     };
   }

@@ -1,6 +1,7 @@
 /** A ballot or a term, ordered by round and then by its server's position in the header. */
 export class Rank {
-  readonly round: number;
+  /** A bigint only if it is too large for a number, so equal rounds have the same type. */
+  readonly round: number | bigint;
   /** The server's position in the header, or −1 if the name contains no known server. */
   readonly place: number;
 
@@ -8,8 +9,10 @@ export class Rank {
     readonly name: string | number,
     servers: readonly string[],
   ) {
-    this.round = typeof name === 'number' ? name : Number.parseInt(name, 10);
-    this.place = typeof name === 'number' ? -1 : servers.indexOf(serverIn(name)!);
+    const digits = typeof name === 'number' ? name : /^\d*/.exec(name)![0];
+    this.round = isLarge(digits) ? BigInt(digits) : Number(digits);
+    const server = serverIn(name);
+    this.place = server === undefined ? -1 : servers.indexOf(server);
   }
 
   isBelow(other: Rank): boolean {
@@ -19,5 +22,18 @@ export class Rank {
 
 /** The server in a ballot or term like `5.p1`. */
 export function serverIn(name: Rank['name'] | undefined): string | undefined {
-  return typeof name === 'string' ? name.slice(name.indexOf('.') + 1) : undefined;
+  if (typeof name !== 'string' || DIGITS.test(name)) return undefined;
+  return name.slice(name.indexOf('.') + 1);
+}
+
+/** One name for each ballot: `"7"` becomes 7, and a number above 2^53 becomes its digits. */
+export function canonicalName(name: Rank['name']): Rank['name'] {
+  if (typeof name === 'number') return isLarge(name) ? `${BigInt(name)}` : name;
+  return DIGITS.test(name) && !isLarge(name) ? Number(name) : name;
+}
+
+const DIGITS = /^\d+$/;
+
+function isLarge(round: string | number): boolean {
+  return round !== Number.POSITIVE_INFINITY && Number(round) > Number.MAX_SAFE_INTEGER;
 }

@@ -1,3 +1,4 @@
+import { readableText } from '../../input/bytes.js';
 import {
   type Diagnostic,
   diagnosticOf,
@@ -19,6 +20,7 @@ import type { RaftEvent, TraceEvent, TraceHeader } from './event.js';
 import { type EventReader, etcdReader, eventReader } from './event-reader.js';
 import { headerFault } from './header-fault.js';
 import type { TraceJudge } from './judge.js';
+import { unrounded } from './large-integers.js';
 import type { Halt, Logged } from './order.js';
 import { PassedLines } from './passed-lines.js';
 import { paxosJudge } from './paxos/judge.js';
@@ -58,7 +60,8 @@ export function parseHeader(bytes: Uint8Array): HeaderResult {
   const json = locateJson(bytes, START);
   if (json.kind === 'invalid') return json;
   const wrong = headerDiagnostic(json, FIRST_LINE);
-  return wrong ? refused(wrong) : { kind: 'header', header: json.value as TraceHeader };
+  if (wrong) return refused(wrong);
+  return { kind: 'header', header: unrounded(readableText(bytes), json.value as TraceHeader) };
 }
 
 /** Reads a trace of either protocol: splits it into records, maps them to events, checks those. */
@@ -173,7 +176,7 @@ export class TraceReader implements Reader<ReadTrace> {
       return { kind: 'broken', diagnostic: { ...wrong, hint: TRACE_RULES[wrong.code] } };
     if (wrong) return refused(wrong);
     this.#headerText = text;
-    this.#begin(value as TraceHeader);
+    this.#begin(unrounded(text, value as TraceHeader));
     return undefined;
   }
 

@@ -3,6 +3,8 @@
  * it does not understand, so that event validation can report the problem.
  */
 
+import { isLargeInteger, unrounded } from './large-integers.js';
+
 /** Reads a field from an object, a JSON string, or text like `term=3 x="a b"` or `{Term:3}`. */
 export function fieldIn(found: unknown, key: string): unknown {
   const whole = typeof found === 'string' ? jsonIn(found) : found;
@@ -66,6 +68,12 @@ export function scalarIn(found: unknown): unknown {
   return /^-?\d+$/.test(found) ? Number(found) : found || undefined;
 }
 
+/** Parses a ballot, and keeps its digits if a number would round them. */
+export function ballotIn(found: unknown): unknown {
+  const isLarge = typeof found === 'string' && found[0] !== '-' && isLargeInteger(found);
+  return isLarge ? found.replace(/^0+/, '') : scalarIn(found);
+}
+
 /** Parses a command. The ways that languages print null, such as `nil` or `None`, mean a no-op. */
 export function commandIn(found: unknown): unknown {
   if (typeof found !== 'string') return found;
@@ -100,7 +108,7 @@ const GROUP = /[([{][^()[\]{}]*[)\]}]/g;
 function jsonIn(text: string): unknown {
   if (!/^(?:\{\s*"|\[|")/.test(text)) return undefined;
   try {
-    return JSON.parse(text);
+    return unrounded(text, JSON.parse(text));
   } catch {
     return undefined;
   }

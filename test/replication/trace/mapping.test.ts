@@ -58,6 +58,12 @@ test('commands may be of any kind, and servers may have numbers', async () => {
   });
 });
 
+test('"slots" may come from a field that holds a single slot', async () => {
+  const lines = [6, 3].map((ballot, i) => ({ event: 'promise', server: 'a', ballot, seq: i + 1 }));
+  const mapping = { fields: { slots: 'seq' } };
+  expect(await check({ servers: ['a'], mapping }, ...lines)).toMatchObject({ kind: 'accepted' });
+});
+
 const KINDS = Object.keys(EVENT_FIELDS) as readonly TraceEvent['event'][];
 
 /** What a log may call an event, or a line that is none: also what every object inherits. */

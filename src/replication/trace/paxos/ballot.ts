@@ -1,6 +1,6 @@
 import type { Path } from '../../../kernel/model/model.js';
 import type { BallotName } from '../event.js';
-import { Rank } from '../rank.js';
+import { canonicalName, Rank, serverIn } from '../rank.js';
 import { fault, type TraceFault } from '../rule.js';
 import { Coverage } from './coverage.js';
 
@@ -50,7 +50,8 @@ export class BallotTable {
   }
 
   /** Looks up a ballot by name. Returns a fault at `path` if the name is invalid. */
-  find(name: BallotName, path?: Path): BallotRecord | TraceFault {
+  find(written: BallotName, path?: Path): BallotRecord | TraceFault {
+    const name = canonicalName(written);
     const found = this.known.get(name) ?? this.#add(name, path ?? ['ballot']);
     if (found instanceof BallotRecord) this.#active.add(found);
     return found;
@@ -65,10 +66,11 @@ export class BallotTable {
     const wrong = (code: TraceFault['code'], why: string) =>
       fault(code, path, `ballot ${name} ${why}`);
     const ballot = new BallotRecord(name, this.servers);
-    if (typeof name === 'string' && ballot.place < 0)
+    const isPair = serverIn(name) !== undefined;
+    if (isPair && ballot.place < 0)
       return wrong('trace.unknown-server', 'belongs to a server that is not in the header');
     const [other = name] = this.known.keys();
-    if (typeof other !== typeof name) {
+    if (isPair !== (serverIn(other) !== undefined)) {
       const why = `has a different format from the earlier ballot ${other}`;
       return wrong('trace.ballot-kind', `${why}, so they cannot be compared`);
     }

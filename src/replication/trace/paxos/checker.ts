@@ -1,6 +1,7 @@
 import type { ReconfigureEvent, ReportedProposal, TraceEvent, TraceHeader } from '../event.js';
 import { votersFault } from '../header-fault.js';
 import type { TraceSummary } from '../judge.js';
+import { canonicalName } from '../rank.js';
 import { fault, type TraceFault, unknownServer } from '../rule.js';
 import {
   checkChosen,
@@ -56,7 +57,8 @@ export class TraceChecker {
   /** True if the server accepted the proposal, or could have learned that it was chosen. */
   mayReport(name: string, { slot, ballot }: ReportedProposal): boolean {
     const { servers, slots } = this.#state;
-    const proposal = slots.get(slot)?.proposals.find((it) => it.ballot.name === ballot);
+    const wanted = canonicalName(ballot);
+    const proposal = slots.get(slot)?.proposals.find((it) => it.ballot.name === wanted);
     return servers.has(name) && proposal?.mayBeKnownTo(servers.get(name)!.place) === true;
   }
 }

@@ -10,7 +10,7 @@ import {
   halting,
   type Logged,
 } from '../order.js';
-import { Rank } from '../rank.js';
+import { canonicalName, Rank } from '../rank.js';
 import { fault, type TraceFault } from '../rule.js';
 import { TraceChecker } from './checker.js';
 import { TRACE_RULES } from './reasons.js';
@@ -125,7 +125,7 @@ class AsReceived implements EventOrder<TraceEvent> {
   end(): Halt | undefined {
     const ballots = [...this.#ballots]
       .map(([name, messages]) => ({ rank: new Rank(name, this.servers), messages }))
-      .sort(({ rank: a }, { rank: b }) => a.round - b.round || a.place - b.place);
+      .sort(({ rank: a }, { rank: b }) => Number(b.isBelow(a)) - Number(a.isBelow(b)));
     for (const { messages } of ballots) {
       const halt = this.#checkBallot(messages.sort((a, b) => phaseOf(a) - phaseOf(b)));
       if (halt) return halt;
@@ -137,7 +137,8 @@ class AsReceived implements EventOrder<TraceEvent> {
     return undefined;
   }
 
-  #of(ballot: BallotName): Message[] {
+  #of(written: BallotName): Message[] {
+    const ballot = canonicalName(written);
     if (!this.#ballots.has(ballot)) this.#ballots.set(ballot, []);
     return this.#ballots.get(ballot)!;
   }

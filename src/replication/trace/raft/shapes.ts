@@ -1,9 +1,17 @@
 import type { RaftEvent } from '../event.js';
-import { ballot, eventShapes, type Field, name, object, value, whole } from '../fields.js';
+import { eventShapes, type Field, name, object, value, whole } from '../fields.js';
+
+const PAIR = /^(?:0|[1-9]\d{0,14})\../s;
 
 const term: Field = {
-  ...ballot,
-  schema: { ...ballot.schema, description: 'A number, or a number and a server such as "5.n1".' },
+  schema: {
+    description: 'A number, or a number and a server such as "5.n1".',
+    if: { type: 'string' },
+    // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
+    then: { type: 'string', pattern: '^(0|[1-9][0-9]{0,14})\\..' },
+    else: { type: 'integer', minimum: 0, maximum: Number.MAX_SAFE_INTEGER },
+  },
+  isValid: (it) => (typeof it === 'string' ? PAIR.test(it) : through.isValid(it)),
 };
 
 const index = whole(1, 'Entries count from 1.');
