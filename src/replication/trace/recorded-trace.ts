@@ -32,7 +32,9 @@ export async function recordTrace(
   const { header, kept, history, halt } = reader;
   if (kept !== undefined) {
     const wrong = halt && { wrong: halt.event as TraceEvent };
-    return { kind: 'recorded', verdict, ...recording(header!.servers, kept), ...wrong };
+    // A violation can come to light after later events have been checked.
+    const before = kept.slice(0, verdict.summary?.events);
+    return { kind: 'recorded', verdict, ...recording(header!.servers, before), ...wrong };
   }
   if (history?.state !== undefined) {
     const names = [...history.state.servers.keys()];

@@ -29,9 +29,16 @@ export class TraceChecker {
     this.#state = new TraceState(header);
   }
 
-  /** Checks the next event, and returns the rule that it breaks, if any. Lines count from 1. */
-  push(event: TraceEvent, line = this.#events + 1): TraceFault | undefined {
-    const broken = check(this.#state, event, line);
+  /**
+   * Checks the next event, and returns the rule that it breaks, if any. Lines count from 1. With
+   * `ignoreOmissions`, a promise need not report what its server has accepted.
+   */
+  push(
+    event: TraceEvent,
+    line = this.#events + 1,
+    options?: { readonly ignoreOmissions?: boolean },
+  ): TraceFault | undefined {
+    const broken = check(this.#state, event, line, options?.ignoreOmissions);
     if (broken) return broken;
     this.#events++;
     this.#ballots = this.#state.ballots.known.size;
@@ -63,14 +70,22 @@ export class TraceChecker {
   }
 }
 
-function check(state: TraceState, event: TraceEvent, line: number): TraceFault | undefined {
+function check(
+  state: TraceState,
+  event: TraceEvent,
+  line: number,
+  ignoreOmissions = false,
+): TraceFault | undefined {
   if (!('server' in event))
     return event.event === 'truncate'
       ? checkTruncate(state, event.slot, line)
       : checkReconfigure(state, event);
   const server = state.servers.get(event.server);
   if (server === undefined) return unknownServer(event.server, ['server']);
-  return server.actsWhileDown(event.event) ?? checkServer({ state, server, line }, event);
+  return (
+    server.actsWhileDown(event.event) ??
+    checkServer({ state, server, line, ignoreOmissions }, event)
+  );
 }
 
 function checkServer(at: PaxosContext, event: TraceEvent): TraceFault | undefined {

@@ -14,20 +14,26 @@ import { canonicalName, Rank } from '../rank.js';
 import { fault, type TraceFault } from '../rule.js';
 import { TraceChecker } from './checker.js';
 import { TRACE_RULES } from './reasons.js';
+import { UnknownReports } from './unknown-reports.js';
 
 /** Checks a Paxos trace. `kept` collects the events that follow the rules. */
 export function paxosJudge(header: TraceHeader, kept?: TraceEvent[]): TraceJudge<TraceEvent> {
   const checker = new TraceChecker(header);
+  const reports = header.mapping && new UnknownReports(checker);
   const check: CheckEvent<TraceEvent> = (event, line) => {
-    const broken = checker.push(event, line);
+    const broken = (reports ?? checker).push(event, line);
     if (!broken) kept?.push(event);
     return broken;
   };
   const { order } = header;
+  const ordered = order ? reordering(header, check, checker) : asWritten(check);
   return {
-    checker,
-    order: order ? reordering(header, check, checker) : asWritten(check),
-    unchecked: order ? [order === 'servers' ? UNCHECKED_IF_MERGED : UNCHECKED_IF_RECEIVED] : [],
+    checker: reports ?? checker,
+    order: reports?.watching(ordered) ?? ordered,
+    get unchecked() {
+      const ofOrder = order === 'servers' ? UNCHECKED_IF_MERGED : UNCHECKED_IF_RECEIVED;
+      return [...(order ? [ofOrder] : []), ...(reports?.unchecked ?? [])];
+    },
     hint: (broken) => TRACE_RULES[broken.code as keyof typeof TRACE_RULES] + advice(header, broken),
   };
 }

@@ -91,7 +91,7 @@ export function checkPromise(at: PaxosContext, event: PromiseEvent): TraceFault 
   const { state, server, line } = at;
   const ballot = server.lacksRole('acceptor') ?? state.ballots.find(event.ballot);
   if ('code' in ballot) return ballot;
-  const promise: Promising = { state, server, line, ballot, reported: new Map() };
+  const promise: Promising = { ...at, ballot, reported: new Map() };
   for (const [i, report] of (event.accepted ?? []).entries()) {
     const broken = checkReport(promise, report, i);
     if (broken) return broken;
@@ -160,7 +160,8 @@ function ignoresVote(at: Promising, number: number): TraceFault | undefined {
       `${showVote(highest.value, highest.ballot, number)} on line ${highest.acceptedIn[place]}`;
     return fault('trace.promise-not-higher', ['ballot'], message);
   }
-  const due = number > server.snapshot ? slot?.acceptedBy(place, ballot) : undefined;
+  if (at.ignoreOmissions || number <= server.snapshot) return undefined;
+  const due = slot?.acceptedBy(place, ballot);
   const reported = at.reported.get(number);
   if (due === undefined || (reported && !reported.isBelow(due.ballot))) return undefined;
   const hides = reported ? `reports ballot ${reported.name} but not` : 'does not report';

@@ -11,6 +11,8 @@ export interface PaxosContext {
   readonly state: TraceState;
   readonly server: ServerRecord;
   readonly line: number;
+  /** Whether a promise need not report what its server has accepted. */
+  readonly ignoreOmissions?: boolean;
 }
 
 /**
