@@ -3,6 +3,7 @@ import type { Code } from '../../../src/input/codes.js';
 import type { Position } from '../../../src/input/diagnostic.js';
 import { checkTrace } from '../../../src/replication/trace/check.js';
 import { TRACE_RULES } from '../../../src/replication/trace/paxos/reasons.js';
+import { RAFT_RULES } from '../../../src/replication/trace/raft/reasons.js';
 import { INPUT_FAULTS } from '../../../src/replication/trace/rule.js';
 import { type ByCode, rowsOf } from '../../refusals.js';
 import { ndjson, outcome, paxos } from './log.js';
@@ -356,6 +357,14 @@ function placeIn(text: string, at: Position | undefined): string {
 test('every rule and input error has a trace that triggers it', () => {
   const codes: readonly string[] = [...Object.keys(TRACE_RULES), ...INPUT_FAULTS];
   expect(codes.filter((code) => !REJECTS.some((reject) => reject.code === code))).toEqual([]);
+});
+
+test('the hints for the rules that OmniPaxos and Zab do not follow name those protocols', () => {
+  for (const hint of [
+    TRACE_RULES['trace.propose-not-highest'],
+    RAFT_RULES['trace.commit-old-term'],
+  ])
+    expect(hint).toMatch(/OmniPaxos.*Zab.*not supported/);
 });
 
 test('a leader that does not say whose promises it has may have those of any quorum', async () => {

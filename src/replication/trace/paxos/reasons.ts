@@ -27,7 +27,8 @@ export const TRACE_RULES = {
   'trace.propose-without-quorum':
     'wait for promises from a quorum, which reveal any value that may have been chosen',
   'trace.propose-not-highest':
-    'propose the reported value with the highest ballot, because it may have been chosen',
+    'propose the reported value with the highest ballot, because it may have been chosen; ' +
+    'OmniPaxos (Sequence Paxos) and Zab follow other rules and are not supported',
   'trace.two-values-in-ballot': 'propose only one value per slot in each ballot',
   'trace.accept-before-propose': 'log "propose" before sending the proposal',
   'trace.accept-below-promise':

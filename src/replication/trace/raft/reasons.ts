@@ -24,7 +24,9 @@ export const RAFT_RULES = {
     'truncate only on a conflict, so that a delayed message cannot remove acknowledged entries',
   'trace.commit-past-log': 'never advance the commit index past the end of the log',
   'trace.commit-differs': "commit only entries that are known to match the leader's log",
-  'trace.commit-old-term': "count replicas only for entries from the leader's current term",
+  'trace.commit-old-term':
+    "count replicas only for entries from the leader's current term; OmniPaxos (Sequence Paxos) " +
+    'and Zab follow other rules and are not supported',
   'trace.commit-without-quorum':
     'wait until a majority has stored the entry, because it can be overwritten until then',
   'trace.snapshot-older':
