@@ -349,7 +349,7 @@ class Judge {
     this.value(it);
   }
 
-  /** Whether a new proposal is in a ballot that had begun in its slot before its proposer crashed. */
+  /** Whether a new proposal's ballot had begun in its slot before its proposer crashed. */
   isForgotten(it: Event): boolean {
     const isNew = !this.before.some(
       (p) =>

@@ -1,7 +1,7 @@
 import { bisect } from '../../../collections/bisect.js';
 import type { SlotRange } from '../event.js';
 
-/** Individual slots, plus `from` and above. `from` is Infinity if there are only individual ones. */
+/** Individual slots, plus `from` and above. `from` may be Infinity. */
 export type SlotSet = Required<SlotRange>;
 
 /** For each slot, the first of several events that covered it. `Mark` describes such an event. */
