@@ -54,5 +54,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/replication/protocol/rule.test.ts',
   'test/replication/search/explore.test.ts',
   'test/replication/story/possible-start.test.ts',
+  'test/replication/trace/instances.test.ts',
+  'test/replication/trace/large-integers.test.ts',
   'test/events/format/time-limit.test.ts',
 ];
