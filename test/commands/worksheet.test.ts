@@ -40,5 +40,5 @@ test.each([
 refuses('worksheet', '', [
   ['-n 9 -f 1', 'too large to print'],
   ['--exercises homework', 'Unknown exercise homework'],
-  ['--process-names p,,q', 'It must be a list such as λ,q,r'],
+  ['--process-names p,,q', 'It must be a list such as "λ,q,r"'],
 ]);

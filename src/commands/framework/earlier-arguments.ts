@@ -1,3 +1,5 @@
+import { itemsOf } from '../options/list.js';
+
 /**
  * Translates a command line from the first release. Back then, options selected what `recover` and
  * `replicate` did. They are now subcommands, and the options are hidden.
@@ -20,8 +22,8 @@ type Mode = (() => readonly string[]) | ((value: string) => readonly string[]);
 
 const MODES: Readonly<Record<string, Readonly<Record<string, Mode>>>> = {
   recover: {
-    '--cut': (checkpoints) => ['cut', ...checkpoints.split(',')],
-    '--zigzag': (checkpoints) => ['zigzag', ...checkpoints.split(',')],
+    '--cut': (checkpoints) => ['cut', ...itemsOf(checkpoints, isOneCheckpoint)],
+    '--zigzag': (checkpoints) => ['zigzag', ...itemsOf(checkpoints, isOneCheckpoint)],
     '--simulate': () => ['simulate'],
   },
   replicate: {
@@ -34,3 +36,8 @@ const MODES: Readonly<Record<string, Readonly<Record<string, Mode>>>> = {
     '--trace': (file) => ['trace', file],
   },
 };
+
+/** A process name can contain spaces, but a checkpoint ends with its number, as in `node A.2`. */
+function isOneCheckpoint(text: string): boolean {
+  return !/\.\d+\s/.test(text);
+}

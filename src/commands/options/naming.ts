@@ -1,5 +1,6 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import type { Naming } from '../../report/pictures/naming.js';
+import { itemsOf } from './list.js';
 import { numberBetween } from './number.js';
 
 /** The options that rename processes and values. */
@@ -26,7 +27,7 @@ const DOTS = ['…', '...', '\\dots', '\\ldots'];
 export function processNamesOption() {
   return new Option(
     '--process-names <names>',
-    'process names in order, such as λ,q,r or p_0,…,p_{n-1}',
+    'process names in order, such as "λ,q,r" or "p_0,…,p_{n-1}"',
   ).argParser(namesOf);
 }
 
@@ -48,13 +49,14 @@ export function firstOption() {
 export function valueNamesOption() {
   return new Option(
     '--value-names <names>',
-    'names for the values, such as abort,commit',
+    'names for the values, such as "abort,commit"',
   ).argParser(namesOf);
 }
 
+/** Any text can be a name, so only commas separate names. */
 function namesOf(text: string): readonly string[] {
-  const names = text.split(',').map((name) => name.trim());
+  const names = itemsOf(text, () => true).map((name) => name.trim());
   if (names.some((name) => !/^[^\p{C}\p{Zl}\p{Zp}]{1,12}$/u.test(name)))
-    throw new InvalidArgumentError('It must be a list such as λ,q,r (1 to 12 characters each).');
+    throw new InvalidArgumentError('It must be a list such as "λ,q,r" (1 to 12 characters each).');
   return names;
 }

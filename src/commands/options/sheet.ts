@@ -22,6 +22,7 @@ import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { perform } from '../framework/perform.js';
 import { chainFor } from './chain.js';
+import { itemsOf } from './list.js';
 import { type ModelOptions, modelOf } from './model.js';
 import { numberBetween } from './number.js';
 import { offering } from './offered.js';
@@ -88,7 +89,7 @@ export function sheetOptions(): readonly Option[] {
 
 /** Parses a list of exercise and subject names, such as `witness,recovery`. */
 function exerciseNames(listed: string): readonly ExerciseName[] {
-  return listed.split(',').flatMap((name) => {
+  return itemsOf(listed).flatMap((name) => {
     const found = Object.keys(EXERCISES).filter((it) => it === name) as ExerciseName[];
     const all = Object.hasOwn(SUBJECTS, name) ? SUBJECTS[name]! : found;
     if (all.length === 0) throw new InvalidArgumentError(`Unknown exercise ${name}.`);
@@ -97,7 +98,7 @@ function exerciseNames(listed: string): readonly ExerciseName[] {
 }
 
 function pointsOf(listed: string): readonly number[] {
-  const all = listed.split(',');
+  const all = itemsOf(listed);
   if (all.every((it) => /^\d{1,4}(?:\.\d\d?)?$/.test(it))) return all.map(Number);
   throw new InvalidArgumentError('Expected numbers below 10000, such as 3,2,2.5.');
 }

@@ -6,6 +6,7 @@ import { count } from '../../text/count.js';
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import { usageError } from '../framework/command-error.js';
+import { itemsOf } from '../options/list.js';
 
 /**
  * The run in which exactly the listed processes (such as `p1,p2`) crash at the end. `drawn` has the
@@ -16,7 +17,9 @@ export function crashedRun(
   listed: string,
   drawn: readonly string[] = [],
 ): NamedRun {
-  const names = named.names.includes(listed) ? [listed] : words(listed);
+  const isProcess = (text: string): boolean =>
+    findProcess(named, text) !== undefined || drawn.includes(text);
+  const names = named.names.includes(listed) ? [listed] : words(listed, isProcess);
   const processes = names.map((name) => processNamed(named, name, drawn));
   return { ...named, run: withCrashes(named.run, processes) };
 }
@@ -24,7 +27,7 @@ export function crashedRun(
 /** The messages with the listed names, such as `m3,m5`. Several messages can share a name. */
 export function messagesNamed({ run }: NamedRun, listed: string): ReadonlySet<number> {
   const numbers = groupBy(run.messages.keys(), (m) => nameOf(run, m));
-  const found = words(listed).flatMap((name) => {
+  const found = words(listed, (text) => numbers.has(text)).flatMap((name) => {
     // Diagrams mark control messages with a star.
     const called = numbers.get(name) ?? numbers.get(name.replace(/^\*/, ''));
     if (called === undefined) throw usageError(`the run has no message ${quote(name)}`);
@@ -90,6 +93,6 @@ function findProcess({ names, first = 0 }: NamedRun, name: string): number | und
   ].find((it) => names[it] !== undefined);
 }
 
-function words(listed: string): readonly string[] {
-  return listed.split(',').filter((word) => word !== '');
+function words(listed: string, isName: (text: string) => boolean): readonly string[] {
+  return itemsOf(listed, isName).filter((word) => word !== '');
 }

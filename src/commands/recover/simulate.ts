@@ -15,6 +15,7 @@ import type { Context } from '../framework/context.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
+import { itemsOf } from '../options/list.js';
 import { numberBetween, wholeNumber } from '../options/number.js';
 import { offering } from '../options/offered.js';
 import { formatOf, formatOption, outputOption } from '../options/output.js';
@@ -84,7 +85,7 @@ function policyOption() {
 
 /** Parses a list of policies, such as `coordinated,index-based`. */
 function policies(listed: string): PolicyName[] {
-  return listed.split(',').map((name) => {
+  return itemsOf(listed).map((name) => {
     const policy = ALL.find((it) => it === name);
     if (policy === undefined) throw new InvalidArgumentError(`Unknown policy ${name}.`);
     return policy;
