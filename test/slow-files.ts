@@ -13,6 +13,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/playground/{page,python,scenarios}.test.ts',
   'test/report/replication/labels.test.ts',
   'test/lower-bound/similarity-graph/solvers.test.ts',
+  'test/text/real-shells.test.ts',
   'test/cli/{cluster,completion,man,write-picture}.test.ts',
   // These parse the whole source tree with the TypeScript compiler.
   'test/{architecture,library}.test.ts',

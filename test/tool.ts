@@ -12,6 +12,7 @@ const TOOLS = {
   CaDiCaL: { commands: ['cadical'], packages: 'cadical' },
   MiniSat: { commands: ['minisat'], packages: 'minisat' },
   Graphviz: { commands: ['dot'], packages: 'graphviz' },
+  Dash: { commands: ['dash'], packages: 'dash' },
   Bash: { commands: ['bash'], packages: 'bash' },
   Zsh: { commands: ['zsh'], packages: 'zsh' },
   Fish: { commands: ['fish'], packages: 'fish' },
@@ -39,6 +40,13 @@ export function recentPython(context: TestContext): string {
   const path = process.env['RECENT_PYTHON'];
   if (path) return path;
   return context.skip('set RECENT_PYTHON to the path of Python 3.15 with NumPy');
+}
+
+/** PowerShell 7, which Debian does not have. `.ci/run` installs it with micromamba. */
+export function powerShell(context: TestContext): string {
+  if (IS_QUICK) return context.skip();
+  const path = process.env['POWERSHELL'] || pathsOf('pwsh').find(isExecutable);
+  return path ?? missing('PowerShell is not installed (or set POWERSHELL to its path)', context);
 }
 
 /** A program of `formal/`, which has to be built, and without which the test is skipped, too. */

@@ -3,6 +3,7 @@ import { extname } from 'node:path';
 import { Argument } from '@commander-js/extra-typings';
 import { readableText } from '../input/bytes.js';
 import type { Answer } from '../report/answer.js';
+import { shellWord, type UserShell } from '../text/shell.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
@@ -47,7 +48,7 @@ export const declare: Declare = (command, context, answering) => {
 };
 
 async function starter(
-  { files }: Context,
+  { files, shell }: Context,
   language: Language,
   { output, force }: { readonly output: string; readonly force?: true },
 ): Promise<Answer> {
@@ -61,7 +62,8 @@ async function starter(
   const existing = await files.status(output).catch(() => undefined);
   if (existing?.kind === 'file' && existing.size > 0 && !force)
     throw unwritable(output, 'the file already exists', 'choose another name, or add --force');
-  return { outcome: 'holds', document: text.replace(/.*/, (line) => renamed(line, name, output)) };
+  const document = text.replace(/.*/, (line) => renamed(line, name, output, shell));
+  return { outcome: 'holds', document };
 }
 
 /** Rejects in a browser, which does not have the examples. */
@@ -70,10 +72,13 @@ async function example(name: string, files: Files): Promise<string> {
   return readableText(await files.readWhole(path));
 }
 
-/** The first line, for a file at `path`. Double quotes work in every shell. */
-function renamed(line: string, name: string, path: string): string {
+/** The first line, for a file at `path`. In the value of `--exec`, the path is quoted twice. */
+function renamed(line: string, name: string, path: string, shell: UserShell | undefined): string {
   // Java would read a backslash as the start of a Unicode escape, even in a comment.
-  const file = path.replaceAll('\\', '/').replace(/\p{Cc}/gu, '?');
-  const quote = /^[\w./:-]+$/.test(file) ? '' : line.includes('"') ? "'" : '"';
-  return line.replace(name, () => quote + file + quote);
+  const file = path.replaceAll('\\', '/');
+  const [quoted, command] = /"(.*)"/.exec(line) ?? [];
+  if (quoted === undefined) return line.replace(name, () => shellWord(file, shell));
+  const inner = shellWord(file, process.platform === 'win32' ? 'cmd' : 'posix');
+  const renamedCommand = command!.replace(name, () => inner);
+  return line.replace(quoted, () => shellWord(renamedCommand, shell));
 }

@@ -4,22 +4,11 @@ import { expect, test } from 'vitest';
 import { COMMANDS } from '../../src/commands/command-list.js';
 import { commandLineFault, commandsOf } from '../../src/scenario/command-line.js';
 import { sharedFolder } from '../folder.js';
+import { helpsOf } from './helps.js';
 import { pipeline } from './pipeline.js';
 import { sameview } from './sameview.js';
 
 const folder = sharedFolder();
-
-/** The help of a command, and those of its subcommands. */
-async function helpsOf(command: string): Promise<readonly (readonly [string, string])[]> {
-  const { exit, stdout } = await sameview(`${command} --help`);
-  expect(exit).toBe(0);
-  const [, list = ''] = /^Commands:\n((?: {2}.*\n)+)/m.exec(stdout) ?? [];
-  const names = Array.from(list.matchAll(/^ {2}([a-z]+) /gm), ([, name]) => name!);
-  const below = names
-    .filter((name) => name !== 'help')
-    .map((name) => helpsOf(`${command} ${name}`));
-  return [[command, stdout] as const, ...(await Promise.all(below)).flat()];
-}
 
 /** The command lines in the "Examples" section. */
 function examplesIn(help: string): readonly string[] {

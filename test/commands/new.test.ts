@@ -22,7 +22,7 @@ test('the command on the first line names the output file', async () => {
   const file = join(folder, 'my $& algorithm.py');
   expect((await sameview(['new', 'python', '-o', file])).exit).toBe(0);
   expect(readFileSync(file, 'utf8').split('\n')[0]).toBe(
-    `# Test it: sameview refute "${file.replaceAll('\\', '/')}" -n 4 -f 2`,
+    `# Test it: sameview refute '${file.replaceAll('\\', '/')}' -n 4 -f 2`,
   );
 });
 

@@ -1,4 +1,4 @@
-import type { UserShell } from '../../text/shell.js';
+import { shellWord, type UserShell } from '../../text/shell.js';
 
 /** What a command line does, and the command line without the leading `sameview`. */
 export type HelpExample = readonly [purpose: string, commandLine: string];
@@ -27,7 +27,14 @@ export function examplesSection(command: object): string {
   return entries.length === 0 ? '' : `Examples:\n${entries.join('\n')}\n`;
 }
 
-/** Examples are written with single quotes, which cmd.exe does not understand. */
+/**
+ * Examples are written for a POSIX shell. This quotes the words that differ on Windows, where
+ * cmd.exe has no single quotes, and PowerShell interprets commas and `--` itself.
+ */
 export function quotedFor(shell: UserShell | undefined, example: string): string {
-  return shell === undefined || shell === 'posix' ? example : example.replaceAll("'", '"');
+  if (shell === undefined || shell === 'posix') return example;
+  return example.replace(
+    /'([^']*)'|"([^"]*)"|\S+,\S+|--(?= )/g,
+    (plain, single?: string, double?: string) => shellWord(single ?? double ?? plain, shell),
+  );
 }

@@ -1,7 +1,6 @@
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import { FORMATS, type Format } from '../../input/format.js';
 import { type Chunks, type Input, linesOf, openInput } from '../../input/input.js';
-import { visible } from '../../text/escape.js';
 import { shellWord } from '../../text/shell.js';
 import { CommandError } from './command-error.js';
 import type { Context } from './context.js';
@@ -37,7 +36,7 @@ export async function openFile(
 ): Promise<InputFile> {
   const name = sourceName(path);
   const input = await openInput(bytes, context.reading(name));
-  return { path, name, quoted: shellWord(visible(path), context.shell), input };
+  return { path, name, quoted: shellWord(path, context.shell), input };
 }
 
 /**
