@@ -1,5 +1,6 @@
 import { safeSnippet } from '../../refute/algorithm/describe.js';
 import { NoAnswer, type ProgramFault } from '../../refute/algorithm/fault.js';
+import { isMissingCommand } from './missing-command.js';
 import type { ExternalOptions } from './options.js';
 import {
   exitWords,
@@ -22,12 +23,11 @@ const SHOWN = 20;
 const FLUSH_MS = 1000;
 /** Maximum number of blank lines in a row. */
 const MOST_BLANK = 10_000;
-/** The exit codes of sh and cmd.exe for a command that is missing or not executable. */
-const NOT_FOUND = [126, 127, 9009];
 
 /** A program that speaks the line protocol. Any error stops it for good. */
 export class ExecSession {
   readonly #program: Program;
+  readonly #isMissing: (code: number) => boolean;
   /** The commands (>) and lines of output (<) since the last reset, and those of the one before. */
   #exchanged: string[] = [];
   #previous: readonly string[] = [];
@@ -46,6 +46,8 @@ export class ExecSession {
       { command, args: [], cwd: directory, shell: true, isStrict: true },
       options.keepAlive,
     );
+    const { platform, env } = process;
+    this.#isMissing = (code) => isMissingCommand(command, code, { cwd: directory, platform, env });
     this.#program.onStderr = (text) => process.stderr.write(text);
   }
 
@@ -133,7 +135,14 @@ export class ExecSession {
         'end each line with a line break',
       );
     if (unfinished !== '') this.#exchanged.push(`<${unfinished}`);
-    if (exit) return exitError(exit, this.#greeting !== undefined);
+    const hasGreeted = this.#greeting !== undefined;
+    if (exit && !hasGreeted && this.#isMissing(exit.code ?? 0))
+      return new ProtocolError(
+        'the shell could not find or start the command',
+        'give the full command that runs your program, ' +
+          'such as "java FloodSet.java" or "./floodset"',
+      );
+    if (exit) return exitError(exit, hasGreeted);
     const late = `within ${this.options.timeout / 1000} s`;
     if (unfinished !== '')
       return new ProtocolError(
@@ -178,11 +187,6 @@ export class ExecSession {
 
 function exitError(exit: ProgramExit, hasGreeted: boolean): ProtocolError {
   const how = exitWords(exit);
-  if (!hasGreeted && NOT_FOUND.includes(exit.code ?? 0))
-    return new ProtocolError(
-      'the shell could not find or start the command',
-      'give the full command that runs your program, such as "java FloodSet.java" or "./floodset"',
-    );
   if (!hasGreeted)
     return new ProtocolError(
       `the program ${how} before it printed "sameview ${PROTOCOL_VERSION}"`,
