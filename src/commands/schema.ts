@@ -39,7 +39,9 @@ Formats:
   shard              the result of checking one shard of a chain
   refutation         the JSON output of "refute"
   run-result         the JSON output of "run"
-  valence            the JSON output of "valence"`;
+  valence            the JSON output of "valence"
+
+The last three schemas allow unknown fields, because later releases may add some.`;
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Print the schema for chains', 'schema chain'],

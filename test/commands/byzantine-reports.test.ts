@@ -1,4 +1,3 @@
-import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
 import { parseByzantineExecution } from '../../src/lower-bound/chain/notation.js';
 import { refutationSchema, runResultSchema } from '../../src/report/refute/refutation-schema.js';
@@ -6,6 +5,7 @@ import { whoToldWhat } from '../../src/report/refute/told.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { algorithmFile } from './algorithm-files.js';
+import { resultChecker } from './result-schema.js';
 
 const folder = sharedFolder();
 const BYZANTINE = ['-f', '1', '--failures', 'byzantine'];
@@ -115,7 +115,6 @@ test('a proof says which Byzantine messages it covers', async () => {
 });
 
 test('JSON reports match their schemas', async () => {
-  const ajv = new Ajv2020({ strict: false });
   const replayed = JSON.parse((await run(MIXED, '--json')).stdout);
   const line = 'refute phase-king -n 4 -f 1 --failures byzantine --smallest --json';
   const refuted = JSON.parse((await sameview(line)).stdout);
@@ -124,6 +123,6 @@ test('JSON reports match their schemas', async () => {
     [refutationSchema, refuted],
   ]) {
     expect(data).toMatchObject({ model: { failures: 'byzantine' }, told: expect.any(Array) });
-    expect(ajv.validate(schema, data), ajv.errorsText()).toBe(true);
+    resultChecker(schema)(data);
   }
 });

@@ -1,11 +1,11 @@
-import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, test } from 'vitest';
 import { refutationSchema } from '../../src/report/refute/refutation-schema.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
+import { resultChecker } from './result-schema.js';
 
 const write = writerIn(sharedFolder());
-const isValid = new Ajv2020({ strict: false }).compile(refutationSchema);
+const checkResult = resultChecker(refutationSchema);
 
 /** Phase king. `vote` reads a message, and `order` picks the king's from an inbox. */
 function king(name: string, changes: Readonly<Record<string, string>> = {}): string {
@@ -46,7 +46,7 @@ const run = (algorithm: string, execution: string, flags = '') =>
 async function data(...given: Parameters<typeof refute>) {
   const [algorithm, flags = '', size] = given;
   const document = JSON.parse((await refute(algorithm, `${flags} --json`, size)).stdout);
-  expect(isValid(document), JSON.stringify(isValid.errors)).toBe(true);
+  checkResult(document);
   return document;
 }
 

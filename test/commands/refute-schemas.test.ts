@@ -1,16 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
 import { refutationSchema, runResultSchema } from '../../src/report/refute/refutation-schema.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { algorithmFile } from './algorithm-files.js';
+import { resultChecker } from './result-schema.js';
 
-const ajv = new Ajv2020({ strict: true, strictRequired: false, allowUnionTypes: true });
-const VALIDATORS = {
-  refute: ajv.compile(refutationSchema),
-  run: ajv.compile(runResultSchema),
+const CHECKERS = {
+  refute: resultChecker(refutationSchema),
+  run: resultChecker(runResultSchema),
 };
 
 const folder = sharedFolder();
@@ -58,9 +57,12 @@ test.each([
   const { exit, stdout } = await sameview(`${line.replace('FOLDER', folder)} --json`);
   const answer = JSON.parse(stdout);
   expect({ exit, verdict: answer.verdict }).toEqual({ exit: code, verdict });
-  const validate = VALIDATORS[line.startsWith('run') ? 'run' : 'refute'];
-  validate(answer);
-  expect(validate.errors ?? []).toEqual([]);
+  CHECKERS[line.startsWith('run') ? 'run' : 'refute'](answer);
+});
+
+test('these tests notice a field that the schema does not declare', async () => {
+  const answer = await dataOf('refute floodset -n 3 -f 1');
+  expect(() => CHECKERS.refute({ ...answer, model: { ...answer.model, extra: 1 } })).toThrow();
 });
 
 test.each(['github', 'junit', 'sarif'])('%s gets a report of every answer', async (reporter) => {

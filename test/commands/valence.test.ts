@@ -1,14 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
 import { valenceSchema } from '../../src/report/valence/schema.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { algorithmFile } from './algorithm-files.js';
+import { resultChecker } from './result-schema.js';
 
-const ajv = new Ajv2020({ strict: true, strictRequired: false, allowUnionTypes: true });
-const validate = ajv.compile(valenceSchema);
+const checkResult = resultChecker(valenceSchema);
 
 const folder = sharedFolder();
 algorithmFile(folder, 'throws', "decide: () => { throw new Error('no'); }");
@@ -35,7 +34,7 @@ export default { name: 'remembers', rounds: () => 1, init: (p, n, f, input) => (
 async function dataOf(line: string) {
   const { stdout, exit } = await sameview(`valence ${line.replace('FOLDER', folder)} --json`);
   const data = JSON.parse(stdout);
-  expect(validate(data), ajv.errorsText(validate.errors)).toBe(true);
+  checkResult(data);
   return { ...data, exit };
 }
 

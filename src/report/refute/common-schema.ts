@@ -22,28 +22,31 @@ export const coin = {
 /** How often an execution failed with coins drawn from a seed. */
 export const trials = { count: counted, seed: number, failures: counted };
 
-/** An object schema with these fields. All are required except those in `optional`. */
+/**
+ * An object schema with these fields. All are required except those in `optional`. Other fields are
+ * allowed, so that the results of a later release are valid too.
+ */
 export function object(required: object, optional: object = {}, more: object = {}) {
   return {
     type: 'object',
     properties: { ...required, ...optional },
     required: Object.keys(required),
-    additionalProperties: false,
     ...more,
   };
 }
 
 /** A chain's model, with the failures that only an algorithm can be run in. */
-export const model = {
-  ...modelSchema,
-  properties: {
+export const model = object(
+  {},
+  {
     ...modelSchema.properties,
     failures: {
       ...text,
       description: `What may fail: ${ALGORITHM_FAILURES.join(', ')}. The default is crash.`,
     },
   },
-};
+  { description: modelSchema.description, required: modelSchema.required },
+);
 
 /** The leading fields of both documents. */
 export const judged = {
