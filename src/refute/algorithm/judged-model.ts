@@ -31,7 +31,10 @@ export interface Setting {
   readonly f: number;
   /** The number of rounds to run. Default: the algorithm's own. */
   readonly rounds?: number | undefined;
-  /** Default: crashes. */
+  /**
+   * Default: crashes. Unlike a `Model`, a setting also allows `byzantine` and `clean-crash`. The
+   * type `Setting & Pick<Model, 'failures'>` excludes them.
+   */
   readonly failures?: AlgorithmFailures | undefined;
   /** The number of possible input values. Default: `agreement` + 1, so 0 and 1 for consensus. */
   readonly values?: number | undefined;
