@@ -29,8 +29,10 @@ export const SLOW_FILES: readonly string[] = [
   'test/isolation/exec/{languages,mistakes}.test.ts',
   'test/testing/other-languages.test.ts',
   'test/commands/assumptions.test.ts',
+  'test/commands/explore/algorithm-page.test.ts',
   'test/refute/plain-runs/**',
   // These compare with oracles that run every execution.
+  'test/refute/adversary/conformance.test.ts',
   'test/refute/products/generated.test.ts',
   'test/lower-bound/similarity-graph/approximate.test.ts',
   'test/refute/{clean-crash,message-counts}.test.ts',
