@@ -19,8 +19,9 @@ export default defineConfig(({ mode }) => ({
     include: ['test/**/*.test.ts'],
     exclude: [...configDefaults.exclude, ...(mode === 'quick' ? SLOW_FILES : [])],
     setupFiles: 'test/seed.ts',
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    // These limits only catch hangs. Tests that talk to Python can take a minute on a busy machine.
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
     // The default of one second would make every poll a test of the machine's speed.
     expect: { poll: { timeout: 10_000 } },
     // No module holds state, so test files may share what they import: it is loaded once for each

@@ -74,5 +74,4 @@ test.each(['SIGHUP', 'SIGTERM', 'SIGINT'] as const)(
     expect(await printed).toBe(`${signal}\n`.repeat(2));
     expect(readdirSync(folder)).toEqual([]);
   },
-  60_000,
 );

@@ -194,18 +194,14 @@ const LINES: Readonly<Record<string, readonly Line[]>> = {
   ],
 };
 
-test.each(Object.keys(LINES))(
-  'nothing obeys a hostile text from %s',
-  async (group) => {
-    for (const words of LINES[group]!) {
-      const { exit, ...written } = await sameview(words, { env: { FORCE_COLOR: '1' } });
-      expect(exit).not.toBe(70);
-      for (const text of Object.values(written)) {
-        const found = OBEYED.exec(text.replace(SCRIPTS, '').replace(COLOURS, ''));
-        const excerpt = found?.input.slice(Math.max(found.index - 40, 0), found.index + 40);
-        expect({ words, excerpt }).toEqual({ words, excerpt: undefined });
-      }
+test.each(Object.keys(LINES))('nothing obeys a hostile text from %s', async (group) => {
+  for (const words of LINES[group]!) {
+    const { exit, ...written } = await sameview(words, { env: { FORCE_COLOR: '1' } });
+    expect(exit).not.toBe(70);
+    for (const text of Object.values(written)) {
+      const found = OBEYED.exec(text.replace(SCRIPTS, '').replace(COLOURS, ''));
+      const excerpt = found?.input.slice(Math.max(found.index - 40, 0), found.index + 40);
+      expect({ words, excerpt }).toEqual({ words, excerpt: undefined });
     }
-  },
-  60_000,
-);
+  }
+});

@@ -192,7 +192,7 @@ describe('a scenario from a stranger', () => {
     manifest('long', { run: 'graph -n 7 -f 4', expect: { exit: 0 } });
     const { stdout } = await replay(folder, '--timeout', '1');
     expect(stdout).toContain('timed out after 1 s');
-  }, 60_000);
+  });
 
   test('ends with all processes that it has started', async () => {
     const lasting =
@@ -208,7 +208,7 @@ describe('a scenario from a stranger', () => {
     interrupt.abort(new Interrupted());
     expect(await exit).toBe(130);
     await vi.waitUntil(() => !isRunning(pid), { interval: 20, timeout: 10_000 });
-  }, 60_000);
+  });
 });
 
 /** A process that its parent has not waited for yet is a zombie: it has ended. */

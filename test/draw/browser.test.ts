@@ -96,7 +96,7 @@ test('no text overlaps another or leaves the frame, in any size', async (context
     ])
       expect(await measured(page, figure), `n=${n}, rounds=${rounds}`).toEqual([]);
   }
-}, 120_000);
+});
 
 test('no text overlaps another or leaves the frame in any of the pictures', async (context) => {
   const page = await open(context);

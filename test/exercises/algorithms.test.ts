@@ -85,7 +85,7 @@ test('each submission gets its own verdict, whatever the others do', async () =>
     /\(fast%20too\.1\.svg\).*Round 1.*Reproduce: sameview run flood\.mjs '/s,
   );
   expect(readFileSync(join(folder, 'notes/fast too.1.svg'), 'utf8')).toContain('violates');
-}, 180_000);
+});
 
 test('an answer whose helper was submitted under another name needs review', async () => {
   const { marks } = await grade({

@@ -28,7 +28,6 @@ law([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 'de 
       expect(totals, stdout).toEqual([total, total]);
     }
   },
-  60_000,
 );
 
 test.each([

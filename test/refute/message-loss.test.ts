@@ -64,7 +64,6 @@ law([aDraw, aModel, aProblem], { numRuns: 300 })(
     expect(merged.kind).toBe(isWrong ? 'broken' : 'through');
     if (merged.kind === 'broken') expectCounterexample(algorithm, merged.execution, model, problem);
   },
-  300_000,
 );
 
 law([aDraw, aModel], { numRuns: 100 })(

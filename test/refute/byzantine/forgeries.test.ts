@@ -65,7 +65,6 @@ test.each(BATCHES)(
     const verdicts = seedsFrom(first).map((seed) => compared(kingVariant(seed), { n: 5, f: 1 }));
     expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
   },
-  120_000,
 );
 
 test.each(BATCHES)(
@@ -77,7 +76,6 @@ test.each(BATCHES)(
     });
     expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
   },
-  120_000,
 );
 
 test('some variants need the messages of other processes, and some need mixtures', () => {
@@ -88,4 +86,4 @@ test('some variants need the messages of other processes, and some need mixtures
     needed.add((['own', 'whole', 'mixtures'] as const).find(breaks));
     expect(seed).toBeLessThan(50);
   }
-}, 120_000);
+});

@@ -90,7 +90,6 @@ test.each(tried(Array.from({ length: 20 }, (_, i) => 25 * i)))(
     expect(share).toBeGreaterThan(0.15);
     expect(share).toBeLessThan(0.85);
   },
-  120_000,
 );
 
 describe('the exhaustive search', () => {

@@ -110,26 +110,22 @@ law(
     aProblem,
   ],
   { numRuns: 60 },
-)(
-  'symmetry reduction loses nothing with more processes',
-  (draw, size, problem) => {
-    const model = size.failures.endsWith('omission') ? { ...size, n: 4, rounds: 1 } : size;
-    const algorithm = inStyle(draw, model.rounds);
-    const properties = problem.properties.filter((it) => typeof it === 'string');
-    const [merged, apart] = [properties, [...properties, ALWAYS]].map((its) => {
-      const asked = { ...problem, properties: its };
-      const found = exhaust(algorithm, model, asked);
-      if (found.kind === 'through') return found.lastDecisions;
-      if (found.kind !== 'broken') throw new Error(JSON.stringify(found));
-      const { execution } = found;
-      expect(faultsOf(model, execution)).toEqual([]);
-      expect(isBroken(execution, run(algorithm, execution, model), asked)).toBe(true);
-      return execution.inputs.filter((_, p) => !isCorrect(execution, p)).length;
-    });
-    expect(merged).toEqual(apart);
-  },
-  300_000,
-);
+)('symmetry reduction loses nothing with more processes', (draw, size, problem) => {
+  const model = size.failures.endsWith('omission') ? { ...size, n: 4, rounds: 1 } : size;
+  const algorithm = inStyle(draw, model.rounds);
+  const properties = problem.properties.filter((it) => typeof it === 'string');
+  const [merged, apart] = [properties, [...properties, ALWAYS]].map((its) => {
+    const asked = { ...problem, properties: its };
+    const found = exhaust(algorithm, model, asked);
+    if (found.kind === 'through') return found.lastDecisions;
+    if (found.kind !== 'broken') throw new Error(JSON.stringify(found));
+    const { execution } = found;
+    expect(faultsOf(model, execution)).toEqual([]);
+    expect(isBroken(execution, run(algorithm, execution, model), asked)).toBe(true);
+    return execution.inputs.filter((_, p) => !isCorrect(execution, p)).length;
+  });
+  expect(merged).toEqual(apart);
+});
 
 /** Each demand, and each kind of validity. */
 const PROBLEMS: readonly Problem[] = [

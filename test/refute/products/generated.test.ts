@@ -223,5 +223,4 @@ test.each(seeds(process.env['THOROUGH'] === 'true' ? 32 : 8))(
     expect(holding.length / BATCH).toBeGreaterThan(0.15);
     expect(holding.length / BATCH).toBeLessThan(0.85);
   },
-  300_000,
 );
