@@ -41,7 +41,7 @@ export { formatExecution, parseExecution } from './lower-bound/chain/notation.js
 export { short as shortChain } from './lower-bound/chain/short/short.js';
 export { textbook } from './lower-bound/chain/textbook.js';
 export type { Algorithm } from './refute/algorithm/algorithm.js';
-export type { Refutation } from './refute/refutation.js';
+export type { Refutation } from './refute/plan/refutation.js';
 export { playStory } from './replication/story/play-story.js';
 export type { Story } from './replication/story/story.js';
 export { type Recovery, recover } from './rollback-recovery/recovery.js';

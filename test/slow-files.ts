@@ -33,7 +33,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/refute/plain-runs/**',
   // These compare with oracles that run every execution.
   'test/refute/adversary/conformance.test.ts',
-  'test/refute/products/generated.test.ts',
+  'test/refute/search/products/generated.test.ts',
   'test/lower-bound/similarity-graph/approximate.test.ts',
   'test/refute/{clean-crash,message-counts}.test.ts',
   // These try every command or every format with many inputs.
@@ -46,10 +46,10 @@ export const SLOW_FILES: readonly string[] = [
   'test/rejects/generated.test.ts',
   // These compare long searches with slow oracles, or measure memory.
   'test/lower-bound/chain/format/{fuzz,memory,ndjson}.test.ts',
-  'test/refute/byzantine/hexagon.test.ts',
-  'test/refute/exhaustive/limits.test.ts',
-  'test/refute/module-state/generated.test.ts',
-  'test/refute/byzantine/{escalation,forgeries,search}.test.ts',
+  'test/refute/adversary/byzantine/hexagon.test.ts',
+  'test/refute/search/limits.test.ts',
+  'test/refute/runtime/module-state/generated.test.ts',
+  'test/refute/adversary/byzantine/{escalation,forgeries,search}.test.ts',
   'test/refute/**/{history-tables,merging,rare-states}.test.ts',
   'test/refute/**/{bundled,check,coin,literature,message-loss,table-runner}.test.ts',
   'test/lower-bound/similarity-graph/{exports,failures,pseudospheres,survey,table}.test.ts',

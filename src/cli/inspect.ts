@@ -3,9 +3,9 @@ import { usageError } from '../commands/framework/command-error.js';
 import { loadForDebugger } from '../isolation/load/load.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { COINS, withCoin } from '../refute/algorithm/coin.js';
-import { originOf } from '../refute/algorithm/guarded.js';
 import { prepareReplay, type ReplaySetting } from '../refute/replay.js';
-import { Simulator } from '../refute/simulator/simulator.js';
+import { moduleCodeOf } from '../refute/runtime/language.js';
+import { Simulator } from '../refute/runtime/simulator/simulator.js';
 import type { Io } from './io.js';
 
 /** A client that connects can run any code, so the host is not configurable. */
@@ -28,7 +28,7 @@ export async function inspect(
   if (!simulator.allows(execution)) return;
   // In an editor's debug terminal, a debugger is already attached.
   if (inspector.url() === undefined) await awaitDebugger(io, port);
-  const session = breakOnceAt(originOf(its).replaced?.init ?? loaded.algorithm.init);
+  const session = breakOnceAt(moduleCodeOf(its)?.replaced?.init ?? loaded.algorithm.init);
   simulator.observe(execution);
   session.disconnect();
 }

@@ -3,7 +3,7 @@ import { valenceIsolated } from '../isolation/isolate.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
-import { settingOf } from '../refute/setting.js';
+import { settingOf } from '../refute/algorithm/setting.js';
 import { MOST_CONFIGURATIONS, type Valences } from '../refute/valence/valence.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { runCommand } from '../report/refute/again.js';

@@ -159,15 +159,15 @@ export {
   /** @deprecated Moved to sameview/chain. */ writeProofJson,
 } from '../lower-bound/index.js';
 export {
-  /** @deprecated Moved to sameview/refute. */ bundled,
-} from '../refute/bundled/bundled.js';
-export {
-  /** @deprecated Moved to sameview/refute. */ diagnose,
-} from '../refute/diagnose.js';
-export {
   /** @deprecated Moved to sameview/refute. */ canonicalExecutions,
   /** @deprecated Moved to sameview/refute. */ countCanonical,
-} from '../refute/executions/canonical.js';
+} from '../refute/adversary/executions/canonical.js';
+export {
+  /** @deprecated Moved to sameview/refute. */ diagnose,
+} from '../refute/algorithm/diagnose.js';
+export {
+  /** @deprecated Moved to sameview/refute. */ bundled,
+} from '../refute/bundled/bundled.js';
 export {
   /** @deprecated Moved to sameview/refute. */ explainRefutation,
   /** @deprecated Moved to sameview/refute. */ explainViolation,

@@ -1,7 +1,7 @@
 import { groupBy } from '../collections/groups.js';
 import type { Value } from '../kernel/model/execution.js';
 import { Random } from '../random.js';
-import { allInputs } from '../refute/executions/canonical.js';
+import { allInputs } from '../refute/adversary/executions/canonical.js';
 import { type MakeExercise, type Question, sizeFor } from './exercise.js';
 import { saltedSeed } from './salted-seed.js';
 import type { SheetTexts } from './texts/en.js';

@@ -2,12 +2,14 @@ import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { omittingWords } from '../lower-bound/chain/explain-standing.js';
 import { quotedExecution } from '../lower-bound/chain/notation.js';
-import { byzantineIn, isByzantine } from '../lower-bound/failures/adversary.js';
+import { byzantineIn } from '../lower-bound/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../lower-bound/failures/bounds.js';
 import { faultyIn } from '../lower-bound/failures/omissions.js';
 import { abbreviated, grouped, groupedCount } from '../text/count.js';
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
+import { adversaryOf } from './adversary/adversaries.js';
+import { explainHexagon } from './adversary/byzantine/hexagon-explanation.js';
 import { valueText } from './algorithm/decided-value.js';
 import { safeSnippet } from './algorithm/describe.js';
 import { describeDecision, type Outcome } from './algorithm/outcome.js';
@@ -18,10 +20,9 @@ import {
   type Validity,
   type Violation,
 } from './algorithm/property.js';
-import { explainHexagon } from './byzantine/hexagon-explanation.js';
 import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
-import type { Refuted, SearchExtent } from './refutation.js';
-import type { Tipping } from './search/tipping.js';
+import type { Refuted, SearchExtent } from './plan/refutation.js';
+import type { Tipping } from './stages/tipping.js';
 
 /** Describes the violation in a counterexample as a clause. Processes count from `first`. */
 export function explainViolation(
@@ -110,7 +111,7 @@ function explainSearch(refuted: Refuted): readonly string[] {
     ];
   if (found.tipping === undefined) return explainEnd(model, counterexample);
   return [
-    ...(isByzantine(model) ? [CRASH_IS_BYZANTINE] : []),
+    ...(adversaryOf(model).forging ? [CRASH_IS_BYZANTINE] : []),
     ...explainTipping(model, found.tipping, runs, counterexample),
   ];
 }

@@ -32,6 +32,9 @@ export type {
   AlgorithmExecutionFault,
   UncleanCrash,
 } from '../lower-bound/failures/failure-kind.js';
+export type { HexagonRun, HexagonWindow } from './adversary/byzantine/hexagon.js';
+export type { IllFormedMessage } from './adversary/byzantine/ill-formed.js';
+export { canonicalExecutions, countCanonical } from './adversary/executions/canonical.js';
 export type {
   Algorithm,
   AnyAlgorithm,
@@ -49,6 +52,7 @@ export {
   sometimes,
 } from './algorithm/algorithm.js';
 export type { Assumption } from './algorithm/assumption.js';
+export { diagnose } from './algorithm/diagnose.js';
 export type {
   AlgorithmFault,
   Call,
@@ -68,26 +72,18 @@ export type { Decision, Outcome } from './algorithm/outcome.js';
 export type {
   Counterexample,
   Demand,
+  Demands,
   OwnProperty,
   Problem,
   RoundInvariant,
   Validity,
   Violation,
 } from './algorithm/property.js';
-export type { Recorder } from './algorithm/recorder.js';
-export type { SideEffects } from './algorithm/side-effects.js';
-export type { TestedCode } from './algorithm/tested-code.js';
 export { bundled } from './bundled/bundled.js';
-export type { HexagonRun, HexagonWindow } from './byzantine/hexagon.js';
-export type { IllFormedMessage } from './byzantine/ill-formed.js';
-export type { MalformedAttack } from './byzantine/malformed.js';
-export type { ForgedRound, ForgeryScope } from './byzantine/scope.js';
+export type { MalformedAttack } from './counterexample/malformed.js';
 export type { Shrunk } from './counterexample/shrink.js';
 export type { OptionSuggestion } from './counterexample/suggestions.js';
 export type { UncountedAnswer } from './counterexample/uncounted-answer.js';
-export { diagnose } from './diagnose.js';
-export { canonicalExecutions, countCanonical } from './executions/canonical.js';
-export type { SearchStop } from './exhaustive/extent.js';
 export { explainRefutation, explainUncounted, explainViolation } from './explanation.js';
 export type { PlainRuns } from './plain-runs/cross-check.js';
 export type {
@@ -99,15 +95,24 @@ export type {
   SearchExtent,
   SystemSize,
   TooSlow,
-} from './refutation.js';
+} from './plan/refutation.js';
+export type { Method, Request } from './plan/request.js';
 export { refute } from './refute.js';
 export { type Replay, type Replayed, type ReplaySetting, replay } from './replay.js';
-export type { Method, Request } from './request.js';
-export type { DecisionRounds, ProvenOverview } from './search/overview.js';
-export type { Tipping } from './search/tipping.js';
-export type { ChainTrials, Trials } from './search/trials.js';
-export type { Demands } from './simulator/problem.js';
-export type { TracedMessage, TracedRound, TracedStep, TraceMarks } from './simulator/trace.js';
+export type { Recorder } from './runtime/recorder.js';
+export type { SideEffects } from './runtime/side-effects.js';
+export type {
+  TracedMessage,
+  TracedRound,
+  TracedStep,
+  TraceMarks,
+} from './runtime/simulator/trace.js';
+export type { TestedCode } from './runtime/tested-code.js';
+export type { SearchStop } from './search/extent.js';
+export type { ForgedRound, ForgeryScope } from './search/forgeries/scope.js';
+export type { DecisionRounds, ProvenOverview } from './stages/overview.js';
+export type { Tipping } from './stages/tipping.js';
+export type { ChainTrials, Trials } from './stages/trials.js';
 export type { RoundConfiguration } from './valence/graph.js';
 export type { BivalenceProof } from './valence/proof.js';
 export type { ValenceLevel } from './valence/tree.js';

@@ -1,31 +1,33 @@
 import { runToEnd, type Work } from '../work.js';
+import { requireSignatures } from './adversary/byzantine/unsigned.js';
+import { problemFor } from './adversary/problem.js';
 import type { Algorithm, AnyAlgorithm, Reachability } from './algorithm/algorithm.js';
 import { COINS, checkedCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, type Unjudged } from './algorithm/fault.js';
-import { adapted, originOf } from './algorithm/guarded.js';
 import { modelOf } from './algorithm/judged-model.js';
 import { CONSENSUS } from './algorithm/property.js';
-import type { Recorder } from './algorithm/recorder.js';
-import { leavesOutMalformed, tryingMalformed } from './byzantine/malformed.js';
-import { requireSignatures } from './byzantine/unsigned.js';
+import { leavesOutMalformed, tryingMalformed } from './counterexample/malformed.js';
 import { simplestFault } from './counterexample/simplest-fault.js';
-import { DEFAULT_LIMITS, type SearchLimits } from './exhaustive/extent.js';
-import { type Inquiry, subjectOf, withTrace } from './inquiry.js';
-import { SECOND_OF_WORK } from './merging/work-meter.js';
 import { confirmed } from './plain-runs/confirm.js';
 import { crossChecked } from './plain-runs/index.js';
-import { planOf } from './plan.js';
-import { reachAll, unreached, withCoinReached } from './reach.js';
-import type { NotFound, Proven, Refutation, Refuted, SystemSize } from './refutation.js';
-import type { Request } from './request.js';
-import { overviewOf } from './search/overview.js';
-import { beyondProof } from './search/refute-along-proof.js';
-import { trialsAlongChain } from './search/trials.js';
-import { problemFor } from './simulator/problem.js';
-import { Simulator } from './simulator/simulator.js';
-import { provableSize } from './smaller-size.js';
-import { smallestSize } from './smallest.js';
-import { followPlan, type Searched } from './stages.js';
+import { followPlan, type Searched } from './plan/follow.js';
+import { type Inquiry, subjectOf, withTrace } from './plan/inquiry.js';
+import { planOf } from './plan/policy.js';
+import { reachAll, unreached, withCoinReached } from './plan/reach.js';
+import type { NotFound, Proven, Refutation, Refuted, SystemSize } from './plan/refutation.js';
+import type { Request } from './plan/request.js';
+import { provableSize } from './plan/smaller-size.js';
+import { smallestSize } from './plan/smallest.js';
+import { adapted } from './runtime/guarded.js';
+import { languageOf } from './runtime/language.js';
+import type { Recorder } from './runtime/recorder.js';
+import { Simulator } from './runtime/simulator/simulator.js';
+import { SECOND_OF_WORK } from './runtime/work-meter.js';
+import { DEFAULT_LIMITS, type SearchLimits } from './search/extent.js';
+import { withTables } from './search/tables/table-runner.js';
+import { beyondProof } from './stages/chain.js';
+import { overviewOf } from './stages/overview.js';
+import { trialsAlongChain } from './stages/trials.js';
 
 /** The default limits for each size that `smallest` tries, and for each size to suggest. */
 const SMALLEST: SearchLimits = { ...DEFAULT_LIMITS, work: 5 * SECOND_OF_WORK };
@@ -49,7 +51,7 @@ export function* refuting(
   recorder?: Recorder,
 ): Work<Refutation> {
   const its = adapted(algorithm, request);
-  const { tested } = originOf(its);
+  const { tested } = languageOf(its);
   const judged = yield* refuteAtSize(its, request, DEFAULT_LIMITS, recorder);
   const found = tested && 'algorithm' in judged ? { ...judged, tested } : judged;
   if (found.kind === 'refuted' && request.smallest) {
@@ -150,7 +152,7 @@ function* refuteWithCoin(
 ): Work<Searched | Unjudged> {
   const { request } = given;
   const tossing = given.simulator.withCoin(() => coin);
-  const simulator = tossing.withTables();
+  const simulator = withTables(tossing);
   const inquiry = { simulator, problem: problemFor(simulator, request), request };
   const searched = yield* answered(refuteByPlan(inquiry, limits));
   const found = yield* answered(confirmed(tossing, searched));

@@ -4,28 +4,29 @@ import type { SentMessage } from '../lower-bound/failures/delivery.js';
 import type { AlgorithmExecutionFault } from '../lower-bound/failures/failure-kind.js';
 import { runToEnd, type Work } from '../work.js';
 import { adversaryOf } from './adversary/adversaries.js';
+import type { IllFormedMessage } from './adversary/byzantine/ill-formed.js';
+import { requireSignatures } from './adversary/byzantine/unsigned.js';
+import { type NamedProblem, named, problemFor } from './adversary/problem.js';
 import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
 import { COINS, checkedCoin } from './algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from './algorithm/fault.js';
-import { adapted, originOf } from './algorithm/guarded.js';
 import { modelOf, type NoModel } from './algorithm/judged-model.js';
 import type { Outcome } from './algorithm/outcome.js';
 import { counterexample, type Violation } from './algorithm/property.js';
-import type { Recorder } from './algorithm/recorder.js';
-import type { IllFormedMessage } from './byzantine/ill-formed.js';
-import { requireSignatures } from './byzantine/unsigned.js';
+import type { RunSetting } from './algorithm/setting.js';
 import { causesOf } from './counterexample/cause.js';
 import { markedTrace } from './counterexample/marked-trace.js';
 import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
 import { confirmOutcomes } from './plain-runs/confirm.js';
 import { crossChecked, inPlainRuns } from './plain-runs/index.js';
-import { runTrials, type Trials } from './search/trials.js';
-import type { RunSetting } from './setting.js';
-import { checkForgedMessages } from './simulator/forged-messages.js';
-import { type NamedProblem, named, problemFor } from './simulator/problem.js';
-import { Simulator } from './simulator/simulator.js';
-import { type TracedRound, trace } from './simulator/trace.js';
-import { runNotingSent } from './simulator/watched.js';
+import { adapted } from './runtime/guarded.js';
+import { moduleCodeOf } from './runtime/language.js';
+import type { Recorder } from './runtime/recorder.js';
+import { checkForgedMessages } from './runtime/simulator/forged-messages.js';
+import { Simulator } from './runtime/simulator/simulator.js';
+import { type TracedRound, trace } from './runtime/simulator/trace.js';
+import { runNotingSent } from './runtime/simulator/watched.js';
+import { runTrials, type Trials } from './stages/trials.js';
 
 /** The outcome of one execution, and every property that it violates. */
 export interface Replayed {
@@ -101,8 +102,7 @@ export function* replaying(
   if (fault) return { kind: 'no-execution', model, fault };
   const given = new Simulator(its, model, recorder);
   // A check belongs to one instance of its module, and would not recognise the objects of another.
-  const running: typeof crossChecked =
-    its.checks && !originOf(its).prepare ? crossChecked : inPlainRuns;
+  const running: typeof crossChecked = its.checks && moduleCodeOf(its) ? crossChecked : inPlainRuns;
   const result = yield* running(given, { ...setting, n: model.n }, (simulator) =>
     answered(replayIn(simulator, execution, setting)),
   );

@@ -16,12 +16,13 @@ import {
 import { FORGES, isByzantine } from '../lower-bound/failures/adversary.js';
 import type { AlgorithmCheck } from '../refute/algorithm/algorithm.js';
 import { type Algorithm, type AnyAlgorithm, shapeFault } from '../refute/algorithm/algorithm.js';
-import { originOf, withChecks } from '../refute/algorithm/guarded.js';
 import type { Setting } from '../refute/algorithm/judged-model.js';
-import type { Proven, Refutation, Refuted } from '../refute/refutation.js';
+import { type RunSetting, settingOf } from '../refute/algorithm/setting.js';
+import type { Proven, Refutation, Refuted } from '../refute/plan/refutation.js';
+import type { Method, Request } from '../refute/plan/request.js';
 import type { Replay, Replayed } from '../refute/replay.js';
-import type { Method, Request } from '../refute/request.js';
-import { type RunSetting, settingOf } from '../refute/setting.js';
+import { withChecks } from '../refute/runtime/guarded.js';
+import { moduleCodeOf } from '../refute/runtime/language.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import { type Repetition, repetitionOf, runCommand } from '../report/refute/again.js';
 import { isSuccess } from '../report/refute/answer.js';
@@ -114,7 +115,7 @@ async function judge(subject: Algorithm | string, expectation: Expectation): Pro
   } = expectation;
   const [job, directory] = [jobOf(asked), process.cwd()];
   const limits = { timeout, memory, python, ...(signal && { signal }) };
-  if (checks && (typeof subject === 'string' ? isExternal(subject) : originOf(subject).prepare))
+  if (checks && (typeof subject === 'string' ? isExternal(subject) : !moduleCodeOf(subject)))
     throw new TypeError(
       '"checks" cannot read the states of an algorithm in another language; ' +
         'in Python, define "always" and "sometimes" in the file instead',

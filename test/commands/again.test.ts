@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ALGORITHM_FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
-import type { ForEachOption } from '../../src/refute/setting.js';
+import type { ForEachOption } from '../../src/refute/algorithm/setting.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { algorithmFile } from './algorithm-files.js';

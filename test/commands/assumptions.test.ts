@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { floodset } from '../../src/refute/bundled/floodset.js';
-import type { TracedRound } from '../../src/refute/simulator/trace.js';
+import type { TracedRound } from '../../src/refute/runtime/simulator/trace.js';
 import { expectCorrect } from '../../src/testing/expect-correct.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';

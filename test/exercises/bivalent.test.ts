@@ -7,7 +7,7 @@ import { faultyIn } from '../../src/lower-bound/failures/omissions.js';
 import { Random } from '../../src/random.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { Simulator } from '../../src/refute/simulator/simulator.js';
+import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
 import { graded } from './graded.js';
 
 type Known = readonly (number | null)[];

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { formatNumbered, parseByzantineExecution } from '../../src/lower-bound/chain/notation.js';
 import type { Forgery } from '../../src/lower-bound/failures/adversary.js';
 import { readData, writeData } from '../../src/refute/algorithm/data-text.js';
-import { Recorder } from '../../src/refute/algorithm/recorder.js';
+import { Recorder } from '../../src/refute/runtime/recorder.js';
 import { unicodeText } from '../any-text.js';
 import { law } from '../law.js';
 

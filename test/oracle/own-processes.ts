@@ -2,7 +2,7 @@ import { afterAll, expect } from 'vitest';
 import { Program } from '../../src/isolation/external/program.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../src/refute/algorithm/property.js';
-import type { Refutation } from '../../src/refute/refutation.js';
+import type { Refutation } from '../../src/refute/plan/refutation.js';
 import { ROOT } from '../folder.js';
 import { IS_THOROUGH } from '../law.js';
 import { everyExecution } from './enumerate.js';

@@ -2,21 +2,21 @@ import { expect, test } from 'vitest';
 import { chooseAlgorithm } from '../../src/isolation/load/choose-algorithm.js';
 import { FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
+import { problemFor } from '../../src/refute/adversary/problem.js';
 import {
   type Algorithm,
   type AlgorithmCheck,
   always,
   sometimes,
 } from '../../src/refute/algorithm/algorithm.js';
-import { withChecks } from '../../src/refute/algorithm/guarded.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
 import { refute } from '../../src/refute/refute.js';
-import { observeRounds } from '../../src/refute/simulator/invariant.js';
-import { problemFor } from '../../src/refute/simulator/problem.js';
-import { Simulator } from '../../src/refute/simulator/simulator.js';
+import { withChecks } from '../../src/refute/runtime/guarded.js';
+import { observeRounds } from '../../src/refute/runtime/simulator/invariant.js';
+import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
 import { IN_CI, tried } from '../law.js';
-import { exhaust } from './exhaustive/by-tables.js';
 import { withPrivateFields, withSets } from './literature/flooding.js';
+import { exhaust } from './search/by-tables.js';
 
 /** It treats processes alike and forgets much, so a search is tempted to merge. */
 const summing: Algorithm<number, number> = {
@@ -49,7 +49,7 @@ test.each(tried(FAILURES))(
       return exhaust(summing, model, problemFor(its, { properties: [] }));
     };
     const merged = new Set<string>();
-    expect(search((it) => Boolean(merged.add(it))).kind).toBe('through');
+    expect(search((it) => Boolean(merged.add(it))).kind).toBe('passed');
     expect([...merged].sort()).toEqual(
       [...new Set([...adversaryOf(model).all!.list()].flatMap(seenIn))].sort(),
     );

@@ -4,9 +4,9 @@ import type { Crash, Execution } from '../../src/kernel/model/execution.js';
 import type { AlgorithmModel } from '../../src/lower-bound/failures/adversary.js';
 import { survey } from '../../src/lower-bound/similarity-graph/survey.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
+import { randomExecutions } from '../../src/refute/adversary/executions/random.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
-import { randomExecutions } from '../../src/refute/executions/random.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
 import { runToEnd } from '../../src/work.js';
@@ -15,7 +15,7 @@ import { listed, plain } from '../lower-bound/similarity-graph/graphs.js';
 import { x } from '../notation.js';
 import { simulate } from '../oracle/simulator.js';
 import { aDraw, asModule, drawn } from './drawn.js';
-import { exhaust } from './exhaustive/by-tables.js';
+import { exhaust } from './search/by-tables.js';
 
 const failures = 'clean-crash';
 

@@ -4,9 +4,9 @@ import type { Execution } from '../../src/kernel/model/execution.js';
 import type { Failures } from '../../src/kernel/model/model.js';
 import { bundled } from '../../src/refute/bundled/bundled.js';
 import { explainRefutation, explainViolation } from '../../src/refute/explanation.js';
+import type { Request } from '../../src/refute/plan/request.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
-import type { Request } from '../../src/refute/request.js';
 import { byProof, exhaustive } from './request.js';
 
 function refuted(name: string, request: Request) {

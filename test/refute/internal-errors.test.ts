@@ -1,11 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
-import { Recorder } from '../../src/refute/algorithm/recorder.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
 import { phaseKing } from '../../src/refute/bundled/phase-king.js';
-import { StateTables } from '../../src/refute/merging/state-tables.js';
-import { SymmetricTables } from '../../src/refute/merging/symmetric-tables.js';
 import { refute } from '../../src/refute/refute.js';
+import { Recorder } from '../../src/refute/runtime/recorder.js';
+import { StateTables } from '../../src/refute/search/tables/state-tables.js';
+import { SymmetricTables } from '../../src/refute/search/tables/symmetric-tables.js';
 import { valence } from '../../src/refute/valence/valence.js';
 import { sameview } from '../cli/sameview.js';
 import { byProof, exhaustive } from './request.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadAlgorithm } from '../../src/isolation/load/load.js';
+import type { Request } from '../../src/refute/plan/request.js';
 import { refute } from '../../src/refute/refute.js';
-import type { Request } from '../../src/refute/request.js';
 import { tried } from '../law.js';
 
 const SAFE = { properties: ['agreement', 'validity'] } as const;

@@ -4,6 +4,7 @@ import type { Execution } from '../../src/kernel/model/execution.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { PackedExecution } from '../../src/kernel/model/packed-execution.js';
 import { formatExecution } from '../../src/lower-bound/chain/notation.js';
+import { randomExecutions } from '../../src/refute/adversary/executions/random.js';
 import type { Algorithm, Summary } from '../../src/refute/algorithm/algorithm.js';
 import {
   CONSENSUS,
@@ -13,14 +14,13 @@ import {
 } from '../../src/refute/algorithm/property.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
 import { handshake } from '../../src/refute/bundled/handshake.js';
-import { randomExecutions } from '../../src/refute/executions/random.js';
 import { refute } from '../../src/refute/refute.js';
 import { executions } from '../../src/testing/executions.js';
 import { largest, law } from '../law.js';
 import { everyLoss } from '../oracle/every-loss.js';
 import { isBroken, run } from '../oracle/run.js';
-import { exhaust } from './exhaustive/by-tables.js';
-import { aDraw, inStyle } from './exhaustive/styles.js';
+import { exhaust } from './search/by-tables.js';
+import { aDraw, inStyle } from './search/styles.js';
 
 function lossy(size: string): Model {
   const [n, f, rounds] = size.split(' ').map(Number) as [number, number, number];
@@ -61,7 +61,7 @@ law([aDraw, aModel, aProblem], { numRuns: 300 })(
     const algorithm = inStyle(draw, model.rounds);
     const merged = exhaust(algorithm, model, problem);
     const isWrong = everyLoss(model).some((it) => isBroken(it, run(algorithm, it, model), problem));
-    expect(merged.kind).toBe(isWrong ? 'broken' : 'through');
+    expect(merged.kind).toBe(isWrong ? 'broken' : 'passed');
     if (merged.kind === 'broken') expectCounterexample(algorithm, merged.execution, model, problem);
   },
 );

@@ -1,5 +1,5 @@
-import type { Request } from '../../src/refute/request.js';
-import type { Demands } from '../../src/refute/simulator/problem.js';
+import type { Demands } from '../../src/refute/algorithm/property.js';
+import type { Request } from '../../src/refute/plan/request.js';
 
 /** A request where the proof finds a counterexample. */
 export function byProof(n: number, f: number, rounds?: number): Request {

@@ -1,4 +1,4 @@
-import type { Judgement, Refuted } from '../../refute/refutation.js';
+import type { Judgement, Refuted } from '../../refute/plan/refutation.js';
 import type { Answer } from '../../report/answer.js';
 import { consensus, modelPhrase } from '../../report/chain/conclusion.js';
 import { PICTURE_FORMATS } from '../../report/pictures/render.js';

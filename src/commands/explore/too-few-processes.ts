@@ -1,6 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { hasSignatures, isByzantine } from '../../lower-bound/failures/adversary.js';
-import type { Demands } from '../../refute/simulator/problem.js';
+import type { Demands } from '../../refute/algorithm/property.js';
 
 /** The bundled algorithms that are designed for n > 4f. */
 const PHASE_KINGS: readonly string[] = ['phase-king', 'short-phase-king', 'stubborn-phase-king'];

@@ -6,8 +6,8 @@ import type { AlgorithmTask, AlgorithmTest } from '../../exercises/grading/assig
 import type { TestResult } from '../../exercises/grading/grade.js';
 import { bytesOf } from '../../input/bytes.js';
 import { performIsolatedTask, replayIsolated } from '../../isolation/isolate.js';
+import { diagnose } from '../../refute/algorithm/diagnose.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
-import { diagnose } from '../../refute/diagnose.js';
 import type { ReplaySetting } from '../../refute/replay.js';
 import { runCommand } from '../../report/refute/again.js';
 import { CommandError } from '../framework/command-error.js';

@@ -8,8 +8,8 @@ import {
 import { isExternal, programReference } from '../../isolation/load/modules.js';
 import { FORGES, type Forge, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { DEMANDS, VALIDITIES, type Validity } from '../../refute/algorithm/property.js';
+import type { FullSetting } from '../../refute/algorithm/setting.js';
 import { bundled } from '../../refute/bundled/bundled.js';
-import type { FullSetting } from '../../refute/setting.js';
 import { usageError } from '../framework/command-error.js';
 import { type AlgorithmModelOptions, agreementOption, valuesOption } from './model.js';
 import { numberBetween, wholeNumber } from './number.js';

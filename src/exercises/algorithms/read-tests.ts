@@ -5,8 +5,8 @@ import { explainModelFault } from '../../lower-bound/chain/explain-execution.js'
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { modelWith } from '../../refute/algorithm/judged-model.js';
 import { DEMANDS } from '../../refute/algorithm/property.js';
-import type { Method } from '../../refute/request.js';
-import type { RunSetting } from '../../refute/setting.js';
+import type { RunSetting } from '../../refute/algorithm/setting.js';
+import type { Method } from '../../refute/plan/request.js';
 import { quote } from '../../text/json.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
 

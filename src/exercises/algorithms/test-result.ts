@@ -5,7 +5,7 @@ import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import { failuresName } from '../../lower-bound/failures/adversary.js';
 import type { Unjudged } from '../../refute/algorithm/fault.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
-import type { Judgement, NotFound, Proven, Refuted } from '../../refute/refutation.js';
+import type { Judgement, NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
 import { render } from '../../report/pictures/render.js';
 import { againLine, type Repetition, repetitionOf } from '../../report/refute/again.js';
 import { executionFigure } from '../../report/refute/figure.js';

@@ -1,7 +1,7 @@
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
-import type { Method } from '../../refute/request.js';
-import type { RunSetting } from '../../refute/setting.js';
+import type { RunSetting } from '../../refute/algorithm/setting.js';
+import type { Method } from '../../refute/plan/request.js';
 import type { Question } from '../exercise.js';
 import type { SheetTexts } from '../texts/en.js';
 

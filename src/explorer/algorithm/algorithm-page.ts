@@ -4,7 +4,7 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { failuresName, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { crashRound } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { settingOf } from '../../refute/setting.js';
+import { settingOf } from '../../refute/algorithm/setting.js';
 import { runCommand } from '../../report/refute/again.js';
 import { count } from '../../text/count.js';
 import { button } from '../browser/controls.js';

@@ -1,5 +1,5 @@
 import type { Execution } from '../../kernel/model/execution.js';
-import type { TracedRound } from '../../refute/simulator/trace.js';
+import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
 import type { ShownRun } from './shown-run.js';
 

@@ -1,11 +1,11 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import { declaredMessages } from '../../refute/adversary/byzantine/declared-messages.js';
+import { randomAttacks } from '../../refute/adversary/byzantine/random-attacks.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
 import { copyMessage } from '../../refute/algorithm/message.js';
-import { readMessage, shownMessage, writeMessage } from '../../refute/algorithm/message-text.js';
-import { declaredMessages } from '../../refute/byzantine/declared-messages.js';
-import { randomAttacks } from '../../refute/byzantine/random-attacks.js';
-import type { Simulator } from '../../refute/simulator/simulator.js';
-import { runWatched } from '../../refute/simulator/watched.js';
+import { readMessage, shownMessage, writeMessage } from '../../refute/runtime/message-text.js';
+import type { Simulator } from '../../refute/runtime/simulator/simulator.js';
+import { runWatched } from '../../refute/runtime/simulator/watched.js';
 
 /* The messages that the page offers for a Byzantine process, in the notation of executions. */
 

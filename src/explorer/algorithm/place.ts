@@ -9,7 +9,7 @@ import {
 } from '../../lower-bound/chain/notation.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { executionFault } from '../../lower-bound/failures/execution-fault.js';
-import type { Demands } from '../../refute/simulator/problem.js';
+import type { Demands } from '../../refute/algorithm/property.js';
 import type { ShownRun } from './shown-run.js';
 
 /** The largest model whose board is still readable and clickable. */

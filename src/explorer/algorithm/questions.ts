@@ -1,17 +1,18 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { forgeriesIn, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { problemFor } from '../../refute/adversary/problem.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';
 import { describeAtLength } from '../../refute/algorithm/describe.js';
-import { adapted, originOf } from '../../refute/algorithm/guarded.js';
-import { diagnose } from '../../refute/diagnose.js';
-import { failureAfter, MOST_AFTER } from '../../refute/exhaustive/failure-after.js';
+import { diagnose } from '../../refute/algorithm/diagnose.js';
+import { failureAfter, MOST_AFTER } from '../../refute/failure-after.js';
 import { refuting } from '../../refute/refute.js';
 import { replay } from '../../refute/replay.js';
-import { problemFor } from '../../refute/simulator/problem.js';
-import { Simulator } from '../../refute/simulator/simulator.js';
-import { trace } from '../../refute/simulator/trace.js';
+import { adapted } from '../../refute/runtime/guarded.js';
+import { languageOf } from '../../refute/runtime/language.js';
+import { Simulator } from '../../refute/runtime/simulator/simulator.js';
+import { trace } from '../../refute/runtime/simulator/trace.js';
 import { findingValences } from '../../refute/valence/valence.js';
 import { coinWords, searchScope } from '../../report/refute/judgement.js';
 import { grouped } from '../../text/count.js';
@@ -57,16 +58,16 @@ function* run(
   const coin = coinOf(algorithm, place);
   const simulator = simulatorOf(algorithm, { model, demands }, coin);
   const detailed = trace(simulator, execution, describeAtLength);
-  const forgeable = isByzantine(model) && forgeableIn(simulator, execution);
+  const forging = isByzantine(model) && forgeableIn(simulator, execution);
   yield 1;
   const setting = { ...demands, ...model, coin, explain: true, isTraced: true };
   const result = replay(algorithm, execution, setting);
-  if (result.kind === 'replayed') return { ...shownRun(result, detailed), ...forgeable };
+  if (result.kind === 'replayed') return { ...shownRun(result, detailed), ...forging };
   if (result.kind !== 'faulty') throw new RangeError('not an execution of the model');
   const { fault } = result;
   const round = ('call' in fault ? fault.call?.round : undefined) ?? 0;
   const failed = failedRun(execution, { words: diagnose(fault).message, round }, detailed);
-  return { name: algorithm.name, coin, ...failed, ...forgeable };
+  return { name: algorithm.name, coin, ...failed, ...forging };
 }
 
 function forgeableIn(simulator: Simulator, execution: Execution): Partial<ShownRun> {
@@ -179,9 +180,10 @@ function simulatorOf(
   coin: number | undefined,
 ) {
   // Nothing cross-checks this simulator, so code in another language makes plain runs.
-  const { prepare, plain } = originOf(algorithm);
-  const effects = prepare?.({});
-  const replaying = effects && plain?.algorithm();
+  const { code } = languageOf(algorithm);
+  const external = code.kind === 'external' ? code : undefined;
+  const effects = external?.prepare({});
+  const replaying = external?.plain?.algorithm();
   const tossing = withCoin(adapted(replaying ?? algorithm, { ...demands, ...model }), () => coin);
   return new Simulator(tossing, model, undefined, replaying && { ...effects, replays: true });
 }

@@ -3,7 +3,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { crashRound, lossAt, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
-import type { TracedMessage, TracedRound } from '../../refute/simulator/trace.js';
+import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
 import { textButton } from '../browser/controls.js';
 import { type Child, fill, h, headRow } from '../browser/dom.js';

@@ -1,5 +1,5 @@
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import type { NotFound, Proven } from '../../refute/refutation.js';
+import type { NotFound, Proven } from '../../refute/plan/refutation.js';
 import { assumptionSentences } from '../../report/refute/assumptions.js';
 import {
   lookedWords,

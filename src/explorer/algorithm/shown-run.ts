@@ -4,7 +4,7 @@ import { valueText } from '../../refute/algorithm/decided-value.js';
 import { type Counterexample, involved } from '../../refute/algorithm/property.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
 import type { Replayed } from '../../refute/replay.js';
-import type { TracedRound } from '../../refute/simulator/trace.js';
+import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { propertyNames } from '../../report/refute/judgement.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
 import type { MessageLabels, MessageTable } from './messages.js';

@@ -15,7 +15,7 @@ import {
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { brokenProperty, explainRefutation, explainViolation } from '../../refute/explanation.js';
-import type { Refuted } from '../../refute/refutation.js';
+import type { Refuted } from '../../refute/plan/refutation.js';
 import { impossibility } from '../../report/chain/conclusion.js';
 import { sentence } from '../../text/sentence.js';
 import { LimitReached, runToEnd } from '../../work.js';

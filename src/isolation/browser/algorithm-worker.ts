@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Call } from '../../refute/algorithm/fault.js';
 import type { SearchProgress } from '../../refute/algorithm/limits.js';
-import { type CurrentCall, Recorder } from '../../refute/algorithm/recorder.js';
+import { type CurrentCall, Recorder } from '../../refute/runtime/recorder.js';
 import { DEFAULT_OPTIONS } from '../external/options.js';
 import { judge, watchBuiltIns } from '../job/judge.js';
 import { largestModel, type Task, type TaskResult } from '../job/task.js';

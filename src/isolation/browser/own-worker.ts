@@ -1,5 +1,5 @@
 import type { Limits } from '../../refute/algorithm/limits.js';
-import type { CurrentCall } from '../../refute/algorithm/recorder.js';
+import type { CurrentCall } from '../../refute/runtime/recorder.js';
 import { performConfirmed } from '../job/confirm.js';
 import { stopped, type Task, type TaskResult } from '../job/task.js';
 import { isPython } from '../load/modules.js';

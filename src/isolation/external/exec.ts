@@ -1,7 +1,8 @@
 import { once } from '../../collections/lazy.js';
 import type { Algorithm, ProblemParameters } from '../../refute/algorithm/algorithm.js';
-import { guardedExternal } from '../../refute/algorithm/guarded.js';
-import { type MessageStructure, setMessageStructure } from '../../refute/messages/structure.js';
+import type { MessageStructure } from '../../refute/messages/structure.js';
+import { guardedExternal } from '../../refute/runtime/guarded.js';
+import { COST } from '../../refute/runtime/work-meter.js';
 import { quote } from '../../text/json.js';
 import { ExecSession } from './exec-session.js';
 import { ViewCache } from './exec-views.js';
@@ -27,7 +28,6 @@ export function loadProgram(
   const views = new ViewCache(() => session, options.isSearch === true);
   // The greeting is read with the first turn, so that the program does not have to flush it.
   views.reset({ p: 0, ...options.size, input: 0 });
-  setMessageStructure(LINE_TEXT, LINES);
   const instances: ExecSession[] = [];
   const ownSession = ({ problem: _, ...process }: PlayedProcess): ExecSession => {
     const index = process.p % MOST_INSTANCES;
@@ -42,16 +42,23 @@ export function loadProgram(
   const sessionOf = options.isSearch ? () => session : ownSession;
   const plain = once(() =>
     guardedExternal(adapterOf(command, session, new ViewCache(sessionOf, false)), {
-      prepare: () => ({}),
+      ...PROGRAM,
+      states: 'histories',
+      code: { kind: 'external', prepare: () => ({}) },
     }),
   );
   return guardedExternal(adapterOf(command, session, views), {
-    prepare: () => views.effects,
-    // Unless views have been merged, those of the search are the plain ones.
-    plain: {
-      algorithm: () =>
-        options.isSearch && views.effects.program === 'views' ? undefined : plain(),
-      cost: { start: 500, call: 500 },
+    ...PROGRAM,
+    states: 'numbers',
+    code: {
+      kind: 'external',
+      prepare: () => views.effects,
+      // Unless views have been merged, those of the search are the plain ones.
+      plain: {
+        algorithm: () =>
+          options.isSearch && views.effects.program === 'views' ? undefined : plain(),
+        cost: { start: 500, call: 500 },
+      },
     },
   });
 }
@@ -79,6 +86,8 @@ function adapterOf(
 const LINES: MessageStructure = {
   open: (line) => ({ kind: 'leaf', identity: String(line), text: LINE_TEXT.write(String(line)) }),
 };
+
+const PROGRAM = { messages: LINES, callCost: COST.programCall, batched: undefined };
 
 function setupOf(
   session: ExecSession,

@@ -4,7 +4,7 @@ import type {
   Predicate,
   ProblemParameters,
 } from '../../refute/algorithm/algorithm.js';
-import { type MessageStructure, setMessageStructure } from '../../refute/messages/structure.js';
+import type { MessageStructure } from '../../refute/messages/structure.js';
 import { forAnyProblem, type ProblemSetup } from './problem-setup.js';
 import type { PythonSession } from './python-session.js';
 import { fromPython, type PythonClass, type PythonState, type stepsOf } from './python-steps.js';
@@ -24,13 +24,11 @@ export function adapterOf(
   steps: ReturnType<typeof stepsOf>,
   init: 'init' | 'plain.init',
 ): Algorithm<PythonState, number> {
-  const messageText = messageTextOf(session);
-  setMessageStructure(messageText, structureOf(session, found));
   return {
     ...forAnyProblem((problem) => setupOf(session, found, problem, init)),
     ...steps,
     ...predicatesOf(session, found),
-    messageText,
+    messageText: messageTextOf(session),
   };
 }
 
@@ -66,7 +64,7 @@ function messageTextOf(session: PythonSession): NonNullable<Algorithm['messageTe
 }
 
 /** Parts of messages are numbered like messages. See `parts.py`. */
-function structureOf(session: PythonSession, { showsMessages }: PythonClass): MessageStructure {
+export function messageStructureOf({ session, found }: LoadedClass): MessageStructure {
   const ask = <T>(...request: readonly [string, ...unknown[]]) =>
     session.askOnce<T>(JSON.stringify(request), () => request);
   return {
@@ -75,7 +73,7 @@ function structureOf(session: PythonSession, { showsMessages }: PythonClass): Me
       rebuilt: (id, parts, dropped) => ask('rebuild_message', id, parts, dropped) ?? undefined,
       literal: (value) => ask('literal_message', value),
     },
-    hasDefaultText: !showsMessages,
+    hasDefaultText: !found.showsMessages,
   };
 }
 

@@ -1,14 +1,15 @@
 import { once } from '../../collections/lazy.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
-import { guardedExternal } from '../../refute/algorithm/guarded.js';
-import type { PlainProgram } from '../../refute/algorithm/plain-program.js';
-import { adapterOf, type LoadedClass } from './python-adapter.js';
+import { guardedExternal } from '../../refute/runtime/guarded.js';
+import type { PlainProgram } from '../../refute/runtime/plain-program.js';
+import { COST } from '../../refute/runtime/work-meter.js';
+import { adapterOf, type LoadedClass, messageStructureOf } from './python-adapter.js';
 import { inOwnInterpreters } from './python-apart.js';
 import type { PythonSession } from './python-session.js';
 import { fromPython, type PythonState, type StepResult, stepsOf } from './python-steps.js';
 
 /** Starting a process runs the user's file again, and each call is a round trip. */
-const COST = { start: 1000, call: 250 };
+const PLAIN_COST = { start: 1000, call: 250 };
 
 /** Each of these reverses the order of a set of two strings with a probability of about 1/2. */
 export const OTHER_HASH_SEEDS: readonly number[] = [1, 2, 3, 4, 5, 6];
@@ -45,9 +46,9 @@ export function plainProgramOf(
     algorithm() {
       if (!isAvailable()) return undefined;
       const together = plainAdapterOf(loaded);
-      return registered(isApart ? inOwnInterpreters(together, host, onTextless) : together);
+      return registered(loaded, isApart ? inOwnInterpreters(together, host, onTextless) : together);
     },
-    cost: COST,
+    cost: PLAIN_COST,
     isSameMessage: (...both) =>
       session.askOnce(`order ${both}`, () => ['differ_only_in_order', ...both]),
     *variants() {
@@ -56,7 +57,7 @@ export function plainProgramOf(
       for (const seed of isPossible && isAvailable() ? OTHER_HASH_SEEDS : []) {
         const other = another(seed);
         try {
-          const algorithm = registered(plainAdapterOf(other));
+          const algorithm = registered(other, plainAdapterOf(other));
           yield { algorithm, name: `PYTHONHASHSEED=${seed}`, assumption };
         } finally {
           other.session.stop();
@@ -66,8 +67,14 @@ export function plainProgramOf(
   };
 }
 
-function registered(adapter: Algorithm): Algorithm {
-  return guardedExternal(adapter, { prepare: () => ({}) });
+function registered(loaded: LoadedClass, adapter: Algorithm): Algorithm {
+  return guardedExternal(adapter, {
+    states: 'histories',
+    messages: messageStructureOf(loaded),
+    callCost: COST.programCall,
+    batched: undefined,
+    code: { kind: 'external', prepare: () => ({}) },
+  });
 }
 
 function plainAdapterOf(loaded: LoadedClass): Algorithm {

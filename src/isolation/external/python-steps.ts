@@ -1,7 +1,7 @@
 import type { Algorithm, Received } from '../../refute/algorithm/algorithm.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
 import { Described } from '../../refute/algorithm/describe.js';
-import { type ReceiveBatch, type SendBatch, setBatchedSteps } from '../../refute/merging/batch.js';
+import type { BatchedSteps, ReceiveBatch, SendBatch } from '../../refute/runtime/batch.js';
 import type { ProblemSetup } from './problem-setup.js';
 import type { PythonSession } from './python-session.js';
 
@@ -50,7 +50,7 @@ export function stepsOf(
   };
   const show = (kind: 'state' | 'message', id: number) =>
     session.askOnce<string>(`show ${kind} ${id}`, () => ['show', kind, id]);
-  const steps: ReturnType<typeof stepsOf> = {
+  return {
     name,
     early,
     usesCoin,
@@ -65,11 +65,17 @@ export function stepsOf(
     showState: ({ id }: PythonState) => show('state', id),
     showMessage: (id: number) => show('message', id),
   };
-  setBatchedSteps(steps, {
+}
+
+/** The same steps as `stepsOf`, with many of them in each request. */
+export function batchedStepsOf(
+  session: PythonSession,
+  found: PythonClass,
+): BatchedSteps<PythonState, number> {
+  return {
     prepareSends: (batch) => prepareSends(session, found, batch),
     receiveAll: (batch) => receiveAll(session, found, batch),
-  });
-  return steps;
+  };
 }
 
 function sendKey({ ignoresReceiver }: PythonClass, id: number, round: number, to: number): string {

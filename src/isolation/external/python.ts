@@ -1,15 +1,16 @@
 import { resolve } from 'node:path';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
-import { guardedExternal } from '../../refute/algorithm/guarded.js';
-import type { SideEffects } from '../../refute/algorithm/side-effects.js';
+import { guardedExternal } from '../../refute/runtime/guarded.js';
+import type { SideEffects } from '../../refute/runtime/side-effects.js';
+import { COST } from '../../refute/runtime/work-meter.js';
 import type { Reference } from '../load/reference.js';
 import type { ExternalOptions } from './options.js';
-import { adapterOf, type LoadedClass } from './python-adapter.js';
+import { adapterOf, type LoadedClass, messageStructureOf } from './python-adapter.js';
 import type { PythonHost } from './python-host.js';
 import { plainProgramOf } from './python-plain.js';
 import { PythonSession } from './python-session.js';
-import { type PythonClass, stepsOf } from './python-steps.js';
+import { batchedStepsOf, type PythonClass, stepsOf } from './python-steps.js';
 
 /**
  * Loads a Python class as an algorithm. States and messages stay in Python, which gives equal ones
@@ -41,13 +42,20 @@ export function loadPython(
     others: found.otherClasses,
   } as const;
   return guardedExternal(adapterOf(loaded, stepsOf(session, found, noteChange), 'init'), {
-    prepare({ assumeStateless }) {
-      session.forget();
-      session.ask(['prepare', !assumeStateless]);
-      effects = assumeStateless ? { unchecked: 'waived' } : effectsOf(found);
-      return effects;
+    states: 'numbers',
+    messages: messageStructureOf(loaded),
+    callCost: COST.batchedCall,
+    batched: batchedStepsOf(session, found),
+    code: {
+      kind: 'external',
+      prepare({ assumeStateless }) {
+        session.forget();
+        session.ask(['prepare', !assumeStateless]);
+        effects = assumeStateless ? { unchecked: 'waived' } : effectsOf(found);
+        return effects;
+      },
+      plain: plainProgramOf(loaded, start),
     },
-    plain: plainProgramOf(loaded, start),
     tested,
   });
 }

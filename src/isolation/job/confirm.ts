@@ -1,8 +1,8 @@
 import { nondeterminism } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
-import type { Refuted } from '../../refute/refutation.js';
-import { settingOf } from '../../refute/setting.js';
+import { settingOf } from '../../refute/algorithm/setting.js';
+import type { Refuted } from '../../refute/plan/refutation.js';
 import type { Task, TaskResult } from './task.js';
 
 /**

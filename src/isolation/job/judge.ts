@@ -1,12 +1,12 @@
 import { inspect, types } from 'node:util';
+import { checkingForms } from '../../refute/adversary/byzantine/ill-formed.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
 import { NoAnswer, type StoppedFault } from '../../refute/algorithm/fault.js';
-import type { Recorder } from '../../refute/algorithm/recorder.js';
-import { checkingForms } from '../../refute/byzantine/ill-formed.js';
-import { tryingMalformed } from '../../refute/byzantine/malformed.js';
+import { tryingMalformed } from '../../refute/counterexample/malformed.js';
 import { refuting } from '../../refute/refute.js';
 import { replaying } from '../../refute/replay.js';
+import type { Recorder } from '../../refute/runtime/recorder.js';
 import { findingValences } from '../../refute/valence/valence.js';
 import { runToEnd, type Work } from '../../work.js';
 import type { Loaded } from '../load/load.js';

@@ -1,15 +1,15 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Execution } from '../../kernel/model/execution.js';
 import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
+import type { FormCheck } from '../../refute/adversary/byzantine/ill-formed.js';
 import type { StoppedFault, Unjudged } from '../../refute/algorithm/fault.js';
 import { modelWith, type Setting } from '../../refute/algorithm/judged-model.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
-import type { CurrentCall, Recorder } from '../../refute/algorithm/recorder.js';
-import type { FormCheck } from '../../refute/byzantine/ill-formed.js';
-import type { MalformedTry } from '../../refute/byzantine/malformed.js';
-import type { Refutation } from '../../refute/refutation.js';
+import type { MalformedTry } from '../../refute/counterexample/malformed.js';
+import type { Refutation } from '../../refute/plan/refutation.js';
+import type { Request } from '../../refute/plan/request.js';
 import type { Replay, ReplaySetting } from '../../refute/replay.js';
-import type { Request } from '../../refute/request.js';
+import type { CurrentCall, Recorder } from '../../refute/runtime/recorder.js';
 import type { ValenceRequest, ValenceResult } from '../../refute/valence/valence.js';
 import type { Translations } from '../load/modules.js';
 

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { type Algorithm, FUNCTIONS, shapeFault } from '../../refute/algorithm/algorithm.js';
-import type { TestedCode } from '../../refute/algorithm/tested-code.js';
-import { isCheck } from '../../refute/simulator/invariant.js';
+import { isCheck } from '../../refute/runtime/simulator/invariant.js';
+import type { TestedCode } from '../../refute/runtime/tested-code.js';
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import type { Exports } from './modules.js';

@@ -1,6 +1,6 @@
 import { platform } from '#platform';
 import type { Unjudged } from '../../refute/algorithm/fault.js';
-import { rulesFault, type TestRules, withRules } from '../../refute/algorithm/rules.js';
+import { rulesFault, type TestRules, withRules } from '../../refute/runtime/rules.js';
 import type { ExternalOptions } from '../external/options.js';
 import type { Task } from '../job/task.js';
 import { type Loaded, loadWith, unloadable } from './load.js';

@@ -1,6 +1,6 @@
 import { deserialize, serialize } from 'node:v8';
 import type { SearchProgress } from '../../refute/algorithm/limits.js';
-import type { CurrentCall } from '../../refute/algorithm/recorder.js';
+import type { CurrentCall } from '../../refute/runtime/recorder.js';
 import type { Task, TaskResult } from '../job/task.js';
 
 /** What the algorithm's process reads from its standard input. */

@@ -8,7 +8,7 @@ import {
 } from 'node:worker_threads';
 import { describe } from '../../refute/algorithm/describe.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
-import { type CurrentCall, Recorder } from '../../refute/algorithm/recorder.js';
+import { type CurrentCall, Recorder } from '../../refute/runtime/recorder.js';
 import { performConfirmed } from '../job/confirm.js';
 import type { Task, TaskResult, ThreadMessage, WorkerInput } from '../job/task.js';
 import { largestModel, stopped, withSearchBlamed } from '../job/task.js';

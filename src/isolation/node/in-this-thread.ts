@@ -2,9 +2,9 @@ import { createContext, Script } from 'node:vm';
 import { MessageChannel } from 'node:worker_threads';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
-import { originOf } from '../../refute/algorithm/guarded.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
-import { Recorder } from '../../refute/algorithm/recorder.js';
+import { moduleCodeOf } from '../../refute/runtime/language.js';
+import { Recorder } from '../../refute/runtime/recorder.js';
 import type { Work } from '../../work.js';
 import { performing } from '../job/judge.js';
 import { type JobResult, largestModel, stopped, type Task } from '../job/task.js';
@@ -30,7 +30,7 @@ export async function performInThisThread(
   const [script, context] = [new Script('slice()'), createContext({ slice: () => slice(work) })];
   const timeout = Math.min(Math.ceil(1.25 * patience) + SLICE, 2 ** 31);
   // A child process has its own time limit, and an interrupt would leave its reply unread.
-  const options = originOf(algorithm).prepare ? {} : { timeout };
+  const options = moduleCodeOf(algorithm) ? { timeout } : {};
   try {
     for (;;) {
       await nextTurn();

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import type { StoppedFault } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
-import type { CurrentCall } from '../../refute/algorithm/recorder.js';
+import type { CurrentCall } from '../../refute/runtime/recorder.js';
 import { stopped, type Task, type TaskResult } from '../job/task.js';
 import { endGroup, endMarked, MARK } from './end-processes.js';
 import { type HostReport, hostLine, REPORTS, readHostLine } from './host-report.js';

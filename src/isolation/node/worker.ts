@@ -1,5 +1,5 @@
 import { workerData } from 'node:worker_threads';
-import { Recorder } from '../../refute/algorithm/recorder.js';
+import { Recorder } from '../../refute/runtime/recorder.js';
 import { judge, watchBuiltIns } from '../job/judge.js';
 import type { ThreadMessage, WorkerInput } from '../job/task.js';
 import { loadTask } from '../load/load-task.js';

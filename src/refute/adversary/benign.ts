@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { executionFault } from '../../lower-bound/failures/execution-fault.js';
-import { continuations, countExecutions, everyExecution } from '../executions/every-execution.js';
-import { randomExecutions } from '../executions/random.js';
+import { continuations, countExecutions, everyExecution } from './executions/every-execution.js';
+import { randomExecutions } from './executions/random.js';
 import type { Fates } from './fate.js';
 import type { AdversaryRules } from './rules.js';
 

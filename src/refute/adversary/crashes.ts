@@ -1,8 +1,8 @@
 import type { Model } from '../../kernel/model/model.js';
 import { crashesAtMost } from '../../lower-bound/failures/bounds.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { canonicalExecutions, countCanonical } from '../executions/canonical.js';
 import { benign, RELIABLE } from './benign.js';
+import { canonicalExecutions, countCanonical } from './executions/canonical.js';
 import { CRASHES_MIDWAY, type ProcessFate, UNHARMED } from './fate.js';
 import type { AdversaryRules } from './rules.js';
 

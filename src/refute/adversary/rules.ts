@@ -1,10 +1,10 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import type { Forge } from '../../lower-bound/failures/adversary.js';
 import type { AlgorithmExecutionFault } from '../../lower-bound/failures/failure-kind.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import type { Counterexample, Problem, Validity } from '../algorithm/property.js';
-import type { HexagonRun } from '../byzantine/hexagon.js';
-import type { NotByProof } from '../search/refute-along-proof.js';
-import type { Simulator } from '../simulator/simulator.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import type { HexagonRun } from './byzantine/hexagon.js';
 import type { Fates } from './fate.js';
 
 /**
@@ -29,12 +29,8 @@ export interface AdversaryRules {
 
   /** The choices that the exhaustive search explores for each process and round. */
   readonly fates: Fates;
-  /**
-   * Present if processes can be Byzantine, which they then are from the start. It returns what such
-   * a process can send in addition to the messages of a search's `Repertoire`.
-   * @throws NoAnswer
-   */
-  readonly forgeable?: (algorithm: Algorithm, process: number, round: number) => readonly unknown[];
+  /** Present if processes can be Byzantine, which they then are from the start. */
+  readonly forging?: ForgingRules;
 
   /**
    * Present if no number of rounds is enough for consensus. It applies the impossibility proof to
@@ -44,11 +40,29 @@ export interface AdversaryRules {
   readonly impossibility?: (
     simulator: Simulator,
     problem: Problem,
-  ) => { readonly counterexample: Counterexample; readonly hexagon: HexagonRun } | NotByProof;
+  ) => { readonly counterexample: Counterexample; readonly hexagon: HexagonRun } | NotApplicable;
   /** How validity is defined unless the user asks for something else. */
   readonly defaults: { readonly validity: Validity; readonly ignoresFaultyInputs?: true };
   /** @param addsMessages whether the algorithm has `byzantineMessages` */
   caveats(addsMessages: boolean): Caveats;
+}
+
+/** What a Byzantine process can send. */
+export interface ForgingRules {
+  readonly forge: Forge;
+  /** Whether a correct process's signature can only be copied. */
+  readonly isSigned: boolean;
+  /**
+   * What a process can send in addition to the messages of a search's `Repertoire`.
+   * @throws NoAnswer
+   */
+  declared(algorithm: Algorithm, process: number, round: number): readonly unknown[];
+}
+
+/** A proof cannot locate a failure of the algorithm. `because` gives the reason. */
+export interface NotApplicable {
+  readonly kind: 'too-slow';
+  readonly because: string;
 }
 
 /** A lazy list of executions. */

@@ -111,3 +111,7 @@ export function isSameList(a: readonly unknown[], b: readonly unknown[]): boolea
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
   return true;
 }
+
+export function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}

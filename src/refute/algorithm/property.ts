@@ -55,6 +55,15 @@ export interface Problem {
   readonly within?: RoundInvariant['holdsAfter'];
 }
 
+/** The problem to check. Omitted fields default to consensus. */
+export interface Demands {
+  /** Names of standard properties, or of the algorithm's custom properties. */
+  readonly properties?: readonly (Demand | (string & {}))[] | undefined;
+  /** Maximum number of distinct decided values. */
+  readonly agreement?: number | undefined;
+  readonly validity?: Validity | undefined;
+}
+
 /** Consensus as defined for the lower bound. */
 export const CONSENSUS: Problem = {
   properties: ['agreement', 'validity', 'termination'],

@@ -18,7 +18,7 @@ import {
   narrowedTo,
   type Problem,
 } from '../algorithm/property.js';
-import type { Simulator } from '../simulator/simulator.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
 
 /** Maximum numbers of lost messages to try delivering, and to name in a sentence. */
 const [MOST_TRIED, MOST_NAMED] = [24, 3];

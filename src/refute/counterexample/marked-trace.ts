@@ -2,15 +2,15 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import { type Counterexample, involved, type Problem } from '../algorithm/property.js';
-import type { Simulator } from '../simulator/simulator.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
 import {
   type TracedMessage,
   type TracedRound,
   type TracedStep,
   type TraceMarks,
   trace,
-} from '../simulator/trace.js';
-import { runNotingSent } from '../simulator/watched.js';
+} from '../runtime/simulator/trace.js';
+import { runNotingSent } from '../runtime/simulator/watched.js';
 import { hiddenInput, nearestCure } from './cause.js';
 
 type Steps = (round: number, process: number) => TracedStep | undefined;

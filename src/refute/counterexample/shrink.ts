@@ -1,16 +1,17 @@
 import type { Crash, Execution, Omission } from '../../kernel/model/execution.js';
-import { forgeriesIn, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
+import { adversaryOf } from '../adversary/adversaries.js';
+import { affordableRuns, tidyForgeries, withForgedText } from '../adversary/byzantine/forgery.js';
+import { NaturalMessages } from '../adversary/byzantine/natural.js';
+import { audience } from '../adversary/executions/canonical.js';
 import {
   type Counterexample,
   counterexample,
   narrowedTo,
   type Problem,
 } from '../algorithm/property.js';
-import { affordableRuns, tidyForgeries, withForgedText } from '../byzantine/forgery.js';
-import { NaturalMessages } from '../byzantine/natural.js';
-import { audience } from '../executions/canonical.js';
-import type { Simulator } from '../simulator/simulator.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
 
 /**
  * `minimal` is true if removing any single failure, round or lost message removes the violation. It
@@ -76,7 +77,7 @@ class Shrinker {
     readonly stillFails: (execution: Execution) => boolean,
   ) {
     const { model } = simulator;
-    this.limit = isByzantine(model) ? affordableRuns(model, current, limit) : limit;
+    this.limit = adversaryOf(model).forging ? affordableRuns(model, current, limit) : limit;
   }
 
   /** Shrinks until nothing changes. Returns false if the limit was reached first. */
@@ -84,7 +85,7 @@ class Shrinker {
     for (let before: Execution | undefined; before !== this.current && this.runs < this.limit; ) {
       before = this.current;
       this.#dropCrashes();
-      if (isByzantine(this.simulator.model)) this.#dropForgeries();
+      if (adversaryOf(this.simulator.model).forging) this.#dropForgeries();
       else this.#dropOmissions();
       this.#mergeIntoCrashes();
       this.#crashEarlier();

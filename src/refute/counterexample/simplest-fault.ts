@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { AlgorithmFault } from '../algorithm/fault.js';
-import type { Simulator } from '../simulator/simulator.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
 import { shrinkExecution } from './shrink.js';
 
 /** Shrinks the execution in which an exception occurs. Other faults are returned unchanged. */

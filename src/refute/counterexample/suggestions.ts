@@ -1,8 +1,8 @@
-import { forgeriesIn, hasSignatures } from '../../lower-bound/failures/adversary.js';
-import { readMessage } from '../algorithm/message-text.js';
+import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
+import { adversaryOf } from '../adversary/adversaries.js';
 import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';
-import { termOf } from '../messages/term.js';
-import type { Simulator } from '../simulator/simulator.js';
+import { readMessage, termOf } from '../runtime/message-text.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
 
 /** An option that the user has probably forgotten: `signatures`, or the validity `sender`. */
 export type OptionSuggestion = 'signatures' | 'sender';
@@ -20,7 +20,7 @@ export function suggestionsFor(
 }
 
 function forgesSigner({ algorithm, model }: Simulator, { execution }: Counterexample): boolean {
-  if (hasSignatures(model)) return false;
+  if (adversaryOf(model).forging?.isSigned) return false;
   const texts = forgeriesIn(execution).flatMap(({ peers, forged }) =>
     peers.flatMap((to) => forged?.[to] ?? []),
   );

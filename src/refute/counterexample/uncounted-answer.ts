@@ -3,8 +3,8 @@ import { byzantineOf } from '../../lower-bound/failures/adversary.js';
 import { decidedValue, valueKey } from '../algorithm/decided-value.js';
 import type { Decision } from '../algorithm/outcome.js';
 import type { Problem } from '../algorithm/property.js';
-import type { Simulator } from '../simulator/simulator.js';
-import { runWatched } from '../simulator/watched.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import { runWatched } from '../runtime/simulator/watched.js';
 
 /**
  * A result of `decide` that is ignored. `counts` is the earlier, final decision, or undefined if

@@ -1,4 +1,3 @@
-import type { Algorithm } from '../algorithm/algorithm.js';
 import { writeData } from '../algorithm/data-text.js';
 
 /** A message, or a part of one, that cannot be taken apart. */
@@ -38,21 +37,6 @@ interface MessageBuilder {
    */
   rebuilt(template: unknown, parts: readonly unknown[], dropped?: number): unknown;
   literal(value: number | string | null): unknown;
-}
-
-/** Keyed by `messageText`, which every wrapper of an algorithm keeps. */
-const structures = new WeakMap<object, MessageStructure>();
-
-/** Registers the structure of the messages of an adapter for another language. */
-export function setMessageStructure(
-  messageText: NonNullable<Algorithm['messageText']>,
-  structure: MessageStructure,
-): void {
-  structures.set(messageText, structure);
-}
-
-export function structureOf({ messageText }: Algorithm): MessageStructure {
-  return (messageText && structures.get(messageText)) ?? PLAIN_DATA;
 }
 
 /** The messages of JavaScript and TypeScript. Only copies from `copyMessage` may be opened. */

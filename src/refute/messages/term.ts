@@ -1,12 +1,11 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { NoAnswer } from '../algorithm/fault.js';
-import { copyMessage, sameData } from '../algorithm/message.js';
+import { sameData } from '../algorithm/message.js';
 import {
   type MessageContainer,
   type MessageLeaf,
   type MessageStructure,
   PLAIN_DATA,
-  structureOf,
 } from './structure.js';
 
 /** The field that makes a record a signature. */
@@ -99,14 +98,6 @@ function keyOf(top: MessageTerm['top']): string {
   if (top.kind === 'leaf') return JSON.stringify(top.identity);
   const keys = top.parts.map((it, i) => `${JSON.stringify(top.keys[i] ?? 0)}${it.key}`);
   return `${top.kind} ${top.type}(${top.kind === 'list' ? keys : keys.sort()})`;
-}
-
-/**
- * The term for a message of this algorithm.
- * @throws NotData
- */
-export function termOf(algorithm: Algorithm, message: unknown): MessageTerm {
-  return MessageTerm.of(structureOf(algorithm), copyMessage(message));
 }
 
 /**

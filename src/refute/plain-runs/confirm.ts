@@ -7,8 +7,8 @@ import {
   type Unjudged,
 } from '../algorithm/fault.js';
 import { describeDecision, type Outcome } from '../algorithm/outcome.js';
-import type { Judgement, TooSlow } from '../refutation.js';
-import type { Simulator, Trial } from '../simulator/simulator.js';
+import type { Judgement, TooSlow } from '../plan/refutation.js';
+import type { Simulator, Trial } from '../runtime/simulator/simulator.js';
 import { differenceInOutcome, discarding } from './transcript.js';
 import { assumptionsFromVariants } from './variants.js';
 

@@ -5,8 +5,8 @@ import { describe } from '../algorithm/describe.js';
 import { Misbehaviour } from '../algorithm/misbehaviour.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import { counterexample, type Problem } from '../algorithm/property.js';
-import type { StepTables } from '../merging/step-tables.js';
-import type { Simulator } from '../simulator/simulator.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import type { StepTables } from '../search/tables/step-tables.js';
 import { executionsToCompare } from './sample.js';
 import {
   differenceBetween,

@@ -13,16 +13,17 @@
 
 import type { Work } from '../../work.js';
 import type { Unjudged } from '../algorithm/fault.js';
-import { adapted, originOf } from '../algorithm/guarded.js';
-import { wrappedProgram } from '../algorithm/plain-program.js';
-import type { SideEffects } from '../algorithm/side-effects.js';
+import { adapted } from '../runtime/guarded.js';
+import { languageOf, moduleCodeOf } from '../runtime/language.js';
 import {
   inOwnInstances,
   type SimulatorJob,
   type WatchSetting,
   withModuleState,
-} from '../module-state/index.js';
-import { Simulator } from '../simulator/simulator.js';
+} from '../runtime/module-state/index.js';
+import { wrappedProgram } from '../runtime/plain-program.js';
+import type { SideEffects } from '../runtime/side-effects.js';
+import { Simulator } from '../runtime/simulator/simulator.js';
 
 interface Kinded {
   readonly kind: string;
@@ -56,7 +57,7 @@ export function* inPlainRuns<T extends Kinded>(
   job: SimulatorJob<T>,
   known: SideEffects = {},
 ): Work<T | Unjudged> {
-  if (!originOf(given.algorithm).prepare)
+  if (moduleCodeOf(given.algorithm))
     return (
       (yield* inOwnInstances(given, setting, job, known)) ??
       (yield* withModuleState(given, setting, job, known))
@@ -86,8 +87,9 @@ function externalSimulator(
   { algorithm, model, recorder }: Simulator,
   setting: WatchSetting,
 ): Simulator | undefined {
-  const { prepare, plain } = originOf(algorithm);
-  if (!prepare) return undefined;
+  const { code } = languageOf(algorithm);
+  if (code.kind === 'module') return undefined;
+  const { prepare, plain } = code;
   const program = plain && wrappedProgram(plain, (it) => adapted(it, setting));
   return new Simulator(algorithm, model, recorder, prepare(setting), program);
 }

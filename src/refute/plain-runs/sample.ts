@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { adversaryOf, sampledExecutions } from '../adversary/adversaries.js';
-import { SECOND_OF_WORK } from '../merging/work-meter.js';
-import type { Simulator } from '../simulator/simulator.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import { SECOND_OF_WORK } from '../runtime/work-meter.js';
 
 /** Up to this many executions are all run. It is also the size of a sample that costs little. */
 const FEW = 200;

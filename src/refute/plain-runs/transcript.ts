@@ -5,10 +5,10 @@ import { describe, safeSnippet } from '../algorithm/describe.js';
 import { NoAnswer, nondeterminism, type PlainDifference } from '../algorithm/fault.js';
 import { copyMessage, sameData } from '../algorithm/message.js';
 import { describeDecision } from '../algorithm/outcome.js';
-import { unpackDecision } from '../merging/packed-decision.js';
-import type { StepTables } from '../merging/step-tables.js';
-import type { Simulator, Trial } from '../simulator/simulator.js';
-import { runWatched } from '../simulator/watched.js';
+import type { Simulator, Trial } from '../runtime/simulator/simulator.js';
+import { runWatched } from '../runtime/simulator/watched.js';
+import { unpackDecision } from '../search/tables/packed-decision.js';
+import type { StepTables } from '../search/tables/step-tables.js';
 
 /** What the processes do in one execution. The lists are indexed by round − 1, then by process. */
 export interface Transcript {

@@ -2,7 +2,7 @@ import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import type { Work } from '../../work.js';
 import type { Assumption } from '../algorithm/assumption.js';
 import type { Outcome } from '../algorithm/outcome.js';
-import type { Simulator } from '../simulator/simulator.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
 import { differenceInOutcome } from './transcript.js';
 
 /** What must be assumed if a variant of the program does not reach one of these outcomes. */

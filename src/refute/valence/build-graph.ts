@@ -4,14 +4,14 @@ import { sampledExecutions } from '../adversary/adversaries.js';
 import { NoAnswer, outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import { CONSENSUS } from '../algorithm/property.js';
-import { whyUnmerged } from '../algorithm/side-effects.js';
-import { exhausting, tableContext } from '../exhaustive/exhaust.js';
-import { limitsFor } from '../exhaustive/extent.js';
-import { unlessUnfit } from '../exhaustive/full-search.js';
-import { StateTables } from '../merging/state-tables.js';
-import { SymmetricTables } from '../merging/symmetric-tables.js';
 import { confirmOutcomes } from '../plain-runs/confirm.js';
-import type { Simulator } from '../simulator/simulator.js';
+import { whyUnmerged } from '../runtime/side-effects.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import { exhausting, tableContext } from '../search/exhaust.js';
+import { limitsFor } from '../search/extent.js';
+import { unlessUnfit } from '../search/full-search.js';
+import { StateTables } from '../search/tables/state-tables.js';
+import { SymmetricTables } from '../search/tables/symmetric-tables.js';
 import { ValenceGraph } from './graph.js';
 
 /** The number of random executions in which the graph is compared with a real run. */

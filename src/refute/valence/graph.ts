@@ -6,15 +6,15 @@ import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { upToRound } from '../../lower-bound/failures/omissions.js';
 import { LimitReached, type Work } from '../../work.js';
+import { allInputs } from '../adversary/executions/canonical.js';
 import { statusesIn, withRound } from '../adversary/fate.js';
-import { allInputs } from '../executions/canonical.js';
-import { unpackDecision } from '../merging/packed-decision.js';
-import type { LocalState, StepTables } from '../merging/step-tables.js';
-import { configurationsIn } from '../products/configurations.js';
-import type { Products } from '../products/layer.js';
-import { isFaulty, localOf, type Member, memberOf } from '../products/members.js';
-import { Round, type Successor } from '../products/round.js';
-import { type Memory, SearchSpace } from '../products/space.js';
+import { configurationsIn } from '../search/products/configurations.js';
+import type { Products } from '../search/products/layer.js';
+import { isFaulty, localOf, type Member, memberOf } from '../search/products/members.js';
+import { Round, type Successor } from '../search/products/round.js';
+import { type Memory, SearchSpace } from '../search/products/space.js';
+import { unpackDecision } from '../search/tables/packed-decision.js';
+import type { LocalState, StepTables } from '../search/tables/step-tables.js';
 
 /** The configuration after `round` rounds of `execution`, which has no later failures. */
 export interface RoundConfiguration {

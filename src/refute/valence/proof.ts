@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import { CONSENSUS, type Counterexample, counterexample } from '../algorithm/property.js';
-import type { Simulator } from '../simulator/simulator.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
 import { configurationOf, pathWhile } from './adversary.js';
 import { assertPredicted } from './build-graph.js';
 import { isBivalent, type Prospect, type RoundConfiguration, type ValenceGraph } from './graph.js';

@@ -4,7 +4,7 @@ import { unfold } from '../../events/unfold.js';
 import type { Model } from '../../kernel/model/model.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
-import type { TracedRound } from '../../refute/simulator/trace.js';
+import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { shownTrace } from '../refute/shown-trace.js';
 import { type Naming, processName, renamePicture } from './naming.js';
 

@@ -3,13 +3,13 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
 import { type AlgorithmModel, isByzantine } from '../../lower-bound/failures/adversary.js';
 import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
-import type { Proven, Refuted } from '../../refute/refutation.js';
 import {
   type ForEachOption,
   type FullSetting,
   type RunSetting,
   settingOf,
-} from '../../refute/setting.js';
+} from '../../refute/algorithm/setting.js';
+import type { Proven, Refuted } from '../../refute/plan/refutation.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
 
 /** Everything needed to reproduce an execution of an algorithm. */

@@ -6,13 +6,13 @@ import {
   hasSignatures,
   isByzantine,
 } from '../../lower-bound/failures/adversary.js';
-import type { IllFormedMessage } from '../../refute/byzantine/ill-formed.js';
-import type { MalformedAttack } from '../../refute/byzantine/malformed.js';
-import type { ForgedRound, ForgeryScope } from '../../refute/byzantine/scope.js';
+import type { IllFormedMessage } from '../../refute/adversary/byzantine/ill-formed.js';
+import { diagnose } from '../../refute/algorithm/diagnose.js';
+import type { MalformedAttack } from '../../refute/counterexample/malformed.js';
 import type { OptionSuggestion } from '../../refute/counterexample/suggestions.js';
-import { diagnose } from '../../refute/diagnose.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
-import type { NotFound } from '../../refute/refutation.js';
+import type { NotFound } from '../../refute/plan/refutation.js';
+import type { ForgedRound, ForgeryScope } from '../../refute/search/forgeries/scope.js';
 import { grouped, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';

@@ -1,22 +1,22 @@
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
+import type { HexagonRun } from '../../refute/adversary/byzantine/hexagon.js';
+import { diagnose } from '../../refute/algorithm/diagnose.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import {
   type Counterexample,
   nameOfProperty,
   type Violation,
 } from '../../refute/algorithm/property.js';
-import type { HexagonRun } from '../../refute/byzantine/hexagon.js';
-import type { MalformedAttack } from '../../refute/byzantine/malformed.js';
-import type { ForgeryScope } from '../../refute/byzantine/scope.js';
-import { diagnose } from '../../refute/diagnose.js';
-import type { SearchStop } from '../../refute/exhaustive/extent.js';
+import { type RunSetting, settingOf } from '../../refute/algorithm/setting.js';
+import type { MalformedAttack } from '../../refute/counterexample/malformed.js';
 import { explainRefutation, explainViolation } from '../../refute/explanation.js';
-import type { Judgement, NotFound, Refuted, SearchExtent } from '../../refute/refutation.js';
+import type { Judgement, NotFound, Refuted, SearchExtent } from '../../refute/plan/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
-import type { ProvenOverview } from '../../refute/search/overview.js';
-import type { Trials } from '../../refute/search/trials.js';
-import { type RunSetting, settingOf } from '../../refute/setting.js';
+import type { SearchStop } from '../../refute/search/extent.js';
+import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
+import type { ProvenOverview } from '../../refute/stages/overview.js';
+import type { Trials } from '../../refute/stages/trials.js';
 import { exactNumber } from '../../text/json.js';
 import { assumptionsData } from './assumptions.js';
 import { boundedBy, earliestGoal } from './coverage.js';

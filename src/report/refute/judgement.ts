@@ -6,20 +6,20 @@ import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
+import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { type Counterexample, correct, nameOfProperty } from '../../refute/algorithm/property.js';
-import { diagnoseNumbered } from '../../refute/diagnose.js';
+import { type RunSetting, settingOf } from '../../refute/algorithm/setting.js';
 import {
   brokenProperty,
   explainRefutation,
   explainViolation,
   propertyName,
 } from '../../refute/explanation.js';
-import { unreached } from '../../refute/reach.js';
-import type { Judgement, NotFound, Proven, Refuted } from '../../refute/refutation.js';
-import type { Tipping } from '../../refute/search/tipping.js';
-import { type RunSetting, settingOf } from '../../refute/setting.js';
+import { unreached } from '../../refute/plan/reach.js';
+import type { Judgement, NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
+import type { Tipping } from '../../refute/stages/tipping.js';
 import { abbreviated, count, grouped, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';

@@ -1,5 +1,5 @@
 import { FORGES } from '../../lower-bound/failures/adversary.js';
-import type { ForEachOption } from '../../refute/setting.js';
+import type { ForEachOption } from '../../refute/algorithm/setting.js';
 import { basis, plainRuns } from './assumption-schema.js';
 import {
   causes,

@@ -1,4 +1,4 @@
-import type { TracedMessage, TracedRound } from '../../refute/simulator/trace.js';
+import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
 
 /**
  * A trace whose states and messages have their readable text, which numbers the processes from

@@ -1,5 +1,5 @@
-import type { SideEffects } from '../../refute/algorithm/side-effects.js';
-import type { Judgement } from '../../refute/refutation.js';
+import type { Judgement } from '../../refute/plan/refutation.js';
+import type { SideEffects } from '../../refute/runtime/side-effects.js';
 import { visible } from '../../text/escape.js';
 
 /** How to waive the check for module state, on the command line or in a test. */

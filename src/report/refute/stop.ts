@@ -1,5 +1,5 @@
-import type { SearchStop } from '../../refute/exhaustive/extent.js';
-import type { NotFound } from '../../refute/refutation.js';
+import type { NotFound } from '../../refute/plan/refutation.js';
+import type { SearchStop } from '../../refute/search/extent.js';
 import { grouped } from '../../text/count.js';
 import { weakerAdversaryWords } from './forgeries.js';
 

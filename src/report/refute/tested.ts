@@ -1,4 +1,4 @@
-import type { Judgement } from '../../refute/refutation.js';
+import type { Judgement } from '../../refute/plan/refutation.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 

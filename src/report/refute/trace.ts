@@ -1,4 +1,8 @@
-import type { TracedMessage, TracedRound, TracedStep } from '../../refute/simulator/trace.js';
+import type {
+  TracedMessage,
+  TracedRound,
+  TracedStep,
+} from '../../refute/runtime/simulator/trace.js';
 import { count } from '../../text/count.js';
 import { columns } from '../table.js';
 import { shownTrace } from './shown-trace.js';

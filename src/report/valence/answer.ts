@@ -1,6 +1,6 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { assumptionsOf } from '../../refute/algorithm/side-effects.js';
+import { assumptionsOf } from '../../refute/runtime/side-effects.js';
 import type { RoundConfiguration } from '../../refute/valence/graph.js';
 import type { Valences } from '../../refute/valence/valence.js';
 import type { Answer, Finding } from '../answer.js';

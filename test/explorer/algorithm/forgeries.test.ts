@@ -14,7 +14,7 @@ import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { failureFields } from '../../../src/lower-bound/failures/adversary.js';
 import { writeData } from '../../../src/refute/algorithm/data-text.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
-import { Simulator } from '../../../src/refute/simulator/simulator.js';
+import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
 import { law } from '../../law.js';
 
 const MODEL = { n: 4, f: 1, rounds: 2, ...failureFields('byzantine') };

@@ -3,8 +3,8 @@ import { type AlgorithmSubject, readRun } from '../../../src/explorer/algorithm/
 import { QUESTIONS } from '../../../src/explorer/algorithm/questions.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { type AlgorithmModel, failureFields } from '../../../src/lower-bound/failures/adversary.js';
-import { guarded } from '../../../src/refute/algorithm/guarded.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
+import { guarded } from '../../../src/refute/runtime/guarded.js';
 import { runToEnd } from '../../../src/work.js';
 import { sameview } from '../../cli/sameview.js';
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach } from 'vitest';
 import { loadAlgorithm } from '../../../src/isolation/load/load.js';
-import { diagnose } from '../../../src/refute/diagnose.js';
+import { diagnose } from '../../../src/refute/algorithm/diagnose.js';
+import type { Request } from '../../../src/refute/plan/request.js';
 import { refute } from '../../../src/refute/refute.js';
-import type { Request } from '../../../src/refute/request.js';
 import { sharedFolder, writerIn } from '../../folder.js';
 import { tool } from '../../tool.js';
 

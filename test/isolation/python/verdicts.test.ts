@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { loadAlgorithm } from '../../../src/isolation/load/load.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
+import type { Request } from '../../../src/refute/plan/request.js';
 import { refute } from '../../../src/refute/refute.js';
 import { replay } from '../../../src/refute/replay.js';
-import type { Request } from '../../../src/refute/request.js';
 import { ROOT } from '../../folder.js';
 import { needsPython } from './python.js';
 

@@ -9,10 +9,10 @@ import { outcomeOf } from '../../../src/refute/algorithm/fault.js';
 import { CONSENSUS, summaryOf } from '../../../src/refute/algorithm/property.js';
 import { floodset } from '../../../src/refute/bundled/floodset.js';
 import { refute } from '../../../src/refute/refute.js';
-import { Simulator } from '../../../src/refute/simulator/simulator.js';
+import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
 import { everyLoss } from '../../oracle/every-loss.js';
 import { everyFailing, toldTo } from '../../oracle/failures.js';
-import { exhaust } from '../exhaustive/by-tables.js';
+import { exhaust } from '../search/by-tables.js';
 
 /*
  * An adversary describes its executions in several ways, and these tests check that they agree. A
@@ -80,7 +80,7 @@ describe.each(CASES)('$failures with n=$n, f=$f and $rounds rounds', ({ failures
   const searched = (): Set<string> => {
     if (known) return known;
     const seen = new Set<string>();
-    expect(searchedFor((it) => seen.add(textOf(it)).size > 0).kind).toBe('through');
+    expect(searchedFor((it) => seen.add(textOf(it)).size > 0).kind).toBe('passed');
     known = seen;
     return seen;
   };

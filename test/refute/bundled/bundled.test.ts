@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
+import { countCanonical } from '../../../src/refute/adversary/executions/canonical.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS, DEMANDS } from '../../../src/refute/algorithm/property.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
 import { floodmin } from '../../../src/refute/bundled/floodmin.js';
-import { countCanonical } from '../../../src/refute/executions/canonical.js';
-import type { Refutation } from '../../../src/refute/refutation.js';
+import type { Refutation } from '../../../src/refute/plan/refutation.js';
+import type { Request } from '../../../src/refute/plan/request.js';
 import { refute } from '../../../src/refute/refute.js';
-import type { Request } from '../../../src/refute/request.js';
 import { largest } from '../../law.js';
 import { everyLoss } from '../../oracle/every-loss.js';
 import { isBroken, run } from '../../oracle/run.js';

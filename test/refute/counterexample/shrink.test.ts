@@ -8,7 +8,7 @@ import { floodset } from '../../../src/refute/bundled/floodset.js';
 import { ownValue } from '../../../src/refute/bundled/own-value.js';
 import { shrink } from '../../../src/refute/counterexample/shrink.js';
 import { refute } from '../../../src/refute/refute.js';
-import { Simulator } from '../../../src/refute/simulator/simulator.js';
+import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
 import { law } from '../../law.js';
 import { x } from '../../notation.js';
 import { floodSet } from '../../oracle/algorithms.js';

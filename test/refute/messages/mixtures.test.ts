@@ -8,7 +8,7 @@ import { PLAIN_DATA } from '../../../src/refute/messages/structure.js';
 import { MessageTerm } from '../../../src/refute/messages/term.js';
 import { formsText, signedText } from '../../../src/refute/messages/texts.js';
 import { law } from '../../law.js';
-import { naiveMixtures } from '../byzantine/forgery-oracle.js';
+import { naiveMixtures } from '../adversary/byzantine/forgery-oracle.js';
 
 const termOf = (message: unknown) => MessageTerm.of(PLAIN_DATA, message);
 

@@ -2,16 +2,16 @@ import { expect, test } from 'vitest';
 import { refuteIsolated } from '../../../src/isolation/isolate.js';
 import { loadAlgorithm } from '../../../src/isolation/load/load.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
-import { guarded } from '../../../src/refute/algorithm/guarded.js';
 import { floodmin } from '../../../src/refute/bundled/floodmin.js';
 import { floodset } from '../../../src/refute/bundled/floodset.js';
 import { phaseKing } from '../../../src/refute/bundled/phase-king.js';
 import { refute } from '../../../src/refute/refute.js';
 import { replay } from '../../../src/refute/replay.js';
+import { guarded } from '../../../src/refute/runtime/guarded.js';
 import { sharedFolder, writerIn } from '../../folder.js';
 import { x } from '../../notation.js';
-import { HIDDEN_STORES, loadedFrom } from '../module-state/stateful.js';
 import { exhaustive } from '../request.js';
+import { HIDDEN_STORES, loadedFrom } from '../runtime/module-state/stateful.js';
 
 const folder = sharedFolder();
 const write = writerIn(folder);

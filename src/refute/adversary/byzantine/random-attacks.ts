@@ -1,0 +1,139 @@
+import type { Execution, Value } from '../../../kernel/model/execution.js';
+import type { Model } from '../../../kernel/model/model.js';
+import { type Forge, forgeOf, hasSignatures } from '../../../lower-bound/failures/adversary.js';
+import { Random } from '../../../random.js';
+import type { Simulator } from '../../runtime/simulator/simulator.js';
+import { type AttackRun, runAttack, type Script } from './attack-run.js';
+import { Scripts } from './scripts.js';
+
+/** The kinds of attack that take turns. Lies of a process's own stay the most likely to work. */
+const TURNS: Readonly<Record<Forge, readonly Forge[]>> = {
+  own: ['own'],
+  'well-formed': ['own', 'well-formed'],
+  malformed: ['own', 'well-formed', 'malformed'],
+};
+
+/** After this many attacks, only a share of them adds its messages to the scripts. */
+const LEARNING = { always: 200, oneIn: 5 };
+
+/**
+ * An endless, seeded stream of executions with Byzantine processes. Unless malformed messages are
+ * asked for, it leaves out those in which the algorithm throws because of another's message.
+ * @throws NoAnswer
+ */
+export function* randomAttacks(simulator: Simulator, seed: number): Generator<Execution, never> {
+  const attacker = new Attacker(simulator, seed);
+  const forge = forgeOf(simulator.model);
+  for (const { execution } of attacker.rehearse()) yield execution;
+  for (;;)
+    for (const kind of TURNS[forge]) {
+      const { execution, trial } = attacker.attack(kind);
+      const hasThrown = trial.kind === 'faulty' && trial.fault.code === 'algorithm.threw';
+      if (!hasThrown || kind === 'own' || forge === 'malformed') yield execution;
+    }
+}
+
+/**
+ * Makes random attacks. The correct processes are split into camps, and a Byzantine process follows
+ * a different script for each camp.
+ */
+export class Attacker {
+  readonly scripts: Scripts;
+  readonly #random: Random;
+  #attacks = 0;
+
+  constructor(
+    readonly simulator: Simulator,
+    seed: number,
+  ) {
+    this.#random = new Random(seed);
+    this.scripts = new Scripts(simulator, this.#random);
+  }
+
+  /**
+   * Runs the failure-free executions with equal inputs, which give the first scripts. This must be
+   * done before any attack.
+   * @throws NoAnswer
+   */
+  *rehearse(): Generator<AttackRun, void> {
+    const { n, values = 2 } = this.simulator.model;
+    for (let value = 0; value < values; value++) {
+      const plan = { inputs: new Array(n).fill(value), byzantine: [], script: () => undefined };
+      const run = runAttack(this.simulator, plan);
+      this.scripts.learnTwins(run, [], true);
+      this.#learnForms(run);
+      yield run;
+    }
+  }
+
+  /** @throws NoAnswer */
+  attack(kind: Forge): AttackRun {
+    const [{ model }, random] = [this.simulator, this.#random];
+    const byzantine = anyCoalition(model, random);
+    const inputs = anyInputs(model, random);
+    const script = inCampaigns(model, byzantine, () => this.scripts.any(kind), random);
+    const run = runAttack(this.simulator, { inputs, byzantine, script });
+    const isLesson = ++this.#attacks <= LEARNING.always || this.#attacks % LEARNING.oneIn === 0;
+    if (isLesson && kind === 'own') this.scripts.learnTwins(run, byzantine, false);
+    if (isLesson && kind !== 'malformed') this.#learnForms(run);
+    return run;
+  }
+
+  #learnForms(run: AttackRun): void {
+    if (forgeOf(this.simulator.model) !== 'own') this.scripts.learnForms(run);
+  }
+}
+
+/** A script that picks another one for each sender, round and camp. */
+function inCampaigns(
+  model: Model,
+  byzantine: readonly number[],
+  anyScript: () => Script,
+  random: Random,
+): Script {
+  const { n, rounds } = model;
+  // A signed message does the most harm when it is too late to relay it.
+  const start = hasSignatures(model)
+    ? random.pick([1, 1, rounds, 1 + random.below(rounds + 1)])!
+    : 1;
+  // A strategy usually lasts, because independent lies tend to cancel each other out.
+  const duration = random.pick([1, 2, rounds, rounds * rounds])!;
+  const isUnited = random.below(4) > 0;
+  const anyStrategy = (): readonly Script[] => {
+    const scripts = Array.from({ length: random.pick([1, 2, 2, 2, 3, n])! }, anyScript);
+    return inCamps(n, scripts.length, random).map((camp) => scripts[camp]!);
+  };
+  const byRound: ReadonlyMap<number, readonly Script[]>[] = [];
+  for (let round = 1; round <= rounds && byzantine.length > 0; round++) {
+    const isKept = round > 1 && random.below(duration) > 0;
+    const shared = isUnited && !isKept ? anyStrategy() : undefined;
+    byRound[round] = isKept
+      ? byRound[round - 1]!
+      : new Map(byzantine.map((q) => [q, shared ?? anyStrategy()]));
+  }
+  return (from, round, to, power) =>
+    round < start ? undefined : byRound[round]!.get(from)![to]!(from, round, to, power);
+}
+
+/** Prefers many processes, and neighbours, because leaders usually take turns in order. */
+function anyCoalition({ n, f, rounds }: Model, random: Random): readonly number[] {
+  const size = rounds === 0 ? 0 : random.below(4) > 0 ? f : random.below(f + 1);
+  const all = Array.from({ length: n }, (_, p) => p);
+  const start = random.pick([0, 0, 1, n - size, random.below(n)])!;
+  const order = random.below(3) === 0 ? random.shuffled(all) : all.map((p) => (p + start) % n);
+  return order.slice(0, size).sort((p, q) => p - q);
+}
+
+function anyInputs({ n, values = 2 }: Model, random: Random): readonly Value[] {
+  const order = random.shuffled(Array.from({ length: values }, (_, value) => value));
+  const camps = random.below(4) === 0 ? 1 : 2 + random.below(Math.max(1, values - 1));
+  return inCamps(n, Math.min(camps, values), random).map((camp) => order[camp]!);
+}
+
+/** Each process's camp. The size of the first camp is uniform, so that any threshold can be hit. */
+function inCamps(n: number, camps: number, random: Random): readonly number[] {
+  const first = camps === 1 ? n : random.below(n + 1);
+  return random.shuffled(
+    Array.from({ length: n }, (_, i) => (i < first ? 0 : 1 + random.below(camps - 1))),
+  );
+}

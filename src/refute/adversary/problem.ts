@@ -1,0 +1,66 @@
+import type { Algorithm, Predicate } from '../algorithm/algorithm.js';
+import { answerOf, NoAnswer } from '../algorithm/fault.js';
+import type { Demands } from '../algorithm/property.js';
+import {
+  CONSENSUS,
+  DEMANDS,
+  nameOfProperty,
+  type OwnProperty,
+  type Problem,
+  type Validity,
+} from '../algorithm/property.js';
+import { checksOf, propertyOfCheck } from '../runtime/simulator/invariant.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import { adversaryOf } from './adversaries.js';
+
+/** A serialisable problem, with its properties given by name. */
+export interface NamedProblem {
+  readonly properties: readonly string[];
+  readonly agreement: number;
+  readonly validity: Validity;
+}
+
+export function named({ properties, agreement, validity }: Problem): NamedProblem {
+  return { properties: properties.map(nameOfProperty), agreement, validity };
+}
+
+/**
+ * The requested properties, plus the invariants of the simulator's algorithm.
+ * @throws NoAnswer if a requested property does not exist
+ */
+export function problemFor(
+  simulator: Simulator,
+  {
+    properties = ['agreement', 'validity', 'termination'],
+    agreement = CONSENSUS.agreement,
+    validity,
+  }: Demands,
+): Problem {
+  const { algorithm } = simulator;
+  const invariants = checksOf(algorithm).filter(({ kind }) => kind === 'always');
+  const asked = properties
+    .filter((name) => invariants.every((it) => it.name !== name))
+    .map((name) => DEMANDS.find((it) => it === name) ?? ownProperty(algorithm, name));
+  const brought = invariants.map((it) => propertyOfCheck(it, simulator));
+  const { defaults } = adversaryOf(simulator.model);
+  return {
+    ...defaults,
+    ...(validity && { validity }),
+    agreement,
+    properties: [...asked, ...brought],
+  };
+}
+
+function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty {
+  if (typeof name !== 'string')
+    throw new TypeError('"properties" takes names; put always and sometimes in "checks"');
+  const holds = Object.hasOwn(properties, name) ? properties[name] : undefined;
+  if (holds === undefined)
+    throw new NoAnswer({ code: 'algorithm.property', name, known: Object.keys(properties) });
+  const ask: Predicate = ({ inputs, decisions, isCorrect, ...rest }) => {
+    // The property gets copies, because it may modify them (by sorting, for example).
+    const lists = { inputs: [...inputs], decisions: [...decisions], isCorrect: [...isCorrect] };
+    return answerOf(name, () => holds({ ...rest, ...lists }));
+  };
+  return { name, holds: ask };
+}

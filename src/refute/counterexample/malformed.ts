@@ -1,0 +1,92 @@
+import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { Work } from '../../work.js';
+import { Attacker } from '../adversary/byzantine/random-attacks.js';
+import { sideSimulator } from '../adversary/byzantine/side-run.js';
+import { affordableSample } from '../adversary/executions/sample.js';
+import { problemFor } from '../adversary/problem.js';
+import type { Algorithm } from '../algorithm/algorithm.js';
+import { answered, type MisbehaviourFault } from '../algorithm/fault.js';
+import { type Counterexample, counterexample } from '../algorithm/property.js';
+import type { RunSetting } from '../algorithm/setting.js';
+import type { Recorder } from '../runtime/recorder.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import { runNotingSent } from '../runtime/simulator/watched.js';
+import type { ForgeryScope } from '../search/forgeries/scope.js';
+import { shrink, shrinkExecution } from './shrink.js';
+
+type InvalidDecision = Extract<MisbehaviourFault, { readonly code: 'algorithm.decision' }>;
+
+/**
+ * An execution in which damaged messages lead to a wrong decision: one that violates a property, or
+ * one that is not even a possible input.
+ */
+export type MalformedAttack =
+  | { readonly counterexample: Counterexample; readonly sent: readonly SentMessage[] | undefined }
+  | { readonly fault: Extract<MisbehaviourFault, { readonly code: 'algorithm.decision' }> };
+
+/** The result of `tryingMalformed`. */
+export interface MalformedTry {
+  readonly kind: 'malformed';
+  readonly malformed?: MalformedAttack | undefined;
+}
+
+/** Maximum numbers of attacks, and of executions for shrinking one. */
+const MOST = { attacks: 200, shrinking: 300 };
+
+/** Whether a result is a proof that only covers well-formed messages, which can be damaged. */
+export function leavesOutMalformed<T extends { readonly kind: string }>(
+  result: T & { readonly forgeries?: ForgeryScope },
+): result is Extract<T, { readonly kind: 'proven' }> {
+  const { forge, isOpaque } = result.forgeries ?? {};
+  return result.kind === 'proven' && forge === 'well-formed' && !isOpaque;
+}
+
+/** Briefly attacks a proven algorithm with damaged messages. Exceptions are ignored. */
+export function* tryingMalformed(
+  algorithm: Algorithm,
+  setting: RunSetting,
+  recorder?: Recorder,
+): Work<MalformedTry> {
+  const simulator = sideSimulator(algorithm, { ...setting, forge: 'malformed' }, recorder);
+  const found = simulator && (yield* answered(attacking(simulator, setting)));
+  return { kind: 'malformed', malformed: found && 'kind' in found ? undefined : found };
+}
+
+function* attacking(simulator: Simulator, setting: RunSetting): Work<MalformedAttack | undefined> {
+  const problem = problemFor(simulator, setting);
+  const attacker = new Attacker(simulator, 1);
+  for (const _ of attacker.rehearse()) yield 0;
+  let invalid: InvalidDecision | undefined;
+  for (let i = 0; i < Math.min(MOST.attacks, affordableSample(simulator.model)); i++) {
+    const { execution, trial } = attacker.attack(i % 8 === 0 ? 'own' : 'malformed');
+    yield i;
+    if (trial.kind === 'faulty') invalid ??= invalidIn(simulator, execution, trial.fault);
+    const again =
+      trial.kind === 'ran' &&
+      counterexample({ ...trial, execution }, problem) &&
+      simulator.run(execution);
+    const found = again && again.kind === 'ran' && counterexample(again, problem);
+    if (!found) continue;
+    const shrunk = shrink(simulator, problem, found, MOST.shrinking).counterexample;
+    return { counterexample: shrunk, sent: runNotingSent(simulator, shrunk.execution).sent };
+  }
+  return invalid && { fault: invalid };
+}
+
+/** The simplest execution with an invalid decision, if that is the fault. */
+function invalidIn(
+  simulator: Simulator,
+  execution: InvalidDecision['execution'],
+  { code }: MisbehaviourFault,
+): InvalidDecision | undefined {
+  const faultIn = (it: typeof execution) => {
+    const trial = simulator.observe(it);
+    return trial.kind === 'faulty' && trial.fault.code === 'algorithm.decision'
+      ? trial.fault
+      : undefined;
+  };
+  if (code !== 'algorithm.decision') return undefined;
+  return faultIn(
+    shrinkExecution(simulator, execution, (it) => faultIn(it) !== undefined, MOST.shrinking),
+  );
+}

@@ -1,0 +1,98 @@
+import type { Execution } from '../kernel/model/execution.js';
+import { upToRound, withFailures } from '../lower-bound/failures/omissions.js';
+import { LimitReached, type Work } from '../work.js';
+import { adversaryOf } from './adversary/adversaries.js';
+import { affordableSample } from './adversary/executions/sample.js';
+import { counterexample, type Problem } from './algorithm/property.js';
+import { shrinkExecution } from './counterexample/shrink.js';
+import { whyUnmerged } from './runtime/side-effects.js';
+import type { Simulator } from './runtime/simulator/simulator.js';
+import { exhausting, tableContext } from './search/exhaust.js';
+import { DEFAULT_LIMITS } from './search/extent.js';
+import { searchOptions, unlessUnfit, untilLimit } from './search/full-search.js';
+import { hasInvariant } from './search/products/judge.js';
+import { continuing } from './search/products/origin.js';
+import {
+  ProductSearch,
+  type ProductSearchOptions,
+  type SearchFinding,
+} from './search/products/product-search.js';
+import { inboxesIn } from './search/tables/follow.js';
+import { StateTables } from './search/tables/state-tables.js';
+
+/** Maximum number of executions, if they cannot be merged. */
+export const MOST_AFTER = 500_000;
+
+/**
+ * Finds a violation or fault in an execution that shares its inputs and first `round` rounds with
+ * the given one.
+ * @throws NoAnswer
+ */
+export function* failureAfter(
+  simulator: Simulator,
+  problem: Problem,
+  given: Execution,
+  round: number,
+): Work<Execution | 'none' | 'limit'> {
+  const past = upToRound(given, round);
+  const isLater = (it: { readonly round: number }) => it.round > round;
+  const joined = ({ crashes, omissions = [] }: Execution) =>
+    withFailures(
+      past.inputs,
+      [...past.crashes, ...crashes.filter(isLater)],
+      [...(past.omissions ?? []), ...omissions.filter(isLater)],
+    );
+  const fails = (future: Execution) => {
+    if (!simulator.allows(joined(future))) return false;
+    const trial = simulator.run(joined(future));
+    if (trial.kind === 'faulty') return trial.fault.code !== 'execution.signature';
+    return counterexample(trial, problem) !== undefined;
+  };
+  const simplest = (future: Execution) =>
+    joined(shrinkExecution(simulator, joined(future), fails, 1000));
+  if (fails(past)) return past;
+  const { model, effects } = simulator;
+  if (round >= model.rounds) return 'none';
+  const merged = whyUnmerged(effects)
+    ? 'limit'
+    : yield* untilLimit(unlessUnfit(searchMerged(simulator, problem, past, round)));
+  if (merged === undefined) return 'none';
+  if (merged !== 'limit' && merged.execution && fails(merged.execution))
+    return simplest(merged.execution);
+  // If the continuations cannot be enumerated, a sample has to do.
+  const { all, sample } = adversaryOf(model);
+  const most = all ? MOST_AFTER : affordableSample(model);
+  let tried = 0;
+  for (const execution of all ? all.after(past, round) : sample(simulator, 1)) {
+    if (fails(execution)) return simplest(execution);
+    if (++tried > most) return 'limit';
+    yield tried;
+  }
+  return 'none';
+}
+
+function* searchMerged(
+  simulator: Simulator,
+  problem: Problem,
+  past: Execution,
+  round: number,
+): Work<SearchFinding | undefined> {
+  const { work, states: mostStates } = DEFAULT_LIMITS;
+  const inboxes = inboxesIn(simulator, past);
+  const continued = (options: ProductSearchOptions) => {
+    const origin = continuing(options.space, options.judge, { past, round, inboxes });
+    return new ProductSearch({ ...options, origin }).run();
+  };
+  const tables = new StateTables(tableContext(simulator, work), {
+    keepsLast: hasInvariant(problem),
+  });
+  if (!adversaryOf(simulator.model).forging)
+    return yield* continued(searchOptions(tables, { problem, mostStates }));
+  // The messages that can be forged come from all executions, so those are searched first.
+  const all = yield* exhausting(simulator, { ...problem, properties: [] }, DEFAULT_LIMITS);
+  if (all.kind !== 'passed') throw new LimitReached();
+  const repertoire = all.menus[0]!.space.repertoire;
+  const options = searchOptions(tables, { problem, mostStates, repertoire });
+  for (const menus of all.menus) options.space.copySent(menus.space, menus.round);
+  return yield* continued(options);
+}

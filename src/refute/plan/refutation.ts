@@ -1,0 +1,157 @@
+import type { Model } from '../../kernel/model/model.js';
+import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { HexagonRun } from '../adversary/byzantine/hexagon.js';
+import type { NotApplicable } from '../adversary/rules.js';
+import type { Reachability } from '../algorithm/algorithm.js';
+import type { Assumption } from '../algorithm/assumption.js';
+import type { Unjudged } from '../algorithm/fault.js';
+import type { NoModel } from '../algorithm/judged-model.js';
+import type { Counterexample } from '../algorithm/property.js';
+import type { MalformedAttack } from '../counterexample/malformed.js';
+import type { Shrunk } from '../counterexample/shrink.js';
+import type { OptionSuggestion } from '../counterexample/suggestions.js';
+import type { UncountedAnswer } from '../counterexample/uncounted-answer.js';
+import type { PlainRuns } from '../plain-runs/cross-check.js';
+import type { SideEffects } from '../runtime/side-effects.js';
+import type { TracedRound } from '../runtime/simulator/trace.js';
+import type { TestedCode } from '../runtime/tested-code.js';
+import type { ForgeryScope } from '../search/forgeries/scope.js';
+import type { SearchExtent } from '../stages/judge-all.js';
+
+export type { SearchExtent };
+
+import type { NamedProblem } from '../adversary/problem.js';
+import type { ProvenOverview } from '../stages/overview.js';
+import type { Sample, Tipping } from '../stages/tipping.js';
+import type { ChainTrials } from '../stages/trials.js';
+
+/** How the counterexample was found. */
+export type WhereFound =
+  | {
+      readonly method: 'proof';
+      readonly tipping: Tipping | undefined;
+      readonly samples?: readonly Sample[];
+      /** Set if the proof is the one for n ≤ 3f with Byzantine failures, which has no chain. */
+      readonly hexagon?: HexagonRun;
+    }
+  | {
+      readonly method: 'exhaustive';
+      readonly coverage: SearchExtent;
+      /** The total number of executions, or undefined if they were not counted. */
+      readonly executions: bigint | undefined;
+    }
+  | { readonly method: 'random'; readonly tried: number; readonly seed: number };
+
+/** The algorithm that was checked, with its model and problem. */
+export interface Judged {
+  readonly algorithm: string;
+  readonly model: Model;
+  readonly problem: NamedProblem;
+  /**
+   * A result of `decide` that was ignored. Only searched for if the algorithm is `early` or uniform
+   * agreement is checked.
+   */
+  readonly uncounted: UncountedAnswer | undefined;
+  /**
+   * Why the lower bound's proof could not be used. Set if the request named no method and all
+   * executions were searched instead.
+   */
+  readonly notByProof?: string | undefined;
+  /** Where the algorithm comes from, if it was loaded from a file or package. */
+  readonly tested?: TestedCode;
+  /**
+   * What the verdict depends on, but could not check. Every proof has this list, and is conditional
+   * unless it is empty. A counterexample has it if it may depend on a library's data, or on
+   * Python's hash seed.
+   */
+  readonly assumptions?: readonly Assumption[];
+  /** Missing if the algorithm was found to depend on nothing but its arguments. */
+  readonly sideEffects?: SideEffects;
+  /** Set in the Byzantine model if the algorithm defines `byzantineMessages`. */
+  readonly addsMessages?: boolean;
+  /** In the Byzantine model, once a search is complete: the forged messages that it covers. */
+  readonly forgeries?: ForgeryScope;
+  /** The result of each `sometimes` check, unless the algorithm is refuted. */
+  readonly sometimes?: readonly Reachability[];
+}
+
+/**
+ * An execution in which the algorithm violates a property, both as found and after shrinking.
+ * `runs` is the number of executions that it took to find it.
+ */
+export interface Refuted extends Judged {
+  readonly kind: 'refuted';
+  readonly found: WhereFound;
+  readonly runs: number;
+  readonly counterexample: Counterexample;
+  readonly shrunk: Shrunk;
+  /** `none` means that the method found no counterexample for a smaller n or f. */
+  readonly smallest: Refuted | 'none' | 'not-asked';
+  /** Sizes below the smallest that were neither refuted nor proven. */
+  readonly unsettled?: readonly SystemSize[];
+  /** With `explain`: the messages that are sent in the shrunk counterexample, and why it fails. */
+  readonly sent?: readonly SentMessage[];
+  readonly causes?: readonly string[];
+  /** With `isTraced`: the plain run of the shrunk counterexample, round by round. */
+  readonly trace?: readonly TracedRound[];
+  /** The common coin with which the algorithm fails, if it uses one. */
+  readonly coin?: number;
+  readonly trials?: ChainTrials;
+  /** With `explain`: options without which the algorithm was probably misunderstood. */
+  readonly suggestions?: readonly OptionSuggestion[];
+}
+
+/**
+ * No execution of the model violates a property, which is a proof for this n and f. `executions`
+ * counts them up to indistinguishability, or is undefined if they were not counted. With Byzantine
+ * failures, this only covers the messages in `forgeries`.
+ */
+export interface Proven extends Judged {
+  readonly kind: 'proven';
+  readonly coverage: SearchExtent;
+  readonly executions: bigint | undefined;
+  /**
+   * For an early-deciding algorithm, the latest round in which a correct process decides, indexed
+   * by the number of faulty processes.
+   */
+  readonly lastDecisions: readonly number[] | undefined;
+  /** The plain runs that the search was compared with. Missing if it consisted of plain runs. */
+  readonly plainRuns?: PlainRuns;
+  /** Present if the request set `overview`. */
+  readonly overview?: ProvenOverview;
+  /** An attack with damaged messages, which the proof does not cover, if a brief try found one. */
+  readonly malformed?: MalformedAttack;
+}
+
+/** A number of processes and of failures. */
+export interface SystemSize {
+  readonly n: number;
+  readonly f: number;
+}
+
+/** No violation was found, but the search hit its limit or a `sometimes` was not reached. */
+export interface NotFound extends Judged {
+  readonly kind: 'not-found';
+  /** The coins that were tried, if the algorithm uses one. `looked` describes a single coin. */
+  readonly coins?: readonly number[];
+  /** Whether all executions were searched for each of these coins. */
+  readonly isCompleteForCoins?: boolean;
+  /** Whether the properties hold in all executions, so that only a `sometimes` is unreached. */
+  readonly isComplete?: boolean;
+  /** With `overview`, if the model is out of reach: a smaller size that a search can complete. */
+  readonly provable?: SystemSize;
+  readonly looked:
+    | SearchExtent
+    | { readonly kind: 'random'; readonly tried: number; readonly seed: number };
+  readonly executions: bigint | undefined;
+}
+
+/**
+ * The lower bound does not apply, for example because the algorithm takes more rounds or solves a
+ * different problem. `because` gives the reason. Only the method `proof` returns this.
+ */
+export interface TooSlow extends Omit<Judged, 'uncounted' | 'notByProof'>, NotApplicable {}
+
+export type Judgement = Refuted | Proven | NotFound;
+
+export type Refutation = Judgement | TooSlow | NoModel | Unjudged;

@@ -1,0 +1,182 @@
+import { types } from 'node:util';
+import {
+  type Algorithm,
+  type AlgorithmCheck,
+  type ForProblem,
+  FUNCTIONS,
+} from '../algorithm/algorithm.js';
+import { NO_COIN } from '../algorithm/coin.js';
+import {
+  describe,
+  framesAbove,
+  GivesPromise,
+  safeSnippet,
+  ThrownByAlgorithm,
+} from '../algorithm/describe.js';
+import { displayField } from '../algorithm/display.js';
+import { NoAnswer } from '../algorithm/fault.js';
+import type { Language } from './language.js';
+import { javaScript, LANGUAGE, languageOf, moduleCodeOf } from './language.js';
+import { takesCoin } from './takes-coin.js';
+import type { TestedCode } from './tested-code.js';
+
+type Show = (value: unknown) => string;
+
+/** Marks the algorithms that this file has made. Unlike their language, no copy has it. */
+const GUARDED = Symbol('guarded');
+
+/**
+ * Wraps a user's algorithm for checking. Its fields are captured now, its functions keep their
+ * `this`, its exceptions are safe to inspect, and returning a promise is an error.
+ */
+export function guarded(
+  algorithm: Algorithm,
+  instantiate?: () => Algorithm,
+  tested?: TestedCode,
+): Algorithm {
+  if (Object.hasOwn(algorithm, GUARDED)) return algorithm;
+  const { early, properties, checks, supportsSize, showState, showMessage } = algorithm;
+  const { byzantineMessages, messageText, forProblem } = algorithm;
+  const its: Algorithm = {
+    ...(early === undefined ? {} : { early }),
+    ...(properties === undefined ? {} : { properties }),
+    ...(checks === undefined ? {} : { checks }),
+    ...(typeof supportsSize === 'function' && { supportsSize: guard(algorithm, supportsSize) }),
+    ...(typeof showState === 'function' && { showState: guard(algorithm, showState as Show) }),
+    ...(typeof showMessage === 'function' && {
+      showMessage: guard(algorithm, showMessage as Show),
+    }),
+    ...(typeof byzantineMessages === 'function' && {
+      byzantineMessages: guard(algorithm, byzantineMessages),
+    }),
+    ...(typeof messageText?.read === 'function' && {
+      messageText: {
+        read: (text) => messageText.read(text),
+        write: guard(messageText, messageText.write),
+      },
+    }),
+    ...(typeof forProblem === 'function' && {
+      forProblem: guard(algorithm, forProblem as ForProblem),
+    }),
+    ...displayField(algorithm),
+    name: safeSnippet(() => algorithm.name),
+    rounds: guard(algorithm, algorithm.rounds),
+    ...guardedInit(algorithm, algorithm.init),
+    send: guard(algorithm, algorithm.send),
+    receive: guard(algorithm, algorithm.receive),
+    decide: guard(algorithm, algorithm.decide),
+  };
+  return withLanguage(its, javaScript({ original: algorithm, instantiate }, tested));
+}
+
+function guardedInit(algorithm: Algorithm, own: Algorithm['init']) {
+  const usesCoin = takesCoin({ usesCoin: algorithm.usesCoin, init: own });
+  const init = guard(algorithm, own);
+  const withoutCoin: Algorithm['init'] = (p, n, f, input) => init(p, n, f, input, NO_COIN);
+  return { usesCoin: usesCoin === true, init: usesCoin === undefined ? withoutCoin : init };
+}
+
+/**
+ * The guarded algorithm, with the functions that its `forProblem` returns. If that call fails,
+ * `modelOf` reports the fault.
+ */
+export function adapted(
+  algorithm: Algorithm,
+  setting: { readonly agreement?: number | undefined; readonly values?: number | undefined },
+): Algorithm {
+  const general = guarded(algorithm);
+  const { forProblem, ...rest } = general;
+  if (forProblem === undefined) return general;
+  const { agreement = 1, values = agreement + 1 } = setting;
+  const language = languageOf(general);
+  const code = moduleCodeOf(general);
+  let replaced: Partial<Algorithm> = {};
+  let its: Algorithm;
+  try {
+    replaced = functionsIn((forProblem as ForProblem).call(general, { agreement, values }));
+    its = code
+      ? {
+          ...rest,
+          ...guardedFunctions(code.original, replaced),
+          ...displayField(code.original, replaced),
+        }
+      : { ...rest, ...replaced };
+  } catch (error) {
+    const reason = `forProblem failed: ${describe(error)}`;
+    const hint = `return an object with some of the functions ${FUNCTIONS.join(', ')}`;
+    const failure =
+      error instanceof NoAnswer ? error : new NoAnswer({ code: 'algorithm.shape', reason, hint });
+    its = {
+      ...rest,
+      supportsSize() {
+        throw failure;
+      },
+    };
+  }
+  if (!code) return withLanguage(its, language);
+  const { instantiate: load } = code;
+  const instantiate = load && (() => adapted(load(), setting));
+  return withLanguage(its, { ...language, code: { ...code, replaced, instantiate } });
+}
+
+function functionsIn(answer: unknown): Partial<Algorithm> {
+  if (typeof answer !== 'object' || answer === null)
+    throw new ThrownByAlgorithm(`it returned ${describe(answer)}`);
+  const fields = Object.entries(answer);
+  for (const [name, it] of fields)
+    if (typeof it !== 'function' || !FUNCTIONS.some((known) => known === name))
+      throw new ThrownByAlgorithm(`it cannot set "${name}" to ${describe(it)}`);
+  return Object.fromEntries(fields);
+}
+
+function guardedFunctions(
+  original: Algorithm,
+  { init, rounds, send, receive, decide }: Partial<Algorithm>,
+): Partial<Algorithm> {
+  return {
+    ...(init && guardedInit(original, init)),
+    ...(rounds && { rounds: guard(original, rounds) }),
+    ...(send && { send: guard(original, send) }),
+    ...(receive && { receive: guard(original, receive) }),
+    ...(decide && { decide: guard(original, decide) }),
+  };
+}
+
+/** Registers an adapter for code in another language. The adapter reports its own errors. */
+export function guardedExternal(adapter: Algorithm, language: Language): Algorithm {
+  return withLanguage({ ...adapter, name: safeSnippet(() => adapter.name) }, language);
+}
+
+/** The guarded algorithm, with additional checks. */
+export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck[]): Algorithm {
+  const own = guarded(algorithm);
+  return withLanguage({ ...own, checks: [own.checks ?? [], checks].flat() }, languageOf(own));
+}
+
+/** Declares the language of an algorithm whose functions are guarded already. */
+export function withLanguage(algorithm: Algorithm, language: Language): Algorithm {
+  const declared = { ...algorithm, [LANGUAGE]: language };
+  return Object.defineProperty(declared, GUARDED, { value: true });
+}
+
+/**
+ * Rejects promises. A promise would be mistaken for a state, so a correct algorithm would appear
+ * never to decide.
+ */
+function guard<Arguments extends unknown[], Result>(
+  owner: object,
+  run: (...its: Arguments) => Result,
+): (...its: Arguments) => Result {
+  return (...its) => {
+    let answer: Result;
+    try {
+      answer = Reflect.apply(run, owner, its);
+    } catch (error) {
+      throw new ThrownByAlgorithm(describe(error), framesAbove(error, new Error()));
+    }
+    if (typeof answer !== 'object' || !types.isPromise(answer)) return answer;
+    // The promise is not awaited, so its rejection would end the process.
+    answer.catch(() => undefined);
+    throw new GivesPromise('a promise instead of a value');
+  };
+}

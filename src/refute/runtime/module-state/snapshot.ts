@@ -1,0 +1,335 @@
+import { types } from 'node:util';
+import type { Assumption } from '../../algorithm/assumption.js';
+import { sourceOfFunction as sourceOf } from '../function-syntax.js';
+import type { HiddenParts, Inspector } from '../inspector.js';
+import { LANGUAGE } from '../language.js';
+import {
+  cellsOf,
+  collectionAccess,
+  comparedCell,
+  fieldsCell,
+  hiddenMutators,
+  interceptCalls,
+  memberName,
+  type StateCell,
+} from './cells.js';
+import { freeVariablesOf } from './free-variables.js';
+import { constantsSetBy } from './set-by-init.js';
+import { isHarmlessNodeScript, isNative, isStandard, whyOpaque } from './understood.js';
+
+/** Beyond these numbers of functions and objects, a snapshot would take seconds. */
+const MOST = { functions: 2000, objects: 200_000 };
+
+/** Globals that are not inspected, and whether using them makes results unrepeatable. */
+const HOST_GLOBALS: ReadonlyMap<string, boolean> = new Map(
+  Object.entries({ console: false, process: false, Date: false }).concat(
+    ['crypto', 'eval', 'fetch', 'performance', 'require'].map((name) => [name, true]),
+  ),
+);
+const UNREPEATABLE_CALL = /\b(Math\.random|Date\.now)\b|\bnew Date\b(?!\(\s*[^\s)])/g;
+const USE_OF_PROCESS = /(?<![\w$.])process(?!\.std(out|err)\b)(\.\w+)?\b/g;
+const PACKAGE = /.*\bnode_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/s;
+
+/** Globals that existed before the user's code was loaded. */
+const INITIAL_GLOBALS: ReadonlySet<PropertyKey> = new Set(Reflect.ownKeys(globalThis));
+
+/** Any code can reach these through a literal, and users add methods to them. */
+const PROTOTYPES = [Object, Array, Map, Set, String, Number];
+
+/**
+ * Everything that an algorithm's functions can reach besides their arguments, as a list of cells.
+ * It follows properties, collections, private fields, and the variables that each function uses.
+ * Whatever it does not fully understand becomes an assumption.
+ */
+export class ModuleSnapshot {
+  readonly cells: StateCell[] = [];
+  /** By subject, or by script for Node's own functions. */
+  readonly #unknown = new Map<string, Assumption>();
+  /** Each object and its name, in discovery order. */
+  readonly #objects = new Map<object, string>();
+  readonly #weakMaps: WeakMap<object, unknown>[] = [];
+  readonly #undo: (() => void)[] = [];
+  #functions = 0;
+  #init: unknown;
+
+  get unknown(): readonly Assumption[] {
+    return [...this.#unknown.values()];
+  }
+
+  /** @throws if the module is too large or partly unreadable, in which case call `dispose` */
+  take(inspector: Inspector, algorithm: object, onProgress: () => void, replaced?: object): void {
+    this.#init = Object(replaced).init ?? Object(algorithm).init;
+    this.#reach(algorithm, 'this');
+    this.#reach(replaced, 'this');
+    for (const { name, prototype } of PROTOTYPES) this.#reach(prototype, name);
+    const pending = this.#objects.entries();
+    for (let visited = 1; visited <= this.#objects.size; visited++) {
+      if (this.#functions > MOST.functions || visited > MOST.objects) throw new RangeError();
+      const [object, name] = pending.next().value!;
+      this.#visit(inspector, object, name, object === algorithm);
+      onProgress();
+      if (visited === this.#objects.size) this.#reachWeakValues();
+    }
+  }
+
+  /**
+   * Stops intercepting calls. Call this again after restoring cells, which reinstalls the hooks.
+   */
+  dispose(): void {
+    for (const undo of this.#undo) undo();
+  }
+
+  #assume(assumption: Assumption, key = assumption.subject): void {
+    if (!this.#unknown.has(key)) this.#unknown.set(key, assumption);
+  }
+
+  #noteUnrepeatable(subject: string, key?: string): void {
+    this.#assume({ kind: 'unrepeatable', subject }, key);
+  }
+
+  #reach(value: unknown, name: string): void {
+    if (Object(value) !== value || value === console || value === process) return;
+    if (!this.#objects.has(value as object)) this.#objects.set(value as object, name);
+  }
+
+  /** Reaches a value that the user's code has stored, as in `const { random } = Math`. */
+  #reachStored(value: unknown, name: string): void {
+    if (value === Math.random || value === Date.now) this.#noteUnrepeatable(name);
+    this.#reach(value, name);
+  }
+
+  #reachWeakValues(): void {
+    for (const map of this.#weakMaps)
+      for (const key of this.#objects.keys())
+        this.#reach(WeakMap.prototype.get.call(map, key), this.#objects.get(map)!);
+  }
+
+  #visit(inspector: Inspector, object: object, name: string, isAlgorithm: boolean): void {
+    const detail = whyOpaque(object);
+    if (detail) this.#assume({ kind: 'opaque', subject: name, detail });
+    if (types.isProxy(object)) this.#visitSlots(inspector, object, name);
+    else if (object === globalThis) this.#visitGlobalObject();
+    else if (isTestTool(object)) this.#reach(Object(object).getMockImplementation?.(), name);
+    else if (typeof object !== 'function' || this.#visitCode(inspector, object, name))
+      this.#visitData(inspector, object, name, isAlgorithm);
+  }
+
+  #visitData(inspector: Inspector, object: object, name: string, isAlgorithm: boolean): void {
+    if (typeof object === 'object' && hasPrivateFields(object))
+      this.#visitSlots(inspector, object, name);
+    this.#visitContent(object, name);
+    this.#visitFields(object, name, isAlgorithm);
+    this.#intercept(object, name);
+    // The bindings of an ES module change only through its own functions, which are visited.
+    if (types.isModuleNamespaceObject(object)) return;
+    for (const cell of cellsOf(object, name)) {
+      const { access } = cell;
+      const fixed = { access: undefined, reset: () => access?.write(access.initial) };
+      this.cells.push(isStandard(object) ? Object.assign(cell, fixed) : cell);
+    }
+  }
+
+  #visitContent(object: object, name: string): void {
+    if (ArrayBuffer.isView(object)) this.#reach(object.buffer, name);
+    else if (types.isWeakMap(object)) this.#weakMaps.push(object);
+    else if (object instanceof WeakRef) this.#reach(object.deref(), name);
+    else if (!types.isAnyArrayBuffer(object))
+      for (const part of collectionAccess(object)?.read() ?? []) this.#reachStored(part, name);
+  }
+
+  #visitFields(object: object, name: string, isAlgorithm: boolean): void {
+    const prototype: object | null = Object.getPrototypeOf(object);
+    this.#reach(prototype, name);
+    for (const key of keysToFollow(object)) {
+      const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
+      // Checks and properties only observe the processes, so they may keep their own state.
+      const isObserver = key === 'checks' || key === 'properties';
+      if (isAlgorithm && isObserver && typeof value !== 'function') continue;
+      // Like most built-in functions, these have nothing to inspect.
+      if (isNative(value) && (object === Math || key === 'now')) continue;
+      for (const it of [value, get, set]) this.#reachStored(it, memberName(name, key));
+    }
+  }
+
+  /** Returns false for Node's own functions, whose caches are irrelevant here. */
+  #visitCode(inspector: Inspector, code: object, name: string): boolean {
+    const source = sourceOf(code);
+    if (isNative(code)) {
+      if (!isStandard(code)) this.#visitSlots(inspector, code, name);
+      return true;
+    }
+    const parts = inspector.read(code);
+    const { script = '' } = parts;
+    if (script.startsWith('node:')) {
+      if (!isHarmlessNodeScript(script)) this.#noteUnrepeatable(name, script);
+      return false;
+    }
+    this.#functions++;
+    for (const call of withoutComments(source).match(UNREPEATABLE_CALL) ?? [])
+      this.#noteUnrepeatable(call);
+    if (/\bstatic\s+#/.test(source)) this.#visitSlots(inspector, code, name);
+    this.#visitVariables(inspector, code, name, parts);
+    return true;
+  }
+
+  #visitVariables(
+    inspector: Inspector,
+    code: object,
+    name: string,
+    { scopes, script = '' }: HiddenParts,
+  ): void {
+    const source = sourceOf(code);
+    const { variables, capturesThis } = freeVariablesOf(source);
+    if (capturesThis)
+      this.#assume({ kind: 'opaque', subject: name, detail: 'an arrow function that uses "this"' });
+    const constants = code === this.#init ? constantsSetBy(code, scopes) : [];
+    for (const [variable, isAssigned] of variables) {
+      const depth = scopes.slice(0, -1).findIndex(({ object }) => variable in object);
+      if (depth < 0) this.#visitGlobal(variable, source, isAssigned);
+      else this.#visitVariable(variable, scopes[depth]!.object[variable], source);
+      // A variable that no reachable function assigns cannot change, so it needs no cell.
+      if (depth < 0 || !isAssigned) continue;
+      const read = () => [inspector.read(code).scopes[depth]!.object[variable]];
+      if (constants.includes(variable)) this.cells.push(settlingCell(code, variable, read));
+      else this.#watchVariable(comparedCell(code, variable, { read }), script);
+    }
+  }
+
+  /** Reading a variable is slow, and packages have many that are never assigned in practice. */
+  #watchVariable(cell: StateCell, script: string): void {
+    const library = PACKAGE.exec(script)?.[1];
+    if (library) this.#assume({ kind: 'library', subject: `the package ${library}` });
+    this.cells.push(library ? { ...cell, quick: undefined } : cell);
+  }
+
+  #visitVariable(name: string, value: unknown, source: string): void {
+    if (name === 'require') this.#noteUnrepeatable(name);
+    else if (name === 'module' && 'exports' in Object(value))
+      this.#reach(Object(value).exports, 'exports');
+    else this.#reachStored(value, name);
+    if (value === Math && name !== 'Math' && /\.random\b/.test(source))
+      this.#noteUnrepeatable('Math.random');
+    if (value === process) this.#visitProcess(source);
+    // Any word of the source may name a property of the global object.
+    if (value === globalThis)
+      for (const word of new Set(source.match(/[\w$]+/g)))
+        if (word in globalThis) this.#visitGlobal(word, '', true);
+  }
+
+  #visitGlobal(name: string, source: string, mayBeAssigned: boolean): void {
+    if (HOST_GLOBALS.get(name)) this.#noteUnrepeatable(name);
+    if (name === 'process') this.#visitProcess(source);
+    const field = Reflect.getOwnPropertyDescriptor(globalThis, name);
+    // Node creates some globals on first use.
+    if (HOST_GLOBALS.has(name) || field?.get) return;
+    this.#visitVariable(name, field?.value, source);
+    if (!mayBeAssigned) return;
+    const keys = (): readonly string[] => (Object.hasOwn(globalThis, name) ? [name] : []);
+    this.cells.push(globalCell(keys));
+  }
+
+  /** Printing is harmless, but anything else may read or keep data. */
+  #visitProcess(source: string): void {
+    for (const use of withoutComments(source).match(USE_OF_PROCESS) ?? [])
+      this.#assume({ kind: use === 'process.env' ? 'library' : 'unrepeatable', subject: use });
+  }
+
+  #visitGlobalObject(): void {
+    const keys = (): readonly PropertyKey[] =>
+      Reflect.ownKeys(globalThis).filter((it) => !INITIAL_GLOBALS.has(it));
+    for (const key of keys())
+      if (typeof key === 'string') this.#visitGlobal(key, '', false);
+      else this.#reach(Reflect.getOwnPropertyDescriptor(globalThis, key)!.value, 'globalThis');
+    this.cells.push(globalCell(keys));
+  }
+
+  /** Private fields, and the targets of a proxy or a bound function. */
+  #visitSlots(inspector: Inspector, object: object, name: string): void {
+    const { slots } = inspector.read(object);
+    for (const [key, value] of slots) this.#reachStored(value, memberName(name, key));
+    if (![...slots.keys()].some((key) => key.startsWith('#'))) return;
+    const read = (): readonly unknown[] => [...inspector.read(object).slots.values()];
+    const cell = comparedCell(object, name, { read });
+    // Reading private fields is slow, so only those that look assigned are read after every step.
+    const source = classSourcesOf(object).join('\n');
+    const isAssigned = [...slots.keys()].some((key) => looksAssigned(key, source));
+    this.cells.push(isAssigned ? cell : { ...cell, quick: undefined });
+  }
+
+  /** An entry keyed by an object that a process created is private to that process. */
+  #intercept(owner: object, name: string): void {
+    const methods = hiddenMutators(owner);
+    if (methods.length === 0) return;
+    const writes = { own: 0, shared: 0 };
+    const onCall = (key: unknown): void => {
+      writes[this.#objects.has(key as object) ? 'shared' : 'own'] = 1;
+    };
+    this.#undo.push(interceptCalls(owner, methods, onCall));
+    const write = (): void => {
+      writes.own = 0;
+    };
+    this.cells.push(
+      comparedCell(owner, name, { read: () => [writes.shared] }),
+      comparedCell(owner, name, { read: () => [writes.own], write }),
+    );
+  }
+}
+
+/** A variable whose first value is the one that it has after `init`. It is rarely compared. */
+function settlingCell(owner: object, name: string, read: () => readonly unknown[]): StateCell {
+  let first: readonly unknown[] | undefined;
+  const hasChanged = (): boolean => {
+    first ??= read();
+    return !Object.is(read()[0], first[0]);
+  };
+  return { name, owner, hasChanged };
+}
+
+function globalCell(keys: () => readonly PropertyKey[]): StateCell {
+  const cell = fieldsCell(globalThis, 'globalThis', keys);
+  return Object.assign(cell, { quick: { cost: 100, hasChanged: cell.hasChanged } });
+}
+
+/** Detects `expect`, mock functions, and the Jest and Vitest modules, which only record calls. */
+function isTestTool(object: object): boolean {
+  const has = (...keys: string[]): boolean => keys.every((key) => Object.hasOwn(object, key));
+  return (
+    has('getState', 'assertions') || has('_isMockFunction') || has('expect', 'describe', 'test')
+  );
+}
+
+function keysToFollow(object: object): readonly PropertyKey[] {
+  if (ArrayBuffer.isView(object) || (Array.isArray(object) && object.length > 100)) return [];
+  // Test runners replace `Error.prepareStackTrace` with large source-map libraries.
+  // `unscopables` is of no interest either, and slow to compare.
+  return Reflect.ownKeys(object).filter(
+    (key) => key !== 'prepareStackTrace' && key !== Symbol.unscopables && key !== LANGUAGE,
+  );
+}
+
+function hasPrivateFields(object: object): boolean {
+  return classSourcesOf(object).some((source) => source.includes('#'));
+}
+
+/** The source of a class itself, or of the classes that an object is an instance of. */
+function classSourcesOf(object: object): readonly string[] {
+  if (typeof object === 'function') return [sourceOf(object)];
+  const sources: string[] = [];
+  for (let it = Object.getPrototypeOf(object); it !== null; it = Object.getPrototypeOf(it)) {
+    const made: unknown = Object.getOwnPropertyDescriptor(it, 'constructor')?.value;
+    if (typeof made === 'function') sources.push(sourceOf(made));
+  }
+  return sources;
+}
+
+/** Errs towards true. A constructor without nested blocks does not count. */
+function looksAssigned(field: string, source: string): boolean {
+  const use = `\\.${field.replace(/[$[\]]/g, '\\$&')}\\b`;
+  const step = '(\\+\\+|--)';
+  const writes = [`${use}[^;]*?(?<![=!])=(?![=>])`, `${use}\\s*${step}`, `${step}[\\w.\\s]*${use}`];
+  return new RegExp(writes.join('|')).test(source.replace(/\bconstructor\([^{}]*\{[^{}]*\}/g, ''));
+}
+
+function withoutComments(source: string): string {
+  return source.replace(/^\s*\/\*[\s\S]*?\*\/|(^|\s)\/\/.*/gm, '');
+}

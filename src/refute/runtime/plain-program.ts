@@ -1,0 +1,44 @@
+import { once } from '../../collections/lazy.js';
+import type { Algorithm } from '../algorithm/algorithm.js';
+import type { Assumption } from '../algorithm/assumption.js';
+
+/** How a loader makes plain runs of an algorithm. See `plain-runs/index.ts`. */
+export interface PlainProgram {
+  /**
+   * The algorithm with its own instance of the program for each process, which `init` creates.
+   * Undefined if the program cannot be instantiated again.
+   */
+  algorithm(): Algorithm | undefined;
+  /** Roughly the microseconds that it takes to start a process, and to make one call. */
+  readonly cost: { readonly start: number; readonly call: number };
+  /** Whether two different messages count as the same, as for a set in another order. */
+  readonly isSameMessage?: (one: unknown, other: unknown) => boolean;
+  /** Equally valid ways to run the program. Each is usable until the next one is taken. */
+  readonly variants?: () => Iterable<ProgramVariant>;
+}
+
+/** Another way to run a program, such as with another hash seed. */
+interface ProgramVariant {
+  readonly algorithm: Algorithm;
+  /** How it differs, as in "PYTHONHASHSEED=1". */
+  readonly name: string;
+  /** What a verdict has to assume if this variant decides differently. */
+  readonly assumption: Assumption;
+}
+
+/** The program with each of its algorithms wrapped. */
+export function wrappedProgram(
+  program: PlainProgram,
+  wrap: (algorithm: Algorithm) => Algorithm,
+): PlainProgram {
+  return {
+    ...program,
+    algorithm: once(() => {
+      const algorithm = program.algorithm();
+      return algorithm && wrap(algorithm);
+    }),
+    *variants() {
+      for (const it of program.variants?.() ?? []) yield { ...it, algorithm: wrap(it.algorithm) };
+    },
+  };
+}

@@ -1,0 +1,143 @@
+import { once } from '../../../collections/lazy.js';
+import { copyMessage } from '../../algorithm/message.js';
+import { Forms } from '../../messages/forms.js';
+import { mixturesOf } from '../../messages/mixtures.js';
+import { type SigningPower, unforgeableIn } from '../../messages/signatures.js';
+import { isWritable, type MessageTerm } from '../../messages/term.js';
+import { COST } from '../../runtime/work-meter.js';
+import type { SearchSpace } from '../products/space.js';
+
+/** Maximum number of mixtures of one form: without signatures, with them, and if sparse. */
+const MOST_MIXTURES = { plain: 4096, signed: 20_000, sparse: 100 };
+
+/**
+ * The messages that a Byzantine process can choose from in one round. Menu p is that of process p.
+ * With signatures, a menu also depends on the execution so far, and gets a number from n upwards.
+ *
+ * Nothing may be asked until every member has sent. The answers then never change, so that a
+ * counterexample can be retraced.
+ */
+export class Menus {
+  readonly #menus: (readonly number[])[] = [];
+  readonly #byContent = new Map<string, number>();
+  readonly #byPower = new Map<string, readonly number[]>();
+
+  constructor(
+    readonly space: SearchSpace,
+    readonly round: number,
+  ) {}
+
+  /** For each process, the messages that it sends in this round if it is correct. */
+  readonly own = once((): readonly (readonly number[])[] =>
+    this.#processes.map((p) => [...this.space.sentBy(p, this.round)]),
+  );
+
+  /** The distinct whole messages. Old signatures stay valid, so earlier rounds count with those. */
+  readonly whole = once((): readonly number[] => {
+    const rounds = this.space.signatures ? this.round : 1;
+    const sent = Array.from({ length: rounds }, (_, back) =>
+      this.#processes.flatMap((p) => [...this.space.sentBy(p, this.round - back)]),
+    );
+    return [...new Set(sent.flat())];
+  });
+
+  /** The forms of the whole messages. */
+  readonly forms = once((): Forms => {
+    const { tables, signatures } = this.space;
+    const forms = new Forms(signatures !== undefined);
+    for (const message of this.whole()) forms.add(tables.termOf(message));
+    return forms;
+  });
+
+  /** The factor by which mixtures would multiply the inboxes. It is 1 if there are no new ones. */
+  readonly growth = once((): number => {
+    const { tables } = this.space;
+    const [count, whole] = [this.forms().count(), new Set(this.whole().map(this.#keyOf)).size];
+    if (count > Math.max(whole, MOST_MIXTURES.plain)) return Number.POSITIVE_INFINITY;
+    return Math.max(1, ((count + 1) / (whole + 1)) ** tables.model.f);
+  });
+
+  /** Whether the menus have mixtures that are not whole messages, or might have. */
+  get addsMixtures(): boolean {
+    const { repertoire, signatures } = this.space;
+    if (repertoire.mostGrowth === 1) return false;
+    return (
+      signatures !== undefined || (this.growth() > 1 && this.growth() <= repertoire.mostGrowth)
+    );
+  }
+
+  /** A counterexample uses the first message that works, so the most natural ones come first. */
+  at(menu: number): readonly number[] {
+    this.#menus[menu] ??= this.#menuOf(menu, this.#unsignedMixtures());
+    return this.#menus[menu];
+  }
+
+  /** The menu of each of these Byzantine processes, if that set of signatures has been sent. */
+  signed(byzantine: readonly number[], known: number): readonly number[] {
+    const key = `${known} ${byzantine}`;
+    if (!this.#byPower.has(key)) {
+      const power = { byzantine, known: this.space.signatures!.at(known) };
+      const mixtures = this.#mixtures(power);
+      this.#byPower.set(
+        key,
+        byzantine.map((p) => this.#numberOf(this.#menuOf(p, mixtures, power))),
+      );
+    }
+    return this.#byPower.get(key)!;
+  }
+
+  get #processes(): readonly number[] {
+    return [...new Array(this.space.tables.model.n).keys()];
+  }
+
+  readonly #keyOf = (message: number): string => this.space.tables.termOf(message).key;
+
+  readonly #unsignedMixtures = once(() => this.#mixtures(undefined));
+
+  #mixtures(power: SigningPower | undefined): readonly number[] {
+    if (!this.addsMixtures) return [];
+    const { tables, repertoire } = this.space;
+    const { isSparse = false } = repertoire;
+    const onBuilt = (): void => {
+      tables.recorder.noteStep();
+      tables.meter.spend(COST.mixture);
+    };
+    const most = MOST_MIXTURES[isSparse ? 'sparse' : power ? 'signed' : 'plain'];
+    const whole = new Set(this.whole().map(this.#keyOf));
+    const all = mixturesOf(this.forms(), { most, isSparse, power, onBuilt });
+    return this.#numbered(all.filter(({ key }) => !whole.has(key)));
+  }
+
+  #menuOf(process: number, mixtures: readonly number[], power?: SigningPower): readonly number[] {
+    const { tables, adversary, repertoire } = this.space;
+    const declared = adversary.forging!.declared(tables.algorithm, process, this.round);
+    const all = new Set([
+      ...this.own()[process]!,
+      ...declared.map((message) => tables.numberOfMessage(message)),
+      0,
+      ...(repertoire.sources === 'whole' ? this.whole() : []),
+      ...mixtures,
+      ...this.#numbered(repertoire.damaged?.[this.round]?.[process] ?? []),
+    ]);
+    tables.meter.spend(all.size * COST.object);
+    return [...all].filter((it) => !(power && it !== 0 && unforgeableIn(tables.termOf(it), power)));
+  }
+
+  #numbered(invented: readonly MessageTerm[]): readonly number[] {
+    const { tables } = this.space;
+    return invented
+      .filter((it) => isWritable(tables.algorithm, it))
+      .map(({ message }) => tables.numberOfMessage(copyMessage(message)));
+  }
+
+  /** Equal menus get one number, so that the receivers' answers can be reused. */
+  #numberOf(menu: readonly number[]): number {
+    const content = String(menu);
+    if (!this.#byContent.has(content)) {
+      const number = this.space.tables.model.n + this.#byContent.size;
+      this.#byContent.set(content, number);
+      this.#menus[number] = menu;
+    }
+    return this.#byContent.get(content)!;
+  }
+}

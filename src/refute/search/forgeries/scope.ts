@@ -1,0 +1,105 @@
+import type { Forge } from '../../../lower-bound/failures/adversary.js';
+import { adversaryOf } from '../../adversary/adversaries.js';
+import type { ThrownFault } from '../../algorithm/fault.js';
+import { damagedForms } from '../../messages/damage.js';
+import type { MessageTerm } from '../../messages/term.js';
+import { formsText, termText } from '../../messages/texts.js';
+import { languageOf } from '../../runtime/language.js';
+import type { Simulator } from '../../runtime/simulator/simulator.js';
+import type { Menus } from './menus.js';
+
+/** The forged messages that a complete search has covered, besides none and the declared ones. */
+export interface ForgeryScope {
+  readonly forge: Forge;
+  readonly signatures: boolean;
+  /** Set for a program that speaks the line protocol, whose messages cannot be taken apart. */
+  readonly isOpaque?: true;
+  readonly rounds: readonly ForgedRound[];
+  /** An example of a message that is not well-formed. Missing with `malformed`. */
+  readonly uncovered?: { readonly round: number; readonly message: string };
+  /**
+   * Set if the executions in which the algorithm throws were left out, which only happens if own
+   * messages cause no exception. This is one of them.
+   */
+  readonly leftOut?: ThrownFault;
+}
+
+/** The messages that could be forged in one round. */
+export interface ForgedRound {
+  readonly round: number;
+  /** The number of distinct messages that correct processes send. */
+  readonly whole: number;
+  /** Whether every mixture of their parts is among the messages, as it is if they have no parts. */
+  readonly hasMixtures: boolean;
+  /**
+   * The mixtures, such as "{sender: 0–4, value: 0 or 1}", or else one of the whole messages. Empty
+   * if no correct process sends anything.
+   */
+  readonly messages: string;
+}
+
+/** @param searched the menus of each round of a complete search */
+export function scopeOfSearch(
+  { algorithm, model }: Simulator,
+  searched: readonly Menus[],
+): ForgeryScope {
+  const { forge, isSigned } = adversaryOf(model).forging!;
+  const uncovered = forge === 'malformed' ? undefined : firstUncovered(searched);
+  return {
+    forge,
+    signatures: isSigned,
+    ...(!languageOf(algorithm).messages.builder && { isOpaque: true }),
+    rounds: searched.map(forgedRound),
+    ...(uncovered && { uncovered }),
+  };
+}
+
+function forgedRound(menus: Menus): ForgedRound {
+  const { round, space } = menus;
+  const { tables, signatures } = space;
+  const [first] = menus.whole();
+  const hasMixtures = menus.addsMixtures || (!signatures && menus.growth() === 1);
+  const messages =
+    hasMixtures || first === undefined
+      ? formsText(menus.forms(), tables.model.n)
+      : termText(tables.termOf(first));
+  return { round, whole: menus.whole().length, hasMixtures, messages };
+}
+
+function firstUncovered(searched: readonly Menus[]): ForgeryScope['uncovered'] {
+  for (const menus of searched) {
+    const { round, space } = menus;
+    const { tables, adversary } = space;
+    const declared = adversary
+      .forging!.declared(tables.algorithm, 0, round)
+      .map((it) => tables.termOf(tables.numberOfMessage(it)).key);
+    const damaged = samplesOf(menus, 0)
+      .flatMap((it) => damagedForms(it, tables.model))
+      .filter((it) => !menus.forms().includes(it) && !declared.includes(it.key));
+    // A small change to a value makes a better example than a message of another type.
+    const example = damaged.find((it) => it.form === samplesOf(menus, 0)[0]!.form) ?? damaged[0];
+    if (example) return { round, message: termText(example) };
+  }
+  return undefined;
+}
+
+/** The fixed list of damaged messages, indexed by round and then by sender. */
+export function damagedMessages(searched: readonly Menus[]): readonly (readonly MessageTerm[])[][] {
+  const ofRound = (menus: Menus) =>
+    menus.own().map((_, p) => {
+      const { model } = menus.space.tables;
+      const damaged = samplesOf(menus, p).flatMap((it) => damagedForms(it, model));
+      const misplaced = searched.flatMap((other) => samplesOf(other, p));
+      return [...damaged, ...misplaced].filter((it) => !menus.forms().includes(it));
+    });
+  return [[], ...searched.map(ofRound)];
+}
+
+/** Up to two of a process's messages in a round, or of the others' if it sends none. */
+function samplesOf(menus: Menus, process: number): readonly MessageTerm[] {
+  const own = menus.own()[process]!;
+  const all = own.length > 0 ? own : menus.whole();
+  return [...new Set([...all.slice(0, 1), ...all.slice(-1)])].map((it) =>
+    menus.space.tables.termOf(it),
+  );
+}

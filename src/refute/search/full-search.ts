@@ -1,0 +1,226 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { LimitReached, type Work } from '../../work.js';
+import { adversaryOf } from '../adversary/adversaries.js';
+import { describe, ThrownByAlgorithm } from '../algorithm/describe.js';
+import { Misbehaviour } from '../algorithm/misbehaviour.js';
+import type { Problem } from '../algorithm/property.js';
+import { SECOND_OF_WORK } from '../runtime/work-meter.js';
+import type { Exhausted, MergedExtent, SearchStop } from './extent.js';
+import type { Repertoire } from './forgeries/repertoire.js';
+import { SignedTables } from './forgeries/signed-tables.js';
+import { CustomJudge } from './products/custom-judge.js';
+import { hasCustomProperty } from './products/judge.js';
+import { anyInputs } from './products/origin.js';
+import {
+  ProductSearch,
+  type ProductSearchOptions,
+  type SearchFinding,
+} from './products/product-search.js';
+import { SearchSpace } from './products/space.js';
+import { StandardJudge } from './products/standard-judge.js';
+import { NotAnonymous } from './tables/inbox-entries.js';
+import type { StepTables } from './tables/step-tables.js';
+import { Opaque } from './values/kind.js';
+
+/** What is asked of a search, whichever tables it uses. */
+export interface SearchTask {
+  readonly problem: Problem;
+  readonly mostStates: number;
+  /** The most messages that are known to be sent in a real execution. */
+  readonly knownMessages: number;
+  /** With Byzantine failures. Default: a process's own messages. */
+  readonly repertoire?: Repertoire;
+  /**
+   * Is given the tables of a search that has found nothing, while they are still usable. It may
+   * return a counterexample that the search has missed.
+   */
+  readonly crossCheck?: ((tables: StepTables) => Work<Execution | undefined>) | undefined;
+}
+
+/** The share of the work that goes to searches with fewer failures, after the first second. */
+const SHARE_OF_SMALLER = 0.05;
+
+/** The options of a search of all executions with these tables. */
+export function searchOptions(
+  tables: StepTables,
+  { problem, mostStates, repertoire }: Omit<SearchTask, 'knownMessages'>,
+): ProductSearchOptions {
+  const judge = new (hasCustomProperty(problem) ? CustomJudge : StandardJudge)(
+    problem,
+    tables.model,
+  );
+  // A search that proves nothing can leave it to a real run to check the algorithm's signatures.
+  const isSigned = adversaryOf(tables.model).forging?.isSigned && !repertoire?.isSparse;
+  const space = new SearchSpace(isSigned ? new SignedTables(tables) : tables, judge, repertoire);
+  return { space, judge, origin: anyInputs(space, judge), budget: tables.model.f, mostStates };
+}
+
+/**
+ * A complete search with one kind of tables.
+ *
+ * The product search sees no decision before its last round, so it could run out of time on an
+ * algorithm that a single crash breaks. Searches with 0, 1, … failures therefore run alongside it.
+ * They cost little, because the main search needs the steps that they compute.
+ */
+export class FullSearch {
+  readonly main: ProductSearch;
+  readonly #smaller = untilLimit(this.#smallerSearches());
+  #spentOnSmaller = 0;
+
+  constructor(
+    readonly tables: StepTables,
+    readonly task: SearchTask,
+  ) {
+    this.main = new ProductSearch(searchOptions(tables, task));
+  }
+
+  get states(): number {
+    return Math.min(
+      this.main.states.reduce((sum, it) => sum + it, 0),
+      this.task.mostStates,
+    );
+  }
+
+  /** @throws whatever the tables throw, except that a misbehaviour after `init` is a result */
+  *run(): Work<Exhausted> {
+    const found = yield* this.#search();
+    const { menus, statistics } = this.main;
+    if (found === 'limit')
+      return { kind: 'limit', extent: { ...this.#extent, stop: this.#stop }, menus };
+    if (found?.misbehaviour) {
+      const { misbehaviour, execution } = found;
+      const isThrown = misbehaviour instanceof ThrownByAlgorithm;
+      return { kind: 'unfit', reason: describe(misbehaviour), execution, isThrown };
+    }
+    if (found)
+      return {
+        kind: 'broken',
+        execution: (yield* this.#mildest(found)).execution,
+        extent: this.#extent,
+      };
+    const { tables, task } = this;
+    const missed = task.crossCheck && (yield* tables.meter.uncharged(task.crossCheck(tables)));
+    if (missed) return { kind: 'broken', execution: missed, extent: this.#extent };
+    const extent = { ...this.#extent, mostMessages: yield* this.#mostMessages() };
+    return { kind: 'passed', extent, lastDecisions: statistics.lastDecisions, menus };
+  }
+
+  get #extent(): MergedExtent {
+    return {
+      states: this.states,
+      transitions: this.main.transitions,
+      isAnonymous: this.tables.isAnonymous,
+    };
+  }
+
+  get #stop(): SearchStop {
+    const { meter, model } = this.tables;
+    const { done, spentBefore, reached, joinedShare } = this.main.progress;
+    const round = Math.min(this.main.states.length, model.rounds);
+    // One operation can be charged far beyond the limit before it is done.
+    const spent = Math.min(meter.spent, meter.limit);
+    const thisRound = (spent - spentBefore) / done;
+    const growth = Math.max(1, ((reached / done) * joinedShare) / this.main.products.length);
+    const whole = spentBefore + thisRound * (1 + growth * (model.rounds - round));
+    const factor = done > 0 && { factor: Math.max(1, whole / spent) };
+    return {
+      round,
+      statesByRound: [...this.main.states],
+      seconds: spent / SECOND_OF_WORK,
+      ...factor,
+    };
+  }
+
+  *#search(): Work<SearchFinding | undefined | 'limit'> {
+    const { meter, recorder, model } = this.tables;
+    const main = untilLimit(this.main.run());
+    const start = meter.spent;
+    for (let step = main.next(); ; step = main.next()) {
+      // A limit on states leaves room for the smaller searches.
+      if (step.done && step.value === 'limit')
+        return (yield* this.#advanceSmaller(Number.POSITIVE_INFINITY)) ?? 'limit';
+      if (step.done) return step.value;
+      recorder.noteRound(this.main.progress.round, model.rounds);
+      yield this.states;
+      const share = SHARE_OF_SMALLER * (meter.spent - start - SECOND_OF_WORK);
+      const found = share > this.#spentOnSmaller && (yield* this.#advanceSmaller(share));
+      if (found) return found;
+    }
+  }
+
+  /** Continues the smaller searches until they have had this much work in total. */
+  *#advanceSmaller(share: number): Work<SearchFinding | undefined> {
+    const { meter } = this.tables;
+    while (this.#spentOnSmaller < share) {
+      const [before, step] = [meter.spent, this.#smaller.next()];
+      this.#spentOnSmaller += step.done ? Number.POSITIVE_INFINITY : meter.spent - before;
+      if (step.done && step.value !== 'limit') return step.value;
+      yield this.states;
+    }
+    return undefined;
+  }
+
+  *#smallerSearches(): Work<SearchFinding | undefined> {
+    for (let budget = 0; budget < this.tables.model.f; budget++) {
+      const found = yield* this.#variant({ budget }).run();
+      if (found) return found;
+    }
+    return undefined;
+  }
+
+  /** A counterexample with the fewest faulty processes, if that is affordable. */
+  *#mildest(found: SearchFinding): Work<SearchFinding> {
+    const budget = faultyIn(found.execution).size - 1;
+    const milder = budget < 0 ? undefined : yield* this.#extra(this.#variant({ budget }));
+    return milder?.found && !milder.found.misbehaviour ? yield* this.#mildest(milder.found) : found;
+  }
+
+  /**
+   * Joining products turns their message counts into an upper bound. Unless a known execution
+   * reaches that bound, a second search keeps the counts apart. Forged messages are not counted,
+   * so there is no figure for them.
+   */
+  *#mostMessages(): Work<number | undefined> {
+    const { mostMessages, options } = this.main;
+    if (options.space.adversary.forging) return undefined;
+    if (mostMessages === this.task.knownMessages) return mostMessages;
+    const exact = this.#variant({ countsMessages: true, mostStates: Number.POSITIVE_INFINITY });
+    return (yield* this.#extra(exact)) && exact.mostMessages;
+  }
+
+  #variant(changes: Partial<ProductSearchOptions>): ProductSearch {
+    return new ProductSearch({ ...this.main.options, ...changes });
+  }
+
+  /** Runs a search that only improves the report. Returns undefined if it takes too long. */
+  #extra(search: ProductSearch): Work<{ readonly found: SearchFinding | undefined } | undefined> {
+    const { meter } = this.tables;
+    const work = function* () {
+      return { found: yield* search.run() };
+    };
+    return meter.within(meter.spent + 5 * SECOND_OF_WORK, work());
+  }
+}
+
+/** The result of some work, or `limit` if it reaches a limit. */
+export function* untilLimit<T>(work: Work<T>): Work<T | 'limit'> {
+  try {
+    return yield* work;
+  } catch (error) {
+    if (error instanceof LimitReached) return 'limit';
+    throw error;
+  }
+}
+
+/** Runs some work on tables, unless it turns out that they do not suit the algorithm. */
+export function* unlessUnfit<T>(work: Work<T>): Work<T | Extract<Exhausted, { kind: 'unfit' }>> {
+  try {
+    return yield* work;
+  } catch (error) {
+    if (error instanceof Opaque) return { kind: 'unfit', reason: `a state holds ${error.message}` };
+    if (error instanceof NotAnonymous) return { kind: 'unfit', reason: error.message };
+    if (error instanceof Misbehaviour) return { kind: 'unfit', reason: describe(error) };
+    throw error;
+  }
+}

@@ -1,0 +1,110 @@
+import { Rows } from '../../../collections/rows.js';
+import type { Model } from '../../../kernel/model/model.js';
+import type { Work } from '../../../work.js';
+import { isRunning } from '../../adversary/fate.js';
+import type { RoundSnapshot } from '../../algorithm/algorithm.js';
+import { type Problem, type RoundInvariant, violationIn } from '../../algorithm/property.js';
+import { COST } from '../../runtime/work-meter.js';
+import { type PackedDecision, unpackDecision, withoutRound } from '../tables/packed-decision.js';
+import type { StepTables } from '../tables/step-tables.js';
+import { configurationsIn } from './configurations.js';
+import type { Judge, JudgedPlace } from './judge.js';
+import type { Product } from './layer.js';
+import { inputOf, isFaulty, localOf, type Member, statusOf } from './members.js';
+
+/** The tally only says whether the network has lost a message. */
+const LOST = 1;
+
+const CONFIGURATIONS_PER_YIELD = 64;
+
+/**
+ * A custom property or a check may depend on anything, so members keep their inputs, and a
+ * product's configurations are checked one by one. Products overlap, so those that passed are kept.
+ */
+export class CustomJudge implements Judge {
+  readonly starts: Judge['starts'];
+  readonly keepsInputs = true;
+  readonly #invariants: readonly RoundInvariant[];
+  /** A row has the round, the tally and the members. */
+  readonly #passed: Rows;
+  readonly #row: Int32Array;
+
+  constructor(
+    readonly problem: Problem,
+    readonly model: Model,
+  ) {
+    this.starts = [{ inputs: [...new Array(model.values ?? 2).keys()].reverse(), tally: 0 }];
+    this.#invariants = problem.properties.flatMap((it) =>
+      typeof it === 'string' ? [] : (it.invariant ?? []),
+    );
+    this.#row = new Int32Array(model.n + 2);
+    this.#passed = new Rows(this.#row.length);
+  }
+
+  /** Only checks can see the round of a decision. */
+  remembered(decision: PackedDecision): PackedDecision {
+    return this.#invariants.length > 0 ? decision : withoutRound(decision);
+  }
+
+  lose(): number {
+    return LOST;
+  }
+
+  looksAt(round: number): boolean {
+    return this.#invariants.length > 0 || round === this.model.rounds;
+  }
+
+  *violationIn({ sets, tally }: Product, place: JudgedPlace): Work<readonly Member[] | undefined> {
+    const { round, mostFaulty, tables } = place;
+    const lists = Array.from(sets, (set) => this.#distinct(place.sets.members(set), tables));
+    let count = 0;
+    for (const members of configurationsIn(lists, mostFaulty)) {
+      tables.meter.spend(COST.branch);
+      tables.recorder.noteStep();
+      if (++count % CONFIGURATIONS_PER_YIELD === 0) yield 0;
+      this.#row.set([round, tally, ...members]);
+      if (this.#passed.find(this.#row) !== undefined) continue;
+      tables.meter.spend(
+        tables.meter.perCall + COST.object * members.length + tables.values.takeCost(),
+      );
+      if (!this.#holds(members, tally === LOST, place)) return members;
+      this.#passed.intern(this.#row);
+    }
+    return undefined;
+  }
+
+  /** One member for each combination of the facts that a property can see. */
+  #distinct(members: readonly Member[], tables: StepTables): readonly Member[] {
+    if (this.#invariants.length > 0) return members;
+    const keyOf = (it: Member) =>
+      `${withoutRound(tables.decisionOf(localOf(it)))} ${isFaulty(it)} ${inputOf(it)}`;
+    return [...new Map(members.map((it) => [keyOf(it), it])).values()];
+  }
+
+  #holds(
+    members: readonly Member[],
+    isMessageLost: boolean,
+    { round, tables }: JudgedPlace,
+  ): boolean {
+    const decided = members.map((it) => unpackDecision(tables.decisionOf(localOf(it))));
+    const outcome = () => ({
+      inputs: members.map(inputOf),
+      decisions: decided.map((it) => it?.value),
+    });
+    const snapshot = (): RoundSnapshot => ({
+      round,
+      states: members.map((it, p) =>
+        isRunning(statusOf(it)) ? tables.stateOf(localOf(it), p) : undefined,
+      ),
+      correct: members.flatMap((it, p) => (isFaulty(it) ? [] : [p])),
+      ...outcome(),
+      decidedAfter: decided.map((it) => it?.round),
+      isMessageLost,
+    });
+    if (!this.#invariants.every((it) => it.holdsAfter(round, snapshot))) return false;
+    if (round < this.model.rounds) return true;
+    const isCorrect = members.map((it) => !isFaulty(it));
+    const summary = { ...outcome(), isCorrect, ...(isMessageLost && { isMessageLost }) };
+    return violationIn(summary, this.problem) === undefined;
+  }
+}

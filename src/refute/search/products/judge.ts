@@ -1,0 +1,61 @@
+import type { Value } from '../../../kernel/model/execution.js';
+import type { Work } from '../../../work.js';
+import type { Problem } from '../../algorithm/property.js';
+import type { StepTables } from '../tables/step-tables.js';
+import type { Product } from './layer.js';
+import type { Member, MemberSets } from './members.js';
+import type { Memory } from './space.js';
+
+/** Checks the properties on products. A product's tally has no meaning outside its judge. */
+export interface Judge extends Memory {
+  readonly starts: readonly JudgedStart[];
+  /** Whether members must keep their inputs. */
+  readonly keepsInputs: boolean;
+  /** Whether `violationIn` has anything to check after this round. */
+  looksAt(round: number): boolean;
+  /**
+   * A configuration of the product that violates a property, as a member for each process.
+   * @throws NoAnswer if a custom property misbehaves
+   */
+  violationIn(product: Product, at: JudgedPlace): Work<readonly Member[] | undefined>;
+}
+
+/** An initial product. */
+export interface JudgedStart {
+  /**
+   * Every process may have any of these. High values come first, so that counterexamples resemble
+   * those of the proof.
+   */
+  readonly inputs: readonly Value[];
+  /** If present, p0 has only this input. */
+  readonly senderInput?: Value;
+  readonly tally: number;
+}
+
+/** The inputs that a process may have in an initial product. */
+export function inputsAt({ inputs, senderInput }: JudgedStart, process: number): readonly Value[] {
+  return process === 0 && senderInput !== undefined ? [senderInput] : inputs;
+}
+
+/** Where a product is, and what its numbers mean. */
+export interface JudgedPlace {
+  readonly round: number;
+  readonly mostFaulty: number;
+  readonly tables: StepTables;
+  readonly sets: MemberSets;
+}
+
+/** Whether there is a custom property or a check, which may distinguish processes. */
+export function hasCustomProperty({ properties }: Problem): boolean {
+  return properties.some((it) => typeof it !== 'string');
+}
+
+/** Whether the properties stay the same if the processes are renumbered. */
+export function isSymmetric(problem: Problem): boolean {
+  return !hasCustomProperty(problem) && problem.validity !== 'sender';
+}
+
+/** Whether a check looks at the processes' states. */
+export function hasInvariant({ properties }: Problem): boolean {
+  return properties.some((it) => typeof it !== 'string' && it.invariant !== undefined);
+}

@@ -1,0 +1,170 @@
+import { IntList } from '../../../collections/int-list.js';
+import { Rows, sortDescending } from '../../../collections/rows.js';
+import type { Work } from '../../../work.js';
+import type { MemberSets } from './members.js';
+
+/**
+ * A set of configurations in which the processes vary independently. It stands for every way to
+ * pick one member per process in which at most f members are faulty.
+ */
+export interface Product {
+  /** For each process, the number of its set of members. */
+  readonly sets: Int32Array;
+  /** What the properties need to know besides the members. See `Judge`. */
+  readonly tally: number;
+  /** An upper bound on the messages that were sent on the way to these configurations. */
+  readonly messages: number;
+  /** The number of the set of signatures that correct processes have sent. The default is none. */
+  readonly known?: number;
+}
+
+/** A list of products that need not exist as objects. */
+export interface Products {
+  readonly length: number;
+  at(index: number): Product | undefined;
+}
+
+/** The distinct products that one round reaches. */
+export class Layer implements Products {
+  /**
+   * A row has the sets, the tally, and either the exact number of messages or the known signatures.
+   * No search needs both, because messages are not counted if any can be forged.
+   */
+  readonly #rows: Rows;
+  readonly #row: Int32Array;
+  readonly #messages = new IntList();
+
+  /**
+   * @param isSymmetric whether processes are interchangeable, so that sets are kept sorted
+   * @param countsMessages whether products with different numbers of messages are kept apart
+   */
+  constructor(
+    readonly n: number,
+    readonly isSymmetric: boolean,
+    readonly countsMessages: boolean,
+  ) {
+    this.#rows = new Rows(n + 2);
+    this.#row = new Int32Array(n + 2);
+  }
+
+  get length(): number {
+    return this.#rows.size;
+  }
+
+  at(index: number): Product {
+    const row = this.#rows.row(index);
+    return {
+      sets: row.subarray(0, this.n),
+      tally: row[this.n]!,
+      messages: this.#messages.at(index),
+      known: this.countsMessages ? 0 : row[this.n + 1]!,
+    };
+  }
+
+  /** Returns whether the product is new. */
+  add({ sets, tally, messages, known = 0 }: Product): boolean {
+    const { n, length } = this;
+    const row = this.#row;
+    for (let p = 0; p < n; p++) row[p] = sets[p]!;
+    if (this.isSymmetric) sortDescending(row, n);
+    row[n] = tally;
+    row[n + 1] = this.countsMessages ? messages : known;
+    const index = this.#rows.intern(row);
+    if (index === length) this.#messages.push(messages);
+    else if (messages > this.#messages.at(index)) this.#messages.set(index, messages);
+    return index === length;
+  }
+
+  /**
+   * The same configurations in fewer products. Products that differ at only one process are
+   * replaced by one that has the union of their sets there.
+   */
+  *joined(sets: MemberSets): Work<Layer> {
+    const joiner = new Joiner(this.#rows, this.#messages, sets);
+    for (let p = 0; p < this.n; p++) {
+      joiner.joinAt(p);
+      yield 0;
+    }
+    const joined = new Layer(this.n, this.isSymmetric, this.countsMessages);
+    for (const index of joiner.remaining) joined.add(joiner.productAt(index));
+    return joined;
+  }
+}
+
+/** A row's hash is a sum over its cells, so leaving out one process takes a subtraction. */
+class Joiner {
+  remaining: readonly number[];
+  readonly #width: number;
+  readonly #cells: Int32Array;
+  readonly #messages: Int32Array;
+  readonly #hashes: Int32Array;
+
+  constructor(
+    rows: Rows,
+    messages: IntList,
+    readonly sets: MemberSets,
+  ) {
+    const { size, width } = rows;
+    this.remaining = Array.from({ length: size }, (_, i) => i);
+    this.#width = width;
+    this.#cells = new Int32Array(size * width);
+    for (let i = 0; i < size; i++) this.#cells.set(rows.row(i), i * width);
+    this.#messages = Int32Array.from(this.remaining, (i) => messages.at(i));
+    this.#hashes = new Int32Array(size);
+    for (let i = 0; i < size; i++)
+      for (let p = 0; p < width; p++) this.#hashes[i]! += this.#hashOf(i, p);
+  }
+
+  productAt(index: number): Product {
+    const [start, n] = [index * this.#width, this.#width - 2];
+    const cells = this.#cells;
+    return {
+      sets: cells.subarray(start, start + n),
+      tally: cells[start + n]!,
+      messages: this.#messages[index]!,
+      known: cells[start + n + 1]!,
+    };
+  }
+
+  joinAt(p: number): void {
+    const mask = 2 ** (33 - Math.clz32(this.remaining.length)) - 1;
+    const slots = new Int32Array(mask + 1).fill(-1);
+    const groups = new Map<number, number[]>();
+    this.remaining = this.remaining.filter((index) => {
+      let slot = (this.#hashes[index]! - this.#hashOf(index, p)) & mask;
+      for (; slots[slot]! >= 0; slot = (slot + 1) & mask) {
+        const first = slots[slot]!;
+        if (!this.#agreeExceptAt(first, index, p)) continue;
+        (groups.get(first) ?? groups.set(first, []).get(first)!).push(index);
+        return false;
+      }
+      slots[slot] = index;
+      return true;
+    });
+    for (const [first, others] of groups) this.#join(first, others, p);
+  }
+
+  #join(into: number, others: readonly number[], p: number): void {
+    const [cells, cell] = [this.#cells, into * this.#width + p];
+    this.#hashes[into]! -= this.#hashOf(into, p);
+    cells[cell] = this.sets.unionOf([into, ...others].map((it) => cells[it * this.#width + p]!));
+    this.#hashes[into]! += this.#hashOf(into, p);
+    for (const other of others)
+      this.#messages[into] = Math.max(this.#messages[into]!, this.#messages[other]!);
+  }
+
+  #agreeExceptAt(a: number, b: number, p: number): boolean {
+    const [cells, width] = [this.#cells, this.#width];
+    for (let i = 0; i < width; i++)
+      if (i !== p && cells[a * width + i] !== cells[b * width + i]) return false;
+    return true;
+  }
+
+  /** The finaliser of MurmurHash3, applied to a cell and its position. */
+  #hashOf(index: number, p: number): number {
+    let hash = this.#cells[index * this.#width + p]! + Math.imul(p + 1, 0x9e3779b1);
+    hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+    hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
+    return hash ^ (hash >>> 16);
+  }
+}

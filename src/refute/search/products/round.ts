@@ -1,0 +1,298 @@
+import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
+import { isRunning, type RoundEvents } from '../../adversary/fate.js';
+import { writeMessage } from '../../runtime/message-text.js';
+import { COST } from '../../runtime/work-meter.js';
+import { Menus } from '../forgeries/menus.js';
+import { type ChoiceBounds, choicesWithin } from './choices.js';
+import type { Product, Products } from './layer.js';
+import { type Member, MISBEHAVED, statusOf } from './members.js';
+import { Receivers } from './receivers.js';
+import { isMenu, type Move, menuOffer, type SenderClass, Senders } from './senders.js';
+import type { SearchSpace } from './space.js';
+
+/** One class for each process of a product, which fixes what every receiver is offered. */
+interface Branch {
+  /** The index of the product. */
+  readonly parent: number;
+  readonly classes: readonly SenderClass[];
+  /** Whether the faulty classes use up the budget, so that all other processes are correct. */
+  readonly isTight: boolean;
+  /** The message n·from + to that the network loses in any case, or `NONE`. */
+  readonly lost: number;
+  /** How many more messages the network may lose. */
+  readonly mostLosses: number;
+  readonly tally: number;
+  readonly messages: number;
+  readonly known: number;
+  /** For each receiver in turn, its node for 0, 1, … `mostLosses` lost messages. */
+  readonly nodes: number[];
+}
+
+/** A product after a round, and how it came about. It is only valid until the next one. */
+export interface Successor extends Product {
+  readonly branch: Branch;
+  /** How many messages each receiver may have lost, if the network loses any. */
+  readonly losses?: readonly number[];
+}
+
+/** A set that a receiver can reach if it may lose `cost` messages. */
+interface LossOption {
+  readonly set: number;
+  readonly cost: number;
+  /** What the next larger set costs in addition. */
+  readonly upgrade: number;
+}
+
+const NONE = -1;
+
+/** Branches are answered together once there are this many, or once their backlog is this large. */
+const [MOST_WAITING, MOST_BACKLOG] = [256, 1 << 13];
+
+/** The receivers' answers are only a cache, which is dropped when it has this many cells. */
+const MOST_CACHED = 1 << 22;
+
+/**
+ * One round of the search, from products to products.
+ *
+ * Once a class is picked for each process, it is fixed what each receiver is offered, and the
+ * adversary chooses for each receiver separately. So the configurations after the round form a
+ * product again. Only a limit on lost messages ties the receivers together, and then there is one
+ * product for each way to share that limit.
+ */
+export class Round {
+  readonly senders: Senders;
+  receivers: Receivers;
+  readonly #n: number;
+  readonly #bounds: ChoiceBounds;
+  readonly #mostLost: number;
+  readonly #next: Int32Array;
+
+  /** @param budget the model's f, or less to search only some of its executions */
+  constructor(
+    readonly space: SearchSpace,
+    readonly round: number,
+    budget: number,
+    readonly menus = new Menus(space, round),
+  ) {
+    const { model, isAnonymous } = space.tables;
+    const { blamesProcesses, mostAtOnce } = failuresOf(model);
+    this.senders = new Senders(space, round, menus);
+    this.receivers = new Receivers(this.senders);
+    this.#n = model.n;
+    this.#bounds = {
+      cost: blamesProcesses ? budget : 0,
+      onsets: mostAtOnce,
+      isSymmetric: isAnonymous,
+    };
+    this.#mostLost = blamesProcesses ? 0 : budget;
+    this.#next = new Int32Array(model.n);
+  }
+
+  /**
+   * The products that follow these, in order and with repeats. It also yields undefined from time
+   * to time, so that the caller can pause.
+   * @throws Misbehaviour from `send`. One from `receive` leads to `MISBEHAVED` instead
+   */
+  *successors(products: Products): Generator<Successor | undefined, void> {
+    const waiting: Branch[] = [];
+    for (let parent = 0; parent < products.length; parent++) {
+      this.space.tables.recorder.beginState();
+      const product = products.at(parent)!;
+      const lists: (readonly SenderClass[])[] = [];
+      for (let p = 0; p < this.#n; p++) lists.push(this.senders.classesOf(product.sets[p]!, p));
+      for (const picked of choicesWithin(lists, this.#bounds)) {
+        this.#addBranches(waiting, parent, product, picked.slice());
+        if (waiting.length >= MOST_WAITING || this.receivers.backlog >= MOST_BACKLOG)
+          yield* this.#answer(waiting.splice(0));
+      }
+    }
+    yield* this.#answer(waiting);
+  }
+
+  /**
+   * What the adversary does to reach one configuration of the latest successor.
+   * @param targets the member at each position, or undefined if any will do
+   * @param processes the process at each position
+   * @returns the events, and each process's member before the round
+   */
+  explain(
+    { branch, losses }: Successor,
+    targets: readonly (Member | undefined)[],
+    processes: readonly number[],
+  ): { readonly events: RoundEvents; readonly members: readonly Member[] } {
+    const { tables } = this.space;
+    const positions: number[] = [];
+    for (const [position, process] of processes.entries()) positions[process] = position;
+    const steps = positions.map((p) => this.#stepTo(branch, p, targets[p], losses?.[p] ?? 0));
+    const received = (from: number, to: number) => steps[to]!.inbox![positions[from]!]!;
+    const events: RoundEvents = {
+      round: this.round,
+      before: steps.map(({ move }) => statusOf(move.before)),
+      fates: steps.map(({ move }) => move.fate),
+      isLost: (from, to) => {
+        const [sender, receiver] = [positions[from]!, positions[to]!];
+        const isOffered = branch.classes[sender]!.offers[receiver] !== 0;
+        return (
+          branch.lost === sender * this.#n + receiver || (isOffered && received(from, to) === 0)
+        );
+      },
+      forged: (from, to) =>
+        received(from, to) === 0
+          ? undefined
+          : writeMessage(tables.algorithm, tables.copyOfMessage(received(from, to))),
+    };
+    return { events, members: steps.map(({ move }) => move.before) };
+  }
+
+  #stepTo(
+    branch: Branch,
+    p: number,
+    target: Member | undefined,
+    losses: number,
+  ): { readonly move: Move; readonly inbox?: Int32Array } {
+    const { moves, receives } = branch.classes[p]!;
+    const moveTo = (member: Member | undefined) =>
+      moves.find(({ after }) => after === member) ?? moves[0]!;
+    const isStopped = target !== undefined && target !== MISBEHAVED && !isRunning(statusOf(target));
+    if (isStopped || !receives) return { move: moveTo(target) };
+    const question = [p, this.#offer(branch, p), losses] as const;
+    const { inbox, member } = this.receivers.inboxLeadingTo(target, question);
+    return { move: moveTo(member), inbox };
+  }
+
+  /**
+   * If the properties care whether any message is lost, the first lossy round gets a branch for
+   * each message, because the sets alone do not show a loss that changes nothing.
+   */
+  #addBranches(
+    waiting: Branch[],
+    parent: number,
+    product: Product,
+    picked: readonly SenderClass[],
+  ): void {
+    const [n, most] = [this.#n, this.#mostLost];
+    const known = this.#knownAfter(product, picked);
+    const classes = this.space.signatures ? this.#withSignedMenus(picked, known) : picked;
+    let [faulty, messages] = [0, product.messages];
+    for (const it of classes) {
+      faulty += it.cost;
+      messages += it.messages;
+    }
+    const isTight = faulty === this.#bounds.cost;
+    const add = (tally: number, lost: number, mostLosses: number) =>
+      waiting.push(
+        this.#asked({
+          parent,
+          classes,
+          isTight,
+          lost,
+          mostLosses,
+          tally,
+          messages,
+          known,
+          nodes: [],
+        }),
+      );
+    const lossy = most === 0 ? product.tally : this.space.memory.lose(product.tally);
+    add(product.tally, NONE, lossy === product.tally ? most : 0);
+    for (let lost = 0; lossy !== product.tally && lost < n * n; lost++)
+      if (lost % (n + 1) !== 0) add(lossy, lost, most - 1);
+  }
+
+  /** The adversary sees every message, including those of the current round. */
+  #knownAfter({ known = 0 }: Product, classes: readonly SenderClass[]): number {
+    const { signatures } = this.space;
+    return signatures ? classes.reduce((set, it) => signatures.with(set, it.offers), known) : 0;
+  }
+
+  #withSignedMenus(classes: readonly SenderClass[], known: number): readonly SenderClass[] {
+    const byzantine = [...classes.keys()].filter((p) => isMenu(classes[p]!.offers[0]!));
+    if (byzantine.length === 0) return classes;
+    const menus = this.menus.signed(byzantine, known);
+    return classes.map((it, p) => {
+      const menu = menus[byzantine.indexOf(p)];
+      return menu === undefined ? it : { ...it, offers: it.offers.map(() => menuOffer(menu)) };
+    });
+  }
+
+  /** Fills in a branch's nodes. Interchangeable receivers of one class ask the same question. */
+  #asked(branch: Branch): Branch {
+    const { classes, nodes, lost, mostLosses } = branch;
+    const levels = Math.min(mostLosses + 1, this.#n);
+    const hasTwins = this.#bounds.isSymmetric && lost === NONE;
+    for (let to = 0; to < this.#n; to++) {
+      const isTwin = hasTwins && to > 0 && classes[to] === classes[to - 1];
+      if (isTwin) for (let i = 0; i < levels; i++) nodes.push(nodes[nodes.length - levels]!);
+      else this.#ask(branch, to, levels);
+    }
+    return branch;
+  }
+
+  #ask(branch: Branch, to: number, levels: number): void {
+    const set = branch.classes[to]!.receives ? this.#offer(branch, to) : NONE;
+    for (let losses = 0; losses < levels; losses++)
+      branch.nodes.push(set === NONE ? NONE : this.receivers.ask(to, set, losses));
+  }
+
+  /** Tells `receivers` what a process is offered, and returns its set. */
+  #offer({ classes, lost, isTight }: Branch, to: number): number {
+    const { offers } = this.receivers;
+    const n = this.#n;
+    for (let from = 0; from < n; from++) offers[from] = classes[from]!.offers[to]!;
+    offers[to] = 0;
+    if (lost !== NONE && lost % n === to) offers[Math.floor(lost / n)] = 0;
+    return isTight ? classes[to]!.cheapSet : classes[to]!.set;
+  }
+
+  *#answer(branches: readonly Branch[]): Generator<Successor | undefined, void> {
+    const [sets, { meter, recorder }] = [this.#next, this.space.tables];
+    const mayBeEmpty = this.space.repertoire.skipsExceptions === true;
+    const hasMembers = (set: number) => this.space.sets.sizeOf(set) > 0;
+    yield* this.receivers.settle();
+    for (const branch of branches) {
+      const { classes, nodes, tally, messages, known } = branch;
+      meter.spend(COST.branch);
+      recorder.noteStep();
+      if (nodes.length > sets.length) {
+        yield* this.#shareLosses(branch);
+        continue;
+      }
+      for (let p = 0; p < sets.length; p++)
+        sets[p] = nodes[p] === NONE ? classes[p]!.set : this.receivers.answerOf(nodes[p]!);
+      if (!mayBeEmpty || sets.every(hasMembers)) yield { sets, tally, messages, known, branch };
+    }
+    if (this.receivers.size * this.#n > MOST_CACHED) this.receivers = new Receivers(this.senders);
+    yield undefined;
+  }
+
+  /** A receiver's sets grow with its losses, so only shares that cannot be raised are needed. */
+  *#shareLosses(branch: Branch): Generator<Successor, void> {
+    const { nodes, mostLosses, tally, messages } = branch;
+    const [sets, levels] = [this.#next, nodes.length / this.#n];
+    const known = new Map<number, readonly LossOption[]>();
+    const all = Array.from(sets, (_, p) => {
+      const own = nodes.slice(p * levels, (p + 1) * levels);
+      return known.get(own[0]!) ?? known.set(own[0]!, this.#optionsOf(own)).get(own[0]!)!;
+    });
+    const isAmple = all.reduce((sum, options) => sum + options.at(-1)!.cost, 0) <= mostLosses;
+    const lists = isAmple ? all.map((options) => options.slice(-1)) : all;
+    for (const picked of choicesWithin(lists, { ...this.#bounds, cost: mostLosses })) {
+      this.space.tables.meter.spend(COST.lookup + COST.cell * sets.length);
+      this.space.tables.recorder.noteStep();
+      const left = picked.reduce((rest, { cost }) => rest - cost, mostLosses);
+      if (picked.some(({ upgrade }) => upgrade <= left)) continue;
+      for (let p = 0; p < sets.length; p++) sets[p] = picked[p]!.set;
+      yield { sets, tally, messages, branch, losses: picked.map(({ cost }) => cost) };
+    }
+  }
+
+  #optionsOf(nodes: readonly number[]): readonly LossOption[] {
+    const growing = nodes
+      .map((node, cost) => ({ set: this.receivers.answerOf(node), cost }))
+      .filter(({ set }, i, all) => set !== all[i - 1]?.set);
+    return growing.map(({ set, cost }, i) => {
+      const upgrade = (growing[i + 1]?.cost ?? Number.POSITIVE_INFINITY) - cost;
+      return { set, cost, upgrade };
+    });
+  }
+}

@@ -1,0 +1,162 @@
+import { fullSet, membersOf, sizeOf } from '../../../collections/bits.js';
+import type { Value } from '../../../kernel/model/execution.js';
+import { MAX_VALUES, type Model } from '../../../kernel/model/model.js';
+import type { Work } from '../../../work.js';
+import type { Problem } from '../../algorithm/property.js';
+import { COST } from '../../runtime/work-meter.js';
+import { type PackedDecision, unpackDecision, withoutRound } from '../tables/packed-decision.js';
+import type { Judge, JudgedPlace } from './judge.js';
+import type { Product } from './layer.js';
+import { inputOf, isFaulty, localOf, type Member } from './members.js';
+
+/*
+ * The standard properties depend only on a few sets, which a tally holds as bits: the inputs, the
+ * values that correct processes decide, the values that any process decides, whether a correct
+ * process fails to decide, and whether anything failed. For a broadcast, only p0's failure counts.
+ */
+const VALUES = fullSet(MAX_VALUES);
+const [BY_CORRECT, BY_ANY] = [MAX_VALUES, 2 * MAX_VALUES];
+const UNDECIDED = 1 << (3 * MAX_VALUES);
+const FAILURE = UNDECIDED << 1;
+
+/** One choice of members for the first processes of a product, as a linked list. */
+interface Prefix {
+  readonly tally: number;
+  readonly faulty: number;
+  readonly member?: Member;
+  readonly rest?: Prefix;
+}
+
+/**
+ * Checks agreement, validity and termination without listing a product's configurations. Each
+ * process adds bits to the tally, so it is enough to know the fewest failures that give each tally.
+ *
+ * Validity mostly says that certain inputs rule out a decision, which then also holds for fewer
+ * distinct inputs. So there is one initial product for each set of inputs that rules something out,
+ * and none for each input vector. Only atomic commit needs to know that some input really occurs.
+ * A broadcast has one initial product for each input of p0, which is the only input in its tally.
+ */
+export class StandardJudge implements Judge {
+  readonly starts: Judge['starts'];
+  readonly keepsInputs: boolean;
+  readonly #isBroadcast: boolean;
+  readonly #checks: Readonly<Record<'agreement' | 'uniform' | 'validity' | 'termination', boolean>>;
+
+  constructor(
+    readonly problem: Problem,
+    readonly model: Model,
+  ) {
+    const has = (name: (typeof problem.properties)[number]) => problem.properties.includes(name);
+    this.#checks = {
+      agreement: has('agreement'),
+      uniform: has('uniform'),
+      validity: has('validity'),
+      termination: has('termination'),
+    };
+    this.keepsInputs = this.#checks.validity && problem.validity === 'commit';
+    const all = fullSet(model.values ?? 2);
+    const restrictive = membersOf(this.#checks.validity && !this.keepsInputs ? all : 0).map(
+      (value) => (problem.validity === 'proposed' ? all & ~(1 << value) : 1 << value),
+    );
+    this.#isBroadcast = this.#checks.validity && problem.validity === 'sender';
+    const inputs = membersOf(all).toReversed();
+    this.starts = this.#isBroadcast
+      ? inputs.map((senderInput) => ({ inputs, senderInput, tally: 1 << senderInput }))
+      : [...restrictive.sort((a, b) => b - a), all].map((set) => ({
+          inputs: membersOf(set).toReversed(),
+          tally: this.keepsInputs ? 0 : set,
+        }));
+  }
+
+  remembered(decision: PackedDecision): PackedDecision {
+    return this.#checks.validity || this.#checks.uniform ? withoutRound(decision) : 0;
+  }
+
+  lose(tally: number): number {
+    const { validity } = this.problem;
+    return this.#checks.validity && (validity === 'commit' || validity === 'weak')
+      ? tally | FAILURE
+      : tally;
+  }
+
+  looksAt(round: number): boolean {
+    return round === this.model.rounds;
+  }
+
+  // biome-ignore lint/correctness/useYield: one product takes microseconds
+  *violationIn(product: Product, place: JudgedPlace): Work<readonly Member[] | undefined> {
+    let prefixes: readonly Prefix[] = [{ tally: product.tally, faulty: 0 }];
+    for (let p = 0; p < product.sets.length; p++)
+      prefixes = this.#extended(prefixes, p, product.sets[p]!, place);
+    let worst: Prefix | undefined;
+    for (const it of prefixes)
+      if (this.isBroken(it.tally) && !(worst && worst.faulty <= it.faulty)) worst = it;
+    if (worst === undefined) return undefined;
+    const members: Member[] = [];
+    for (let it = worst; it.rest; it = it.rest) members.unshift(it.member!);
+    return members;
+  }
+
+  #extended(
+    prefixes: readonly Prefix[],
+    process: number,
+    set: number,
+    { mostFaulty, tables, sets }: JudgedPlace,
+  ): readonly Prefix[] {
+    const next: Prefix[] = [];
+    const members = sets.members(set);
+    const bits = members.map((it) =>
+      this.bitsOf(tables.decisionOf(localOf(it)), !isFaulty(it), inputOf(it), process),
+    );
+    tables.meter.spend(COST.lookup * prefixes.length * members.length);
+    for (const rest of prefixes)
+      for (let i = 0; i < members.length; i++) {
+        const member = members[i]!;
+        const tally = rest.tally | bits[i]!;
+        const faulty = rest.faulty + Number(isFaulty(member));
+        const known = next.findIndex((it) => it.tally === tally);
+        if (faulty <= (known < 0 ? mostFaulty : next[known]!.faulty - 1))
+          next[known < 0 ? next.length : known] = { tally, faulty, member, rest };
+      }
+    return next;
+  }
+
+  /** What one process adds to the tally at the end of an execution. */
+  bitsOf(decision: PackedDecision, isCorrect: boolean, input: Value, process: number): number {
+    const counts = this.keepsInputs && (isCorrect || !this.problem.ignoresFaultyInputs);
+    const failure = this.#isBroadcast && process !== 0 ? 0 : FAILURE;
+    const known = (counts ? 1 << input : 0) | (isCorrect ? 0 : failure);
+    if (decision === 0) return isCorrect ? known | UNDECIDED : known;
+    const bit = 1 << unpackDecision(decision)!.value;
+    return known | (bit << BY_ANY) | (isCorrect ? bit << BY_CORRECT : 0);
+  }
+
+  isBroken(tally: number): boolean {
+    const { agreement, uniform, validity, termination } = this.#checks;
+    const decided = (tally >> BY_ANY) & VALUES;
+    return (
+      (agreement && sizeOf((tally >> BY_CORRECT) & VALUES) > this.problem.agreement) ||
+      (uniform && sizeOf(decided) > this.problem.agreement) ||
+      (termination && (tally & UNDECIDED) !== 0) ||
+      (validity && this.#isInvalid(tally))
+    );
+  }
+
+  #isInvalid(tally: number): boolean {
+    const inputs = tally & VALUES;
+    if (this.#isBroadcast)
+      return (tally & FAILURE) === 0 && ((tally >> BY_CORRECT) & VALUES & ~inputs) !== 0;
+    return ((tally >> BY_ANY) & VALUES & ~this.#allowed(inputs, (tally & FAILURE) !== 0)) !== 0;
+  }
+
+  /** The values that may be decided, given the inputs in `proposed`. */
+  #allowed(proposed: number, hasFailure: boolean): number {
+    const { validity } = this.problem;
+    if (validity === 'proposed') return proposed;
+    if (validity === 'weak' && hasFailure) return VALUES;
+    if (validity !== 'commit') return sizeOf(proposed) === 1 ? proposed : VALUES;
+    const [no, yes] = [1, 2];
+    const isRefused = (proposed & no) !== 0 || hasFailure;
+    return (proposed === yes ? yes : 0) | (isRefused ? no : 0);
+  }
+}

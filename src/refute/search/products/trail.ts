@@ -1,0 +1,118 @@
+import type { IntList } from '../../../collections/int-list.js';
+import type { Execution } from '../../../kernel/model/execution.js';
+import { withFailures } from '../../../lower-bound/failures/omissions.js';
+import type { Work } from '../../../work.js';
+import { tidyForgeries } from '../../adversary/byzantine/forgery.js';
+import { type RoundEvents, withRound } from '../../adversary/fate.js';
+import type { Menus } from '../forgeries/menus.js';
+import { placeIn } from './configurations.js';
+import type { Layer, Product, Products } from './layer.js';
+import type { Member } from './members.js';
+import type { SearchOrigin } from './origin.js';
+import { Round } from './round.js';
+import type { SearchSpace } from './space.js';
+
+/** A round that the search has completed. */
+export interface SearchedRound {
+  readonly round: number;
+  readonly from: Products;
+  readonly menus: Menus;
+  /** The successors before they were joined. */
+  readonly reached: Layer;
+  /** For each of those, the index of a product in `from` that leads to it. */
+  readonly parents: IntList;
+}
+
+/** A configuration after the last completed round, and the events that follow it, if any. */
+export interface TrailEnd {
+  readonly members: readonly Member[];
+  readonly tally: number;
+  readonly known?: number | undefined;
+  readonly events: readonly RoundEvents[];
+}
+
+/**
+ * An execution that leads to a configuration, found backwards. For each round, it looks up a
+ * successor that has the configuration, and repeats the steps from that successor's parent.
+ */
+export function* executionAlong(
+  {
+    space,
+    origin,
+    budget,
+  }: { readonly space: SearchSpace; readonly origin: SearchOrigin; readonly budget: number },
+  rounds: readonly SearchedRound[],
+  end: TrailEnd,
+): Work<Execution> {
+  const { model, isAnonymous } = space.tables;
+  let trail = end;
+  for (const searched of rounds.toReversed())
+    trail = yield* stepBack(
+      new Round(space, searched.round, budget, searched.menus),
+      searched,
+      trail,
+    );
+  const order = isAnonymous ? byFailure(trail) : [...trail.members.keys()];
+  const start = origin.executionTo(
+    order.map((p) => trail.members[p]!),
+    trail.tally,
+  );
+  const execution = trail.events.reduce(
+    (past, it) => withRound(model, past, renumbered(it, order)),
+    start,
+  );
+  // The origin marks every Byzantine process, which only those without a forgery still need.
+  return space.adversary.forging
+    ? withFailures(execution.inputs, execution.crashes, tidyForgeries(execution))
+    : execution;
+}
+
+function* stepBack(
+  round: Round,
+  { from, reached, parents }: SearchedRound,
+  trail: TrailEnd,
+): Work<TrailEnd> {
+  const { sets, tables } = round.space;
+  const place = (it: Product) =>
+    it.tally === trail.tally && (it.known ?? 0) === (trail.known ?? 0)
+      ? placeIn(it.sets, trail.members, sets, tables.isAnonymous)
+      : undefined;
+  let index = 0;
+  for (; index < reached.length && !place(reached.at(index)); index++) tables.recorder.noteStep();
+  const parent = from.at(parents.at(index))!;
+  for (const next of round.successors([parent])) {
+    const processes = next && place(next);
+    if (!processes) {
+      yield 0;
+      continue;
+    }
+    const { events, members } = round.explain(
+      next,
+      processes.map((p) => trail.members[p]),
+      processes,
+    );
+    return { members, tally: parent.tally, known: parent.known, events: [events, ...trail.events] };
+  }
+  throw new Error(`no step of round ${round.round} leads to a reachable configuration`);
+}
+
+/** Interchangeable processes are numbered in the order in which they fail, as in the proof. */
+function byFailure({ members, events }: TrailEnd): readonly number[] {
+  const correctRounds = (p: number) =>
+    events.filter(({ fates }) => fates[p]!.status === 'correct').length;
+  return [...members.keys()].sort((p, q) => correctRounds(p) - correctRounds(q));
+}
+
+/** The same events, with process `order[p]` renamed to p. */
+function renumbered(
+  { round, before, fates, isLost, forged }: RoundEvents,
+  order: readonly number[],
+): RoundEvents {
+  return {
+    round,
+    before: order.map((p) => before[p]!),
+    fates: order.map((p) => fates[p]!),
+    isLost: (from, to) => isLost(order[from]!, order[to]!),
+    forged: (from, to) => forged?.(order[from]!, order[to]!),
+  };
+}

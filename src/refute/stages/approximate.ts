@@ -1,0 +1,96 @@
+import type { Execution, Value } from '../../kernel/model/execution.js';
+import { LimitReached, type Work } from '../../work.js';
+import type { Algorithm, Received } from '../algorithm/algorithm.js';
+import { describeFully } from '../algorithm/describe.js';
+import { copyMessage } from '../algorithm/message.js';
+import type { Problem } from '../algorithm/property.js';
+import { Simulator } from '../runtime/simulator/simulator.js';
+import { exhausting } from '../search/exhaust.js';
+import { limitsFor } from '../search/extent.js';
+
+/** Limits that end the search within a few seconds. A replay runs a single process. */
+const MOST = { processes: 10, states: 100_000, replays: 30_000 };
+
+/**
+ * Suggests a counterexample for an algorithm with module state, which cannot be merged soundly.
+ * This search merges processes that merely look the same, so it proves nothing, and its suggestion
+ * must be confirmed by a real run. It finds rare failures that random executions miss.
+ */
+export function* suggestCounterexample(
+  simulator: Simulator,
+  problem: Problem,
+): Work<Execution | undefined> {
+  const { model, recorder } = simulator;
+  if (model.n > MOST.processes) return undefined;
+  // Invariants need real states.
+  const properties = problem.properties.filter((it) => typeof it === 'string' || !it.invariant);
+  const approximation = new Simulator(approximated(simulator), model, recorder, {});
+  const result = yield* exhausting(
+    approximation,
+    { ...problem, properties },
+    limitsFor(MOST.states),
+  );
+  return result.kind === 'broken' ? result.execution : undefined;
+}
+
+interface LocalHistory {
+  readonly process: number;
+  readonly input: Value;
+  readonly inboxes: readonly (readonly Received<unknown>[])[];
+}
+
+/** The observable behaviour of a process after a history. */
+interface Appearance {
+  readonly history: LocalHistory;
+  readonly decision: Value | undefined;
+  /** Its next message to each process. */
+  readonly messages: readonly unknown[];
+}
+
+/** A state is the index of the first history that led to the same appearance. */
+function approximated(simulator: Simulator): Algorithm<number> {
+  const appearances: Appearance[] = [];
+  const indices = new Map<string, number>();
+  let replays = 0;
+  const indexOf = (history: LocalHistory): number => {
+    if (++replays > MOST.replays) throw new LimitReached();
+    const { text, ...appearance } = replayed(simulator, history);
+    if (!indices.has(text)) indices.set(text, appearances.push({ history, ...appearance }) - 1);
+    return indices.get(text)!;
+  };
+  return {
+    ...simulator.algorithm,
+    init: (process, _n, _f, input) => indexOf({ process, input, inboxes: [] }),
+    send: (index, _round, to) => appearances[index]!.messages[to],
+    receive(index, _round, inbox) {
+      const { history } = appearances[index]!;
+      return indexOf({ ...history, inboxes: [...history.inboxes, inbox] });
+    },
+    decide: (index) => appearances[index]!.decision,
+  };
+}
+
+/** Runs one process alone, with the same calls as in a real execution. */
+function replayed(
+  { algorithm, model: { n, f, rounds }, recorder }: Simulator,
+  { process, input, inboxes }: LocalHistory,
+): Omit<Appearance, 'history'> & { readonly text: string } {
+  recorder.enter('init', process, 0);
+  let state = algorithm.init(process, n, f, input);
+  let decision: Value | undefined;
+  for (let round = 0; ; round++) {
+    if (decision === undefined && (algorithm.early || round === rounds))
+      decision = algorithm.decide(state);
+    if (round === rounds) return { decision, messages: [], text: describeFully(decision) };
+    const messages = Array.from({ length: n }, (_, to) =>
+      to === process ? undefined : copyMessage(algorithm.send(state, round + 1, to)),
+    );
+    const inbox = inboxes[round];
+    if (inbox === undefined) {
+      const text = describeFully([process, round, decision, messages, state]);
+      return { decision, messages, text };
+    }
+    recorder.enter('receive', process, round + 1);
+    state = algorithm.receive(state, round + 1, inbox);
+  }
+}

@@ -1,0 +1,113 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
+import type { Simplex } from '../../kernel/set-agreement/verdict.js';
+import { provableRounds } from '../../lower-bound/chain/provable.js';
+import { textbook } from '../../lower-bound/chain/textbook.js';
+import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { notProvable } from '../../lower-bound/set-agreement/provable.js';
+import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
+import { count } from '../../text/count.js';
+import { LimitReached, runToEnd } from '../../work.js';
+import { adversaryOf } from '../adversary/adversaries.js';
+import type { NotApplicable } from '../adversary/rules.js';
+import { CONSENSUS, type Problem } from '../algorithm/property.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import { searching } from './one-by-one.js';
+import { type FailurePoint, tippingPoint } from './tipping.js';
+
+/**
+ * Runs an algorithm in the executions where the lower bound's proof says that it must fail: along
+ * the chain, or in the simplices for k-set agreement.
+ * @throws NoAnswer
+ */
+export function refuteAlongProof(
+  simulator: Simulator,
+  problem: Problem,
+): FailurePoint | NotApplicable {
+  const { algorithm, model } = simulator;
+  const because = beyondProof(algorithm.name, model, problem.agreement);
+  if (because !== undefined) return { kind: 'too-slow', because };
+  const consensus = { ...problem, properties: CONSENSUS.properties };
+  return problem.agreement > 1
+    ? catchInSimplices(simulator, consensus)
+    : tippingPoint(simulator, textbook(model), consensus);
+}
+
+/** Why the proof does not apply to this model, or undefined if it does. */
+export function beyondProof(
+  algorithm: string,
+  model: Model,
+  agreement: number,
+): string | undefined {
+  const { n, f, rounds, values = 2 } = model;
+  if (values <= agreement)
+    return `there are only ${values} values, and agreement allows ${agreement} different decisions`;
+  if (agreement > 1) return notProvable({ ...model, agreement })?.message;
+  const most = provableRounds(model);
+  const kind = failuresOf(model);
+  if (rounds <= most) return kind.unbuilt('textbook', model);
+  if (!kind.blamesProcesses || isCleanCrash(model)) return kind.consensus.reason(model);
+  const solvable = adversaryOf(model).forging?.isSigned === false && n > 3 * f ? ' if n > 3f' : '';
+  return most < 0
+    ? 'the theorem requires at least 2 processes'
+    : `${algorithm} takes ${count(rounds, 'round')} for n=${n}, f=${f} and the theorem covers at ` +
+        `most min(f, n−2) = ${most}${solvable}`;
+}
+
+function catchInSimplices(simulator: Simulator, problem: Problem): FailurePoint | NotApplicable {
+  const simplices = simplicesFor(simulator, problem);
+  if (simplices instanceof LimitReached)
+    return { kind: 'too-slow', because: `the proof is too large (${simplices.message})` };
+  const executions = simplices.flatMap(({ execution, processes }) => [
+    execution,
+    ...processes.map((p) => withoutUnheard(execution, p, simulator.model)),
+  ]);
+  const found = runToEnd(searching(simulator, executions, problem, Number.POSITIVE_INFINITY));
+  if (found.kind === 'found') return { counterexample: found.counterexample };
+  if (problem.validity !== 'proposed')
+    return {
+      kind: 'too-slow',
+      because: 'the theorem only covers algorithms that decide input values',
+    };
+  throw new Error('no simplex has a process for each of k + 1 decisions');
+}
+
+/** Building the simplices can exceed the time limit, so each step is reported to the recorder. */
+function simplicesFor(
+  { model, recorder }: Simulator,
+  { agreement }: Problem,
+): readonly Simplex[] | LimitReached {
+  try {
+    const work = subdivision({ ...model, agreement });
+    for (let step = work.next(); ; step = work.next()) {
+      if (step.done) return step.value;
+      recorder.noteStep();
+    }
+  } catch (error) {
+    if (error instanceof LimitReached) return error;
+    throw error;
+  }
+}
+
+/**
+ * The execution in which every process that `process` never hears of has the same input as
+ * `process`. Its view is unchanged, so it must decide a value that it has heard of.
+ */
+function withoutUnheard(execution: Execution, process: number, model: Model): Execution {
+  const pattern = new PackedExecution(model);
+  pattern.load(execution);
+  let heard = new Set([process]);
+  for (let round = model.rounds; round >= 1; round--)
+    heard = new Set(
+      execution.inputs.flatMap((_, q) =>
+        heard.has(q) || [...heard].some((p) => pattern.hears(p, q, round)) ? [q] : [],
+      ),
+    );
+  const { inputs } = execution;
+  return {
+    ...execution,
+    inputs: inputs.map((value, q) => (heard.has(q) ? value : inputs[process]!)),
+  };
+}

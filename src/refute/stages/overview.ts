@@ -1,0 +1,62 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
+import type { Work } from '../../work.js';
+import { adversaryOf } from '../adversary/adversaries.js';
+import { outcomeOf } from '../algorithm/fault.js';
+import type { Outcome } from '../algorithm/outcome.js';
+import { correct } from '../algorithm/property.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import { runNotingSent } from '../runtime/simulator/watched.js';
+
+/** An overview of a proven algorithm's behaviour, which shows that the proof is not vacuous. */
+export interface ProvenOverview {
+  /** A failure-free execution, and the messages sent in it. */
+  readonly example: Outcome;
+  readonly sent?: readonly MessageSlot[] | undefined;
+  /** Only for an early-deciding algorithm. */
+  readonly decisionRounds?: DecisionRounds;
+}
+
+/** The distribution of the round in which the last correct process decides. */
+export interface DecisionRounds {
+  /** True if there were too many executions, so a random sample was counted. */
+  readonly isSample: boolean;
+  readonly executions: number;
+  /** Indexed by round from 0. In the remaining executions, some correct process does not decide. */
+  readonly byRound: readonly number[];
+}
+
+/** Merged states do not track how many executions reach them, so counting runs each execution. */
+const [MOST_COUNTED, SAMPLE] = [20_000, 2000];
+
+/** @throws NoAnswer if the algorithm misbehaves */
+export function* overviewOf(simulator: Simulator): Work<ProvenOverview> {
+  const { trial, sent } = runNotingSent(simulator, ordinaryExecution(simulator.model));
+  const shown = { example: outcomeOf(trial), sent };
+  return simulator.algorithm.early
+    ? { ...shown, decisionRounds: yield* countDecisions(simulator) }
+    : shown;
+}
+
+/** The failure-free execution in which p0 has input 0 and all others have input 1. */
+export function ordinaryExecution({ n }: Model): Execution {
+  return { inputs: Array.from({ length: n }, (_, p) => Math.min(p, 1)), crashes: [] };
+}
+
+function* countDecisions(simulator: Simulator): Work<DecisionRounds> {
+  const { model } = simulator;
+  const { all, canonical = all, sample } = adversaryOf(model);
+  const isSample = (canonical?.count() ?? Number.POSITIVE_INFINITY) > MOST_COUNTED;
+  const byRound = new Array<number>(model.rounds + 1).fill(0);
+  let executions = 0;
+  for (const execution of isSample ? sample(simulator, 1) : canonical!.list()) {
+    const outcome = outcomeOf(simulator.observe(execution));
+    const rounds = correct(outcome).map((p) => outcome.decisions[p]?.round ?? Number.NaN);
+    const last = Math.max(...rounds);
+    if (last >= 0) byRound[last]!++;
+    yield ++executions;
+    if (isSample && executions === SAMPLE) break;
+  }
+  return { isSample, executions, byRound };
+}

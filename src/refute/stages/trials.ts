@@ -1,0 +1,89 @@
+import type { Execution } from '../../kernel/model/execution.js';
+import { at } from '../../lower-bound/chain/chain.js';
+import { length } from '../../lower-bound/chain/derivation.js';
+import { textbook } from '../../lower-bound/chain/textbook.js';
+import { Random } from '../../random.js';
+import { abbreviated, grouped } from '../../text/count.js';
+import type { NotApplicable } from '../adversary/rules.js';
+import { NoAnswer } from '../algorithm/fault.js';
+import { counterexample, type Problem } from '../algorithm/property.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+
+/** How often an algorithm violated a property in one execution, over `count` coins from `seed`. */
+export interface Trials {
+  readonly count: number;
+  readonly seed: number;
+  readonly failures: number;
+}
+
+/** Trials in every execution of the textbook chain. `failures` refers to the worst execution. */
+export interface ChainTrials extends Trials {
+  /** The failure count for each execution, α^0 first. A chain of L links has L+1 executions. */
+  readonly along: readonly number[];
+  readonly worst: { readonly index: number; readonly execution: Execution };
+}
+
+type Coins = Omit<Trials, 'failures'>;
+
+/** Trials are run only along chains with at most this many links. */
+const MOST_LINKS = 10_000;
+
+/** The first numbers that the generator draws from a small seed are not well mixed. */
+const WARM_UP = 16;
+
+/**
+ * Runs an execution once per coin. `coin` is the first coin that fails, or else the last coin.
+ * @throws NoAnswer; RangeError unless `count` is a positive integer
+ */
+export function runTrials(
+  given: Simulator,
+  execution: Execution,
+  problemIn: (simulator: Simulator) => Problem,
+  { count, seed }: Coins,
+): { readonly trials: Trials; readonly coin: number } {
+  if (!Number.isInteger(count) || count < 1) throw new RangeError(`cannot run ${count} trials`);
+  const random = new Random(seed);
+  for (let i = 0; i < WARM_UP; i++) random.fraction();
+  let [coin, failures] = [0, 0];
+  let failing: number | undefined;
+  const simulator = given.withCoin(() => coin);
+  const problem = problemIn(simulator);
+  for (let i = 0; i < count; i++) {
+    coin = random.fraction();
+    const outcome = simulator.run(execution);
+    if (outcome.kind === 'faulty')
+      throw new NoAnswer({ ...(given.algorithm.usesCoin && { coin }), ...outcome.fault });
+    if (counterexample(outcome, problem) === undefined) continue;
+    failures++;
+    failing ??= coin;
+  }
+  return { trials: { count, seed, failures }, coin: failing ?? coin };
+}
+
+/**
+ * Runs all executions of the chain with the same coins. Each coin fails in at least one of them, so
+ * the worst failure rate is at least 1/(L+1) in every sample, not just on average.
+ */
+export function trialsAlongChain(
+  simulator: Simulator,
+  problem: Problem,
+  coins: Coins,
+): ChainTrials | NotApplicable {
+  if (problem.agreement > 1) return { kind: 'too-slow', because: 'k-set agreement has no chain' };
+  const chain = textbook(simulator.model);
+  const links = length(chain.derivation);
+  if (links > MOST_LINKS) {
+    const because =
+      `the chain has ${abbreviated(links)} links and the limit for trials is ` +
+      `${grouped(MOST_LINKS)} (use fewer rounds or processes)`;
+    return { kind: 'too-slow', because };
+  }
+  const executionAt = (index: number) => at(chain, BigInt(index)).execution;
+  const along = Array.from(
+    { length: Number(links) + 1 },
+    (_, index) => runTrials(simulator, executionAt(index), () => problem, coins).trials.failures,
+  );
+  const failures = Math.max(...along);
+  const index = along.indexOf(failures);
+  return { ...coins, failures, along, worst: { index, execution: executionAt(index) } };
+}

@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import {
+  formatExecution,
+  parseByzantineExecution,
+} from '../../../../src/lower-bound/chain/notation.js';
+import { randomAttacks } from '../../../../src/refute/adversary/byzantine/random-attacks.js';
+import { problemFor } from '../../../../src/refute/adversary/problem.js';
+import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
+import { outcomeOf } from '../../../../src/refute/algorithm/fault.js';
+import { modelWith } from '../../../../src/refute/algorithm/judged-model.js';
+import { counterexample } from '../../../../src/refute/algorithm/property.js';
+import { guarded } from '../../../../src/refute/runtime/guarded.js';
+import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
+import { exhausting } from '../../../../src/refute/search/exhaust.js';
+import { limitsFor } from '../../../../src/refute/search/extent.js';
+import { runToEnd } from '../../../../src/work.js';
+import { draws, IS_THOROUGH } from '../../../law.js';
+import { naiveVerdict, type OracleSetting } from './forgery-oracle.js';
+import { kingVariant, signedVariant } from './variants.js';
+
+/** Compares the search alone with the oracle, since random attacks would hide its misses. */
+function compared(algorithm: Algorithm, setting: Omit<OracleSetting, 'messages'>): string {
+  const expected = naiveVerdict(algorithm, { ...setting, messages: 'mixtures' });
+  const model = modelWith(
+    { ...setting, failures: 'byzantine' },
+    algorithm.rounds(setting.n, setting.f),
+  );
+  const simulator = new Simulator(guarded(algorithm), model, undefined, {});
+  const problem = problemFor(simulator, { validity: setting.signatures ? 'sender' : undefined });
+  const found = runToEnd(exhausting(simulator, problem, limitsFor()));
+  const { name } = algorithm;
+  if (found.kind === 'passed') {
+    const hasThrown = found.leftOut !== undefined;
+    expect(expected, name).toEqual({ isBroken: false, fabricates: false, hasThrown });
+    const attacks = randomAttacks(simulator, 1);
+    for (let i = 0; i < 30; i++)
+      expect(
+        counterexample(outcomeOf(simulator.run(attacks.next().value)), problem),
+        name,
+      ).toBeUndefined();
+    return hasThrown ? 'assumed' : 'proven';
+  }
+  if (!('execution' in found)) throw new Error(`${name}: ${found.kind}`);
+  const notation = parseByzantineExecution(formatExecution(found.execution!));
+  if (notation.kind !== 'parsed') throw new Error(`${name}: the execution cannot be read`);
+  const trial = simulator.run(notation.execution);
+  if (trial.kind === 'faulty') {
+    expect([trial.fault.code, expected.fabricates], name).toEqual(['algorithm.signature', true]);
+    return 'error';
+  }
+  expect([counterexample(trial, problem) !== undefined, expected.isBroken], name).toEqual([
+    true,
+    true,
+  ]);
+  return 'refuted';
+}
+
+/** A release tries 500 variants of each algorithm. */
+const BATCHES = Array.from({ length: IS_THOROUGH ? 20 : draws(8) }, (_, i) => 25 * i);
+const seedsFrom = (first: number) => Array.from({ length: 25 }, (_, i) => first + i);
+
+test.each(BATCHES)(
+  'the search agrees with a naive oracle on 25 variants of phase king from seed %i',
+  (first) => {
+    const verdicts = seedsFrom(first).map((seed) => compared(kingVariant(seed), { n: 5, f: 1 }));
+    expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
+  },
+);
+
+test.each(BATCHES)(
+  'the search agrees with a naive oracle on 25 variants of Dolev–Strong from seed %i',
+  (first) => {
+    const verdicts = seedsFrom(first).map((seed) => {
+      const { algorithm, n, f } = signedVariant(seed);
+      return compared(algorithm, { n, f, signatures: true });
+    });
+    expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
+  },
+);
+
+test('some variants need the messages of other processes, and some need mixtures', () => {
+  const needed = new Set<string | undefined>();
+  for (let seed = 0; !needed.has('whole') || !needed.has('mixtures'); seed++) {
+    const breaks = (messages: OracleSetting['messages']) =>
+      naiveVerdict(kingVariant(seed), { n: 5, f: 1, messages }).isBroken;
+    needed.add((['own', 'whole', 'mixtures'] as const).find(breaks));
+    expect(seed).toBeLessThan(50);
+  }
+});

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { FAILURES } from '../../src/lower-bound/failures/failure-kinds.js';
+import { upToRound } from '../../src/lower-bound/failures/omissions.js';
+import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
+import { randomExecutions } from '../../src/refute/adversary/executions/random.js';
+import { CONSENSUS } from '../../src/refute/algorithm/property.js';
+import { failureAfter } from '../../src/refute/failure-after.js';
+import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
+import { searching } from '../../src/refute/stages/one-by-one.js';
+import { runToEnd } from '../../src/work.js';
+import { IN_CI, tried } from '../law.js';
+import { withPrivateFields, withSets } from './literature/flooding.js';
+
+test.each(tried(FAILURES))('with %s, a failure from here is found if one exists', (failures) => {
+  const isOmission = failures.endsWith('omission');
+  const model = { n: isOmission ? 3 : 4, f: isOmission ? 1 : 3, rounds: 2, failures };
+  const drawn = randomExecutions(model, 1);
+  for (let i = 0; i < (IN_CI ? 24 : 6); i++) {
+    const simulator = new Simulator(i % 3 === 0 ? withPrivateFields : withSets, model);
+    const given = drawn.next().value;
+    const past = upToRound(given, 1);
+    const found = runToEnd(failureAfter(simulator, CONSENSUS, given, 1));
+    const isNone = typeof found === 'string';
+    const all = isNone ? adversaryOf(model).all!.after(past, 1) : [found];
+    expect(runToEnd(searching(simulator, all, CONSENSUS, 1e6)).kind).toBe(
+      isNone ? 'passed' : 'found',
+    );
+    if (!isNone) expect(upToRound(found, 1)).toEqual(past);
+  }
+});

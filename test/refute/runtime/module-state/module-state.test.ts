@@ -1,0 +1,209 @@
+import importedAssert from 'node:assert';
+import * as fs from 'node:fs';
+import { describe, expect, test, vi } from 'vitest';
+import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
+import { always } from '../../../../src/refute/algorithm/algorithm.js';
+import { bundled } from '../../../../src/refute/bundled/bundled.js';
+import { floodset } from '../../../../src/refute/bundled/floodset.js';
+import { refute } from '../../../../src/refute/refute.js';
+import { replay } from '../../../../src/refute/replay.js';
+import { guarded } from '../../../../src/refute/runtime/guarded.js';
+import { freeVariablesOf } from '../../../../src/refute/runtime/module-state/free-variables.js';
+import { expectCorrect } from '../../../../src/testing/expect-correct.js';
+import { slowTest } from '../../../law.js';
+import { x } from '../../../notation.js';
+import { exhaustive, random } from '../../request.js';
+
+/** On a tie the value that arrived first wins, but the memo's key leaves out the order. */
+function firstHeard(): Algorithm<number[], number[]> {
+  const memo = new Map<string, number>();
+  return {
+    name: 'first heard',
+    rounds: (_n, f) => f + 1,
+    init: (_p, _n, _f, input) => [input],
+    send: (values) => values,
+    receive: (values, _, inbox) => [...new Set([...values, ...inbox.flatMap((it) => it.message)])],
+    decide(values) {
+      const key = values.toSorted().join();
+      if (!memo.has(key)) memo.set(key, values[0]!);
+      return memo.get(key);
+    },
+  };
+}
+
+function cached(cache = new Map<number, number | undefined>()): Algorithm<number, number> {
+  return {
+    ...floodset,
+    decide: (seen) => cache.get(seen) ?? cache.set(seen, floodset.decide(seen)).get(seen),
+  };
+}
+
+test('a shared memo does not hide a bug, in any method, however often it is tested', async () => {
+  const algorithm = firstHeard();
+  for (const request of [random(3, 1, 1, 100), exhaustive(3, 1), exhaustive(3, 1)])
+    expect(refute(algorithm, request)).toMatchObject({
+      kind: 'refuted',
+      sideEffects: { changes: 'memo' },
+    });
+  expect(replay(algorithm, x('011'), { f: 1 })).toMatchObject({ violations: [{}] });
+  await expect(expectCorrect(algorithm, { n: 3, f: 1 })).rejects.toThrow('changes memo');
+});
+
+test('private data in a WeakMap does not hide a bug that needs three crashes', () => {
+  type State = { readonly input: number; least: number; peers: number };
+  const late = new WeakSet<State>();
+  const estimate = (state: State) => (late.has(state) ? state.input : state.least);
+  const algorithm: Algorithm<State, number> = {
+    name: 'gives up after two late crashes',
+    rounds: (_n, f) => f + 1,
+    init: (_p, n, _f, input) => ({ input, least: input, peers: n - 1 }),
+    send: estimate,
+    receive(state, round, inbox) {
+      const least = Math.min(state.least, ...inbox.map((it) => it.message));
+      if (least < state.least && round > 1 && state.peers > inbox.length + 1) late.add(state);
+      return Object.assign(state, { least, peers: inbox.length });
+    },
+    decide: estimate,
+  };
+  expect(refute(algorithm, { n: 5, f: 3 }).kind).toBe('refuted');
+  expect(Object.getOwnPropertyNames(late)).toEqual([]);
+});
+
+describe('a harmless cache', () => {
+  test('is proven at a small size, and left as it was', () => {
+    const cache = new Map();
+    expect(refute(cached(cache), exhaustive(3, 1))).toMatchObject({
+      kind: 'proven',
+      coverage: { kind: 'each', executions: 152 },
+    });
+    expect(cache.size).toBe(0);
+  });
+
+  slowTest('is named at a large size, with the way to a proof', async () => {
+    await expect(expectCorrect(cached(), { n: 6, f: 3, limit: 100 })).rejects.toThrow(
+      /^not refuted.*changes cache.*use assumeStateless: true/s,
+    );
+  });
+
+  test('is merged if the caller vouches for it, and the verdict says so', () => {
+    expect(refute(cached(), { ...exhaustive(5, 2), assumeStateless: true })).toMatchObject({
+      kind: 'proven',
+      coverage: { kind: 'merged' },
+      sideEffects: { unchecked: 'waived' },
+    });
+  });
+});
+
+test('a variable that the processes must share is never proven, also the second time', () => {
+  let first: number | undefined;
+  const algorithm: Algorithm<number, number> = {
+    ...floodset,
+    decide(seen) {
+      first ??= seen;
+      return first > 0 ? floodset.decide(seen) : undefined;
+    },
+  };
+  for (let i = 0; i < 2; i++)
+    expect(refute(algorithm, exhaustive(3, 1))).toMatchObject({
+      kind: 'not-found',
+      sideEffects: { changes: 'first', isShared: true },
+    });
+});
+
+test('a check sees the state of each process, even if that is an object of the module', () => {
+  const load = (): Algorithm<{ seen: number }, number> => {
+    const own = { seen: 0 };
+    return {
+      name: 'one state in the module',
+      rounds: floodset.rounds,
+      init: (_p, _n, _f, input) => Object.assign(own, { seen: 1 << input }),
+      send: ({ seen }) => seen,
+      receive: (_, round, inbox) =>
+        Object.assign(own, { seen: floodset.receive(own.seen, round, inbox) }),
+      decide: ({ seen }) => floodset.decide(seen),
+      checks: [
+        always(({ states, inputs }) =>
+          states.every((it, p) => !it || (it.seen >> inputs[p]!) % 2 === 1),
+        ),
+      ],
+    };
+  };
+  expect(refute(guarded(load(), load), exhaustive(3, 1)).kind).toBe('proven');
+});
+
+test('a WeakMap that the processes must share is left without interceptors', () => {
+  const marks = new WeakMap<object, number>();
+  const send = (seen: number) => marks.set(floodset, seen).get(floodset);
+  for (let i = 0; i < 2; i++)
+    expect(refute({ ...floodset, send }, exhaustive(3, 1))).toMatchObject({
+      sideEffects: { changes: 'marks', isShared: true },
+    });
+  expect(Object.getOwnPropertyNames(marks)).toEqual([]);
+});
+
+const TABLE = Array.from({ length: 5000 }, (_, seen) => ({ least: seen & 1 ? 0 : 1 }));
+const notes: unknown[] = [];
+// Vite would reach an import through a proxy, which makes a proof conditional.
+const assert: typeof importedAssert = importedAssert;
+
+test.each<[string, Partial<Algorithm<number, number>>]>([
+  ['a large constant table', { decide: (seen) => TABLE[seen]!.least }],
+  ['assertions', { send: (seen) => assert.ok(seen > 0) ?? seen }],
+  ['expectations', { send: (seen) => [expect(seen).toBeTruthy(), seen][1] as number }],
+  ['a spy', { send: vi.fn(floodset.send) }],
+  ['a pattern that it matches', { send: (seen) => Number(String(seen).replace(/x/g, '')) }],
+  ['a check that takes notes', { checks: [always(({ round }) => notes.push(round) > 0)] }],
+  [
+    'a local variable with the name of an outer one',
+    { send: (notes) => notes, checks: [always(() => notes.push(0) > 0)] },
+  ],
+])('an algorithm with %s has no side effects', (_, own) => {
+  const result = refute({ ...floodset, ...own }, exhaustive(3, 1));
+  expect(result).toMatchObject({ kind: 'proven', coverage: { kind: 'merged' } });
+  expect(result).not.toHaveProperty('sideEffects');
+});
+
+test.each([...bundled])('the bundled %s, which is not watched, has none either', (_, algorithm) => {
+  expect(refute({ ...algorithm }, exhaustive(3, 1))).not.toHaveProperty('sideEffects');
+});
+
+const { random: draw } = Math;
+const { readFileSync } = fs;
+
+test.each<[string, (seen: number) => number]>([
+  ['Math.random', (seen) => (Math.random() < 0 ? 0 : seen)],
+  ['draw', (seen) => (draw() < 0 ? 0 : seen)],
+  ['Date.now', (seen) => (Date.now() < 0 ? 0 : seen)],
+  ['performance', (seen) => (performance.now() < 0 ? 0 : seen)],
+  ['readFileSync', (seen) => (seen < 0 ? readFileSync('').length : seen)],
+])('a proof for code that can reach %s states that assumption', (name, send) => {
+  expect(refute({ ...floodset, send }, exhaustive(3, 1))).toMatchObject({
+    kind: 'proven',
+    sideEffects: { unrepeatable: expect.stringContaining(name) },
+  });
+});
+
+test('the `this` of an arrow function is an assumption, but an instance is still watched', () => {
+  class Counting {
+    readonly calls = [0];
+    readonly send = (seen: number) => this.calls.push(0) && seen;
+  }
+  const instance = Object.assign(new Counting(), { ...floodset, send: new Counting().send });
+  expect(refute({ ...instance }, exhaustive(3, 1))).toMatchObject({
+    assumptions: [{ kind: 'opaque', subject: 'this.send' }],
+  });
+  const { send: _, ...rest } = floodset;
+  expect(refute(Object.assign(new Counting(), rest), exhaustive(3, 1))).toMatchObject({
+    sideEffects: { changes: 'this.calls' },
+  });
+});
+
+test.each([
+  ['(a) => a + b.c', { b: false }],
+  ['function f() { f = g; }', { f: true, g: false }],
+  ['get x() { [a, { b }] = super.y; for (c of d); }', { a: true, b: true, c: true, d: false }],
+  ['async *#m(a = b) { let c; c++; d++; this.#e; }', { b: false, d: true }],
+  ['class A extends B { x = c; m() { A.y = import.meta; } }', { B: false, c: false }],
+])('the free variables of %s, and which are assigned', (source, expected) => {
+  expect(Object.fromEntries(freeVariablesOf(source).variables)).toEqual(expected);
+});

@@ -1,0 +1,111 @@
+import { expect, test } from 'vitest';
+import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
+import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
+import { earlyFloodset } from '../../../src/refute/bundled/early-floodset.js';
+import { eig } from '../../../src/refute/bundled/eig.js';
+import { floodset } from '../../../src/refute/bundled/floodset.js';
+import { rotatingCoordinator } from '../../../src/refute/bundled/rotating-coordinator.js';
+import type { NotFound, Refutation, SystemSize } from '../../../src/refute/plan/refutation.js';
+import { provableSize } from '../../../src/refute/plan/smaller-size.js';
+import { refute } from '../../../src/refute/refute.js';
+import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
+import { exhausting } from '../../../src/refute/search/exhaust.js';
+import { mayFinish, stopWords } from '../../../src/report/refute/stop.js';
+import { runToEnd } from '../../../src/work.js';
+import { slowTest } from '../../law.js';
+import { exhaustive } from '../request.js';
+
+function searchedWith(work: number, algorithm: Algorithm, n: number, f: number) {
+  const simulator = new Simulator(algorithm, { n, f, rounds: f + 1 }, undefined, {});
+  return runToEnd(exhausting(simulator, CONSENSUS, { states: Number.POSITIVE_INFINITY, work }));
+}
+
+test('a search stops at the same point every time, and says how far it got', () => {
+  const [first, second] = [0, 1].map(() => searchedWith(100_000, eig, 5, 2));
+  expect(first).toEqual(second);
+  expect(first).toMatchObject({
+    kind: 'limit',
+    extent: {
+      stop: {
+        round: 2,
+        statesByRound: [3, expect.any(Number)],
+        asymmetry: 'it reads the senders of messages',
+      },
+    },
+  });
+});
+
+test('a symmetric search with too many message orders stops before it tries them', () => {
+  expect(searchedWith(100_000, floodset, 60, 1)).toMatchObject({
+    kind: 'limit',
+    extent: { isAnonymous: true },
+  });
+});
+
+test('symmetry is kept however many orders an inbox has', () => {
+  expect(refute(floodset, exhaustive(15, 1))).toMatchObject({
+    kind: 'proven',
+    coverage: { isAnonymous: true },
+  });
+});
+
+test('the states of a rotating coordinator grow quadratically', () => {
+  const found = refute(rotatingCoordinator, exhaustive(30, 28));
+  if (found.kind !== 'proven' || found.coverage.kind !== 'merged') throw new Error(found.kind);
+  expect(found.coverage.states).toBeLessThan(30 * 30);
+  expect(found.coverage.mostMessages).toBe(29 * 29);
+});
+
+slowTest('a bug that needs no failure is found although all failures are out of reach', () => {
+  const slipping: Algorithm = {
+    ...earlyFloodset,
+    decide: (state) => ((state as { round: number }).round === 0 ? undefined : 0),
+  };
+  const simulator = new Simulator(slipping, { n: 9, f: 7, rounds: 8 }, undefined, {});
+  const found = runToEnd(
+    exhausting(simulator, CONSENSUS, { states: Number.POSITIVE_INFINITY, work: 5e6 }),
+  );
+  expect(found).toMatchObject({ kind: 'broken', execution: { crashes: [] } });
+});
+
+test.each([
+  [
+    'raises f first, and then n',
+    'crash',
+    ({ n, f }: SystemSize) => (n + f <= 7 ? 'proven' : 'not-found'),
+    { n: 5, f: 2 },
+  ],
+  [
+    'skips sizes at which the algorithm is wrong',
+    'byzantine',
+    ({ n, f }: SystemSize) => (n <= 4 * f ? 'refuted' : n < 7 ? 'proven' : 'not-found'),
+    { n: 6, f: 1 },
+  ],
+  ['finds nothing if no size is complete', 'crash', () => 'not-found', undefined],
+])('the search for a smaller size %s', (_, failures, kindAt, expected) => {
+  const model = { n: 9, f: 4, rounds: 5, ...(failures === 'byzantine' && { adversary: failures }) };
+  // biome-ignore lint/correctness/useYield: it stands for a search
+  const judge = function* (size: SystemSize) {
+    return { kind: kindAt(size) } as Refutation;
+  };
+  expect(runToEnd(provableSize(model, judge))).toEqual(expected);
+});
+
+test.each([
+  [4.4, true, 'about 4 times as long, or more'],
+  [12_345, false, 'about 10,000 times as long, so this size is out of reach'],
+  [undefined, false, 'probably out of reach'],
+])('with %s times the work left, the report says whether to go on', (factor, isFeasible, words) => {
+  const stop = { round: 2, statesByRound: [3, 1200], seconds: 20, factor };
+  const notFound = {
+    model: { rounds: 3 },
+    looked: { kind: 'merged', stop },
+    provable: { n: 4, f: 1 },
+  } as unknown as NotFound;
+  expect(stopWords(notFound)).toEqual([
+    'The search stopped in round 2 of 3. Number of states: 3 at the start, 1,200 after round 1.',
+    expect.stringContaining(words),
+    expect.stringContaining('-n 4 -f 1'),
+  ]);
+  expect(mayFinish(notFound)).toBe(isFeasible);
+});

@@ -1,0 +1,48 @@
+import fc from 'fast-check';
+import { expect } from 'vitest';
+import { DEMANDS, VALIDITIES, violationIn } from '../../../../src/refute/algorithm/property.js';
+import { inputsAt } from '../../../../src/refute/search/products/judge.js';
+import { StandardJudge } from '../../../../src/refute/search/products/standard-judge.js';
+import { packDecision } from '../../../../src/refute/search/tables/packed-decision.js';
+import { law } from '../../../law.js';
+
+const VALUES = 4;
+const aValue = fc.nat({ max: VALUES - 1 });
+
+law(
+  [
+    fc.array(
+      fc.record({
+        input: aValue,
+        decision: fc.option(aValue, { nil: undefined }),
+        isCorrect: fc.boolean(),
+      }),
+      { minLength: 1, maxLength: 5 },
+    ),
+    fc.record({
+      properties: fc.subarray([...DEMANDS]),
+      agreement: fc.constantFrom(1, 2, 3),
+      validity: fc.constantFrom(...VALIDITIES),
+    }),
+  ],
+  { numRuns: 3000 },
+)('a tally gets the same verdict as the full outcome', (processes, problem) => {
+  const summary = {
+    inputs: processes.map(({ input }) => input),
+    decisions: processes.map(({ decision }) => decision),
+    isCorrect: processes.map(({ isCorrect }) => isCorrect),
+  };
+  const model = { n: 5, f: 5, rounds: 1, values: VALUES };
+  const judge = new StandardJudge(problem, model);
+  const bits = processes.reduce(
+    (sum, { input, decision, isCorrect }, p) =>
+      sum | judge.bitsOf(packDecision(decision, 1, model), isCorrect, input, p),
+    0,
+  );
+  // An execution is searched from every initial product that has its inputs.
+  const starts = judge.starts.filter((start) =>
+    summary.inputs.every((it, p) => inputsAt(start, p).includes(it)),
+  );
+  const isBroken = starts.some(({ tally }) => judge.isBroken(tally | bits));
+  expect(isBroken).toBe(violationIn(summary, problem) !== undefined);
+});
