@@ -2,6 +2,7 @@ import { chmodSync } from 'node:fs';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { pythonCandidates, startPython } from '../../src/isolation/external/find-python.js';
 import { DEFAULT_OPTIONS } from '../../src/isolation/external/options.js';
+import { timeLimit } from '../../src/isolation/stopwatch.js';
 import { emptyFolder, writerIn } from '../folder.js';
 
 const folder = emptyFolder();
@@ -26,7 +27,7 @@ describe.skipIf(process.platform === 'win32')('with shell scripts as interpreter
       chmodSync(writerIn(folder)(name, `#!/bin/sh\n${code}`), 0o755);
     vi.stubEnv('PATH', folder).stubEnv('VIRTUAL_ENV', `${folder}/deleted`);
     try {
-      return startPython(folder, { ...DEFAULT_OPTIONS, python }).read(Infinity);
+      return startPython(folder, { ...DEFAULT_OPTIONS, python }).read(timeLimit(20_000));
     } catch (error) {
       return Object(error).fault.reason;
     }

@@ -1,5 +1,6 @@
 import { afterAll, expect } from 'vitest';
 import { Program } from '../../src/isolation/external/program.js';
+import { timeLimit } from '../../src/isolation/stopwatch.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../src/refute/algorithm/property.js';
 import type { Refutation } from '../../src/refute/plan/refutation.js';
@@ -41,7 +42,7 @@ export function ownProcesses(
         const server = servers[history.p]!;
         server.onStderr = (text) => process.stderr.write(text);
         server.write(`${request}\n`);
-        const read = server.read(performance.now() + 60_000);
+        const read = server.read(timeLimit(60_000));
         if (typeof read === 'string') throw new Error(`no reply: ${read}`);
         replies.set(request, JSON.parse(read.line));
       }

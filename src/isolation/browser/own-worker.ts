@@ -3,6 +3,7 @@ import type { CurrentCall } from '../../refute/runtime/recorder.js';
 import { performConfirmed } from '../job/confirm.js';
 import { stopped, type Task, type TaskResult } from '../job/task.js';
 import { isPython } from '../load/modules.js';
+import { timeLimit } from '../stopwatch.js';
 import type { AlgorithmInput, AlgorithmMessage } from './algorithm-worker.js';
 import { place } from './place.js';
 
@@ -32,15 +33,15 @@ function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResul
   const { timeout, log, progress, signal } = limits;
   let last: CurrentCall | undefined;
   // Our own start-up time does not count towards the limit.
-  let since = Number.POSITIVE_INFINITY;
+  let isLate: (() => boolean) | undefined;
   return new Promise((resolve, reject) => {
     const timer = setInterval(() => {
-      if (performance.now() - since > timeout) resolve(stopped('algorithm.time', last ?? {}));
+      if (isLate?.()) resolve(stopped('algorithm.time', last ?? {}));
     }, LOOK_EVERY_MS);
     signal?.addEventListener('abort', () => reject(signal.reason));
     worker.onerror = ({ message }) => resolve(stopped('algorithm.exited', last ?? {}, message));
     worker.onmessage = ({ data }: MessageEvent<AlgorithmMessage>) => {
-      since = data.kind === 'paused' ? Number.POSITIVE_INFINITY : performance.now();
+      isLate = data.kind === 'paused' ? undefined : timeLimit(timeout);
       if (data.kind === 'printed') log?.(data.text);
       else if (data.kind === 'begun') {
         last = data.current;

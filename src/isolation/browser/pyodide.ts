@@ -1,6 +1,7 @@
 import { dirname } from 'pathe';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { PythonInterpreter } from '../external/python-host.js';
+import { timeLimit } from '../stopwatch.js';
 import type { PythonAssets } from './python-assets.js';
 
 /** What all interpreters of a task have in common. */
@@ -55,32 +56,32 @@ export async function startPyodide(
   const driver = pyodide.pyimport('sameview_driver.embedded');
   return ({ onOutput, keepAlive }) => {
     onLine = (line) => onOutput(`${line}\n`);
-    let deadline = Number.POSITIVE_INFINITY;
+    let isLate: (() => boolean) | undefined;
     let onCall: ((number: number) => void) | undefined;
     let reply: string | undefined;
     const beginCall = (number: number): void => {
-      deadline = performance.now() + timeout;
+      isLate = timeLimit(timeout);
       onCall?.(number);
     };
     const answer = driver.start(beginCall, (json) => {
-      [reply, deadline] = [json, Number.POSITIVE_INFINITY];
+      [reply, isLate] = [json, undefined];
     });
     // Python polls this for signals. Another thread could only set it through shared memory, which
     // needs HTTP headers that a static host does not send.
     pyodide.setInterruptBuffer({
       get 0(): number {
-        if (performance.now() <= deadline) keepAlive?.();
-        else if (deadline > 0) {
-          deadline = 0;
+        if (isLate?.()) {
+          isLate = undefined;
           return SIGINT;
         }
+        if (isLate) keepAlive?.();
         return 0;
       },
       set 0(_: number) {},
     });
     return {
       exchange(request, listener) {
-        [reply, deadline, onCall] = [undefined, performance.now() + timeout, listener];
+        [reply, isLate, onCall] = [undefined, timeLimit(timeout), listener];
         try {
           answer(request);
           return reply!;

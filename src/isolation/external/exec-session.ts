@@ -1,5 +1,6 @@
 import { safeSnippet } from '../../refute/algorithm/describe.js';
 import { NoAnswer, type ProgramFault } from '../../refute/algorithm/fault.js';
+import { timeLimit } from '../stopwatch.js';
 import { isMissingCommand } from './missing-command.js';
 import type { ExternalOptions } from './options.js';
 import {
@@ -31,7 +32,7 @@ export class ExecSession {
   /** The commands (>) and lines of output (<) since the last reset, and those of the one before. */
   #exchanged: string[] = [];
   #previous: readonly string[] = [];
-  #deadline = 0;
+  #isLate = (): boolean => true;
   #greeting: readonly GreetingOption[] | undefined;
   #fatal: NoAnswer | undefined;
   /** The number of calls of `write`. */
@@ -68,7 +69,7 @@ export class ExecSession {
    * @throws NoAnswer
    */
   readTurn(command: string, n: number): ProgramTurn {
-    this.#deadline = performance.now() + this.options.timeout;
+    this.#isLate = timeLimit(this.options.timeout);
     const isReset = !command.startsWith('round');
     try {
       if (this.#greeting === undefined) this.#greeting = parseGreeting(this.#line(command));
@@ -107,7 +108,7 @@ export class ExecSession {
    */
   #line(unanswered?: string): string {
     for (let blank = 0; blank < MOST_BLANK; blank++) {
-      const read = this.#program.read(this.#deadline);
+      const read = this.#program.read(this.#isLate);
       if (typeof read === 'string') {
         if (unanswered !== undefined) this.#exchanged.push(`>${unanswered}`);
         throw this.#silence(read);
@@ -176,9 +177,9 @@ export class ExecSession {
 
   /** Whether the program prints "end" after a short wait. */
   #finishesTurn(): boolean {
-    const deadline = performance.now() + FLUSH_MS;
+    const isLate = timeLimit(FLUSH_MS);
     for (;;) {
-      const read = this.#program.read(deadline);
+      const read = this.#program.read(isLate);
       if (typeof read === 'string') return false;
       if (read.line.trim() === 'end') return true;
     }

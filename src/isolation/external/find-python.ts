@@ -2,6 +2,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { NoAnswer } from '../../refute/algorithm/fault.js';
 import { quote } from '../../text/json.js';
+import { timeLimit } from '../stopwatch.js';
 import type { ExternalOptions } from './options.js';
 import { Program } from './program.js';
 
@@ -14,7 +15,10 @@ const BOOTSTRAP = [
   'sys.stdout.flush()',
   'sys.version_info >= (3, 9) or sys.exit()',
   'sys.path[:] = [it for it in sys.path if it] + [sys.argv[1]]',
+  // The driver's bytecode is cached as usual, but nothing is written next to the user's files.
+  'sys.dont_write_bytecode = False',
   'from sameview_driver.serve import main',
+  'sys.dont_write_bytecode = True',
   'sys.path.pop()',
   "sys.stdout.write('ready\\n')",
   'sys.stdout.flush()',
@@ -57,7 +61,7 @@ export function startPython(directory: string, options: ExternalOptions, hashSee
     const [major, minor] = versionOf(program);
     if (major === 3 && minor! >= 9) {
       // Importing the driver is slow on a cold disk, and must not use up the algorithm's time.
-      program.read(performance.now() + START_MS);
+      program.read(timeLimit(START_MS));
       return program;
     }
     program.stop('process');
@@ -75,8 +79,8 @@ export function startPython(directory: string, options: ExternalOptions, hashSee
 
 /** Skips anything that a wrapper script prints first. Empty if the program is not Python. */
 function versionOf(program: Program): readonly number[] {
-  const deadline = performance.now() + START_MS;
-  for (let read = program.read(deadline); typeof read !== 'string'; read = program.read(deadline)) {
+  const isLate = timeLimit(START_MS);
+  for (let read = program.read(isLate); typeof read !== 'string'; read = program.read(isLate)) {
     const version = /^sameview (\d+)\.(\d+)$/.exec(read.line);
     if (version) return version.slice(1).map(Number);
   }

@@ -111,14 +111,14 @@ export class Program {
 
   /**
    * The next line of output, without its line break.
-   * @param deadline a time from `performance.now`
+   * @param isLate from `timeLimit`
    */
-  read(deadline: number): { readonly line: string } | NoLine {
+  read(isLate: () => boolean): { readonly line: string } | NoLine {
     while (this.#next === this.#lines.length) {
       if (this.unfinished.length > LONGEST_PROGRAM_LINE) return 'too-long';
       if (this.#isInvalid) return 'not-utf-8';
       if (this.exit) return 'exit';
-      if (performance.now() > deadline) return 'timeout';
+      if (isLate()) return 'timeout';
       this.#receive();
     }
     return { line: this.#lines[this.#next++]!.replace(/\r$/, '') };

@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
+import { timeLimit } from '../stopwatch.js';
 import { startPython } from './find-python.js';
 import type { ExternalOptions } from './options.js';
 import { exitWords, type NoLine, type Program } from './program.js';
@@ -26,7 +27,7 @@ function interpreterIn(program: Program, { timeout }: ExternalOptions): PythonIn
     exchange(request, onCall) {
       program.write(`${request}\n`);
       for (;;) {
-        const read = program.read(performance.now() + timeout + GRACE_MS);
+        const read = program.read(timeLimit(timeout + GRACE_MS));
         if (typeof read === 'string') return faultOf(program, read);
         if (read.line.startsWith('{')) return read.line;
         onCall?.(Number(read.line));

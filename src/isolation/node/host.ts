@@ -13,6 +13,7 @@ import { performConfirmed } from '../job/confirm.js';
 import type { Task, TaskResult, ThreadMessage, WorkerInput } from '../job/task.js';
 import { largestModel, stopped, withSearchBlamed } from '../job/task.js';
 import type { Translations } from '../load/modules.js';
+import { Stopwatch } from '../stopwatch.js';
 import { endGroup, endMarked, MARK } from './end-processes.js';
 import { type HostInput, type HostReport, hostLine, REPORTS, readHostLine } from './host-report.js';
 
@@ -138,12 +139,13 @@ function answerOf(worker: Worker, port: MessagePort, recorder: Recorder): Promis
 /** Resolves when an execution exceeds the time limit or the process exceeds the memory limit. */
 function watch(worker: Worker, recorder: Recorder, limits: Limits): Promise<TaskResult> {
   const mostBytes = process.memoryUsage.rss() + (limits.memory + YOUNG + THREAD) * 2 ** 20;
-  let [looks, activity, since] = [0, 0, performance.now()];
+  const idle = new Stopwatch();
+  let [looks, activity] = [0, 0];
   return new Promise((resolve) => {
     const timer = setInterval(() => {
-      const now = performance.now();
-      if (recorder.activity !== activity) [activity, since] = [recorder.activity, now];
-      if (now - since > limits.timeout) resolve(stopped('algorithm.time', recorder));
+      if (recorder.activity !== activity) idle.restart();
+      activity = recorder.activity;
+      if (idle.read() > limits.timeout) resolve(stopped('algorithm.time', recorder));
       if (process.memoryUsage.rss() > mostBytes)
         resolve(stopped('algorithm.memory', recorder.current ?? {}));
       if (++looks % LOOKS_PER_REPORT !== 0) return;

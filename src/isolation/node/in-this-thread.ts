@@ -24,6 +24,7 @@ export async function performInThisThread(
   job: Task['job'],
   limits: Limits,
   patience = limits.timeout,
+  mayBeSuspended = true,
 ): Promise<JobResult> {
   const recorder = new TimedRecorder(Recorder.sized(largestModel(job)).cells);
   const work = performing(algorithm, job, recorder);
@@ -31,18 +32,24 @@ export async function performInThisThread(
   const timeout = Math.min(Math.ceil(1.25 * patience) + SLICE, 2 ** 31);
   // A child process has its own time limit, and an interrupt would leave its reply unread.
   const options = moduleCodeOf(algorithm) ? { timeout } : {};
+  let cpu = process.cpuUsage();
   try {
     for (;;) {
       await nextTurn();
       limits.signal?.throwIfAborted();
+      cpu = process.cpuUsage();
       const result: JobResult | undefined = script.runInContext(context, options);
       if (result !== undefined) return result;
     }
   } catch (error) {
     if (Object(error).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    // A slice that used little processor time was either suspended or waiting, so try once more.
+    const { user, system } = process.cpuUsage(cpu);
+    if (mayBeSuspended && (user + system) / 1000 < timeout / 4)
+      return performInThisThread(algorithm, job, limits, patience, false);
     if (now() - recorder.lastActive >= limits.timeout) return stopped('algorithm.time', recorder);
     // The slice ran long because of many executions. It cannot be resumed, so restart the job.
-    return performInThisThread(algorithm, job, limits, 4 * timeout);
+    return performInThisThread(algorithm, job, limits, 4 * timeout, mayBeSuspended);
   }
 }
 

@@ -8,6 +8,7 @@ import type { StoppedFault } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { CurrentCall } from '../../refute/runtime/recorder.js';
 import { stopped, type Task, type TaskResult } from '../job/task.js';
+import { Stopwatch } from '../stopwatch.js';
 import { endGroup, endMarked, MARK } from './end-processes.js';
 import { type HostReport, hostLine, REPORTS, readHostLine } from './host-report.js';
 
@@ -17,8 +18,7 @@ const HOST = createRequire(import.meta.url).resolve('#refute-host');
 /** Grace period in milliseconds after the time limit, before a silent process is killed. */
 const SILENCE = 10_000;
 
-/** Node fires timers with a longer delay immediately. */
-const LONGEST_TIMER = 2 ** 31 - 1;
+const LOOK_EVERY_MS = 100;
 
 /** How a process exits when it runs out of memory, whether the system or V8 kills it. */
 const OUT_OF_MEMORY: readonly unknown[] = ['SIGKILL', 'SIGABRT', 'SIGTRAP', 'SIGILL'];
@@ -91,8 +91,10 @@ function logRest({ stdout, stderr }: ChildProcess, log: Limits['log']): void {
 async function endOf(child: ChildProcess, timeout: number): Promise<StoppedFault['code']> {
   const reports = reportsOf(child);
   const silent = new Promise<'algorithm.time'>((resolve) => {
-    const timer = setTimeout(resolve, Math.min(timeout + SILENCE, LONGEST_TIMER), 'algorithm.time');
-    reports.on('data', () => timer.refresh()).on('close', () => clearTimeout(timer));
+    const silence = new Stopwatch();
+    const look = () => silence.read() > timeout + SILENCE && resolve('algorithm.time');
+    const timer = setInterval(look, LOOK_EVERY_MS);
+    reports.on('data', () => silence.restart()).on('close', () => clearInterval(timer));
   });
   const exited = Promise.all([once(child, 'exit'), once(reports, 'close')]);
   return Promise.race([silent, exited.then(([[, signal]]) => codeOf(signal))]);

@@ -21,6 +21,8 @@ if sys.platform != "win32":
     import resource
 
 LOOK_EVERY_SECONDS = 0.05
+LONGEST_GAP_SECONDS = 0.5
+"""A longer gap between two looks means that this process was suspended."""
 
 
 class Server:
@@ -61,10 +63,15 @@ class Server:
     def enforce_limits(self) -> NoReturn:
         """Reports where the algorithm is when it exceeds a limit, and ends this process."""
         most = peak_mebibytes() + self.mebibytes
+        watched, elapsed = None, 0.0
         while True:
+            before = time.monotonic()
             time.sleep(LOOK_EVERY_SECONDS)
-            started = self.started
-            is_late = started is not None and time.monotonic() - started > self.seconds
+            started, now = self.started, time.monotonic()
+            if started != watched:
+                watched, elapsed, before = started, 0.0, max(before, started or now)
+            elapsed += now - before if now - before <= LONGEST_GAP_SECONDS else LOOK_EVERY_SECONDS
+            is_late = started is not None and elapsed > self.seconds
             if is_late or (started is not None and peak_mebibytes() > most):
                 break
         try:
