@@ -14,6 +14,7 @@ from .source import parse
 from .values import Tree
 
 MAKES_SET = {"set", "frozenset", "keys"}
+ONLY_ITERATES = set("all any enumerate iter len list max min reversed sorted sum tuple zip".split())
 MAKES_TEXT = {"str", "repr", "chr", "bytes", "hex", "bin", "dumps", "Enum", "Flag", "StrEnum"}
 OUTPUT = {"print", "debug", "info", "warning", "error", "getLogger"}
 MOST_TREES = 2000
@@ -28,7 +29,8 @@ class SetUse:
         nodes = [node for it in own for node in running_nodes(it)]
         words = set(map(word_in, nodes))
         stored = set(map(id, map(stored_in_attribute, nodes)))
-        sets = [it for it in nodes if is_new_set(it)]
+        iterated = {id(part) for it in nodes for part in iterated_by(it) if is_keys(part)}
+        sets = [it for it in nodes if is_new_set(it) and id(it) not in iterated]
         self.uses_sets = bool(sets)
         self.has_text = bool(words & MAKES_TEXT) or has_text(nodes)
         self.has_unseen_hashes = "hash" in words or any(id(it) not in stored for it in sets)
@@ -47,6 +49,22 @@ def word_in(node: ast.AST) -> str | None:
 def is_new_set(node: ast.AST) -> bool:
     is_call = isinstance(node, ast.Call) and word_in(node.func) in MAKES_SET
     return is_call or isinstance(node, (ast.Set, ast.SetComp))
+
+
+def is_keys(node: ast.AST) -> bool:
+    """A dict's keys have a defined order, unless an operator such as `-` makes a set of them."""
+    return isinstance(node, ast.Call) and word_in(node.func) == "keys"
+
+
+def iterated_by(node: ast.AST) -> list[ast.expr]:
+    """The parts of a node that it only iterates over, or looks something up in."""
+    if isinstance(node, (ast.For, ast.comprehension)):
+        return [node.iter]
+    if isinstance(node, ast.Starred):
+        return [node.value]
+    if isinstance(node, ast.Compare):
+        return node.comparators
+    return node.args if isinstance(node, ast.Call) and word_in(node.func) in ONLY_ITERATES else []
 
 
 def stored_in_attribute(node: ast.AST) -> ast.AST | None:
