@@ -24,6 +24,43 @@ test('no module imports against the arrows', () => {
   expect(wrong.map(({ file, target }) => `${file} imports ${target}`)).toEqual([]);
 });
 
+describe('inside refute', () => {
+  /** The lowest first. `src/refute/index.ts` says what is in each. Its own files are on top. */
+  const FOLDERS = (
+    'algorithm messages bundled runtime adversary search plain-runs counterexample stages plan ' +
+    'valence'
+  ).split(' ');
+  const own = imports.filter(({ file }) => moduleOf(file) === 'refute');
+  const levelOf = (file: string): number => {
+    const [, folder, rest] = file.split('/');
+    return rest === undefined ? FOLDERS.length : FOLDERS.indexOf(folder!);
+  };
+
+  test('every folder has a layer, and imports only from lower ones', () => {
+    expect(own.filter(({ file }) => levelOf(file) < 0)).toEqual([]);
+    const inner = own.filter(({ target }) => moduleOf(target) === 'refute');
+    expect(inner.filter(({ file, target }) => levelOf(target) > levelOf(file))).toEqual([]);
+  });
+
+  const filesWith = (pattern: RegExp): readonly string[] =>
+    [...sources].flatMap(([file, { text }]) =>
+      moduleOf(file) === 'refute' && pattern.test(text) ? file : [],
+    );
+
+  test('the layers above the adversary ask it what can be forged', () => {
+    const asking = filesWith(/\b(isByzantine|hasSignatures|forgeOf)\(/);
+    expect(asking.filter((file) => levelOf(file) > FOLDERS.indexOf('adversary'))).toEqual([]);
+  });
+
+  test('only the verdict makes a proof', () => {
+    expect(filesWith(/(?<!readonly )kind: 'proven'/)).toEqual(['refute/plan/verdict.ts']);
+  });
+
+  test('nothing reads a clock', () => {
+    expect(filesWith(/\b(performance\.now|Date\.now|hrtime|uptime)\(/)).toEqual([]);
+  });
+});
+
 test('commands reach files, streams and processes only through their host', () => {
   const isOutside = /^node:(fs|child_process|tty|process|stream)/;
   const own = imports.filter(({ file }) => moduleOf(file) === 'commands');

@@ -25,7 +25,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/commands/{byzantine-reports,counterexample-figures,forgeries}.test.ts',
   'test/commands/shard/result-file.test.ts',
   'test/exercises/algorithms.test.ts',
-  'test/isolation/{byzantine,isolate,misbehaving}.test.ts',
+  'test/isolation/{byzantine,conformance,isolate,misbehaving,suspended}.test.ts',
   'test/isolation/exec/{languages,mistakes}.test.ts',
   'test/testing/other-languages.test.ts',
   'test/commands/assumptions.test.ts',

@@ -132,7 +132,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(rulesOption())
     .option('--smallest', 'also find the smallest n, and then f, with a counterexample')
     .option('--trace', 'show every message and state of the counterexample, and mark the cause')
-    .option('--why', 'explain how the counterexample was found')
+    .option('--why', 'list what was tried, and explain how a counterexample was found')
     .option('--watch', 'rerun whenever the file or its imports change');
   const ofProblem = withLimits(withProblem(withLanguages(ofAlgorithm))).addOption(reporterOption());
   withOptionalPicture(

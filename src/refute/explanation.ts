@@ -21,7 +21,8 @@ import {
   type Violation,
 } from './algorithm/property.js';
 import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
-import type { Refuted, SearchExtent } from './plan/refutation.js';
+import type { Refuted } from './plan/refutation.js';
+import type { SearchExtent } from './search/extent.js';
 import type { Tipping } from './stages/tipping.js';
 
 /** Describes the violation in a counterexample as a clause. Processes count from `first`. */

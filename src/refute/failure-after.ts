@@ -5,11 +5,11 @@ import { adversaryOf } from './adversary/adversaries.js';
 import { affordableSample } from './adversary/executions/sample.js';
 import { counterexample, type Problem } from './algorithm/property.js';
 import { shrinkExecution } from './counterexample/shrink.js';
+import { searchAllMerged } from './plan/follow.js';
 import { whyUnmerged } from './runtime/side-effects.js';
 import type { Simulator } from './runtime/simulator/simulator.js';
-import { exhausting, tableContext } from './search/exhaust.js';
 import { DEFAULT_LIMITS } from './search/extent.js';
-import { searchOptions, unlessUnfit, untilLimit } from './search/full-search.js';
+import { searchOptions, tableContext, unlessUnfit, untilLimit } from './search/full-search.js';
 import { hasInvariant } from './search/products/judge.js';
 import { continuing } from './search/products/origin.js';
 import {
@@ -19,6 +19,7 @@ import {
 } from './search/products/product-search.js';
 import { inboxesIn } from './search/tables/follow.js';
 import { StateTables } from './search/tables/state-tables.js';
+import { MergedSearches } from './stages/merged.js';
 
 /** Maximum number of executions, if they cannot be merged. */
 export const MOST_AFTER = 500_000;
@@ -57,7 +58,7 @@ export function* failureAfter(
     ? 'limit'
     : yield* untilLimit(unlessUnfit(searchMerged(simulator, problem, past, round)));
   if (merged === undefined) return 'none';
-  if (merged !== 'limit' && merged.execution && fails(merged.execution))
+  if (merged !== 'limit' && 'execution' in merged && fails(merged.execution))
     return simplest(merged.execution);
   // If the continuations cannot be enumerated, a sample has to do.
   const { all, sample } = adversaryOf(model);
@@ -89,8 +90,10 @@ function* searchMerged(
   if (!adversaryOf(simulator.model).forging)
     return yield* continued(searchOptions(tables, { problem, mostStates }));
   // The messages that can be forged come from all executions, so those are searched first.
-  const all = yield* exhausting(simulator, { ...problem, properties: [] }, DEFAULT_LIMITS);
-  if (all.kind !== 'passed') throw new LimitReached();
+  const searches = new MergedSearches({ simulator, problem: { ...problem, properties: [] } });
+  if ((yield* searchAllMerged(searches, DEFAULT_LIMITS)).kind !== 'passed')
+    throw new LimitReached();
+  const all = searches.passed!;
   const repertoire = all.menus[0]!.space.repertoire;
   const options = searchOptions(tables, { problem, mostStates, repertoire });
   for (const menus of all.menus) options.space.copySent(menus.space, menus.round);

@@ -1,22 +1,27 @@
 /*
  * Tests consensus algorithms. This module knows nothing about files, threads or OS processes:
- * `isolation` loads and supervises the user's code. Start at `refute.ts`, which follows the plan
- * of `plan.ts`, or at `replay.ts`, which runs one execution. The folders:
+ * `isolation` loads and supervises the user's code.
  *
- *   algorithm/       the interface that users implement, its properties, and its faults
- *   bundled/         the algorithms that ship with sameview
- *   adversary/       what may fail in each failure model, in one table
- *   executions/      enumerates, counts and randomly draws executions
- *   byzantine/       forged messages, random attacks, and the proof for n ≤ 3f
- *   messages/        takes messages apart: their forms, mixtures, damage and signatures
- *   merging/         decides which states are equal, and stores each step's result in tables
- *   simulator/       runs an algorithm in one execution, and traces it
- *   counterexample/  shrinks a failing execution and finds its cause
- *   search/          tries executions one by one: along the lower bound's chain, or from a list
- *   products/        the model checker: round by round, with a set of states for each process
- *   exhaustive/      chooses the tables and limits for that search, and confirms its results
+ * `refute.ts` looks for a counterexample or a proof, `replay.ts` runs one execution, and
+ * `failure-after.ts` continues one. To see how `refute` works, read three files in `plan/`:
+ *
+ *   follow.ts    the loop: run the next stage until there is none, and then give the verdict
+ *   policy.ts    the order in which things are tried, with every restart and fallback
+ *   verdict.ts   what "proven" needs, and when a proof is conditional
+ *
+ * Each folder imports only from those below it:
+ *
  *   valence/         which values can still be decided from each configuration
- *   module-state/    detects state outside the processes, which would make merging unsound
+ *   plan/            the loop, the policy and the verdict
+ *   stages/          one file per method: the chain, the merged search, one execution at a time
+ *   counterexample/  shrinks a failing execution and finds its cause
+ *   plain-runs/      compares a search's results with real processes that share nothing
+ *   search/          the model checker, and the tables in which it stores the algorithm's steps
+ *   adversary/       what may fail in each failure model, with forgeries in `byzantine/`
+ *   runtime/         the interface of a language, the simulator, and the watch on module state
+ *   bundled/         the algorithms that ship with sameview
+ *   messages/        takes messages apart: their forms, mixtures, damage and signatures
+ *   algorithm/       the interface that users implement, its properties, and its faults
  */
 
 export { CODES, type Code } from '../input/codes.js';
@@ -58,6 +63,7 @@ export type {
   Call,
   ImpossibleForgeryFault,
   MisbehaviourFault,
+  NotComparableFault,
   NotDeterministicFault,
   PlainDifference,
   ProgramFault,
@@ -86,13 +92,14 @@ export type { OptionSuggestion } from './counterexample/suggestions.js';
 export type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 export { explainRefutation, explainUncounted, explainViolation } from './explanation.js';
 export type { PlainRuns } from './plain-runs/cross-check.js';
+export type { CheckedSteps } from './plain-runs/local-steps.js';
+export type { AttemptRecord } from './plan/attempt-record.js';
 export type {
   Judgement,
   NotFound,
   Proven,
   Refutation,
   Refuted,
-  SearchExtent,
   SystemSize,
   TooSlow,
 } from './plan/refutation.js';
@@ -108,7 +115,7 @@ export type {
   TraceMarks,
 } from './runtime/simulator/trace.js';
 export type { TestedCode } from './runtime/tested-code.js';
-export type { SearchStop } from './search/extent.js';
+export type { SearchExtent, SearchStop } from './search/extent.js';
 export type { ForgedRound, ForgeryScope } from './search/forgeries/scope.js';
 export type { DecisionRounds, ProvenOverview } from './stages/overview.js';
 export type { Tipping } from './stages/tipping.js';

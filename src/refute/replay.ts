@@ -9,7 +9,7 @@ import { requireSignatures } from './adversary/byzantine/unsigned.js';
 import { type NamedProblem, named, problemFor } from './adversary/problem.js';
 import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
 import { COINS, checkedCoin } from './algorithm/coin.js';
-import { answered, faultWithCoin, outcomeOf, type Unjudged } from './algorithm/fault.js';
+import { faultWithCoin, outcomeOf, type Unjudged } from './algorithm/fault.js';
 import { modelOf, type NoModel } from './algorithm/judged-model.js';
 import type { Outcome } from './algorithm/outcome.js';
 import { counterexample, type Violation } from './algorithm/property.js';
@@ -18,8 +18,10 @@ import { causesOf } from './counterexample/cause.js';
 import { markedTrace } from './counterexample/marked-trace.js';
 import { type UncountedAnswer, uncountedAnswer } from './counterexample/uncounted-answer.js';
 import { confirmOutcomes } from './plain-runs/confirm.js';
-import { crossChecked, inPlainRuns } from './plain-runs/index.js';
+import { varyingFault } from './plain-runs/varying.js';
+import { withInstances } from './plan/follow.js';
 import { adapted } from './runtime/guarded.js';
+import { Instances } from './runtime/instances.js';
 import { moduleCodeOf } from './runtime/language.js';
 import type { Recorder } from './runtime/recorder.js';
 import { checkForgedMessages } from './runtime/simulator/forged-messages.js';
@@ -102,10 +104,12 @@ export function* replaying(
   if (fault) return { kind: 'no-execution', model, fault };
   const given = new Simulator(its, model, recorder);
   // A check belongs to one instance of its module, and would not recognise the objects of another.
-  const running: typeof crossChecked = its.checks && moduleCodeOf(its) ? crossChecked : inPlainRuns;
-  const result = yield* running(given, { ...setting, n: model.n }, (simulator) =>
-    answered(replayIn(simulator, execution, setting)),
-  );
+  const first = its.checks && moduleCodeOf(its) ? 'watched' : 'separate';
+  const instances = new Instances(given, { ...setting, n: model.n });
+  const result = yield* withInstances(instances, first, (it) => replayIn(it, execution, setting));
+  const isViolated = result.kind === 'replayed' && result.violations.length > 0;
+  const varying = isViolated ? yield* varyingFault(instances, result) : undefined;
+  if (varying) return varying;
   return result.kind === 'replayed' && ownRounds !== undefined ? { ...result, ownRounds } : result;
 }
 

@@ -85,7 +85,9 @@ test('uniform agreement is checked only on request', async () => {
 test('the report ends with its command, and --why makes no claim about rounds', async () => {
   const line = 'refute own-value -n 3 -f 1 -r 1';
   expect((await sameview(line)).stdout).toMatch(/\nReproduce: .*\n$/);
-  expect((await sameview(`${line} --why`)).stdout).toMatch(/has no failures\.\n$/);
+  expect((await sameview(`${line} --why`)).stdout).toMatch(
+    /has no failures\.\n\nWhat was tried, in order:\n {2}1\. the lower/,
+  );
 });
 
 test('a diagram shows only the messages that were sent, even when it wraps', async () => {

@@ -57,7 +57,7 @@ test.each(tried(FAILURES))(
       (_, i) => i % Math.ceil(merged.size / (IN_CI ? 12 : 3)) === 0,
     )) {
       const found = search((it) => it !== wanted);
-      expect(found.kind === 'broken' && seenIn(found.execution)).toContain(wanted);
+      expect(found.kind === 'violated' && seenIn(found.counterexample.execution)).toContain(wanted);
     }
   },
 );

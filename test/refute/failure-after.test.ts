@@ -6,7 +6,7 @@ import { randomExecutions } from '../../src/refute/adversary/executions/random.j
 import { CONSENSUS } from '../../src/refute/algorithm/property.js';
 import { failureAfter } from '../../src/refute/failure-after.js';
 import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
-import { searching } from '../../src/refute/stages/one-by-one.js';
+import { runInTurn } from '../../src/refute/stages/one-by-one.js';
 import { runToEnd } from '../../src/work.js';
 import { IN_CI, tried } from '../law.js';
 import { withPrivateFields, withSets } from './literature/flooding.js';
@@ -22,9 +22,8 @@ test.each(tried(FAILURES))('with %s, a failure from here is found if one exists'
     const found = runToEnd(failureAfter(simulator, CONSENSUS, given, 1));
     const isNone = typeof found === 'string';
     const all = isNone ? adversaryOf(model).all!.after(past, 1) : [found];
-    expect(runToEnd(searching(simulator, all, CONSENSUS, 1e6)).kind).toBe(
-      isNone ? 'passed' : 'found',
-    );
+    const ran = runToEnd(runInTurn({ simulator, problem: CONSENSUS }, all, { limit: 1e6 }));
+    expect(ran).toHaveProperty(isNone ? 'isComplete' : 'found');
     if (!isNone) expect(upToRound(found, 1)).toEqual(past);
   }
 });

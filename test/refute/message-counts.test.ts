@@ -9,10 +9,11 @@ import { floodset } from '../../src/refute/bundled/floodset.js';
 import { replay } from '../../src/refute/replay.js';
 import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
 import { limitsFor } from '../../src/refute/search/extent.js';
-import { judgeAll } from '../../src/refute/stages/judge-all.js';
+import { searchEach } from '../../src/refute/stages/one-by-one.js';
 import { runToEnd } from '../../src/work.js';
 import { law } from '../law.js';
 import { x } from '../notation.js';
+import { exhausting } from './search/by-tables.js';
 
 const aTable = fc.array(fc.nat(2), { minLength: 27, maxLength: 27 });
 const aFailures = fc.constantFrom(...FAILURES, 'clean-crash' as const);
@@ -45,8 +46,12 @@ law([aTable, aFailures, fc.boolean(), fc.boolean()], { numRuns: 25 })(
     expect(all.filter(([naive, counted]) => naive !== counted)).toEqual([]);
     const simulator = new Simulator(algorithm, model, undefined, isMerged ? {} : { changes: 'x' });
     const problem = { properties: ['termination'], agreement: 1, validity: 'proposed' } as const;
-    expect(runToEnd(judgeAll(simulator, problem, limitsFor()))).toMatchObject({
-      coverage: { mostMessages: Math.max(...all.map(([naive]) => naive)) },
+    const each = { kind: 'each', role: 'required', limit: 1e6, because: 'x' } as const;
+    const search = isMerged
+      ? exhausting(simulator, problem, limitsFor())
+      : searchEach({ simulator, problem }, each);
+    expect(runToEnd(search)).toMatchObject({
+      extent: { mostMessages: Math.max(...all.map(([naive]) => naive)) },
     });
   },
 );

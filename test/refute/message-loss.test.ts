@@ -61,8 +61,9 @@ law([aDraw, aModel, aProblem], { numRuns: 300 })(
     const algorithm = inStyle(draw, model.rounds);
     const merged = exhaust(algorithm, model, problem);
     const isWrong = everyLoss(model).some((it) => isBroken(it, run(algorithm, it, model), problem));
-    expect(merged.kind).toBe(isWrong ? 'broken' : 'passed');
-    if (merged.kind === 'broken') expectCounterexample(algorithm, merged.execution, model, problem);
+    expect(merged.kind).toBe(isWrong ? 'violated' : 'passed');
+    if (merged.kind === 'violated')
+      expectCounterexample(algorithm, merged.counterexample.execution, model, problem);
   },
 );
 

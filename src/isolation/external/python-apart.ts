@@ -32,7 +32,7 @@ export function inOwnInterpreters(
       if (!isTextless && !(error instanceof SyntaxError)) throw error;
       onTextless();
       const reason = 'a message cannot be passed to another interpreter';
-      throw new NoAnswer({ code: 'algorithm.not-comparable', reason });
+      throw new NoAnswer({ code: 'algorithm.not-comparable', reason, needsPlainRuns: true });
     }
   };
   const initFor =

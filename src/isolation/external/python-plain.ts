@@ -1,5 +1,6 @@
 import { once } from '../../collections/lazy.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
+import type { PlayHistories } from '../../refute/runtime/batch.js';
 import { guardedExternal } from '../../refute/runtime/guarded.js';
 import type { PlainProgram } from '../../refute/runtime/plain-program.js';
 import { COST } from '../../refute/runtime/work-meter.js';
@@ -8,8 +9,11 @@ import { inOwnInterpreters } from './python-apart.js';
 import type { PythonSession } from './python-session.js';
 import { fromPython, type PythonState, type StepResult, stepsOf } from './python-steps.js';
 
-/** Starting a process runs the user's file again, and each call is a round trip. */
-const PLAIN_COST = { start: 1000, call: 250 };
+/** Starting a process runs the user's file again, and a single call is a round trip. */
+const PLAIN_COST = { start: 300, call: 300, batchedCall: 15 };
+
+/** Copying a message takes about this much work for each character of its text. */
+const WORK_PER_CHARACTER = 0.3;
 
 /** Each of these reverses the order of a set of two strings with a probability of about 1/2. */
 export const OTHER_HASH_SEEDS: readonly number[] = [1, 2, 3, 4, 5, 6];
@@ -26,6 +30,7 @@ export function plainProgramOf(
   const another = (hashSeed: number): LoadedClass => {
     const other = start(hashSeed);
     other.session.ask(['prepare', false]);
+    other.session.ask(['plain.is_available']);
     return other;
   };
   const host = (): Algorithm => {
@@ -46,11 +51,14 @@ export function plainProgramOf(
     algorithm() {
       if (!isAvailable()) return undefined;
       const together = plainAdapterOf(loaded);
-      return registered(loaded, isApart ? inOwnInterpreters(together, host, onTextless) : together);
+      if (isApart) return registered(loaded, inOwnInterpreters(together, host, onTextless));
+      return registered(loaded, together, playerOf(loaded) as PlayHistories);
     },
     cost: PLAIN_COST,
     isSameMessage: (...both) =>
       session.askOnce(`order ${both}`, () => ['differ_only_in_order', ...both]),
+    varyingVariable: () =>
+      (isAvailable() && session.ask<string | null>(['plain.varying'])) || undefined,
     *variants() {
       const assumption = { kind: 'hash-seed', subject: 'PYTHONHASHSEED' } as const;
       const isPossible = session.ask(['may_depend_on_hash_seed', session.copiesStates]);
@@ -67,12 +75,17 @@ export function plainProgramOf(
   };
 }
 
-function registered(loaded: LoadedClass, adapter: Algorithm): Algorithm {
+function registered(
+  loaded: LoadedClass,
+  adapter: Algorithm,
+  playHistories?: PlayHistories,
+): Algorithm {
   return guardedExternal(adapter, {
     states: 'histories',
     messages: messageStructureOf(loaded),
     callCost: COST.programCall,
     batched: undefined,
+    playHistories,
     code: { kind: 'external', prepare: () => ({}) },
   });
 }
@@ -81,6 +94,33 @@ function plainAdapterOf(loaded: LoadedClass): Algorithm {
   const { session, found } = loaded;
   const steps = { ...stepsOf(session, found, () => undefined), ...plainStepsOf(session) };
   return adapterOf(loaded, steps, 'plain.init');
+}
+
+/** The reply to `plain.play` for one history. The decision is its result and round. */
+type Played = readonly [
+  sent: readonly Sent[1][],
+  decision: readonly [unknown, number] | null,
+  size: number,
+];
+
+function playerOf({ session }: LoadedClass): PlayHistories<PythonState, number> {
+  return (histories, rounds, onStart) => {
+    const data = histories.map(({ state, inboxes }) => [
+      state.id,
+      inboxes.map((inbox) => inbox.map(({ from, message }) => [from, message])),
+    ]);
+    return session
+      .ask<readonly (Played | null)[]>(['plain.play', rounds, data], onStart)
+      .map((it) => {
+        if (it === null) return undefined;
+        const [sent, decision, size] = it;
+        return {
+          copyingWork: WORK_PER_CHARACTER * size,
+          sent: sent.map((all) => all.map((id) => (typeof id === 'number' ? id : undefined))),
+          decision: decision ? { answer: fromPython(decision[0]), round: decision[1] } : undefined,
+        };
+      });
+  };
 }
 
 /** The reply to `plain.send`: the message to each process, or false in the sender's own place. */

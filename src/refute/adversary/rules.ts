@@ -6,6 +6,7 @@ import type { Counterexample, Problem, Validity } from '../algorithm/property.js
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import type { HexagonRun } from './byzantine/hexagon.js';
 import type { Fates } from './fate.js';
+import type { NotApplicable } from './not-applicable.js';
 
 /**
  * What the adversary may do in one model, in every form that testing an algorithm needs. All forms
@@ -57,12 +58,6 @@ export interface ForgingRules {
    * @throws NoAnswer
    */
   declared(algorithm: Algorithm, process: number, round: number): readonly unknown[];
-}
-
-/** A proof cannot locate a failure of the algorithm. `because` gives the reason. */
-export interface NotApplicable {
-  readonly kind: 'too-slow';
-  readonly because: string;
 }
 
 /** A lazy list of executions. */

@@ -17,8 +17,13 @@ const STEPS = ['init', 'send', 'receive'] as const;
 
 type Steps = Partial<Pick<Algorithm, (typeof STEPS)[number]>>;
 
-/** The algorithms that have a display, keyed by their `send`. */
-const registered = new WeakMap<object, { readonly steps: Steps; readonly display: Display }>();
+/**
+ * The field of `send` that holds an algorithm's display. The symbol is global, because a user's
+ * module gets the bundled algorithms from another copy of this code than the one that tests it.
+ */
+export const OWN_DISPLAY = Symbol.for('sameview.display');
+
+type OwnDisplay = { readonly steps: Steps; readonly display: Display };
 
 /** A guarded algorithm keeps its display under this key, which the simulator's wrappers copy. */
 const DISPLAY = Symbol('display');
@@ -28,12 +33,13 @@ export function setDisplay<State, Message>(
   algorithm: Algorithm<State, Message>,
   display: Display<State>,
 ): void {
-  registered.set(algorithm.send, { steps: { ...algorithm }, display });
+  const value: OwnDisplay = { steps: { ...algorithm }, display };
+  Object.defineProperty(algorithm.send, OWN_DISPLAY, { value, configurable: true });
 }
 
 /** The field that gives an algorithm's display, if it has one, to its guarded version. */
 export function displayField(algorithm: Algorithm, replaced: Steps = {}): object {
-  const found = registered.get(algorithm.send);
+  const found: OwnDisplay | undefined = Object(algorithm.send)[OWN_DISPLAY];
   const applies = STEPS.every((it) => (replaced[it] ?? algorithm[it]) === found?.steps[it]);
   return { [DISPLAY]: applies ? found?.display : undefined };
 }

@@ -26,20 +26,23 @@ export type AlgorithmFault = { readonly coin?: number; readonly details?: readon
   | { readonly code: 'algorithm.built-in-changed'; readonly name: string }
   | { readonly code: 'algorithm.size'; readonly reason: string }
   | PropertyFault
-  | {
-      readonly code: 'algorithm.not-comparable';
-      readonly reason: string;
-      readonly hint?: string;
-      /** Set if only the search's copying or sharing is at fault, which plain runs avoid. */
-      readonly needsPlainRuns?: true;
-      readonly difference?: PlainDifference;
-    }
+  | NotComparableFault
   | ProgramFault
   | MisbehaviourFault
   | StoppedFault
   | UnreadableMessageFault
   | { readonly code: 'algorithm.unsigned'; readonly reason: string; readonly hint: string }
 );
+
+/** Executions cannot be merged, or the merged search differs from a plain run. */
+export interface NotComparableFault {
+  readonly code: 'algorithm.not-comparable';
+  readonly reason: string;
+  readonly hint?: string;
+  /** Set if only the search's copying or sharing is at fault, which plain runs avoid. */
+  readonly needsPlainRuns?: true;
+  readonly difference?: PlainDifference;
+}
 
 /** The first point at which the plain run of an execution differs from what a search computed. */
 export interface PlainDifference {

@@ -1,13 +1,16 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Work } from '../../work.js';
+import { adversaryOf } from '../adversary/adversaries.js';
 import type { Assumption } from '../algorithm/assumption.js';
 import { describe } from '../algorithm/describe.js';
 import { Misbehaviour } from '../algorithm/misbehaviour.js';
 import type { Outcome } from '../algorithm/outcome.js';
-import { counterexample, type Problem } from '../algorithm/property.js';
+import { languageOf } from '../runtime/language.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
-import type { StepTables } from '../search/tables/step-tables.js';
-import { executionsToCompare } from './sample.js';
+import type { RecordingTables, StepTables } from '../search/tables/step-tables.js';
+import type { CheckedSteps } from './local-steps.js';
+import { checkSteps } from './local-steps.js';
+import { executionsToCompare, sampleOf } from './sample.js';
 import {
   differenceBetween,
   discarding,
@@ -22,16 +25,17 @@ export interface PlainRuns {
   readonly executions: number;
   /** Whether every execution is indistinguishable from one of them. Otherwise they are a sample. */
   readonly isAll: boolean;
+  /** For a merged search: its distinct steps, and how many a real process has repeated. */
+  readonly steps?: CheckedSteps;
 }
 
 /** What the cross-check adds to a proof. */
 export interface CrossChecked {
   readonly plainRuns: PlainRuns | undefined;
   readonly assumptions: readonly Assumption[];
+  /** The outcomes of the plain runs. */
+  readonly outcomes: readonly Outcome[];
 }
-
-/** A program that is very slow to load or run gets a smaller sample, which ends after this time. */
-const MOST_MS = 10_000;
 
 /** The number of executions that each variant of a program runs. */
 const PER_VARIANT = 24;
@@ -42,88 +46,77 @@ const FUNCTION_AS_STATE: Assumption = {
   detail: 'a function',
 };
 
-/** Compares a search that has found no counterexample with plain runs. */
-export class CrossCheck {
-  readonly #checked = new WeakSet<StepTables>();
-  #assumptions: readonly Assumption[] = [];
-  #plainRuns: PlainRuns | undefined;
-  #outcomes: Outcome[] = [];
+/** The tables of a search that has found no counterexample. */
+export interface SearchedTables {
+  /** The tables that the search used, and those in which its single steps are stored. */
+  readonly tables: StepTables;
+  readonly recorded: RecordingTables;
+}
 
-  constructor(
-    readonly simulator: Simulator,
-    readonly problem: Problem,
-  ) {}
+/**
+ * Compares a search that has found no counterexample with plain runs: its steps if it has tables,
+ * and whole executions in any case.
+ * @throws NoAnswer if a plain run differs
+ */
+export function* crossCheck(simulator: Simulator, searched?: SearchedTables): Work<CrossChecked> {
+  const isPlain = !searched && simulator.plainRuns() === simulator;
+  const own = searched?.tables.values.hasFunctionAsState ? [FUNCTION_AS_STATE] : [];
+  const doubts = [...own, ...(simulator.effects.unknown ?? [])];
+  const { executions, isAll } = executionsToCompare(simulator, {
+    hasSteps: searched !== undefined,
+    isInDoubt: doubts.some(({ kind }) => kind === 'opaque' || kind === 'library'),
+  });
+  const outcomes = isPlain ? [] : yield* compared(simulator, executions, searched?.tables);
+  // If states are rebuilt from their histories, every step was taken by a real process already.
+  const isCopied = searched && languageOf(simulator.algorithm).states !== 'histories';
+  const steps = isCopied ? yield* checkSteps(simulator, searched.recorded) : undefined;
+  const varying = yield* assumptionsFromVariants(simulator, () => someOutcomes(simulator));
+  const plainRuns = { executions: outcomes.length, isAll, ...(steps && { steps }) };
+  return {
+    plainRuns: isPlain ? undefined : plainRuns,
+    assumptions: [...own, ...varying],
+    outcomes,
+  };
+}
 
-  /**
-   * Checks the tables of a merged search. Returns an execution that violates a property although
-   * the tables agree with it, because the search did not include it.
-   * @throws NoAnswer if a plain run differs
-   */
-  *ofTables(tables: StepTables): Work<Execution | undefined> {
-    if (this.#checked.has(tables)) return undefined;
-    this.#checked.add(tables);
-    if (tables.values.hasFunctionAsState) this.#assumptions = [FUNCTION_AS_STATE];
-    yield* this.#compare(tables.meter.spent, (plain) => this.#predicted(tables, plain));
-    // Invariants would have to run each execution again.
-    const properties = this.problem.properties.filter((it) => typeof it === 'string');
-    return this.#outcomes.find((it) => counterexample(it, { ...this.problem, properties }))
-      ?.execution;
+function* compared(
+  simulator: Simulator,
+  executions: Iterable<Execution>,
+  tables: StepTables | undefined,
+): Work<readonly Outcome[]> {
+  const plainRuns = simulator.plainRuns();
+  // A random attack may use forged messages that the tables have never seen.
+  const complete = adversaryOf(simulator.model).all && tables;
+  const outcomes: Outcome[] = [];
+  for (const execution of executions) {
+    const plain = transcriptOf(plainRuns, execution);
+    const searched =
+      complete && plain.trial.kind === 'ran'
+        ? predicted(complete, plain)
+        : transcriptOf(simulator, execution);
+    const difference = differenceBetween(simulator, plain, searched);
+    if (difference) throw discarding(simulator, difference);
+    if (plain.trial.kind === 'ran') outcomes.push(plain.trial);
+    yield 0;
   }
+  return outcomes;
+}
 
-  /**
-   * Checks a search that has run the executions one by one.
-   * @throws NoAnswer if a plain run differs
-   */
-  *ofRuns(): Work<void> {
-    const { simulator } = this;
-    if (!simulator.plain) return;
-    const isPlain = simulator.plainRuns() === simulator;
-    yield* this.#compare(0, (plain) =>
-      isPlain ? plain : transcriptOf(simulator, plain.execution),
-    );
-    if (isPlain) this.#plainRuns = undefined;
+function predicted(tables: StepTables, plain: Transcript): Transcript {
+  try {
+    return transcriptByTables(tables, plain);
+  } catch (error) {
+    if (!(error instanceof Misbehaviour)) throw error;
+    const { execution } = plain;
+    const call = tables.recorder.call!;
+    const fault = { code: 'algorithm.threw', execution, call, error: describe(error) } as const;
+    return { ...plain, trial: { kind: 'faulty', fault } };
   }
+}
 
-  *result(): Work<CrossChecked> {
-    const stride = Math.ceil(this.#outcomes.length / PER_VARIANT);
-    const some = this.#outcomes.filter((_, i) => i % stride === 0);
-    const varying = yield* assumptionsFromVariants(this.simulator, some);
-    return { plainRuns: this.#plainRuns, assumptions: [...this.#assumptions, ...varying] };
-  }
-
-  *#compare(work: number, searched: (plain: Transcript) => Transcript): Work<void> {
-    const { simulator } = this;
-    const assumptions = [...this.#assumptions, ...(simulator.effects.unknown ?? [])];
-    const isInDoubt = assumptions.some(({ kind }) => kind === 'opaque' || kind === 'library');
-    const { executions, isAll } = executionsToCompare(simulator, { work, isInDoubt });
-    const plainRuns = simulator.plainRuns();
-    const deadline = performance.now() + MOST_MS;
-    let isCut = false;
-    this.#outcomes = [];
-    for (const execution of executions) {
-      isCut = performance.now() > deadline;
-      if (isCut) break;
-      const plain = transcriptOf(plainRuns, execution);
-      // A Byzantine message may make the algorithm throw, and then the proof leaves it out.
-      const other =
-        plain.trial.kind === 'ran' ? searched(plain) : transcriptOf(simulator, execution);
-      const difference = differenceBetween(simulator, plain, other);
-      if (difference) throw discarding(difference);
-      if (plain.trial.kind === 'ran') this.#outcomes.push(plain.trial);
-      yield 0;
-    }
-    this.#plainRuns = { executions: this.#outcomes.length, isAll: isAll && !isCut };
-  }
-
-  #predicted(tables: StepTables, plain: Transcript): Transcript {
-    try {
-      return transcriptByTables(tables, plain);
-    } catch (error) {
-      if (!(error instanceof Misbehaviour)) throw error;
-      const { execution } = plain;
-      const call = tables.recorder.call!;
-      const fault = { code: 'algorithm.threw', execution, call, error: describe(error) } as const;
-      return { ...plain, trial: { kind: 'faulty', fault } };
-    }
-  }
+/** A Byzantine message may make the algorithm throw, and then the proof leaves it out. */
+function someOutcomes(simulator: Simulator): readonly Outcome[] {
+  const plain = simulator.plainRuns();
+  const trials = Array.from(sampleOf(simulator, PER_VARIANT), (it) => plain.observe(it));
+  return trials.filter((it) => it.kind === 'ran');
 }

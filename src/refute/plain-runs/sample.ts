@@ -1,19 +1,17 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { adversaryOf, sampledExecutions } from '../adversary/adversaries.js';
+import type { PlainProgram } from '../runtime/plain-program.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { SECOND_OF_WORK } from '../runtime/work-meter.js';
 
-/** Up to this many executions are all run. It is also the size of a sample that costs little. */
-const FEW = 200;
+/** Up to this many executions are all run. */
+const FEW_EXECUTIONS = 200;
 
-/** Otherwise this many are run if they take no more than this work, and always at least two. */
-const SMALL = { executions: 32, work: 0.25 * SECOND_OF_WORK };
+/** A sample has this many executions if they take no more than this work, and at least two. */
+const SAMPLE = { executions: 200, work: 0.25 * SECOND_OF_WORK };
 
-/** The share of a search's work that its plain runs may add. */
-const SHARE = 0.05;
-
-/** Even a search that takes no time leaves this much for its plain runs. */
-const LEAST_WORK = 0.02 * SECOND_OF_WORK;
+/** A smaller one is enough if the search's steps are checked as well. */
+const SAMPLE_BESIDE_STEPS = { executions: 32, work: 0.02 * SECOND_OF_WORK };
 
 /** Only plain runs can show that an assumption is false, so all are run if they take this much. */
 const WORK_IN_DOUBT = 3 * SECOND_OF_WORK;
@@ -33,18 +31,18 @@ export interface ChosenExecutions {
 
 /**
  * All executions if there are few, and otherwise failure-free ones and a seeded sample.
- * @param work what the search has spent, in the units of a `WorkMeter`
+ * The choice depends on counted work and not on a clock, so it is the same on every machine.
  */
 export function executionsToCompare(
   simulator: Simulator,
-  { work, isInDoubt }: { readonly work: number; readonly isInDoubt: boolean },
+  { hasSteps, isInDoubt }: { readonly hasSteps: boolean; readonly isInDoubt: boolean },
 ): ChosenExecutions {
   const { model } = simulator;
   const { start, call } = simulator.plain?.cost ?? OWN_COST;
   const each = model.n * (start + model.rounds * (2 * call + model.n * MESSAGE_COST));
-  const fewest = Math.max(2, Math.min(SMALL.executions, SMALL.work / each));
-  const size = Math.ceil(Math.max(fewest, Math.min(FEW, (LEAST_WORK + SHARE * work) / each)));
-  const most = Math.max(FEW, isInDoubt ? WORK_IN_DOUBT / each : 0);
+  const sample = hasSteps ? SAMPLE_BESIDE_STEPS : SAMPLE;
+  const size = Math.ceil(Math.max(2, Math.min(sample.executions, sample.work / each)));
+  const most = Math.max(FEW_EXECUTIONS, isInDoubt ? WORK_IN_DOUBT / each : 0);
   const { canonical, all } = adversaryOf(model);
   const list = canonical ?? all;
   const isFew = list && (list.count() ?? Number.POSITIVE_INFINITY) <= most;
@@ -53,7 +51,14 @@ export function executionsToCompare(
     : { executions: sampleOf(simulator, size), isAll: false };
 }
 
-function* sampleOf(simulator: Simulator, size: number): Generator<Execution> {
+/** The work of playing one process from `init` to its decision. */
+export function costOfHistory({ model, plain }: Simulator): number {
+  const { start, call, batchedCall = call }: PlainProgram['cost'] = plain?.cost ?? OWN_COST;
+  return start + model.rounds * (2 * batchedCall + model.n * MESSAGE_COST);
+}
+
+/** Failure-free executions, and then random ones. */
+export function* sampleOf(simulator: Simulator, size: number): Generator<Execution> {
   const { n, values = 2 } = simulator.model;
   const vectors = BigInt(values) ** BigInt(n);
   const count = vectors < size / 2 ? Number(vectors) : Math.floor(size / 2);

@@ -5,6 +5,7 @@ import { describe, safeSnippet } from '../algorithm/describe.js';
 import { NoAnswer, nondeterminism, type PlainDifference } from '../algorithm/fault.js';
 import { copyMessage, sameData } from '../algorithm/message.js';
 import { describeDecision } from '../algorithm/outcome.js';
+import { varyingWords } from '../runtime/plain-program.js';
 import type { Simulator, Trial } from '../runtime/simulator/simulator.js';
 import { runWatched } from '../runtime/simulator/watched.js';
 import { unpackDecision } from '../search/tables/packed-decision.js';
@@ -89,14 +90,11 @@ export function differenceBetween(
 ): PlainDifference | undefined {
   const { execution } = plain;
   const byzantine = byzantineOf(simulator.model, execution);
-  const isSame = (one: unknown, other: unknown): boolean =>
-    sameData(one, other) ||
-    (one !== undefined && other !== undefined && !!simulator.plain?.isSameMessage?.(one, other));
   for (const [i, outboxes] of plain.sent.entries())
     for (const [process, own] of outboxes.entries()) {
       const other = searched.sent[i]![process];
       if (!own || !other || byzantine.has(process)) continue;
-      const to = own.findIndex((it, q) => q !== process && !isSame(it, other[q]));
+      const to = own.findIndex((it, q) => q !== process && !isSameMessage(simulator, it, other[q]));
       if (to < 0) continue;
       const [a, b] = [own[to], other[to]].map((it) => `sends ${messageWords(simulator, it)}`);
       return { execution, process, message: { round: i + 1, to }, plain: a!, searched: b! };
@@ -104,7 +102,13 @@ export function differenceBetween(
   return differenceInOutcome(plain.trial, searched.trial);
 }
 
-function messageWords({ algorithm: { showMessage } }: Simulator, message: unknown): string {
+/** Whether two messages are equal, or differ only in a way that the language leaves undefined. */
+export function isSameMessage({ plain }: Simulator, one: unknown, other: unknown): boolean {
+  if (sameData(one, other)) return true;
+  return one !== undefined && other !== undefined && plain?.isSameMessage?.(one, other) === true;
+}
+
+export function messageWords({ algorithm: { showMessage } }: Simulator, message: unknown): string {
   if (message === undefined) return 'nothing';
   return showMessage
     ? safeSnippet(() => String(Reflect.apply(showMessage, undefined, [message])), 200)
@@ -129,18 +133,27 @@ export function differenceInOutcome(plain: Trial, searched: Trial): PlainDiffere
 }
 
 /** The exception that discards a search. Its reason describes the difference. */
-export function discarding(difference: PlainDifference): NoAnswer {
+export function discarding(simulator: Simulator, difference: PlainDifference): NoAnswer {
   const { execution, process, message, plain, searched } = difference;
   const what = message ? ` to p${message.to} in round ${message.round}` : '';
   const reason =
     `p${process} ${plain}${what} in the plain run of execution ${quotedExecution(execution)}, ` +
     `but ${searched} in the search`;
-  const hint = "keep all data in the process's state, as plain values";
+  return discardingFor(simulator, reason, difference);
+}
+
+/** Like `discarding`, for a difference that need not be part of a known execution. */
+export function discardingFor(
+  { plain }: Simulator,
+  reason: string,
+  difference?: PlainDifference,
+): NoAnswer {
+  const varying = plain?.varyingVariable?.();
   return new NoAnswer({
     code: 'algorithm.not-comparable',
-    reason,
-    hint,
+    reason: varying === undefined ? reason : `${reason}. ${varyingWords(varying)}`,
+    hint: "keep all data in the process's state, as plain values",
     needsPlainRuns: true,
-    difference,
+    ...(difference && { difference }),
   });
 }

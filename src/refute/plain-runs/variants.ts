@@ -1,3 +1,4 @@
+import { once } from '../../collections/lazy.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import type { Work } from '../../work.js';
 import type { Assumption } from '../algorithm/assumption.js';
@@ -8,11 +9,12 @@ import { differenceInOutcome } from './transcript.js';
 /** What must be assumed if a variant of the program does not reach one of these outcomes. */
 export function* assumptionsFromVariants(
   simulator: Simulator,
-  outcomes: readonly Outcome[],
+  outcomesOf: () => readonly Outcome[],
 ): Work<readonly Assumption[]> {
+  const outcomes = once(outcomesOf);
   for (const { algorithm, name, assumption } of simulator.plain?.variants?.() ?? []) {
     const variant = simulator.of(algorithm);
-    for (const outcome of outcomes) {
+    for (const outcome of outcomes()) {
       const trial = variant.observe(outcome.execution);
       const difference = differenceInOutcome(trial, { ...outcome, kind: 'ran' });
       yield 0;

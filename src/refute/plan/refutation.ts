@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
-import type { HexagonRun } from '../adversary/byzantine/hexagon.js';
-import type { NotApplicable } from '../adversary/rules.js';
+import type { NotApplicable } from '../adversary/not-applicable.js';
+import type { NamedProblem } from '../adversary/problem.js';
 import type { Reachability } from '../algorithm/algorithm.js';
 import type { Assumption } from '../algorithm/assumption.js';
 import type { Unjudged } from '../algorithm/fault.js';
@@ -15,32 +15,12 @@ import type { PlainRuns } from '../plain-runs/cross-check.js';
 import type { SideEffects } from '../runtime/side-effects.js';
 import type { TracedRound } from '../runtime/simulator/trace.js';
 import type { TestedCode } from '../runtime/tested-code.js';
+import type { SearchExtent } from '../search/extent.js';
 import type { ForgeryScope } from '../search/forgeries/scope.js';
-import type { SearchExtent } from '../stages/judge-all.js';
-
-export type { SearchExtent };
-
-import type { NamedProblem } from '../adversary/problem.js';
 import type { ProvenOverview } from '../stages/overview.js';
-import type { Sample, Tipping } from '../stages/tipping.js';
+import type { WhereFound } from '../stages/stage.js';
 import type { ChainTrials } from '../stages/trials.js';
-
-/** How the counterexample was found. */
-export type WhereFound =
-  | {
-      readonly method: 'proof';
-      readonly tipping: Tipping | undefined;
-      readonly samples?: readonly Sample[];
-      /** Set if the proof is the one for n ≤ 3f with Byzantine failures, which has no chain. */
-      readonly hexagon?: HexagonRun;
-    }
-  | {
-      readonly method: 'exhaustive';
-      readonly coverage: SearchExtent;
-      /** The total number of executions, or undefined if they were not counted. */
-      readonly executions: bigint | undefined;
-    }
-  | { readonly method: 'random'; readonly tried: number; readonly seed: number };
+import type { AttemptRecord } from './attempt-record.js';
 
 /** The algorithm that was checked, with its model and problem. */
 export interface Judged {
@@ -71,6 +51,8 @@ export interface Judged {
   readonly addsMessages?: boolean;
   /** In the Byzantine model, once a search is complete: the forged messages that it covers. */
   readonly forgeries?: ForgeryScope;
+  /** What was tried, in order. With a common coin, these are the attempts for one coin. */
+  readonly attempts?: readonly AttemptRecord[];
   /** The result of each `sometimes` check, unless the algorithm is refuted. */
   readonly sometimes?: readonly Reachability[];
 }
@@ -155,3 +137,8 @@ export interface TooSlow extends Omit<Judged, 'uncounted' | 'notByProof'>, NotAp
 export type Judgement = Refuted | Proven | NotFound;
 
 export type Refutation = Judgement | TooSlow | NoModel | Unjudged;
+
+/** The `sometimes` checks that no known execution reaches. */
+export function unreached({ sometimes = [] }: Judged): readonly Reachability[] {
+  return sometimes.filter(({ status }) => status !== 'reached');
+}

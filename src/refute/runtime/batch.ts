@@ -36,3 +36,31 @@ export interface BatchedSteps<State = unknown, Message = unknown> {
     batch: ReceiveBatch<State, Message>,
   ): readonly ({ readonly state: State; readonly answer: unknown } | undefined)[];
 }
+
+/** A process that has just been created, and the inbox of each round that it is to take part in. */
+export interface HistoryToPlay<State = unknown, Message = unknown> {
+  readonly state: State;
+  readonly process: number;
+  readonly inboxes: readonly (readonly Received<Message>[])[];
+}
+
+/** What a process did in a history. */
+export interface PlayedHistory {
+  /** The message to each process, indexed by round − 1. */
+  readonly sent: readonly (readonly unknown[])[];
+  /** The work of copying large messages, if that is slow, in the units of a `WorkMeter`. */
+  readonly copyingWork?: number;
+  /** The first result of `decide` that was not undefined. */
+  readonly decision: { readonly answer: unknown; readonly round: number } | undefined;
+}
+
+/**
+ * Makes all calls of several histories in one round trip. A history in which a call fails gives
+ * undefined.
+ * @param onStart must be called as each history begins, so that a time limit applies to it alone
+ */
+export type PlayHistories<State = unknown, Message = unknown> = (
+  histories: readonly HistoryToPlay<State, Message>[],
+  rounds: number,
+  onStart: (index: number) => void,
+) => readonly (PlayedHistory | undefined)[];

@@ -1,7 +1,7 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 import type { MessageStructure } from '../messages/structure.js';
 import { PLAIN_DATA } from '../messages/structure.js';
-import type { BatchedSteps } from './batch.js';
+import type { BatchedSteps, PlayHistories } from './batch.js';
 import type { PlainProgram } from './plain-program.js';
 import type { SideEffects } from './side-effects.js';
 import type { TestedCode } from './tested-code.js';
@@ -25,6 +25,8 @@ export interface Language {
   readonly callCost: number;
   /** Present if a search should send many steps per round trip. */
   readonly batched: BatchedSteps | undefined;
+  /** Present if whole histories should be sent in batches, to check a search's steps. */
+  readonly playHistories?: PlayHistories | undefined;
   readonly code: ModuleCode | ExternalCode;
   readonly tested?: TestedCode | undefined;
 }

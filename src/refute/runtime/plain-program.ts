@@ -2,17 +2,22 @@ import { once } from '../../collections/lazy.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import type { Assumption } from '../algorithm/assumption.js';
 
-/** How a loader makes plain runs of an algorithm. See `plain-runs/index.ts`. */
+/** How a loader makes plain runs of an algorithm. See `instances.ts`. */
 export interface PlainProgram {
   /**
    * The algorithm with its own instance of the program for each process, which `init` creates.
    * Undefined if the program cannot be instantiated again.
    */
   algorithm(): Algorithm | undefined;
-  /** Roughly the microseconds that it takes to start a process, and to make one call. */
-  readonly cost: { readonly start: number; readonly call: number };
+  /**
+   * Roughly the microseconds that it takes to start a process, to make one call in an
+   * execution, and to make one in a history.
+   */
+  readonly cost: { readonly start: number; readonly call: number; readonly batchedCall?: number };
   /** Whether two different messages count as the same, as for a set in another order. */
   readonly isSameMessage?: (one: unknown, other: unknown) => boolean;
+  /** A variable that gets a different value in each instance, such as a random key. */
+  readonly varyingVariable?: () => string | undefined;
   /** Equally valid ways to run the program. Each is usable until the next one is taken. */
   readonly variants?: () => Iterable<ProgramVariant>;
 }
@@ -24,6 +29,11 @@ interface ProgramVariant {
   readonly name: string;
   /** What a verdict has to assume if this variant decides differently. */
   readonly assumption: Assumption;
+}
+
+/** Says why a variable differs between processes, as a sentence without its full stop. */
+export function varyingWords(variable: string): string {
+  return `${variable} gets a new value each time the file is loaded, so each process has its own`;
 }
 
 /** The program with each of its algorithms wrapped. */

@@ -1,6 +1,4 @@
-import type { Execution } from '../../kernel/model/execution.js';
 import { SECOND_OF_WORK } from '../runtime/work-meter.js';
-import type { Menus } from './forgeries/menus.js';
 
 /** Where an exhaustive search gives up. */
 export interface SearchLimits {
@@ -55,26 +53,13 @@ export interface SearchStop {
   readonly asymmetry?: string;
 }
 
-/**
- * The result of a merged search. `unfit` means that the executions cannot be merged, for `reason`,
- * so there is no verdict. It has an `execution` if the algorithm misbehaved there. `menus` has what
- * could be forged in each round that was searched.
- */
-export type Exhausted =
-  | { readonly kind: 'broken'; readonly execution: Execution; readonly extent: MergedExtent }
+/** How the executions were covered: merged by state, or one by one if they cannot be merged. */
+export type SearchExtent =
+  | ({ readonly kind: 'merged' } & MergedExtent)
   | {
-      readonly kind: 'passed';
-      readonly extent: MergedExtent;
-      /** The latest decision round of a correct process, for each number of faulty processes. */
-      readonly lastDecisions: readonly number[];
-      readonly menus: readonly Menus[];
-      /** Set if the executions in which the algorithm throws were left out. This is one of them. */
-      readonly leftOut?: Execution | undefined;
-    }
-  | { readonly kind: 'limit'; readonly extent: MergedExtent; readonly menus: readonly Menus[] }
-  | {
-      readonly kind: 'unfit';
-      readonly reason: string;
-      readonly execution?: Execution;
-      readonly isThrown?: boolean;
+      readonly kind: 'each';
+      readonly executions: number;
+      readonly because: string;
+      /** As in `MergedExtent`. */
+      readonly mostMessages?: number;
     };

@@ -1,12 +1,14 @@
-import type { Execution } from '../../kernel/model/execution.js';
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import { LimitReached, type Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
-import { describe, ThrownByAlgorithm } from '../algorithm/describe.js';
+import { describe } from '../algorithm/describe.js';
 import { Misbehaviour } from '../algorithm/misbehaviour.js';
 import type { Problem } from '../algorithm/property.js';
-import { SECOND_OF_WORK } from '../runtime/work-meter.js';
-import type { Exhausted, MergedExtent, SearchStop } from './extent.js';
+import { languageOf } from '../runtime/language.js';
+import { isDeterministic } from '../runtime/side-effects.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import { SECOND_OF_WORK, WorkMeter } from '../runtime/work-meter.js';
+import type { MergedExtent, SearchStop } from './extent.js';
 import type { Repertoire } from './forgeries/repertoire.js';
 import { SignedTables } from './forgeries/signed-tables.js';
 import { CustomJudge } from './products/custom-judge.js';
@@ -20,31 +22,40 @@ import {
 import { SearchSpace } from './products/space.js';
 import { StandardJudge } from './products/standard-judge.js';
 import { NotAnonymous } from './tables/inbox-entries.js';
-import type { StepTables } from './tables/step-tables.js';
+import type { StepTables, TableContext } from './tables/step-tables.js';
 import { Opaque } from './values/kind.js';
+import { Values } from './values/values.js';
 
 /** What is asked of a search, whichever tables it uses. */
 export interface SearchTask {
   readonly problem: Problem;
   readonly mostStates: number;
-  /** The most messages that are known to be sent in a real execution. */
-  readonly knownMessages: number;
   /** With Byzantine failures. Default: a process's own messages. */
   readonly repertoire?: Repertoire;
-  /**
-   * Is given the tables of a search that has found nothing, while they are still usable. It may
-   * return a counterexample that the search has missed.
-   */
-  readonly crossCheck?: ((tables: StepTables) => Work<Execution | undefined>) | undefined;
 }
 
 /** The share of the work that goes to searches with fewer failures, after the first second. */
 const SHARE_OF_SMALLER = 0.05;
 
+/** What tables need for the simulator's algorithm, with a limit on their work. */
+export function tableContext(
+  { algorithm, model, recorder, effects }: Simulator,
+  mostWork: number,
+): TableContext {
+  return {
+    algorithm,
+    model,
+    recorder,
+    values: new Values(),
+    meter: new WorkMeter(mostWork, languageOf(algorithm).callCost),
+    isDeterministic: isDeterministic(effects),
+  };
+}
+
 /** The options of a search of all executions with these tables. */
 export function searchOptions(
   tables: StepTables,
-  { problem, mostStates, repertoire }: Omit<SearchTask, 'knownMessages'>,
+  { problem, mostStates, repertoire }: SearchTask,
 ): ProductSearchOptions {
   const judge = new (hasCustomProperty(problem) ? CustomJudge : StandardJudge)(
     problem,
@@ -82,31 +93,7 @@ export class FullSearch {
     );
   }
 
-  /** @throws whatever the tables throw, except that a misbehaviour after `init` is a result */
-  *run(): Work<Exhausted> {
-    const found = yield* this.#search();
-    const { menus, statistics } = this.main;
-    if (found === 'limit')
-      return { kind: 'limit', extent: { ...this.#extent, stop: this.#stop }, menus };
-    if (found?.misbehaviour) {
-      const { misbehaviour, execution } = found;
-      const isThrown = misbehaviour instanceof ThrownByAlgorithm;
-      return { kind: 'unfit', reason: describe(misbehaviour), execution, isThrown };
-    }
-    if (found)
-      return {
-        kind: 'broken',
-        execution: (yield* this.#mildest(found)).execution,
-        extent: this.#extent,
-      };
-    const { tables, task } = this;
-    const missed = task.crossCheck && (yield* tables.meter.uncharged(task.crossCheck(tables)));
-    if (missed) return { kind: 'broken', execution: missed, extent: this.#extent };
-    const extent = { ...this.#extent, mostMessages: yield* this.#mostMessages() };
-    return { kind: 'passed', extent, lastDecisions: statistics.lastDecisions, menus };
-  }
-
-  get #extent(): MergedExtent {
+  get extent(): MergedExtent {
     return {
       states: this.states,
       transitions: this.main.transitions,
@@ -114,7 +101,8 @@ export class FullSearch {
     };
   }
 
-  get #stop(): SearchStop {
+  /** How far the search got, once it has reached a limit. */
+  get stop(): SearchStop {
     const { meter, model } = this.tables;
     const { done, spentBefore, reached, joinedShare } = this.main.progress;
     const round = Math.min(this.main.states.length, model.rounds);
@@ -132,7 +120,11 @@ export class FullSearch {
     };
   }
 
-  *#search(): Work<SearchFinding | undefined | 'limit'> {
+  /**
+   * Returns the first finding, or undefined if there is none.
+   * @throws whatever the tables throw, except that a misbehaviour after `init` is a finding
+   */
+  *run(): Work<SearchFinding | undefined | 'limit'> {
     const { meter, recorder, model } = this.tables;
     const main = untilLimit(this.main.run());
     const start = meter.spent;
@@ -170,21 +162,22 @@ export class FullSearch {
   }
 
   /** A counterexample with the fewest faulty processes, if that is affordable. */
-  *#mildest(found: SearchFinding): Work<SearchFinding> {
+  *mildest(found: SearchFinding): Work<SearchFinding> {
     const budget = faultyIn(found.execution).size - 1;
     const milder = budget < 0 ? undefined : yield* this.#extra(this.#variant({ budget }));
-    return milder?.found && !milder.found.misbehaviour ? yield* this.#mildest(milder.found) : found;
+    return milder?.found && !milder.found.misbehaviour ? yield* this.mildest(milder.found) : found;
   }
 
   /**
    * Joining products turns their message counts into an upper bound. Unless a known execution
    * reaches that bound, a second search keeps the counts apart. Forged messages are not counted,
    * so there is no figure for them.
+   * @param known the most messages that are known to be sent in a real execution
    */
-  *#mostMessages(): Work<number | undefined> {
+  *mostMessages(known: number): Work<number | undefined> {
     const { mostMessages, options } = this.main;
     if (options.space.adversary.forging) return undefined;
-    if (mostMessages === this.task.knownMessages) return mostMessages;
+    if (mostMessages === known) return mostMessages;
     const exact = this.#variant({ countsMessages: true, mostStates: Number.POSITIVE_INFINITY });
     return (yield* this.#extra(exact)) && exact.mostMessages;
   }
@@ -213,8 +206,14 @@ export function* untilLimit<T>(work: Work<T>): Work<T | 'limit'> {
   }
 }
 
+/** A method does not suit the algorithm, so it says nothing about it. */
+export interface Unfit {
+  readonly kind: 'unfit';
+  readonly reason: string;
+}
+
 /** Runs some work on tables, unless it turns out that they do not suit the algorithm. */
-export function* unlessUnfit<T>(work: Work<T>): Work<T | Extract<Exhausted, { kind: 'unfit' }>> {
+export function* unlessUnfit<T>(work: Work<T>): Work<T | Unfit> {
   try {
     return yield* work;
   } catch (error) {

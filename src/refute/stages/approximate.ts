@@ -1,15 +1,24 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import { LimitReached, type Work } from '../../work.js';
+import { adversaryOf } from '../adversary/adversaries.js';
 import type { Algorithm, Received } from '../algorithm/algorithm.js';
 import { describeFully } from '../algorithm/describe.js';
 import { copyMessage } from '../algorithm/message.js';
 import type { Problem } from '../algorithm/property.js';
+import { withLanguage } from '../runtime/guarded.js';
+import { javaScript, languageOf } from '../runtime/language.js';
 import { Simulator } from '../runtime/simulator/simulator.js';
-import { exhausting } from '../search/exhaust.js';
 import { limitsFor } from '../search/extent.js';
+import type { Repertoire } from '../search/forgeries/repertoire.js';
+import { OWN_MESSAGES } from '../search/forgeries/repertoire.js';
+import { FullSearch, tableContext, unlessUnfit } from '../search/full-search.js';
+import { StateTables } from '../search/tables/state-tables.js';
 
 /** Limits that end the search within a few seconds. A replay runs a single process. */
 const MOST = { processes: 10, states: 100_000, replays: 30_000 };
+
+/** What a Byzantine process can send, if there is one. */
+const REPERTOIRE: Repertoire = { sources: 'whole', mostGrowth: 1, skipsExceptions: true };
 
 /**
  * Suggests a counterexample for an algorithm with module state, which cannot be merged soundly.
@@ -25,12 +34,15 @@ export function* suggestCounterexample(
   // Invariants need real states.
   const properties = problem.properties.filter((it) => typeof it === 'string' || !it.invariant);
   const approximation = new Simulator(approximated(simulator), model, recorder, {});
-  const result = yield* exhausting(
-    approximation,
-    { ...problem, properties },
-    limitsFor(MOST.states),
-  );
-  return result.kind === 'broken' ? result.execution : undefined;
+  const context = tableContext(approximation, limitsFor(MOST.states).work);
+  const { forging } = adversaryOf(model);
+  const search = new FullSearch(new StateTables(context), {
+    problem: { ...problem, properties },
+    mostStates: MOST.states,
+    ...(forging && { repertoire: forging.forge === 'own' ? OWN_MESSAGES : REPERTOIRE }),
+  });
+  const found = yield* unlessUnfit(search.run());
+  return typeof found === 'object' && 'execution' in found ? found.execution : undefined;
 }
 
 interface LocalHistory {
@@ -48,7 +60,7 @@ interface Appearance {
 }
 
 /** A state is the index of the first history that led to the same appearance. */
-function approximated(simulator: Simulator): Algorithm<number> {
+function approximated(simulator: Simulator): Algorithm {
   const appearances: Appearance[] = [];
   const indices = new Map<string, number>();
   let replays = 0;
@@ -58,7 +70,7 @@ function approximated(simulator: Simulator): Algorithm<number> {
     if (!indices.has(text)) indices.set(text, appearances.push({ history, ...appearance }) - 1);
     return indices.get(text)!;
   };
-  return {
+  const approximation: Algorithm<number> = {
     ...simulator.algorithm,
     init: (process, _n, _f, input) => indexOf({ process, input, inboxes: [] }),
     send: (index, _round, to) => appearances[index]!.messages[to],
@@ -68,6 +80,8 @@ function approximated(simulator: Simulator): Algorithm<number> {
     },
     decide: (index) => appearances[index]!.decision,
   };
+  const { messages } = languageOf(simulator.algorithm);
+  return withLanguage(approximation, { ...javaScript({ original: approximation }), messages });
 }
 
 /** Runs one process alone, with the same calls as in a real execution. */

@@ -11,21 +11,53 @@ import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
 import { count } from '../../text/count.js';
 import { LimitReached, runToEnd } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
-import type { NotApplicable } from '../adversary/rules.js';
+import type { NotApplicable } from '../adversary/not-applicable.js';
 import { CONSENSUS, type Problem } from '../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
-import { searching } from './one-by-one.js';
-import { type FailurePoint, tippingPoint } from './tipping.js';
+import { runInTurn } from './one-by-one.js';
+import type { StageResult } from './stage.js';
+import type { StageSubject } from './subject.js';
+import { type FailurePoint, samplesAlong, tippingPoint } from './tipping.js';
+
+/**
+ * Applies the proof that no number of rounds is enough, which the model must have.
+ * @throws NoAnswer
+ */
+export function searchByImpossibility({ simulator, problem }: StageSubject): StageResult {
+  const caught = adversaryOf(simulator.model).impossibility!(simulator, problem);
+  if ('because' in caught) return { kind: 'unfit', reason: caught.because };
+  const found = { method: 'proof', tipping: undefined, hexagon: caught.hexagon } as const;
+  // The run of the hexagon counts as one execution.
+  return {
+    kind: 'violated',
+    counterexample: caught.counterexample,
+    found,
+    runs: simulator.runs + 1,
+  };
+}
+
+/**
+ * Follows the lower bound's proof, which only covers agreement, validity and termination.
+ * @param samples how many decisions along the chain to report
+ * @throws NoAnswer
+ */
+export function searchChain({ simulator, problem }: StageSubject, samples?: number): StageResult {
+  const caught = refuteAlongProof(simulator, problem);
+  if ('because' in caught) return { kind: 'unfit', reason: caught.because };
+  const { runs, model } = simulator;
+  const along = samples !== undefined && {
+    samples: samplesAlong(simulator, textbook(model), samples),
+  };
+  const found = { method: 'proof', tipping: caught.tipping, ...along } as const;
+  return { kind: 'violated', counterexample: caught.counterexample, found, runs };
+}
 
 /**
  * Runs an algorithm in the executions where the lower bound's proof says that it must fail: along
  * the chain, or in the simplices for k-set agreement.
  * @throws NoAnswer
  */
-export function refuteAlongProof(
-  simulator: Simulator,
-  problem: Problem,
-): FailurePoint | NotApplicable {
+function refuteAlongProof(simulator: Simulator, problem: Problem): FailurePoint | NotApplicable {
   const { algorithm, model } = simulator;
   const because = beyondProof(algorithm.name, model, problem.agreement);
   if (because !== undefined) return { kind: 'too-slow', because };
@@ -64,8 +96,9 @@ function catchInSimplices(simulator: Simulator, problem: Problem): FailurePoint 
     execution,
     ...processes.map((p) => withoutUnheard(execution, p, simulator.model)),
   ]);
-  const found = runToEnd(searching(simulator, executions, problem, Number.POSITIVE_INFINITY));
-  if (found.kind === 'found') return { counterexample: found.counterexample };
+  const limit = Number.POSITIVE_INFINITY;
+  const { found } = runToEnd(runInTurn({ simulator, problem }, executions, { limit }));
+  if (found) return { counterexample: found };
   if (problem.validity !== 'proposed')
     return {
       kind: 'too-slow',

@@ -1,112 +1,97 @@
-import { IntList } from '../../collections/int-list.js';
-import { Rows } from '../../collections/rows.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
-import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { Work } from '../../work.js';
-import {
-  NoAnswer,
-  type NotDeterministicFault,
-  nondeterminism,
-  outcomeOf,
-} from '../algorithm/fault.js';
-import type { Outcome } from '../algorithm/outcome.js';
-import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';
-import type { Simulator } from '../runtime/simulator/simulator.js';
+import { adversaryOf, sampledExecutions } from '../adversary/adversaries.js';
+import { NoAnswer, outcomeOf } from '../algorithm/fault.js';
+import { type Counterexample, counterexample } from '../algorithm/property.js';
+import { isDeterministic } from '../runtime/side-effects.js';
+import { suggestCounterexample } from './approximate.js';
+import { DecisionsByView } from './decisions-by-view.js';
+import type { OneByOneStage, RandomStage, StageResult } from './stage.js';
+import type { StageSubject } from './subject.js';
+import { sufficientList, violatedInSearch } from './subject.js';
 
 /**
- * `through` means that every execution was tried without a violation. `limit` means that the search
- * stopped early.
- */
-export type Found =
-  | { readonly kind: 'found'; readonly counterexample: Counterexample; readonly tried: number }
-  | { readonly kind: 'passed'; readonly tried: number }
-  | { readonly kind: 'limit'; readonly tried: number };
-
-/**
- * Runs up to `limit` executions in turn, until one violates a property. With a ledger, it also
- * detects an algorithm that uses information from outside its view. Yields the number of executions
- * tried.
+ * Runs seeded random executions.
  * @throws NoAnswer
  */
-export function* searching(
-  simulator: Simulator,
+export function* searchAtRandom(subject: StageSubject, stage: RandomStage): Work<StageResult> {
+  const { simulator } = subject;
+  const { seed } = stage;
+  const { found, tried } = yield* runInTurn(subject, sampledExecutions(simulator, seed), stage);
+  const extent = { kind: 'random', tried, seed } as const;
+  if (!found) return { kind: 'limit', extent };
+  const where = { method: 'random', tried, seed } as const;
+  return { kind: 'violated', counterexample: found, found: where, runs: simulator.runs, extent };
+}
+
+/**
+ * Runs every execution, up to the stage's limit.
+ * @throws NoAnswer
+ */
+export function* searchEach(subject: StageSubject, stage: OneByOneStage): Work<StageResult> {
+  const { simulator } = subject;
+  const unfit = { kind: 'unfit', reason: stage.because } as const;
+  const sufficient = sufficientList(subject);
+  // The canonical executions may not be enough for a proof, but they can have a counterexample.
+  const executions = sufficient ?? adversaryOf(simulator.model).canonical;
+  if (!executions) return unfit;
+  const result = yield* searchList(subject, executions.list(), stage);
+  if (result.kind !== 'passed') return result;
+  // Making an execution canonical never removes a message, so the maximum is exact.
+  const mostMessages = simulator.sent.most;
+  const counted = !Number.isNaN(mostMessages) && { mostMessages };
+  return sufficient ? { ...result, extent: { ...result.extent!, ...counted } } : unfit;
+}
+
+/**
+ * Runs the execution that an approximate search suggests, and then random ones.
+ * @throws NoAnswer
+ */
+export function* searchSuggested(subject: StageSubject, stage: OneByOneStage): Work<StageResult> {
+  const suggested = yield* suggestCounterexample(subject.simulator, subject.problem);
+  const executions = function* (): Generator<Execution> {
+    if (suggested) yield suggested;
+    yield* sampledExecutions(subject.simulator, 1);
+  };
+  return yield* searchList(subject, executions(), stage);
+}
+
+function* searchList(
+  subject: StageSubject,
   executions: Iterable<Execution>,
-  problem: Problem,
-  limit: number,
-  ledger?: DecisionsByView,
-): Work<Found> {
+  { limit, because }: OneByOneStage,
+): Work<StageResult> {
+  const { found, tried, isComplete } = yield* runInTurn(subject, executions, {
+    limit,
+    comparesViews: true,
+  });
+  const extent = { kind: 'each', executions: tried, because } as const;
+  if (found) return violatedInSearch(subject.simulator, found, extent);
+  return { kind: isComplete ? 'passed' : 'limit', extent };
+}
+
+/**
+ * Runs up to `limit` executions, until one violates a property. Yields the number that were tried.
+ * @throws NoAnswer
+ */
+export function* runInTurn(
+  { simulator, problem }: StageSubject,
+  executions: Iterable<Execution>,
+  { limit, comparesViews }: Pick<RandomStage, 'limit' | 'comparesViews'>,
+): Work<{ readonly found?: Counterexample; readonly tried: number; readonly isComplete?: true }> {
+  const { model, effects } = simulator;
+  // A failure pattern does not determine the views if messages are forged.
+  const hasLedger = comparesViews && !isDeterministic(effects) && !adversaryOf(model).forging;
+  const ledger = hasLedger ? new DecisionsByView(model) : undefined;
   let tried = 0;
   for (const execution of executions) {
-    if (tried === limit) return { kind: 'limit', tried };
+    if (tried === limit) return { tried };
     const outcome = outcomeOf(simulator.run(execution));
     yield ++tried;
     const fault = ledger?.enter(outcome);
     if (fault) throw new NoAnswer(fault);
     const found = counterexample(outcome, problem);
-    if (found) return { kind: 'found', counterexample: found, tried };
+    if (found) return { found, tried };
   }
-  return { kind: 'passed', tried };
-}
-
-/**
- * Maps each view to its decision. Equal views must lead to equal decisions (L1), or else the
- * algorithm uses information that no message carried.
- */
-export class DecisionsByView {
-  /** A view consists of its owner and the views received in the last round, including its own. */
-  readonly #views: Rows;
-  /** For each view, the first outcome that contained it, or −1 if no execution ended in it. */
-  readonly #first = new IntList();
-  readonly #outcomes: Outcome[] = [];
-  readonly #pattern: PackedExecution;
-
-  constructor(readonly model: Model) {
-    this.#views = new Rows(model.n + 1);
-    this.#pattern = new PackedExecution(model);
-  }
-
-  /** Records an outcome. Returns a fault if the same view led to a different decision before. */
-  enter(outcome: Outcome): NotDeterministicFault | undefined {
-    let number = -1;
-    for (const [process, view] of this.#viewsIn(outcome).entries()) {
-      if (view < 0) continue;
-      if (this.#first.at(view) < 0) {
-        // Most executions contain no new view, so they need not be kept.
-        if (number < 0) number = this.#outcomes.push(outcome) - 1;
-        this.#first.set(view, number);
-      }
-      const fault = nondeterminism(this.#outcomes[this.#first.at(view)]!, outcome, [process]);
-      if (fault) return fault;
-    }
-    return undefined;
-  }
-
-  /** The views after the last round, −1 for processes that have crashed. */
-  #viewsIn({ execution }: Outcome): readonly number[] {
-    const { n, rounds } = this.model;
-    const pattern = this.#pattern;
-    pattern.load(execution);
-    const processes = Array.from({ length: n }, (_, p) => p);
-    let views = processes.map((p) =>
-      this.#numberOf(p, (q) => (q === p ? -2 - execution.inputs[p]! : -1)),
-    );
-    for (let round = 1; round <= rounds; round++) {
-      const before = views;
-      const hears = (p: number, q: number) => q === p || pattern.hears(p, q, round);
-      views = processes.map((p) =>
-        pattern.computes(p, round) ? this.#numberOf(p, (q) => (hears(p, q) ? before[q]! : -1)) : -1,
-      );
-    }
-    return views;
-  }
-
-  #numberOf(process: number, part: (q: number) => number): number {
-    const row = new Int32Array(this.model.n + 1);
-    row[0] = process;
-    for (let q = 0; q < this.model.n; q++) row[q + 1] = part(q);
-    const view = this.#views.intern(row);
-    if (view === this.#first.size) this.#first.push(-1);
-    return view;
-  }
+  return { tried, isComplete: true };
 }

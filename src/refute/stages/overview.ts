@@ -1,13 +1,16 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { MessageSlot } from '../../lower-bound/failures/delivery.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
-import { correct } from '../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { runNotingSent } from '../runtime/simulator/watched.js';
+import { decisionsByTables } from '../search/tables/follow.js';
+import type { StepTables } from '../search/tables/step-tables.js';
 
 /** An overview of a proven algorithm's behaviour, which shows that the proof is not vacuous. */
 export interface ProvenOverview {
@@ -30,12 +33,15 @@ export interface DecisionRounds {
 /** Merged states do not track how many executions reach them, so counting runs each execution. */
 const [MOST_COUNTED, SAMPLE] = [20_000, 2000];
 
-/** @throws NoAnswer if the algorithm misbehaves */
-export function* overviewOf(simulator: Simulator): Work<ProvenOverview> {
+/**
+ * @param tables those of a complete search, which answer faster than the algorithm
+ * @throws NoAnswer if the algorithm misbehaves
+ */
+export function* overviewOf(simulator: Simulator, tables?: StepTables): Work<ProvenOverview> {
   const { trial, sent } = runNotingSent(simulator, ordinaryExecution(simulator.model));
   const shown = { example: outcomeOf(trial), sent };
   return simulator.algorithm.early
-    ? { ...shown, decisionRounds: yield* countDecisions(simulator) }
+    ? { ...shown, decisionRounds: yield* countDecisions(simulator, tables) }
     : shown;
 }
 
@@ -44,15 +50,26 @@ export function ordinaryExecution({ n }: Model): Execution {
   return { inputs: Array.from({ length: n }, (_, p) => Math.min(p, 1)), crashes: [] };
 }
 
-function* countDecisions(simulator: Simulator): Work<DecisionRounds> {
+function* countDecisions(
+  simulator: Simulator,
+  tables: StepTables | undefined,
+): Work<DecisionRounds> {
   const { model } = simulator;
   const { all, canonical = all, sample } = adversaryOf(model);
   const isSample = (canonical?.count() ?? Number.POSITIVE_INFINITY) > MOST_COUNTED;
   const byRound = new Array<number>(model.rounds + 1).fill(0);
+  const pattern = new PackedExecution(model);
+  const outcomeIn = (execution: Execution): Outcome => {
+    if (!tables || !all) return outcomeOf(simulator.observe(execution));
+    simulator.recorder.noteStep();
+    pattern.load(execution);
+    return { execution, decisions: decisionsByTables(tables, pattern) };
+  };
   let executions = 0;
   for (const execution of isSample ? sample(simulator, 1) : canonical!.list()) {
-    const outcome = outcomeOf(simulator.observe(execution));
-    const rounds = correct(outcome).map((p) => outcome.decisions[p]?.round ?? Number.NaN);
+    const { decisions } = outcomeIn(execution);
+    const faulty = faultyIn(execution);
+    const rounds = decisions.map((it, p) => (faulty.has(p) ? -1 : (it?.round ?? Number.NaN)));
     const last = Math.max(...rounds);
     if (last >= 0) byRound[last]!++;
     yield ++executions;

@@ -4,7 +4,7 @@ import { length } from '../../lower-bound/chain/derivation.js';
 import { textbook } from '../../lower-bound/chain/textbook.js';
 import { Random } from '../../random.js';
 import { abbreviated, grouped } from '../../text/count.js';
-import type { NotApplicable } from '../adversary/rules.js';
+import type { NotApplicable } from '../adversary/not-applicable.js';
 import { NoAnswer } from '../algorithm/fault.js';
 import { counterexample, type Problem } from '../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';

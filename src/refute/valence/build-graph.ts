@@ -7,9 +7,8 @@ import { CONSENSUS } from '../algorithm/property.js';
 import { confirmOutcomes } from '../plain-runs/confirm.js';
 import { whyUnmerged } from '../runtime/side-effects.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
-import { exhausting, tableContext } from '../search/exhaust.js';
 import { limitsFor } from '../search/extent.js';
-import { unlessUnfit } from '../search/full-search.js';
+import { FullSearch, tableContext, unlessUnfit } from '../search/full-search.js';
 import { StateTables } from '../search/tables/state-tables.js';
 import { SymmetricTables } from '../search/tables/symmetric-tables.js';
 import { ValenceGraph } from './graph.js';
@@ -58,8 +57,10 @@ function* merged(simulator: Simulator, limit: number): Work<ValenceGraph> {
   const graph = yield* unlessUnfit(ValenceGraph.of(new StateTables(context), limit));
   if (graph instanceof ValenceGraph) return graph;
   // The graph does not know which execution leads to a misbehaviour, but the search does.
-  const searched = yield* exhausting(simulator, { ...CONSENSUS, properties: [] }, limitsFor(limit));
-  if (searched.kind === 'unfit' && searched.execution) outcomeOf(simulator.run(searched.execution));
+  const task = { problem: { ...CONSENSUS, properties: [] }, mostStates: limit };
+  const tables = new StateTables(tableContext(simulator, limitsFor(limit).work));
+  const found = yield* unlessUnfit(new FullSearch(tables, task).run());
+  if (typeof found === 'object' && 'execution' in found) outcomeOf(simulator.run(found.execution));
   throw notMergeable(graph.reason);
 }
 

@@ -21,8 +21,9 @@ import { COINS, checkedCoin } from '../algorithm/coin.js';
 import { answered, faultWithCoin, outcomeOf, type Unjudged } from '../algorithm/fault.js';
 import { modelOf, type NoModel, type Setting } from '../algorithm/judged-model.js';
 import { simplestFault } from '../counterexample/simplest-fault.js';
-import { crossChecked } from '../plain-runs/index.js';
+import { withInstances } from '../plan/follow.js';
 import { adapted } from '../runtime/guarded.js';
+import { Instances } from '../runtime/instances.js';
 import type { Recorder } from '../runtime/recorder.js';
 import { reportedEffects, type SideEffects } from '../runtime/side-effects.js';
 import { Simulator } from '../runtime/simulator/simulator.js';
@@ -107,7 +108,8 @@ export function* findingValences(
   const fault = execution && validate(execution);
   if (fault) return { kind: 'no-execution', model, fault };
   const coin = its.usesCoin ? checkedCoin(request.coin ?? COINS[0]) : undefined;
-  return yield* crossChecked(new Simulator(its, model, recorder), request, job);
+  const instances = new Instances(new Simulator(its, model, recorder), request);
+  return yield* withInstances(instances, 'watched', job);
 
   function* job(given: Simulator): Work<ValenceResult> {
     const simulator = given.withCoin(() => coin);

@@ -32,6 +32,12 @@ export const basis = {
 
 export const plainRuns = object(
   { executions: counted, isAll: { type: 'boolean' } },
-  {},
+  {
+    steps: object(
+      { checked: number, total: number },
+      {},
+      { description: "The search's distinct steps, and how many a real process has repeated." },
+    ),
+  },
   { description: 'The plain runs that gave the same messages and decisions as the search.' },
 );

@@ -11,9 +11,9 @@ import {
 import { type RunSetting, settingOf } from '../../refute/algorithm/setting.js';
 import type { MalformedAttack } from '../../refute/counterexample/malformed.js';
 import { explainRefutation, explainViolation } from '../../refute/explanation.js';
-import type { Judgement, NotFound, Refuted, SearchExtent } from '../../refute/plan/refutation.js';
+import type { Judgement, NotFound, Refuted } from '../../refute/plan/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
-import type { SearchStop } from '../../refute/search/extent.js';
+import type { SearchExtent, SearchStop } from '../../refute/search/extent.js';
 import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
 import type { ProvenOverview } from '../../refute/stages/overview.js';
 import type { Trials } from '../../refute/stages/trials.js';

@@ -17,8 +17,8 @@ import {
   explainViolation,
   propertyName,
 } from '../../refute/explanation.js';
-import { unreached } from '../../refute/plan/reach.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
+import { unreached } from '../../refute/plan/refutation.js';
 import type { Tipping } from '../../refute/stages/tipping.js';
 import { abbreviated, count, grouped, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
@@ -26,6 +26,7 @@ import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import type { Repetition } from './again.js';
 import { assumptionSentences, conditionWords } from './assumptions.js';
+import { attemptLines } from './attempts.js';
 import { renderLastDecisions, renderOverview, renderSometimes } from './coverage.js';
 import { renderDecisions } from './decisions.js';
 import { forgedMessageWords, malformedWords, SUGGESTIONS, uncoveredWords } from './forgeries.js';
@@ -39,7 +40,7 @@ import { chainTrialsWords } from './trials.js';
 interface Extras {
   /** An extra line, such as how to reproduce the counterexample. */
   readonly remark?: (refuted: Refuted) => string;
-  /** Whether to explain how the counterexample was found. */
+  /** Whether to list what was tried, and to explain how a counterexample was found. */
   readonly why?: boolean;
   /** How the reader would waive the check for module state. */
   readonly waiver?: string;
@@ -49,13 +50,14 @@ interface Extras {
 
 /** Renders a judgement as text: the verdict, then the details. */
 export function renderJudgement(judgement: Judgement, style: Style, extras: Extras = {}): string {
+  const tried = extras.why ? `\n${attemptLines(judgement).join('\n')}\n` : '';
   switch (judgement.kind) {
     case 'refuted':
       return renderRefuted(judgement, style, extras);
     case 'proven':
-      return renderProven(judgement, style, extras);
+      return renderProven(judgement, style, extras) + tried;
     case 'not-found':
-      return renderNotFound(judgement, style, extras);
+      return renderNotFound(judgement, style, extras) + tried;
   }
 }
 
@@ -167,7 +169,12 @@ function coverageWords({ coverage, executions, sideEffects, forgeries }: Proven)
 
 function plainRunsWords({ plainRuns }: Proven): string {
   if (plainRuns === undefined) return '';
-  const runs = plainRuns.isAll ? 'all of them' : `a sample of ${grouped(plainRuns.executions)}`;
+  const { steps, isAll } = plainRuns;
+  if (steps && !isAll) {
+    const some = steps.checked === steps.total ? 'all' : `${grouped(steps.checked)} of`;
+    return ` Plain runs confirmed ${some} ${groupedCount(steps.total, 'distinct step')}.`;
+  }
+  const runs = isAll ? 'all of them' : `a sample of ${grouped(plainRuns.executions)}`;
   return ` Plain runs of ${runs} gave the same results.`;
 }
 
@@ -274,6 +281,7 @@ function whyParagraphs(refuted: Refuted): readonly string[] {
     ['How it was found:', ...explainRefutation(refuted)].join('\n'),
     ...(tipping === undefined ? [] : [renderLink(tipping, counterexample).trimEnd()]),
     (isShrunk(refuted) ? first : '') + shrinkingWords(refuted),
+    attemptLines(refuted).join('\n'),
   ];
 }
 

@@ -10,7 +10,7 @@ const folder = sharedFolder();
 const IMPATIENT = '-n 3 -f 1 --timeout 4';
 
 test.concurrent.each([
-  ['no-flush', 'probably forgot to flush', '> reset 0 3 1 0'],
+  ['no-flush', 'probably forgot to flush', '> reset 0 3 1 [01]'],
   ['loop', 'did not finish its turn within 4 s', '> round 1'],
   ['flood-blank', 'blank lines in a row', '> round 1'],
 ])('a program that stalls (%s) is stopped, with the reason', async (mistake, reason, line) => {
@@ -21,7 +21,7 @@ test.concurrent.each([
 
 test.each([
   ['exit', 'exited with code 0 before it finished its turn', 'keep reading commands'],
-  ['crash', 'exited with code 7', 'from the program\\):\n +> reset 0 3 1 0\n[\\s\\S]*> round 1'],
+  ['crash', 'exited with code 7', 'from the program\\):\n +> reset 0 3 1 [01]\n[\\s\\S]*> round 1'],
   ['nonsense', '"Received a message!", which is not part', '< Received a message!'],
   ['version', 'protocol version 2', '< sameview 2'],
   ['no-greeting', 'first line is "rounds 2"', 'print "sameview 1" first'],

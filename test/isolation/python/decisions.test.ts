@@ -38,7 +38,7 @@ test('equal decisions with different texts are an error, not a disagreement', as
 });
 
 test('without a custom property, a decision must be an input value', async () => {
-  expect(await verdict(deciding('("a", v)', 'True'))).toMatch(/^algorithm\.decision.*\('a', 0\)/);
+  expect(await verdict(deciding('("a", v)', 'True'))).toMatch(/^algorithm\.decision.*\('a', 1\)/);
 });
 
 test('parameters named k and values get the problem, unless they have a default', async () => {

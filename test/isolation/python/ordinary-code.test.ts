@@ -75,7 +75,10 @@ test.each([
   ['class Process(FloodSet):\n  def send(self, round): pass', /send has the wrong parameters/],
   ['class A(FloodSet): pass\nclass B(A): pass', /several algorithms: A, B\n.*py#A/],
   ['class A(FloodSet): pass\ndel rounds', /^algorithm.shape: .*no function rounds/],
-  ['class A(FloodSet):\n  def decide(self): return self.seen', /^algorithm.decision: .*\{0, 1\}/],
+  [
+    'class A(FloodSet):\n  def decide(self): return self.seen',
+    /^algorithm.decision: .*returned \{1\}/,
+  ],
   ['class A(FloodSet):\n  def send(s, r, to): return (v for v in s.seen)', /a generator object/],
 ])('the mistake in %j is explained', async (code, expected) => {
   expect(await verdict(`\n${code}`)).toMatch(expected);

@@ -1,3 +1,4 @@
+import { chmodSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../../cli/sameview.js';
 import { recentPython } from '../../tool.js';
@@ -52,6 +53,7 @@ test.each([
   const code = holding(declarations, value);
   expect(await refuting(code)).toMatch(new RegExp(`^proven.*histories, because ${reason}`, 's'));
   expect(await refuting(code, '-n 3 -f 1 -r 1')).toMatch(/^refuted/);
+  expect(await refuting(code, '-n 4 -f 1')).toMatch(/^proven/);
 });
 
 test('a named tuple may be defined in a method', async () => {
@@ -222,3 +224,80 @@ class Process(FloodSet):
     expect(text).toMatch(/^proven.* under 1 assumption\n.*\nThis assumes that the numpy module/);
   },
 );
+
+test.each([
+  [
+    'the identity of a frozenset',
+    'self.a, self.b = frozenset([value]), None',
+    'self.b = self.a',
+    'self.a is self.b',
+  ],
+  [
+    'the position of pop in a set',
+    'self.a = {0, 1}',
+    'self.a.add(self.a.pop())',
+    'self.a.pop() == 1',
+  ],
+])(
+  'a rare step that changes %s, which a copy loses, is found',
+  async (_, start, rare, isMarked) => {
+    const code = `
+class Process(FloodSet):
+    def __init__(self, p, n, f, value):
+        super().__init__(p, n, f, value)
+        self.p, self.heard = p, None
+        ${start}
+    def receive(self, round, inbox):
+        if round == 2 and self.heard and list(inbox) == [1]:
+            ${rare}
+        self.heard = round == 1 and self.p == 2 and inbox == {0: {0}, 1: {1}}
+        super().receive(round, inbox)
+    def decide(self):
+        return 1 if ${isMarked} else min(self.seen)`;
+    expect(await refuting(code, '-n 4 -f 2')).toMatch(/^refuted.*A faster search was discarded/s);
+  },
+);
+
+test('a value that is random on import is named, unless the check is waived', async () => {
+  const code = (accepts: string) => `
+import os
+KEY = os.urandom(8).hex()
+class Process(FloodSet):
+    def send(self, round, to):
+        return self.seen, KEY
+    def receive(self, round, inbox):
+        super().receive(round, {q: seen for q, (seen, key) in inbox.items() if ${accepts}})`;
+  const named = /algorithm.side-effect: .*KEY.* gets a new value each time the file is loaded/;
+  expect(await output('run', source(code('key == KEY')), '011 -f 1')).toMatch(named);
+  expect(await output('run', source(code('True')), '011 -f 1')).toMatch(/^holds/);
+  expect(await output('run', source(code('False')), '011 -f 1')).toMatch(/^violated/);
+  expect(await refuting(code('True'))).toMatch(named);
+  expect(await refuting(code('True'), '-n 3 -f 1 --assume-stateless')).toMatch(/^proven/);
+});
+
+test.each([
+  ['for q in inbox.keys()', '-n 3 -f 1', 1],
+  ['for q in inbox.keys()', '-n 3 -f 1 -r 1', 1],
+  ['for q in inbox.keys() - {"me"}', '-n 3 -f 1', 7],
+])('code with "%s" and %s starts %i interpreters', async (loop, options, expected) => {
+  const log = write(`starts${expected}${options.length}.txt`, '');
+  const python = write(
+    `python${expected}${options.length}`,
+    `#!/bin/sh\necho >> '${log}'\nexec python3 "$@"\n`,
+  );
+  chmodSync(python, 0o755);
+  const file = write(
+    `keys${expected}.py`,
+    `def rounds(n, f): return f + 1
+class Process:
+    def __init__(self, p, n, f, value): self.value = value
+    def send(self, round, to): return {"value": self.value}
+    def receive(self, round, inbox):
+        ${loop}: self.value = min(self.value, inbox[q]["value"])
+    def decide(self): return self.value`,
+  );
+  expect(await output('refute', file, `${options} --python ${python}`)).toMatch(
+    /^(proven|refuted)/,
+  );
+  expect(readFileSync(log, 'utf8')).toHaveLength(expected);
+});

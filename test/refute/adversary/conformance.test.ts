@@ -98,11 +98,11 @@ describe.each(CASES)('$failures with n=$n, f=$f and $rounds rounds', ({ failures
       .filter((_, i) => i % Math.ceil(all.length / 8) === 0)
       .concat(all.at(-1)!)) {
       const found = searchedFor((it) => textOf(it) !== wanted);
-      if (found.kind !== 'broken') throw new Error(found.kind);
-      expect([adversary.validate(found.execution), outcomeIn(found.execution)]).toEqual([
-        undefined,
-        wanted,
-      ]);
+      if (found.kind !== 'violated') throw new Error(found.kind);
+      expect([
+        adversary.validate(found.counterexample.execution),
+        outcomeIn(found.counterexample.execution),
+      ]).toEqual([undefined, wanted]);
     }
   });
 

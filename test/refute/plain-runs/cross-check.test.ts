@@ -1,7 +1,8 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { refuteIsolated } from '../../../src/isolation/isolate.js';
 import { loadAlgorithm } from '../../../src/isolation/load/load.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
+import { eig } from '../../../src/refute/bundled/eig.js';
 import { floodmin } from '../../../src/refute/bundled/floodmin.js';
 import { floodset } from '../../../src/refute/bundled/floodset.js';
 import { phaseKing } from '../../../src/refute/bundled/phase-king.js';
@@ -190,5 +191,62 @@ test('an exception in a plain run has the line of the source', async () => {
   );
   expect(replay(algorithm, x('000'), { f: 1 })).toMatchObject({
     fault: { stack: [expect.stringMatching(/case\d+\.mjs:2\)$/)] },
+  });
+});
+
+test('a proof says how many distinct steps a real process has repeated', () => {
+  const stepsOf = (algorithm: Algorithm, n: number, f: number) => {
+    const result = refute(algorithm, exhaustive(n, f));
+    return result.kind === 'proven' ? result.plainRuns!.steps! : expect.fail(result.kind);
+  };
+  const [few, many] = [stepsOf(floodset, 6, 3), stepsOf(eig, 4, 2)];
+  expect(few.checked).toBe(few.total);
+  expect(many.checked).toBeLessThan(many.total);
+  expect(stepsOf(eig, 4, 2)).toEqual(many);
+});
+
+test('a step that differs in a real process voids a proof, however rare it is', () => {
+  // Only p4 can hear p0 and p2 alone in round 1, and only if two others crash without reaching it.
+  const rare = (wrong: number): Algorithm<{ p: number; least: number }, number> => ({
+    name: 'rare',
+    rounds: (_n, f) => f + 1,
+    init: (p, _n, _f, least) => ({ p, least }),
+    send: ({ least }) => least,
+    receive({ p, least }, round, inbox) {
+      const heard = inbox.map(({ from, message }) => `${from}=${message}`).join();
+      const isRare = p === 4 && round === 1 && least === 1 && heard === '0=1,2=0';
+      return { p, least: isRare ? wrong : Math.min(least, ...inbox.map((it) => it.message)) };
+    },
+    decide: ({ least }) => least,
+  });
+  const request = { n: 5, f: 2, method: { kind: 'exhaustive', limit: 3000 } } as const;
+  expect(refute(posing(rare(0), rare(0)), request).kind).toBe('proven');
+  expect(refute(posing(rare(0), rare(1)), request)).toMatchObject({
+    sideEffects: { discarded: { reason: expect.stringMatching(/^p4 sends 1 to p0 in round 2/) } },
+  });
+});
+
+test('a slow clock changes no result', () => {
+  const usual = refute(floodset, exhaustive(3, 1));
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 60_000));
+  try {
+    expect(refute(floodset, exhaustive(3, 1))).toEqual(usual);
+  } finally {
+    clock.mockRestore();
+  }
+});
+
+test('a key that is random on loading is named if a result depends on it', async () => {
+  const algorithm = await floodMin(
+    'const KEY = Math.random();',
+    `send: (v) => [v, KEY],
+    receive: (v, round, inbox) =>
+      Math.min(v, ...inbox.flatMap(({ message }) => (message[1] === KEY ? message[0] : [])))`,
+  );
+  const reason = expect.stringMatching(/KEY.* gets a new value each time the file is loaded/);
+  expect(replay(algorithm, x('011'), { f: 1 })).toMatchObject({ fault: { reason } });
+  expect(refute(algorithm, { n: 3, f: 1 })).toMatchObject({
+    sideEffects: { discarded: { reason } },
   });
 });

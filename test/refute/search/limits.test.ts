@@ -9,11 +9,11 @@ import type { NotFound, Refutation, SystemSize } from '../../../src/refute/plan/
 import { provableSize } from '../../../src/refute/plan/smaller-size.js';
 import { refute } from '../../../src/refute/refute.js';
 import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
-import { exhausting } from '../../../src/refute/search/exhaust.js';
 import { mayFinish, stopWords } from '../../../src/report/refute/stop.js';
 import { runToEnd } from '../../../src/work.js';
 import { slowTest } from '../../law.js';
 import { exhaustive } from '../request.js';
+import { exhausting } from './by-tables.js';
 
 function searchedWith(work: number, algorithm: Algorithm, n: number, f: number) {
   const simulator = new Simulator(algorithm, { n, f, rounds: f + 1 }, undefined, {});
@@ -29,7 +29,6 @@ test('a search stops at the same point every time, and says how far it got', () 
       stop: {
         round: 2,
         statesByRound: [3, expect.any(Number)],
-        asymmetry: 'it reads the senders of messages',
       },
     },
   });
@@ -65,7 +64,7 @@ slowTest('a bug that needs no failure is found although all failures are out of 
   const found = runToEnd(
     exhausting(simulator, CONSENSUS, { states: Number.POSITIVE_INFINITY, work: 5e6 }),
   );
-  expect(found).toMatchObject({ kind: 'broken', execution: { crashes: [] } });
+  expect(found).toMatchObject({ counterexample: { execution: { crashes: [] } } });
 });
 
 test.each([

@@ -87,8 +87,8 @@ function expectSameVerdict(
   const { fewest, lastDecisions } = judgeEach(outcomes, model, problem);
   if (merged.kind === 'passed')
     expect([fewest, merged.lastDecisions]).toEqual([Number.POSITIVE_INFINITY, lastDecisions]);
-  else if (merged.kind === 'broken') {
-    const { execution } = merged;
+  else if (merged.kind === 'violated') {
+    const { execution } = merged.counterexample;
     expect(faultsOf(model, execution)).toEqual([]);
     expect(isBroken(execution, run(algorithm, execution, model), problem)).toBe(true);
     expect(execution.inputs.filter((_, p) => !isCorrect(execution, p))).toHaveLength(fewest);
@@ -118,8 +118,8 @@ law(
     const asked = { ...problem, properties: its };
     const found = exhaust(algorithm, model, asked);
     if (found.kind === 'passed') return found.lastDecisions;
-    if (found.kind !== 'broken') throw new Error(JSON.stringify(found));
-    const { execution } = found;
+    if (found.kind !== 'violated') throw new Error(JSON.stringify(found));
+    const { execution } = found.counterexample;
     expect(faultsOf(model, execution)).toEqual([]);
     expect(isBroken(execution, run(algorithm, execution, model), asked)).toBe(true);
     return execution.inputs.filter((_, p) => !isCorrect(execution, p)).length;

@@ -292,7 +292,7 @@ const RARE = { process: 0, round: 1, heard: 1 << 3, seen: 1 };
 
 test.each(Object.keys(MARKS))('the merged search finds %s, or gives up', (name) => {
   const { kind } = exhaust(noticing(MARKS[name]!, RARE), { n: 4, f: 2, rounds: 3 });
-  expect(['broken', 'unfit']).toContain(kind);
+  expect(['violated', 'unfit', 'faulty']).toContain(kind);
 });
 
 // Where it gives up, each execution is run, whatever the mark is.

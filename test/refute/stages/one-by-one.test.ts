@@ -10,7 +10,7 @@ import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import { floodmin } from '../../../src/refute/bundled/floodmin.js';
 import { hastyFloodset } from '../../../src/refute/bundled/hasty-floodset.js';
 import { refute } from '../../../src/refute/refute.js';
-import { DecisionsByView } from '../../../src/refute/stages/one-by-one.js';
+import { DecisionsByView } from '../../../src/refute/stages/decisions-by-view.js';
 import { anExecution } from '../../arbitraries.js';
 import { largest, law } from '../../law.js';
 import { Names, viewsOf } from '../../oracle/views.js';

@@ -6,6 +6,7 @@ dispatch.py      turns a request into a call
 load.py          checks the user's class, which importer.py imports
 steps.py         calls the class on copies of states, for a search
 plain.py         calls the class on real objects, each in its own instance.py of the user's modules
+varying.py       finds the variables that get a new value in each instance
 store.py         numbers states and messages
 values.py        copies and compares Python values
 shared.py        detects changes to globals, class variables and default arguments

@@ -31,7 +31,8 @@ class Instance:
             sys.modules["random"].setstate(random)
         self.kind = getattr(self.module, algorithm.name)
         self.algorithm = algorithm
-        self.names = Names([self.module, *self.modules.values()])
+        self.all_modules = [self.module, *self.modules.values()]
+        self.names = Names(self.all_modules)
         self.constants = OwnConstants(constants, original, self.names)
 
     def function(self, name: str, original: object) -> Any:

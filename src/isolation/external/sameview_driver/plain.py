@@ -8,7 +8,7 @@ on, as in a search, a new one replays the history.
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any, NamedTuple
 
 from .failure import Failure, call
@@ -17,6 +17,7 @@ from .load import Definition, Problem, with_problem
 from .names import Names
 from .printed import unprinted
 from .store import Store, frozen, shown, thawed
+from .varying import ImportedValues, Place, name_of
 
 SPARE_PROCESSES = 64
 """The objects that are kept beyond two for each process, which the hexagon needs."""
@@ -46,6 +47,8 @@ class Host(NamedTuple):
     names: Callable[[], Names]
     decision: Callable[[object], object]
     check_shared: Callable[[str], None]
+    begin_call: Callable[[int], None]
+    imported: ImportedValues
 
 
 class PlainSteps:
@@ -55,18 +58,28 @@ class PlainSteps:
         self._host = host
         self._calls: list[Call] = []
         self._live: dict[int, Process] = {}
+        self._reused: Instance | None = None
+        self._sizes: dict[int, int] = {}
+        self._varying: list[Place] = []
+        self.shares_varying = False
+        """Whether each instance gets the original's value of a variable that varies."""
 
     def is_available(self) -> bool:
         """False if the user's file cannot be run a second time."""
         try:
-            self._new_instance()
+            instance = self._new_instance()
         except Failure:
             return False
+        self._varying = self._host.imported.differing(ImportedValues(instance.all_modules))
         return True
+
+    def varying(self) -> str | None:
+        """A variable that differs between the instances. Call `is_available` first."""
+        return name_of(self._varying[0]) if self._varying and not self.shares_varying else None
 
     def init(self, problem: Problem, p: int, n: int, f: int, *rest: float) -> int:
         def perform(_: None) -> tuple[Process, object]:
-            instance, algorithm = self._new_instance(), self._host.algorithm
+            instance, algorithm = self._reused or self._new_instance(), self._host.algorithm
             with instance.active():
                 # These have been called on the original, and may store n and f.
                 for name in ("supports_size", "rounds"):
@@ -80,31 +93,79 @@ class PlainSteps:
 
     def send(self, state: int, round: int) -> tuple[int, object]:
         """Calls `send` for every receiver. The result has False in the sender's own place."""
+        return self._method(state, "send", lambda process: self._send(process, round))
 
-        def message_to(to: int, process: Process) -> int | None:
+    def receive(self, state: int, round: int, senders: list[int], messages: list[int]) -> object:
+        def run(process: Process) -> None:
+            self._receive(process, round, zip(senders, messages))
+
+        return self._method(state, "receive", run)
+
+    def decide(self, state: int) -> object:
+        return self._method(state, "decide", self._decide)
+
+    def play(self, rounds: int, histories: list[Any]) -> list[object]:
+        """Takes each new process through its inboxes, as call i for history i.
+
+        A result has the messages of each round, the decision with its round, and the total size of
+        all messages. It is None if a method raises an exception or sends what cannot be sent.
+        """
+        results: list[object] = []
+        # Running the file can take far longer than a history, so a batch shares one instance.
+        self._reused = self._new_instance()
+        try:
+            for i, (state, inboxes) in enumerate(histories):
+                self._host.begin_call(i)
+                results.append(self._play_unless_failing(state, rounds, inboxes))
+        finally:
+            self._reused = None
+        self._host.check_shared("a method")
+        return results
+
+    def _play_unless_failing(self, state: int, rounds: int, inboxes: list[Any]) -> object:
+        try:
+            return self._play(self._take(state), rounds, inboxes)
+        except Failure as failure:
+            if failure.kind not in ("threw", "message"):
+                raise
+            return None
+
+    def _play(self, process: Process, rounds: int, inboxes: list[Any]) -> object:
+        sent: list[Any] = []
+        decision = None
+        with process.instance.active(), unprinted():
+            for round in range(len(inboxes) + 1):
+                if round > 0:
+                    sent.append(self._send(process, round))
+                    self._receive(process, round, inboxes[round - 1])
+                if decision is None and (self._host.algorithm.early or round == rounds):
+                    answer = self._decide(process)
+                    decision = None if answer is None else (answer, round)
+        messages = [it for all_sent in sent for it in all_sent if type(it) is int]
+        messages += [number for inbox in inboxes for _, number in inbox]
+        return sent, decision, sum(map(self._size_of, messages))
+
+    def _size_of(self, message: int) -> int:
+        if message not in self._sizes:
+            self._sizes[message] = len(repr(self._host.store.trees[message]))
+        return self._sizes[message]
+
+    def _send(self, process: Process, round: int) -> object:
+        def message_to(to: int) -> int | None:
             message, constants = call(process.object.send, round, to), process.instance.constants
             constants.forget_changed()
             tree = frozen(message, constants, is_message=True)
             return None if tree is None else self._host.store.number_of_message(tree)
 
-        def run(process: Process) -> object:
-            return [to != process.p and message_to(to, process) for to in range(process.n)]
+        return [to != process.p and message_to(to) for to in range(process.n)]
 
-        return self._method(state, "send", run)
+    def _receive(self, process: Process, round: int, messages: Iterable[Sequence[int]]) -> None:
+        trees, constants = self._host.store.trees, process.instance.constants
+        inbox = {sender: thawed(trees[number], constants) for sender, number in messages}
+        call(process.object.receive, round, inbox)
 
-    def receive(self, state: int, round: int, senders: list[int], messages: list[int]) -> object:
-        def run(process: Process) -> None:
-            trees, constants = self._host.store.trees, process.instance.constants
-            inbox = {q: thawed(trees[it], constants) for q, it in zip(senders, messages)}
-            call(process.object.receive, round, inbox)
-
-        return self._method(state, "receive", run)
-
-    def decide(self, state: int) -> object:
-        def run(process: Process) -> object:
-            return self._host.decision(self._in_original(call(process.object.decide), process))
-
-        return self._method(state, "decide", run)
+    def _decide(self, process: Process) -> object:
+        return self._host.decision(self._in_original(call(process.object.decide), process))
 
     def show(self, state: int) -> str:
         process = self._take(state)
@@ -134,7 +195,10 @@ class PlainSteps:
         return value
 
     def _new_instance(self) -> Instance:
-        return Instance(self._host.algorithm, self._host.names(), self._host.store.constants)
+        instance = Instance(self._host.algorithm, self._host.names(), self._host.store.constants)
+        if self.shares_varying and self._varying:
+            self._host.imported.copy_to(instance.all_modules, self._varying)
+        return instance
 
     def _method(
         self, state: int, name: str, run: Callable[[Process], object]
@@ -171,8 +235,17 @@ class PlainSteps:
             with unprinted():
                 process, result = step.perform(process)
             if result != step.result:
-                reason = f"{step.name} gave different results for the same state and arguments"
-                raise Failure(
-                    "side-effect", reason, "remove random numbers, clocks, id() and files"
-                )
+                raise self._unrepeatable(step.name)
         return process  # type: ignore[no-any-return]
+
+    def _unrepeatable(self, method: str) -> Failure:
+        variable = self.varying()
+        if variable is None:
+            reason = f"{method} gave different results for the same state and arguments"
+            return Failure("side-effect", reason, "remove random numbers, clocks, id() and files")
+        return Failure(
+            "side-effect",
+            f"{variable} gets a new value each time the file is loaded, "
+            "so each process has its own",
+            f"give {variable} a fixed value. If it never affects a result, use --assume-stateless",
+        )

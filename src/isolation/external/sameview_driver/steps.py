@@ -24,6 +24,7 @@ from .printed import unprinted
 from .shared import SharedData
 from .store import PLAIN_DATA, Store, frozen, shown
 from .values import Freezer, Thawer, Tree, Uncopyable, leaves_of
+from .varying import ImportedValues
 
 WAIVER = "If it never affects a result, use --assume-stateless"
 # Watched code that imports no clock and no random numbers is only spot-checked after a while.
@@ -53,7 +54,15 @@ class Steps:
         ]
         self._sets = SetUse(self._reach.paths, set(others))
         self.plain = PlainSteps(
-            Host(self._algorithm, self._store, self._names, self._decision, self._check_shared)
+            Host(
+                self._algorithm,
+                self._store,
+                self._names,
+                self._decision,
+                self._check_shared,
+                begin_call,
+                ImportedValues(self._shared.modules),
+            )
         )
 
     def describe(self) -> object:
@@ -76,6 +85,7 @@ class Steps:
     def prepare(self, is_watching: bool) -> None:
         """Starts a search. `rounds` may have stored n and f in globals by now."""
         self._is_watching = is_watching
+        self.plain.shares_varying = not is_watching
         self._shared.record()
         self._is_trusted = is_watching and not self._reach.unrepeatable
 

@@ -16,7 +16,7 @@ import {
   type Problem,
 } from '../../algorithm/property.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
-import type { NotApplicable } from '../rules.js';
+import type { NotApplicable } from '../not-applicable.js';
 import { runDoubles } from './hexagon-doubles.js';
 import { MOST_FORGED, windowExecution, windowOutcome } from './hexagon-window.js';
 

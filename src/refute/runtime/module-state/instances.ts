@@ -7,6 +7,7 @@ import type { PlainProgram } from '../plain-program.js';
 import type { Simulator } from '../simulator/simulator.js';
 import type { StateCell } from './cells.js';
 import { withOwnCells, withOwnInstances } from './per-process.js';
+import { varyingVariable } from './varying.js';
 
 const COST = { start: 10, call: 2 };
 
@@ -53,5 +54,9 @@ export function plainProgram(
     const instances = withOwnInstances(algorithm, fresh, recorder);
     return accesses.length === 0 ? instances : withOwnCells(instances, accesses, recorder);
   };
-  return { algorithm: once(create), cost: COST };
+  return {
+    algorithm: once(create),
+    cost: COST,
+    varyingVariable: once(() => varyingVariable(fresh)),
+  };
 }

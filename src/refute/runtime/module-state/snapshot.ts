@@ -1,5 +1,6 @@
 import { types } from 'node:util';
 import type { Assumption } from '../../algorithm/assumption.js';
+import { OWN_DISPLAY } from '../../algorithm/display.js';
 import { sourceOfFunction as sourceOf } from '../function-syntax.js';
 import type { HiddenParts, Inspector } from '../inspector.js';
 import { LANGUAGE } from '../language.js';
@@ -33,6 +34,17 @@ const PACKAGE = /.*\bnode_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/s;
 /** Globals that existed before the user's code was loaded. */
 const INITIAL_GLOBALS: ReadonlySet<PropertyKey> = new Set(Reflect.ownKeys(globalThis));
 
+/**
+ * Test runners replace `Error.prepareStackTrace` with large source-map libraries, and `unscopables`
+ * is slow to compare. The other fields are sameview's own.
+ */
+const UNFOLLOWED: readonly PropertyKey[] = [
+  'prepareStackTrace',
+  Symbol.unscopables,
+  LANGUAGE,
+  OWN_DISPLAY,
+];
+
 /** Any code can reach these through a literal, and users add methods to them. */
 const PROTOTYPES = [Object, Array, Map, Set, String, Number];
 
@@ -43,6 +55,8 @@ const PROTOTYPES = [Object, Array, Map, Set, String, Number];
  */
 export class ModuleSnapshot {
   readonly cells: StateCell[] = [];
+  /** Whether it reaches a function that treats proxies specially, as `structuredClone` does. */
+  mayNoticeProxies = false;
   /** By subject, or by script for Node's own functions. */
   readonly #unknown = new Map<string, Assumption>();
   /** Each object and its name, in discovery order. */
@@ -155,12 +169,14 @@ export class ModuleSnapshot {
   #visitCode(inspector: Inspector, code: object, name: string): boolean {
     const source = sourceOf(code);
     if (isNative(code)) {
+      this.mayNoticeProxies ||= !isStandard(code) || Object(code).name === 'structuredClone';
       if (!isStandard(code)) this.#visitSlots(inspector, code, name);
       return true;
     }
     const parts = inspector.read(code);
     const { script = '' } = parts;
     if (script.startsWith('node:')) {
+      this.mayNoticeProxies ||= !/assert|console|inspect/.test(script);
       if (!isHarmlessNodeScript(script)) this.#noteUnrepeatable(name, script);
       return false;
     }
@@ -219,6 +235,7 @@ export class ModuleSnapshot {
   #visitGlobal(name: string, source: string, mayBeAssigned: boolean): void {
     if (HOST_GLOBALS.get(name)) this.#noteUnrepeatable(name);
     if (name === 'process') this.#visitProcess(source);
+    if (name === 'structuredClone') this.mayNoticeProxies = true;
     const field = Reflect.getOwnPropertyDescriptor(globalThis, name);
     // Node creates some globals on first use.
     if (HOST_GLOBALS.has(name) || field?.get) return;
@@ -300,11 +317,7 @@ function isTestTool(object: object): boolean {
 
 function keysToFollow(object: object): readonly PropertyKey[] {
   if (ArrayBuffer.isView(object) || (Array.isArray(object) && object.length > 100)) return [];
-  // Test runners replace `Error.prepareStackTrace` with large source-map libraries.
-  // `unscopables` is of no interest either, and slow to compare.
-  return Reflect.ownKeys(object).filter(
-    (key) => key !== 'prepareStackTrace' && key !== Symbol.unscopables && key !== LANGUAGE,
-  );
+  return Reflect.ownKeys(object).filter((key) => !UNFOLLOWED.includes(key));
 }
 
 function hasPrivateFields(object: object): boolean {

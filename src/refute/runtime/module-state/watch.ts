@@ -13,6 +13,7 @@ export class ModuleWatch {
   /** The number of steps between comparisons of the large cells. */
   readonly #stride: number;
   #steps = 0;
+  #hasBegun = false;
   /** A complete comparison is slow, so it runs at growing intervals, and at the end. */
   #nextComplete = 256;
 
@@ -41,7 +42,10 @@ export class ModuleWatch {
     };
     return {
       ...algorithm,
-      init: (p, size, f, input, coin) => checked(algorithm.init(p, size, f, input, coin)),
+      init: (p, size, f, input, coin) => {
+        this.#hasBegun = true;
+        return checked(algorithm.init(p, size, f, input, coin));
+      },
       // Sending to all receivers is one step, and the last receiver is either n−2 or n−1.
       send: (state, round, to) =>
         to < n - 2 ? algorithm.send(state, round, to) : checked(algorithm.send(state, round, to)),
@@ -52,6 +56,8 @@ export class ModuleWatch {
 
   /** Compares all cells completely. */
   compareAll(): void {
+    // A variable that `init` sets to a constant has no value to compare before the first step.
+    if (!this.#hasBegun) return;
     this.changed ??= this.cells.find((cell) => cell.hasChanged());
   }
 

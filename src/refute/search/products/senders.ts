@@ -54,7 +54,7 @@ interface OfferedMove extends Move {
 }
 
 /** Moves and classes are only a cache, which is dropped when it has this many members times n. */
-const MOST_CACHED = 1 << 19;
+const MOST_CACHED = 1 << 18;
 
 /** The first half of a round: what each process may send, and what may happen to it. */
 export class Senders {
@@ -146,13 +146,14 @@ export class Senders {
     for (const hasCorrect of [true, false])
       for (const [row, { correct, faulty }] of byRow)
         if (correct.length > 0 === hasCorrect) classes.push(this.#classOf(row, correct, faulty));
-    return classes;
+    return classes.slice();
   }
 
   #classOf(row: number, correct: readonly Move[], faulty: readonly Move[]): SenderClass {
     const { n } = this.space.tables.model;
     const cheap = correct.length > 0 ? correct : faulty;
-    const moves = cheap === correct && faulty.length > 0 ? [...correct, ...faulty] : cheap;
+    // Unlike an array that has grown, this one has no spare capacity, and many are cached.
+    const moves = correct.concat(faulty);
     const set = this.#setAfter(moves);
     return {
       cost: cheap === correct ? 0 : 1,
@@ -161,7 +162,7 @@ export class Senders {
       messages: this.#rows.cell(row, n),
       moves,
       set,
-      cheapSet: moves === cheap ? set : this.#setAfter(cheap),
+      cheapSet: moves.length === cheap.length ? set : this.#setAfter(cheap),
       receives: moves.some(({ fate }) => isRunning(fate.status)),
     };
   }

@@ -1,9 +1,13 @@
+import { sortDescending } from '../../../collections/rows.js';
 import type { Execution } from '../../../kernel/model/execution.js';
+import type { PackedExecution } from '../../../kernel/model/packed-execution.js';
 import type { Received } from '../../algorithm/algorithm.js';
 import { outcomeOf } from '../../algorithm/fault.js';
 import { copyMessage } from '../../algorithm/message.js';
+import type { Outcome } from '../../algorithm/outcome.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import { runWatched } from '../../runtime/simulator/watched.js';
+import { unpackDecision } from './packed-decision.js';
 import type { LocalState, StepTables } from './step-tables.js';
 
 /** A process's inbox in each round in which it takes a step, round 1 first. */
@@ -44,4 +48,32 @@ export function follow(
     },
     tables.begin(process, input),
   );
+}
+
+/**
+ * The decisions that tables give in an execution without forged messages.
+ * @param pattern has the execution loaded
+ * @throws whatever the tables throw
+ */
+export function decisionsByTables(
+  tables: StepTables,
+  pattern: PackedExecution,
+): Outcome['decisions'] {
+  const { n, rounds } = tables.model;
+  const locals = pattern.inputs.map((input, p) => tables.begin(p, input));
+  const [outboxes, inbox] = [new Int32Array(n), new Int32Array(n)];
+  const inboxOf = (p: number, round: number): Int32Array => {
+    for (let q = 0; q < n; q++)
+      inbox[q] = q !== p && pattern.hears(p, q, round) ? tables.messageIn(outboxes[q]!, p) : 0;
+    if (tables.isAnonymous) sortDescending(inbox, n);
+    return inbox;
+  };
+  for (let round = 1; round <= rounds; round++) {
+    for (let p = 0; p < n; p++)
+      if (pattern.computes(p, round - 1)) outboxes[p] = tables.send(locals[p]!, p, round);
+    for (let p = 0; p < n; p++)
+      if (pattern.computes(p, round))
+        locals[p] = tables.receive(tables.afterSending(outboxes[p]!), round, inboxOf(p, round), p);
+  }
+  return locals.map((it) => unpackDecision(tables.decisionOf(it)));
 }

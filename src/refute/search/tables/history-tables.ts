@@ -8,6 +8,7 @@ import { COST } from '../../runtime/work-meter.js';
 import { MessageNumbers } from '../values/message-numbers.js';
 import type { PackedDecision } from './packed-decision.js';
 import { RepeatSample } from './repeat-sample.js';
+import type { RecordedStep, RecordingTables } from './step-tables.js';
 import { type LocalState, type Outbox, StepTables, type TableContext } from './step-tables.js';
 
 /**
@@ -35,7 +36,7 @@ const MOST_ENTRIES = 1 << 12;
  * real execution, from `init` or from a copy of a frequently used state.
  * @lemma L1
  */
-export class HistoryTables extends StepTables {
+export class HistoryTables extends StepTables implements RecordingTables {
   /** Estimates whether comparing states would be faster after all. */
   readonly sample = new RepeatSample();
   readonly #messages = new MessageNumbers();
@@ -56,7 +57,7 @@ export class HistoryTables extends StepTables {
     super(context, false);
   }
 
-  get size(): number {
+  get rows(): number {
     return this.#histories.size;
   }
 
@@ -79,6 +80,22 @@ export class HistoryTables extends StepTables {
     this.#key[2] = 0;
     for (let from = 0; from < inbox.length; from++) this.#key[1 + from] = inbox[from]!;
     return this.#localOf(this.#enter(process, round, this.decisionOf(history)), round);
+  }
+
+  stepIn(history: number): RecordedStep | undefined {
+    const source = this.#histories.cell(history, 0);
+    if (source < 0 || this.decisionOf(history) === UNKNOWN) return undefined;
+    const [, round] = this.#placeOf(history);
+    return { source, round, result: history };
+  }
+
+  messageInRow(history: number, from: number): number {
+    return this.#histories.cell(history, 1 + from);
+  }
+
+  knownOutbox(history: number, sender: number): Outbox | undefined {
+    const outbox = this.#outboxes.at(history);
+    return outbox === UNSENT || this.#placeOf(history)[0] !== sender ? undefined : outbox;
   }
 
   decisionOf(history: number): PackedDecision {

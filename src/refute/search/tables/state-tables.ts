@@ -10,6 +10,7 @@ import type { DeadFields } from '../values/dead-fields.js';
 import { InboxEntries, NotAnonymous } from './inbox-entries.js';
 import { countOrders, ordersOf } from './orders.js';
 import { type PackedDecision, packDecision } from './packed-decision.js';
+import type { RecordedStep, RecordingTables } from './step-tables.js';
 import {
   type LocalState,
   type Outbox,
@@ -65,7 +66,7 @@ const BATCH = 512;
  * distinct argument, with a fresh copy. If it returns new objects in its state, it is called
  * twice, as `Values` requires.
  */
-export class StateTables extends StepTables {
+export class StateTables extends StepTables implements RecordingTables {
   readonly #locals = new Rows(2);
   readonly #localKey = new Int32Array(2);
   readonly #begun = new Map<number, LocalState>();
@@ -144,6 +145,29 @@ export class StateTables extends StepTables {
       this.#sent.set(entry, this.addOutbox(after, messages));
     }
     return this.#sent.at(entry);
+  }
+
+  get rows(): number {
+    return this.#received.size;
+  }
+
+  stepIn(row: number): RecordedStep | undefined {
+    const [receipts, result] = [this.#receipts, this.#received.at(row)];
+    if (result < 0) return undefined;
+    return { source: receipts.cell(row, 0), round: receipts.cell(row, 1), result };
+  }
+
+  messageInRow(row: number, from: number): number {
+    return this.#receipts.cell(row, 2 + from);
+  }
+
+  knownOutbox(local: LocalState, sender: number, round: number): Outbox | undefined {
+    const key = this.#sendKey;
+    key.set([local, this.#isOneForAll ? 0 : sender, round]);
+    const entry = this.#sends.find(key);
+    return entry === undefined || this.#sent.at(entry) === UNKNOWN
+      ? undefined
+      : this.#sent.at(entry);
   }
 
   override announceSends(senders: readonly Sender[], round: number): void {

@@ -162,3 +162,22 @@ export abstract class StepTables implements TableContext {
     return after;
   }
 }
+
+/** A call of `receive` that tables have made. */
+export interface RecordedStep {
+  /** The local state after sending, and the one after receiving. */
+  readonly source: LocalState;
+  readonly result: LocalState;
+  readonly round: number;
+}
+
+/** Tables that can list the steps that they have computed, without computing any more. */
+export interface RecordingTables extends StepTables {
+  /** The number of rows, which `stepIn` and `messageInRow` take. */
+  readonly rows: number;
+  /** Undefined if the row is not a step, or if the step failed. */
+  stepIn(row: number): RecordedStep | undefined;
+  /** One message of a step's inbox, as `receive` was given it. */
+  messageInRow(row: number, from: number): number;
+  knownOutbox(local: LocalState, sender: number, round: number): Outbox | undefined;
+}

@@ -20,21 +20,22 @@ import {
  * `NotAnonymous` otherwise.
  */
 export class SymmetricTables extends StepTables {
-  readonly #each: StateTables;
+  /** The steps of the single processes. */
+  readonly each: StateTables;
   readonly #locals = new Rows(this.model.n);
   readonly #outboxes = new Map<number, Outbox>();
 
   constructor(context: TableContext) {
     super(context, true);
-    this.#each = new StateTables(context, { anonymous: 'any-order' });
+    this.each = new StateTables(context, { anonymous: 'any-order' });
   }
 
   override get isBatched(): boolean {
-    return this.#each.isBatched;
+    return this.each.isBatched;
   }
 
   begin(_process: number, input: Value): LocalState {
-    return this.#localOf((p) => this.#each.begin(p, input));
+    return this.#localOf((p) => this.each.begin(p, input));
   }
 
   send(local: LocalState, _sender: number, round: number): Outbox {
@@ -50,27 +51,27 @@ export class SymmetricTables extends StepTables {
         local: this.#as(process, local),
         process,
       }));
-    this.#each.announceSends(senders.flatMap(asEach), round);
+    this.each.announceSends(senders.flatMap(asEach), round);
   }
 
   override announce(local: LocalState, round: number, inbox: Int32Array): void {
-    for (let p = 0; p < this.model.n; p++) this.#each.announce(this.#as(p, local), round, inbox, p);
+    for (let p = 0; p < this.model.n; p++) this.each.announce(this.#as(p, local), round, inbox, p);
   }
 
   receive(local: LocalState, round: number, inbox: Int32Array): LocalState {
-    return this.#localOf((p) => this.#each.receive(this.#as(p, local), round, inbox, p), local);
+    return this.#localOf((p) => this.each.receive(this.#as(p, local), round, inbox, p), local);
   }
 
   stopped(decision: PackedDecision): LocalState {
-    return this.#localOf(() => this.#each.stopped(decision));
+    return this.#localOf(() => this.each.stopped(decision));
   }
 
   decisionOf(local: LocalState): PackedDecision {
-    return this.#each.decisionOf(this.#as(0, local));
+    return this.each.decisionOf(this.#as(0, local));
   }
 
   stateOf(local: LocalState, process: number): unknown {
-    return this.#each.stateOf(this.#as(process, local));
+    return this.each.stateOf(this.#as(process, local));
   }
 
   #as(process: number, local: LocalState): LocalState {
@@ -85,14 +86,14 @@ export class SymmetricTables extends StepTables {
       all[p] = isTwin ? all[p - 1]! : step(p);
       if (isTwin) continue;
       this.meter.spend(COST.lookup + COST.cell * all.length);
-      if (this.#each.decisionOf(all[p]!) !== this.#each.decisionOf(all[0]!))
+      if (this.each.decisionOf(all[p]!) !== this.each.decisionOf(all[0]!))
         throw new NotAnonymous('its decisions depend on process numbers');
     }
     return this.#locals.intern(all);
   }
 
   #send(local: LocalState, round: number): Outbox {
-    const [each, { n }] = [this.#each, this.model];
+    const [each, { n }] = [this.each, this.model];
     const messages = new Set<number>();
     const after = this.#localOf((p) => {
       const outbox = each.send(this.#as(p, local), p, round);

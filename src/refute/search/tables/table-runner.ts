@@ -20,7 +20,7 @@ import { StateTables } from './state-tables.js';
 import type { Outbox } from './step-tables.js';
 
 /** With fewer processes, calling the algorithm is about as fast as using tables. */
-export const FEWEST_PROCESSES = 16;
+const FEWEST_PROCESSES = 16;
 
 /** A state or message with more parts takes longer to compare than to compute. */
 const MOST_PARTS = 256;

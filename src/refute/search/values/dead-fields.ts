@@ -11,6 +11,9 @@ import type { Values } from './values.js';
  *
  * The invariant: a search during which `misses` did not change never saw a marker, so each of its
  * steps would have gone the same way with any value in those fields.
+ *
+ * `structuredClone` rejects a proxy without asking it. So code that is known to reach it is never
+ * pruned, and if other code calls it, `isExposed` voids the search.
  */
 
 /** A path of keys from the root of a state, and the markers that have been put there. */
@@ -51,6 +54,8 @@ class Marker {
 export class DeadFields {
   /** How often a marker was read. A result is void if this changed while it was computed. */
   misses = 0;
+  /** Whether the algorithm may have noticed a proxy. Pruning is then unsound for it. */
+  isExposed = false;
   /** Whether a field that one process reads becomes live in all, which saves restarts. */
   isCautious = false;
   readonly #root = new FieldPath();
@@ -74,9 +79,15 @@ export class DeadFields {
       },
       unwrap: (object) => this.#targets.get(object) ?? object,
     };
+    const clone = globalThis.structuredClone;
+    globalThis.structuredClone = (...given) => {
+      this.isExposed = true;
+      return clone(...given);
+    };
     try {
       return yield* work;
     } finally {
+      globalThis.structuredClone = clone;
       this.values.guard = undefined;
     }
   }

@@ -13,8 +13,8 @@ import { shrink } from '../../../../src/refute/counterexample/shrink.js';
 import { refute } from '../../../../src/refute/refute.js';
 import { guarded } from '../../../../src/refute/runtime/guarded.js';
 import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
-import { exhausting } from '../../../../src/refute/search/exhaust.js';
 import { runToEnd } from '../../../../src/work.js';
+import { exhausting } from '../../search/by-tables.js';
 
 const BYZANTINE = { n: 4, f: 1, failures: 'byzantine', properties: ['agreement'] } as const;
 
@@ -74,8 +74,7 @@ test('an exception that own messages cause later is not hidden by an earlier one
     },
   };
   const found = searched(both, BYZANTINE, 1e7);
-  if (found.kind !== 'unfit') throw new Error(found.kind);
-  expect(found.reason).toContain('missing');
+  expect(found).toMatchObject({ fault: { error: 'Error: missing' } });
 });
 
 test('own messages still refute an algorithm whose well-formed ones are too many', () => {
@@ -89,13 +88,13 @@ test('own messages still refute an algorithm whose well-formed ones are too many
     decide: (view) => Number(view === '0:1,2,3,4,5,6'),
   };
   const setting = { ...BYZANTINE, n: 10, f: 3 };
-  expect(searched(gossip, setting, 2e6).kind).toBe('broken');
+  expect(searched(gossip, setting, 2e6).kind).toBe('violated');
 });
 
 test('an attack with two Byzantine signers is found although a proof is out of reach', () => {
   const twoRounds = { ...dolevStrong, rounds: () => 2 };
   const signed = { ...BYZANTINE, f: 2, signatures: true };
-  expect(searched(twoRounds, signed, 2e6).kind).toBe('broken');
+  expect(searched(twoRounds, signed, 2e6).kind).toBe('violated');
   expect(searched(dolevStrong, signed, 2e6).kind).toBe('limit');
 });
 

@@ -11,10 +11,10 @@ import { modelWith } from '../../../../src/refute/algorithm/judged-model.js';
 import { counterexample } from '../../../../src/refute/algorithm/property.js';
 import { guarded } from '../../../../src/refute/runtime/guarded.js';
 import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
-import { exhausting } from '../../../../src/refute/search/exhaust.js';
 import { limitsFor } from '../../../../src/refute/search/extent.js';
 import { runToEnd } from '../../../../src/work.js';
 import { draws, IS_THOROUGH } from '../../../law.js';
+import { exhausting } from '../../search/by-tables.js';
 import { naiveVerdict, type OracleSetting } from './forgery-oracle.js';
 import { kingVariant, signedVariant } from './variants.js';
 
@@ -30,7 +30,7 @@ function compared(algorithm: Algorithm, setting: Omit<OracleSetting, 'messages'>
   const found = runToEnd(exhausting(simulator, problem, limitsFor()));
   const { name } = algorithm;
   if (found.kind === 'passed') {
-    const hasThrown = found.leftOut !== undefined;
+    const hasThrown = found.forgeries?.leftOut !== undefined;
     expect(expected, name).toEqual({ isBroken: false, fabricates: false, hasThrown });
     const attacks = randomAttacks(simulator, 1);
     for (let i = 0; i < 30; i++)
@@ -40,8 +40,10 @@ function compared(algorithm: Algorithm, setting: Omit<OracleSetting, 'messages'>
       ).toBeUndefined();
     return hasThrown ? 'assumed' : 'proven';
   }
-  if (!('execution' in found)) throw new Error(`${name}: ${found.kind}`);
-  const notation = parseByzantineExecution(formatExecution(found.execution!));
+  const finding =
+    found.kind === 'violated' ? found.counterexample : 'fault' in found && found.fault;
+  if (!finding || !('execution' in finding)) throw new Error(`${name}: ${found.kind}`);
+  const notation = parseByzantineExecution(formatExecution(finding.execution!));
   if (notation.kind !== 'parsed') throw new Error(`${name}: the execution cannot be read`);
   const trial = simulator.run(notation.execution);
   if (trial.kind === 'faulty') {

@@ -17,11 +17,10 @@ import { failureAfter } from '../../../../src/refute/failure-after.js';
 import type { Request } from '../../../../src/refute/plan/request.js';
 import { refute } from '../../../../src/refute/refute.js';
 import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
-import { exhausting } from '../../../../src/refute/search/exhaust.js';
 import { limitsFor } from '../../../../src/refute/search/extent.js';
-import { judgeAll } from '../../../../src/refute/stages/judge-all.js';
 import { runToEnd } from '../../../../src/work.js';
 import { tried } from '../../../law.js';
+import { exhausting } from '../../search/by-tables.js';
 import { generated, type KingState, king } from './algorithms.js';
 import { NAIVE_PROPERTIES, naiveResults } from './oracle.js';
 
@@ -55,14 +54,17 @@ function compareWithOracle(seed: number): number {
     const problem = problemFor(simulator, { properties: [name], agreement });
     const found = runToEnd(exhausting(simulator, problem, limitsFor()));
     const violating = results.filter((it) => !holds(it, agreement));
-    expect(found.kind, `${name}, seed ${seed}`).toBe(violating.length > 0 ? 'broken' : 'passed');
-    if (found.kind !== 'broken') {
+    expect(found.kind, `${name}, seed ${seed}`).toBe(violating.length > 0 ? 'violated' : 'passed');
+    if (found.kind !== 'violated') {
       holding++;
       continue;
     }
     const fewest = Math.min(...violating.map((it) => it.isCorrect.filter((is) => !is).length));
-    expect(faultyIn(found.execution).size).toBe(fewest);
-    const first = counterexample(outcomeOf(simulator.run(found.execution)), problem)!;
+    expect(faultyIn(found.counterexample.execution).size).toBe(fewest);
+    const first = counterexample(
+      outcomeOf(simulator.run(found.counterexample.execution)),
+      problem,
+    )!;
     for (const { execution } of [first, shrink(simulator, problem, first, 30).counterexample]) {
       const replayed = outcomeOf(simulator.run(parsed(formatExecution(execution))));
       expect(holds(summaryOf(replayed), agreement), `${name}, seed ${seed}`).toBe(false);
@@ -137,10 +139,6 @@ describe('the exhaustive search', () => {
     };
     expect(judged(hiding, 5, 1)).toMatchObject({ fault: { code: 'algorithm.not-comparable' } });
     expect(judged(hiding, 4, 1).kind).toBe('refuted');
-    const { model } = simulatorOf(king, 3, 1);
-    const stateful = new Simulator(king, { ...model, rounds: 1 }, undefined, { changes: 'memo' });
-    const problem = problemFor(stateful, { properties: ['termination'] });
-    expect(runToEnd(judgeAll(stateful, problem, limitsFor(100))).kind).toBe('limit');
   });
 
   test('hides Byzantine processes from checks, as a single execution does', () => {
@@ -164,8 +162,8 @@ describe('the exhaustive search', () => {
     );
     const problem = problemFor(simulator, {});
     const found = runToEnd(exhausting(simulator, problem, limitsFor(1000)));
-    if (found.kind !== 'broken') throw found;
-    const outcome = outcomeOf(simulator.run(found.execution));
+    if (found.kind !== 'violated') throw found;
+    const outcome = outcomeOf(simulator.run(found.counterexample.execution));
     expect(counterexample(outcome, problem)?.violation).toMatchObject({ round: 0 });
   });
 

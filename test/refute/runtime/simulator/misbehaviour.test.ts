@@ -207,12 +207,12 @@ describe('an algorithm that is not deterministic is caught', () => {
   });
 
   test('when a witness decides differently on the same view', () => {
-    let [inits, ones] = [0, 0];
+    let ones = 0;
     const peeks: Algorithm<number, number> = {
       name: 'peeks at the others through a variable',
       rounds: () => 1,
-      init: (p, n, _f, input) => {
-        if (inits++ % n === 0) ones = 0;
+      init: (p, _n, _f, input) => {
+        if (p === 0) ones = 0;
         ones += input;
         return p;
       },

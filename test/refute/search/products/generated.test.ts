@@ -193,9 +193,9 @@ function compare(
       });
       continue;
     }
-    if (found.kind !== 'broken')
+    if (found.kind !== 'violated')
       throw new Error(`missed ${formatExecution(broken[0]!.execution)}: ${JSON.stringify(found)}`);
-    const { execution } = parseExecution(formatExecution(found.execution)) as {
+    const { execution } = parseExecution(formatExecution(found.counterexample.execution)) as {
       execution: Execution;
     };
     expect(isValid(execution, model)).toBe(true);

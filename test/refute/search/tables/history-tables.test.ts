@@ -17,7 +17,7 @@ function searched(algorithm: Algorithm, model = MODEL) {
   const end = exhaust(algorithm, model, CONSENSUS);
   const { tables, states } = spy.mock.contexts.at(-1) as FullSearch;
   spy.mockRestore();
-  const isLast = end.kind !== 'unfit' && end.extent.states === states;
+  const isLast = end.extent?.kind === 'merged' && end.extent.states === states;
   return { end, tables, isReplayed: isLast && tables instanceof HistoryTables };
 }
 
@@ -43,7 +43,7 @@ test.each([-1, -7, 2 ** 29 - 1])('the message %i is delivered like any other', (
     decide: (least) => least,
   };
   const kinds = [1, 2].map((rounds) => searchBy('histories', alarm, { ...SMALL, rounds }).kind);
-  expect(kinds).toEqual(['broken', 'passed']);
+  expect(kinds).toEqual(['violated', 'passed']);
 });
 
 test('the time limit applies to one replay, and not to all the sends of a round', () => {
@@ -70,9 +70,15 @@ test('a bug in one view is found even if no sorted inputs lead to it', () => {
     decide: (state) => (state.all.join() === view ? 1 : eig.decide(state)),
   };
   const { end, isReplayed } = searched(slipping);
-  if (end.kind !== 'broken') throw new Error(end.kind);
-  expect([end.execution.inputs, isReplayed]).toEqual([[0, 1, 0, 1], true]);
-  expect(isBroken(end.execution, run(slipping, end.execution, MODEL), CONSENSUS)).toBe(true);
+  if (end.kind !== 'violated') throw new Error(end.kind);
+  expect([end.counterexample.execution.inputs, isReplayed]).toEqual([[0, 1, 0, 1], true]);
+  expect(
+    isBroken(
+      end.counterexample.execution,
+      run(slipping, end.counterexample.execution, MODEL),
+      CONSENSUS,
+    ),
+  ).toBe(true);
 });
 
 test('states that merge only in later rounds are compared after all', () => {
@@ -95,7 +101,8 @@ test('states that merge only in later rounds are compared after all', () => {
   };
   const model = { ...MODEL, f: 1 };
   const { end, tables } = searched(vectors, model);
-  expect([end, tables instanceof HistoryTables]).toEqual([searchBy('states', short, model), true]);
+  const { extent } = searchBy('states', short, model);
+  expect([end.extent, tables instanceof HistoryTables]).toEqual([extent, true]);
 });
 
 test('equal messages of different senders or rounds are different objects', () => {

@@ -34,7 +34,7 @@ function numbered(where?: string, odd?: State, other?: number): Algorithm<State,
 }
 
 test('processes that keep their numbers but behave alike are not told apart', () => {
-  expect(searched(numbered())).toEqual(searched(floodset));
+  expect(searched(numbered()).extent).toEqual(searched(floodset).extent);
   expect(searched(floodset)).toMatchObject({ kind: 'passed', extent: { isAnonymous: true } });
 });
 
@@ -50,5 +50,5 @@ law(
   const isWrong = [...canonicalExecutions(MODEL)].some((execution) =>
     isBroken(execution, run(algorithm, execution, MODEL), CONSENSUS),
   );
-  expect(searched(algorithm).kind).toBe(isWrong ? 'broken' : 'passed');
+  expect(searched(algorithm).kind).toBe(isWrong ? 'violated' : 'passed');
 });

@@ -112,6 +112,7 @@ test('an algorithm with opaque states is checked without tables', () => {
   };
   expect(refute(hiding, byProof(16, 2, 2))).toEqual({
     ...refute(floodset, byProof(16, 2, 2)),
+    attempts: expect.any(Array),
     sideEffects: { changes: 'hidden' },
   });
 });

@@ -1,8 +1,12 @@
-import { inspect, isDeepStrictEqual } from 'node:util';
+import { inspect, isDeepStrictEqual, types } from 'node:util';
 import { expect, test } from 'vitest';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../../../src/refute/algorithm/property.js';
 import { refute } from '../../../../src/refute/refute.js';
+import { guarded } from '../../../../src/refute/runtime/guarded.js';
+import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
+import { StageRunner } from '../../../../src/refute/stages/runner.js';
+import { runToEnd } from '../../../../src/work.js';
 import { algorithm as king } from '../../../../tools/bench/algorithms/king-votes.js';
 import { slowTest } from '../../../law.js';
 import { isBroken, run } from '../../../oracle/run.js';
@@ -67,8 +71,14 @@ const READS: Readonly<Record<string, (notes: Notes) => boolean>> = {
 test.each(Object.keys(READS))('a field that is read two rounds later by %s is kept', (name) => {
   const algorithm = noting(READS[name]!);
   const found = searchBy('pruned', algorithm, MODEL);
-  if (found.kind !== 'broken') throw new Error(found.kind);
-  expect(isBroken(found.execution, run(algorithm, found.execution, MODEL), CONSENSUS)).toBe(true);
+  if (found.kind !== 'violated') throw new Error(found.kind);
+  expect(
+    isBroken(
+      found.counterexample.execution,
+      run(algorithm, found.counterexample.execution, MODEL),
+      CONSENSUS,
+    ),
+  ).toBe(true);
 });
 
 test('states that differ only in fields that are never read are merged', () => {
@@ -78,7 +88,9 @@ test('states that differ only in fields that are never read are merged', () => {
       noting(() => false),
       { n: 4, f: 2, rounds: 3 },
     );
-    return found.kind === 'passed' ? found.extent.states : Number.NaN;
+    return found.kind === 'passed' && found.extent?.kind === 'merged'
+      ? found.extent.states
+      : Number.NaN;
   };
   expect(statesOf('pruned')).toBeLessThan(statesOf('states') / 2);
 });
@@ -89,6 +101,43 @@ test('code that cannot work with a proxy is left to the other tables', () => {
     searchBy('pruned', cloning, MODEL).kind,
     searchBy('states', cloning, MODEL).kind,
   ]).toEqual(['unfit', 'passed']);
+});
+
+test('a clone inside "try" cannot hide a bug from the search without dead fields', () => {
+  const cloning = noting((it) => {
+    try {
+      return structuredClone(it).heard === 1;
+    } catch {
+      return false;
+    }
+  });
+  expect(searchBy('pruned', cloning, MODEL).kind).toBe('unfit');
+});
+
+test.each([
+  ['nothing unusual', (it: Notes) => it.heard === 1, true],
+  ['structuredClone', (it: Notes) => structuredClone(it).heard === 1, false],
+  [
+    'another name for it',
+    (
+      (clone) => (it: Notes) =>
+        clone(it).heard === 1
+    )(structuredClone),
+    false,
+  ],
+  [
+    'a test for proxies',
+    (
+      (isProxy) => (it: Notes) =>
+        isProxy(it)
+    )(types.isProxy),
+    false,
+  ],
+])('whether code that can reach %s is pruned', (_, read, isPruned) => {
+  const runner = new StageRunner(new Simulator(guarded(noting(read)), MODEL), MODEL);
+  const { loaded } = runToEnd(runner.run({ kind: 'load', mode: 'watched', known: {} }));
+  runner.close();
+  expect(loaded!.shortcuts.includes('pruned')).toBe(isPruned);
 });
 
 slowTest('phase king that keeps all votes in its state is proven by default', () => {

@@ -1,0 +1,174 @@
+/*
+ * Turns attempts into a verdict. This is the only place that can say "proven", and it needs all of:
+ *
+ *   1. a search that passed, and whose role is not merely to attack (`decidingSearch`);
+ *   2. a comparison with plain runs that found no difference. It has a counted budget, and the
+ *      policy skips it if the processes had to share a variable, which rules out a proof;
+ *   3. an execution for each `sometimes` check.
+ *
+ * Anything less is "not refuted". So is a proof for one value of a common coin (`coins.ts`).
+ * A proof is conditional if `assumptionsIn` lists anything.
+ */
+
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { executionsIn } from '../adversary/adversaries.js';
+import type { Reachability } from '../algorithm/algorithm.js';
+import type { Assumption } from '../algorithm/assumption.js';
+import { diagnose } from '../algorithm/diagnose.js';
+import type { Unjudged } from '../algorithm/fault.js';
+import type { SideEffects } from '../runtime/side-effects.js';
+import { assumptionsOf, reportedEffects } from '../runtime/side-effects.js';
+import type { Stage, StageAttempt, StageFindings, StageResult } from '../stages/stage.js';
+import { recordOf } from './attempt-record.js';
+import type { PlanQuestion } from './question.js';
+import { validAttempts } from './question.js';
+import type { Judged, Judgement, NotFound, Proven, TooSlow } from './refutation.js';
+import { unreached } from './refutation.js';
+
+const OTHER_PROPERTIES = 'the proof does not determine which property is violated';
+
+/** The verdict after a plan's last stage. */
+export function verdictOf(
+  question: PlanQuestion,
+  attempts: readonly StageAttempt[],
+): Judgement | TooSlow | Unjudged {
+  const { result: last } = attempts.at(-1)!;
+  if ('fault' in last) return { kind: 'faulty', fault: last.fault };
+  const [own = [], ...checks] = splitAtChecks(validAttempts(attempts));
+  const { name: algorithm, problem } = own[0]!.result.loaded!;
+  const { model } = question;
+  if (last.kind !== 'violated' && !decidingSearch(own))
+    return { kind: 'too-slow', because: reasonOf('chain', own)!, algorithm, model, problem };
+  // Only a search that cannot be done at all ends the plan without a summary.
+  if (!last.summary) return notComparable(attempts);
+  const { effects, addsMessages, ...described } = last.summary;
+  const isByProof = last.kind === 'violated' && last.found.method === 'proof';
+  const judged: Judged = {
+    algorithm,
+    model,
+    ...described,
+    ...(addsMessages && { addsMessages }),
+    ...reportedEffects(effects),
+    ...(!question.request.method && !isByProof && { notByProof: whyNotByProof(question, own) }),
+    ...(checks.length > 0 && { sometimes: checks.map(reachabilityIn) }),
+    attempts: attempts.flatMap(recordOf),
+  };
+  if (last.kind !== 'violated') return withoutCounterexample(judged, own, last);
+  const { found, runs, counterexample, confirmed } = last;
+  return {
+    kind: 'refuted',
+    ...judged,
+    found,
+    runs,
+    counterexample,
+    ...confirmed!,
+    smallest: 'not-asked',
+  };
+}
+
+/** @param attempts those for the properties */
+function withoutCounterexample(
+  judged: Judged,
+  attempts: readonly StageAttempt[],
+  { overview }: StageFindings,
+): Proven | NotFound {
+  const search = decidingSearch(attempts)!;
+  const looked = extentOf(search, attempts);
+  const executions = looked.kind === 'random' ? undefined : executionsIn(judged.model);
+  if (!isComplete(attempts) || looked.kind === 'random')
+    return { kind: 'not-found', ...judged, executions, looked };
+  const { forgeries } = search;
+  const assumptions = assumptionsIn(attempts, judged.sideEffects ?? {});
+  const covered = { ...judged, executions, assumptions, ...(forgeries && { forgeries }) };
+  if (unreached(judged).length > 0)
+    return { kind: 'not-found', ...covered, looked, isComplete: true };
+  const isEarly = attempts[0]!.result.loaded!.isEarly && failuresOf(judged.model).blamesProcesses;
+  const { plainRuns } = resultOf('plain-runs', attempts)!;
+  return {
+    kind: 'proven',
+    ...covered,
+    coverage: looked,
+    lastDecisions: isEarly ? search.lastDecisions : undefined,
+    ...(plainRuns && { plainRuns }),
+    ...(overview && { overview }),
+  };
+}
+
+/** Whether a search has covered every execution, and plain runs agree with it. */
+function isComplete(attempts: readonly StageAttempt[]): boolean {
+  const isChecked = resultOf('plain-runs', attempts)?.kind === 'passed';
+  return isChecked && decidingSearch(attempts)?.kind === 'passed';
+}
+
+/** The last search that a proof would rest on. It supersedes those that it fell back from. */
+function decidingSearch(attempts: readonly StageAttempt[]): StageResult | undefined {
+  return attempts.findLast(({ stage, result }) => {
+    const role = 'role' in stage ? stage.role : 'attack';
+    return role === 'required' || (role === 'optional' && result.kind === 'passed');
+  })?.result;
+}
+
+/**
+ * What a proof could not check: whatever the code can reach that is not watched, what plain runs
+ * have cast doubt on, and executions that were left out because the algorithm throws.
+ */
+function assumptionsIn(
+  attempts: readonly StageAttempt[],
+  effects: SideEffects,
+): readonly Assumption[] {
+  const thrown = decidingSearch(attempts)?.forgeries?.leftOut;
+  const leftOut: readonly Assumption[] = thrown
+    ? [{ kind: 'exception', subject: thrown.call.function, detail: diagnose(thrown).message }]
+    : [];
+  const doubts = resultOf('plain-runs', attempts)?.assumptions ?? [];
+  return [...assumptionsOf(effects), ...doubts, ...leftOut];
+}
+
+/** The attempts for the properties, and then those for each `sometimes` check. */
+function splitAtChecks(attempts: readonly StageAttempt[]): readonly (readonly StageAttempt[])[] {
+  const parts: StageAttempt[][] = [[]];
+  for (const attempt of attempts) {
+    if (attempt.stage.kind === 'sometimes') parts.push([]);
+    parts.at(-1)!.push(attempt);
+  }
+  return parts;
+}
+
+function reachabilityIn(attempts: readonly StageAttempt[]): Reachability {
+  const { name } = attempts[0]!.stage as Extract<Stage, { readonly kind: 'sometimes' }>;
+  const execution = resultOf('counterexample', attempts)?.confirmed?.shrunk.counterexample
+    .execution;
+  if (execution) return { name, status: 'reached', execution };
+  return { name, status: isComplete(attempts) ? 'never' : 'not-seen' };
+}
+
+/** How far a search got. One that stopped also says why it could not use symmetry. */
+function extentOf(search: StageResult, attempts: readonly StageAttempt[]): NotFound['looked'] {
+  // A search that met an exception has no extent, but the one that examined the exception has.
+  const extent =
+    search.extent ?? attempts.findLast((it) => it.result.extent?.kind === 'merged')!.result.extent!;
+  const first = attempts.find(
+    ({ stage }) => stage.kind === 'merged' && stage.tables === 'symmetric',
+  );
+  if (extent.kind !== 'merged' || !extent.stop || first?.result.kind !== 'unfit') return extent;
+  return { ...extent, stop: { ...extent.stop, asymmetry: first.result.reason } };
+}
+
+function notComparable(attempts: readonly StageAttempt[]): Unjudged {
+  const reason = reasonOf('each', attempts)!;
+  return { kind: 'faulty', fault: { code: 'algorithm.not-comparable', reason } };
+}
+
+function whyNotByProof({ request }: PlanQuestion, attempts: readonly StageAttempt[]): string {
+  const chain = request.properties ? undefined : reasonOf('chain', attempts);
+  return reasonOf('impossibility', attempts) ?? chain ?? OTHER_PROPERTIES;
+}
+
+function resultOf(kind: Stage['kind'], attempts: readonly StageAttempt[]): StageResult | undefined {
+  return attempts.findLast(({ stage }) => stage.kind === kind)?.result;
+}
+
+function reasonOf(kind: Stage['kind'], attempts: readonly StageAttempt[]): string | undefined {
+  const result = resultOf(kind, attempts);
+  return result?.kind === 'unfit' ? result.reason : undefined;
+}

@@ -1,0 +1,76 @@
+import type { Work } from '../../work.js';
+import { outcomeOf } from '../algorithm/fault.js';
+import type { Counterexample } from '../algorithm/property.js';
+import { CONSENSUS } from '../algorithm/property.js';
+import { causesOf } from '../counterexample/cause.js';
+import { markedTrace } from '../counterexample/marked-trace.js';
+import type { Shrunk } from '../counterexample/shrink.js';
+import { shrink } from '../counterexample/shrink.js';
+import { suggestionsFor } from '../counterexample/suggestions.js';
+import { confirmOutcomes } from '../plain-runs/confirm.js';
+import { assumptionsFromVariants } from '../plain-runs/variants.js';
+import { isNoted, runNotingSent } from '../runtime/simulator/watched.js';
+import type { ConfirmedCounterexample, CounterexampleStage, StageResult } from './stage.js';
+import type { StageSubject } from './subject.js';
+import { algorithmSummary, isSmallModel } from './subject.js';
+
+/**
+ * Shrinks a counterexample, confirms it in a plain run and, on request, explains it.
+ * @throws NoAnswer if the plain run differs
+ */
+export function* confirmCounterexample(
+  asked: StageSubject,
+  { violated, shrinkLimit, explain, isTraced }: CounterexampleStage,
+): Work<StageResult> {
+  const { simulator } = asked;
+  const { found, counterexample: first } = violated;
+  simulator.recorder.noteFound();
+  const isOnHexagon = found.method === 'proof' && found.hexagon !== undefined;
+  const isOnChain = found.method === 'proof' && !isOnHexagon;
+  const problem = isOnChain
+    ? { ...asked.problem, properties: CONSENSUS.properties }
+    : asked.problem;
+  const subject = { simulator, problem };
+  // The hexagon has confirmed its counterexample, and shrinking a large one would take far longer.
+  const shrunk =
+    isOnHexagon && !isSmallModel(simulator.model)
+      ? { counterexample: first, runs: 0, minimal: false }
+      : shrunkAndRepeated(subject, first, shrinkLimit);
+  const { counterexample: simplest } = shrunk;
+  confirmOutcomes(simulator, [...new Set([simplest, first])]);
+  // Even in plain runs, the processes may share an installed library.
+  const assumptions = [
+    ...(simulator.effects.unknown ?? []).filter(({ kind }) => kind === 'library'),
+    ...(yield* assumptionsFromVariants(simulator, () => [simplest])),
+  ];
+  const confirmed = {
+    shrunk,
+    ...(assumptions.length > 0 && { assumptions }),
+    ...(explain && isNoted(simulator) && explained(subject, simplest)),
+    ...(isTraced && isNoted(simulator) && { trace: markedTrace(simulator, problem, simplest) }),
+  };
+  return { ...violated, confirmed, summary: algorithmSummary(subject, [simplest.execution]) };
+}
+
+function shrunkAndRepeated(
+  { simulator, problem }: StageSubject,
+  found: Counterexample,
+  limit: number,
+): Shrunk {
+  const shrunk = shrink(simulator, problem, found, limit);
+  outcomeOf(simulator.repeat(shrunk.counterexample));
+  // A simulator's first run detects writes to a message, which sloppy mode would silently drop.
+  for (const { execution } of [found, shrunk.counterexample])
+    outcomeOf(simulator.of(simulator.algorithm).run(execution));
+  return shrunk;
+}
+
+function explained(
+  { simulator, problem }: StageSubject,
+  found: Counterexample,
+): Pick<ConfirmedCounterexample, 'sent' | 'causes' | 'suggestions'> {
+  const { sent = [] } = runNotingSent(simulator, found.execution);
+  const suggestions = suggestionsFor(simulator, problem, found);
+  const causes = causesOf(simulator, problem, found, sent);
+  return { sent, causes, ...(suggestions.length > 0 && { suggestions }) };
+}

@@ -1,0 +1,243 @@
+import { allPropose } from '../../lower-bound/failures/omissions.js';
+import type { Work } from '../../work.js';
+import { describe, ThrownByAlgorithm } from '../algorithm/describe.js';
+import type { ThrownFault } from '../algorithm/fault.js';
+import { counterexample } from '../algorithm/property.js';
+import { simplestFault } from '../counterexample/simplest-fault.js';
+import type { SearchedTables } from '../plain-runs/cross-check.js';
+import type { Simulator } from '../runtime/simulator/simulator.js';
+import type { SearchExtent } from '../search/extent.js';
+import type { Menus } from '../search/forgeries/menus.js';
+import type { ForgeryScope } from '../search/forgeries/scope.js';
+import { damagedMessages, scopeOfSearch } from '../search/forgeries/scope.js';
+import type { Unfit } from '../search/full-search.js';
+import { FullSearch, tableContext, unlessUnfit } from '../search/full-search.js';
+import { hasInvariant } from '../search/products/judge.js';
+import type { SearchFinding } from '../search/products/product-search.js';
+import { HistoryTables } from '../search/tables/history-tables.js';
+import { StateTables } from '../search/tables/state-tables.js';
+import type { StepTables, TableContext } from '../search/tables/step-tables.js';
+import { SymmetricTables } from '../search/tables/symmetric-tables.js';
+import type { DeadFields } from '../search/values/dead-fields.js';
+import { areHistoriesWasteful, PruningAdvisor, wouldHistoriesPay } from './shortcuts.js';
+import type { MergedStage, StageFindings, StageResult } from './stage.js';
+import type { StageSubject } from './subject.js';
+import { violatedInSearch } from './subject.js';
+
+type SearchEnd = SearchFinding | undefined | 'limit';
+
+/** A search that compares states, and that is waiting while a shortcut is tried. */
+interface PausedSearch {
+  readonly search: FullSearch;
+  readonly work: Work<SearchEnd>;
+  readonly advisor: PruningAdvisor;
+  /** The meter's limit, which a search changes while it retraces an execution. */
+  limit: number;
+}
+
+/** What a search that passed leaves for the later stages. */
+export interface PassedSearch extends SearchedTables {
+  readonly menus: readonly Menus[];
+  readonly deadFields?: DeadFields | undefined;
+}
+
+/** Runs the `merged` stages for one problem, which share their steps and one work meter. */
+export class MergedSearches {
+  /** The last search that passed and could be part of a proof. */
+  passed: PassedSearch | undefined;
+  readonly #context: TableContext;
+  readonly #states: StateTables;
+  readonly #knownMessages: number;
+  #paused: PausedSearch | undefined;
+
+  constructor(readonly subject: StageSubject) {
+    const { simulator, problem } = subject;
+    this.#context = tableContext(simulator, Number.POSITIVE_INFINITY);
+    this.#states = new StateTables(this.#context, { keepsLast: hasInvariant(problem) });
+    const trial = simulator.observe(allPropose(simulator.model.n, 1));
+    this.#knownMessages = trial.kind === 'ran' ? simulator.sent.most || simulator.sent.latest : 0;
+  }
+
+  /** @throws NoAnswer */
+  *run(stage: MergedStage): Work<StageResult> {
+    const { meter } = this.#context;
+    meter.limit = stage.limits.work;
+    const result = yield* unlessUnfit(this.#search(stage));
+    if (result.kind !== 'unfit') this.#paused = undefined;
+    return { ...result, work: meter.spent };
+  }
+
+  *#search(stage: MergedStage): Work<StageResult> {
+    if (stage.tables === 'states') return yield* this.#byStates(stage);
+    if (stage.tables === 'histories') return yield* this.#byHistories(stage);
+    if (stage.tables === 'pruned') return yield* this.#pruned(stage);
+    const tables = new SymmetricTables(this.#context);
+    const search = this.#newSearch(tables, stage);
+    return yield* this.#resultOf(stage, search, yield* search.run(), { recorded: tables.each });
+  }
+
+  *#byStates(stage: MergedStage): Work<StageResult> {
+    const tables = this.#states;
+    const { pausesFor = [] } = stage;
+    const own = this.#paused ?? this.#startByStates(stage);
+    const { search, work, advisor } = own;
+    this.#paused = undefined;
+    tables.meter.limit = own.limit;
+    for (let step = work.next(); ; step = work.next()) {
+      if (step.done) return yield* this.#resultOf(stage, search, step.value, { recorded: tables });
+      yield step.value;
+      const isRemembering = pausesFor.includes('histories') && wouldHistoriesPay(tables);
+      const mayPrune = !isRemembering && pausesFor.includes('pruned') && advisor.isDue(search);
+      if (!isRemembering && !(mayPrune && (yield* advisor.wouldPay(search)))) continue;
+      this.#paused = { ...own, limit: tables.meter.limit };
+      return isRemembering
+        ? { kind: 'unfit', reason: 'nearly all states are different', suggests: 'histories' }
+        : { kind: 'unfit', reason: 'many states differ only in unused fields', suggests: 'pruned' };
+    }
+  }
+
+  #startByStates(stage: MergedStage): PausedSearch {
+    const search = this.#newSearch(this.#states, stage);
+    const advisor = new PruningAdvisor(this.#states, this.subject.simulator);
+    return { search, work: search.run(), advisor, limit: stage.limits.work };
+  }
+
+  *#byHistories(stage: MergedStage): Work<StageResult> {
+    const tables = new HistoryTables(this.#context);
+    const search = this.#newSearch(tables, stage);
+    const end = yield* until(
+      search.run(),
+      () => !stage.isForced && areHistoriesWasteful(tables, search),
+    );
+    const { spent, limit } = tables.meter;
+    const mayFit = end === 'limit' && tables.sample.repeats > 0 && spent < limit;
+    if (end === 'abandoned' || mayFit)
+      return { kind: 'unfit', reason: 'many histories lead to the same state' };
+    return yield* this.#resultOf(stage, search, end, { recorded: tables });
+  }
+
+  *#pruned(stage: MergedStage): Work<StageResult> {
+    // What has been learnt about the fields stays with the paused search.
+    this.#paused ??= this.#startByStates(stage);
+    const { deadFields } = this.#paused.advisor;
+    deadFields.isCautious = true;
+    const [{ misses }, { passed }] = [deadFields, this];
+    const isVoid = (): boolean => deadFields.misses > misses || deadFields.isExposed;
+    const tables = new StateTables(this.#context, { deadFields });
+    const search = this.#newSearch(tables, stage);
+    const guarded = <T>(work: Work<T>) => deadFields.guarding(unlessUnfit(until(work, isVoid)));
+    const end = yield* guarded(search.run());
+    const isOver = end !== 'abandoned' && !isVoid() && !(typeof end === 'object' && 'kind' in end);
+    const result = isOver
+      ? yield* guarded(
+          this.#resultOf(stage, search, end as SearchEnd, { recorded: tables, deadFields }),
+        )
+      : (end as Unfit | 'abandoned');
+    if (!isVoid() && result !== 'abandoned') return result;
+    this.passed = passed;
+    return deadFields.isExposed
+      ? { kind: 'unfit', reason: 'it calls structuredClone' }
+      : { kind: 'unfit', reason: 'a field that seemed unused was read', suggests: 'pruned' };
+  }
+
+  #newSearch(tables: StepTables, { limits, forgeries }: MergedStage): FullSearch {
+    const damaged = forgeries?.isDamaged && { damaged: damagedMessages(this.passed!.menus) };
+    return new FullSearch(tables, {
+      problem: this.subject.problem,
+      mostStates: limits.states,
+      ...(forgeries && { repertoire: { ...forgeries, ...damaged } }),
+    });
+  }
+
+  *#resultOf(
+    stage: MergedStage,
+    search: FullSearch,
+    end: SearchEnd,
+    kept: Pick<PassedSearch, 'recorded' | 'deadFields'>,
+  ): Work<StageResult> {
+    const { simulator } = this.subject;
+    const { menus, statistics } = search.main;
+    const extent = { kind: 'merged', ...search.extent } as const;
+    if (end === 'limit')
+      return { kind: 'limit', extent: { ...extent, stop: search.stop }, menus: costsOf(menus, []) };
+    if (end) {
+      const found = end.misbehaviour ? end : yield* search.mildest(end);
+      return inRealRun(this.subject, stage, found, extent);
+    }
+    if (stage.role === 'attack') return { kind: 'passed', extent };
+    const mostMessages = yield* search.mostMessages(this.#knownMessages);
+    this.passed = { ...kept, tables: search.tables, menus };
+    const isForged = simulator.model.f > 0 && menus.length > 0;
+    return {
+      kind: 'passed',
+      extent: { ...extent, mostMessages },
+      lastDecisions: statistics.lastDecisions,
+      ...(isForged && {
+        forgeries: scopeWith(simulator, menus, stage),
+        menus: costsOf(menus, stage.forgeries?.mostGrowth === 1 ? menus : []),
+      }),
+    };
+  }
+}
+
+/**
+ * A finding counts only if a real run has it too. Hiding the senders or taking a shortcut can make
+ * a sound algorithm fail, so only a search that compares states gets to report a misbehaviour.
+ */
+function inRealRun(
+  { simulator, problem }: StageSubject,
+  { tables, forgeries }: MergedStage,
+  { execution, misbehaviour }: SearchFinding,
+  extent: SearchExtent,
+): StageResult {
+  const unfit = misbehaviour && ({ kind: 'unfit', reason: describe(misbehaviour) } as const);
+  if (unfit && tables !== 'states') return unfit;
+  const trial = simulator.run(execution);
+  if (trial.kind === 'faulty') return trial;
+  const found = !unfit && counterexample(trial, problem);
+  if (found) return violatedInSearch(simulator, found, extent);
+  // Without forgeries, running the executions one by one can still give a proof.
+  if (unfit && !(forgeries && misbehaviour instanceof ThrownByAlgorithm)) return unfit;
+  const finding = unfit ? 'an exception' : 'a violation';
+  const reason = `the merged search found ${finding} that does not occur in a real run`;
+  if (tables === 'pruned') return { kind: 'unfit', reason };
+  return {
+    kind: 'faulty',
+    fault: { code: 'algorithm.not-comparable', reason, needsPlainRuns: true },
+  };
+}
+
+function scopeWith(
+  simulator: Simulator,
+  menus: readonly Menus[],
+  { leftOut }: MergedStage,
+): ForgeryScope {
+  const scope = scopeOfSearch(simulator, menus);
+  if (!leftOut) return scope;
+  return { ...scope, leftOut: simplestFault(simulator, leftOut, 200) as ThrownFault };
+}
+
+/**
+ * Whether in some round no process has all whole messages among its own, and the least factor by
+ * which a mixable round's mixtures would multiply the inboxes.
+ */
+function costsOf(
+  rounds: readonly Menus[],
+  mixable: readonly Menus[],
+): NonNullable<StageFindings['menus']> {
+  const exceedsOwn = (menus: Menus) => menus.own().every((it) => it.length < menus.whole().length);
+  const growths = mixable.map((it) => it.growth());
+  return {
+    exceedOwn: rounds.some(exceedsOwn),
+    leastGrowth: Math.min(...growths.filter((it) => it > 1)),
+  };
+}
+
+function* until<T>(work: Work<T>, isToStop: () => boolean): Work<T | 'abandoned'> {
+  while (!isToStop()) {
+    const step = work.next();
+    if (step.done) return step.value;
+    yield step.value;
+  }
+  return 'abandoned';
+}

@@ -1,0 +1,210 @@
+/*
+ * The vocabulary between the plan and the code that calls the algorithm. A stage is plain data. It
+ * runs once, tries one method, and never decides what to try next.
+ */
+
+import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { HexagonRun } from '../adversary/byzantine/hexagon.js';
+import type { NamedProblem } from '../adversary/problem.js';
+import type { Assumption } from '../algorithm/assumption.js';
+import type { AlgorithmFault, ThrownFault, Unjudged } from '../algorithm/fault.js';
+import type { Counterexample } from '../algorithm/property.js';
+import type { Shrunk } from '../counterexample/shrink.js';
+import type { OptionSuggestion } from '../counterexample/suggestions.js';
+import type { UncountedAnswer } from '../counterexample/uncounted-answer.js';
+import type { PlainRuns } from '../plain-runs/cross-check.js';
+import type { Discarded, InstanceChoice } from '../runtime/instances.js';
+import type { SideEffects } from '../runtime/side-effects.js';
+import type { TracedRound } from '../runtime/simulator/trace.js';
+import type { SearchExtent, SearchLimits } from '../search/extent.js';
+import type { Repertoire } from '../search/forgeries/repertoire.js';
+import type { ForgeryScope } from '../search/forgeries/scope.js';
+import type { Unfit } from '../search/full-search.js';
+import type { ProvenOverview } from './overview.js';
+import type { Sample, Tipping } from './tipping.js';
+
+/** One thing to do with an algorithm. `plan/policy.ts` picks them, and `runner.ts` runs them. */
+export type Stage =
+  /** Prepares the program's instances. Every later stage uses them. */
+  | ({ readonly kind: 'load' } & InstanceChoice)
+  /** Applies the proof that no number of rounds is enough. */
+  | { readonly kind: 'impossibility' }
+  /** Follows the lower bound's chain. `samples` also reports that many decisions along it. */
+  | { readonly kind: 'chain'; readonly samples?: number | undefined }
+  | RandomStage
+  | MergedStage
+  | OneByOneStage
+  /** Compares the last complete search with plain runs. */
+  | { readonly kind: 'plain-runs' }
+  | CounterexampleStage
+  /** Confirms a misbehaviour in a plain run, and shrinks its execution. */
+  | { readonly kind: 'fault'; readonly fault: AlgorithmFault; readonly shrinkLimit: number }
+  /** Makes the later stages look for an execution that reaches this `sometimes` check. */
+  | { readonly kind: 'sometimes'; readonly name: string }
+  /** Collects what a verdict without a counterexample reports. */
+  | { readonly kind: 'summary'; readonly hasOverview: boolean };
+
+/**
+ * What a search contributes to a proof. A `required` search must pass. An `optional` one widens the
+ * scope if it passes, and is ignored if it reaches its limit. An `attack` can only refute.
+ */
+export type SearchRole = 'required' | 'optional' | 'attack';
+
+/** Runs random executions. */
+export interface RandomStage {
+  readonly kind: 'random';
+  readonly role: SearchRole;
+  readonly limit: number;
+  readonly seed: number;
+  /** Whether equal views must lead to equal decisions, if determinism is in doubt. */
+  readonly comparesViews?: boolean;
+}
+
+/** Other tables that may be much faster than comparing whole states. */
+export type Shortcut = 'histories' | 'pruned';
+
+/** The exhaustive search, which merges executions. All such stages share their steps and work. */
+export interface MergedStage {
+  readonly kind: 'merged';
+  readonly role: SearchRole;
+  readonly tables: 'symmetric' | 'states' | Shortcut;
+  /** `work` limits the total of this stage and the earlier ones. */
+  readonly limits: SearchLimits;
+  /** With `states`: it pauses if one of these would pay, and the next such stage resumes it. */
+  readonly pausesFor?: readonly Shortcut[];
+  /** Whether to finish a shortcut even if it turns out not to pay. Only tests need that. */
+  readonly isForced?: boolean;
+  /** With Byzantine failures. `isDamaged` adds damaged forms of the messages searched so far. */
+  readonly forgeries?: Omit<Repertoire, 'damaged'> & { readonly isDamaged?: boolean };
+  /** The exception because of which executions that throw are left out. */
+  readonly leftOut?: ThrownFault | undefined;
+}
+
+/**
+ * Runs single executions, `because` they cannot be merged. `each` runs all of them. `suggested`
+ * runs the one that an approximate search suggests, and then random ones.
+ */
+export interface OneByOneStage {
+  readonly kind: 'each' | 'suggested';
+  readonly role: SearchRole;
+  readonly limit: number;
+  readonly because: string;
+}
+
+/** Shrinks a counterexample, confirms it in a plain run and, on request, explains it. */
+export interface CounterexampleStage {
+  readonly kind: 'counterexample';
+  readonly violated: Violated;
+  readonly shrinkLimit: number;
+  readonly explain?: boolean | undefined;
+  readonly isTraced?: boolean | undefined;
+}
+
+/** A stage and what came of it. */
+export interface StageAttempt {
+  readonly stage: Stage;
+  readonly result: StageResult;
+}
+
+/** The result of any stage. */
+export type StageResult = StageFindings &
+  /** The stage found nothing wrong: in all that it covers, or until it reached its limit. */
+  (
+    | { readonly kind: 'passed' | 'limit' }
+    | Violated
+    | (Unfit & {
+        /** The tables that are worth another try, if that is why the stage stopped. */
+        readonly suggests?: Shortcut;
+      })
+    | Unjudged
+    | Discarded
+  );
+
+/** An execution violates a property. `runs` is the number of executions that it took to find it. */
+interface Violated {
+  readonly kind: 'violated';
+  readonly counterexample: Counterexample;
+  readonly found: WhereFound;
+  readonly runs: number;
+}
+
+/** What a stage has learnt. Each field comes from the stages that its comment names. */
+export interface StageFindings {
+  /** `load` and `sometimes` */
+  readonly loaded?: LoadedAlgorithm;
+  /** Every search */
+  readonly extent?: SearchExtent | RandomExtent;
+  /** `merged`: the total work so far, and the latest decision round for each number of failures */
+  readonly work?: number;
+  readonly lastDecisions?: readonly number[] | undefined;
+  /** `merged` with Byzantine failures: what was covered, and what other messages would cost */
+  readonly forgeries?: ForgeryScope;
+  readonly menus?: { readonly exceedOwn: boolean; readonly leastGrowth: number };
+  /** `plain-runs` */
+  readonly plainRuns?: PlainRuns | undefined;
+  readonly assumptions?: readonly Assumption[];
+  /** `counterexample` and `summary` */
+  readonly summary?: AlgorithmSummary;
+  readonly confirmed?: ConfirmedCounterexample;
+  readonly overview?: ProvenOverview;
+}
+
+/** What the plan needs to know about an algorithm and its problem. */
+export interface LoadedAlgorithm {
+  readonly name: string;
+  readonly effects: SideEffects;
+  /** The names of its `sometimes` checks. */
+  readonly sometimes: readonly string[];
+  readonly usesCoin: boolean;
+  readonly isEarly: boolean;
+  /** The shortcuts that are sound for it. */
+  readonly shortcuts: readonly Shortcut[];
+  readonly problem: NamedProblem;
+  /** Whether the properties stay the same if the processes are renumbered. */
+  readonly isSymmetric: boolean;
+  /** Whether the lower bound applies to these properties. */
+  readonly isConsensus: boolean;
+  /** The number of executions that a proof would have to run one by one, if it can be counted. */
+  readonly executions: bigint | undefined;
+}
+
+/** What every verdict reports about the algorithm. */
+export interface AlgorithmSummary {
+  readonly problem: NamedProblem;
+  readonly effects: SideEffects;
+  readonly uncounted: UncountedAnswer | undefined;
+  readonly addsMessages: boolean;
+}
+
+/** A counterexample that also occurs in a plain run. See `Refuted` for the fields. */
+export interface ConfirmedCounterexample {
+  readonly shrunk: Shrunk;
+  readonly assumptions?: readonly Assumption[];
+  readonly sent?: readonly SentMessage[];
+  readonly causes?: readonly string[];
+  readonly suggestions?: readonly OptionSuggestion[];
+  readonly trace?: readonly TracedRound[];
+}
+
+interface RandomExtent {
+  readonly kind: 'random';
+  readonly tried: number;
+  readonly seed: number;
+}
+
+/** How the counterexample was found. */
+export type WhereFound =
+  | {
+      readonly method: 'proof';
+      readonly tipping: Tipping | undefined;
+      readonly samples?: readonly Sample[];
+      /** Set if the proof is the one for n ≤ 3f with Byzantine failures, which has no chain. */
+      readonly hexagon?: HexagonRun;
+    }
+  | {
+      readonly method: 'exhaustive';
+      readonly coverage: SearchExtent;
+      /** The total number of executions, or undefined if they were not counted. */
+      readonly executions: bigint | undefined;
+    }
+  | { readonly method: 'random'; readonly tried: number; readonly seed: number };

@@ -1,0 +1,62 @@
+import { propertyName } from '../../refute/explanation.js';
+import type { AttemptRecord } from '../../refute/plan/attempt-record.js';
+import type { Judgement } from '../../refute/plan/refutation.js';
+import { visible } from '../../text/escape.js';
+
+const METHODS: Readonly<Record<string, string>> = {
+  watched: 'one instance of the module, with variables swapped between processes',
+  separate: 'a separate instance of the program for each process',
+  shared: 'one instance of the module, whose variables all processes share',
+  impossibility: 'the proof for n ≤ 3f',
+  chain: "the lower bound's chain",
+  random: 'random executions',
+  symmetric: 'exhaustive search with symmetry',
+  states: 'exhaustive search',
+  histories: 'exhaustive search by histories',
+  pruned: 'exhaustive search without unused fields',
+  each: 'one execution at a time',
+  suggested: 'an approximate search, and then random executions',
+  'plain-runs': 'comparison with plain runs',
+};
+
+const FORGED: Readonly<Record<string, string>> = {
+  own: "forging a process's own messages",
+  whole: 'forging whole messages',
+  mixed: 'forging mixtures of messages',
+  sparse: 'with one forged message per inbox',
+  damaged: 'forging damaged messages',
+};
+
+/** What was tried on the way to a verdict, as a numbered list. */
+export function attemptLines({ attempts = [] }: Pick<Judgement, 'attempts'>): readonly string[] {
+  return ['What was tried, in order:', ...attempts.map((it, i) => `  ${i + 1}. ${lineOf(it)}`)];
+}
+
+function lineOf(attempt: AttemptRecord): string {
+  const { method, detail, result } = attempt;
+  if (method === 'sometimes')
+    return `looking for an execution that reaches ${propertyName(detail!)}`;
+  if (method === 'counterexample' && result === 'violated')
+    return 'shrinking and a plain run: confirmed';
+  const name = METHODS[method] ?? `confirming the ${method}`;
+  if (['watched', 'separate', 'shared'].includes(method) && result === 'passed')
+    return `starting again with ${name}`;
+  return `${name}${detail ? `, ${FORGED[detail]}` : ''}: ${resultWords(attempt)}`;
+}
+
+function resultWords({ method, result, reason = '' }: AttemptRecord): string {
+  switch (result) {
+    case 'passed':
+      return method === 'plain-runs' ? 'no difference' : 'no violation';
+    case 'limit':
+      return method === 'random' ? 'no violation' : 'reached its limit';
+    case 'violated':
+      return 'found an execution';
+    case 'faulty':
+      return 'the algorithm failed';
+    case 'unfit':
+      return `not used, because ${visible(reason)}`;
+    case 'discarded':
+      return `discarded, because ${visible(reason)}`;
+  }
+}

@@ -1,0 +1,99 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { DEFAULT_OPTIONS } from '../../src/isolation/external/options.js';
+import { loadWith } from '../../src/isolation/load/load.js';
+import { floodset } from '../../src/refute/bundled/floodset.js';
+import { adapted } from '../../src/refute/runtime/guarded.js';
+import { languageOf } from '../../src/refute/runtime/language.js';
+import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
+import { limitsFor } from '../../src/refute/search/extent.js';
+import { StageRunner } from '../../src/refute/stages/runner.js';
+import type { Shortcut, Stage } from '../../src/refute/stages/stage.js';
+import { runToEnd } from '../../src/work.js';
+import { ROOT, sharedFolder, writerIn } from '../folder.js';
+import { tool } from '../tool.js';
+import { floodset as program } from './exec/commands.js';
+
+const folder = sharedFolder();
+const write = writerIn(folder);
+const EXAMPLE = `${ROOT}examples/floodset/floodset`;
+const SIZE = { n: 3, f: 1 };
+
+const pythonKeeping = (name: string, value: string) => () =>
+  write(
+    `${name}.py`,
+    `${readFileSync(`${ROOT}test/isolation/python/algorithms.py`, 'utf8')}
+class Process(FloodSet):
+    def receive(self, round, inbox):
+        self.kept = ${value}
+        super().receive(round, inbox)
+`,
+  );
+
+/** Each way to run FloodSet, the mode of its instances, and what its states must be declared as. */
+const WAYS = [
+  ['an object', () => undefined, 'watched', 'objects'],
+  ['a module', () => `${EXAMPLE}.ts`, 'watched', 'objects'],
+  ['a module per process', () => `${EXAMPLE}.ts`, 'separate', 'objects'],
+  ['Python', () => `${EXAMPLE}.py`, 'watched', 'numbers'],
+  ['Python without copies', pythonKeeping('keys', 'inbox.keys()'), 'separate', 'histories'],
+  ['Python with a generator', pythonKeeping('lazy', '(q for q in inbox)'), 'separate', 'histories'],
+  ['a program', () => `exec:${program('')}`, 'watched', 'numbers'],
+  ['a program that prints its state', () => `exec:${program('state')}`, 'watched', 'numbers'],
+  ['a program without merging', () => `exec:${program('state')}`, 'separate', 'histories'],
+] as const;
+
+async function algorithmAt(reference: string | undefined) {
+  if (reference === undefined) return adapted({ ...floodset }, {});
+  const options = { ...DEFAULT_OPTIONS, size: SIZE, isSearch: true };
+  const loaded = await loadWith(reference, folder, new Map(), options);
+  return loaded.kind === 'loaded'
+    ? adapted(loaded.algorithm, {})
+    : expect.fail(JSON.stringify(loaded));
+}
+
+/** Every search that can run, whether or not it would pay. */
+function searchesFor(shortcuts: readonly Shortcut[], canMerge: boolean): readonly Stage[] {
+  const search = { kind: 'merged', role: 'required', limits: limitsFor(), isForced: true } as const;
+  const all = canMerge ? (['symmetric', 'states', ...shortcuts] as const) : [];
+  return [
+    { kind: 'each', role: 'required', limit: 1000, because: '' },
+    ...all.map((tables) => ({ ...search, tables })),
+  ];
+}
+
+/** The result of a search, followed by that of the plain runs if it has passed. */
+function resultsOf(runner: StageRunner, stage: Stage): readonly string[] {
+  let result = runToEnd(runner.run(stage));
+  while (result.kind === 'unfit' && result.suggests) result = runToEnd(runner.run(stage));
+  if (result.kind !== 'passed') return [result.kind];
+  return [result.kind, runToEnd(runner.run({ kind: 'plain-runs' })).kind];
+}
+
+describe.each(WAYS)('%s', (way, referenceOf, mode, states) => {
+  test.for([
+    [1, ['violated']],
+    [2, ['passed', 'passed']],
+  ] as const)(
+    'gets one result from every search, in %i rounds',
+    async ([rounds, expected], context) => {
+      if (way.startsWith('Python')) tool('Python', context);
+      const algorithm = await algorithmAt(referenceOf());
+      const runner = new StageRunner(new Simulator(algorithm, { ...SIZE, rounds }), SIZE);
+      context.onTestFinished(() => runner.close());
+      const load = () => runToEnd(runner.run({ kind: 'load', mode, known: {} })).loaded!;
+      const { shortcuts } = load();
+      expect(shortcuts).toEqual(states === 'objects' ? ['histories', 'pruned'] : []);
+      const { code } = languageOf(algorithm);
+      const plain = mode === 'separate' && code.kind === 'external' && code.plain?.algorithm();
+      expect(languageOf(plain || algorithm).states).toBe(states);
+      // Separate instances of a module are only ever run one execution at a time.
+      for (const stage of searchesFor(shortcuts, mode === 'watched' || states !== 'objects')) {
+        load();
+        const isOptional = stage.kind === 'merged' && stage.tables === 'symmetric';
+        const allowed = isOptional ? [expected, ['unfit']] : [expected];
+        expect(allowed, JSON.stringify(stage)).toContainEqual(resultsOf(runner, stage));
+      }
+    },
+  );
+});
