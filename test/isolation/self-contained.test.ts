@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { selfContainedAsCommonJs } from '../../src/isolation/node/self-contained.js';
+import {
+  selfContainedAsCommonJs,
+  selfContainedFile,
+} from '../../src/isolation/node/self-contained.js';
+import { sharedFolder, writerIn } from '../folder.js';
 
 test.each([
   ['export default { a: 1 }', { default: { a: 1 } }],
@@ -30,4 +34,22 @@ test.each([
   'const a: number = 1',
 ])('%j is left to the transpiler', (source) => {
   expect(selfContainedAsCommonJs(source)).toBeUndefined();
+});
+
+const write = writerIn(sharedFolder());
+
+test('TypeScript that imports only types keeps its lines', () => {
+  const source =
+    "import type { A } from 'a';\ninterface B {\n  b: A;\n}\nexport const c: B = 1 as B;";
+  expect(selfContainedFile(write('typed.ts', source))!.split('\n')[4]).toMatch(/const c\s*= 1/);
+});
+
+test.each([
+  "import { a } from 'a'; export const b = a;",
+  'namespace A { export const b = 1; }',
+  'enum A { B }',
+  'class A { @logged b() {} }',
+  'export const a: = 1',
+])('the TypeScript %j is left to the transpiler', (source) => {
+  expect(selfContainedFile(write('beyond.ts', source))).toBeUndefined();
 });

@@ -38,7 +38,7 @@ test('an execution shrinks to what is needed', () => {
 slowTest('without fast-check, expectCorrect works, and executions says what it needs', () => {
   const folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const part of ['package.json', 'dist/testing', 'dist/shared', 'dist/isolation'])
+  for (const part of ['package.json', 'bin', 'dist/testing', 'dist/shared', 'dist/isolation'])
     cpSync(part, join(folder, part), { recursive: true });
   const program = `
     import { executions, expectCorrect } from 'sameview/testing';

@@ -45,6 +45,10 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
       ([title, ...rest]): Runner => [`${title}, one run`, ...rest],
     ),
   ],
+  small: () => [
+    ...example('Python', [`${FLOODSET}.py`], '-n 3 -f 1', 'proven'),
+    ...example('TypeScript', [`${FLOODSET}.ts`], '-n 3 -f 1', 'proven'),
+  ],
   python: () => [
     ...example('Python', [`${FLOODSET}.py`], '-n 5 -f 3', 'proven'),
     ...example('TypeScript', [`${FLOODSET}.ts`], '-n 5 -f 3', 'proven'),

@@ -3,7 +3,7 @@ import { type BuildOptions, build } from 'esbuild';
 import { commonChunk } from './common-chunk.js';
 import { licensesIn } from './licenses.js';
 import { origin } from './origin.js';
-import { buildScript, cacheBytecode, SCRIPTED } from './scripts.js';
+import { buildHelper, buildScript, cacheBytecode, HELPERS, SCRIPTED } from './scripts.js';
 
 /*
  * Writes the code of dist/, without types. Node takes about a millisecond for each file that it
@@ -46,14 +46,8 @@ const ENTRIES = Object.values(exports).flatMap(
   (it) => it.default?.replace(/^\.\/dist(.*)\.js$/, 'src$1.ts') ?? [],
 );
 
-/** What package.json names in `exports`, and in `imports` for threads and child processes. */
-const LIBRARY = [
-  ...ENTRIES.filter((it) => !PROGRAM.includes(it)),
-  'src/cli/check-worker.ts',
-  'src/isolation/external/relay.ts',
-  'src/isolation/node/host.ts',
-  'src/isolation/node/worker.ts',
-];
+/** What package.json names in `exports`, and in `imports` for the threads of `check`. */
+const LIBRARY = [...ENTRIES.filter((it) => !PROGRAM.includes(it)), 'src/cli/check-worker.ts'];
 
 export async function buildCode(): Promise<void> {
   // The names of shared files depend on their content, so those of an older build would stay.
@@ -61,6 +55,7 @@ export async function buildCode(): Promise<void> {
   const [library, program, ...scripts] = await Promise.all([
     build({ ...OPTIONS, entryPoints: LIBRARY }),
     build({ ...OPTIONS, entryPoints: PROGRAM, plugins: [commonChunk(COMMON)] }),
+    ...HELPERS.map((source) => buildHelper(source, OPTIONS.external)),
     ...SCRIPTED.map((command) => buildScript(command, OPTIONS.external)),
   ]);
   writeFileSync('dist/licenses.txt', licensesIn([library.metafile, program.metafile, ...scripts]));

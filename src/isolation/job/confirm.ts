@@ -3,6 +3,7 @@ import type { Limits } from '../../refute/algorithm/limits.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { settingOf } from '../../refute/algorithm/setting.js';
 import type { Refuted } from '../../refute/plan/refutation.js';
+import { isPython } from '../load/modules.js';
 import type { Task, TaskResult } from './task.js';
 
 /**
@@ -16,7 +17,7 @@ export async function performConfirmed(
   perform: (task: Task, limits: Limits) => Promise<TaskResult>,
 ): Promise<TaskResult> {
   const answer = await perform(task, limits);
-  if (task.isBundled) return answer;
+  if (task.isBundled || isRepeatable(task, answer)) return answer;
   const executions = answer.kind === 'refuted' ? answer.runs : 0;
   const begun = { executions, states: 0, unit: 'executions', isFound: true } as const;
   const quiet = { ...limits, progress: () => limits.progress?.(begun), log: () => undefined };
@@ -30,6 +31,16 @@ export async function performConfirmed(
       if (fault) return { kind: 'faulty', fault };
     }
   return answer;
+}
+
+/**
+ * Whether loading the code again could show nothing that the plain run has not. Python's driver
+ * reads the whole source, so it knows that. In JavaScript, the code that runs on loading is unseen.
+ */
+function isRepeatable({ reference }: Task, answer: TaskResult): boolean {
+  if (!isPython(reference) || answer.kind !== 'refuted') return false;
+  const { unknown, unchecked } = answer.sideEffects ?? {};
+  return unknown === undefined && unchecked === undefined;
 }
 
 /** The outcomes that a result shows, and everything needed to run them again. */

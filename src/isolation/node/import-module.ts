@@ -3,10 +3,15 @@ import Module, { createRequire } from 'node:module';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { types } from 'node:util';
+import { compileFunction } from 'node:vm';
 import type { Jiti, JitiOptions } from 'jiti';
 import { INSTANCE, sourceLines } from '../../refute/algorithm/describe.js';
+import type { ModuleFactory } from '../load/link.js';
+import { runModules } from '../load/link.js';
 import { type Exports, isFile, type Translations } from '../load/modules.js';
 import type { ModuleReader } from '../platform.js';
+import { nativeImport } from './native-import.js';
+import { selfContainedFile } from './self-contained.js';
 
 const require = createRequire(import.meta.url);
 
@@ -19,7 +24,10 @@ export async function importModule(
   const file = isFile(path) ? resolve(directory, path) : undefined;
   return inStrictMode(
     file ?? join('node_modules', path),
-    async () => (await importNatively(file)) ?? importByJiti(file ?? path, directory, translations),
+    async () =>
+      (await importNatively(file)) ??
+      importWithoutTypes(file) ??
+      importByJiti(file ?? path, directory, translations),
   );
 }
 
@@ -27,11 +35,20 @@ export async function importModule(
 async function importNatively(file: string | undefined): Promise<Exports | undefined> {
   if (file === undefined || !/\.[cm]?js$/.test(file)) return undefined;
   try {
-    return (await import(pathToFileURL(file).href)) as Exports;
+    return (await nativeImport(pathToFileURL(file).href)) as Exports;
   } catch (error) {
     if (isAboutFormat(error)) return undefined;
     throw error;
   }
+}
+
+/** Most TypeScript algorithms only need their types removed, which is much faster than jiti. */
+function importWithoutTypes(file: string | undefined): Exports | undefined {
+  const code = file !== undefined && /\.m?ts$/.test(file) ? selfContainedFile(file) : undefined;
+  // The transpiler also provides top-level await, and the variables of CommonJS.
+  if (code === undefined || /\b(await|__dirname|__filename)\b/.test(code)) return undefined;
+  const run = compileFunction(code, ['module', 'exports'], { filename: file! });
+  return runModules([{ file: file!, code, imports: {} }], [run as ModuleFactory], () => undefined);
 }
 
 /** Whether Node rejected the module before running it. */

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
@@ -7,7 +7,7 @@ import { type ModuleFactory, runModules } from '../load/link.js';
 import { moduleGraph, type TranslatedModule } from '../load/module-graph.js';
 import { type Exports, isSameview } from '../load/modules.js';
 import { moduleReader, packageOf } from './import-module.js';
-import { selfContainedAsCommonJs } from './self-contained.js';
+import { selfContainedFile } from './self-contained.js';
 
 const PARAMETERS = ['module', 'exports', 'require', '__filename', '__dirname'];
 
@@ -32,8 +32,7 @@ export function instantiator(path: string, directory: string): () => Exports {
 }
 
 function selfContained(file: string): readonly TranslatedModule[] | undefined {
-  if (!/\.[cm]?js$/.test(file) || !existsSync(file)) return undefined;
-  const code = selfContainedAsCommonJs(readFileSync(file, 'utf8'));
+  const code = selfContainedFile(file);
   return code === undefined ? undefined : [{ file, code, imports: {} }];
 }
 

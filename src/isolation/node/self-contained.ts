@@ -1,3 +1,4 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { ModuleDeclaration, Program, Statement } from 'acorn';
 
@@ -5,6 +6,33 @@ type Edit = readonly [start: number, end: number, text: string];
 
 /** An export's name, and the variable that holds it. */
 type Binding = readonly [name: string, variable: string];
+
+/** TypeScript that is more than JavaScript with types, which needs the full transpiler. */
+const BEYOND_TYPES = /\b(namespace|module|enum|declare|accessor|using)\s+[\w$'"]|@\w/;
+
+/**
+ * The CommonJS form of a JavaScript or TypeScript file that imports nothing but types. Returns
+ * undefined for any other file.
+ */
+export function selfContainedFile(file: string): string | undefined {
+  const isTypeScript = /(?<!\.d)\.m?ts$/.test(file);
+  if (!(isTypeScript || /\.[cm]?js$/.test(file)) || !existsSync(file)) return undefined;
+  const source = readFileSync(file, 'utf8');
+  const code = isTypeScript ? withoutTypes(source) : source;
+  return code === undefined ? undefined : selfContainedAsCommonJs(code);
+}
+
+/** Removes the types, and keeps the lines. Undefined if that is not enough, or not possible. */
+function withoutTypes(source: string): string | undefined {
+  if (BEYOND_TYPES.test(source)) return undefined;
+  const { transform }: typeof import('sucrase') = createRequire(import.meta.url)('#type-stripper');
+  try {
+    return transform(source, { transforms: ['typescript'], disableESTransforms: true }).code;
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
 
 /**
  * Converts a JavaScript module without imports to CommonJS, keeping its lines. Most algorithms are

@@ -17,18 +17,23 @@ for (const key of Object.keys(workerData)) Reflect.deleteProperty(workerData, ke
 const say: (message: ThreadMessage) => void = port.postMessage.bind(port);
 const changedBuiltIn = watchBuiltIns();
 
-const recorder = new Recorder(cells);
-const loaded = await loadTask(task, translations, {
-  ...limits,
-  size: { n: task.job.setting.n, f: task.job.setting.f },
-  python: task.python,
-  isSearch: task.job.kind !== 'replay',
-  keepAlive: () => recorder.noteStep(),
-});
-say({ kind: 'translated', translations });
-say({ kind: 'answer', answer: judge(loaded, task.job, recorder, changedBuiltIn) });
-await Promise.all([written(process.stdout), written(process.stderr)]);
-say({ kind: 'written' });
+// The build makes a script of this file, and a script cannot use top-level await.
+void serve();
+
+async function serve(): Promise<void> {
+  const recorder = new Recorder(cells);
+  const loaded = await loadTask(task, translations, {
+    ...limits,
+    size: { n: task.job.setting.n, f: task.job.setting.f },
+    python: task.python,
+    isSearch: task.job.kind !== 'replay',
+    keepAlive: () => recorder.noteStep(),
+  });
+  say({ kind: 'translated', translations });
+  say({ kind: 'answer', answer: judge(loaded, task.job, recorder, changedBuiltIn) });
+  await Promise.all([written(process.stdout), written(process.stderr)]);
+  say({ kind: 'written' });
+}
 
 /** Resolves once everything that the code printed has been read. */
 function written(output: NodeJS.WriteStream): Promise<void> {
