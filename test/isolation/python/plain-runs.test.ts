@@ -254,7 +254,7 @@ class Process(FloodSet):
         super().receive(round, inbox)
     def decide(self):
         return 1 if ${isMarked} else min(self.seen)`;
-    expect(await refuting(code, '-n 4 -f 2')).toMatch(/^refuted.*A faster search was discarded/s);
+    expect(await refuting(code, '-n 4 -f 2')).toMatch(/^refuted.*in a plain run with input/s);
   },
 );
 
