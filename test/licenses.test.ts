@@ -12,7 +12,15 @@ test('the package has the license of each package whose code it holds', () => {
   const held = [...code.join('\n').matchAll(/^\/\/ node_modules\/((?:@[^/]+\/)?[^/]+)/gm)];
   expect(held.length).toBeGreaterThan(0);
   const inScripts = ['@commander-js/extra-typings', 'chalk', 'commander'];
-  const names = new Set([...held.map(([, name]) => name), ...inScripts]);
+  const inTypeStripper = [
+    'sucrase',
+    'lines-and-columns',
+    'ts-interface-checker',
+    ...['gen-mapping', 'resolve-uri', 'sourcemap-codec', 'trace-mapping'].map(
+      (name) => `@jridgewell/${name}`,
+    ),
+  ];
+  const names = new Set([...held.map(([, name]) => name), ...inScripts, ...inTypeStripper]);
   expect(titlesIn('licenses.txt')).toEqual([...names].sort());
   expect(titlesIn('licenses-of-pages.txt')).toContain('@codemirror/view');
 });
