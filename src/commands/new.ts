@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import { extname } from 'node:path';
+import { basename, extname } from 'node:path';
 import { Argument } from '@commander-js/extra-typings';
 import { readableText } from '../input/bytes.js';
 import type { Answer } from '../report/answer.js';
@@ -12,53 +12,66 @@ import { needsShell } from './framework/host.js';
 import type { Declare } from './framework/question.js';
 import { outputOption } from './options/output.js';
 
-/** The starters are the files in examples/floodset. Each begins with the command that tests it. */
+/**
+ * The starters are files in examples/, and each begins with the command that tests it. If there are
+ * several, the extension of the output file chooses.
+ */
 const STARTERS = {
-  python: 'floodset.py',
-  typescript: 'floodset.ts',
-  java: 'FloodSet.java',
-  c: 'floodset.c',
+  python: ['floodset/floodset.py'],
+  typescript: ['floodset/floodset.ts'],
+  java: ['floodset/FloodSet.java'],
+  c: ['floodset/floodset.c'],
+  'signed-broadcast': ['signed-broadcast/broadcast.py', 'signed-broadcast/broadcast.ts'],
 } as const;
 
-type Language = keyof typeof STARTERS;
+type StarterName = keyof typeof STARTERS;
 
 const HELP = `
 The first line of the file is the command that tests it. For another language, port the Java or C
 starter: both use a line protocol on standard input and output.
+
+signed-broadcast is Dolev–Strong with a sign and a verify that --signatures understands. It is in
+Python, or in TypeScript if the output file ends in .ts.
 
 Overwriting a file requires --force. In Windows PowerShell, use -o, because > writes UTF-16.`;
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Start an algorithm in Python', 'new python -o mine.py'],
   ['Start an algorithm in Java', 'new java -o Mine.java'],
+  ['Start an algorithm with signatures', 'new signed-broadcast -o signed.py'],
   ['Print the C starter', 'new c'],
 ];
 
 export const declare: Declare = (command, context, answering) => {
   withExamples(command, EXAMPLES)
-    .description('Writes a starter file with a working FloodSet, to edit into your own algorithm.')
+    .description('Writes a starter file with a working algorithm, to edit into your own.')
     .addArgument(
-      new Argument('<language>', 'the programming language').choices(
-        Object.keys(STARTERS) as readonly Language[],
+      new Argument('<starter>', 'FloodSet in a language, or another algorithm').choices(
+        Object.keys(STARTERS) as readonly StarterName[],
       ),
     )
     .addOption(outputOption())
     .addHelpText('after', HELP)
-    .action(answering((language, options) => starter(context, language, options)));
+    .action(answering((kind, options) => starter(context, kind, options)));
 };
 
 async function starter(
   { files, shell }: Context,
-  language: Language,
+  kind: StarterName,
   { output, force }: { readonly output: string; readonly force?: true },
 ): Promise<Answer> {
-  const name = STARTERS[language];
-  const text = await example(name, files).catch(() => {
+  const paths = STARTERS[kind];
+  const path = paths.find((it) => extname(it) === extname(output)) ?? paths[0];
+  const name = basename(path);
+  const text = await example(path, files).catch(() => {
     throw needsShell('sameview new');
   });
   if (output === '-') return { outcome: 'holds', document: text };
   if (extname(output) !== extname(name))
-    throw usageError(`a ${language} file needs the extension ${extname(name)}`, `try -o ${name}`);
+    throw usageError(
+      `a ${kind} file needs the extension ${paths.map((it) => extname(it)).join(' or ')}`,
+      `try -o ${name}`,
+    );
   const existing = await files.status(output).catch(() => undefined);
   if (existing?.kind === 'file' && existing.size > 0 && !force)
     throw unwritable(output, 'the file already exists', 'choose another name, or add --force');
