@@ -5,6 +5,7 @@ import { adversaryOf } from './adversary/adversaries.js';
 import { affordableSample } from './adversary/executions/sample.js';
 import { counterexample, type Problem } from './algorithm/property.js';
 import { shrinkExecution } from './counterexample/shrink.js';
+import { EDIT_KINDS } from './messages/edits.js';
 import { searchAllMerged } from './plan/follow.js';
 import { whyUnmerged } from './runtime/side-effects.js';
 import type { Simulator } from './runtime/simulator/simulator.js';
@@ -93,9 +94,19 @@ function* searchMerged(
   const searches = new MergedSearches({ simulator, problem: { ...problem, properties: [] } });
   if ((yield* searchAllMerged(searches, DEFAULT_LIMITS)).kind !== 'passed')
     throw new LimitReached();
-  const all = searches.passed!;
-  const repertoire = all.menus[0]!.space.repertoire;
-  const options = searchOptions(tables, { problem, mostStates, repertoire });
-  for (const menus of all.menus) options.space.copySent(menus.space, menus.round);
+  const { passed, edits } = searches;
+  const widest = passed!.menus[0]!.space.repertoire;
+  const { forge } = adversaryOf(simulator.model).forging!;
+  if (widest.sources === 'own' && forge !== 'own' && simulator.model.f > 0)
+    throw new LimitReached();
+  const kinds = EDIT_KINDS.filter((kind) => kind !== 'longer' || forge === 'malformed');
+  const batches = kinds.map((kind) => ({ kind, from: 0, to: Number.POSITIVE_INFINITY }));
+  const edited = edits && { edits: edits.byRound(batches), skipsExceptions: forge !== 'malformed' };
+  const options = searchOptions(tables, {
+    problem,
+    mostStates,
+    repertoire: { ...widest, ...edited },
+  });
+  for (const menus of passed!.menus) options.space.copySent(menus.space, menus.round);
   return yield* continued(options);
 }

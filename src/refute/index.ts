@@ -116,7 +116,7 @@ export type {
 } from './runtime/simulator/trace.js';
 export type { TestedCode } from './runtime/tested-code.js';
 export type { SearchExtent, SearchStop } from './search/extent.js';
-export type { ForgedRound, ForgeryScope } from './search/forgeries/scope.js';
+export type { EditCoverage, ForgedRound, ForgeryScope } from './search/forgeries/scope.js';
 export type { DecisionRounds, ProvenOverview } from './stages/overview.js';
 export type { Tipping } from './stages/tipping.js';
 export type { ChainTrials, Trials } from './stages/trials.js';

@@ -79,12 +79,16 @@ describe('--forge', () => {
 
   test('a proof says where the mixtures were too many', async () => {
     const file = king('wide', { pack: 'Array(20).fill(s.value)', vote: 'm[0] === 1 ? 1 : 0' });
-    expect((await refute(file)).stdout).toMatch(/one of 2 messages such as \[1, .*but no mixture/);
+    expect((await refute(file)).stdout).toMatch(/one of 2 messages such as \[1, .*unmixed/);
   });
 
-  test('a search that is too large names --forge own', async () => {
-    const { exit, stdout } = await refute('phase-king', '--exhaustive --limit 20');
-    expect([exit, stdout]).toEqual([3, expect.stringContaining('With --forge own')]);
+  test('a proof with an unfinished search of the edits is conditional', async () => {
+    const { exit, stdout } = await refute(
+      'dolev-strong',
+      '--signatures --validity sender --exhaustive --limit 3000 --unconditional',
+      '-n 4 -f 2',
+    );
+    expect([exit, stdout]).toEqual([3, expect.stringMatching(/covered a random [\d,]+ of 4,\d+/)]);
   });
 
   test('an exception that needs the message of another process is an assumption', async () => {

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, type TestContext } from 'vitest';
 import { ROOT, sharedFolder } from '../folder.js';
@@ -27,7 +28,7 @@ const refute = (algorithm: string, n: number) =>
 /** Runs the "Reproduce" line of a report. */
 const reproduce = (output: string) => inShell(/^Reproduce: (.*)/m.exec(output)![1]!, folder);
 
-const violationIn = (output: string) => /\b(agreement|validity): .*/.exec(output)![0];
+const violationIn = (output: string) => /\b(agreement|validity|termination): .*/.exec(output)![0];
 
 describe.each([
   ['Python', python, 'Generals'],
@@ -67,6 +68,9 @@ posixTest.for([
   ['Sets', '-n 5'],
   ['Lenient', '-n 3 --signatures --validity sender'],
   ['Keyed', '-n 3 --validity sender'],
+  ...['Mixing', 'MixingAttributes', 'MixingConstants', 'KeepingConstants', 'AddingEntries'].map(
+    (name) => [name, '-n 4 --property termination'],
+  ),
 ])(
   'the Python class %s is refuted with %s, and the command reproduces it',
   ([name, more], context) => {
@@ -80,6 +84,21 @@ posixTest.for(['DolevStrong', 'Keyed'])(
   '%s in Python is proven with signatures',
   (name, context) => {
     expect(forgeries(name, context, '-n 4 --signatures --validity sender')).toMatch(/^proven: /);
+  },
+);
+
+posixTest('a signature cannot be forged by sending a constant of the module', (context) => {
+  const output = forgeries('ConstantOrders', context, '-n 3 --signatures --property termination');
+  expect(output).toMatch(/^proven: /);
+});
+
+posixTest.for(['py', 'ts'])(
+  'the signed starter in .%s is proven unconditionally',
+  (type, context) => {
+    if (type === 'py') tool('Python', context);
+    inShell(`sameview new signed-broadcast -o signed.${type}`, folder);
+    const [command] = /sameview .*/.exec(readFileSync(join(folder, `signed.${type}`), 'utf8'))!;
+    expect(inShell(`${command} --unconditional`, folder).exit).toBe(0);
   },
 );
 

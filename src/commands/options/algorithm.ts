@@ -109,7 +109,7 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
       new Option(
         '--forge <messages>',
         'what a Byzantine process may send: well-formed (the messages of any correct process in ' +
-          'that round, and mixtures of their parts; default), own (what it would send if it were ' +
+          'that round, with edits and mixtures; default), own (what it would send if it were ' +
           'correct), or malformed (also damaged messages)',
       ).choices(FORGES),
     )

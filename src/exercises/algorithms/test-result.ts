@@ -120,13 +120,7 @@ function doubtAbout(run: Proven | NotFound, { accept }: AlgorithmTest): string |
       ? undefined
       : 'no counterexample was found, but the search is incomplete';
   const doubtful = run.assumptions?.find(({ kind }) => !accept.includes(kind));
-  if (doubtful) return `the proof is conditional on ${doubtful.subject} (${doubtful.kind})`;
-  const { forge = 'own', rounds = [] } = run.forgeries ?? {};
-  const isCut =
-    forge !== 'own' && rounds.some(({ whole, hasMixtures }) => whole > 1 && !hasMixtures);
-  return isCut && !accept.includes('whole-messages')
-    ? 'the proof leaves out mixtures of messages, because they are too many'
-    : undefined;
+  return doubtful && `the proof is conditional on ${doubtful.subject} (${doubtful.kind})`;
 }
 
 function unproven(message: string): Verdict {

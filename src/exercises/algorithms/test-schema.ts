@@ -13,6 +13,10 @@ const ACCEPTABLE: Readonly<Record<Acceptable, true>> = {
   'hash-seed': true,
   exception: true,
   'whole-messages': true,
+  'own-messages': true,
+  'vector-length': true,
+  'opaque-signature': true,
+  unbuildable: true,
   unproven: true,
 };
 
@@ -57,8 +61,8 @@ const test = {
       type: 'array',
       items: { enum: Object.keys(ACCEPTABLE) },
       description:
-        'What counts as correct instead of needing review: kinds of assumptions, a proof ' +
-        'without mixtures of messages (whole-messages), or no counterexample (unproven).',
+        'What counts as correct instead of needing review: kinds of assumptions, or no ' +
+        'counterexample (unproven).',
     },
   },
   required: ['n', 'f'],

@@ -69,8 +69,8 @@ export interface AlgorithmTest {
   readonly limits: Readonly<Record<'timeout' | 'totalTimeout' | 'memory', number>>;
 }
 
-/** An assumption, a proof that leaves out mixtures of messages, or a search without a proof. */
-export type Acceptable = Assumption['kind'] | 'whole-messages' | 'unproven';
+/** An assumption, or a search without a proof. */
+export type Acceptable = Assumption['kind'] | 'unproven';
 
 export function isAlgorithmTask(part: Part): part is AlgorithmTask {
   return 'tests' in part;

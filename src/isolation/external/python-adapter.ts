@@ -71,6 +71,7 @@ export function messageStructureOf({ session, found }: LoadedClass): MessageStru
     open: (id) => ask('open_message', id),
     builder: {
       rebuilt: (id, parts, dropped) => ask('rebuild_message', id, parts, dropped) ?? undefined,
+      extended: (id, donor, index) => ask('extend_message', id, donor, index) ?? undefined,
       literal: (value) => ask('literal_message', value),
     },
     hasDefaultText: !found.showsMessages,

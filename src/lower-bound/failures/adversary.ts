@@ -31,6 +31,8 @@ export interface AlgorithmModel extends Model {
   readonly adversary?: Adversary;
   /** A selected custom property, if there is one. A decision may then be any plain data. */
   readonly customProperty?: string;
+  /** Set for a broadcast, which also allows any decision, such as "SF" for a faulty sender. */
+  readonly isBroadcast?: true;
   /** With Byzantine failures: the messages that are tried. Default: `well-formed`. */
   readonly forge?: Forge;
   /** With Byzantine failures: whether a record with a field `signer` is a signature. */

@@ -67,3 +67,8 @@ export function withFailures(
 export function allPropose(n: number, value: Value): Execution {
   return { inputs: new Array<Value>(n).fill(value), crashes: [] };
 }
+
+/** Whether no process is faulty and no message is lost. */
+export function isFailureFree({ crashes, omissions = [] }: Execution): boolean {
+  return crashes.length === 0 && omissions.length === 0;
+}

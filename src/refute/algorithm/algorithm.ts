@@ -74,7 +74,8 @@ export interface Algorithm<State = unknown, Message = unknown, Decided = Value> 
   receive(state: State, round: number, inbox: readonly Received<Message>[]): State;
   /**
    * The decision in this state, or undefined if there is none yet. It must be a possible input,
-   * unless a custom property is selected. Then it may be any data that a message may be.
+   * unless the validity is `sender` or a custom property is selected. Then it may be any data that
+   * a message may be.
    */
   decide(state: State): Decided | undefined;
   /** Custom properties, which can be selected by name. */

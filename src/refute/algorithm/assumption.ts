@@ -12,6 +12,11 @@ export interface Assumption {
    * - `printed-state`: the state that such a program prints is complete.
    * - `hash-seed`: every Python process has the same hash seed as in the search.
    * - `exception`: a process discards a Byzantine message that makes the algorithm throw.
+   * - `whole-messages`: the edited messages that were not searched do no harm.
+   * - `own-messages`: a Byzantine process only sends what it would send if it were correct.
+   * - `vector-length`: a process discards a list that is longer than any correct one.
+   * - `opaque-signature`: it does no harm that a Byzantine process can compute new hashes or tags.
+   * - `unbuildable`: the well-formed messages that could not be built do no harm.
    */
   readonly kind:
     | 'opaque'
@@ -21,7 +26,12 @@ export interface Assumption {
     | 'program'
     | 'printed-state'
     | 'hash-seed'
-    | 'exception';
+    | 'exception'
+    | 'whole-messages'
+    | 'own-messages'
+    | 'vector-length'
+    | 'opaque-signature'
+    | 'unbuildable';
   /** The variable, module or function that it is about, as the algorithm's code names it. */
   readonly subject: string;
   /** What kind of thing the subject is, as in "a bound function", or an example of its effect. */

@@ -24,9 +24,16 @@ export function writeData(data: unknown): string {
   }
   if (typeof data === 'bigint') return `${data}n`;
   if (typeof data !== 'object' || data === null) return Object.is(data, -0) ? '-0' : String(data);
-  if (Array.isArray(data)) return `[${Array.from(data, writeData)}]`;
+  if (Array.isArray(data)) return writeArray(data);
   const keyOf = (key: string) => (/^\w+$/.test(key) ? key : quoted(key));
   return `{${Object.entries(data).map(([key, part]) => `${keyOf(key)}:${writeData(part)}`)}}`;
+}
+
+/** As in JavaScript, a hole is an extra comma: `[1,,0]`, or `[1,,]` at the end. */
+function writeArray(data: readonly unknown[]): string {
+  const endsWithHole = data.length > 0 && !(data.length - 1 in data);
+  const texts = Array.from(data, (part, i) => (i in data ? writeData(part) : ''));
+  return `[${texts}${endsWithHole ? ',' : ''}]`;
 }
 
 const TOKEN = new RegExp(String.raw`${QUOTED}|[^\s"'[\]{},:]+|\S`, 'gs');
@@ -44,8 +51,9 @@ export function readData(text: string): unknown {
   const items = <T>(close: string, item: () => T): T[] => {
     const all: T[] = [];
     while (!skip(close)) {
-      if (all.length > 0 && !skip(',')) throw unexpected();
-      all.push(item());
+      if (all.length - 1 in all && !skip(',')) throw unexpected();
+      if (close === ']' && skip(',')) all.length++;
+      else all.push(item());
     }
     return all;
   };

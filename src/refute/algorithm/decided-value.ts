@@ -6,8 +6,9 @@ import { Described, safeSnippet } from './describe.js';
 import { copyMessage, NotData } from './message.js';
 
 /*
- * With a custom property, a decision may be any data that a message may be. It keeps the type
- * `Value`, so code must compare decisions with `valueKey` and show them with `valueText`.
+ * In a broadcast or with a custom property, a decision may be any data that a message may be. It
+ * keeps the type `Value`, so code must compare decisions with `valueKey` and show them with
+ * `valueText`.
  */
 
 /** Whether this is one of the model's input values. */
@@ -18,7 +19,7 @@ export function isValue(value: unknown, { values = 2 }: Model): value is Value {
 /** The decision for a result of `decide`, or undefined if that result is not allowed. */
 export function decidedValue(answer: unknown, model: AlgorithmModel): Value | undefined {
   if (isValue(answer, model)) return Math.abs(answer);
-  if (model.customProperty === undefined) return undefined;
+  if (model.customProperty === undefined && !model.isBroadcast) return undefined;
   const source = answer instanceof Described ? answer.source : undefined;
   try {
     return normalized(copyMessage(source === undefined ? answer : { $text: source })) as Value;

@@ -17,7 +17,7 @@ import {
 import type { Algorithm } from './algorithm.js';
 import { describe, GivesPromise, safeSnippet } from './describe.js';
 import { type AlgorithmFault, NoAnswer, type Unjudged } from './fault.js';
-import { DEMANDS } from './property.js';
+import { DEMANDS, type Validity } from './property.js';
 
 /** n, f or the number of rounds is out of range. */
 export interface NoModel {
@@ -50,8 +50,9 @@ export interface Setting {
   readonly signatures?: boolean | undefined;
 }
 
-/** The selected properties. A setting that is copied from a model has `customProperty` instead. */
-interface Selection extends Pick<AlgorithmModel, 'customProperty'> {
+/** The selected problem. A setting that is copied from a model has the model's fields instead. */
+interface Selection extends Pick<AlgorithmModel, 'customProperty' | 'isBroadcast'> {
+  readonly validity?: Validity | undefined;
   readonly properties?: readonly string[] | undefined;
 }
 
@@ -70,6 +71,7 @@ export function modelOf(
     ...(adversary && { adversary }),
     ...forgeryFields(setting),
     ...(customProperty !== undefined && { customProperty }),
+    ...((setting.isBroadcast || setting.validity === 'sender') && { isBroadcast: true as const }),
   };
   const fault = modelFault(model);
   if (fault) return { kind: 'no-model', fault };

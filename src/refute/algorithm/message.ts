@@ -85,9 +85,16 @@ export function mutableCopy(message: unknown): unknown {
 export function sameData(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || a === null || typeof b !== 'object' || b === null) return false;
-  if (Array.isArray(a))
-    return Array.isArray(b) && a.length === b.length && a.every((part, i) => sameData(part, b[i]));
+  if (Array.isArray(a)) return Array.isArray(b) && sameItems(a, b);
   return !Array.isArray(b) && sameFields(a as Fields, b as Fields);
+}
+
+/** A hole differs from undefined, because `forEach` and similar methods skip it. */
+function sameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i++)
+    if (!sameData(a[i], b[i]) || (a[i] === undefined && i in a !== i in b)) return false;
+  return true;
 }
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,33 +1,70 @@
 import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
+import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import { isFailureFree } from '../../lower-bound/failures/omissions.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';
+import type { MessageTerm } from '../messages/term.js';
 import { readMessage, termOf } from '../runtime/message-text.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
+import { runWatched } from '../runtime/simulator/watched.js';
 
-/** An option that the user has probably forgotten: `signatures`, or the validity `sender`. */
-export type OptionSuggestion = 'signatures' | 'sender';
+/**
+ * A likely misunderstanding between the user and sameview.
+ * - `signatures`, `sender`: the user has probably forgotten that option, or that validity.
+ * - `signature-field`: a forged message has a field such as `signers`, which is no signature.
+ * - `empty-signatures`: every signature consists of its signer alone.
+ * - `own-message`: nothing fails, so the algorithm may expect a process to hear from itself.
+ */
+export type OptionSuggestion =
+  | 'signatures'
+  | 'sender'
+  | 'signature-field'
+  | 'empty-signatures'
+  | 'own-message';
+
+/** Field names such as `sig`, `signers`, `signer_id` and `senderSig`, but not `signal`. */
+const SIGNATURE_FIELD = /(?:(?<![a-z])s|S)ig(?:s|ners?|natures?|ned)?(?![a-z])/;
 
 /** Notices a counterexample that may only exist because the algorithm solves another problem. */
 export function suggestionsFor(
   simulator: Simulator,
   problem: Problem,
   found: Counterexample,
+  sent: readonly SentMessage[],
 ): readonly OptionSuggestion[] {
-  return [
-    ...(forgesSigner(simulator, found) ? (['signatures'] as const) : []),
-    ...(isBroadcast(simulator, problem, found) ? (['sender'] as const) : []),
-  ];
+  const signing = aboutSignatures(simulator, found);
+  if (isBroadcast(simulator, problem, found)) return [...signing, 'sender'];
+  return isFailureFree(found.execution) && sent.length > 0 ? ['own-message'] : signing;
 }
 
-function forgesSigner({ algorithm, model }: Simulator, { execution }: Counterexample): boolean {
-  if (adversaryOf(model).forging?.isSigned) return false;
-  const texts = forgeriesIn(execution).flatMap(({ peers, forged }) =>
+function aboutSignatures(simulator: Simulator, found: Counterexample): readonly OptionSuggestion[] {
+  const { algorithm, model } = simulator;
+  const texts = forgeriesIn(found.execution).flatMap(({ peers, forged }) =>
     peers.flatMap((to) => forged?.[to] ?? []),
   );
-  return [...new Set(texts)].some((text) => {
+  const forged = [...new Set(texts)].flatMap((text) => {
     const message = readMessage(algorithm, text);
-    return message !== undefined && termOf(algorithm, message).signatures.length > 0;
+    return message === undefined ? [] : termOf(algorithm, message);
   });
+  if (adversaryOf(model).forging?.isSigned)
+    return forged.length > 0 && signsNothing(simulator, found) ? ['empty-signatures'] : [];
+  if (forged.some(({ signatures }) => signatures.length > 0)) return ['signatures'];
+  return forged.some(hasSignatureField) ? ['signature-field'] : [];
+}
+
+function hasSignatureField({ keys, parts }: MessageTerm): boolean {
+  return keys.some((key) => SIGNATURE_FIELD.test(key)) || parts.some(hasSignatureField);
+}
+
+function signsNothing(simulator: Simulator, { execution }: Counterexample): boolean {
+  const sizes = new Set<number>();
+  const sent = (_from: number, _round: number, _to: number, message: unknown): void => {
+    if (message === undefined) return;
+    for (const { parts } of termOf(simulator.algorithm, message).signatures)
+      sizes.add(parts.length);
+  };
+  runWatched(simulator, execution, { sent });
+  return sizes.size === 1 && sizes.has(1);
 }
 
 /** Whether a broadcast would be valid here, and all processes follow p0 if they outnumber it. */

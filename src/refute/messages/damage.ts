@@ -1,44 +1,27 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { MessageTerm } from './term.js';
 
-/** Maximum number of parts of one container that are damaged, and of levels that are entered. */
-const MOST = { parts: 4, depth: 4 };
-
 /**
- * The fixed list of ways to damage a message, each in one place: a number out of range, a wrong
- * type, a missing field or a wrong length. An opaque message has none.
+ * The fixed list of ways to damage the top level of a term: a number out of range, a wrong type, a
+ * missing field or a wrong length.
+ * @param depth 0 for a whole message
  */
-export function damagedForms(message: MessageTerm, model: Model): readonly MessageTerm[] {
-  return damaged(message, model, 0);
-}
-
-function damaged(term: MessageTerm, model: Model, depth: number): readonly MessageTerm[] {
+export function damageTo(term: MessageTerm, model: Model, depth: number): readonly MessageTerm[] {
   const { values = 2, n } = model;
   const isLeaf = term.top.kind === 'leaf';
   const numbers = term.number === undefined ? [0] : [values, -1, n, 1000];
   // At the top level, Python's None is the same as no message.
   const literals = [...numbers, ...(isLeaf ? ['x'] : []), ...(depth > 0 ? [null] : [])];
-  const inner = depth === MOST.depth ? [] : placesIn(term);
-  return [
-    ...[...new Set(literals)].map((it) => term.literal(it)),
-    ...resized(term),
-    ...inner.flatMap((i) =>
-      damaged(term.parts[i]!, model, depth + 1).map((it) => term.withParts(term.parts.with(i, it))),
-    ),
-  ].filter((it) => it !== undefined);
+  return [...[...new Set(literals)].flatMap((it) => term.literal(it) ?? []), ...resized(term)];
 }
 
-/** The first and last parts. A signer stays, because a damaged one may still name a process. */
-function placesIn({ parts, top, signerIndex }: MessageTerm): readonly number[] {
-  const most = top.kind === 'record' ? MOST.parts : 2;
-  const all = [...parts.keys()].filter((i) => i !== signerIndex);
-  return all.length <= most ? all : [...all.slice(0, most - 1), all.at(-1)!];
-}
-
-function resized(term: MessageTerm): readonly (MessageTerm | undefined)[] {
-  const { parts, top } = term;
+/** A signature keeps its signer, because without one it would escape the rule on copying. */
+function resized(term: MessageTerm): readonly MessageTerm[] {
+  const { parts, top, signerIndex } = term;
   if (top.kind === 'record')
-    return placesIn(term).map((i) => term.withParts(parts.toSpliced(i, 1), i));
+    return parts.flatMap((_, i) =>
+      i === signerIndex ? [] : term.withParts(parts.toSpliced(i, 1), i),
+    );
   if (parts.length === 0) return [];
   const longer = top.kind === 'list' ? [[...parts, parts.at(-1)!]] : [];
   const shorter = parts.length > 1 ? [[], parts.slice(0, -1)] : [[]];

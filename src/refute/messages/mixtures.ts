@@ -8,8 +8,6 @@ import type { MessageTerm } from './term.js';
 export interface MixtureBounds {
   /** Maximum number of mixtures of one form. */
   readonly most: number;
-  /** Whether a form with more is left out, instead of ending the search. */
-  readonly isSparse: boolean;
   /** Present if there are signatures. */
   readonly power: SigningPower | undefined;
   /** Called for each term that is built. */
@@ -60,7 +58,7 @@ function filled(
 ): readonly MessageTerm[] {
   if (lists.some((it) => it.length === 0)) return [];
   const count = lists.reduce((product, it) => product * it.length, 1);
-  if (isTooMany(count, bounds)) return [];
+  checkCount(count, bounds);
   const rows = Array.from({ length: count }, (_, row) => {
     let stride = count;
     return lists.map((list) => {
@@ -77,15 +75,15 @@ function subsets(
   bounds: MixtureBounds,
 ): readonly MessageTerm[] {
   const count = 2 ** elements.length;
-  const rows = isTooMany(count, bounds)
-    ? [[], ...elements.map((it) => [it])]
-    : Array.from({ length: count }, (_, bits) => elements.filter((_, i) => (bits >> i) & 1));
+  checkCount(count, bounds);
+  const rows = Array.from({ length: count }, (_, bits) =>
+    elements.filter((_, i) => (bits >> i) & 1),
+  );
   return built(example, rows, bounds);
 }
 
-function isTooMany(count: number, { most, isSparse }: MixtureBounds): boolean {
-  if (count > most && !isSparse) throw new LimitReached('there are too many mixtures');
-  return count > most;
+function checkCount(count: number, { most }: MixtureBounds): void {
+  if (count > most) throw new LimitReached('there are too many mixtures');
 }
 
 function built(
@@ -93,9 +91,9 @@ function built(
   rows: readonly (readonly MessageTerm[])[],
   { onBuilt }: MixtureBounds,
 ): readonly MessageTerm[] {
-  return rows.flatMap((parts) => {
+  return rows.map((parts) => {
     onBuilt();
-    return example.withParts(parts) ?? [];
+    return example.withParts(parts);
   });
 }
 

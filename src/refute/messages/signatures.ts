@@ -52,3 +52,34 @@ export function checkRelayed(
       );
   }
 }
+
+/**
+ * The path to a hash or a tag inside these signatures, such as "tag", or undefined if they have
+ * none. That is a leaf whose values are not small numbers, and differ from signer to signer. The
+ * adversary cannot compute such a value.
+ * @param largest the largest number that may be a process, a round or an input
+ */
+export function opaqueFieldIn(
+  signatures: readonly MessageTerm[],
+  largest: number,
+): string | undefined {
+  /** For each path and value, its only signer, or null if there are several. */
+  const signers = new Map<string, Map<string, string | null>>();
+  for (const signature of signatures)
+    for (const [path, { number, key }] of ownLeaves(signature, '')) {
+      if (Number.isInteger(number) && Math.abs(number!) <= largest) continue;
+      const byValue = signers.get(path) ?? signers.set(path, new Map()).get(path)!;
+      const signer = signature.signer!.key;
+      byValue.set(key, byValue.has(key) && byValue.get(key) !== signer ? null : signer);
+    }
+  const differs = (byValue: ReadonlyMap<string, string | null>) =>
+    new Set([...byValue.values()].filter((it) => it !== null)).size > 1;
+  return [...signers].find(([, byValue]) => differs(byValue))?.[0];
+}
+
+/** The leaves of a term that are not part of another signature, with the keys that lead to them. */
+function* ownLeaves(term: MessageTerm, path: string): Generator<readonly [string, MessageTerm]> {
+  if (term.top.kind === 'leaf') yield [path, term];
+  for (const [i, part] of term.parts.entries())
+    if (!part.signer) yield* ownLeaves(part, [path, term.keys[i]].filter(Boolean).join('.'));
+}

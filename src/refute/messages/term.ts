@@ -2,6 +2,7 @@ import type { Algorithm } from '../algorithm/algorithm.js';
 import { NoAnswer } from '../algorithm/fault.js';
 import { sameData } from '../algorithm/message.js';
 import {
+  type MessageBuilder,
   type MessageContainer,
   type MessageLeaf,
   type MessageStructure,
@@ -13,27 +14,47 @@ export const SIGNER = 'signer';
 
 const NO_TERMS: readonly MessageTerm[] = [];
 
-/** A message, or a part of one, as a tree that looks the same in every language. */
+/** In place of a message that its language cannot build. */
+const UNBUILDABLE = Symbol('unbuildable');
+
+/**
+ * A message, or a part of one, as a tree that looks the same in every language. An invented message
+ * is only built when it is needed, because most of them are duplicates or cannot be signed.
+ */
 export class MessageTerm {
   #key: string | undefined;
   #signatures: readonly MessageTerm[] | undefined;
+  #message: unknown;
+  #build: (() => unknown) | undefined;
 
-  /** @param message the value that the algorithm's functions take */
   constructor(
     readonly structure: MessageStructure,
-    readonly message: unknown,
     readonly top: MessageLeaf | MessageContainer<MessageTerm>,
-  ) {}
+    build: () => unknown,
+  ) {
+    this.#build = build;
+  }
 
   static of(structure: MessageStructure, message: unknown): MessageTerm {
     const top = structure.open(message);
-    if (top.kind === 'leaf') return new MessageTerm(structure, message, top);
+    if (top.kind === 'leaf') return new MessageTerm(structure, top, () => message);
     const parts = top.parts.map((part) => MessageTerm.of(structure, part));
-    return new MessageTerm(structure, message, { ...top, parts });
+    return new MessageTerm(structure, { ...top, parts }, () => message);
+  }
+
+  /** The value that the algorithm's functions take. An invented one must pass `isSendable`. */
+  get message(): unknown {
+    if (this.#build) [this.#message, this.#build] = [this.#build(), undefined];
+    return this.#message;
   }
 
   get parts(): readonly MessageTerm[] {
     return this.top.kind === 'leaf' ? NO_TERMS : this.top.parts;
+  }
+
+  /** The names of a record's parts. */
+  get keys(): readonly string[] {
+    return this.top.kind === 'leaf' ? [] : this.top.keys;
   }
 
   get number(): number | undefined {
@@ -74,17 +95,37 @@ export class MessageTerm {
   }
 
   /**
-   * A container like this one with other parts, or undefined if the language cannot make one.
+   * A container like this one with other parts.
    * @param dropped the index of a key that a record loses
    */
-  withParts(parts: readonly MessageTerm[], dropped?: number): MessageTerm | undefined {
+  withParts(parts: readonly MessageTerm[], dropped?: number): MessageTerm {
+    const keys = this.keys.filter((_, i) => i !== dropped);
+    return this.#derived({ keys, parts }, parts, (builder, template, values) =>
+      builder.rebuilt(template, values, dropped),
+    );
+  }
+
+  /** This record, together with the entry that another one has at `index`. */
+  withEntryOf(other: MessageTerm, index: number): MessageTerm {
+    const keys = [...this.keys, other.keys[index]!];
+    const parts = [...this.parts, other.parts[index]!];
+    return this.#derived({ keys, parts }, [other], (builder, template, [donor]) =>
+      builder.extended(template, donor, index),
+    );
+  }
+
+  #derived(
+    content: Pick<MessageContainer<MessageTerm>, 'keys' | 'parts'>,
+    sources: readonly MessageTerm[],
+    build: (builder: MessageBuilder, template: unknown, sources: readonly unknown[]) => unknown,
+  ): MessageTerm {
     const { structure, top } = this;
-    if (top.kind === 'leaf') return undefined;
-    const values = parts.map((it) => it.message);
-    const message = structure.builder?.rebuilt(this.message, values, dropped);
-    if (message === undefined) return undefined;
-    const keys = top.keys.filter((_, i) => i !== dropped);
-    return new MessageTerm(structure, message, { ...top, keys, parts });
+    if (top.kind === 'leaf') throw new Error('a leaf has no parts');
+    return new MessageTerm(structure, { ...top, ...content }, () => {
+      const values = sources.map((it) => it.message);
+      if (this.message === UNBUILDABLE || values.includes(UNBUILDABLE)) return UNBUILDABLE;
+      return build(structure.builder!, this.message, values) ?? UNBUILDABLE;
+    });
   }
 
   /** A leaf in the same language, or undefined if its messages are opaque. */
@@ -101,13 +142,14 @@ function keyOf(top: MessageTerm['top']): string {
 }
 
 /**
- * Whether an invented message can be part of an execution. A notation that the user has written
- * may only cope with the algorithm's own messages.
+ * Whether an invented message can be part of an execution. Its language must be able to build it,
+ * and a notation that the user has written may only cope with the algorithm's own messages.
  */
-export function isWritable(
+export function isSendable(
   { messageText }: Algorithm,
   { structure, message }: MessageTerm,
 ): boolean {
+  if (message === UNBUILDABLE) return false;
   if (messageText === undefined || structure !== PLAIN_DATA) return true;
   try {
     return sameData(messageText.read(messageText.write(message)), message);
@@ -115,4 +157,10 @@ export function isWritable(
     if (error instanceof NoAnswer) throw error;
     return false;
   }
+}
+
+/** The first of the terms with each key. */
+export function distinctTerms(terms: readonly MessageTerm[]): readonly MessageTerm[] {
+  const seen = new Set<string>();
+  return terms.filter(({ key }) => seen.size < seen.add(key).size);
 }

@@ -26,9 +26,11 @@ export function recordOf({ stage, result }: StageAttempt): readonly AttemptRecor
 
 function detailOf(stage: Stage): string | undefined {
   if (stage.kind === 'sometimes') return stage.name;
+  if (stage.kind === 'random' && stage.isEdited) return 'edited';
   if (stage.kind !== 'merged' || !stage.forgeries) return undefined;
-  const { sources, mostGrowth, isSparse, isDamaged } = stage.forgeries;
-  if (isDamaged || isSparse) return isDamaged ? 'damaged' : 'sparse';
+  const { sources, mostGrowth, batch, isDamaged } = stage.forgeries;
+  if (batch) return `edit-${batch.kind}`;
+  if (isDamaged) return 'damaged';
   return mostGrowth > 1 ? 'mixed' : sources;
 }
 

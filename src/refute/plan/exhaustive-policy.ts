@@ -4,7 +4,7 @@ import { affordableSample, SAMPLE_LIMITS } from '../adversary/executions/sample.
 import { whyUnmerged } from '../runtime/side-effects.js';
 import { SECOND_OF_WORK } from '../runtime/work-meter.js';
 import type { SearchLimits } from '../search/extent.js';
-import { limitsFor } from '../search/extent.js';
+import { DEFAULT_LIMITS, limitsFor } from '../search/extent.js';
 import type {
   LoadedAlgorithm,
   MergedStage,
@@ -26,25 +26,49 @@ const MAX_BY_DEFAULT = 100_000;
 /** The random executions that follow a search that could not finish, per second of its limit. */
 const LAST_RESORT = 100;
 
+/** The number of random attacks with several edits. */
+const EDITED_DRAWS = 400;
+
 /** The search without dead fields starts again at most this often. */
 const MAX_RESTARTS = 16;
 
 /** Covers all executions if that is possible. Otherwise a counterexample is still useful. */
 export function* exhaustiveSearch(question: LoadedQuestion): StagePolicy {
-  const { request, model, loaded } = question;
+  const { request, loaded } = question;
   const { method } = request;
   const limits = method?.kind === 'exhaustive' ? limitsFor(method.limit) : question.limits;
   const because = whyUnmerged(loaded.effects);
   const result = yield* because === undefined
     ? mergedIfPossible(question, limits)
     : withoutMerging(question, limits, because);
+  return yield* afterAttacks(question, limits, result);
+}
+
+/** Random executions look where a search could not: beyond its limit, or at several edits. */
+function* afterAttacks(
+  { model, request: { method } }: LoadedQuestion,
+  limits: SearchLimits,
+  result: StageResult,
+): StagePolicy {
   const isCutShort = result.kind === 'limit' && !method && result.extent?.kind === 'merged';
-  if (result.kind !== 'unfit' && !isCutShort) return result;
-  const limit = isCutShort
-    ? Math.min(Math.ceil((LAST_RESORT * limits.work) / SECOND_OF_WORK), affordableSample(model))
-    : Math.min(limits.states, 1000);
-  const drawn = yield { kind: 'random', role: 'attack', limit, seed: 1 };
-  return isFinding(drawn) ? drawn : result;
+  const borrows = (adversaryOf(model).forging?.forge ?? 'own') !== 'own';
+  const isOwnOnly = borrows && result.forgeries?.forge === 'own';
+  const attacks = (limit: number, isEdited = false): Stage => {
+    return { kind: 'random', role: 'attack', limit, seed: 1, ...(isEdited && { isEdited }) };
+  };
+  const stages: Stage[] = [];
+  if (isCutShort || isOwnOnly) {
+    const seconds = Math.min(limits.work, DEFAULT_LIMITS.work) / SECOND_OF_WORK;
+    stages.push(attacks(Math.min(Math.ceil(LAST_RESORT * seconds), affordableSample(model))));
+  } else if (result.kind === 'unfit') stages.push(attacks(Math.min(limits.states, 1000)));
+  const hasEdits = Object.values(result.edits?.byKind ?? {}).some((count) => count > 0);
+  if (hasEdits || (stages.length > 0 && borrows))
+    stages.push(attacks(Math.min(EDITED_DRAWS, affordableSample(model)), true));
+  for (const stage of stages) {
+    const drawn = yield stage;
+    if (isFinding(drawn)) return drawn;
+  }
+  return result;
 }
 
 function* mergedIfPossible(question: LoadedQuestion, limits: SearchLimits): StagePolicy {

@@ -1,7 +1,12 @@
 /*
- * The searches that lead to a verdict about Byzantine processes, from cheap to expensive. Any
- * forged message gives a real counterexample, but a proof only covers the messages that its search
- * has tried. So each search that passes widens the scope, and the last one is reported.
+ * The searches for a verdict about Byzantine processes, by distance from a correct message:
+ *
+ *   1. whole messages or, if they are out of reach, each process's own;
+ *   2. one edited message per execution (`edit-policy.ts`);
+ *   3. all mixtures, where they are affordable;
+ *   4. random attacks with several edits, which `exhaustive-policy.ts` adds.
+ *
+ * Any forged message gives a real counterexample. `forgery-verdict.ts` says what a proof covers.
  */
 
 import type { Model } from '../../kernel/model/model.js';
@@ -9,27 +14,26 @@ import type { ForgingRules } from '../adversary/rules.js';
 import type { ThrownFault } from '../algorithm/fault.js';
 import { SECOND_OF_WORK } from '../runtime/work-meter.js';
 import type { SearchLimits } from '../search/extent.js';
+import type { EditBatch, EditCounts } from '../search/forgeries/edit-list.js';
 import { OWN_MESSAGES } from '../search/forgeries/repertoire.js';
-import type { MergedStage, SearchRole } from '../stages/stage.js';
+import type { MergedStage, SearchRole, StageForgeries, StageResult } from '../stages/stage.js';
+import { inBatches } from './edit-policy.js';
 import type { StagePolicy } from './question.js';
 import { isFinding } from './question.js';
 
 type Search = Omit<MergedStage, 'tables'>;
-type Forgeries = NonNullable<MergedStage['forgeries']>;
 
-/** Shares of the limit: up to which mixtures are added, and for a search that can only refute. */
-const SHARE = { mixtures: 0.25, attack: 0.5 };
+/** Shares of the limit: for all mixtures, and for the first batch of edits. */
+const SHARE = { mixtures: 0.25, firstBatch: 0.05 };
 
 /** A search without a limit takes its shares from this much work. */
 const MAX_SHARED = 80 * SECOND_OF_WORK;
 
-const WHOLE_MESSAGES: Forgeries = { sources: 'whole', mostGrowth: 1 };
-
-/** An adversary that only replayed whole messages could not sign for its own processes. */
-const SIGNED_MESSAGES: Forgeries = { sources: 'whole', mostGrowth: Number.POSITIVE_INFINITY };
+const WHOLE_MESSAGES: StageForgeries = { sources: 'whole', mostGrowth: 1 };
 
 /**
- * Searches with the messages that the model's `forge` selects.
+ * Searches with the messages that the model's `forge` selects. Each numbered step has the limit to
+ * itself.
  * @param run the policy for one search, which chooses its tables
  */
 export function* withForgeries(
@@ -38,57 +42,77 @@ export function* withForgeries(
   limits: SearchLimits,
   run: (search: Search) => StagePolicy,
 ): StagePolicy {
-  const share = (purpose: keyof typeof SHARE) => SHARE[purpose] * Math.min(limits.work, MAX_SHARED);
+  const shared = Math.min(limits.work, MAX_SHARED);
+  let [spent, tracksSignatures] = [0, false];
   let leftOut: ThrownFault | undefined;
-  let widest = isSigned ? SIGNED_MESSAGES : WHOLE_MESSAGES;
-  if (forge === 'own' || f === 0 || rounds === 0) return yield* search('required', OWN_MESSAGES);
-  const result = yield* isSigned ? signed() : unsigned();
-  if (result.kind !== 'passed' || forge !== 'malformed') return result;
-  return yield* search('required', { ...widest, isDamaged: true });
+  if (forge === 'own' || f === 0 || rounds === 0)
+    return yield* search('required', OWN_MESSAGES, limits.work);
+  const whole = yield* tolerating('required', WHOLE_MESSAGES, limits.work);
+  if (whole.kind === 'limit' && whole.menus?.exceedOwn) {
+    const own = yield* search('optional', OWN_MESSAGES, spent + limits.work);
+    return own.kind === 'passed' || isFinding(own) ? own : whole;
+  }
+  if (whole.kind !== 'passed') return whole;
+  const cost = spent;
+  return (yield* edits(whole.edits!)) ?? (yield* mixtures()) ?? (yield* muchDamage()) ?? whole;
 
-  function* unsigned(): StagePolicy {
-    const whole = yield* tolerating('required', WHOLE_MESSAGES, limits.work);
-    const spent = whole.work ?? 0;
-    if (whole.kind === 'limit' && whole.menus?.exceedOwn) {
-      // A bug that an equivocation exposes should be found even if a proof is out of reach.
-      const own = yield* search('attack', OWN_MESSAGES, spent + share('attack'));
-      return isFinding(own) ? own : whole;
-    }
-    const mixtures = { ...WHOLE_MESSAGES, mostGrowth: share('mixtures') / spent };
-    if (whole.kind !== 'passed' || whole.menus!.leastGrowth > mixtures.mostGrowth) return whole;
-    const mixed = yield* tolerating('optional', mixtures, share('mixtures'));
-    if (mixed.kind === 'passed') widest = mixtures;
-    return mixed.kind === 'limit' ? whole : mixed;
+  function edits(counts: EditCounts): StagePolicy<StageResult | undefined> {
+    const end = spent + limits.work;
+    const work = { start: spent, end, first: SHARE.firstBatch * shared };
+    return inBatches(counts, work, forge === 'malformed', (batch) => searchBatch(batch, end));
   }
 
-  function* signed(): StagePolicy {
-    const sparse = { ...SIGNED_MESSAGES, isSparse: true, skipsExceptions: true };
-    const attack = f > 1 ? yield* search('attack', sparse, share('attack')) : undefined;
-    if (attack && isFinding(attack)) return attack;
-    return yield* tolerating('required', SIGNED_MESSAGES, limits.work);
+  /** If an added item makes the algorithm throw, that message is ill-formed and out of scope. */
+  function searchBatch(batch: EditBatch, end: number): StagePolicy {
+    const forgeries = { ...WHOLE_MESSAGES, batch };
+    return batch.kind === 'replaced' || forge === 'malformed'
+      ? tolerating('edits', forgeries, end)
+      : search('edits', { ...forgeries, skipsExceptions: true }, end);
+  }
+
+  function* mixtures(): StagePolicy<StageResult | undefined> {
+    const work = SHARE.mixtures * shared;
+    const mostGrowth = work / cost;
+    if (isSigned ? mostGrowth <= 1 : whole.menus!.leastGrowth > mostGrowth) return undefined;
+    const mixed = yield* tolerating('optional', { sources: 'whole', mostGrowth }, spent + work);
+    return isFinding(mixed) ? mixed : undefined;
+  }
+
+  /** Any number of damaged messages, but only those that come from a few correct ones. */
+  function* muchDamage(): StagePolicy<StageResult | undefined> {
+    if (forge !== 'malformed') return undefined;
+    const damaged = yield* search('attack', { ...WHOLE_MESSAGES, isDamaged: true }, spent + shared);
+    return isFinding(damaged) ? damaged : undefined;
   }
 
   /** Leaves out the executions with an exception, unless a process's own messages can cause one. */
-  function* tolerating(role: SearchRole, forgeries: Forgeries, work: number): StagePolicy {
+  function* tolerating(role: SearchRole, forgeries: StageForgeries, end: number): StagePolicy {
     if (!leftOut) {
-      const strict = yield* search(role, forgeries, work);
+      const strict = yield* search(role, forgeries, end);
       const fault = strict.kind === 'faulty' ? strict.fault : undefined;
       if (fault?.code !== 'algorithm.threw' || forge === 'malformed') return strict;
-      const own = yield* search('attack', OWN_MESSAGES, work);
-      if (own.kind !== 'passed') return own;
+      const own = role === 'required' && (yield* search('attack', OWN_MESSAGES, end));
+      if (own && own.kind !== 'passed') return own;
       leftOut = fault;
     }
-    const skipping = { ...forgeries, skipsExceptions: true };
-    return yield* run({
-      kind: 'merged',
-      role,
-      limits: { ...limits, work },
-      forgeries: skipping,
-      leftOut,
-    });
+    return yield* search(role, { ...forgeries, skipsExceptions: true }, end);
   }
 
-  function search(role: SearchRole, forgeries: Forgeries, work = limits.work): StagePolicy {
-    return run({ kind: 'merged', role, limits: { ...limits, work }, forgeries });
+  /** @param end the limit on the work of this search and all earlier ones together */
+  function* search(role: SearchRole, asked: StageForgeries, end: number): StagePolicy {
+    const forgeries = { ...asked, tracksSignatures };
+    const example = asked.skipsExceptions && { leftOut };
+    const result = yield* run({
+      kind: 'merged',
+      role,
+      limits: { ...limits, work: end },
+      forgeries,
+      ...example,
+    });
+    spent = result.work ?? spent;
+    if (result.kind !== 'unfit' || !isSigned || tracksSignatures) return result;
+    // The quick check of relayed signatures may have raised a false alarm.
+    tracksSignatures = true;
+    return yield* search(role, asked, end);
   }
 }

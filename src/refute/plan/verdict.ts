@@ -7,19 +7,19 @@
  *   3. an execution for each `sometimes` check.
  *
  * Anything less is "not refuted". So is a proof for one value of a common coin (`coins.ts`).
- * A proof is conditional if `assumptionsIn` lists anything.
+ * A proof is conditional if `assumptionsIn` or `forgery-verdict.ts` lists anything.
  */
 
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { executionsIn } from '../adversary/adversaries.js';
 import type { Reachability } from '../algorithm/algorithm.js';
 import type { Assumption } from '../algorithm/assumption.js';
-import { diagnose } from '../algorithm/diagnose.js';
 import type { Unjudged } from '../algorithm/fault.js';
 import type { SideEffects } from '../runtime/side-effects.js';
 import { assumptionsOf, reportedEffects } from '../runtime/side-effects.js';
 import type { Stage, StageAttempt, StageFindings, StageResult } from '../stages/stage.js';
 import { recordOf } from './attempt-record.js';
+import { forgeryVerdict } from './forgery-verdict.js';
 import type { PlanQuestion } from './question.js';
 import { validAttempts } from './question.js';
 import type { Judged, Judgement, NotFound, Proven, TooSlow } from './refutation.js';
@@ -77,9 +77,12 @@ function withoutCounterexample(
   const executions = looked.kind === 'random' ? undefined : executionsIn(judged.model);
   if (!isComplete(attempts) || looked.kind === 'random')
     return { kind: 'not-found', ...judged, executions, looked };
-  const { forgeries } = search;
-  const assumptions = assumptionsIn(attempts, judged.sideEffects ?? {});
-  const covered = { ...judged, executions, assumptions, ...(forgeries && { forgeries }) };
+  const forged = search.forgeries && forgeryVerdict(judged.model, search.forgeries, attempts);
+  const assumptions = [
+    ...assumptionsIn(attempts, judged.sideEffects ?? {}),
+    ...(forged?.assumptions ?? []),
+  ];
+  const covered = { ...judged, executions, ...forged, assumptions };
   if (unreached(judged).length > 0)
     return { kind: 'not-found', ...covered, looked, isComplete: true };
   const isEarly = attempts[0]!.result.loaded!.isEarly && failuresOf(judged.model).blamesProcesses;
@@ -88,7 +91,7 @@ function withoutCounterexample(
     kind: 'proven',
     ...covered,
     coverage: looked,
-    lastDecisions: isEarly ? search.lastDecisions : undefined,
+    lastDecisions: isEarly ? lastDecisionsIn(attempts) : undefined,
     ...(plainRuns && { plainRuns }),
     ...(overview && { overview }),
   };
@@ -108,20 +111,20 @@ function decidingSearch(attempts: readonly StageAttempt[]): StageResult | undefi
   })?.result;
 }
 
-/**
- * What a proof could not check: whatever the code can reach that is not watched, what plain runs
- * have cast doubt on, and executions that were left out because the algorithm throws.
- */
+/** What the code can reach that is not watched, and what plain runs have cast doubt on. */
 function assumptionsIn(
   attempts: readonly StageAttempt[],
   effects: SideEffects,
 ): readonly Assumption[] {
-  const thrown = decidingSearch(attempts)?.forgeries?.leftOut;
-  const leftOut: readonly Assumption[] = thrown
-    ? [{ kind: 'exception', subject: thrown.call.function, detail: diagnose(thrown).message }]
-    : [];
-  const doubts = resultOf('plain-runs', attempts)?.assumptions ?? [];
-  return [...assumptionsOf(effects), ...doubts, ...leftOut];
+  return [...assumptionsOf(effects), ...(resultOf('plain-runs', attempts)?.assumptions ?? [])];
+}
+
+/** The latest decision rounds in all searches that passed, since each may forge other messages. */
+function lastDecisionsIn(attempts: readonly StageAttempt[]): readonly number[] | undefined {
+  const all = attempts.flatMap(({ result }) =>
+    result.lastDecisions ? [result.lastDecisions] : [],
+  );
+  return all.at(-1)?.map((_, faulty) => Math.max(...all.map((it) => it[faulty]!)));
 }
 
 /** The attempts for the properties, and then those for each `sometimes` check. */

@@ -26,6 +26,8 @@ export const COST = {
   newMember: 0.15,
   /** Building a mixture of messages, or one of its parts. */
   mixture: 15,
+  /** Listing one edit of a message. */
+  edit: 20,
   /** Catching an exception of the algorithm. */
   exception: 30,
   /** Using an object through a proxy. */

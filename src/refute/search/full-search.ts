@@ -61,9 +61,9 @@ export function searchOptions(
     problem,
     tables.model,
   );
-  // A search that proves nothing can leave it to a real run to check the algorithm's signatures.
-  const isSigned = adversaryOf(tables.model).forging?.isSigned && !repertoire?.isSparse;
-  const space = new SearchSpace(isSigned ? new SignedTables(tables) : tables, judge, repertoire);
+  const { isSigned } = adversaryOf(tables.model).forging ?? {};
+  const used = isSigned ? new SignedTables(tables, repertoire?.tracksSignatures === true) : tables;
+  const space = new SearchSpace(used, judge, repertoire);
   return { space, judge, origin: anyInputs(space, judge), budget: tables.model.f, mostStates };
 }
 

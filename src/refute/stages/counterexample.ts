@@ -70,7 +70,7 @@ function explained(
   found: Counterexample,
 ): Pick<ConfirmedCounterexample, 'sent' | 'causes' | 'suggestions'> {
   const { sent = [] } = runNotingSent(simulator, found.execution);
-  const suggestions = suggestionsFor(simulator, problem, found);
+  const suggestions = suggestionsFor(simulator, problem, found, sent);
   const causes = causesOf(simulator, problem, found, sent);
   return { sent, causes, ...(suggestions.length > 0 && { suggestions }) };
 }

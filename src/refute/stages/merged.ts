@@ -1,15 +1,12 @@
 import { allPropose } from '../../lower-bound/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { describe, ThrownByAlgorithm } from '../algorithm/describe.js';
-import type { ThrownFault } from '../algorithm/fault.js';
 import { counterexample } from '../algorithm/property.js';
-import { simplestFault } from '../counterexample/simplest-fault.js';
 import type { SearchedTables } from '../plain-runs/cross-check.js';
-import type { Simulator } from '../runtime/simulator/simulator.js';
 import type { SearchExtent } from '../search/extent.js';
+import { EditList } from '../search/forgeries/edit-list.js';
 import type { Menus } from '../search/forgeries/menus.js';
-import type { ForgeryScope } from '../search/forgeries/scope.js';
-import { damagedMessages, scopeOfSearch } from '../search/forgeries/scope.js';
+import { damagedMessages } from '../search/forgeries/scope.js';
 import type { Unfit } from '../search/full-search.js';
 import { FullSearch, tableContext, unlessUnfit } from '../search/full-search.js';
 import { hasInvariant } from '../search/products/judge.js';
@@ -19,10 +16,14 @@ import { StateTables } from '../search/tables/state-tables.js';
 import type { StepTables, TableContext } from '../search/tables/step-tables.js';
 import { SymmetricTables } from '../search/tables/symmetric-tables.js';
 import type { DeadFields } from '../search/values/dead-fields.js';
+import { costsOf, exampleOf, forgeryFindings } from './forgery-findings.js';
 import { areHistoriesWasteful, PruningAdvisor, wouldHistoriesPay } from './shortcuts.js';
 import type { MergedStage, StageFindings, StageResult } from './stage.js';
 import type { StageSubject } from './subject.js';
 import { violatedInSearch } from './subject.js';
+
+/** The share of a search's limit that listing the edits of its messages may take in addition. */
+const SHARE_FOR_LISTING = 0.5;
 
 type SearchEnd = SearchFinding | undefined | 'limit';
 
@@ -45,10 +46,13 @@ export interface PassedSearch extends SearchedTables {
 export class MergedSearches {
   /** The last search that passed and could be part of a proof. */
   passed: PassedSearch | undefined;
+  /** The edits of the whole messages, once a search with those has passed. */
+  edits: EditList | undefined;
   readonly #context: TableContext;
   readonly #states: StateTables;
   readonly #knownMessages: number;
   #paused: PausedSearch | undefined;
+  #histories: HistoryTables | undefined;
 
   constructor(readonly subject: StageSubject) {
     const { simulator, problem } = subject;
@@ -103,12 +107,14 @@ export class MergedSearches {
   }
 
   *#byHistories(stage: MergedStage): Work<StageResult> {
-    const tables = new HistoryTables(this.#context);
+    const tables = this.#histories ?? new HistoryTables(this.#context);
     const search = this.#newSearch(tables, stage);
     const end = yield* until(
       search.run(),
       () => !stage.isForced && areHistoriesWasteful(tables, search),
     );
+    // The next search with other forgeries needs many of the same histories.
+    this.#histories = end === undefined ? tables : undefined;
     const { spent, limit } = tables.meter;
     const mayFit = end === 'limit' && tables.sample.repeats > 0 && spent < limit;
     if (end === 'abandoned' || mayFit)
@@ -141,12 +147,16 @@ export class MergedSearches {
   }
 
   #newSearch(tables: StepTables, { limits, forgeries }: MergedStage): FullSearch {
-    const damaged = forgeries?.isDamaged && { damaged: damagedMessages(this.passed!.menus) };
-    return new FullSearch(tables, {
+    const damaged = forgeries?.isDamaged && { damaged: damagedMessages(this.edits!.searched) };
+    const edits = forgeries?.batch && { edits: this.edits!.byRound([forgeries.batch]) };
+    const search = new FullSearch(tables, {
       problem: this.subject.problem,
       mostStates: limits.states,
-      ...(forgeries && { repertoire: { ...forgeries, ...damaged } }),
+      ...(forgeries && { repertoire: { ...forgeries, ...damaged, ...edits } }),
     });
+    for (const { space, round } of edits ? this.edits!.searched : [])
+      search.main.options.space.copySent(space, round);
+    return search;
   }
 
   *#resultOf(
@@ -162,21 +172,31 @@ export class MergedSearches {
       return { kind: 'limit', extent: { ...extent, stop: search.stop }, menus: costsOf(menus, []) };
     if (end) {
       const found = end.misbehaviour ? end : yield* search.mildest(end);
-      return inRealRun(this.subject, stage, found, extent);
+      const result = inRealRun(this.subject, stage, found, extent);
+      const isExample = stage.forgeries?.batch?.kind === 'longer';
+      return { ...result, ...(isExample && exampleOf(this.subject, result)) };
     }
     if (stage.role === 'attack') return { kind: 'passed', extent };
     const mostMessages = yield* search.mostMessages(this.#knownMessages);
-    this.passed = { ...kept, tables: search.tables, menus };
+    if (stage.role !== 'edits') this.passed = { ...kept, tables: search.tables, menus };
     const isForged = simulator.model.f > 0 && menus.length > 0;
     return {
       kind: 'passed',
       extent: { ...extent, mostMessages },
       lastDecisions: statistics.lastDecisions,
-      ...(isForged && {
-        forgeries: scopeWith(simulator, menus, stage),
-        menus: costsOf(menus, stage.forgeries?.mostGrowth === 1 ? menus : []),
-      }),
+      ...(isForged && forgeryFindings(this.subject, menus, stage)),
+      ...(isForged && (yield* this.#listEdits(menus, stage))),
     };
+  }
+
+  *#listEdits(
+    menus: readonly Menus[],
+    { role, forgeries, limits }: MergedStage,
+  ): Work<StageFindings> {
+    if (role !== 'required' || forgeries?.sources !== 'whole') return {};
+    this.edits = new EditList(menus);
+    yield* this.edits.fill(SHARE_FOR_LISTING * limits.work);
+    return { edits: this.edits.counts };
   }
 }
 
@@ -204,32 +224,6 @@ function inRealRun(
   return {
     kind: 'faulty',
     fault: { code: 'algorithm.not-comparable', reason, needsPlainRuns: true },
-  };
-}
-
-function scopeWith(
-  simulator: Simulator,
-  menus: readonly Menus[],
-  { leftOut }: MergedStage,
-): ForgeryScope {
-  const scope = scopeOfSearch(simulator, menus);
-  if (!leftOut) return scope;
-  return { ...scope, leftOut: simplestFault(simulator, leftOut, 200) as ThrownFault };
-}
-
-/**
- * Whether in some round no process has all whole messages among its own, and the least factor by
- * which a mixable round's mixtures would multiply the inboxes.
- */
-function costsOf(
-  rounds: readonly Menus[],
-  mixable: readonly Menus[],
-): NonNullable<StageFindings['menus']> {
-  const exceedsOwn = (menus: Menus) => menus.own().every((it) => it.length < menus.whole().length);
-  const growths = mixable.map((it) => it.growth());
-  return {
-    exceedOwn: rounds.some(exceedsOwn),
-    leastGrowth: Math.min(...growths.filter((it) => it > 1)),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Work } from '../../work.js';
 import { adversaryOf, sampledExecutions } from '../adversary/adversaries.js';
+import { editedAttacks } from '../adversary/byzantine/random-attacks.js';
 import { NoAnswer, outcomeOf } from '../algorithm/fault.js';
 import { type Counterexample, counterexample } from '../algorithm/property.js';
 import { isDeterministic } from '../runtime/side-effects.js';
@@ -17,7 +18,8 @@ import { sufficientList, violatedInSearch } from './subject.js';
 export function* searchAtRandom(subject: StageSubject, stage: RandomStage): Work<StageResult> {
   const { simulator } = subject;
   const { seed } = stage;
-  const { found, tried } = yield* runInTurn(subject, sampledExecutions(simulator, seed), stage);
+  const executions = (stage.isEdited ? editedAttacks : sampledExecutions)(simulator, seed);
+  const { found, tried } = yield* runInTurn(subject, executions, stage);
   const extent = { kind: 'random', tried, seed } as const;
   if (!found) return { kind: 'limit', extent };
   const where = { method: 'random', tried, seed } as const;

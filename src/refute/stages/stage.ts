@@ -17,6 +17,7 @@ import type { Discarded, InstanceChoice } from '../runtime/instances.js';
 import type { SideEffects } from '../runtime/side-effects.js';
 import type { TracedRound } from '../runtime/simulator/trace.js';
 import type { SearchExtent, SearchLimits } from '../search/extent.js';
+import type { EditBatch, EditCounts } from '../search/forgeries/edit-list.js';
 import type { Repertoire } from '../search/forgeries/repertoire.js';
 import type { ForgeryScope } from '../search/forgeries/scope.js';
 import type { Unfit } from '../search/full-search.js';
@@ -46,9 +47,10 @@ export type Stage =
 
 /**
  * What a search contributes to a proof. A `required` search must pass. An `optional` one widens the
- * scope if it passes, and is ignored if it reaches its limit. An `attack` can only refute.
+ * scope if it passes, and is ignored if it reaches its limit. An `attack` can only refute. The
+ * proof is conditional unless the `edits` that pass cover every edited message.
  */
-export type SearchRole = 'required' | 'optional' | 'attack';
+export type SearchRole = 'required' | 'optional' | 'edits' | 'attack';
 
 /** Runs random executions. */
 export interface RandomStage {
@@ -58,6 +60,8 @@ export interface RandomStage {
   readonly seed: number;
   /** Whether equal views must lead to equal decisions, if determinism is in doubt. */
   readonly comparesViews?: boolean;
+  /** Whether the executions are Byzantine attacks in which messages have several edits. */
+  readonly isEdited?: boolean;
 }
 
 /** Other tables that may be much faster than comparing whole states. */
@@ -74,10 +78,16 @@ export interface MergedStage {
   readonly pausesFor?: readonly Shortcut[];
   /** Whether to finish a shortcut even if it turns out not to pay. Only tests need that. */
   readonly isForced?: boolean;
-  /** With Byzantine failures. `isDamaged` adds damaged forms of the messages searched so far. */
-  readonly forgeries?: Omit<Repertoire, 'damaged'> & { readonly isDamaged?: boolean };
+  /** With Byzantine failures. */
+  readonly forgeries?: StageForgeries;
   /** The exception because of which executions that throw are left out. */
   readonly leftOut?: ThrownFault | undefined;
+}
+
+/** The repertoire of a search. Damage and edits refer to the whole messages of an earlier one. */
+export interface StageForgeries extends Omit<Repertoire, 'damaged' | 'edits'> {
+  readonly isDamaged?: boolean;
+  readonly batch?: EditBatch;
 }
 
 /**
@@ -140,6 +150,10 @@ export interface StageFindings {
   /** `merged` with Byzantine failures: what was covered, and what other messages would cost */
   readonly forgeries?: ForgeryScope;
   readonly menus?: { readonly exceedOwn: boolean; readonly leastGrowth: number };
+  readonly edits?: EditCounts;
+  /** `merged`: a well-formed message that could not be built, and a simple form of a finding */
+  readonly unbuildable?: string;
+  readonly example?: string;
   /** `plain-runs` */
   readonly plainRuns?: PlainRuns | undefined;
   readonly assumptions?: readonly Assumption[];

@@ -9,6 +9,11 @@ const KINDS = [
   'printed-state',
   'hash-seed',
   'exception',
+  'whole-messages',
+  'own-messages',
+  'vector-length',
+  'opaque-signature',
+  'unbuildable',
 ];
 
 /** The fields of any verdict that say what it is about, and what it depends on. */

@@ -23,6 +23,20 @@ const STATEMENTS: Readonly<
   exception: (_, example) =>
     'a real process discards a Byzantine message that makes the algorithm throw, because those ' +
     `executions were left out. For example, ${example}.`,
+  'whole-messages': (_, progress) =>
+    `the edited messages that were not searched do no harm. The search covered ${progress}, and ` +
+    '--exhaustive without --limit covers them all.',
+  'own-messages': () =>
+    'a Byzantine process only sends what it would send if it were correct. The search with the ' +
+    'messages of other processes reached its limit, and random attacks with them found nothing.',
+  'vector-length': (_, example) =>
+    `a real process discards a list that is longer than any correct one. Otherwise ${example}.`,
+  'opaque-signature': (field) =>
+    'a Byzantine process only signs what it would sign if it were correct, because sameview ' +
+    `cannot compute the field "${field}" of a signature. For signatures without a hash or tag, ` +
+    'see "sameview new signed-broadcast".',
+  unbuildable: (_, example) =>
+    `the messages that sameview could not build do no harm. One of them is ${example}.`,
 };
 
 /** An assumption as a clause that continues "It assumes that", possibly with more sentences. */

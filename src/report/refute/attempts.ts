@@ -23,7 +23,11 @@ const FORGED: Readonly<Record<string, string>> = {
   own: "forging a process's own messages",
   whole: 'forging whole messages',
   mixed: 'forging mixtures of messages',
-  sparse: 'with one forged message per inbox',
+  'edit-replaced': 'replacing a part of one message',
+  'edit-added': 'adding an item to one message',
+  'edit-longer': 'making one vector longer',
+  'edit-damaged': 'damaging one message',
+  edited: 'with several edits',
   damaged: 'forging damaged messages',
 };
 

@@ -1,19 +1,18 @@
 import { groupBy } from '../../collections/groups.js';
+import type { Model } from '../../kernel/model/model.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
-import {
-  type Forge,
-  forgeOf,
-  hasSignatures,
-  isByzantine,
-} from '../../lower-bound/failures/adversary.js';
+import { type Forge, forgeOf } from '../../lower-bound/failures/adversary.js';
 import type { IllFormedMessage } from '../../refute/adversary/byzantine/ill-formed.js';
 import { diagnose } from '../../refute/algorithm/diagnose.js';
 import type { MalformedAttack } from '../../refute/counterexample/malformed.js';
 import type { OptionSuggestion } from '../../refute/counterexample/suggestions.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
-import type { NotFound } from '../../refute/plan/refutation.js';
-import type { ForgedRound, ForgeryScope } from '../../refute/search/forgeries/scope.js';
-import { grouped, plural } from '../../text/count.js';
+import type {
+  EditCoverage,
+  ForgedRound,
+  ForgeryScope,
+} from '../../refute/search/forgeries/scope.js';
+import { grouped, groupedCount, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import { whoToldWhat } from './told.js';
@@ -23,7 +22,7 @@ import { whoToldWhat } from './told.js';
 const KINDS: Readonly<Record<Forge, string>> = {
   own: "missing or one of its sender's own",
   'well-formed': 'missing or well-formed',
-  malformed: 'missing, damaged or well-formed',
+  malformed: 'missing or well-formed',
 };
 
 /** Maximum numbers of rounds to list, and of typed messages to warn about. */
@@ -33,20 +32,29 @@ const MOST = { rounds: 8, warnings: 3 };
  * The end of the sentence about a proof's scope, which describes the messages. If the rounds
  * differ, each group of them gets a line.
  */
-export function forgedMessageWords({ forge, rounds }: ForgeryScope): string {
+export function forgedMessageWords({ forge, rounds, edits }: ForgeryScope): string {
+  const edited = edits ? `\n${editWords(edits, forge)}` : '';
   const head = `each Byzantine message is ${KINDS[forge]}:`;
   const groups = [...groupBy(rounds, (it) => messagesWords(it, forge))];
-  if (groups.length === 1) return `${head} ${groups[0]![0]}.`;
+  if (groups.length === 1) return `${head} ${groups[0]![0]}.${edited}`;
   const lines = groups.slice(0, MOST.rounds).map(([words, all]) => `${roundsWords(all)}: ${words}`);
   const rest = groups.length > MOST.rounds ? ['and likewise in the other rounds'] : [];
-  return `${head}\n  ${[...lines, ...rest].join(';\n  ')}.`;
+  return `${head}\n  ${[...lines, ...rest].join(';\n  ')}.${edited}`;
+}
+
+function editWords({ searched }: EditCoverage, forge: Forge): string {
+  const change = forge === 'malformed' ? 'is damaged, replaced or added' : 'is replaced or added';
+  return (
+    'In addition, one message per execution may be a correct one in which a part ' +
+    `${change} (${groupedCount(searched, 'such message')}).`
+  );
 }
 
 function messagesWords({ whole, hasMixtures, messages }: ForgedRound, forge: Forge): string {
   if (whole === 0) return 'none, because no correct process sends any';
   if (hasMixtures || whole === 1) return messages;
   const some = `one of ${grouped(whole)} messages such as ${messages}`;
-  return forge === 'own' ? some : `${some}, but no mixture of their parts`;
+  return forge === 'own' ? some : `${some}, unmixed`;
 }
 
 function roundsWords(all: readonly ForgedRound[]): string {
@@ -54,15 +62,13 @@ function roundsWords(all: readonly ForgedRound[]): string {
 }
 
 /** What a complete search leaves out. */
-export function uncoveredWords({
-  forge,
-  uncovered,
-  rounds,
-  isOpaque,
-}: ForgeryScope): readonly string[] {
+export function uncoveredWords(
+  { forge, uncovered, rounds, isOpaque }: ForgeryScope,
+  model: Model,
+): readonly string[] {
   const example = uncovered && `, such as ${uncovered.message} in round ${uncovered.round},`;
   const more = {
-    own: ' Use --forge well-formed for a stronger adversary.',
+    own: forgeOf(model) === 'own' ? ' Use --forge well-formed for a stronger adversary.' : '',
     'well-formed': ' Use --forge malformed to add some.',
     malformed: '',
   }[forge];
@@ -72,19 +78,7 @@ export function uncoveredWords({
     ...(isOpaque
       ? ["A program's messages are opaque, so they were neither mixed nor damaged."]
       : []),
-    ...(isCut ? ['Where mixtures are left out, they were too many to search.'] : []),
-  ];
-}
-
-/** The hint for a search that was too large. */
-export function weakerAdversaryWords({ model }: NotFound): readonly string[] {
-  if (!isByzantine(model) || forgeOf(model) === 'own' || model.f === 0) return [];
-  const weaker = hasSignatures(model)
-    ? 'relay chains late or sign twice'
-    : 'send when it should be silent';
-  return [
-    'With --forge own, the search is smaller, but it proves less: a Byzantine process then only ' +
-      `sends what it would send if it were correct, so it does not ${weaker}.`,
+    ...(isCut ? ['Where messages are unmixed, their mixtures were too many to search.'] : []),
   ];
 }
 
@@ -102,6 +96,9 @@ export function malformedWords(attack: MalformedAttack): string {
   ].join('\n');
 }
 
+export const OWN_MESSAGE =
+  'Unlike "send to all" in pseudocode, a process does not receive its own message.';
+
 export const SUGGESTIONS: Readonly<Record<OptionSuggestion, string>> = {
   signatures:
     'The counterexample forges a message with a "signer" field. If that is a signature, use ' +
@@ -109,6 +106,14 @@ export const SUGGESTIONS: Readonly<Record<OptionSuggestion, string>> = {
   sender:
     "The processes follow p0's input, as in a broadcast. If that is the problem to solve, use " +
     '--validity sender.',
+  'signature-field':
+    'The counterexample forges a field that looks like a signature. To make it unforgeable, use ' +
+    '--signatures, and write a signature as a record with a field "signer", as in ' +
+    '"sameview new signed-broadcast".',
+  'empty-signatures':
+    'Each signature has no other field than "signer", so it signs nothing and can be copied onto ' +
+    'any value. Put the value inside the signature, as in "sameview new signed-broadcast".',
+  'own-message': `No process fails in this execution. ${OWN_MESSAGE}`,
 };
 
 /** The warnings of `run` about typed messages. Processes count from `first`. */

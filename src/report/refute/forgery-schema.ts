@@ -22,6 +22,12 @@ export const forgeries = object(
   },
   {
     isOpaque: { const: true, description: "A program's messages are neither mixed nor damaged." },
+    edits: object(
+      { searched: number },
+      { total: number },
+      { description: 'The messages with one edit, of which an execution has at most one.' },
+    ),
+    opaqueField: { ...text, description: 'The path to a hash or a tag in a signature.' },
     uncovered: object(
       { round: number, message: text },
       {},

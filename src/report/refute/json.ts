@@ -97,7 +97,14 @@ export function judgementData(
 /** `failures` is the name that the user chose, even if the kernel does not know it. */
 export function modelData(full: AlgorithmModel): object {
   // The other fields of an algorithm's model are part of the setting.
-  const { adversary, customProperty: _, forge: _forge, signatures: _signatures, ...model } = full;
+  const {
+    adversary,
+    customProperty: _,
+    isBroadcast: _broadcast,
+    forge: _forge,
+    signatures: _signatures,
+    ...model
+  } = full;
   return adversary ? { ...model, failures: adversary } : model;
 }
 

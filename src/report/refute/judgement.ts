@@ -1,16 +1,18 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
-import { byzantineIn } from '../../lower-bound/failures/adversary.js';
+import { type AlgorithmModel, byzantineIn } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { faultyIn } from '../../lower-bound/failures/omissions.js';
+import { faultyIn, isFailureFree } from '../../lower-bound/failures/omissions.js';
 import { adversaryOf } from '../../refute/adversary/adversaries.js';
+import type { Caveats } from '../../refute/adversary/rules.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { type Counterexample, correct, nameOfProperty } from '../../refute/algorithm/property.js';
 import { type RunSetting, settingOf } from '../../refute/algorithm/setting.js';
+import type { OptionSuggestion } from '../../refute/counterexample/suggestions.js';
 import {
   brokenProperty,
   explainRefutation,
@@ -19,6 +21,7 @@ import {
 } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
 import { unreached } from '../../refute/plan/refutation.js';
+import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
 import type { Tipping } from '../../refute/stages/tipping.js';
 import { abbreviated, count, grouped, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
@@ -29,7 +32,13 @@ import { assumptionSentences, conditionWords } from './assumptions.js';
 import { attemptLines } from './attempts.js';
 import { renderLastDecisions, renderOverview, renderSometimes } from './coverage.js';
 import { renderDecisions } from './decisions.js';
-import { forgedMessageWords, malformedWords, SUGGESTIONS, uncoveredWords } from './forgeries.js';
+import {
+  forgedMessageWords,
+  malformedWords,
+  OWN_MESSAGE,
+  SUGGESTIONS,
+  uncoveredWords,
+} from './forgeries.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
 import { testedWords } from './tested.js';
@@ -62,23 +71,29 @@ export function renderJudgement(judgement: Judgement, style: Style, extras: Extr
 }
 
 function renderRefuted(refuted: Refuted, style: Style, extras: Extras): string {
-  const { causes = [] } = refuted;
+  const { causes = [], suggestions = [] } = refuted;
   const { counterexample } = refuted.shrunk;
   const property = brokenProperty(counterexample.violation);
   const broken = `${style.bad(property)}: ${explainViolation(counterexample)}.`;
   const paragraphs = [
     [`${style.bad('refuted')}: ${refutedWords(refuted)}`, ...testedWords(refuted)].join('\n'),
+    ...suggestions.filter(isAboutOptions).map((it) => SUGGESTIONS[it]),
     renderDecisions(counterexample, refuted, counterexample.violation, style).trimEnd(),
     ...(refuted.trace === undefined ? [] : [renderTrace(refuted.trace).trimEnd()]),
     [broken, ...causes].map((line) => `  ${line}`).join('\n'),
     ...sideEffectWords(refuted, extras.waiver).slice(0, 1),
     ...assumptionSentences(refuted.assumptions),
-    ...(refuted.suggestions ?? []).map((it) => SUGGESTIONS[it]),
+    ...suggestions.filter((it) => !isAboutOptions(it)).map((it) => SUGGESTIONS[it]),
     ...(extras.remark === undefined ? [] : [extras.remark(refuted)]),
     ...(extras.why ? whyParagraphs(refuted) : []),
     ...(refuted.trials === undefined ? [] : [chainTrialsWords(refuted.trials).join('\n')]),
   ];
   return `${paragraphs.join('\n\n')}\n${renderSmallest(refuted, style, extras)}`;
+}
+
+/** Such a suggestion comes first, because the counterexample may answer the wrong question. */
+function isAboutOptions(suggestion: OptionSuggestion): boolean {
+  return suggestion !== 'own-message';
 }
 
 /** The verdict on a refuted algorithm, without its first word. */
@@ -128,8 +143,8 @@ function renderProven(proven: Proven, style: Style, { waiver, againMalformed }: 
 
 /** States the limits of the model, because a real network may behave worse than the model. */
 export function scopeOf({ model, addsMessages = false, forgeries }: Judgement): readonly string[] {
-  const { proof, search } = adversaryOf(model).caveats(addsMessages);
-  return proof.toSpliced(search.length, 0, ...(forgeries ? uncoveredWords(forgeries) : []));
+  const { proof, search } = caveatsOf(model, addsMessages, forgeries);
+  return proof.toSpliced(search.length, 0, ...(forgeries ? uncoveredWords(forgeries, model) : []));
 }
 
 /** Which failures a search has tried. */
@@ -138,14 +153,24 @@ export function searchScope({
   addsMessages = false,
   forgeries,
 }: Pick<Judgement, 'model' | 'addsMessages' | 'forgeries'>): readonly string[] {
-  const { search } = adversaryOf(model).caveats(addsMessages);
+  const { search } = caveatsOf(model, addsMessages, forgeries);
   return forgeries
     ? [
         `In these executions, ${forgedMessageWords(forgeries)}`,
         ...search,
-        ...uncoveredWords(forgeries),
+        ...uncoveredWords(forgeries, model),
       ]
     : search;
+}
+
+/** A search may have had to fall back on a weaker adversary than the model's. */
+function caveatsOf(
+  model: Model,
+  addsMessages: boolean,
+  covered: ForgeryScope | undefined,
+): Caveats {
+  const searched: AlgorithmModel = covered ? { ...model, forge: covered.forge } : model;
+  return adversaryOf(searched).caveats(addsMessages);
 }
 
 function messagesLine({ coverage: { mostMessages } }: Proven): string {
@@ -307,8 +332,7 @@ function isShrunk({ shrunk, counterexample }: Refuted): boolean {
 function shrinkingWords({ shrunk: { minimal, runs, counterexample } }: Refuted): string {
   const { execution } = counterexample;
   const tried = `(${count(runs, 'execution')} tried)`;
-  if (execution.crashes.length === 0 && !execution.omissions?.length)
-    return 'The counterexample has no failures.';
+  if (isFailureFree(execution)) return 'The counterexample has no failures.';
   if (!minimal && runs === 0) return 'The counterexample was not shrunk.';
   if (!minimal) return `The search for a simpler counterexample reached its limit ${tried}.`;
   if (byzantineIn(execution).size > 0)
@@ -330,7 +354,9 @@ export function faultDiagnostic(
   if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnostic;
   const { execution, model, coin, stack = [] } = fault;
   const setting = settingOf(asked, { model, coin });
-  const reproduce = `Reproduce: ${again({ execution, setting })}`;
+  const mayMissOwn = fault.call.function === 'receive' && isFailureFree(execution);
+  const note = mayMissOwn ? `${OWN_MESSAGE}\n` : '';
+  const reproduce = `${note}Reproduce: ${again({ execution, setting })}`;
   if (fault.details) return { ...diagnostic, hint: `${diagnostic.hint}\n${reproduce}` };
   // On Windows, a frame has backslashes or slashes, depending on how its module was loaded.
   const prefixes = [`${directory}\\`, `${directory.replaceAll('\\', '/')}/`] as const;

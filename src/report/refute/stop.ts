@@ -1,7 +1,6 @@
 import type { NotFound } from '../../refute/plan/refutation.js';
 import type { SearchStop } from '../../refute/search/extent.js';
 import { grouped } from '../../text/count.js';
-import { weakerAdversaryWords } from './forgeries.js';
 
 /** A search that needs more than this many times the work is out of reach. */
 const FEASIBLE_FACTOR = 30;
@@ -21,7 +20,6 @@ export function stopWords(notFound: NotFound): readonly string[] {
     outlookWords(stop),
     provable &&
       `Try -n ${provable.n} -f ${provable.f}, for which the search is complete within seconds.`,
-    ...weakerAdversaryWords(notFound),
   ];
   return sentences.filter((it) => typeof it === 'string');
 }

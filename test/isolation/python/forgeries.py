@@ -126,3 +126,91 @@ class Keyed(DolevStrong):
 
     def send(self, round, to):
         return dict.fromkeys(self.relays) or None
+
+
+class Pair(list):
+    def __init__(self, value):
+        super().__init__([value, value])
+
+
+class Mixing:
+    """Never decides after a message whose two values differ."""
+
+    def __init__(self, p, n, f, value):
+        self.value = value
+
+    def send(self, round, to):
+        return Pair(self.value)
+
+    def receive(self, round, inbox):
+        if any(self.is_mixed(it) for it in inbox.values()):
+            self.value = None
+
+    def is_mixed(self, message):
+        return message[0] != message[1]
+
+    def decide(self):
+        return self.value
+
+    @staticmethod
+    def rounds(n, f):
+        return 1
+
+
+class Tagged(dict):
+    def __init__(self, value):
+        super().__init__(value=value)
+        self.tag = value
+
+
+class MixingAttributes(Mixing):
+    def send(self, round, to):
+        return Tagged(self.value)
+
+    def is_mixed(self, message):
+        return message.tag != message["value"]
+
+
+VOTES = [Vote(0, 0), Vote(1, 1)]
+
+
+class MixingConstants(Mixing):
+    def send(self, round, to):
+        return VOTES[self.value]
+
+    def is_mixed(self, message):
+        return message.sender != message.value
+
+
+class KeepingConstants(Mixing):
+    """A mixture must hold the constant itself, and not a copy."""
+
+    def send(self, round, to):
+        return (VOTES[self.value], self.value)
+
+    def is_mixed(self, message):
+        return message[0] is VOTES[1] and message[1] == 0
+
+
+class AddingEntries(Mixing):
+    def send(self, round, to):
+        return {to: self.value}
+
+    def is_mixed(self, message):
+        return len(message) > 1
+
+
+ORDERS = [Signed(0, 0), Signed(0, 1)]
+
+
+class ConstantOrders(Mixing):
+    """Never decides if a lieutenant presents an order that p0 has not signed."""
+
+    def __init__(self, p, n, f, value):
+        self.p, self.value = p, value
+
+    def send(self, round, to):
+        return ORDERS[self.value] if self.p == 0 else None
+
+    def is_mixed(self, message):
+        return self.p == 0 and message == ORDERS[1 - self.value]

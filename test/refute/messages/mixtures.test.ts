@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Random } from '../../../src/random.js';
-import { damagedForms } from '../../../src/refute/messages/damage.js';
+import { damagedForms } from '../../../src/refute/messages/edits.js';
 import { Forms } from '../../../src/refute/messages/forms.js';
 import { anyMixture, mixturesOf } from '../../../src/refute/messages/mixtures.js';
 import { PLAIN_DATA } from '../../../src/refute/messages/structure.js';
@@ -28,7 +28,7 @@ law([fc.array(aMessage, { minLength: 1, maxLength: 5 }), aMessage, fc.nat()], { 
   'listing, counting, testing and drawing mixtures agree with a naive oracle',
   (messages, other, seed) => {
     const [forms, expected] = [formsOf(messages), textsOf(naiveMixtures(messages))];
-    const bounds = { most: 1e6, isSparse: false, power: undefined, onBuilt: () => undefined };
+    const bounds = { most: 1e6, power: undefined, onBuilt: () => undefined };
     expect(textsOf(mixturesOf(forms, bounds).map((it) => it.message))).toEqual(expected);
     expect(forms.count()).toBe(expected.length);
     expect(forms.includes(termOf(other))).toBe(expected.includes(JSON.stringify(other)));
@@ -57,7 +57,10 @@ test.each([
 
 test('damage changes numbers, types, fields and lengths, but never a signer', () => {
   const message = { signer: 1, votes: [0] };
-  const all = damagedForms(termOf(message), { n: 4, f: 1, rounds: 1 }).map((it) => it.message);
+  const all = damagedForms(termOf(message), {
+    model: { n: 4, f: 1, rounds: 1 },
+    isSigned: true,
+  }).map((it) => it.message);
   const votes = [[2], [-1], ['x'], [null], [], [0, 0], null];
   expect(all).toEqual(
     expect.arrayContaining([0, { signer: 1 }, ...votes.map((it) => ({ ...message, votes: it }))]),

@@ -21,6 +21,8 @@ const counterexample = {
 };
 const menus = { exceedOwn: true, leastGrowth: 2 };
 
+const edits = { byKind: { replaced: 0, added: 0, longer: 0, damaged: 0 }, isAll: true, whole: 2 };
+
 const PASSED = { kind: 'passed', extent, work: 1, menus };
 const LIMIT = { ...PASSED, kind: 'limit' };
 const UNFIT = { kind: 'unfit', reason: 'it does not suit' };
@@ -39,11 +41,14 @@ const changed = (canSwap: boolean) => ({
 
 function nameOf(stage: Stage): string {
   if (stage.kind === 'load') return stage.mode;
+  if (stage.kind === 'random' && stage.isEdited) return 'edited';
   if (stage.kind !== 'merged') return stage.kind;
-  const { sources, mostGrowth, isSparse, isDamaged, skipsExceptions } = stage.forgeries ?? {};
+  const { sources, mostGrowth, batch, isDamaged, skipsExceptions } = stage.forgeries ?? {};
   if (sources === undefined) return stage.tables;
-  if (isSparse || isDamaged) return isSparse ? 'sparse' : 'damaged';
-  return (mostGrowth! > 1 ? 'mixed' : sources) + (skipsExceptions ? '-skipping' : '');
+  if (isDamaged) return 'much-damage';
+  return (
+    (batch?.kind ?? (mostGrowth! > 1 ? 'mixed' : sources)) + (skipsExceptions ? '-skipping' : '')
+  );
 }
 
 /**
@@ -81,7 +86,10 @@ function planned(
       fault: THREW,
       summary: { kind: 'passed', summary },
     };
-    return results[stage.kind] ?? PASSED;
+    if (stage.kind !== 'merged' || !stage.forgeries) return results[stage.kind] ?? PASSED;
+    const forge = stage.forgeries.sources === 'own' ? 'own' : (request.forge ?? 'well-formed');
+    const forgeries = { forge, leftOut: stage.leftOut };
+    return { ...PASSED, forgeries, ...(nameOf(stage).startsWith('whole') && { edits }) };
   };
   for (let stage = nextStage(question, []); stage; stage = nextStage(question, attempts))
     attempts.push({
@@ -197,19 +205,79 @@ describe('with crashes', () => {
 describe('with Byzantine failures', () => {
   const BYZANTINE = { failures: 'byzantine' } as const;
 
-  test.each<[string, Record<string, object[]>, Partial<Request>, string]>([
-    ['mixtures follow whole messages', {}, {}, 'whole mixed plain-runs summary: proven'],
+  const withEdits = (byKind: object, more = {}) => [
+    {
+      ...PASSED,
+      forgeries: { forge: 'well-formed' },
+      edits: { ...edits, byKind: { ...edits.byKind, ...byKind } },
+      ...more,
+    },
+  ];
+  const EXAMPLE = { ...VIOLATED, example: 'it violates agreement' };
+
+  test.each<[string, Record<string, object[]>, string, string[]]>([
+    ['without edits, mixtures follow whole messages', {}, 'whole mixed', []],
+    ['mixtures that are too many do not affect a proof', { mixed: [LIMIT] }, 'whole mixed', []],
     [
-      'mixtures that are too many leave the proof for whole messages',
-      { mixed: [LIMIT] },
-      {},
-      'whole mixed plain-runs summary: proven',
+      'edits come before mixtures, and random attacks after them',
+      { whole: withEdits({ replaced: 9, added: 9 }) },
+      'whole replaced added-skipping mixed edited',
+      [],
     ],
     [
-      'own messages that pass are no proof',
+      'edits that reach the limit make a proof conditional',
+      { whole: withEdits({ replaced: 9, added: 9 }), replaced: [LIMIT] },
+      'whole replaced mixed edited',
+      ['whole-messages'],
+    ],
+    [
+      'so do edits that were too many to list',
+      { whole: withEdits({}, { edits: { ...edits, isAll: false } }) },
+      'whole mixed',
+      ['whole-messages'],
+    ],
+    [
+      'a violation that needs a longer vector becomes an assumption',
+      { whole: withEdits({ longer: 9 }), 'longer-skipping': [EXAMPLE] },
+      'whole longer-skipping mixed edited',
+      ['vector-length'],
+    ],
+    [
+      'so does a message that cannot be built',
+      { mixed: [{ ...withEdits({})[0], unbuildable: '[0]' }] },
+      'whole mixed',
+      ['unbuildable'],
+    ],
+    [
+      'own messages give a conditional proof if whole ones are out of reach',
       { whole: [LIMIT] },
+      'whole own random edited',
+      ['own-messages'],
+    ],
+    [
+      'an exception that own messages cannot cause is left out',
+      { whole: [THREW] },
+      'whole own whole-skipping mixed-skipping',
+      ['exception'],
+    ],
+    [
+      'an exception from an edit is an assumption even if the mixtures are not finished',
+      { whole: withEdits({ replaced: 9 }), replaced: [THREW], 'mixed-skipping': [LIMIT] },
+      'whole replaced replaced-skipping mixed-skipping edited',
+      ['exception'],
+    ],
+  ])('%s', (_, script, stages, kinds) => {
+    const { line, verdict } = planned(script, BYZANTINE);
+    expect(line).toBe(`watched chain random ${stages} plain-runs summary: proven`);
+    expect(verdict).toMatchObject({ assumptions: kinds.map((kind) => ({ kind })) });
+  });
+
+  test.each<[string, Record<string, object[]>, Partial<Request>, string]>([
+    [
+      'there is no proof if own messages are out of reach too',
+      { whole: [LIMIT], own: [LIMIT] },
       {},
-      'whole own random summary: not-found',
+      'whole own random edited summary: not-found',
     ],
     [
       'an exception that own messages cause is a fault',
@@ -218,22 +286,16 @@ describe('with Byzantine failures', () => {
       'whole own fault: faulty',
     ],
     [
-      'any other exception is left out',
-      { whole: [THREW] },
-      {},
-      'whole own whole-skipping mixed-skipping plain-runs summary: proven',
-    ],
-    [
-      'damaged messages must be finished if they are asked for',
-      { damaged: [LIMIT] },
+      'a longer vector refutes if malformed messages are asked for',
+      { whole: withEdits({ longer: 9 }), longer: [EXAMPLE] },
       { forge: 'malformed' },
-      'whole mixed damaged random summary: not-found',
+      'whole longer counterexample: refuted',
     ],
     [
-      'a sparse attack that passes is no proof',
-      { mixed: [LIMIT] },
-      { n: 7, f: 2, signatures: true },
-      'sparse mixed random summary: not-found',
+      'a search with signatures starts again after a false alarm',
+      { whole: [UNFIT] },
+      { signatures: true },
+      'whole whole mixed plain-runs summary: proven',
     ],
   ])('%s', (_, script, request, expected) => {
     expect(planned(script, { ...BYZANTINE, ...request }).line).toBe(
@@ -241,10 +303,11 @@ describe('with Byzantine failures', () => {
     );
   });
 
-  test('executions that were left out make a proof conditional', () => {
-    const skipping = { ...PASSED, forgeries: { leftOut: THREW.fault } };
-    const { verdict } = planned({ whole: [THREW], 'mixed-skipping': [skipping] }, BYZANTINE);
-    expect(verdict).toMatchObject({ kind: 'proven', assumptions: [{ kind: 'exception' }] });
+  test('the batches of edits grow, and the assumption counts those that passed', () => {
+    const whole = withEdits({ replaced: 1000 }, { work: 200_000 });
+    const passed = { ...PASSED, work: 300_000 };
+    const { verdict } = planned({ whole, replaced: [passed, passed, LIMIT] }, BYZANTINE);
+    expect(verdict).toMatchObject({ forgeries: { edits: { searched: 50, total: 1000 } } });
   });
 
   test('the impossibility proof comes first if n ≤ 3f', () => {

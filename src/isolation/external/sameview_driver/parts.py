@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-import copy
 import enum
 import types
-from collections import deque
+from collections import defaultdict, deque
+from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from .values import ATOMS, CONTAINERS, Constants, is_plain_class, slots_of
+from .values import ATOMS, BASES, CONTAINERS, container_of, is_plain_class, slots_of
+
+COLLECTIONS = (dict, list, tuple, deque, set, frozenset)
 
 
 class Container(NamedTuple):
@@ -20,19 +22,21 @@ class Container(NamedTuple):
     parts: list[Any]
 
 
-def opened(value: object, constants: Constants) -> Container | None:
+def opened(value: object) -> Container | None:
     """Returns None for a value that is only sent as a whole, such as one that contains itself."""
-    container = top_of(value, constants)
-    return None if container is None or is_circular(value, constants, [], {}) else container
+    container = top_of(value)
+    return None if container is None or is_circular(value, [], {}) else container
 
 
-def top_of(value: Any, constants: Constants) -> Container | None:
+def top_of(value: Any) -> Container | None:
     kind = type(value)
     name = "" if kind in CONTAINERS else kind.__qualname__
-    # Code may recognise a module's own object by its identity, which a copy would lose.
-    is_shared = id(value) in constants.numbers and kind not in (*CONTAINERS, tuple)
-    if kind in ATOMS or is_shared or isinstance(value, (type, enum.Enum)):
+    if kind in ATOMS or isinstance(value, (type, enum.Enum)):
         return None
+    attributes = attributes_of_container(value)
+    if attributes:
+        items = dict(value) if isinstance(value, dict) else list(value)
+        return Container("record", name, [*attributes, "items"], [*attributes.values(), items])
     if isinstance(value, dict) and not has_plain_keys(value):
         return Container("list", name or "dict", [], list(value.items()))
     if isinstance(value, dict):
@@ -51,22 +55,55 @@ def top_of(value: Any, constants: Constants) -> Container | None:
 def rebuilt(template: Any, parts: list[Any], dropped: int | None) -> object:
     """A value like `template` with other parts. A record loses the key with index `dropped`."""
     kind = type(template)
+    attributes = attributes_of_container(template)
+    if attributes:
+        container = container_like(template, parts[-1] if dropped != len(attributes) else [])
+        names = [it for i, it in enumerate(attributes) if i != dropped]
+        vars(container).update(zip(names, parts))
+        return container
     if isinstance(template, dict):
         keys = [it for i, it in enumerate(template) if i != dropped]
-        result = copy.copy(template)
-        result.clear()
-        for key, part in zip(keys, parts) if has_plain_keys(template) else parts:
-            result[key] = part
-        return result
-    if isinstance(template, tuple) and hasattr(kind, "_fields"):
-        return kind._make(parts)
-    if isinstance(template, (list, tuple, deque, set, frozenset)):
-        return kind(parts)
-    # A Byzantine process need not call the constructor.
+        return container_like(template, zip(keys, parts) if has_plain_keys(template) else parts)
+    if isinstance(template, COLLECTIONS):
+        if len(parts) != len(getattr(kind, "_fields", parts)):
+            raise TypeError("a named tuple cannot lose a field")
+        return container_like(template, parts)
+    names = [it for i, it in enumerate(fields_of(template)) if i != dropped]
+    return instance_with(kind, zip(names, parts))
+
+
+def extended(template: Any, donor: Any, index: int) -> object:
+    """A record like `template` that also has the entry of `donor` at `index`."""
+    if isinstance(template, dict):
+        return container_like(template, [*template.items(), list(donor.items())[index]])
+    return instance_with(
+        type(template),
+        [*fields_of(template).items(), list(fields_of(donor).items())[index]],
+    )
+
+
+def instance_with(kind: type, fields: Iterable[tuple[str, object]]) -> object:
+    """A Byzantine process need not call the constructor."""
     value = kind() if kind is types.SimpleNamespace else object.__new__(kind)
-    for name, part in zip([it for i, it in enumerate(fields_of(template)) if i != dropped], parts):
+    for name, part in fields:
         object.__setattr__(value, name, part)
     return value
+
+
+def container_like(template: Any, items: Any) -> Any:
+    """Never calls the constructor of a subclass, which may take other arguments."""
+    kind = type(template)
+    if not isinstance(template, BASES):
+        base: Any = tuple if isinstance(template, tuple) else frozenset
+        return base.__new__(kind, items)
+    setting = template.default_factory if isinstance(template, defaultdict) else None
+    content = dict(items) if isinstance(template, dict) else items
+    return container_of(kind, content, template.maxlen if isinstance(template, deque) else setting)
+
+
+def attributes_of_container(value: object) -> dict[str, object]:
+    """The attributes that an instance of a container's subclass has besides its items."""
+    return getattr(value, "__dict__", {}) if isinstance(value, COLLECTIONS) else {}
 
 
 def fields_of(value: object) -> dict[str, object]:
@@ -86,15 +123,13 @@ def has_plain_keys(dictionary: dict[Any, Any]) -> bool:
     return all(map(is_plain, dictionary))
 
 
-def is_circular(
-    value: object, constants: Constants, path: list[int], done: dict[int, object]
-) -> bool:
+def is_circular(value: object, path: list[int], done: dict[int, object]) -> bool:
     """`done` keeps the finished values alive, or another object could reuse their id."""
-    container = None if id(value) in done else top_of(value, constants)
+    container = None if id(value) in done else top_of(value)
     if container is None:
         return False
     if id(value) in path:
         return True
-    found = any(is_circular(it, constants, [*path, id(value)], done) for it in container.parts)
+    found = any(is_circular(it, [*path, id(value)], done) for it in container.parts)
     done[id(value)] = value
     return found

@@ -48,6 +48,7 @@ class Steps:
         self._calls: Counter[str] = Counter()
         self._decisions = Decisions()
         self._text: MessageText | None = None
+        self._opened_constants: dict[tuple[object, ...], int] = {}
         self._reach = Reach(self._shared.modules)
         others = [
             it for module in self._shared.modules for it in untested(module, self._algorithm.kind)
@@ -106,7 +107,10 @@ class Steps:
             return self._freeze(call(process.send, round, to), is_message=True)
 
         after, message = self._step("send", state, run)
-        return [after, None if message is None else self._store.number_of_message(message)]
+        return [
+            after,
+            None if message is None else self._store.number_of_message(message),
+        ]
 
     def receive(self, state: int, round: int, senders: list[int], messages: list[int]) -> object:
         def run(process: Any) -> None:
@@ -214,20 +218,41 @@ class Steps:
     def open_message(self, number: int) -> object:
         """The top level of a message, or of a part of one, with its parts as numbers."""
         value = self._copy(number)
-        container = parts.opened(value, self._constants)
-        if container is None:
-            leaf = {"kind": "leaf", "identity": str(number), "text": self._repr(value)}
-            is_number = type(value) in (int, float) and abs(value) < 2**53
-            return {**leaf, "number": value} if is_number else leaf
-        numbers = [self._number(self._freeze(it, is_message=True)) for it in container.parts]
-        return {**container._asdict(), "parts": numbers}
+        container = parts.opened(value)
+        # A module's own object need not be copyable, because it is sent as it is.
+        with contextlib.suppress(Failure):
+            if container is not None:
+                numbers = [
+                    self._number(self._freeze(it, is_message=True)) for it in container.parts
+                ]
+                if id(value) in self._constants.numbers:
+                    self._opened_constants.setdefault((type(value), *numbers), number)
+                return {**container._asdict(), "parts": numbers}
+        leaf = {"kind": "leaf", "identity": str(number), "text": self._repr(value)}
+        if type(value) is str:
+            return {**leaf, "string": value}
+        is_number = type(value) in (int, float) and abs(value) < 2**53
+        return {**leaf, "number": value} if is_number else leaf
 
     def rebuild_message(self, template: int, numbers: list[int], dropped: int | None) -> int | None:
         """A container like the template with other parts, or None if there can be none."""
+        value = self._copy(template)
+        # Code may recognise a module's own object by its identity, which a copy would lose.
+        constant = self._opened_constants.get((type(value), *numbers))
+        if constant is not None and dropped is None:
+            return constant
+        return self._invented(lambda: parts.rebuilt(value, list(map(self._copy, numbers)), dropped))
+
+    def extend_message(self, template: int, donor: int, index: int) -> int | None:
+        """A record like the template with an entry of the donor, or None if there can be none."""
+        return self._invented(
+            lambda: parts.extended(self._copy(template), self._copy(donor), index)
+        )
+
+    def _invented(self, make: Callable[[], object]) -> int | None:
         # The parts may be unhashable, and a class of the user's may reject them.
         with unprinted(), contextlib.suppress(Exception):
-            value = parts.rebuilt(self._copy(template), list(map(self._copy, numbers)), dropped)
-            tree = self._freeze(value, is_message=True)
+            tree = self._freeze(make(), is_message=True)
             self._message_text().write(tree)
             return self._number(tree)
         return None

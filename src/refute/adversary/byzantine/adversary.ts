@@ -48,8 +48,8 @@ const MESSAGES: Readonly<Record<Forge, readonly string[]>> = {
   'well-formed': [WELL_FORMED],
   malformed: [
     WELL_FORMED,
-    "The damaged messages are a fixed list: other rounds' messages, numbers out of range, " +
-      'missing fields, and wrong types and lengths.',
+    "A damaged message is another round's, or has one of these in any place: a number out of " +
+      'range, a missing field, a wrong type or a wrong length.',
   ],
 };
 

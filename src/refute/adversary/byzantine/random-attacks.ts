@@ -4,7 +4,7 @@ import { type Forge, forgeOf, hasSignatures } from '../../../lower-bound/failure
 import { Random } from '../../../random.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import { type AttackRun, runAttack, type Script } from './attack-run.js';
-import { Scripts } from './scripts.js';
+import { type AttackKind, Scripts } from './scripts.js';
 
 /** The kinds of attack that take turns. Lies of a process's own stay the most likely to work. */
 const TURNS: Readonly<Record<Forge, readonly Forge[]>> = {
@@ -21,12 +21,28 @@ const LEARNING = { always: 200, oneIn: 5 };
  * asked for, it leaves out those in which the algorithm throws because of another's message.
  * @throws NoAnswer
  */
-export function* randomAttacks(simulator: Simulator, seed: number): Generator<Execution, never> {
+export function randomAttacks(simulator: Simulator, seed: number): Generator<Execution, never> {
+  return attacksInTurn(simulator, seed, TURNS[forgeOf(simulator.model)]);
+}
+
+/**
+ * Like `randomAttacks`, but most forged messages have one or more edits.
+ * @throws NoAnswer
+ */
+export function editedAttacks(simulator: Simulator, seed: number): Generator<Execution, never> {
+  return attacksInTurn(simulator, seed, ['own', 'edited', 'edited', 'edited']);
+}
+
+function* attacksInTurn(
+  simulator: Simulator,
+  seed: number,
+  turns: readonly AttackKind[],
+): Generator<Execution, never> {
   const attacker = new Attacker(simulator, seed);
   const forge = forgeOf(simulator.model);
   for (const { execution } of attacker.rehearse()) yield execution;
   for (;;)
-    for (const kind of TURNS[forge]) {
+    for (const kind of turns) {
       const { execution, trial } = attacker.attack(kind);
       const hasThrown = trial.kind === 'faulty' && trial.fault.code === 'algorithm.threw';
       if (!hasThrown || kind === 'own' || forge === 'malformed') yield execution;
@@ -67,7 +83,7 @@ export class Attacker {
   }
 
   /** @throws NoAnswer */
-  attack(kind: Forge): AttackRun {
+  attack(kind: AttackKind): AttackRun {
     const [{ model }, random] = [this.simulator, this.#random];
     const byzantine = anyCoalition(model, random);
     const inputs = anyInputs(model, random);
@@ -75,7 +91,7 @@ export class Attacker {
     const run = runAttack(this.simulator, { inputs, byzantine, script });
     const isLesson = ++this.#attacks <= LEARNING.always || this.#attacks % LEARNING.oneIn === 0;
     if (isLesson && kind === 'own') this.scripts.learnTwins(run, byzantine, false);
-    if (isLesson && kind !== 'malformed') this.#learnForms(run);
+    if (isLesson && (kind === 'own' || kind === 'well-formed')) this.#learnForms(run);
     return run;
   }
 

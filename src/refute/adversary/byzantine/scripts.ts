@@ -1,24 +1,30 @@
 import { type Forge, hasSignatures } from '../../../lower-bound/failures/adversary.js';
 import type { Random } from '../../../random.js';
 import { copyMessage } from '../../algorithm/message.js';
-import { damagedForms } from '../../messages/damage.js';
+import { damagedForms, MessageEdits } from '../../messages/edits.js';
 import { Forms } from '../../messages/forms.js';
 import { anyMixture } from '../../messages/mixtures.js';
-import { isWritable, type MessageTerm } from '../../messages/term.js';
+import { unforgeableIn } from '../../messages/signatures.js';
+import { isSendable, type MessageTerm } from '../../messages/term.js';
 import { termOf } from '../../runtime/message-text.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import type { AttackRun, Script } from './attack-run.js';
 import { declaredMessages } from './declared-messages.js';
+
+/** Which messages an attack forges. `edited` ones are well-formed, and close to whole messages. */
+export type AttackKind = Forge | 'edited';
 
 const SILENCE: Script = () => undefined;
 
 /** Maximum number of earlier attacks whose messages are kept. */
 const MOST_RECORDED = 16;
 
+/** Maximum numbers of messages to keep per round, of edits per message, and of draws for one. */
+const EDITING = { messages: 100, edits: 3, draws: 8 };
+
 /**
  * Draws scripts for Byzantine processes, and learns the messages for them from earlier executions.
- * The basic script is a twin, which replays what the same process sent when it was correct. Every
- * message is one that the exhaustive search covers, unless it is damaged.
+ * The basic script is a twin, which replays what the same process sent when it was correct.
  */
 export class Scripts {
   /** The twins from the failure-free executions with equal inputs, and from attacks. */
@@ -26,6 +32,9 @@ export class Scripts {
   readonly #others: Script[] = [];
   #recorded = 0;
   readonly #forms: Forms[] = [];
+  /** Some messages of each round, by key, and their edits. */
+  readonly #whole: Map<string, MessageTerm>[] = [];
+  #edits: MessageEdits | undefined;
 
   constructor(
     readonly simulator: Simulator,
@@ -44,10 +53,19 @@ export class Scripts {
       for (const message of new Set(outboxes?.flat())) {
         if (message === undefined) continue;
         const term = termOf(algorithm, message);
+        this.#keep(term, round);
         // Old signatures stay valid.
         const last = hasSignatures(model) ? model.rounds : round;
         for (let later = round; later <= last; later++) this.formsIn(later).add(term);
       }
+  }
+
+  #keep(term: MessageTerm, round: number): void {
+    this.#whole[round] ??= new Map();
+    const known = this.#whole[round];
+    if (known.size === EDITING.messages || known.has(term.key)) return;
+    known.set(term.key, term);
+    this.#edits = undefined;
   }
 
   /** Keeps the messages of a run in which every forged message was its sender's own. */
@@ -58,12 +76,14 @@ export class Scripts {
     else this.#others[this.#recorded++ % MOST_RECORDED] = twin;
   }
 
-  any(kind: Forge): Script {
+  any(kind: AttackKind): Script {
     const { random, simulator } = this;
     // Attacks on signed messages mostly keep quiet until the right moment.
     if (random.below(hasSignatures(simulator.model) ? 3 : 8) === 0) return SILENCE;
     const own = this.#anyOwn();
     if (kind === 'own') return own;
+    if (kind === 'edited')
+      return random.below(4) === 0 ? own : this.#editing(this.#borrowing(own, 0));
     const choice = random.below(kind === 'malformed' ? 8 : 4);
     if (choice === 0) return own;
     if (choice === 1) return this.#borrowing(own);
@@ -110,6 +130,37 @@ export class Scripts {
     };
   }
 
+  /** Edits the messages of a script or, where it has none, any message of that round. */
+  #editing(script: Script): Script {
+    const { random, simulator } = this;
+    const edits = this.#currentEdits();
+    const drawn = new Map<string, unknown>();
+    const draw: Script = (from, round, to, power) => {
+      const own = script(from, round, to);
+      for (let i = 0; i < EDITING.draws; i++) {
+        const isOwn = own !== undefined && random.below(2) === 0;
+        let term = isOwn ? termOf(simulator.algorithm, own) : random.pick(edits.wholeIn(round));
+        for (let left = 1 + random.below(EDITING.edits); term && left > 0; left--)
+          term = edits.any(term, round, random);
+        if (!(term && power && unforgeableIn(term, power))) return this.#sendable(term);
+      }
+      return undefined;
+    };
+    return (from, round, to, power) => {
+      const key = `${from} ${round}`;
+      if (!drawn.has(key)) drawn.set(key, draw(from, round, to, power));
+      return drawn.get(key);
+    };
+  }
+
+  #currentEdits(): MessageEdits {
+    const { model } = this.simulator;
+    const sentIn = (_: unknown, i: number) => [...(this.#whole[i + 1]?.values() ?? [])];
+    const rules = { model, isSigned: hasSignatures(model), damages: false };
+    this.#edits ??= new MessageEdits(Array.from({ length: model.rounds }, sentIn), rules);
+    return this.#edits;
+  }
+
   /** Sends the messages of other rounds. */
   #misplacing(twin: Script): Script {
     const { rounds } = this.simulator.model;
@@ -125,7 +176,8 @@ export class Scripts {
     return (from, round, to) => {
       const message = script(from, round, to);
       if (!damaged.has(message)) {
-        const all = damagedForms(termOf(algorithm, message), model);
+        const rules = { model, isSigned: hasSignatures(model) };
+        const all = damagedForms(termOf(algorithm, message), rules);
         damaged.set(message, this.#sendable(all[Math.floor(share * all.length)]));
       }
       return damaged.get(message);
@@ -133,7 +185,7 @@ export class Scripts {
   }
 
   #sendable(term: MessageTerm | undefined): unknown {
-    return term && isWritable(this.simulator.algorithm, term)
+    return term && isSendable(this.simulator.algorithm, term)
       ? copyMessage(term.message)
       : undefined;
   }

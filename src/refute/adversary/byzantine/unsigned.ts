@@ -10,7 +10,8 @@ const DRAWS = 500;
 
 const HOW_TO_SIGN =
   'sign a value by sending a record with a field "signer", such as { signer: p, value } ' +
-  '(Python: {"signer": self.p, "value": value}, a dataclass or a named tuple)';
+  '(Python: {"signer": self.p, "value": value}, a dataclass or a named tuple). ' +
+  '"sameview new signed-broadcast" prints an example with sign and verify';
 
 /**
  * Rejects a model with signatures if the algorithm makes none, because its own way to write them

@@ -1,18 +1,20 @@
 import { once } from '../../../collections/lazy.js';
+import { LimitReached } from '../../../work.js';
 import { copyMessage } from '../../algorithm/message.js';
 import { Forms } from '../../messages/forms.js';
 import { mixturesOf } from '../../messages/mixtures.js';
 import { type SigningPower, unforgeableIn } from '../../messages/signatures.js';
-import { isWritable, type MessageTerm } from '../../messages/term.js';
+import { isSendable, type MessageTerm } from '../../messages/term.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { SearchSpace } from '../products/space.js';
 
-/** Maximum number of mixtures of one form: without signatures, with them, and if sparse. */
-const MOST_MIXTURES = { plain: 4096, signed: 20_000, sparse: 100 };
+/** Maximum number of mixtures of one form: without signatures, and with them. */
+const MOST_MIXTURES = { plain: 4096, signed: 20_000 };
 
 /**
  * The messages that a Byzantine process can choose from in one round. Menu p is that of process p.
- * With signatures, a menu also depends on the execution so far, and gets a number from n upwards.
+ * The other menus get numbers from n upwards: those of edited messages, and those that depend on
+ * the signatures sent so far.
  *
  * Nothing may be asked until every member has sent. The answers then never change, so that a
  * counterexample can be retraced.
@@ -21,6 +23,12 @@ export class Menus {
   readonly #menus: (readonly number[])[] = [];
   readonly #byContent = new Map<string, number>();
   readonly #byPower = new Map<string, readonly number[]>();
+  readonly #editsByPower = new Map<string, number | undefined>();
+  readonly #editsByCoalition = new Map<string, readonly MessageTerm[]>();
+  readonly #editMenus = new Set<number>();
+  readonly #numbers = new WeakMap<MessageTerm, number | undefined>();
+  /** An invented message that was left out, because its language cannot build it. */
+  unbuildable: MessageTerm | undefined;
 
   constructor(
     readonly space: SearchSpace,
@@ -39,6 +47,12 @@ export class Menus {
       this.#processes.flatMap((p) => [...this.space.sentBy(p, this.round - back)]),
     );
     return [...new Set(sent.flat())];
+  });
+
+  /** The signatures in the whole messages, by key. */
+  readonly knownSignatures = once((): ReadonlyMap<string, MessageTerm> => {
+    const all = this.whole().flatMap((it) => this.space.tables.termOf(it).signatures);
+    return new Map(all.map((it) => [it.key, it]));
   });
 
   /** The forms of the whole messages. */
@@ -86,6 +100,41 @@ export class Menus {
     return this.#byPower.get(key)!;
   }
 
+  /**
+   * The menu of the edited messages that these Byzantine processes can send, if that set of
+   * signatures has been sent. Undefined if there are none.
+   */
+  edited(byzantine: readonly number[], known: number): number | undefined {
+    const key = this.space.signatures ? `${known} ${byzantine}` : '';
+    if (!this.#editsByPower.has(key)) {
+      const edits = this.#numbered(this.#signableEdits(byzantine, known));
+      const menu = edits.length > 0 ? this.#numberOf([...edits, 0], 'edits') : undefined;
+      if (menu !== undefined) this.#editMenus.add(menu);
+      this.#editsByPower.set(key, menu);
+    }
+    return this.#editsByPower.get(key);
+  }
+
+  /** Whether the other Byzantine processes are silent in an inbox with a message of this menu. */
+  isEdited(menu: number): boolean {
+    return this.#editMenus.has(menu);
+  }
+
+  /** Most edits need a signature that is never sent, so those are removed once per coalition. */
+  #signableEdits(byzantine: readonly number[], known: number): readonly MessageTerm[] {
+    const { repertoire, signatures, tables } = this.space;
+    const all = repertoire.edits![this.round] ?? [];
+    if (!signatures) return all;
+    const signable = (edits: readonly MessageTerm[], sent: SigningPower['known']) => {
+      tables.meter.spend(edits.length * COST.object);
+      return edits.filter((it) => !unforgeableIn(it, { byzantine, known: sent }));
+    };
+    const coalition = String(byzantine);
+    if (!this.#editsByCoalition.has(coalition))
+      this.#editsByCoalition.set(coalition, signable(all, this.knownSignatures()));
+    return signable(this.#editsByCoalition.get(coalition)!, signatures.at(known));
+  }
+
   get #processes(): readonly number[] {
     return [...new Array(this.space.tables.model.n).keys()];
   }
@@ -97,15 +146,23 @@ export class Menus {
   #mixtures(power: SigningPower | undefined): readonly number[] {
     if (!this.addsMixtures) return [];
     const { tables, repertoire } = this.space;
-    const { isSparse = false } = repertoire;
     const onBuilt = (): void => {
       tables.recorder.noteStep();
       tables.meter.spend(COST.mixture);
     };
-    const most = MOST_MIXTURES[isSparse ? 'sparse' : power ? 'signed' : 'plain'];
+    const most = MOST_MIXTURES[power ? 'signed' : 'plain'];
     const whole = new Set(this.whole().map(this.#keyOf));
-    const all = mixturesOf(this.forms(), { most, isSparse, power, onBuilt });
+    const all = mixturesOf(this.forms(), { most, power, onBuilt });
+    if (power && this.#growthWith(all, power) > repertoire.mostGrowth)
+      throw new LimitReached('there are too many mixtures');
     return this.#numbered(all.filter(({ key }) => !whole.has(key)));
+  }
+
+  /** Like `growth`, for the mixtures that can be signed at one point of an execution. */
+  #growthWith(mixtures: readonly MessageTerm[], power: SigningPower): number {
+    const { tables } = this.space;
+    const whole = this.whole().filter((it) => !unforgeableIn(tables.termOf(it), power));
+    return ((mixtures.length + 1) / (whole.length + 1)) ** power.byzantine.length;
   }
 
   #menuOf(process: number, mixtures: readonly number[], power?: SigningPower): readonly number[] {
@@ -124,15 +181,25 @@ export class Menus {
   }
 
   #numbered(invented: readonly MessageTerm[]): readonly number[] {
+    return invented.flatMap((it) => {
+      if (!this.#numbers.has(it)) this.#numbers.set(it, this.#built(it));
+      return this.#numbers.get(it) ?? [];
+    });
+  }
+
+  #built(term: MessageTerm): number | undefined {
     const { tables } = this.space;
-    return invented
-      .filter((it) => isWritable(tables.algorithm, it))
-      .map(({ message }) => tables.numberOfMessage(copyMessage(message)));
+    tables.recorder.noteStep();
+    tables.meter.spend(COST.mixture + tables.meter.perCall);
+    if (isSendable(tables.algorithm, term))
+      return tables.numberOfMessage(copyMessage(term.message));
+    this.unbuildable ??= term;
+    return undefined;
   }
 
   /** Equal menus get one number, so that the receivers' answers can be reused. */
-  #numberOf(menu: readonly number[]): number {
-    const content = String(menu);
+  #numberOf(menu: readonly number[], purpose = ''): number {
+    const content = purpose + menu;
     if (!this.#byContent.has(content)) {
       const number = this.space.tables.model.n + this.#byContent.size;
       this.#byContent.set(content, number);

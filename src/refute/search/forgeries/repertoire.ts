@@ -7,18 +7,17 @@ export interface Repertoire {
    * process sends in that round or, with signatures, up to that round.
    */
   readonly sources: 'own' | 'whole';
-  /**
-   * Mixtures are added in a round unless they multiply the number of inboxes by more than this.
-   * With signatures, any number above 1 adds them in every round.
-   */
+  /** Mixtures are added in a round unless they multiply the number of inboxes by more than this. */
   readonly mostGrowth: number;
   /** Further messages, indexed by round and then by sender. */
   readonly damaged?: readonly (readonly (readonly MessageTerm[])[])[];
   /**
-   * Set for a search that looks for an attack and proves nothing. It has at most one forged message
-   * per inbox, and leaves out the forms that have many mixtures.
+   * Edited messages by round, of which each execution has at most one. The other Byzantine
+   * processes are silent in its inbox. The whole messages are then fixed, and come from `copySent`.
    */
-  readonly isSparse?: boolean;
+  readonly edits?: readonly (readonly MessageTerm[] | undefined)[];
+  /** Whether a local state includes the signatures that it has received. See `SignedTables`. */
+  readonly tracksSignatures?: boolean;
   /** Whether the executions in which the algorithm throws are left out. */
   readonly skipsExceptions?: boolean;
 }

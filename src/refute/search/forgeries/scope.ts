@@ -1,7 +1,8 @@
 import type { Forge } from '../../../lower-bound/failures/adversary.js';
 import { adversaryOf } from '../../adversary/adversaries.js';
 import type { ThrownFault } from '../../algorithm/fault.js';
-import { damagedForms } from '../../messages/damage.js';
+import { damagedForms } from '../../messages/edits.js';
+import { opaqueFieldIn } from '../../messages/signatures.js';
 import type { MessageTerm } from '../../messages/term.js';
 import { formsText, termText } from '../../messages/texts.js';
 import { languageOf } from '../../runtime/language.js';
@@ -10,11 +11,16 @@ import type { Menus } from './menus.js';
 
 /** The forged messages that a complete search has covered, besides none and the declared ones. */
 export interface ForgeryScope {
+  /** The requested kind, or `own` if the search with the others was out of reach. */
   readonly forge: Forge;
   readonly signatures: boolean;
   /** Set for a program that speaks the line protocol, whose messages cannot be taken apart. */
   readonly isOpaque?: true;
   readonly rounds: readonly ForgedRound[];
+  /** The edited messages, of which an execution has at most one. Missing if there are none. */
+  readonly edits?: EditCoverage;
+  /** The path to a hash or a tag in a signature, which the adversary cannot compute. */
+  readonly opaqueField?: string;
   /** An example of a message that is not well-formed. Missing with `malformed`. */
   readonly uncovered?: { readonly round: number; readonly message: string };
   /**
@@ -22,6 +28,13 @@ export interface ForgeryScope {
    * messages cause no exception. This is one of them.
    */
   readonly leftOut?: ThrownFault;
+}
+
+/** How many edited messages were searched. */
+export interface EditCoverage {
+  readonly searched: number;
+  /** Missing if they were too many to count. */
+  readonly total?: number;
 }
 
 /** The messages that could be forged in one round. */
@@ -43,13 +56,18 @@ export function scopeOfSearch(
   { algorithm, model }: Simulator,
   searched: readonly Menus[],
 ): ForgeryScope {
-  const { forge, isSigned } = adversaryOf(model).forging!;
+  const { isSigned, ...rules } = adversaryOf(model).forging!;
+  const forge = searched[0]!.space.repertoire.sources === 'own' ? 'own' : rules.forge;
+  const signatures = isSigned && forge !== 'own' ? searched.at(-1)!.knownSignatures().values() : [];
+  const largest = Math.max(model.n, model.rounds + 1, model.values ?? 2);
+  const opaqueField = opaqueFieldIn([...signatures], largest);
   const uncovered = forge === 'malformed' ? undefined : firstUncovered(searched);
   return {
     forge,
     signatures: isSigned,
     ...(!languageOf(algorithm).messages.builder && { isOpaque: true }),
     rounds: searched.map(forgedRound),
+    ...(opaqueField !== undefined && { opaqueField }),
     ...(uncovered && { uncovered }),
   };
 }
@@ -58,7 +76,7 @@ function forgedRound(menus: Menus): ForgedRound {
   const { round, space } = menus;
   const { tables, signatures } = space;
   const [first] = menus.whole();
-  const hasMixtures = menus.addsMixtures || (!signatures && menus.growth() === 1);
+  const hasMixtures = menus.addsMixtures ? !menus.unbuildable : !signatures && menus.growth() === 1;
   const messages =
     hasMixtures || first === undefined
       ? formsText(menus.forms(), tables.model.n)
@@ -73,9 +91,9 @@ function firstUncovered(searched: readonly Menus[]): ForgeryScope['uncovered'] {
     const declared = adversary
       .forging!.declared(tables.algorithm, 0, round)
       .map((it) => tables.termOf(tables.numberOfMessage(it)).key);
-    const damaged = samplesOf(menus, 0)
-      .flatMap((it) => damagedForms(it, tables.model))
-      .filter((it) => !menus.forms().includes(it) && !declared.includes(it.key));
+    const damaged = damagedSamples(menus, 0).filter(
+      (it) => !menus.forms().includes(it) && !declared.includes(it.key),
+    );
     // A small change to a value makes a better example than a message of another type.
     const example = damaged.find((it) => it.form === samplesOf(menus, 0)[0]!.form) ?? damaged[0];
     if (example) return { round, message: termText(example) };
@@ -83,16 +101,21 @@ function firstUncovered(searched: readonly Menus[]): ForgeryScope['uncovered'] {
   return undefined;
 }
 
-/** The fixed list of damaged messages, indexed by round and then by sender. */
+/** The damaged forms of a few messages, indexed by round and then by sender. */
 export function damagedMessages(searched: readonly Menus[]): readonly (readonly MessageTerm[])[][] {
   const ofRound = (menus: Menus) =>
     menus.own().map((_, p) => {
-      const { model } = menus.space.tables;
-      const damaged = samplesOf(menus, p).flatMap((it) => damagedForms(it, model));
+      const damaged = damagedSamples(menus, p);
       const misplaced = searched.flatMap((other) => samplesOf(other, p));
       return [...damaged, ...misplaced].filter((it) => !menus.forms().includes(it));
     });
   return [[], ...searched.map(ofRound)];
+}
+
+function damagedSamples(menus: Menus, process: number): readonly MessageTerm[] {
+  const { tables, signatures } = menus.space;
+  const rules = { model: tables.model, isSigned: signatures !== undefined };
+  return samplesOf(menus, process).flatMap((it) => damagedForms(it, rules));
 }
 
 /** Up to two of a process's messages in a round, or of the others' if it sends none. */

@@ -6,6 +6,10 @@ import { COST } from '../../runtime/work-meter.js';
 import type { PackedDecision } from '../tables/packed-decision.js';
 import { type LocalState, type Outbox, type Sender, StepTables } from '../tables/step-tables.js';
 
+type ReceivedKeys = Pick<ReadonlySet<string>, 'has' | 'keys'>;
+
+const NONE: ReadonlySet<string> = new Set();
+
 /** Numbers sets of signatures. The empty set is number 0. */
 export class SignatureSets {
   readonly #numbers = new Map<string, number>([['', 0]]);
@@ -53,17 +57,26 @@ export class SignatureSets {
 }
 
 /**
- * Step tables in which a local state also has the signatures that its process has received, so that
- * `send` can throw `FabricatedSignature` exactly where a real run does.
+ * Step tables whose `send` throws `FabricatedSignature` if a process relays a signature that it has
+ * not received.
+ *
+ * With `isExact`, a local state includes the signatures that it has received, which multiplies the
+ * states. Otherwise the tables only note which signatures are received on *every* way to a state.
+ * That never misses a fabrication, but in rare cases it reports one that no execution has.
  */
 export class SignedTables extends StepTables {
   readonly #signatures: SignatureSets;
-  /** A row has a local state of the inner tables, and a set of signatures. */
+  /** A row has a local state of the inner tables and, with `isExact`, a set of signatures. */
   readonly #locals = new Rows(2);
   readonly #key = new Int32Array(2);
   readonly #sent = new Map<string, Outbox>();
+  /** The keys of the signatures that a process has certainly received, by `#placeOf`. */
+  readonly #certain = new Map<number, ReadonlySet<string>>();
 
-  constructor(readonly inner: StepTables) {
+  constructor(
+    readonly inner: StepTables,
+    readonly isExact: boolean,
+  ) {
     super(inner, false);
     this.#signatures = new SignatureSets(inner);
   }
@@ -74,13 +87,30 @@ export class SignedTables extends StepTables {
 
   send(local: LocalState, sender: number, round: number): Outbox {
     const key = `${local} ${sender} ${round}`;
-    return this.#sent.get(key) ?? this.#sent.set(key, this.#send(local, sender, round)).get(key)!;
+    if (!this.#sent.has(key)) this.#sent.set(key, this.#send(local, sender, round));
+    const outbox = this.#sent.get(key)!;
+    const received = this.isExact
+      ? this.#signatures.at(this.#receivedBy(local))
+      : this.#certainAt(this.#placeOf(local, sender, 2 * round - 2));
+    const { n } = this.model;
+    const messages = new Set(Array.from({ length: n }, (_, to) => this.messageIn(outbox, to)));
+    for (const message of messages)
+      if (message !== 0)
+        checkRelayed(this.termOf(message), { sender, n }, (it) => received.has(it.key));
+    if (!this.isExact)
+      this.#arrive(this.#placeOf(this.afterSending(outbox), sender, 2 * round - 1), received, []);
+    return outbox;
   }
 
   receive(local: LocalState, round: number, inbox: Int32Array, process: number): LocalState {
-    const after = this.inner.receive(this.#innerOf(local), round, inbox, process);
-    const isLast = round === this.model.rounds;
-    return this.#intern(after, isLast ? 0 : this.#signatures.with(this.#receivedBy(local), inbox));
+    const inner = this.inner.receive(this.#innerOf(local), round, inbox, process);
+    if (round === this.model.rounds) return this.#intern(inner, 0);
+    if (this.isExact)
+      return this.#intern(inner, this.#signatures.with(this.#receivedBy(local), inbox));
+    const after = this.#intern(inner, 0);
+    const before = this.#certainAt(this.#placeOf(local, process, 2 * round - 1));
+    this.#arrive(this.#placeOf(after, process, 2 * round), before, inbox);
+    return after;
   }
 
   override get isBatched(): boolean {
@@ -124,13 +154,32 @@ export class SignedTables extends StepTables {
     const { inner, model } = this;
     const outbox = inner.send(this.#innerOf(local), sender, round);
     const messages = new Int32Array(model.n).map((_, to) => inner.messageIn(outbox, to));
-    const received = this.#signatures.at(this.#receivedBy(local));
     this.meter.spend(COST.newValue);
-    for (const message of new Set(messages))
-      if (message !== 0)
-        checkRelayed(inner.termOf(message), { sender, n: model.n }, ({ key }) => received.has(key));
     const after = this.#intern(inner.afterSending(outbox), this.#receivedBy(local));
     return this.addOutbox(after, messages);
+  }
+
+  /** @param step twice the number of completed rounds, plus 1 after sending */
+  #placeOf(local: LocalState, process: number, step: number): number {
+    const { n, rounds } = this.model;
+    return (local * 2 * rounds + step) * n + process;
+  }
+
+  #certainAt(place: number): ReadonlySet<string> {
+    return this.#certain.get(place) ?? NONE;
+  }
+
+  /** Notes one more way to a place, on which these signatures and messages were received. */
+  #arrive(place: number, before: ReceivedKeys, inbox: Iterable<number>): void {
+    const known = this.#certain.get(place);
+    if (known?.size === 0) return;
+    const sources = [before];
+    for (const message of inbox)
+      if (message > 0) sources.push(this.#signatures.at(this.#signatures.with(0, [message])));
+    const candidates = known ? [...known] : sources.flatMap((it) => [...it.keys()]);
+    this.meter.spend(COST.lookup * candidates.length);
+    const kept = candidates.filter((key) => sources.some((it) => it.has(key)));
+    if (kept.length !== known?.size) this.#certain.set(place, new Set(kept));
   }
 
   #intern(inner: LocalState, received: number): LocalState {

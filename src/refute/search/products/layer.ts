@@ -1,6 +1,7 @@
 import { IntList } from '../../../collections/int-list.js';
 import { Rows, sortDescending } from '../../../collections/rows.js';
 import type { Work } from '../../../work.js';
+import type { AdversaryState } from '../forgeries/adversary-state.js';
 import type { MemberSets } from './members.js';
 
 /**
@@ -14,8 +15,8 @@ export interface Product {
   readonly tally: number;
   /** An upper bound on the messages that were sent on the way to these configurations. */
   readonly messages: number;
-  /** The number of the set of signatures that correct processes have sent. The default is none. */
-  readonly known?: number;
+  /** What the adversary has, if processes can be Byzantine. */
+  readonly known?: AdversaryState;
 }
 
 /** A list of products that need not exist as objects. */
@@ -27,7 +28,7 @@ export interface Products {
 /** The distinct products that one round reaches. */
 export class Layer implements Products {
   /**
-   * A row has the sets, the tally, and either the exact number of messages or the known signatures.
+   * A row has the sets, the tally, and either the number of messages or the adversary's state.
    * No search needs both, because messages are not counted if any can be forged.
    */
   readonly #rows: Rows;

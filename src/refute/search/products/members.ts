@@ -100,6 +100,12 @@ export class MemberSets {
     return size === sizeB ? b : this.#intern(size);
   }
 
+  /** The members of `a` that are not in `b`. */
+  without(a: number, b: number): number {
+    const others = new Set(this.#sets.list(b));
+    return this.numberOf(this.members(a).filter((it) => !others.has(it)));
+  }
+
   /** Unlike repeated calls of `union`, this stores no intermediate sets. */
   unionOf(all: readonly number[]): number {
     if (all.length === 2) return this.union(all[0]!, all[1]!);

@@ -3,6 +3,7 @@ import { faultyIn, withFailures } from '../../../lower-bound/failures/omissions.
 import { forgeryTo } from '../../adversary/byzantine/forgery.js';
 import { statusesIn } from '../../adversary/fate.js';
 import { summaryOf } from '../../algorithm/property.js';
+import { adversaryState } from '../forgeries/adversary-state.js';
 import { follow, type Inboxes } from '../tables/follow.js';
 import { inputsAt, type Judge } from './judge.js';
 import type { Product } from './layer.js';
@@ -89,7 +90,7 @@ export function continuing(
       if (lists.some((it) => it.length === 0)) return [];
       const { isMessageLost } = summaryOf({ execution: past, decisions: [] });
       const tally = isMessageLost ? judge.lose(start.tally) : start.tally;
-      const known = signatures?.with(0, sentByCorrect()) ?? 0;
+      const known = adversaryState(signatures?.with(0, sentByCorrect()) ?? 0, false);
       return { sets: Int32Array.from(lists, (it) => sets.numberOf(it)), tally, messages: 0, known };
     });
   return { round, products, executionTo: (members) => withByzantine(past, members) };

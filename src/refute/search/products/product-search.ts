@@ -13,7 +13,7 @@
  *
  *   members.ts, layer.ts        members, their sets, products, and how products are joined
  *   senders.ts, receivers.ts    the two halves of a round, which round.ts puts together
- *   repertoire.ts, menus.ts     the messages that a Byzantine process can choose from
+ *   ../forgeries/               the messages that a Byzantine process can choose from
  *   judge.ts and the judges     find a violating configuration in a product
  *   origin.ts, trail.ts         where a search begins, and the execution that leads to a finding
  */

@@ -50,7 +50,6 @@ export class Receivers {
   #pending: number[] = [];
   readonly #children: number[] = [];
   readonly #hasReceiveOmissions: boolean;
-  readonly #isSparse: boolean;
   readonly #bySetStatus = new Map<number, readonly (readonly [set: number, losses: number])[]>();
 
   constructor(readonly senders: Senders) {
@@ -61,7 +60,6 @@ export class Receivers {
     this.#inbox = this.#stored.subarray(0, this.#n);
     this.#nodes = new Rows(this.#key.length);
     this.#hasReceiveOmissions = failuresOf(tables.model).omits.includes('receive');
-    this.#isSparse = senders.space.repertoire.isSparse === true;
   }
 
   /** The number of questions so far. */
@@ -188,9 +186,10 @@ export class Receivers {
     const from = this.#firstUncertain();
     if (from === this.#n) return losses > 0 && this.#someLoss(losses, accept);
     const offer = this.#key[from]!;
+    const isExclusive = this.senders.isExclusive(offer);
     for (const message of this.senders.choicesOf(offer)) {
       this.#key[from] = message;
-      if (this.#isSparse && message !== 0 ? this.#withoutOthers(accept) : accept()) return true;
+      if (isExclusive && message !== 0 ? this.#withoutOthers(accept) : accept()) return true;
     }
     this.#key[from] = offer;
     return false;
@@ -198,6 +197,7 @@ export class Receivers {
 
   /** The child in which the remaining Byzantine processes send nothing. */
   #withoutOthers(accept: () => boolean): boolean {
+    if (this.#firstUncertain() === this.#n) return accept();
     const before = this.#key.slice();
     for (let from = 0; from < this.#n; from++) if (isMenu(before[from]!)) this.#key[from] = 0;
     if (accept()) return true;

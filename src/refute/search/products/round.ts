@@ -2,6 +2,7 @@ import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import { isRunning, type RoundEvents } from '../../adversary/fate.js';
 import { writeMessage } from '../../runtime/message-text.js';
 import { COST } from '../../runtime/work-meter.js';
+import { adversaryState, hasEdited, signaturesOf } from '../forgeries/adversary-state.js';
 import { Menus } from '../forgeries/menus.js';
 import { type ChoiceBounds, choicesWithin } from './choices.js';
 import type { Product, Products } from './layer.js';
@@ -26,6 +27,10 @@ interface Branch {
   readonly known: number;
   /** For each receiver in turn, its node for 0, 1, … `mostLosses` lost messages. */
   readonly nodes: number[];
+  /** The menu of edited messages, if the adversary may still send one. */
+  readonly editMenu: number | undefined;
+  /** With such a menu, each receiver's node for the case that it gets an edited message. */
+  readonly editNodes: number[] | undefined;
 }
 
 /** A product after a round, and how it came about. It is only valid until the next one. */
@@ -33,6 +38,8 @@ export interface Successor extends Product {
   readonly branch: Branch;
   /** How many messages each receiver may have lost, if the network loses any. */
   readonly losses?: readonly number[];
+  /** The receiver of the edited message, if it is sent in this round. */
+  readonly edited?: number;
 }
 
 /** A set that a receiver can reach if it may lose `cost` messages. */
@@ -116,14 +123,14 @@ export class Round {
    * @returns the events, and each process's member before the round
    */
   explain(
-    { branch, losses }: Successor,
+    successor: Successor,
     targets: readonly (Member | undefined)[],
     processes: readonly number[],
   ): { readonly events: RoundEvents; readonly members: readonly Member[] } {
-    const { tables } = this.space;
+    const [{ tables }, { branch }] = [this.space, successor];
     const positions: number[] = [];
     for (const [position, process] of processes.entries()) positions[process] = position;
-    const steps = positions.map((p) => this.#stepTo(branch, p, targets[p], losses?.[p] ?? 0));
+    const steps = positions.map((p) => this.#stepTo(successor, p, targets[p]));
     const received = (from: number, to: number) => steps[to]!.inbox![positions[from]!]!;
     const events: RoundEvents = {
       round: this.round,
@@ -145,17 +152,17 @@ export class Round {
   }
 
   #stepTo(
-    branch: Branch,
+    { branch, losses, edited }: Successor,
     p: number,
     target: Member | undefined,
-    losses: number,
   ): { readonly move: Move; readonly inbox?: Int32Array } {
     const { moves, receives } = branch.classes[p]!;
     const moveTo = (member: Member | undefined) =>
       moves.find(({ after }) => after === member) ?? moves[0]!;
     const isStopped = target !== undefined && target !== MISBEHAVED && !isRunning(statusOf(target));
     if (isStopped || !receives) return { move: moveTo(target) };
-    const question = [p, this.#offer(branch, p), losses] as const;
+    const set = this.#offer(branch, p, p === edited ? branch.editMenu : undefined);
+    const question = [p, set, losses?.[p] ?? 0] as const;
     const { inbox, member } = this.receivers.inboxLeadingTo(target, question);
     return { move: moveTo(member), inbox };
   }
@@ -179,6 +186,7 @@ export class Round {
       messages += it.messages;
     }
     const isTight = faulty === this.#bounds.cost;
+    const editMenu = this.#editMenuFor(picked, known);
     const add = (tally: number, lost: number, mostLosses: number) =>
       waiting.push(
         this.#asked({
@@ -191,6 +199,8 @@ export class Round {
           messages,
           known,
           nodes: [],
+          editMenu,
+          editNodes: editMenu === undefined ? undefined : [],
         }),
       );
     const lossy = most === 0 ? product.tally : this.space.memory.lose(product.tally);
@@ -202,13 +212,21 @@ export class Round {
   /** The adversary sees every message, including those of the current round. */
   #knownAfter({ known = 0 }: Product, classes: readonly SenderClass[]): number {
     const { signatures } = this.space;
-    return signatures ? classes.reduce((set, it) => signatures.with(set, it.offers), known) : 0;
+    if (!signatures) return known;
+    const sent = classes.reduce((set, it) => signatures.with(set, it.offers), signaturesOf(known));
+    return adversaryState(sent, hasEdited(known));
+  }
+
+  #editMenuFor(classes: readonly SenderClass[], known: number): number | undefined {
+    if (!this.space.repertoire.edits?.[this.round] || hasEdited(known)) return undefined;
+    const byzantine = byzantineAmong(classes);
+    return byzantine.length === 0 ? undefined : this.menus.edited(byzantine, signaturesOf(known));
   }
 
   #withSignedMenus(classes: readonly SenderClass[], known: number): readonly SenderClass[] {
-    const byzantine = [...classes.keys()].filter((p) => isMenu(classes[p]!.offers[0]!));
+    const byzantine = byzantineAmong(classes);
     if (byzantine.length === 0) return classes;
-    const menus = this.menus.signed(byzantine, known);
+    const menus = this.menus.signed(byzantine, signaturesOf(known));
     return classes.map((it, p) => {
       const menu = menus[byzantine.indexOf(p)];
       return menu === undefined ? it : { ...it, offers: it.offers.map(() => menuOffer(menu)) };
@@ -232,13 +250,21 @@ export class Round {
     const set = branch.classes[to]!.receives ? this.#offer(branch, to) : NONE;
     for (let losses = 0; losses < levels; losses++)
       branch.nodes.push(set === NONE ? NONE : this.receivers.ask(to, set, losses));
+    branch.editNodes?.push(
+      set === NONE ? NONE : this.receivers.ask(to, this.#offer(branch, to, branch.editMenu), 0),
+    );
   }
 
-  /** Tells `receivers` what a process is offered, and returns its set. */
-  #offer({ classes, lost, isTight }: Branch, to: number): number {
+  /**
+   * Tells `receivers` what a process is offered, and returns its set.
+   * @param menu replaces the menus of all Byzantine processes
+   */
+  #offer({ classes, lost, isTight }: Branch, to: number, menu?: number): number {
     const { offers } = this.receivers;
     const n = this.#n;
     for (let from = 0; from < n; from++) offers[from] = classes[from]!.offers[to]!;
+    for (let from = 0; menu !== undefined && from < n; from++)
+      if (isMenu(offers[from]!)) offers[from] = menuOffer(menu);
     offers[to] = 0;
     if (lost !== NONE && lost % n === to) offers[Math.floor(lost / n)] = 0;
     return isTight ? classes[to]!.cheapSet : classes[to]!.set;
@@ -260,9 +286,26 @@ export class Round {
       for (let p = 0; p < sets.length; p++)
         sets[p] = nodes[p] === NONE ? classes[p]!.set : this.receivers.answerOf(nodes[p]!);
       if (!mayBeEmpty || sets.every(hasMembers)) yield { sets, tally, messages, known, branch };
+      if (branch.editNodes) yield* this.#withEdit(branch, branch.editNodes);
     }
     if (this.receivers.size * this.#n > MOST_CACHED) this.receivers = new Receivers(this.senders);
     yield undefined;
+  }
+
+  /** An edit only matters if it takes its receiver to a member that whole messages do not reach. */
+  *#withEdit(branch: Branch, nodes: readonly number[]): Generator<Successor, void> {
+    const [sets, all, { tally, messages }] = [this.#next, this.space.sets, branch];
+    const known = adversaryState(signaturesOf(branch.known), true);
+    for (const [edited, node] of nodes.entries()) {
+      const usual = sets[edited]!;
+      const reached = node === NONE ? usual : this.receivers.answerOf(node);
+      if (reached === usual) continue;
+      this.space.tables.meter.spend(COST.branch + COST.part * all.sizeOf(usual));
+      sets[edited] = all.without(reached, usual);
+      if (sets.every((it) => all.sizeOf(it) > 0))
+        yield { sets, tally, messages, known, branch, edited };
+      sets[edited] = usual;
+    }
   }
 
   /** A receiver's sets grow with its losses, so only shares that cannot be raised are needed. */
@@ -295,4 +338,8 @@ export class Round {
       return { set, cost, upgrade };
     });
   }
+}
+
+function byzantineAmong(classes: readonly SenderClass[]): readonly number[] {
+  return [...classes.keys()].filter((p) => isMenu(classes[p]!.offers[0]!));
 }

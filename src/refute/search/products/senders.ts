@@ -88,6 +88,11 @@ export class Senders {
     return isMenu(offer) ? this.menus.at(~offer >> 1) : [-offer / 2, 0];
   }
 
+  /** Whether a message that is picked for this offer is the only forged one in its inbox. */
+  isExclusive(offer: Offer): boolean {
+    return isMenu(offer) && this.menus.isEdited(~offer >> 1);
+  }
+
   /** Splits a process's set of members by what the other processes may receive from it. */
   classesOf(set: number, process: number): readonly SenderClass[] {
     const p = this.space.tables.isAnonymous ? 0 : process;
@@ -101,7 +106,7 @@ export class Senders {
    * @throws Misbehaviour
    */
   send(member: Member, process: number): Outbox | undefined {
-    const { tables, adversary } = this.space;
+    const { tables, adversary, repertoire } = this.space;
     let outbox: Outbox;
     try {
       outbox = tables.send(localOf(member), process, this.round);
@@ -109,7 +114,7 @@ export class Senders {
       if (this.space.skips(error)) return undefined;
       throw error;
     }
-    const sent = adversary.forging && this.space.sentBy(process, this.round);
+    const sent = adversary.forging && !repertoire.edits && this.space.sentBy(process, this.round);
     for (let to = 0; sent && to < tables.model.n; to++) {
       const message = tables.messageIn(outbox, to);
       if (message !== 0 && to !== process) sent.add(message);

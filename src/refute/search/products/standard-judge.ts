@@ -2,9 +2,11 @@ import { fullSet, membersOf, sizeOf } from '../../../collections/bits.js';
 import type { Value } from '../../../kernel/model/execution.js';
 import { MAX_VALUES, type Model } from '../../../kernel/model/model.js';
 import type { Work } from '../../../work.js';
+import { isValue, valueKey } from '../../algorithm/decided-value.js';
 import type { Problem } from '../../algorithm/property.js';
 import { COST } from '../../runtime/work-meter.js';
 import { type PackedDecision, unpackDecision, withoutRound } from '../tables/packed-decision.js';
+import { Opaque } from '../values/kind.js';
 import type { Judge, JudgedPlace } from './judge.js';
 import type { Product } from './layer.js';
 import { inputOf, isFaulty, localOf, type Member } from './members.js';
@@ -40,6 +42,7 @@ export class StandardJudge implements Judge {
   readonly starts: Judge['starts'];
   readonly keepsInputs: boolean;
   readonly #isBroadcast: boolean;
+  readonly #otherValues = new Map<string, number>();
   readonly #checks: Readonly<Record<'agreement' | 'uniform' | 'validity' | 'termination', boolean>>;
 
   constructor(
@@ -127,8 +130,17 @@ export class StandardJudge implements Judge {
     const failure = this.#isBroadcast && process !== 0 ? 0 : FAILURE;
     const known = (counts ? 1 << input : 0) | (isCorrect ? 0 : failure);
     if (decision === 0) return isCorrect ? known | UNDECIDED : known;
-    const bit = 1 << unpackDecision(decision)!.value;
+    const bit = 1 << this.#indexOf(unpackDecision(decision)!.value);
     return known | (bit << BY_ANY) | (isCorrect ? bit << BY_CORRECT : 0);
+  }
+
+  /** A broadcast may decide other values than inputs. They get the bits that no input uses. */
+  #indexOf(value: Value): number {
+    if (isValue(value, this.model)) return value;
+    const [key, others] = [valueKey(value), this.#otherValues];
+    if (!others.has(key)) others.set(key, (this.model.values ?? 2) + others.size);
+    if (others.get(key)! >= MAX_VALUES) throw new Opaque('too many different decisions');
+    return others.get(key)!;
   }
 
   isBroken(tally: number): boolean {

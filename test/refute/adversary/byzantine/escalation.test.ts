@@ -91,11 +91,11 @@ test('own messages still refute an algorithm whose well-formed ones are too many
   expect(searched(gossip, setting, 2e6).kind).toBe('violated');
 });
 
-test('an attack with two Byzantine signers is found although a proof is out of reach', () => {
+test('Dolev–Strong needs three rounds for two Byzantine processes', () => {
   const twoRounds = { ...dolevStrong, rounds: () => 2 };
   const signed = { ...BYZANTINE, f: 2, signatures: true };
   expect(searched(twoRounds, signed, 2e6).kind).toBe('violated');
-  expect(searched(dolevStrong, signed, 2e6).kind).toBe('limit');
+  expect(searched(dolevStrong, signed, 2e7).kind).toBe('passed');
 });
 
 test.each([

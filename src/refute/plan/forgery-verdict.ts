@@ -1,0 +1,76 @@
+/*
+ * What a proof with Byzantine failures covers. It is unconditional only if the searches with whole
+ * messages and with every single edit have passed, and nothing had to be left out of them.
+ */
+
+import type { Model } from '../../kernel/model/model.js';
+import { grouped } from '../../text/count.js';
+import { adversaryOf } from '../adversary/adversaries.js';
+import type { Assumption } from '../algorithm/assumption.js';
+import { diagnose } from '../algorithm/diagnose.js';
+import type { EditCoverage, ForgeryScope } from '../search/forgeries/scope.js';
+import type { StageAttempt } from '../stages/stage.js';
+
+/** The forged messages that the attempts have covered together, and what they assume. */
+export function forgeryVerdict(
+  model: Model,
+  widest: ForgeryScope,
+  attempts: readonly StageAttempt[],
+): { readonly forgeries: ForgeryScope; readonly assumptions: readonly Assumption[] } {
+  const passed = attempts.flatMap(({ result }) => (result.kind === 'passed' ? result : []));
+  const leftOut = passed.find((it) => it.forgeries?.leftOut)?.forgeries?.leftOut;
+  const longer = attempts.find(({ result }) => result.example)?.result.example;
+  const unbuildable = passed.find((it) => it.unbuildable)?.unbuildable;
+  const edits = editsIn(attempts, longer !== undefined);
+  const { opaqueField } = widest;
+  const assumptions: readonly (Assumption | false | undefined)[] = [
+    widest.forge !== adversaryOf(model).forging!.forge && {
+      kind: 'own-messages',
+      subject: 'own messages',
+    },
+    edits && edits.searched !== edits.total && unfinished(edits),
+    longer !== undefined && {
+      kind: 'vector-length',
+      subject: 'the length of a list',
+      detail: longer,
+    },
+    opaqueField !== undefined && { kind: 'opaque-signature', subject: opaqueField },
+    unbuildable !== undefined && { kind: 'unbuildable', subject: 'a message', detail: unbuildable },
+    leftOut && {
+      kind: 'exception',
+      subject: leftOut.call.function,
+      detail: diagnose(leftOut).message,
+    },
+  ];
+  return {
+    forgeries: {
+      ...widest,
+      ...(edits && edits.total !== 0 && { edits }),
+      ...(leftOut && { leftOut }),
+    },
+    assumptions: assumptions.flatMap((it) => it || []),
+  };
+}
+
+/** @param assumesLength whether the longer vectors are assumed away, so that they do not count */
+function editsIn(
+  attempts: readonly StageAttempt[],
+  assumesLength: boolean,
+): EditCoverage | undefined {
+  const counts = attempts.findLast(({ result }) => result.edits)?.result.edits;
+  if (!counts) return undefined;
+  const isCounted = (kind: string) => !(assumesLength && kind === 'longer');
+  let [searched, total] = [0, 0];
+  for (const { stage, result } of attempts) {
+    const batch = stage.kind === 'merged' && result.kind === 'passed' && stage.forgeries?.batch;
+    if (batch && isCounted(batch.kind)) searched += batch.to - batch.from;
+  }
+  for (const [kind, count] of Object.entries(counts.byKind)) if (isCounted(kind)) total += count;
+  return { searched, ...(counts.isAll && { total }) };
+}
+
+function unfinished({ searched, total }: EditCoverage): Assumption {
+  const all = total === undefined ? 'them' : grouped(total);
+  const detail = `a random ${grouped(searched)} of ${all}`;
+  return { kind: 'whole-messages', subject: 'edited messages', detail };
+}

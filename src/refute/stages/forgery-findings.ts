@@ -1,0 +1,63 @@
+/* What a merged search with Byzantine failures reports besides its result. */
+
+import { briefExecution } from '../../lower-bound/chain/notation.js';
+import { diagnose } from '../algorithm/diagnose.js';
+import type { ThrownFault } from '../algorithm/fault.js';
+import { nameOfProperty } from '../algorithm/property.js';
+import { shrink } from '../counterexample/shrink.js';
+import { simplestFault } from '../counterexample/simplest-fault.js';
+import { termText } from '../messages/texts.js';
+import type { Menus } from '../search/forgeries/menus.js';
+import { scopeOfSearch } from '../search/forgeries/scope.js';
+import type { MergedStage, StageFindings, StageResult } from './stage.js';
+import type { StageSubject } from './subject.js';
+
+/** Maximum number of executions for shrinking an example. */
+const SHRINK_LIMIT = 200;
+
+/** @param menus those of each round of a search that has passed */
+export function forgeryFindings(
+  { simulator }: StageSubject,
+  menus: readonly Menus[],
+  { leftOut, forgeries }: MergedStage,
+): StageFindings {
+  const scope = scopeOfSearch(simulator, menus);
+  const example = leftOut && (simplestFault(simulator, leftOut, SHRINK_LIMIT) as ThrownFault);
+  // A damaged message that its language cannot have is no message at all.
+  const isDamaged = forgeries?.isDamaged || forgeries?.batch?.kind === 'damaged';
+  const unbuildable = isDamaged ? undefined : menus.find((it) => it.unbuildable)?.unbuildable;
+  return {
+    forgeries: { ...scope, ...(example && { leftOut: example }) },
+    menus: costsOf(menus, forgeries?.mostGrowth === 1 ? menus : []),
+    ...(unbuildable && { unbuildable: termText(unbuildable) }),
+  };
+}
+
+/**
+ * Whether in some round no process has all whole messages among its own, and the least factor by
+ * which a mixable round's mixtures would multiply the inboxes.
+ */
+export function costsOf(
+  rounds: readonly Menus[],
+  mixable: readonly Menus[],
+): NonNullable<StageFindings['menus']> {
+  const exceedsOwn = (menus: Menus) => menus.own().every((it) => it.length < menus.whole().length);
+  const growths = mixable.map((it) => it.growth());
+  return {
+    exceedOwn: rounds.some(exceedsOwn),
+    leastGrowth: Math.min(...growths.filter((it) => it > 1)),
+  };
+}
+
+/** A finding as a clause, for a proof that assumes it away. */
+export function exampleOf(
+  { simulator, problem }: StageSubject,
+  result: StageResult,
+): StageFindings {
+  if (result.kind === 'faulty')
+    return { example: diagnose(simplestFault(simulator, result.fault, SHRINK_LIMIT)).message };
+  if (result.kind !== 'violated') return {};
+  const { counterexample } = shrink(simulator, problem, result.counterexample, SHRINK_LIMIT);
+  const { violation, execution } = counterexample;
+  return { example: `it violates ${nameOfProperty(violation)} in ${briefExecution(execution)}` };
+}

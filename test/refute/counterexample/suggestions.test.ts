@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
+import type { Request } from '../../../src/refute/plan/request.js';
+import { refute } from '../../../src/refute/refute.js';
+
+type Message = { readonly value: number } & Record<string, unknown>;
+
+/** p0 sends its input with some other fields, and a process decides the last value it gets. */
+function following(extra: (p: number) => object): Algorithm<{ p: number; value: number }, Message> {
+  return {
+    name: 'following',
+    rounds: () => 2,
+    init: (p, _n, _f, value) => ({ p, value }),
+    send: ({ p, value }, round) => (p === 0 && round === 2 ? { value, ...extra(p) } : undefined),
+    receive: ({ p, value }, _, inbox) => ({ p, value: inbox.at(-1)?.message.value ?? value }),
+    decide: ({ value }) => value,
+  };
+}
+
+function suggestionsOn(algorithm: Algorithm, more: Partial<Request> = {}): unknown {
+  const asked = {
+    n: 4,
+    f: 1,
+    validity: 'sender',
+    properties: ['validity'],
+    explain: true,
+  } as const;
+  const result = refute(algorithm, { ...asked, failures: 'byzantine', ...more });
+  return result.kind === 'refuted' ? (result.suggestions ?? []) : result.kind;
+}
+
+test.each([
+  ['signer', ['signatures']],
+  ...['signers', 'sig', 'signer_id', 'signedBy', 'senderSig'].map((it) => [
+    it,
+    ['signature-field'],
+  ]),
+  ...['signal', 'design'].map((it) => [it, []]),
+] as [string, string[]][])('a forged field %s gives the suggestions %j', (field, expected) => {
+  expect(suggestionsOn(following((p) => ({ [field]: p })))).toEqual(expected);
+});
+
+test('a signature without any other field is pointed out', () => {
+  const withProof = (more: object) => following((signer) => ({ proof: { signer, ...more } }));
+  expect(suggestionsOn(withProof({}), { signatures: true })).toEqual(['empty-signatures']);
+  expect(suggestionsOn(withProof({ round: 2 }), { signatures: true })).toEqual([]);
+});
+
+test('a violation without failures mentions that a process does not hear from itself', () => {
+  const waitsForItself: ReturnType<typeof following> = {
+    ...following(() => ({})),
+    receive: ({ p }, _, [first]) => ({ p, value: first?.message.value ?? 0 }),
+  };
+  expect(suggestionsOn(waitsForItself)).toEqual(['own-message']);
+});
