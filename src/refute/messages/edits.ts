@@ -138,7 +138,7 @@ export class MessageEdits {
   }
 }
 
-/** A string is taken for a list if a comma or the like separates it into items that all have a digit. */
+/** A string is taken for a list if a comma or the like splits it into items that have a digit. */
 function longerStrings(
   term: MessageTerm,
   { values }: MessagePosition,
