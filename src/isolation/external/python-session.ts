@@ -1,5 +1,10 @@
 import { safeSnippet, ThrownByAlgorithm } from '../../refute/algorithm/describe.js';
-import { type AlgorithmFault, NoAnswer } from '../../refute/algorithm/fault.js';
+import {
+  type AlgorithmFault,
+  NoAnswer,
+  type ShapeFault,
+  type UnloadableFault,
+} from '../../refute/algorithm/fault.js';
 import { NotData } from '../../refute/algorithm/message.js';
 import type { ExternalOptions } from './options.js';
 import type { PythonHost, PythonInterpreter } from './python-host.js';
@@ -26,6 +31,8 @@ interface PythonFailure {
     | 'memory';
   readonly reason: string;
   readonly hint: string;
+  /** More fields of the fault. */
+  readonly facts: Pick<UnloadableFault, 'isSyntaxError'> & Pick<ShapeFault, 'choices'>;
   /** Outermost first. */
   readonly frames: readonly {
     readonly file: string;
@@ -115,7 +122,7 @@ export class PythonSession {
   #resultOf<T>({ value, failure, printed }: PythonReply, isPrinted: boolean): T {
     if (isPrinted && printed !== '') this.#print(printed);
     if (failure === undefined) return value as T;
-    const { kind, hint, frames } = failure;
+    const { kind, hint, frames, facts } = failure;
     const [reason, details] = [safeSnippet(() => failure.reason), traceback(frames)];
     switch (kind) {
       case 'threw': {
@@ -142,7 +149,7 @@ export class PythonSession {
           details,
         });
       default:
-        throw this.#end({ code: `algorithm.${kind}`, reason, hint, details });
+        throw this.#end({ code: `algorithm.${kind}`, reason, hint, details, ...facts });
     }
   }
 

@@ -6,11 +6,18 @@ import { NoAnswer, type StoppedFault } from '../../refute/algorithm/fault.js';
 import { tryingMalformed } from '../../refute/counterexample/malformed.js';
 import { refuting } from '../../refute/refute.js';
 import { replaying } from '../../refute/replay.js';
+import { languageOf } from '../../refute/runtime/language.js';
 import type { Recorder } from '../../refute/runtime/recorder.js';
 import { findingValences } from '../../refute/valence/valence.js';
 import { runToEnd, type Work } from '../../work.js';
 import type { Loaded } from '../load/load.js';
-import { type JobResult, stopped, type Task, type TaskResult } from './task.js';
+import {
+  type JobResult,
+  type ModuleContents,
+  stopped,
+  type Task,
+  type TaskResult,
+} from './task.js';
 
 /**
  * Checks a loaded algorithm in the thread in which its module ran. The result cannot be trusted if
@@ -35,6 +42,8 @@ export function performing(
   switch (job.kind) {
     case 'refute':
       return refuting(algorithm, job.setting, recorder);
+    case 'load':
+      return listing(algorithm);
     case 'malformed':
       return tryingMalformed(algorithm, job.setting, recorder);
     case 'valence':
@@ -44,6 +53,11 @@ export function performing(
     case 'ill-formed':
       return checkingForms(algorithm, job.execution, job.setting, recorder);
   }
+}
+
+function* listing(algorithm: Algorithm): Work<ModuleContents> {
+  yield 0;
+  return { kind: 'contents', others: languageOf(algorithm).tested?.others ?? [] };
 }
 
 function judgeLoaded(it: Loaded, job: Task['job'], recorder: Recorder): TaskResult {

@@ -24,6 +24,7 @@ export interface Task {
   readonly rules?: Limits['rules'];
   readonly job:
     | { readonly kind: 'refute'; readonly setting: Request }
+    | { readonly kind: 'load'; readonly setting: Setting }
     | { readonly kind: 'malformed'; readonly setting: Request }
     | { readonly kind: 'valence'; readonly setting: ValenceRequest }
     | {
@@ -33,7 +34,19 @@ export interface Task {
       };
 }
 
-export type JobResult = Refutation | Replay | ValenceResult | MalformedTry | FormCheck;
+export type JobResult =
+  | Refutation
+  | Replay
+  | ValenceResult
+  | MalformedTry
+  | FormCheck
+  | ModuleContents;
+
+/** The names of the algorithms in a module besides the one that was loaded. */
+export interface ModuleContents {
+  readonly kind: 'contents';
+  readonly others: readonly string[];
+}
 
 /** `bug` is an exception in sameview rather than in the algorithm. */
 export type TaskResult = JobResult | { readonly kind: 'bug'; readonly error: string };

@@ -10,7 +10,7 @@ import type { Reference } from './reference.js';
 /** The algorithm that a module exports, or the reason why none can be chosen, with a hint. */
 export type Choice =
   | { readonly algorithm: Algorithm }
-  | { readonly reason: string; readonly hint: string };
+  | { readonly reason: string; readonly hint: string; readonly choices?: readonly string[] };
 
 const WHAT_TO_WRITE =
   `write export default { name: 'mine', ${FUNCTIONS.join(', ')} }, ` +
@@ -78,7 +78,7 @@ function findAlgorithm(module: Exports, name: string | undefined, path: string):
       : `the module exports several algorithms: ${list(algorithms)}`;
   const hint =
     algorithms.length === 0 ? WHAT_TO_WRITE : `choose one, for example ${path}#${algorithms[0]}`;
-  return { reason, hint };
+  return { reason, hint, ...(algorithms.length > 0 && { choices: algorithms }) };
 }
 
 function exportCalled(name: string, all: Exports, algorithms: readonly string[]): Choice {

@@ -105,6 +105,8 @@ function instancesOf(
 export function unloadable(error: unknown, path: string): AlgorithmFault {
   const code = 'algorithm.unloadable';
   const reason = reasonOf(error);
+  // A file that Node cannot parse goes to jiti, which reports the error in this way.
+  if (reason.startsWith('ParseError: ')) return { code, reason, isSyntaxError: true };
   if (isFile(path) && /^Cannot find (module|package) '[^./]/.test(reason))
     return { code, reason, hint: MISSING_IMPORT };
   if (isFile(path) || !/^Cannot find (module|package) /.test(reason) || !reason.includes(path))

@@ -20,8 +20,8 @@ export interface Call {
  * lines to show as they are, such as a Python traceback.
  */
 export type AlgorithmFault = { readonly coin?: number; readonly details?: readonly string[] } & (
-  | { readonly code: 'algorithm.unloadable'; readonly reason: string; readonly hint?: string }
-  | { readonly code: 'algorithm.shape'; readonly reason: string; readonly hint: string }
+  | UnloadableFault
+  | ShapeFault
   | { readonly code: 'algorithm.rounds'; readonly found: string }
   | { readonly code: 'algorithm.built-in-changed'; readonly name: string }
   | { readonly code: 'algorithm.size'; readonly reason: string }
@@ -33,6 +33,25 @@ export type AlgorithmFault = { readonly coin?: number; readonly details?: readon
   | UnreadableMessageFault
   | { readonly code: 'algorithm.unsigned'; readonly reason: string; readonly hint: string }
 );
+
+/** The module cannot be found, or fails while it is loaded. */
+export interface UnloadableFault {
+  readonly code: 'algorithm.unloadable';
+  readonly reason: string;
+  readonly hint?: string;
+  readonly isSyntaxError?: boolean;
+}
+
+/** The module does not have exactly one algorithm with the required functions. */
+export interface ShapeFault {
+  readonly code: 'algorithm.shape';
+  readonly reason: string;
+  readonly hint: string;
+  /** The names of the module's algorithms, if there are several and none is the default. */
+  readonly choices?: readonly string[];
+  /** True if `byzantineMessages` failed. */
+  readonly isAboutForgeries?: boolean;
+}
 
 /** Executions cannot be merged, or the merged search differs from a plain run. */
 export interface NotComparableFault {

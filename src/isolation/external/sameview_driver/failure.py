@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 import traceback
 from collections.abc import Callable, Iterable
 from typing import Any
@@ -22,13 +23,20 @@ class Failure(Exception):
         self.kind, self.reason, self.hint = kind, reason, hint
         own = [it for it in frames if not it.filename.startswith((DRIVER, "<"))]
         self.frames = own[-MOST_FRAMES:]
+        self.facts: dict[str, object] = {}
+
+    def adding(self, **facts: object) -> Failure:
+        """Sets more fields of the fault, under their names in TypeScript."""
+        self.facts.update(facts)
+        return self
 
     def as_reply(self) -> dict[str, object]:
         frames = [
             {"file": short_path(it.filename), "line": it.lineno, "name": it.name, "code": it.line}
             for it in self.frames
         ]
-        return {"kind": self.kind, "reason": self.reason, "hint": self.hint, "frames": frames}
+        words = {"kind": self.kind, "reason": self.reason, "hint": self.hint}
+        return {**words, "frames": frames, "facts": self.facts}
 
 
 def call(function: Callable[..., Any], *arguments: object) -> Any:
@@ -55,7 +63,10 @@ def raised(error: BaseException, kind: str = "threw", hint: str = "") -> Failure
     if isinstance(error, SyntaxError) and error.filename:
         place = f"{short_path(error.filename)}:{error.lineno}"
         frames.append(traceback.FrameSummary(error.filename, error.lineno or 1, "<module>"))
-        return Failure(kind, f"{type(error).__name__}: {error.msg} ({place})", hint, frames)
+        version = f"Python {sys.version_info[0]}.{sys.version_info[1]}"
+        reason = f"{type(error).__name__}: {error.msg} ({place}) in {version}"
+        is_own = error.filename.endswith(".py") and "-packages" not in error.filename
+        return Failure(kind, reason, hint, frames).adding(isSyntaxError=is_own)
     try:
         text = str(error)
     except Exception:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import ast
 import inspect
 import os
 import sys
+import textwrap
 import types
 from collections.abc import Callable
 from typing import Any
@@ -75,7 +77,10 @@ class Definition:
 
 
 def choose_class(module: types.ModuleType, name: str | None) -> str:
-    """The given name, or else `Process`, or else the only class that looks like a process."""
+    """The given name, or else `Process`, or else the only class that looks like a process.
+
+    A class that only declares the methods is skipped if another one implements them.
+    """
     classes = {key: it for key, it in vars(module).items() if isinstance(it, type)}
     own = [key for key, it in classes.items() if it.__module__ == module.__name__]
     complete = [key for key in own if all(hasattr(classes[key], it) for it in METHODS)]
@@ -84,18 +89,38 @@ def choose_class(module: types.ModuleType, name: str | None) -> str:
             return name
         hint = f"use {' or '.join(complete)}" if complete else STARTER
         raise Failure("shape", f'the file has no class named "{name}"', hint)
-    if "Process" in own:
+    concrete = [key for key in complete if len(complete) > 1 and not is_interface(classes[key])]
+    if "Process" in own and not (concrete and is_interface(classes["Process"])):
         return "Process"
     partial = [key for key in own if any(hasattr(classes[key], it) for it in list(METHODS)[1:])]
     imported = ["Process"] if hasattr(classes.get("Process"), "decide") else []
-    candidates = complete or partial or imported
+    candidates = concrete or complete or partial or imported
     if len(candidates) == 1:
         return candidates[0]
     if not candidates:
         raise Failure("shape", "the file has no class with send, receive and decide", STARTER)
     example = f"{os.path.basename(module.__file__ or '')}#{candidates[0]}"
     reason = f"the file has several algorithms: {', '.join(candidates)}"
-    raise Failure("shape", reason, f"choose one, for example {example}")
+    raise Failure("shape", reason, f"choose one, for example {example}").adding(choices=candidates)
+
+
+def is_interface(kind: type) -> bool:
+    if inspect.isabstract(kind):
+        return True
+    return all(is_placeholder(getattr(kind, it, None)) for it in ("send", "receive", "decide"))
+
+
+def is_placeholder(method: Any) -> bool:
+    """True if the body has nothing but a docstring, `...`, `pass` or `raise`."""
+    try:
+        definition = ast.parse(textwrap.dedent(inspect.getsource(method))).body[0]
+    except (OSError, TypeError, SyntaxError):
+        return False
+    return isinstance(definition, ast.FunctionDef) and all(
+        isinstance(it, (ast.Pass, ast.Raise))
+        or (isinstance(it, ast.Expr) and isinstance(it.value, ast.Constant))
+        for it in definition.body
+    )
 
 
 def untested(module: types.ModuleType, kind: type) -> list[str]:

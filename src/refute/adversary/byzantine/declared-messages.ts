@@ -26,5 +26,6 @@ export function declaredMessages(
     code: 'algorithm.shape',
     reason: `byzantineMessages(${process}, ${n}, ${f}, ${round}) ${problem}`,
     hint: 'return an array of messages that contain only plain data',
+    isAboutForgeries: true,
   });
 }
