@@ -7,6 +7,9 @@ inputs:
   answers:
     description: The folder that contains the answers
     default: .
+  single:
+    description: Set to true if the folder is one student's work, and not a class
+    default: "false"
   hints:
     description: "Feedback detail: all, few or none (default: the assignment's setting)"
     default: ""
@@ -30,12 +33,14 @@ runs:
         ASSIGNMENT: ${{ inputs.assignment }}
         ANSWERS: ${{ inputs.answers }}
         HINTS: ${{ inputs.hints }}
+        SINGLE: ${{ inputs.single == 'true' && '--single' || '' }}
         TRUST: ${{ inputs.trust == 'true' && '--trust' || '' }}
       run: |
         feedback=$(mktemp -d)
         verdict=0
         node "$GITHUB_ACTION_PATH/bin/sameview.js" grade "$ASSIGNMENT" "$ANSWERS" \
-          ${HINTS:+--hints "$HINTS"} ${TRUST:+--trust} \
+          ${HINTS:+--hints "$HINTS"} ${SINGLE:+--single} ${TRUST:+--trust} \
           --feedback "$feedback" --reporter github || verdict=$?
-        cat "$feedback"/*.md >>"$GITHUB_STEP_SUMMARY" || true
+        # A job summary cannot show the figures, and the reports draw the same executions as text.
+        grep --no-filename --invert-match '^!\[' "$feedback"/*.md >>"$GITHUB_STEP_SUMMARY" || true
         exit "$verdict"

@@ -21,3 +21,23 @@ export function inParallel<T, R>(
     return result;
   });
 }
+
+/** Lets jobs run side by side, except those that need the machine to themselves. */
+export class ExclusiveJobs {
+  readonly #started = new Set<Promise<unknown>>();
+  #lastExclusive: Promise<unknown> = Promise.resolve();
+
+  /** Starts `job` once the earlier exclusive jobs have ended. */
+  together<T>(job: () => Promise<T>): Promise<T> {
+    const result = this.#lastExclusive.then(job);
+    this.#started.add(result);
+    return result.finally(() => this.#started.delete(result));
+  }
+
+  /** Starts `job` once all earlier jobs have ended, and holds back the later ones. */
+  alone<T>(job: () => Promise<T>): Promise<T> {
+    const result = Promise.allSettled([this.#lastExclusive, ...this.#started]).then(job);
+    this.#lastExclusive = Promise.allSettled([result]);
+    return result;
+  }
+}

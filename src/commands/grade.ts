@@ -41,6 +41,7 @@ repeat the options that you used to create the worksheet.
 
 Name submissions ada/answer1.chain or ada-answer1.chain. One file with all answers also works.
 An algorithm is submitted as ada/king.py, king.ts or king.js, and is only run with --trust.
+With --single, the folder is one student's project, as on Gradescope or in a repository.
 
 The "excel" format is CSV for spreadsheets. It replaces csv as the default when you use --overrides
 or --language.
@@ -73,6 +74,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(strategyOption())
     .addOption(firstOption())
     .option('--trust', 'run the submitted algorithms, which are not sandboxed')
+    .option('--single', "grade the folder as one student's work instead of a class")
     .option('--python <path>', 'interpreter for .py submissions')
     .option('--strict', 'disable lenient parsing')
     .addOption(reporterOption())
@@ -107,6 +109,7 @@ export const declare: Declare = (command, context, answering) => {
 
 interface GradeOptions extends SheetChoice {
   readonly trust?: true | undefined;
+  readonly single?: true | undefined;
   readonly python?: string | undefined;
   readonly authors?: string | undefined;
   readonly why?: true | undefined;
@@ -177,6 +180,7 @@ async function graded(
   const handedIn = {
     files: withoutCourseFiles(await submittedIn(files, path), files.directory, path, own),
     name: basename(resolve(files.directory, path), '.zip'),
+    isSingle: options.single,
     roster,
     authors: await authorsFor(files, options, roster),
     reading: () => new Reading(strict, first),

@@ -267,6 +267,7 @@ export const CODES = {
   'submission.part': 'a file name does not identify a part',
   'submission.other-part': 'the file for one part contains the answer to another part',
   'submission.rounds': 'a submitted algorithm takes more rounds than its test allows',
+  'submission.bundled': "a submitted algorithm imports sameview's bundled algorithms",
   'submission.not-a-file': 'a submitted file is a symbolic link or a device, so it was not read',
   'submission.other-sheet':
     "an answer is for a different worksheet, or the student's worksheet is unknown",

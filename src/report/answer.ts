@@ -17,6 +17,8 @@ export interface Answer {
   readonly data?: object;
   /** For reporters: one finding per file, algorithm or case that was checked. */
   readonly findings?: readonly Finding[];
+  /** For reporters: the points in all, if they are not the sum of the findings' points. */
+  readonly total?: number;
   readonly picture?: () => Drawable;
   /** The generated document, already in the requested format. */
   readonly document?: Content;
@@ -71,6 +73,7 @@ export interface Report {
   readonly command: string;
   readonly data: object;
   readonly findings: readonly Finding[];
+  readonly total?: number | undefined;
 }
 
 /** Combines the answers for several files. The worst outcome wins. */

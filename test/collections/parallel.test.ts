@@ -1,6 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { inParallel } from '../../src/collections/parallel.js';
+import { ExclusiveJobs, inParallel } from '../../src/collections/parallel.js';
+import { law } from '../law.js';
 
 test('results keep their order, and exactly the limit runs at once', async () => {
   let [running, most] = [0, 0];
@@ -24,3 +26,25 @@ test('nothing starts after a failure', async () => {
     ['fulfilled', 'rejected', 'rejected'],
   ]);
 });
+
+law([fc.array(fc.record({ isAlone: fc.boolean(), steps: fc.nat(5), fails: fc.boolean() }))])(
+  'an exclusive job overlaps with no other job, even after failures',
+  async (jobs) => {
+    const gate = new ExclusiveJobs();
+    let [running, overlaps, ended] = [0, 0, 0];
+    const results = jobs.map(({ isAlone, steps, fails }) =>
+      gate[isAlone ? 'alone' : 'together'](async () => {
+        running++;
+        for (let i = 0; i <= steps; i++) {
+          if (isAlone && running > 1) overlaps++;
+          await null;
+        }
+        running--;
+        ended++;
+        if (fails) throw new Error('failed');
+      }),
+    );
+    await Promise.allSettled(results);
+    expect([overlaps, ended]).toEqual([0, jobs.length]);
+  },
+);

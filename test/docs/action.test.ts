@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT, sharedFolder } from '../folder.js';
@@ -34,4 +34,32 @@ test('the GitHub Action marks what is wrong, and adds the feedback to the summar
     /^::error file=answers\/answer1\.chain,line=5,col=2,title=format\.syntax::the witness is/,
   );
   expect(readFileSync(summary, 'utf8')).toMatch(/^# Homework 3: answers\n\n0 of 5 points\n/);
+});
+
+test("the GitHub Action grades one student's algorithm, and links to no missing figure", () => {
+  const algorithm = `export default { name: 'own', rounds: () => 1, init: (p, n, f, v) => v,
+    send() {}, receive: (v) => v, decide: (v) => v };`;
+  const part = { name: 'own', algorithm: { tests: [{ n: 3, f: 1 }] } };
+  const assignment = { format: 'sameview/assignment', version: 1, title: 'Own', parts: [part] };
+  const project = join(folder, 'project');
+  mkdirSync(project);
+  writeFileSync(join(project, 'homework.json'), JSON.stringify(assignment));
+  for (const name of ['own.mjs', 'old_own.mjs']) writeFileSync(join(project, name), algorithm);
+  const summary = join(folder, 'project.md');
+  spawnSync('bash', ['-e', '-o', 'pipefail', '-c', script()], {
+    cwd: project,
+    env: {
+      PATH: process.env['PATH'],
+      GITHUB_ACTION_PATH: ROOT,
+      GITHUB_STEP_SUMMARY: summary,
+      ASSIGNMENT: 'homework.json',
+      ANSWERS: '.',
+      SINGLE: '--single',
+      TRUST: '--trust',
+    },
+  });
+  const text = readFileSync(summary, 'utf8');
+  expect(text.match(/^# /gm)).toHaveLength(1);
+  expect(text).toContain('Reproduce');
+  expect(text).not.toContain('.svg');
 });

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder, writerIn } from '../folder.js';
+import { tool } from '../tool.js';
 import { graded, ONE } from './graded.js';
 
 const root = sharedFolder();
@@ -72,7 +73,7 @@ test('each submission gets its own verdict, whatever the others do', async () =>
     fast: '0 algorithm.refuted',
     slow: '0 submission.rounds',
     hangs: expect.stringMatching(/^0 algorithm\.(time|memory)/),
-    exits: '0 algorithm.exited',
+    exits: 'null algorithm.exited',
     picky: '0 algorithm.size',
     bound: 'null algorithm.not-proven',
     zipped: 'null submission.missing',
@@ -95,6 +96,172 @@ test('an answer whose helper was submitted under another name needs review', asy
     'in/bob-flood.mjs': module('send: ('),
   });
   expect(marks).toMatchObject({ ada: 'null algorithm.unloadable', bob: '0 algorithm.unloadable' });
+});
+
+test('only an error in a step of the algorithm costs points', async () => {
+  const { marks, data, folder } = await grade({
+    'hw.json': assignment({ tests: [SMALL] }),
+    'in/throws/flood.mjs': module('decide: (v) => v.no.field'),
+    'in/invalid/flood.mjs': module('decide: () => 7'),
+    'in/demo/flood.mjs': module('', 'JSON.parse("{");'),
+    'in/demo too/flood.mjs': module('', 'null.field;'),
+    'in/misnamed/flood.mjs': 'export class Node {}',
+    'in/borrows/flood.mjs': "export { default } from './lib/real.mjs';",
+    'in/borrows/lib/real.mjs':
+      "import { bundled } from 'sameview/refute';\nexport default bundled.get('floodset');",
+    'in/compares/flood.mjs': module(),
+    'in/compares/flood.test.mjs': "import { bundled } from 'sameview/refute';",
+    'in/empty/flood.mjs': '\n',
+  });
+  expect(marks).toEqual({
+    throws: '0 algorithm.threw',
+    invalid: '0 algorithm.decision',
+    demo: 'null algorithm.unloadable',
+    'demo too': 'null algorithm.unloadable',
+    misnamed: 'null algorithm.shape',
+    borrows: 'null submission.bundled',
+    compares: '6',
+    empty: '0 submission.missing',
+  });
+  expect(data.summary.openCauses[0].students).toEqual(['demo', 'demo too']);
+  expect(optionsSuggestedIn(folder)).toEqual([]);
+});
+
+/** The lines of feedback that mention an option, other than the command that reproduces a bug. */
+function optionsSuggestedIn(folder: string): string[] {
+  const notes = readdirSync(join(folder, 'notes')).filter((name) => name.endsWith('.md'));
+  return notes
+    .flatMap((name) => readFileSync(join(folder, 'notes', name), 'utf8').split('\n'))
+    .filter((line) => /\\?-\\?-[a-z]/.test(line) && !line.includes('Reproduce'));
+}
+
+test('a wrong answer stays open if another file or export does better', async () => {
+  const [right, wrong] = [module(), module('rounds: () => 1')];
+  const named = (name: string, text: string) => text.replace('default', `const ${name} =`);
+  const { marks, data } = await grade({
+    'hw.json': assignment({ tests: [SMALL] }),
+    'in/better file/flood.mjs': wrong,
+    'in/better file/solution.mjs': right,
+    'in/worse file/flood.mjs': wrong,
+    'in/worse file/old/flood.mjs': module('rounds: () => 0'),
+    'in/worse file/rounds.mjs': 'export const rounds = () => 2;',
+    'in/better export/flood.mjs': module('decide: (v) => v.no.field') + named('second', right),
+    'in/both right/flood.mjs': named('first', right) + named('second', right),
+    'in/both wrong/flood.mjs': named('first', wrong) + named('second', wrong),
+    'in/one right/flood.mjs': named('first', right) + named('second', wrong),
+    'in/nested/src/flood.mjs': module('rounds', "import { rounds } from '../lib/rounds.mjs';"),
+    'in/nested/lib/rounds.mjs': 'export const rounds = () => 2;',
+  });
+  expect(marks).toEqual({
+    'better file': 'null submission.twice',
+    'worse file': '0 algorithm.refuted',
+    'better export': 'null submission.twice',
+    'both right': '6',
+    'both wrong': '0 algorithm.refuted',
+    'one right': 'null submission.twice',
+    nested: '6',
+  });
+  expect(data.students.find((it: Graded) => it.name === 'nested').submissions[0].file).toBe(
+    'nested/src/flood.mjs',
+  );
+});
+
+test('a time limit that is not reached again costs nothing', async () => {
+  const marker = JSON.stringify(join(root, 'has-run'));
+  const once = `import fs from 'node:fs';
+const isFirst = !fs.existsSync(${marker});
+fs.writeFileSync(${marker}, '');`;
+  const { marks } = await grade({
+    'hw.json': assignment({ tests: [{ ...SMALL, timeout: 2 }] }),
+    'in/ada/flood.mjs': module('decide(v) { while (isFirst); return v; }', once),
+  });
+  expect(marks).toEqual({ ada: '6' });
+});
+
+test.each([
+  ['throws', 'decisions.every((it) => it.toString())', 'null algorithm.property'],
+  ['hangs', '{ while (decisions.includes(undefined)); return true; }', 'null algorithm.time'],
+])('a property of the rules that %s after a crash costs nothing', async (_, body, mark) => {
+  const tests = [{ ...SMALL, timeout: 2, properties: ['mine'] }];
+  const { marks } = await grade({
+    'hw.json': assignment({ rules: 'rules.mjs', tests }),
+    'rules.mjs': `export const properties = { mine: ({ decisions }) => ${body} };`,
+    'in/ada/flood.mjs': module(),
+  });
+  expect(marks).toEqual({ ada: mark });
+});
+
+const python = (decide = 'min(self.seen)', name = 'Process') => `
+class ${name}:
+    def __init__(self, p, n, f, value): self.seen = {value}
+    def send(self, round, to): return self.seen
+    def receive(self, round, inbox): self.seen = self.seen.union(*inbox.values())
+    def decide(self): return ${decide}
+def rounds(n, f): return f + 1
+`;
+const INTERFACE = `
+class Process:
+    def send(self, round, to): ...
+    def receive(self, round, inbox): pass
+    def decide(self): raise NotImplementedError
+`;
+
+test('Python that is merely unusual is graded or left open', async (context) => {
+  tool('Python', context);
+  const counted = (text: string) =>
+    `calls = []${text.replace('return self.seen', 'calls.append(1); $&')}`;
+  const { marks, folder } = await grade({
+    'hw.json': assignment({ tests: [{ ...SMALL, accept: ['unrepeatable'] }] }),
+    'in/interface/flood.py': INTERFACE + python('min(self.seen)', 'Flood(Process)'),
+    'in/two/flood.py': python('min(self.seen)', 'Least') + python('max(self.seen)', 'Most'),
+    'in/counts/flood.py': counted(python()),
+    'in/counts wrongly/flood.py': counted(python('0')),
+    'in/asks/flood.py': `${python()}input()`,
+    'in/package/flood.py': `import not_installed${python()}`,
+    'in/data/src/flood.py': `assert open("size.cfg").read() == "1"${python()}`,
+    'in/data/src/size.cfg': '1',
+    'in/typo/flood.py': python('min('),
+  });
+  expect(marks).toEqual({
+    interface: '6',
+    two: '6',
+    counts: 'null algorithm.side-effect',
+    'counts wrongly': '0 algorithm.refuted',
+    asks: 'null algorithm.unloadable',
+    package: 'null algorithm.unloadable',
+    data: '6',
+    typo: '0 algorithm.unloadable',
+  });
+  expect(readFileSync(join(folder, 'notes/typo.md'), 'utf8')).toMatch(/in Python 3\\?\.\d+/);
+  expect(optionsSuggestedIn(folder)).toEqual([]);
+});
+
+test('nothing is graded with an older Python than the assignment requires', async (context) => {
+  tool('Python', context);
+  const files = (version: string) => ({
+    'hw.json': assignment({ tests: [SMALL], python: version }),
+    'in/ada/flood.py': python(),
+  });
+  expect((await grade(files('3.9'))).marks).toEqual({ ada: '6' });
+  const { exit, stderr } = await grade(files('3.99'));
+  expect(exit).toBe(2);
+  expect(stderr).toContain('flood requires Python 3.99 or later');
+});
+
+test("a student's backup adds no points on Gradescope, with or without --single", async () => {
+  const files = {
+    'hw.json': assignment({ tests: [SMALL] }),
+    'in/flood.mjs': module('rounds: () => 1'),
+    'in/old_flood.mjs': module(),
+    'in/test_flood.mjs': "import './flood.mjs';",
+  };
+  const asClass = await grade(files, '--reporter', 'gradescope');
+  expect(asClass.data).toMatchObject({ score: 0, tests: { length: 2 } });
+  expect(asClass.stderr).toContain('--single');
+  const { data } = await grade(files, '--reporter', 'gradescope', '--single');
+  expect(data).toMatchObject({
+    tests: [{ score: 0, output: expect.stringMatching(/^This score is not final/) }],
+  });
 });
 
 test('weights give partial credit, and a test can accept an assumption', async () => {

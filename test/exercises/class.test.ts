@@ -114,6 +114,20 @@ test.each([
   expect(Object.keys(points).slice(4).join(' ')).toBe(unlisted);
 });
 
+test("a lone folder is credited to the login that follows the assignment's title", async () => {
+  const files = {
+    'in/lower-bound-octocat/answer1.chain': ONE,
+    roster: 'name,login\nMo Li,octocat',
+  };
+  const students = async (title: string) =>
+    Object.keys(
+      (await graded(files, `grade 7 in ${SHEET} --roster roster --variants 1 --title '${title}'`))
+        .points,
+    );
+  expect(await students('Lower bound')).toEqual(['Mo Li']);
+  expect(await students('Lower')).toEqual(['Mo Li', 'lower-bound-octocat']);
+});
+
 test('the files of two students with one name say whose they are', async () => {
   const files = { 'class.csv': 'name,number\nLi Wei,20002\nLi Wei,7' };
   const options = `${SHEET} --roster class.csv`;

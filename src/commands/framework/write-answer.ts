@@ -54,7 +54,10 @@ async function reportOf(
 ): Promise<string> {
   const { formatReport } = await import('../reporters/report.js');
   const data = { ...answer.data, ...(notes.length > 0 && { notes }) };
-  return formatReport({ command, findings: answer.findings ?? [], data }, reporter);
+  return formatReport(
+    { command, findings: answer.findings ?? [], data, total: answer.total },
+    reporter,
+  );
 }
 
 async function contentOf(

@@ -1,26 +1,38 @@
-import { dirname, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { once } from '../../collections/lazy.js';
-import type { AlgorithmTester } from '../../exercises/algorithms/grade-algorithm.js';
-import { resultOf, type TestRun } from '../../exercises/algorithms/test-result.js';
+import { ExclusiveJobs } from '../../collections/parallel.js';
+import type { AlgorithmTester } from '../../exercises/algorithms/candidate.js';
+import type { TestRun } from '../../exercises/algorithms/evidence.js';
+import type { StudentProgram } from '../../exercises/algorithms/program.js';
+import { resultOf } from '../../exercises/algorithms/test-result.js';
 import type { AlgorithmTask, AlgorithmTest } from '../../exercises/grading/assignment.js';
 import type { TestResult } from '../../exercises/grading/grade.js';
-import { bytesOf } from '../../input/bytes.js';
-import { performIsolatedTask, replayIsolated } from '../../isolation/isolate.js';
-import { diagnose } from '../../refute/algorithm/diagnose.js';
+import { performIsolatedTask } from '../../isolation/isolate.js';
+import type { Task } from '../../isolation/job/task.js';
+import { timeLimit } from '../../isolation/stopwatch.js';
+import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
-import type { ReplaySetting } from '../../refute/replay.js';
 import { runCommand } from '../../report/refute/again.js';
-import { CommandError } from '../framework/command-error.js';
 import type { Context, ScratchSpace } from '../framework/context.js';
+import { checkPython, checkRules, pythonVersion } from './preflight.js';
 
-/** Runs students' algorithms, each in a temporary copy of its files. */
+/** A test of one program. */
+interface TestCase {
+  readonly program: StudentProgram;
+  readonly part: AlgorithmTask;
+  readonly test: AlgorithmTest;
+}
+
+/** A run, and the temporary folder that its messages mention. */
+interface PlacedRun {
+  readonly run: TestRun;
+  readonly directory: string;
+}
+
+/** Runs students' algorithms, each test in a temporary copy of the submission. */
 export class Tester {
-  /** Fails once if Python cannot run, which would otherwise be every student's error. */
-  readonly #checkPython = once(() =>
-    this.scratch.withCopy(new Map([['probe.py', bytesOf(PROBE)]]), (directory) =>
-      this.#check('Python', 'probe.py', directory, { f: 0 }, 1),
-    ),
-  );
+  readonly #jobs = new ExclusiveJobs();
+  readonly #pythonVersion = once(() => pythonVersion(this.scratch, this.#limitsOf()));
 
   /** @param sheet the path of the assignment file */
   constructor(
@@ -31,100 +43,143 @@ export class Tester {
   ) {}
 
   /** @throws CommandError if the instructor's rules cannot be used for a part's tests */
-  async checkRules(part: AlgorithmTask): Promise<void> {
-    if (part.rules === undefined) return;
-    const { directory } = this.context.files;
-    for (const { setting } of part.tests)
-      await this.#check(
-        part.rules,
-        'floodset',
-        directory,
-        { ...setting, signatures: undefined, rounds: 1 },
-        setting.n,
-        this.#rulesOf(part),
-      );
+  checkRules(part: AlgorithmTask): Promise<void> {
+    return checkRules(part, this.context.files.directory, this.#limitsOf(part));
   }
 
-  readonly run: AlgorithmTester = async ({ main, files }, part) => {
-    if (main.endsWith('.py')) await this.#checkPython();
-    const results: TestResult[] = [];
+  readonly run: AlgorithmTester = async (program, part) => {
+    if (program.main.endsWith('.py')) checkPython(part, await this.#pythonVersion());
+    const tests: TestResult[] = [];
+    let others: readonly string[] | undefined = program.choice === undefined ? undefined : [];
     for (const test of part.tests) {
-      const flags = { ...test.limits, rules: part.rules };
-      const result = await this.scratch.withCopy(files, async (directory) =>
-        resultOf(test, await this.#search(main, directory, test, part), {
-          directory,
-          again: (repetition, more) => runCommand(main, repetition, 'posix', { ...flags, ...more }),
-        }),
-      );
-      results.push(result);
+      const testCase = { program, part, test };
+      const first = await this.#jobs.together(() => this.#search(testCase));
+      const fault = faultOf(first);
+      if (fault?.code === 'algorithm.shape' && fault.choices)
+        return { tests: [], others: fault.choices };
+      if ('tested' in first.run) others ??= first.run.tested?.others;
+      tests.push(await this.#settle(testCase, first));
     }
-    return results;
+    const hasFailed = tests.some(({ status }) => status === 'wrong');
+    return { tests, others: others ?? (hasFailed ? await this.#othersIn(program, part) : []) };
   };
 
-  async #search(
-    reference: string,
-    directory: string,
-    { setting, method, maxRounds = Number.POSITIVE_INFINITY, limits }: AlgorithmTest,
-    part: AlgorithmTask,
-  ): Promise<TestRun> {
-    const stop = new AbortController();
-    const timer = setTimeout(() => stop.abort(), 1000 * limits.totalTimeout);
-    let rounds: number | undefined;
+  /** Looks for evidence where the first run has none. */
+  async #settle(testCase: TestCase, first: PlacedRun): Promise<TestResult> {
+    const fault = faultOf(first);
+    if (fault && isStopped(fault)) return this.#repeatAlone(testCase, fault);
+    if (fault?.code === 'algorithm.side-effect') {
+      // A counterexample is replayed in a new process, so it counts even without the check.
+      const waived = withSetting(testCase, { assumeStateless: true });
+      const result = resultIn(waived, await this.#jobs.together(() => this.#search(waived)));
+      if (result.status === 'right' || result.diagnostic?.code === 'algorithm.refuted')
+        return result;
+    }
+    return resultIn(testCase, first);
+  }
+
+  /** An overloaded machine can cause a limit to be reached, and so can the rules' properties. */
+  async #repeatAlone(testCase: TestCase, fault: AlgorithmFault): Promise<TestResult> {
+    const alone = (it: TestCase) => this.#jobs.alone(() => this.#search(it));
+    const again = await alone(testCase);
+    const isSame = (it: PlacedRun): boolean => faultOf(it)?.code === fault.code;
+    const mayBeRules = testCase.part.rules !== undefined && testCase.test.setting.properties;
+    const isRepeated =
+      isSame(again) &&
+      (!mayBeRules || isSame(await alone(withSetting(testCase, { properties: undefined }))));
+    return resultIn(testCase, again, { isRepeated });
+  }
+
+  #search({ program, part, test }: TestCase): Promise<PlacedRun> {
+    const { setting, method, maxRounds = Number.POSITIVE_INFINITY, limits } = test;
     const request = { ...setting, ...(method && { method }), explain: true, isTraced: true };
-    try {
-      const job = { kind: 'refute', setting: request } as const;
-      // The model was validated with the assignment, and no test asks for the chain alone.
-      return (await performIsolatedTask(
-        { reference, directory, job },
-        {
-          timeout: 1000 * limits.timeout,
-          memory: limits.memory,
-          python: this.python,
-          rules: this.#rulesOf(part),
-          workingDirectory: directory,
+    return this.scratch.withCopy(program.files, async (directory) => {
+      const stop = new AbortController();
+      const isLate = timeLimit(1000 * limits.totalTimeout);
+      const timer = setInterval(() => isLate() && stop.abort(), LOOK_EVERY_MS);
+      let rounds: number | undefined;
+      const task = taskOf(program, directory, { kind: 'refute', setting: request });
+      try {
+        const run = await performIsolatedTask(task, {
+          ...this.#limitsOf(part),
+          ...limitsIn(task, test),
           signal: AbortSignal.any([this.context.signal, stop.signal]),
           progress: ({ round }) => {
             rounds = round?.of ?? rounds;
             if ((rounds ?? 0) > maxRounds) stop.abort();
           },
-        },
-      )) as TestRun;
-    } catch (error) {
-      if (stop.signal.aborted && !this.context.signal.aborted) return { kind: 'stopped', rounds };
-      throw error;
-    } finally {
-      clearTimeout(timer);
-    }
+        });
+        // The model was validated with the assignment, and no test asks for the chain alone.
+        return { run: run as TestRun, directory };
+      } catch (error) {
+        if (!stop.signal.aborted || this.context.signal.aborted) throw error;
+        return { run: { kind: 'stopped', rounds }, directory };
+      } finally {
+        clearInterval(timer);
+      }
+    });
   }
 
-  /** Even without a file, the rules replace whatever a submission declares for itself. */
-  #rulesOf({ rules }: AlgorithmTask): Limits['rules'] {
-    const { directory } = this.context.files;
-    return { file: rules && resolve(directory, dirname(this.sheet), rules) };
+  /** The algorithms in a program's file besides its default one. */
+  #othersIn(program: StudentProgram, part: AlgorithmTask): Promise<readonly string[]> {
+    const test = part.tests[0]!;
+    const load = async (directory: string): Promise<readonly string[]> => {
+      const task = taskOf(program, directory, { kind: 'load', setting: test.setting });
+      const limits = { ...this.#limitsOf(), ...limitsIn(task, test) };
+      const result = await performIsolatedTask(task, limits);
+      return result.kind === 'contents' ? result.others : [];
+    };
+    return this.#jobs.together(() => this.scratch.withCopy(program.files, load));
   }
 
-  /** Runs a correct algorithm without failures, so that any error is in `source`. */
-  async #check(
-    source: string,
-    reference: string,
-    directory: string,
-    setting: ReplaySetting,
-    n: number,
-    rules?: Limits['rules'],
-  ): Promise<void> {
-    const { python, context } = this;
-    const execution = { inputs: new Array<number>(n).fill(0), crashes: [] };
-    const limits = { timeout: 60_000, memory: 1024, python, rules, signal: context.signal };
-    const result = await replayIsolated(reference, directory, { ...setting, execution }, limits);
-    if (result.kind === 'faulty') throw new CommandError(diagnose(result.fault), source);
+  /** Even without a file, a part's rules replace whatever a submission declares for itself. */
+  #limitsOf(part?: AlgorithmTask): Pick<Limits, 'python' | 'rules' | 'signal'> {
+    const { files, signal } = this.context;
+    const file = part?.rules && resolve(files.directory, dirname(this.sheet), part.rules);
+    return { python: this.python, signal, rules: part && { file } };
   }
 }
 
-const PROBE = `class Process:
-    def __init__(self, p, n, f, value): self.value = value
-    def send(self, round, to): return None
-    def receive(self, round, inbox): pass
-    def decide(self): return self.value
+const LOOK_EVERY_MS = 100;
 
-def rounds(n, f): return 1
-`;
+/** A program runs in the folder of its file, as it would for its author. */
+function taskOf(program: StudentProgram, root: string, job: Task['job']): Task {
+  const reference = `./${referenceOf(program).split('/').at(-1)}`;
+  return { reference, directory: join(root, dirname(program.main)), job };
+}
+
+function limitsIn({ directory }: Task, { limits: { timeout, memory } }: AlgorithmTest): Limits {
+  return { timeout: 1000 * timeout, memory, workingDirectory: directory };
+}
+
+function referenceOf({ main, choice }: StudentProgram): string {
+  return choice === undefined ? main : `${main}#${choice}`;
+}
+
+function resultIn(
+  { program, part, test }: TestCase,
+  { run, directory }: PlacedRun,
+  { isRepeated = false } = {},
+): TestResult {
+  const flags = { ...test.limits, rules: part.rules };
+  return resultOf(test, run, {
+    directory,
+    isPython: program.main.endsWith('.py'),
+    isRepeated,
+    again: (repetition, more) =>
+      runCommand(referenceOf(program), repetition, 'posix', { ...flags, ...more }),
+  });
+}
+
+function withSetting(testCase: TestCase, change: Partial<AlgorithmTest['setting']>): TestCase {
+  const { test } = testCase;
+  return { ...testCase, test: { ...test, setting: { ...test.setting, ...change } } };
+}
+
+function faultOf({ run }: PlacedRun): AlgorithmFault | undefined {
+  return run.kind === 'faulty' ? run.fault : undefined;
+}
+
+function isStopped({ code }: AlgorithmFault): boolean {
+  return code === 'algorithm.time' || code === 'algorithm.memory' || code === 'algorithm.exited';
+}

@@ -11,11 +11,21 @@ import { type ZipEntry, zipEntries } from './zip.js';
 export async function submittedIn(files: Files, path: string): Promise<readonly SubmittedFile[]> {
   try {
     const { kind } = await files.status(path);
-    return await (kind === 'folder' ? filesIn : filesInArchive)(files, path);
+    return withoutEnvironments(await (kind === 'folder' ? filesIn : filesInArchive)(files, path));
   } catch (error) {
     throw error instanceof CommandError ? error : unreadable(path, reasonOf(error));
   }
 }
+
+/** Drops what `python -m venv` has created. A student's own files may be in the same folder. */
+function withoutEnvironments(all: readonly SubmittedFile[]): readonly SubmittedFile[] {
+  const roots = new Set(all.flatMap(({ path }) => /^(.*\/|)pyvenv\.cfg$/s.exec(path)?.[1] ?? []));
+  const isGenerated = (path: string): boolean =>
+    [...path.matchAll(IN_ENVIRONMENT)].some(({ index }) => roots.has(path.slice(0, index)));
+  return all.filter(({ path }) => !isGenerated(path));
+}
+
+const IN_ENVIRONMENT = /(?<=^|\/)(?:bin|Scripts|[Ii]nclude|share|etc|lib64|pyvenv\.cfg)(?=\/|$)/g;
 
 /** Lists a folder recursively. Anything but a regular file is listed but never read. */
 async function filesIn(
@@ -124,4 +134,5 @@ function isBeside(name: string): boolean {
   return /^\.|^~\$|~$|\.bak$/i.test(name) || GENERATED.test(name);
 }
 
-const GENERATED = /^(?:__MACOSX|__pycache__|node_modules|venv|Thumbs\.db|desktop\.ini|Icon\r)$/i;
+const GENERATED =
+  /^(?:__MACOSX|__pycache__|node_modules|venv|site-packages|Thumbs\.db|desktop\.ini|Icon\r)$/i;

@@ -6,8 +6,8 @@ import { jsonDocument } from '../../text/json.js';
  * without points of its own is worth one. The format is specified at
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
-export function gradescope({ findings }: Report): string {
-  return jsonDocument({ tests: findings.map(testOf) });
+export function gradescope({ findings, total }: Report): string {
+  return jsonDocument({ score: total, tests: findings.map(testOf) });
 }
 
 function testOf(finding: Finding): object {

@@ -1,49 +1,112 @@
 import { quote } from '../../text/json.js';
+import { list } from '../../text/list.js';
 import type { AlgorithmTask } from '../grading/assignment.js';
-import type { Grade, Marking, TestResult } from '../grading/grade.js';
+import { type Grade, type Marking, marked } from '../grading/grade.js';
+import { MOST_FILES, tooLarge } from '../handed-in/read-files.js';
+import type { PartNames } from '../handed-in/sections.js';
 import type { NamedFile } from '../handed-in/submission.js';
-import { sumOf } from '../points.js';
-import { programIn, type StudentProgram } from './program.js';
+import {
+  answersIn,
+  type CandidateFile,
+  hidingPlaces,
+  isBlank,
+  MAX_CANDIDATES,
+  rivalsIn,
+} from './answer-files.js';
+import { type AlgorithmTester, type TestedCandidate, testCandidate } from './candidate.js';
+import { leftOpen } from './open-causes.js';
+import { currentFiles } from './uploads.js';
 
-/** Runs a part's tests on a program. The host decides where, and whether that is allowed. */
-export type AlgorithmTester = (
-  program: StudentProgram,
-  part: AlgorithmTask,
-) => Promise<readonly TestResult[]>;
-
-/** Grades the algorithm for one part among a student's files. */
+/**
+ * Grades the algorithm for one part among a student's files. The grade is final only if no other
+ * reading of the submission would give a better one.
+ */
 export async function gradeAlgorithm(
-  files: readonly NamedFile[],
+  submitted: readonly NamedFile[],
   part: AlgorithmTask,
+  names: PartNames,
   runTests: AlgorithmTester,
 ): Promise<Grade> {
-  const program = await programIn(files, part.name);
-  if ('status' in program) return { part, ...program };
-  const { file, main, text } = program;
-  const tests = await runTests(program, part);
-  const failed = tests.filter(({ status }) => status === 'wrong');
-  const passed = tests.filter(({ status }) => status === 'right');
-  const diagnostics = [...failed, ...tests.filter(({ status }) => status === 'open')].map(
-    ({ title, diagnostic }) => ({ ...diagnostic!, message: `${title}: ${diagnostic!.message}` }),
-  );
-  const weightOf = (some: readonly TestResult[]): number => sumOf(some.map((it) => it.weight));
-  return {
-    part,
-    file: file.path,
-    status: statusOf(tests, part),
-    faults: () => diagnostics,
-    mistakes: failed.map(({ title, failure }) => `${title}: ${failure}`),
-    share: weightOf(passed) / weightOf(tests),
-    proven: ['Every test passed.'],
-    content: text.trim(),
-    notes: file.name === main ? [] : [`${main} was read from ${quote(file.name)}`],
-    tests,
-  };
+  if (submitted.length > MOST_FILES)
+    return { part, status: 'open', faults: () => [tooLarge(`${MOST_FILES} files`).diagnostic] };
+  const files = currentFiles(submitted, names);
+  const answers = (await answersIn(files, part.name)).filter((it) => !isBlank(it));
+  if (answers.length === 0) return { part, ...(await missing(files, part.name)) };
+  if (answers.length > MAX_CANDIDATES) return { part, ...ambiguous(part, answers.map(placeOf)) };
+  const test = (candidate: CandidateFile, choice?: string) =>
+    testCandidate({ ...candidate, choice }, { files, part, runTests });
+  const tested: TestedCandidate[] = [];
+  for (const answer of answers) tested.push(...(await test(answer)));
+  const [first] = tested as [TestedCandidate];
+  const labels = tested.map(({ label }) => label);
+  if (tested.some((it) => it.status !== first.status || it.mostCredit !== first.mostCredit))
+    return { part, ...ambiguous(part, labels) };
+  const grade = { ...first.marking, part, file: first.file.path, graded: first.label };
+  const rivals = rivalsOf(tested, rivalsIn(files, part.name, answers), test);
+  const doubt = first.status === 'wrong' && (await doubtAbout(first, rivals));
+  if (!doubt) return grade;
+  const open = leftOpen('which-file', 'submission.twice', doubt);
+  return { ...grade, ...open, faults: (hints) => [...open.faults(hints), ...grade.faults(hints)] };
 }
 
-/** An open test does not matter if another one has already cost all the points. */
-function statusOf(tests: readonly TestResult[], { isPartial }: AlgorithmTask): Marking['status'] {
-  const has = (status: Marking['status']): boolean => tests.some((it) => it.status === status);
-  if (has('open') && (isPartial || !has('wrong'))) return 'open';
-  return has('wrong') ? 'wrong' : 'right';
+/** The other algorithms in the answer's file, and then those in other files, tested on demand. */
+async function* rivalsOf(
+  answers: readonly TestedCandidate[],
+  files: AsyncIterable<CandidateFile>,
+  test: (candidate: CandidateFile, choice?: string) => Promise<readonly TestedCandidate[]>,
+): AsyncGenerator<TestedCandidate> {
+  async function* besides(all: readonly TestedCandidate[]): AsyncGenerator<TestedCandidate> {
+    for (const tested of all) for (const name of tested.others) yield* await test(tested, name);
+  }
+  yield* besides(answers);
+  for await (const file of files) {
+    if (answers.some((it) => isCopy(it, file))) continue;
+    const tested = await test(file);
+    yield* tested;
+    yield* besides(tested);
+  }
+}
+
+/** The same text in another folder may import other helpers. */
+function isCopy(one: CandidateFile, other: CandidateFile): boolean {
+  const folderOf = ({ file }: CandidateFile): string => file.place.replace(/[^/]*$/, '');
+  return one.text === other.text && folderOf(one) === folderOf(other);
+}
+
+/** Why a wrong answer may not be the one that the student meant. */
+async function doubtAbout(
+  answer: TestedCandidate,
+  rivals: AsyncIterable<TestedCandidate>,
+): Promise<string | undefined> {
+  const start = `${quote(answer.label)} loses points, but`;
+  let tried = 0;
+  for await (const { label, status, mostCredit, isHelper } of rivals) {
+    if (mostCredit > answer.mostCredit && !isHelper)
+      return `${start} ${quote(label)} ${status === 'open' ? 'may do' : 'does'} better`;
+    if (++tried === MAX_CANDIDATES) return `${start} there are too many other files to test`;
+  }
+  return undefined;
+}
+
+async function missing(files: readonly NamedFile[], name: string): Promise<Marking> {
+  const places = (await hidingPlaces(files, name)).map(({ place }) => place);
+  const message = `${name} was not submitted`;
+  const hint = `name the file ${name}.py, ${name}.ts or ${name}.js`;
+  if (places.length === 0) return marked('wrong', 'submission.missing', message, hint);
+  const doubt = `${message}, unless it is in ${namesOf(places)}`;
+  return leftOpen('which-file', 'submission.missing', doubt, hint);
+}
+
+function ambiguous({ name }: AlgorithmTask, labels: readonly string[]): Marking {
+  const message = `${name} was submitted more than once: ${namesOf(labels)}`;
+  return leftOpen('which-file', 'submission.twice', message);
+}
+
+function placeOf({ file }: CandidateFile): string {
+  return file.place;
+}
+
+function namesOf(labels: readonly string[]): string {
+  const names = labels.slice(0, 4).map((it) => quote(it));
+  return list(labels.length > 4 ? [...names, 'more'] : names);
 }

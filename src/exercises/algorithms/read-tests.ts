@@ -14,6 +14,7 @@ import type { AlgorithmTest } from '../grading/assignment.js';
 export interface AlgorithmData {
   readonly tests: readonly TestData[];
   readonly rules?: string;
+  readonly python?: string;
 }
 
 interface TestData

@@ -1,13 +1,15 @@
 import { CODES } from '../../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
-import { isIncomplete } from '../../input/incomplete-codes.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import { failuresName } from '../../lower-bound/failures/adversary.js';
-import type { Unjudged } from '../../refute/algorithm/fault.js';
+import type { Assumption } from '../../refute/algorithm/assumption.js';
+import { diagnose } from '../../refute/algorithm/diagnose.js';
+import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
-import type { Judgement, NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
+import type { NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
 import { render } from '../../report/pictures/render.js';
 import { againLine, type Repetition, repetitionOf } from '../../report/refute/again.js';
+import { assumptionSentences } from '../../report/refute/assumptions.js';
 import { executionFigure } from '../../report/refute/figure.js';
 import { faultDiagnostic, renderJudgement } from '../../report/refute/judgement.js';
 import { PLAIN } from '../../report/style.js';
@@ -15,58 +17,74 @@ import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
 import type { TestResult } from '../grading/grade.js';
-
-/** How one test of a student's program ended. `stopped` means that it was ended from outside. */
-export type TestRun =
-  | Judgement
-  | Unjudged
-  | { readonly kind: 'stopped'; readonly rounds?: number | undefined };
+import { type Evidence, evidenceOf, type RunCircumstances, type TestRun } from './evidence.js';
+import { OPEN_CAUSES, reviewOf } from './open-causes.js';
 
 /** Where a program was run, and the command line that repeats one of its executions. */
-export interface TestPlace {
+export interface TestPlace extends RunCircumstances {
   readonly directory: string;
   readonly again: (repetition: Repetition, flags?: { isPiped: boolean; isTraced: true }) => string;
 }
 
-/** Decides whether a run passes its test. */
+/**
+ * A test's grade, and its explanation for the student. Students cannot change a test's options, so
+ * the explanation suggests none.
+ */
 export function resultOf(test: AlgorithmTest, run: TestRun, place: TestPlace): TestResult {
   const { n, f } = test.setting;
-  const title = `n=${n}, f=${f}, ${failuresName(test.setting)}`;
-  const verdict = tooManyRounds(test, run) ?? verdictOf(test, run, place);
-  return { title, weight: test.weight, ...verdict };
+  const evidence = evidenceOf(test, run, place);
+  const result = {
+    title: `n=${n}, f=${f}, ${failuresName(test.setting)}`,
+    weight: test.weight,
+    status: evidence.status,
+  };
+  if (evidence.status === 'right') return result;
+  const explained = explanationOf(test, run, evidence, place);
+  if (evidence.status === 'wrong') return { ...result, ...explained };
+  const { cause, assumption } = evidence;
+  const { title, action } = reviewOf(cause);
+  return {
+    ...result,
+    ...explained,
+    diagnostic: { hint: OPEN_CAUSES[cause].hint, ...explained.diagnostic },
+    review: { title: assumption ? `${title} (${assumption.kind})` : title, action },
+  };
 }
 
-type Verdict = Omit<TestResult, 'title' | 'weight'>;
+type Explanation = Pick<TestResult, 'failure' | 'report' | 'figure'> & {
+  readonly diagnostic: Diagnostic;
+};
 
-function verdictOf(test: AlgorithmTest, run: TestRun, place: TestPlace): Verdict {
+function explanationOf(
+  test: AlgorithmTest,
+  run: TestRun,
+  evidence: Evidence,
+  place: TestPlace,
+): Explanation {
+  if ('rounds' in evidence) {
+    const failure = `takes ${count(evidence.rounds, 'round')}`;
+    const message = `the algorithm ${failure}, but the limit is ${test.maxRounds}`;
+    return { diagnostic: diagnosticOf('submission.rounds', undefined, message), failure };
+  }
   switch (run.kind) {
     case 'refuted':
-      return refutedVerdict(test, run, place);
+      return explainCounterexample(test, run, place);
     case 'faulty':
-      return faultVerdict(test, run, place);
+      return explainFault(test, run.fault, place);
     case 'stopped':
       return unproven(`the search did not finish in ${test.limits.totalTimeout} s`);
-    default: {
-      const doubt = doubtAbout(run, test);
-      if (doubt === undefined) return { status: 'right' };
-      return { ...unproven(doubt), report: renderJudgement(run, PLAIN) };
-    }
+    default:
+      return explainDoubt(run, 'assumption' in evidence ? evidence.assumption : undefined);
   }
 }
 
-function tooManyRounds({ maxRounds }: AlgorithmTest, run: TestRun): Verdict | undefined {
-  const rounds = 'model' in run ? run.model.rounds : run.kind === 'stopped' && run.rounds;
-  if (!rounds || maxRounds === undefined || rounds <= maxRounds) return undefined;
-  const message = `the algorithm takes ${count(rounds, 'round')}, but the limit is ${maxRounds}`;
-  const diagnostic = diagnosticOf('submission.rounds', undefined, message);
-  return { status: 'wrong', diagnostic, failure: `takes ${count(rounds, 'round')}` };
-}
-
-function refutedVerdict(
+function explainCounterexample(
   { setting }: AlgorithmTest,
   refuted: Refuted,
   { again }: TestPlace,
-): Verdict {
+): Explanation {
+  const { tested: _tested, suggestions = [], ...rest } = refuted;
+  const shown = { ...rest, suggestions: suggestions.filter((it) => ABOUT_CODE.includes(it)) };
   const { counterexample } = refuted.shrunk;
   const { violation, ...outcome } = counterexample;
   const command = (found: Refuted, isPiped: boolean): string =>
@@ -76,53 +94,74 @@ function refutedVerdict(
   // Without `sent`, the execution is too large to draw.
   const picture = refuted.sent && executionFigure({ ...refuted, outcome, violation });
   return {
-    status: 'wrong',
     diagnostic: diagnosticOf('algorithm.refuted', undefined, message),
     failure: `${violates} in ${quotedExecution(outcome.execution)}`,
-    report: renderJudgement(refuted, PLAIN, { remark: (found) => againLine(command, found) }),
+    report: renderJudgement(shown, PLAIN, { remark: (found) => againLine(command, found) }),
     figure: picture && { title: picture.title, svg: render(picture, { format: 'svg' }) },
   };
 }
 
-/** How Python and Node report an import that they cannot resolve. */
-const MISSING_IMPORT = /\bModuleNotFoundError\b|\bCannot find (?:module|package)\b/;
+/** The suggestions that ask for a change of the code. */
+const ABOUT_CODE: Refuted['suggestions'] & {} = ['own-message', 'empty-signatures'];
 
-/**
- * An error is the student's, unless the search could not be completed or an import is missing. The
- * file may have been submitted under another name, or the grader may lack the package.
- */
-function faultVerdict({ setting }: AlgorithmTest, { fault }: Unjudged, place: TestPlace): Verdict {
-  const found = faultDiagnostic(fault, setting, place.directory, place.again);
-  const { code, message, hint = '' } = withoutFolder(found, place.directory);
-  const isLimit =
-    'search' in fault || (isIncomplete(code) && !/^algorithm\.(?:time|memory)$/.test(code));
-  return {
-    status: isLimit || MISSING_IMPORT.test(message) ? 'open' : 'wrong',
-    diagnostic: diagnosticOf(code, undefined, message),
+function explainFault(
+  { setting }: AlgorithmTest,
+  fault: AlgorithmFault,
+  { directory, again }: TestPlace,
+): Explanation {
+  const { details = [], ...bare } = fault;
+  const { code, message, hint } = diagnose(bare);
+  const isThrown = code === 'algorithm.threw';
+  const report = isThrown
+    ? (faultDiagnostic(fault, setting, directory, again).hint ?? '').split('\n')
+    : details;
+  const advice = OWN_HINTS.includes(fault.code) ? hint : HINTS[fault.code];
+  return withoutFolder(directory, {
+    diagnostic: diagnosticOf(code, undefined, message, advice),
     failure: CODES[code],
-    report: hint.split('\n').map(visible).join('\n'),
+    report: report.map(visible).join('\n'),
+  });
+}
+
+/** The faults whose usual hint asks for a change of the code. */
+const OWN_HINTS: readonly AlgorithmFault['code'][] = [
+  'algorithm.shape',
+  'algorithm.rounds',
+  'algorithm.built-in-changed',
+  'algorithm.async',
+  'algorithm.inbox-changed',
+  'algorithm.message',
+];
+
+const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
+  'algorithm.decision': 'decide one of the possible input values, or nothing if it is too early',
+  'algorithm.time': 'look for an infinite loop, or for code that runs on import',
+  'algorithm.memory': 'look for a collection that keeps growing',
+};
+
+/** The temporary copy no longer exists when the student reads the feedback. */
+function withoutFolder(directory: string, explanation: Explanation): Explanation {
+  const folder = JSON.stringify(directory).slice(1, -1);
+  const text = JSON.stringify(explanation);
+  return JSON.parse(
+    text.replaceAll(`${folder}/`, '').replaceAll(`${folder}\\\\`, ''),
+  ) as Explanation;
+}
+
+function explainDoubt(run: Proven | NotFound, assumption: Assumption | undefined): Explanation {
+  if (assumption === undefined) {
+    const { changes } = run.sideEffects ?? {};
+    const reason = changes ? `the algorithm changes ${changes}` : 'the search is incomplete';
+    return unproven(visible(`no counterexample was found, but ${reason}`));
+  }
+  const { kind, subject } = assumption;
+  const isAboutOptions = kind === 'whole-messages' || kind === 'unchecked';
+  return {
+    ...unproven(`the proof is conditional on ${subject} (${kind})`),
+    report: assumptionSentences(isAboutOptions ? [] : [assumption]).join('\n'),
   };
 }
 
-/** The temporary copy no longer exists when the student reads the feedback. */
-function withoutFolder(diagnostic: Diagnostic, directory: string): Diagnostic {
-  const folder = JSON.stringify(directory).slice(1, -1);
-  const text = JSON.stringify(diagnostic);
-  return JSON.parse(
-    text.replaceAll(`${folder}/`, '').replaceAll(`${folder}\\\\`, ''),
-  ) as Diagnostic;
-}
-
-/** What keeps a search without a counterexample from counting as correct. */
-function doubtAbout(run: Proven | NotFound, { accept }: AlgorithmTest): string | undefined {
-  if (run.kind === 'not-found')
-    return accept.includes('unproven')
-      ? undefined
-      : 'no counterexample was found, but the search is incomplete';
-  const doubtful = run.assumptions?.find(({ kind }) => !accept.includes(kind));
-  return doubtful && `the proof is conditional on ${doubtful.subject} (${doubtful.kind})`;
-}
-
-function unproven(message: string): Verdict {
-  return { status: 'open', diagnostic: diagnosticOf('algorithm.not-proven', undefined, message) };
+function unproven(message: string): Explanation {
+  return { diagnostic: diagnosticOf('algorithm.not-proven', undefined, message) };
 }

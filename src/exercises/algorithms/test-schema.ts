@@ -80,6 +80,11 @@ export const algorithmSchema = {
       minLength: 1,
       description: 'A module that exports properties or byzantineMessages, relative to this file.',
     },
+    python: {
+      type: 'string',
+      pattern: '^3\\.\\d{1,2}$',
+      description: 'The oldest Python version that may run the submissions, such as "3.12".',
+    },
   },
   required: ['tests'],
   additionalProperties: false,

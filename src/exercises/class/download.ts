@@ -48,7 +48,7 @@ export async function readDownload(
 
 /** The named groups of a layout's path. */
 type Fields = Readonly<
-  Partial<Record<'label' | 'id' | 'time' | 'file' | 'team' | 'assignment', string>>
+  Partial<Record<'label' | 'id' | 'time' | 'fileId' | 'file' | 'team' | 'assignment', string>>
 >;
 
 /** Undefined if the files do not have this layout. */
@@ -73,15 +73,26 @@ async function attributed(
     if (generated.has(file) || layout.ignored?.test(pathOf(file))) return [];
     if (fields === undefined) return [file];
     if (!isWanted(fields)) return [];
-    const { label = '', team, file: name = pathOf(file).split('/').at(-1)! } = fields;
-    const time = (fields.time ? layout.seconds?.(fields.time) : undefined) ?? file.time;
+    const { label = '', team } = fields;
+    const seconds = isClear && fields.time ? layout.seconds?.(fields.time) : undefined;
+    const order = { upload: seconds, fileId: fields.fileId ? Number(fields.fileId) : undefined };
+    const names = namesIn(pathOf(file), fields, layout);
     return (teams.get(team) ?? authors.get(label) ?? [authorOf(fields)]).map((author) => ({
       ...file,
-      time: isClear ? time : undefined,
-      origin: { author: shown(author), name, isShared: team !== undefined },
+      time: isClear ? (seconds ?? file.time) : undefined,
+      origin: { author: shown(author), ...names, ...order, isShared: team !== undefined },
     }));
   });
   return { files, warnings };
+}
+
+/** What the student called a file, and where it is in the upload. */
+function namesIn(path: string, { file }: Fields, layout: DownloadLayout) {
+  const name = file ?? path.split('/').at(-1)!;
+  const { index, 0: known } = layout.path.exec(path)!;
+  const place = path.slice(index + known.length).replace(/^\//, '') || name;
+  const unnumbered = layout.suffix && name.replace(layout.suffix, '');
+  return { name, place, unnumberedName: unnumbered === name ? undefined : unnumbered };
 }
 
 function membersByTeam(

@@ -15,12 +15,13 @@ export interface AuthorMatch<S> {
 }
 
 /**
- * Matches free-form labels, such as folder names. The `labels` of the whole class show which words
- * name the assignment.
+ * Matches free-form labels, such as folder names. The assignment's `title` and the `labels` of the
+ * whole class show which words name the assignment.
  */
 export function labelMatcher<S extends Student>(
   index: StudentIndex<S>,
   labels: readonly string[],
+  title: string,
 ): (label: string) => AuthorMatch<S> {
   const prefixes = labels.flatMap((it) => endingsIn(it, index).slice(0, 1));
   const sharing = groupBy(prefixes, (it) => it.before.join());
@@ -30,6 +31,7 @@ export function labelMatcher<S extends Student>(
   );
   const usage: LabelUsage = {
     start: commonStart(labels.map(wordsOf)),
+    title: wordsOf(title),
     isAlone: labels.length <= 1,
     isSharedPrefix: (prefix) =>
       (sharing.get(prefix.join())?.length ?? 0) >= (labels.length === 2 ? 2 : FEWEST_SHARING),
@@ -55,6 +57,7 @@ function commonStart(labels: readonly (readonly string[])[]): readonly string[] 
 interface LabelUsage {
   /** The words that most labels begin with. */
   readonly start: readonly string[];
+  readonly title: readonly string[];
   readonly isAlone: boolean;
   /** True if several labels have these words before a login. */
   readonly isSharedPrefix: (words: readonly string[]) => boolean;
@@ -181,6 +184,7 @@ function hasPlausiblePrefix(mention: Mention<Student>, usage: LabelUsage): boole
   const own = spellingsOf(student.name).flat();
   const prefix = before.filter((it) => !own.includes(it));
   if (usage.isSharedPrefix(prefix)) return true;
+  if (prefix.length > 0 && prefix.join() === usage.title.join()) return true;
   if (prefix.some((_, i) => i > 0 && usage.isSharedPrefix(prefix.slice(0, i)))) return false;
   const { start, isAlone } = usage;
   const hasStart = start.length > 0 && start.every((word, i) => word === before[i]);

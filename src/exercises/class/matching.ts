@@ -11,16 +11,19 @@ export interface RosterMatch<S> extends AuthorMatch<S> {
 
 /**
  * Finds the author of a submission among `students`. It finds no one if two students fit, or if
- * the name and an identifier point to different students. `authors` are those of all submissions.
+ * the name and an identifier point to different students. `authors` are those of all submissions,
+ * and `title` is the assignment's.
  */
 export function matcherOf<S extends Student>(
   students: readonly S[],
   authors: readonly Student[] = [],
+  title = '',
 ): (author: Student) => RosterMatch<S> {
   const index = new StudentIndex(students);
   const matchLabel = labelMatcher(
     index,
     authors.map((it) => it.name),
+    title,
   );
   const sharesLogins = authors.some((it) => it.logins?.some((id) => index.withId(id).length > 0));
   return (author) => {

@@ -10,13 +10,16 @@ export interface DownloadLayout {
   /**
    * Matches the path of a submitted file. The group `label` identifies the author. If present,
    * `file` is the name that the student gave the file, `time` says when it was submitted, `team`
-   * names the authors who share their files, and `assignment` is the assignment's title.
+   * names the authors who share their files, and `assignment` is the assignment's title. Without
+   * a time, `fileId` is a number that grows with each uploaded file.
    */
   readonly path: RegExp;
   /** The author according to the path alone. */
   readonly author: (label: string, id: string) => Student;
   /** Converts `time` to seconds, or to anything else in the same order. */
   readonly seconds?: (time: string) => number | undefined;
+  /** Matches what the platform appends to the stem of a file that is uploaded again. */
+  readonly suffix?: RegExp;
   /** True if hand-named files can match `path` too, so the layout needs more evidence. */
   readonly isAmbiguous?: true;
   /** True if all files of a download are in one folder. */
@@ -153,9 +156,10 @@ export const PLATFORMS = {
     download: {
       path: new RegExp(
         '/(?<label>[^/\\sA-Z]+?)(?:(?:_LATE|_late)?_|(?=\\d+_question_))(?<id>\\d+)_' +
-          '(?:(?:question_\\d+_)?\\d+_|(?=(?:text|link)\\.html$))(?<file>[^/]+)$',
+          '(?:(?:question_\\d+_)?(?<fileId>\\d+)_|(?=(?:text|link)\\.html$))(?<file>[^/]+)$',
       ),
       author: (name, account) => ({ name, participant: undefined, account }),
+      suffix: /(?<=.)(?:-\d{1,3})?(?:-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})?(?=\.\w+$)/,
       isAmbiguous: true,
       isFlat: true,
     },

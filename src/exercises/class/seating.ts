@@ -32,10 +32,10 @@ interface Claim extends RosterMatch<Student> {
 export function seated(
   submissions: readonly Submission[],
   roster: Roster,
-  settled: SettledAuthors = new Map(),
+  { settled = new Map(), title }: { settled?: SettledAuthors | undefined; title: string },
 ): readonly Seat[] {
   const { students } = roster;
-  const claims = claimsOf(submissions, roster).map((claim): Claim => {
+  const claims = claimsOf(submissions, roster, title).map((claim): Claim => {
     if (!settled.has(claim.submission)) return claim;
     const student = settled.get(claim.submission);
     return {
@@ -92,10 +92,15 @@ export function recognisedIn(submissions: readonly Submission[], roster: Roster)
   return new Set(students).size;
 }
 
-function claimsOf(submissions: readonly Submission[], { students }: Roster): readonly Claim[] {
+function claimsOf(
+  submissions: readonly Submission[],
+  { students }: Roster,
+  title = '',
+): readonly Claim[] {
   const match = matcherOf(
     students,
     submissions.map((it) => it.student),
+    title,
   );
   return submissions.map((submission) => ({ submission, ...match(submission.student) }));
 }

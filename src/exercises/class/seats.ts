@@ -1,5 +1,11 @@
 import type { PartNames } from '../handed-in/sections.js';
-import { type SubmittedFile, submissionsIn } from '../handed-in/submission.js';
+import {
+  isOneProject,
+  type Submission,
+  type SubmittedFile,
+  singleSubmission,
+  submissionsIn,
+} from '../handed-in/submission.js';
 import { type AuthorsFile, settledBy } from './authors-file.js';
 import { readDownload } from './download.js';
 import type { Roster } from './roster.js';
@@ -10,30 +16,48 @@ export interface ClassFiles {
   readonly files: readonly SubmittedFile[];
   /** The name of the folder or archive. */
   readonly name: string;
+  /** True if all files are one student's. */
+  readonly isSingle?: boolean | undefined;
   readonly roster?: Roster | undefined;
   readonly authors?: AuthorsFile | undefined;
 }
 
 /** Divides a class's files among the students. Without a roster, each author is a student. */
 export async function seatsOf(
-  { files, name, roster, authors }: ClassFiles,
+  given: ClassFiles,
   title: string,
   parts: PartNames,
 ): Promise<{ readonly seats: readonly Seat[]; readonly warnings: readonly string[] }> {
+  const { roster, authors } = given;
+  const { submissions, warnings: found } = await submissionsOf(given, title, parts);
+  if (roster === undefined) return { seats: submissions, warnings: found };
+  const { settled, warnings = [] } = authors ? settledBy(authors, submissions) : {};
+  const seats = seated(submissions, roster, { settled, title });
+  const advice = seats.some((it) => it.mayHaveMore)
+    ? [seats.some((it) => it.isUnlisted) ? UNMATCHED : IN_TEAMS]
+    : [];
+  return { seats, warnings: [...found, ...warnings, ...advice] };
+}
+
+async function submissionsOf(
+  { files, name, isSingle, roster }: ClassFiles,
+  title: string,
+  parts: PartNames,
+): Promise<{ readonly submissions: readonly Submission[]; readonly warnings: readonly string[] }> {
+  if (isSingle) return { submissions: [singleSubmission(files, parts, name)], warnings: [] };
   const download = await readDownload(files, {
     root: name,
     title,
     recognised: roster && ((read) => recognisedIn(submissionsIn(read, parts, name), roster)),
   });
   const submissions = submissionsIn(download.files, parts, name);
-  if (roster === undefined) return { seats: submissions, warnings: download.warnings };
-  const { settled, warnings = [] } = authors ? settledBy(authors, submissions) : {};
-  const seats = seated(submissions, roster, settled);
-  const advice = seats.some((it) => it.mayHaveMore)
-    ? [seats.some((it) => it.isUnlisted) ? UNMATCHED : IN_TEAMS]
-    : [];
-  return { seats, warnings: [...download.warnings, ...warnings, ...advice] };
+  const advice = roster === undefined && isOneProject(submissions, name) ? [ONE_PROJECT] : [];
+  return { submissions, warnings: [...download.warnings, ...advice] };
 }
+
+const ONE_PROJECT =
+  "These files were graded as a class, but they look like one student's project. If they are, " +
+  'grade again with --single.';
 
 const UNMATCHED =
   'Some submissions could not be matched to a student on the roster. Name their authors in a ' +

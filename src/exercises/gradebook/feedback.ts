@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { escapeMarkdown, escapeXml } from '../../text/escape.js';
+import { escapeMarkdown, escapeXml, visible } from '../../text/escape.js';
 import type { Assignment } from '../grading/assignment.js';
 import {
   diagnosticsFor,
@@ -63,9 +63,13 @@ function htmlOf({ kind, text, hint, svg = '' }: Block): string {
   return `<p>${kind === 'heading' ? `<strong>${html}</strong>` : html}</p>`;
 }
 
-/** The feedback on one part as plain text, without its heading. */
+/** The feedback on one part as plain text, for an autograder that needs a score at once. */
 export function feedbackText(assignment: Assignment, grade: Grade): string {
-  return section(grade, assignment, pointsOf(grade) === undefined)
+  const isOpen = pointsOf(grade) === undefined;
+  return [
+    ...paragraphs(isOpen && assignment.texts.feedback.provisional),
+    ...section(grade, assignment, false),
+  ]
     .filter(({ kind }) => kind !== 'heading' && kind !== 'figure')
     .map(({ text, hint }) => (hint ? `${text}\n(${hint})` : text.trimEnd()))
     .join('\n\n');
@@ -111,13 +115,14 @@ function blocksOf(assignment: Audience, own: StudentGrades): readonly Block[] {
 }
 
 function section(grade: Grade, assignment: Audience, isOpen: boolean): readonly Block[] {
-  const { part, file = '', status, tally, proven, notes = [], override } = grade;
+  const { part, file = '', graded, status, tally, proven, notes = [], override } = grade;
   const words = assignment.texts.feedback;
   const heading = part
     ? `${part.name}: ${words.earned(pointsOf(grade), part.points)}`
     : file.split('/').at(-1)!;
   return [
     { kind: 'heading', text: heading },
+    ...paragraphs(graded !== undefined && words.graded(visible(graded))),
     ...faults(grade, assignment),
     ...paragraphs(
       status === 'right' && words.right(proven?.[0]),

@@ -17,8 +17,9 @@ import {
   pointsOf,
   type StudentGrades,
 } from '../grading/grade.js';
+import { sumOf } from '../points.js';
 import { feedbackText } from './feedback.js';
-import { gradebookData, summaryOf } from './summary.js';
+import { gradebookData, openCauses, summaryOf } from './summary.js';
 
 type Rows = readonly (readonly Cell[])[];
 
@@ -38,19 +39,35 @@ export function gradingAnswer(book: Gradebook, folder: string, { why = false } =
     text: ({ style }) => reportOf(book, style, why),
     data: gradebookData(book),
     findings: students.flatMap(({ student, grades }) =>
-      grades.map((it) => ({
-        ...findingOf(student, it, folder, assignment.hints),
-        score: () => ({
-          name: [students.length > 1 && student.name, it.part?.name ?? it.file]
-            .filter(Boolean)
-            .join(': '),
-          points: pointsOf(it) ?? 0,
-          most: it.part?.points ?? 0,
-          feedback: feedbackText(assignment, it),
-        }),
-      })),
+      grades.map((grade) => {
+        const finding = findingOf(student, grade, folder, assignment.hints);
+        const names = [students.length > 1 && student.name, grade.part?.name ?? grade.file];
+        const score: Finding['score'] = () => ({
+          name: names.filter(Boolean).join(': '),
+          points: pointsOf(grade) ?? 0,
+          most: grade.part?.points ?? 0,
+          feedback: feedbackText(assignment, grade),
+        });
+        // `structuredClone` rejects a function, unless its property is not enumerable.
+        return Object.defineProperty(finding, 'score', { value: score });
+      }),
     ),
+    ...(students.length > 1 && { total: totalAsOneStudent(book) }),
   };
+}
+
+/**
+ * An autograder adds up all rows, but one student's files may have been taken for a class. So each
+ * part counts once: the answer at the top of the folder, or else the best one.
+ */
+function totalAsOneStudent({ assignment, students, folderName }: Gradebook): number {
+  const top = students.find(({ student }) => student.name === folderName);
+  const points = assignment.parts.map((_, i) => {
+    const own = top?.grades[i];
+    const grades = own?.file === undefined ? students.map((it) => it.grades[i]!) : [own];
+    return Math.max(...grades.map((grade) => pointsOf(grade) ?? 0));
+  });
+  return Math.min(sumOf(points), mostPoints(assignment));
 }
 
 function reportOf(book: Gradebook, style: Style, why: boolean): string {
@@ -64,8 +81,13 @@ function reportOf(book: Gradebook, style: Style, why: boolean): string {
     'No submission': names(students.filter((it) => it.isAbsent && openGrades(it).length === 0)),
     'Not on the roster': students.filter((it) => it.isUnlisted).map(unlistedRow),
     'Needs review': students.flatMap((it) =>
-      openGrades(it).map((grade) => openRow(it.student, grade)),
+      openGrades(it).flatMap((grade) => (grade.review ? [] : [openRow(it.student, grade)])),
     ),
+    'Algorithms that need review, by cause': openCauses(book).flatMap((it) => [
+      [`${it.students.length}×`, it.part, it.title],
+      ['', '', list(it.students)],
+      ['', '', `To settle: ${it.action}.`],
+    ]),
   };
   return [
     columns(
@@ -103,7 +125,7 @@ function verdictOf(everyone: readonly StudentGrades[]): string {
 }
 
 function row(student: Student, grade: Grade): readonly Cell[] {
-  const { part, file, status, notes = [], isChosen, override } = grade;
+  const { part, file, status, graded, notes = [], isChosen, override } = grade;
   const points = pointsOf(grade);
   const verdict = override !== undefined ? 'set' : status === 'wrong' && points ? 'partly' : status;
   return [
@@ -113,7 +135,12 @@ function row(student: Student, grade: Grade): readonly Cell[] {
       ? { words: verdict, meaning: verdict === 'right' ? 'good' : 'bad' }
       : verdict,
     part === undefined ? '' : `${points ?? '?'}/${part.points}`,
-    [reasonOf(grade), isChosen && visible(notes[0] ?? '')].filter(Boolean).join('; '),
+    [
+      [graded && visible(graded), reasonOf(grade)].filter(Boolean).join(': '),
+      isChosen && visible(notes[0] ?? ''),
+    ]
+      .filter(Boolean)
+      .join('; '),
   ];
 }
 

@@ -1,6 +1,13 @@
-import { addToGroup } from '../../collections/groups.js';
+import { addToGroup, groupBy } from '../../collections/groups.js';
 import { CODES } from '../../input/codes.js';
-import { type Grade, type Gradebook, mostPoints, pointsOf, totalOf } from '../grading/grade.js';
+import {
+  type Grade,
+  type Gradebook,
+  mostPoints,
+  openGrades,
+  pointsOf,
+  totalOf,
+} from '../grading/grade.js';
 import { sumOf } from '../points.js';
 
 /** The gradebook as machine-readable data. */
@@ -21,7 +28,7 @@ export function gradebookData(book: Gradebook): object {
       points: totalOf(it) ?? null,
       submissions: it.grades.map(submissionData),
     })),
-    summary: summaryOf(book),
+    summary: { ...summaryOf(book), openCauses: openCauses(book) },
     warnings,
   };
 }
@@ -92,6 +99,21 @@ export function summaryOf({ assignment, students }: Gradebook) {
       ),
     ),
   };
+}
+
+/** The students whose algorithms need review for the same reason, the largest group first. */
+export function openCauses({ students }: Gradebook) {
+  const open = students.flatMap((own) =>
+    openGrades(own).flatMap(({ part, review }) =>
+      review ? [{ part: part!.name, ...review, student: own.student.name }] : [],
+    ),
+  );
+  return [...groupBy(open, ({ part, title }) => `${part} ${title}`).values()]
+    .map((group) => {
+      const { part, title, action } = group[0]!;
+      return { part, title, action, students: group.map(({ student }) => student) };
+    })
+    .sort((a, b) => b.students.length - a.students.length);
 }
 
 function figuresOf(entries: readonly Entry[]) {

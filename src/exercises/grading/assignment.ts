@@ -54,6 +54,8 @@ export interface AlgorithmTask extends AnyPart {
   readonly tests: readonly AlgorithmTest[];
   /** The instructor's module with properties and forged messages, relative to the assignment. */
   readonly rules?: string | undefined;
+  /** The oldest Python version that may run the submissions, such as "3.12". */
+  readonly python?: string | undefined;
 }
 
 /** One search, with the options of `refute`. */

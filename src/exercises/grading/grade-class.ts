@@ -2,7 +2,8 @@ import { inParallel } from '../../collections/parallel.js';
 import type { Reading } from '../../input/reading.js';
 import { list } from '../../text/list.js';
 import type { AsyncWork } from '../../work.js';
-import { type AlgorithmTester, gradeAlgorithm } from '../algorithms/grade-algorithm.js';
+import type { AlgorithmTester } from '../algorithms/candidate.js';
+import { gradeAlgorithm } from '../algorithms/grade-algorithm.js';
 import type { Seat } from '../class/seating.js';
 import { type ClassFiles, seatsOf } from '../class/seats.js';
 import { PartNames } from '../handed-in/sections.js';
@@ -54,7 +55,12 @@ export async function* gradeClass(
   students.sort(
     ({ student: a }, { student: b }) => Number(a.name > b.name) - Number(a.name < b.name),
   );
-  const book = { assignment, students, warnings: [...(assignment.warnings ?? []), ...warnings] };
+  const book = {
+    assignment,
+    students,
+    warnings: [...(assignment.warnings ?? []), ...warnings],
+    folderName: handedIn.name,
+  };
   return assignment.variants ? withOtherSheets(book, variants.length > 1) : book;
 }
 
@@ -73,7 +79,7 @@ async function gradeParts(
   const grades: Grade[] = [];
   for (const part of parts)
     grades.push(
-      isAlgorithmTask(part) ? await gradeAlgorithm(files, part, runTests!) : read.shift()!,
+      isAlgorithmTask(part) ? await gradeAlgorithm(files, part, names, runTests!) : read.shift()!,
     );
   return [...grades, ...read];
 }

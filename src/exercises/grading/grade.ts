@@ -29,10 +29,18 @@ export interface Marking {
   readonly content?: string | undefined;
   /** For an algorithm: the result of each test. */
   readonly tests?: readonly TestResult[];
+  /** For an open algorithm: what it has in common with others that can be settled together. */
+  readonly review?: ReviewCause | undefined;
+}
+
+/** Why answers need review, and what the instructor can do about it. */
+export interface ReviewCause {
+  readonly title: string;
+  readonly action: string;
 }
 
 /** The result of one test of an algorithm. */
-export interface TestResult extends Pick<Marking, 'status'> {
+export interface TestResult extends Pick<Marking, 'status' | 'review'> {
   readonly title: string;
   readonly weight: number;
   /** Missing if the test passed. */
@@ -49,6 +57,8 @@ export interface Grade extends Marking {
   readonly part: Part | undefined;
   /** The path of the file; undefined if there is none, or several. */
   readonly file?: string | undefined;
+  /** For an algorithm: its path in the submission, and its name if the file has several. */
+  readonly graded?: string;
   /** Notes on which file counts, and on any input that was reinterpreted. */
   readonly notes?: readonly string[];
   /** True if there were several files. The first note says which one counts. */
@@ -99,6 +109,8 @@ export interface Gradebook {
   readonly students: readonly StudentGrades[];
   /** Class-wide warnings for the instructor. */
   readonly warnings: readonly string[];
+  /** The name under which answers at the top of the folder are credited. */
+  readonly folderName?: string;
   /** Headers of the columns that the instructor added to the grade table. */
   readonly ownColumns?: readonly string[];
 }

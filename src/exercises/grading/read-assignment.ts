@@ -86,7 +86,8 @@ function algorithmPartOf(
   const tests = testsOf(algorithm, json, [...path, 'algorithm']);
   if ('kind' in tests) return tests;
   const { name, points = 1, partial = algorithm.tests.some((test) => 'weight' in test) } = data;
-  return { name, points, isPartial: partial, tests, rules: algorithm.rules };
+  const { rules, python } = algorithm;
+  return { name, points, isPartial: partial, tests, rules, python };
 }
 
 function partOf(data: PartData, json: Located, path: Path): Part | Invalid {

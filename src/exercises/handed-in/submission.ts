@@ -18,6 +18,14 @@ export interface SubmittedFile {
   readonly origin?: {
     readonly author: Student;
     readonly name: string;
+    /** The name without a suffix that the platform may have added to a repeated upload. */
+    readonly unnumberedName?: string | undefined;
+    /** The path within the upload. */
+    readonly place: string;
+    /** Larger for a later upload. */
+    readonly upload?: number | undefined;
+    /** Larger for a later version of this file, where uploads cannot be told apart. */
+    readonly fileId?: number | undefined;
     /** True if the file is a team's, which may have members who are not named. */
     readonly isShared?: boolean;
   };
@@ -32,6 +40,8 @@ export interface NamedFile extends SubmittedFile {
   readonly name: string;
   /** The part that the file name refers to. */
   readonly part: string | undefined;
+  /** The path in the student's own folder or upload, without a prefix that names the student. */
+  readonly place: string;
 }
 
 /** One student's submitted files. */
@@ -57,19 +67,50 @@ export function submissionsIn(
   const isOwn = all.some((it) => ownerOf(it) === '');
   const answering = new Set(all.filter(isNamedAfterPart).map(ownerOf));
   const isPackage = (it: Placed) => SOURCE_FILE.test(it.file.name) && !answering.has(ownerOf(it));
-  const authorOf = (it: Placed) => {
-    const isBeside =
-      isOwn && (isLoose(it) || (it.before !== '' && it.folders.length > 0 && isPackage(it)));
-    return it.participant ?? studentOf(isBeside ? whole : ownerOf(it) || whole);
+  const isBeside = (it: Placed): boolean => {
+    const isInProject = it.folders.length > 0 ? it.before !== '' : TEST_FILE.test(it.file.name);
+    return isOwn && (isLoose(it) || (isInProject && isPackage(it)));
   };
+  const authorOf = (it: Placed) =>
+    it.participant ?? studentOf(isBeside(it) ? whole : ownerOf(it) || whole);
   return [...groupBy(all, (it) => JSON.stringify(authorOf(it))).values()].map((own) => ({
     student: authorOf(own[0]!),
-    files: own.map((it) => it.file),
+    files: own.map((it) => (it.participant || isBeside(it) ? it.file : withoutOwner(it))),
   }));
 }
 
+/** All files as the work of the student `whole`. */
+export function singleSubmission(
+  files: readonly SubmittedFile[],
+  names: PartNames,
+  whole: string,
+): Submission {
+  return { student: studentOf(whole), files: files.map((it) => placed(it, names).file) };
+}
+
+/** True if the students of a "class" are probably the files and folders of one project. */
+export function isOneProject(submissions: readonly Submission[], whole: string): boolean {
+  const names = submissions.map(({ student }) => student.name);
+  if (names.length < 2 || submissions.some(({ files }) => files[0]?.origin)) return false;
+  const folders = names.filter((name) => PROJECT_FOLDER.test(name));
+  return (names.includes(whole) && names.length <= MANY) || folders.length >= names.length / 2;
+}
+
+const PROJECT_FOLDER = /^(?:src|lib|tests?|docs?|old|backups?|experiments?|starter|report)$/i;
+
 /** The extension of a file that may contain an algorithm. */
 export const SOURCE_FILE = /\.(?:py|[cm]?[jt]s)$/i;
+
+/** The name of a file with unit tests. */
+export const TEST_FILE = /^(?:conf)?tests?[-_.]|[-_.](?:test|spec)\.\w+$/i;
+
+/** Removes the folder or the prefix that names the student from a file's place. */
+function withoutOwner({ file, folders, before }: Placed): NamedFile {
+  if (folders.length > 0) return { ...file, place: [...folders.slice(1), file.name].join('/') };
+  const hasPrefix = file.part !== undefined && before !== '';
+  const place = hasPrefix ? file.name.slice(before.length).replace(/^[-_. ]+/, '') : file.name;
+  return { ...file, place };
+}
 
 function isNamedAfterPart({ file, before }: Placed): boolean {
   return file.part !== undefined && before === '';
@@ -85,9 +126,18 @@ interface Placed {
 
 function placed(file: SubmittedFile, names: PartNames): Placed {
   const pieces = file.path.normalize('NFC').split('/');
-  const { author: participant, name = pieces.at(-1)! } = file.origin ?? {};
+  const {
+    author: participant,
+    name = pieces.at(-1)!,
+    place = pieces.join('/'),
+  } = file.origin ?? {};
   const { part, before } = names.inFile(name);
-  return { file: { ...file, name, part }, folders: pieces.slice(0, -1), before, participant };
+  return {
+    file: { ...file, name, part, place },
+    folders: pieces.slice(0, -1),
+    before,
+    participant,
+  };
 }
 
 function ownerOf({ participant, folders, before }: Placed): string {

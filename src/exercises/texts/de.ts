@@ -313,6 +313,8 @@ export const de: SheetTexts = {
     more: (more) => `… und ${more} weitere`,
     note: 'Hinweis',
     open: 'Das wird noch von Hand geprüft.',
+    provisional: 'Die Punktzahl ist vorläufig. Sie bleibt 0, bis die Antwort geprüft wurde.',
+    graded: (file) => `Bewertete Datei: ${file}`,
     changed: 'Diese Punkte wurden von Hand vergeben.',
     wrong: (label, written) => `${label}: ${written} ist falsch`,
     blank: (label) => `${label} ist nicht beantwortet`,

@@ -309,6 +309,8 @@ export const en = {
     more: (more: number) => `… and ${more} more`,
     note: 'Note',
     open: 'Your instructor will review this answer.',
+    provisional: 'This score is not final. It is 0 until your instructor has reviewed the answer.',
+    graded: (file: string) => `Graded file: ${file}`,
     changed: 'Your instructor set these points manually.',
     wrong: (label: string, written: string) => `${label}: ${written} is wrong`,
     blank: (label: string) => `${label} is not answered`,

@@ -19,3 +19,4 @@ jobs:
         with:
           assignment: homework.json
           answers: answers
+          single: true
