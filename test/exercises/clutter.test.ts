@@ -29,7 +29,7 @@ const runTests: AlgorithmTester = async ({ main, files }) => {
   const helper = textOf(main.replace(/[^/]*$/, 'util.py'));
   const isRight = textOf(main).endsWith('# right') && helper === 'least = min';
   const status = helper === '' ? 'open' : isRight ? 'right' : 'wrong';
-  const diagnostic = { code: 'algorithm.refuted', message: status } as const;
+  const diagnostic = { code: 'algorithm.refuted', at: undefined, message: status } as const;
   return { tests: [{ title: 'test', weight: 1, status, diagnostic }], others: [] };
 };
 

@@ -57,6 +57,12 @@ export class Tester {
       const fault = faultOf(first);
       if (fault?.code === 'algorithm.shape' && fault.choices)
         return { tests: [], others: fault.choices };
+      // A file that cannot be loaded fails every test in the same way.
+      if (fault?.code === 'algorithm.unloadable')
+        return {
+          tests: part.tests.map((it) => resultIn({ ...testCase, test: it }, first)),
+          others: [],
+        };
       if ('tested' in first.run) others ??= first.run.tested?.others;
       tests.push(await this.#settle(testCase, first));
     }

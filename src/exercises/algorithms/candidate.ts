@@ -17,7 +17,7 @@ export type AlgorithmTester = (
   part: AlgorithmTask,
 ) => Promise<ProgramResults>;
 
-export interface ProgramResults {
+interface ProgramResults {
   /** Empty if the file has several algorithms, and none is the default. */
   readonly tests: readonly TestResult[];
   /** The file's untested classes or exports. They may be left out if no test has failed. */

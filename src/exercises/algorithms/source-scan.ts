@@ -5,7 +5,7 @@
 
 import { type NamedFile, SOURCE_FILE, TEST_FILE } from '../handed-in/submission.js';
 
-export const ARCHIVE = /\.(?:zip|tar|t?gz|bz2|xz|7z|rar|jar|zst)$/i;
+const ARCHIVE = /\.(?:zip|tar|t?gz|bz2|xz|7z|rar|jar|zst)$/i;
 
 /** Reports often quote the algorithm, but are not meant to be run. */
 export const DOCUMENT =

@@ -65,7 +65,9 @@ function answerOf(child: ChildProcess, task: Task, limits: Limits): Promise<Task
     };
     createInterface(reportsOf(child)).on('line', hear);
     endOf(child, timeout).then((code) => resolve(stopped(code, last ?? {})), reject);
-    signal?.addEventListener('abort', () => reject(signal.reason), { once: true });
+    const abort = (): void => reject(signal?.reason);
+    signal?.addEventListener('abort', abort, { once: true });
+    child.once('close', () => signal?.removeEventListener('abort', abort));
     const line = hostLine({ task, timeout, memory });
     child.stdin?.on('error', () => undefined).write(line);
   });

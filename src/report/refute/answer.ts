@@ -68,6 +68,7 @@ export function judgementAnswer(
   const remarks = [
     ...sideEffectWords(judgement),
     ...assumptionSentences(judgement.assumptions),
+    ...all,
     ...forgeryNotes(judgement),
   ];
   const outcome = isVacuous(judgement) || judgement.kind === 'refuted' ? 'fails' : 'incomplete';
@@ -75,7 +76,7 @@ export function judgementAnswer(
     outcome: isEnough ? 'holds' : outcome,
     text: ({ style }) =>
       renderJudgement(judgement, style, { remark, why, againMalformed }) + notesText(all),
-    data: judgementData(judgement, asked, [...remarks, ...all], again, againMalformed),
+    data: judgementData(judgement, asked, remarks, again, againMalformed),
     findings: [judgementFinding(judgement, source, isEnough)],
   };
 }

@@ -85,7 +85,7 @@ class Values(unittest.TestCase):
         self.assertGreater(compiled, 100)
 
     def test_a_value_that_is_taken_apart_can_be_put_together(self):
-        opened = [(it, parts.opened(it, self.constants)) for it in self.values]
+        opened = [(it, parts.opened(it)) for it in self.values]
         containers = [(value, top) for value, top in opened if top is not None]
         self.assertEqual({top.kind for _, top in containers}, {"list", "record", "set"})
         for value, top in containers:
@@ -94,7 +94,7 @@ class Values(unittest.TestCase):
     def test_a_value_that_contains_itself_is_not_taken_apart(self):
         circular = [{"parent": None}]
         circular[0]["parent"] = circular
-        self.assertIsNone(parts.opened(circular, self.constants))
+        self.assertIsNone(parts.opened(circular))
 
     def test_distinguishable_values_have_different_trees(self):
         known = {}

@@ -25,7 +25,9 @@ const fullInformation: Algorithm<string, string> = {
   rounds: () => 0,
   init: (p, _n, _f, input) => `${p}=${input}`,
   send: (view) => view,
-  receive: (view, _round, inbox) => `(${view} ${inbox.map((it) => `${it.from}:${it.message}`)})`,
+  // With commas or spaces, a view would count as a list, and a longer one cannot refute.
+  receive: (view, _round, inbox) =>
+    `(${view}${inbox.map((it) => `<${it.from}:${it.message}`).join('')})`,
   decide: (view) => view as never,
 };
 
@@ -98,7 +100,7 @@ describe.each(CASES)('$failures with n=$n, f=$f and $rounds rounds', ({ failures
       .filter((_, i) => i % Math.ceil(all.length / 8) === 0)
       .concat(all.at(-1)!)) {
       const found = searchedFor((it) => textOf(it) !== wanted);
-      if (found.kind !== 'violated') throw new Error(found.kind);
+      if (found.kind !== 'violated') throw new Error(`${found.kind}: ${wanted}`);
       expect([
         adversary.validate(found.counterexample.execution),
         outcomeIn(found.counterexample.execution),
