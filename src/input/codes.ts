@@ -20,6 +20,7 @@ export const CODES = {
   'model.rounds': 'the number of rounds is not between 0 and 1000',
   'model.failures': 'the failure model is unknown',
   'model.values': 'the number of values is not between 2 and 10',
+  'model.problem': 'the validity condition or the deadline is invalid, or does not fit the model',
   'execution.inputs-length': 'the number of inputs differs from the number of processes',
   'execution.input-value': "an input is not one of the model's values",
   'execution.process-range': 'a process number is out of range',

@@ -21,7 +21,21 @@ export type {
 export * from './chain/verdict.js';
 export * from './lying/checker.js';
 export * from './model/execution.js';
-export * from './model/model.js';
+export {
+  type AgreementProblem,
+  CRASHES_AT_ONCE,
+  type Failures,
+  isWithin,
+  MAX_PROCESSES,
+  MAX_ROUNDS,
+  MAX_VALUES,
+  type Model,
+  type ModelFault,
+  modelFault,
+  OMISSIONS,
+  type OmissionKind,
+  type Path,
+} from './model/model.js';
 export * from './model/view.js';
 export * from './proof/checker.js';
 export * from './proof/proof.js';

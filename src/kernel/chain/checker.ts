@@ -1,7 +1,8 @@
-import { type Execution, isUnanimous } from '../model/execution.js';
+import type { Execution } from '../model/execution.js';
 import { isWithin, type Model } from '../model/model.js';
 import { PackedExecution } from '../model/packed-execution.js';
 import { Difference } from './difference.js';
+import { areForcedApart, forcedValue } from './problem.js';
 import { standingsOf } from './standing.js';
 import {
   assertClaim,
@@ -15,8 +16,8 @@ import {
 /**
  * Checks a chain one execution at a time, in constant memory. Call `push` for each execution, then
  * call `verdict`. The checker compares the two executions of each link itself, and verifies any
- * witness that is named. If no claim is given, it is `bound` for a chain from α^0 to α^n, and
- * `similar` otherwise.
+ * witness that is named. If no claim is given, it is `bound` if validity forces different
+ * decisions at the ends, as in α^0 and α^n, and `similar` otherwise.
  * @lemma L3
  */
 export class Checker {
@@ -76,7 +77,7 @@ export class Checker {
     const [start, links] = [this.#start, this.#count - 1];
     if (start === undefined) return claimFault('chain.empty', 0);
     const end = this.#before.copy();
-    const isBound = isUnanimous(start, 0) && isUnanimous(end, 1);
+    const isBound = areForcedApart(model, start, end);
     if (claim === 'bound' && !isBound)
       return claimFault('claim.end', links, links > 0 ? this.#after.copy() : undefined, end);
     const proven = claim ?? (isBound ? 'bound' : 'similar');
@@ -88,18 +89,22 @@ export class Checker {
     if (fault) return fault;
     if (this.#count > 0) return this.#linkFault(witness);
     if (witness !== undefined) return { code: 'link.first', path: ['witness'], witness };
-    if (this.claim === 'bound' && !isUnanimous(this.#after.copy(), 0))
-      return { code: 'claim.start', path: [] };
-    return undefined;
+    const forced = forcedValue(this.model, this.#after.copy());
+    const isStart = forced === 0 || (forced === 1 && this.model.problem !== undefined);
+    return this.claim === 'bound' && !isStart ? { code: 'claim.start', path: [] } : undefined;
   }
 
-  /** @lemma L2 */
+  /**
+   * A witness in the sense of the slides is one for every problem, and is quick to confirm.
+   * @lemma L2
+   */
   #linkFault(witness: number | undefined): LinkFault | undefined {
     if (witness !== undefined) return this.#witnessFault(witness);
     this.#difference.propagate(this.#before, this.#after);
-    return this.#difference.witness(this.#before, this.#after) === undefined
-      ? { code: 'link.no-witness', path: [], standings: standingsOf(this.#before, this.#after) }
-      : undefined;
+    if (this.#difference.witness(this.#before, this.#after) !== undefined) return undefined;
+    const standings = standingsOf(this.#before, this.#after);
+    const hasWitness = standings.some((it) => it.witness);
+    return hasWitness ? undefined : { code: 'link.no-witness', path: [], standings };
   }
 
   #witnessFault(witness: number): LinkFault | undefined {
@@ -110,8 +115,10 @@ export class Checker {
     const isFaulty = before.isFaulty(witness) || after.isFaulty(witness);
     if (!isFaulty) this.#difference.propagate(before, after, witness);
     if (!isFaulty && !this.#difference.has(witness)) return undefined;
+    const standings = standingsOf(before, after);
+    if (standings[witness]!.witness) return undefined;
     const code = isFaulty ? 'link.witness-faulty' : 'link.view-differs';
-    return { code, path: ['witness'], witness, standings: standingsOf(before, after) };
+    return { code, path: ['witness'], witness, standings };
   }
 }
 

@@ -1,5 +1,6 @@
 import type { PackedExecution } from '../model/packed-execution.js';
 import { Difference } from './difference.js';
+import { carries } from './problem.js';
 
 /** One of two executions, in argument order. */
 export type Side = 'first' | 'second';
@@ -23,7 +24,8 @@ export interface FirstDifference {
 
 /**
  * Compares one process across two executions: where it is faulty, and where its views first differ.
- * A witness is correct in both executions and has the same view in both.
+ * A witness is correct in both executions and has the same view in both. Uniform agreement and
+ * deadlines allow more witnesses (see `carries`).
  */
 export interface ProcessComparison {
   readonly process: number;
@@ -37,12 +39,9 @@ export function standingsOf(a: PackedExecution, b: PackedExecution): readonly Pr
   return firstDifferences(a, b).map((difference, process) => {
     const [first, second] = [a.isFaulty(process), b.isFaulty(process)];
     const faulty = first && second ? 'both' : first ? 'first' : second ? 'second' : undefined;
-    return {
-      process,
-      faulty,
-      difference,
-      witness: faulty === undefined && difference === undefined,
-    };
+    const round = difference?.round;
+    const witness = carries(process, a, b, round) || carries(process, b, a, round);
+    return { process, faulty, difference, witness };
   });
 }
 

@@ -4,7 +4,8 @@ import type { ProcessComparison } from './standing.js';
 
 /**
  * What a chain claims.
- * - `bound`: it leads from α^0 to α^n, so no algorithm solves consensus in the model.
+ * - `bound`: it leads from α^0 to α^n, so no algorithm solves consensus in the model. If the
+ * model has a problem, any ends will do at which validity forces different decisions.
  * - `similar`: its ends are related by ≈, so every consensus algorithm decides the same value in
  * both.
  */
@@ -58,7 +59,7 @@ export interface Rejected {
   readonly execution: Execution | undefined;
 }
 
-/** Every link is valid, so `start` ≈ `end`. If the claim is `bound`, they are α^0 and α^n. */
+/** Every link is valid, so `start` ≈ `end`. See `Claim` for what `bound` adds. */
 export interface Accepted {
   readonly kind: 'accepted';
   readonly claim: Claim;

@@ -42,6 +42,23 @@ export interface Model {
   readonly rounds: number;
   readonly failures?: Failures;
   readonly values?: number;
+  /** What a chain is about, if that is not the consensus of the slides. */
+  readonly problem?: AgreementProblem;
+}
+
+/** The validity conditions. `forcedValue` says what each of them requires. */
+export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak', 'sender'] as const;
+
+/** A variant of binary consensus. The slides have `weak` validity, and nothing else. */
+export interface AgreementProblem {
+  readonly validity: (typeof VALIDITIES)[number];
+  /** Whether agreement also binds faulty processes. */
+  readonly uniform?: boolean;
+  /**
+   * Entry e is the round by which the correct processes decide if e processes are faulty. Without
+   * an entry, they decide by the last round.
+   */
+  readonly deadline?: readonly number[];
 }
 
 /** Limits on the size of a model. */
@@ -59,7 +76,8 @@ export interface ModelFault {
     | 'model.faulty'
     | 'model.rounds'
     | 'model.failures'
-    | 'model.values';
+    | 'model.values'
+    | 'model.problem';
   readonly path: Path;
   readonly found: number | string;
 }
@@ -80,7 +98,28 @@ export function modelFault(model: Model): ModelFault | undefined {
     return { code: 'model.failures', path: ['failures'], found: failures };
   if (!isWithin(values, 2, MAX_VALUES))
     return { code: 'model.values', path: ['values'], found: values };
-  return undefined;
+  if (model.problem === undefined) return undefined;
+  const { validity, deadline } = model.problem;
+  if (!VALIDITIES.includes(validity)) return problemFault('validity', validity);
+  if (values !== 2) return problemFault('values', values);
+  // The argument needs a correct process in every execution.
+  if (failures !== 'message-loss' && f === n) return problemFault('f', f);
+  return deadlineFault(deadline, failures);
+}
+
+/** More failures cannot mean an earlier deadline. With message loss, no process is faulty. */
+export function deadlineFault(
+  deadline: readonly number[] = [],
+  failures?: string,
+): ModelFault | undefined {
+  const isValid = deadline.every((round, e) => isWithin(round, deadline[e - 1] ?? 0, MAX_ROUNDS));
+  if (!isValid) return problemFault('deadline', deadline.join());
+  const isUseless = deadline.length > 0 && failures === 'message-loss';
+  return isUseless ? problemFault('failures', failures) : undefined;
+}
+
+function problemFault(key: string, found: number | string): ModelFault {
+  return { code: 'model.problem', path: [key], found };
 }
 
 /** Whether `value` is an integer between `low` and `high`, inclusive. */

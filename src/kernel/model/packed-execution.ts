@@ -1,5 +1,12 @@
 import type { Crash, Execution, ExecutionFault, Omission, Value } from './execution.js';
-import { CRASHES_AT_ONCE, isWithin, type Model, modelFault, OMISSIONS } from './model.js';
+import {
+  type AgreementProblem,
+  CRASHES_AT_ONCE,
+  isWithin,
+  type Model,
+  modelFault,
+  OMISSIONS,
+} from './model.js';
 import { emptySet, has, insert, lowest, type ProcessSet, remove } from './process-set.js';
 
 /** The round number of a crash or message loss that never happens. */
@@ -44,7 +51,7 @@ export class PackedExecution {
   /** @throws RangeError if `model` is invalid; call `modelFault` first */
   constructor(model: Model) {
     const { n, values = 2 } = model;
-    this.model = { ...model };
+    this.model = { ...model, ...(model.problem && { problem: copyOf(model.problem) }) };
     const fault = modelFault(this.model);
     if (fault) throw new RangeError(`not a model: ${fault.code} = ${fault.found}`);
     this.everybody = emptySet(n);
@@ -305,4 +312,9 @@ export class PackedExecution {
 /** Prefixes a fault's path with the list and index where it occurred. */
 function within(list: string, index: number, fault: ExecutionFault): ExecutionFault {
   return { ...fault, path: [list, index, ...fault.path] };
+}
+
+/** The caller may change its own object after the model has been validated. */
+function copyOf({ deadline, ...problem }: AgreementProblem): AgreementProblem {
+  return { ...problem, ...(deadline && { deadline: [...deadline] }) };
 }

@@ -26,3 +26,10 @@ export function remove(set: ProcessSet, p: number): void {
 export function lowest(word: number, w: number): number {
   return (w << 5) + 31 - Math.clz32(word & -word);
 }
+
+/** The number of processes in the set. */
+export function sizeOf(set: ProcessSet): number {
+  let size = 0;
+  for (const word of set) for (let rest = word; rest !== 0; rest &= rest - 1) size++;
+  return size;
+}

@@ -12,7 +12,7 @@ import {
  * processes must decide at most k distinct values, each of which is some process's input. For k = 1
  * this is consensus.
  */
-export interface SetAgreementModel extends Omit<Model, 'values'> {
+export interface SetAgreementModel extends Omit<Model, 'values' | 'problem'> {
   readonly agreement: number;
 }
 
