@@ -8,7 +8,7 @@ const WITHOUT_PACKAGES: readonly string[] = ['kernel', 'collections', 'text', 'w
 
 /** What the word "accepted" rests on: the most lines of code, types included. */
 const BUDGETS = [
-  { what: 'model and chain', folders: ['kernel/model/', 'kernel/chain/'], most: 700 },
+  { what: 'model and chain', folders: ['kernel/model/', 'kernel/chain/'], most: 780 },
   { what: 'proof', folders: ['kernel/proof/'], most: 750 },
   { what: 'set-agreement', folders: ['kernel/set-agreement/'], most: 250 },
   { what: 'liars', folders: ['kernel/lying/'], most: 120 },
@@ -25,7 +25,7 @@ test('no module imports against the arrows', () => {
 });
 
 describe('inside refute', () => {
-  /** The lowest first. `src/refute/index.ts` says what is in each. Its own files are on top. */
+  /** The lowest first. `src/refute/index.ts` describes them. Its own files and `solve` are on top. */
   const FOLDERS = (
     'algorithm messages bundled runtime adversary search plain-runs counterexample stages plan ' +
     'valence'
@@ -33,6 +33,7 @@ describe('inside refute', () => {
   const own = imports.filter(({ file }) => moduleOf(file) === 'refute');
   const levelOf = (file: string): number => {
     const [, folder, rest] = file.split('/');
+    if (folder === 'solve') return FOLDERS.length + 1;
     return rest === undefined ? FOLDERS.length : FOLDERS.indexOf(folder!);
   };
 

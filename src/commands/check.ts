@@ -1,5 +1,5 @@
 import { type Command, Option } from '@commander-js/extra-typings';
-import type { FormatName } from '../input/format.js';
+import { FORMATS, type FormatName } from '../input/format.js';
 import { type Answer, answerToAll } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
 import { checkChain } from './check/chain-file.js';
@@ -22,6 +22,7 @@ import {
   withoutLying,
 } from './options/model.js';
 import { numberBetween, wholeNumber } from './options/number.js';
+import { assertHasChains, refuseProblem, withProblemChoice } from './options/problem.js';
 import { shardOption } from './options/shard.js';
 import { reporterOption } from './reporters/report.js';
 
@@ -66,7 +67,7 @@ export const declare: Declare = (command, context, answering) => {
         .choices(['all', 'few'] as const)
         .default('all' as const),
     );
-  withShard(withDemands(ofChain))
+  withShard(withDemands(withProblemChoice(ofChain)))
     .option('--all', 'report every error in a chain, and count the valid links')
     .option(
       '--jobs <count>',
@@ -92,6 +93,7 @@ async function check(
   options: OrLying<CheckOptions>,
 ): Promise<Answer> {
   assertShardOptions(options);
+  assertHasChains(options);
   if (files.length > 1 && (options.shard ?? options.result) !== undefined)
     throw usageError('--shard and --result accept only one input file');
   const [first, ...others] = files;
@@ -119,6 +121,7 @@ async function checkFile(
   if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
   const { format, reading } = file.input;
   reading.first = given.first ?? 0;
+  if (format && format.name in CHECKS) refuseProblem(given, FORMATS[format.name].title);
   const options =
     given.failures === 'lying' ? forCrashes(given, format?.name) : withoutLying(given);
   if (options === undefined) return (await import('./lying.js')).check(file, given);

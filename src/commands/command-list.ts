@@ -46,6 +46,12 @@ export const COMMANDS: readonly CommandEntry[] = [
     load: () => import('./check.js'),
   },
   {
+    name: 'solve',
+    group: 'Prove and check lower bounds',
+    summary: 'find how many rounds consensus, broadcast or atomic commit needs',
+    load: () => import('./solve.js'),
+  },
+  {
     name: 'expand',
     group: 'Prove and check lower bounds',
     summary: 'expand a proof into its chain',

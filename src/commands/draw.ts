@@ -10,10 +10,12 @@ import {
   brokenLink,
   chainPicture,
   endsPicture,
+  LONGEST_STRIP,
   lemmasOf,
 } from '../report/pictures/chain-picture.js';
 import { type Drawable, PICTURE_FORMATS } from '../report/pictures/render.js';
 import { visible } from '../text/escape.js';
+import { problemChain } from './chain/problem-chain.js';
 import { animationOf, assertAnimatable, assertShort, drawAnimation } from './draw/animation.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
 import { namedExcerpt } from './draw/named.js';
@@ -39,6 +41,12 @@ import {
 import { firstOption } from './options/naming.js';
 import { bigNumber } from './options/number.js';
 import { highlighted, withExecutionStyle, withPicture } from './options/picture.js';
+import {
+  assertHasChains,
+  refuseProblem,
+  withChosenProblem,
+  withProblemChoice,
+} from './options/problem.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Draw one execution with two rounds', 'draw "0110 p0@1-p3" -r 2'],
@@ -91,12 +99,13 @@ export const declare: Declare = (command, context, answering) => {
         'blank',
       ]),
     );
-  withPicture(withExecutionStyle(ofChain), PICTURE_FORMATS)
+  withPicture(withExecutionStyle(withProblemChoice(ofChain)), PICTURE_FORMATS)
     .option('--no-decisions', 'omit the forced decisions below a chain')
     .option('--no-values', 'omit the inputs')
     .option('--blank', 'draw only the process lines, for filling in by hand')
     .action(
       answering(async (what, options) => {
+        assertHasChains(options);
         if (options.animate) assertAnimatable(options);
         const drawn = await draw(context, what, options);
         const firstProcess = options.firstProcess ?? (drawn.first || undefined);
@@ -123,6 +132,7 @@ async function draw(
     const isForged = what.some((text) => /^[^#]*\*/.test(withPlainSigns(text)));
     if (failures !== 'lying' && (failures !== undefined || !isForged))
       return drawSelected(context, givenExecutions(what, { ...others, failures }), others);
+    assertHasChains({ ...others, failures: 'byzantine' });
     const { byzantinePicture } = await import('./draw/byzantine.js');
     return { picture: byzantinePicture(what, others), first: others.first };
   }
@@ -149,15 +159,13 @@ async function drawWindows(
   options: OrLying<DrawOptions>,
   file?: InputFile,
 ): Promise<Drawn> {
+  refuseProblem(options, 'a Byzantine proof');
   const { ringOf, windowsOf } = await import('./lying.js');
   const checked = await windowsOf(options, file);
   const [picture, { fault }] = [ringOf(checked, file?.name), checked];
   if (fault) await context.note((style) => `${renderDiagnostic(fault, file?.name, style)}\n`);
   return { picture };
 }
-
-/** A chain with more links than this is drawn as its lemmas, unless a part of it is selected. */
-const LONGEST_STRIP = 63n;
 
 async function drawGenerated(
   context: Context,
@@ -173,8 +181,15 @@ async function drawGenerated(
   if (faulty === undefined)
     throw usageError('-n requires -f', 'add the maximum number of faulty processes, such as -f 1');
   const selection = selectionOf(options);
-  const chain = chainFor(strategy, modelOf({ processes, faulty, rounds, failures }));
-  if (what.length > 0) return drawSelected(context, namedExcerpt(chain, what, options), options);
+  const slides = modelOf({ processes, faulty, rounds, failures });
+  const model = withChosenProblem(slides, options);
+  if (what.length > 0) {
+    const named = namedExcerpt({ ...chainFor(strategy, slides), model }, what, options);
+    return drawSelected(context, named, options);
+  }
+  const chain = model.problem
+    ? await problemChain(context, model, strategy)
+    : chainFor(strategy, model);
   const last = length(chain.derivation);
   if (options.animate) assertShort((selection?.to ?? last) - (selection?.from ?? 0n));
   if (selection === undefined && !options.ends && last > LONGEST_STRIP)
@@ -209,7 +224,7 @@ async function drawFile(
   const { reading } = file.input;
   reading.first = options.first ?? 0;
   const { arrangement = 'strip', from = 0n, to } = selection ?? {};
-  const excerpt = await fileExcerpt(file, from, to, arrangement === 'strip');
+  const excerpt = await fileExcerpt(file, from, to, arrangement === 'strip', options);
   return drawExcerpt(context, excerpt, arrangement, {
     ...options,
     first: reading.first,

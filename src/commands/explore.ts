@@ -5,7 +5,7 @@ import type { GeneratedChain } from '../explorer/subject/subject.js';
 import { commandOf } from '../isolation/load/modules.js';
 import { isAdversary } from '../lower-bound/failures/adversary.js';
 import { shellWord } from '../text/shell.js';
-import { fileSubject } from './explore/file-subject.js';
+import { fileSubject, problemSubject } from './explore/file-subject.js';
 import type { SubjectOptions } from './explore/options.js';
 import { type CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
@@ -34,6 +34,7 @@ import {
 } from './options/model.js';
 import { offering } from './options/offered.js';
 import { outputOption } from './options/output.js';
+import { assertHasChains, withChosenProblem } from './options/problem.js';
 import { headerOption } from './options/trace.js';
 
 const EXAMPLES: readonly HelpExample[] = [
@@ -56,15 +57,7 @@ sameview.html and opened in a browser. Without arguments, the page opens on the 
 The exit code is 0 once the page is written, even if it shows a rejected chain.
 `;
 
-const OF_ALGORITHM = [
-  'run',
-  'coin',
-  'property',
-  'agreement',
-  'validity',
-  'python',
-  'assumeStateless',
-];
+const OF_ALGORITHM = ['run', 'coin', 'property', 'agreement', 'python', 'assumeStateless'];
 
 export const declare: Declare = (command, context, answering) => {
   const ofSubject = withExamples(command, EXAMPLES)
@@ -94,7 +87,14 @@ export const declare: Declare = (command, context, answering) => {
       '--crash <processes>',
       'processes to crash at the end of the run instead, such as p1,p2',
     );
-  withLimits(withLogOptions(withProblem(withLanguages(ofSubject))))
+  withLimits(
+    withLogOptions(
+      withProblem(
+        withLanguages(ofSubject),
+        'The default is that of generate, or of refute with --algorithm',
+      ),
+    ),
+  )
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
@@ -129,6 +129,7 @@ type Given = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'fai
 
 /** The options for a page without an algorithm. @throws CommandError */
 function ofProof({ failures, ...others }: Given): OrLying<SubjectOptions> {
+  assertHasChains({ ...others, failures });
   if (failures === 'byzantine') return { ...others, failures: 'lying' };
   if (failures !== undefined && isAdversary(failures))
     throw usageError(
@@ -167,7 +168,9 @@ export async function generatedPage(
   if (options === undefined)
     return explorerPage(await windowsSubject(ofProof(given)), await context.pageAssets());
   const { strategy = 'textbook' } = options;
-  const model = modelOf(withSize(context, options));
+  const model = withChosenProblem(modelOf(withSize(context, options)), options);
+  if (model.problem)
+    return explorerPage(await problemSubject(context, model, strategy), await context.pageAssets());
   assertBuilt(strategy, model);
   return explorerPage(
     { ...generatedChainSubject(model, strategy, undefined), opensOn },

@@ -15,6 +15,7 @@ import type { Content } from '../report/answer.js';
 import { grouped } from '../text/count.js';
 import { LimitReached } from '../work.js';
 import { chainText } from './chain/chain-text.js';
+import { problemChain } from './chain/problem-chain.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
@@ -34,6 +35,12 @@ import {
   withoutLying,
 } from './options/model.js';
 import { formatOf, formatOption, outputOption } from './options/output.js';
+import {
+  assertHasChains,
+  refuseProblem,
+  withChosenProblem,
+  withProblemChoice,
+} from './options/problem.js';
 import { shardOption } from './options/shard.js';
 
 const HELP = `
@@ -43,6 +50,7 @@ A proof describes the whole chain in a few lines. "sameview expand" turns it int
 const EXAMPLES: readonly HelpExample[] = [
   ['Prove that 1 round is not enough with 3 processes and 1 crash', 'generate -n 3 -f 1'],
   ['Build a much shorter chain than the textbook does', 'generate -n 5 -f 2 --strategy short'],
+  ['Prove the bound for atomic commit', 'generate -n 3 -f 1 --validity commit'],
   ['Write a proof with lemmas instead of a chain', 'generate -n 100 -f 98 --format proof'],
   ['Prove impossibility with a Byzantine process', 'generate -n 3 -f 1 --failures byzantine'],
 ];
@@ -64,7 +72,7 @@ export const declare: Declare = (command, context, answering) => {
         .choices([...STRATEGY_NAMES, 'shortest'] as const)
         .default('textbook' as const),
     );
-  withExecutions(ofModel)
+  withExecutions(withProblemChoice(ofModel))
     .addOption(shardOption('write only shard i of k').conflicts(['from', 'count']))
     .addOption(formatOption(FORMATS))
     .addOption(outputOption())
@@ -78,6 +86,7 @@ export const declare: Declare = (command, context, answering) => {
 };
 
 async function generate(context: Context, given: OrLying<GenerateOptions>): Promise<Content> {
+  assertHasChains(given);
   const options = withoutLying(given);
   if (options === undefined) return (await import('./lying.js')).windowsText(given);
   const { agreement = 1, strategy } = options;
@@ -85,10 +94,14 @@ async function generate(context: Context, given: OrLying<GenerateOptions>): Prom
     const { simplicesText } = await import('./generate/simplices-text.js');
     return simplicesText(context, agreement, options);
   }
-  const model = modelOf(options);
-  assertBuilt(strategy, model);
+  const model = withChosenProblem(modelOf(options), options);
+  if (!model.problem) assertBuilt(strategy, model);
   const format = formatOf(FORMATS, options);
+  if (format === 'coq' || format.startsWith('proof'))
+    refuseProblem(options, `the format ${format}`);
   if (format === 'proof' || format === 'proof-json') return proofText(model, format, options);
+  if (model.problem)
+    return chainText(await problemChain(context, model, strategy), { ...options, format });
   const chain =
     strategy === 'shortest' ? await shortestChain(context, model) : STRATEGIES[strategy](model);
   if (format === 'coq') refusePart(model, options);

@@ -74,7 +74,10 @@ export async function check(opened: InputFile | undefined, options: LyingOptions
 }
 
 /** Lays out a proof, even an invalid one, if it has doubles and windows. @throws CommandError */
-export function ringOf({ proof, fault }: CheckedWindows, source?: string): Ring {
+export function ringOf(
+  { proof, fault }: Pick<CheckedWindows, 'proof' | 'fault'>,
+  source?: string,
+): Ring {
   const { doubles, names, windows } = proof;
   const isWhole = names.length === doubles.length && doubles.length > 0 && windows.length > 0;
   if (fault && (!isWhole || fault.code.startsWith('double.')))

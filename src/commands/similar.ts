@@ -1,6 +1,7 @@
 import { similarity } from '../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
 import { writtenModel } from '../lower-bound/chain/variant.js';
+import type { ProblemChoice } from '../lower-bound/problem/problem.js';
 import type { Answer } from '../report/answer.js';
 import { renderStandings, similarityWords } from '../report/chain/similarity.js';
 import { count } from '../text/count.js';
@@ -13,6 +14,7 @@ import { type ExecutionModelOptions, inferredModel } from './options/inferred-mo
 import { withExecutionModel } from './options/model.js';
 import { firstOption } from './options/naming.js';
 import { jsonOption } from './options/output.js';
+import { assertHasChains, withChosenProblem, withProblemChoice } from './options/problem.js';
 
 const HELP = `
 Without -f, the smallest model that contains both executions is used.
@@ -35,7 +37,7 @@ export const declare: Declare = (command, _, answering) => {
       'inputs and failures, such as "0000 p0@1-p3" (p0 crashes in round 1, reaching all but p3)',
     )
     .argument('<execution>', 'the execution to compare it with');
-  withExecutionModel(ofExecutions)
+  withProblemChoice(withExecutionModel(ofExecutions))
     .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
@@ -45,7 +47,7 @@ export const declare: Declare = (command, _, answering) => {
 /** Longer executions are abbreviated instead of being quoted as typed. */
 const LONGEST_QUOTED = 320;
 
-interface SimilarOptions extends ExecutionModelOptions {
+interface SimilarOptions extends ExecutionModelOptions, ProblemChoice {
   readonly first?: number | undefined;
 }
 
@@ -56,7 +58,9 @@ function similar([one, other]: readonly [string, string], given: SimilarOptions)
     parseArgument(other, source, given.first).execution,
   ];
   const options = { ...given, ...inferredModel(executions, given) };
-  const { execution: first, model } = executionArgument(one, firstSource, options);
+  assertHasChains(options);
+  const { execution: first, model: plain } = executionArgument(one, firstSource, options);
+  const model = withChosenProblem(plain, options);
   const {
     execution: second,
     model: { n },
@@ -71,7 +75,7 @@ function similar([one, other]: readonly [string, string], given: SimilarOptions)
     outcome: isSimilar ? 'holds' : 'fails',
     text: ({ style }) =>
       `${renderStandings(first, second, processes, style, options.first, typed)}\n` +
-      `${similarityWords(model, result, style, options.first)}\n`,
+      `${similarityWords(model, result, style, options.first, [first, second])}\n`,
     data: {
       similar: isSimilar,
       model: writtenModel(model),

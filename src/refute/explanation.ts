@@ -39,6 +39,14 @@ export function explainViolation(
     }
     case 'termination': {
       const process = name(violation.process);
+      if (violation.deadline !== undefined)
+        return (
+          `${process} decides after round ${decisions[violation.process]?.round}, but its ` +
+          `deadline is round ${violation.deadline}` +
+          (violation.ignoresEarlyDecisions
+            ? ' (to decide earlier, an algorithm must set "early")'
+            : '')
+        );
       return `${process} is correct but has not decided by the end of the last round`;
     }
     case 'own': {

@@ -11,6 +11,7 @@
  *
  * Each folder imports only from those below it:
  *
+ *   solve/           finds a chain or an algorithm for a problem, and has it checked
  *   valence/         which values can still be decided from each configuration
  *   plan/            the loop, the policy and the verdict
  *   stages/          one file per method: the chain, the merged search, one execution at a time

@@ -3,11 +3,12 @@ import { length } from '../lower-bound/chain/derivation.js';
 import { notBuilt } from '../lower-bound/chain/strategy.js';
 import { textbook } from '../lower-bound/chain/textbook.js';
 import { writtenModel } from '../lower-bound/chain/variant.js';
+import { problemName } from '../lower-bound/problem/words.js';
 import type { Extent } from '../lower-bound/similarity-graph/quotient/counts.js';
 import type { Sizes, Survey } from '../lower-bound/similarity-graph/survey.js';
 import { grouped, groupedCount } from '../text/count.js';
 import { exactNumber, jsonDocument } from '../text/json.js';
-import { consensus, modelPhrase, shortestData, shortestWords } from './chain/conclusion.js';
+import { modelPhrase, shortestData, shortestWords } from './chain/conclusion.js';
 import type { Style } from './style.js';
 import { columns } from './table.js';
 
@@ -81,9 +82,9 @@ function searchWords({ isRenamed, kept }: Survey): string {
 function verdict({ model, shortest }: Survey): string {
   const where = modelPhrase(model);
   return shortest === undefined
-    ? `disconnected: ${consensus(model)} is solvable ${where}.`
+    ? `disconnected: ${problemName(model)} is solvable ${where}.`
     : 'connected: a chain leads from α^0 to α^n.\n' +
-        `No algorithm solves ${consensus(model)} ${where}.`;
+        `No algorithm solves ${problemName(model)} ${where}.`;
 }
 
 export function graphJson(survey: Survey): string {

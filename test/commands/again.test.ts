@@ -60,6 +60,8 @@ const NEEDS: ForEachOption<string> = {
   agreement: 'adapts.mjs -n 3 -f 1 --agreement 2',
   validity: 'floodset -n 3 -f 1 --validity commit --exhaustive',
   properties: 'early-floodset -n 4 -f 2 --property uniform',
+  uniform: 'early-floodset -n 4 -f 2 --uniform',
+  deadline: 'early-floodset -n 3 -f 1 --deadline 1,1',
   coin: 'coin.mjs -n 3 -f 1 --property agreement',
   assumeStateless: 'own.mjs -n 3 -f 1 --assume-stateless',
 };

@@ -1,6 +1,7 @@
+import { problemName } from '../../lower-bound/problem/words.js';
 import type { Judgement, Refuted } from '../../refute/plan/refutation.js';
 import type { Answer } from '../../report/answer.js';
-import { consensus, modelPhrase } from '../../report/chain/conclusion.js';
+import { modelPhrase } from '../../report/chain/conclusion.js';
 import { PICTURE_FORMATS } from '../../report/pictures/render.js';
 import type { DrawnOutcome } from '../../report/refute/figure.js';
 import { visible } from '../../text/escape.js';
@@ -80,7 +81,7 @@ async function counterexampleReply(
 /** A counterexample on the lower bound's chain shows that no algorithm could do better. */
 function tooFewRounds({ found, model }: Refuted): string | undefined {
   if (found.method !== 'proof' || found.tipping === undefined) return undefined;
-  return `No algorithm solves ${consensus(model)} ${modelPhrase(model)}.`;
+  return `No algorithm solves ${problemName(model)} ${modelPhrase(model)}.`;
 }
 
 /** The figure of an algorithm's execution, in the form that the options select. */

@@ -44,7 +44,7 @@ const PIECE = 1 << 15;
 function* piecesOf(
   chain: Chain,
   { from, to }: Stretch,
-  { format, names = format !== 'ndjson' }: ChainOutput,
+  { format, names = format !== 'ndjson' && chain.outline !== undefined }: ChainOutput,
   progress: (links: number) => void,
 ): Generator<Uint8Array> {
   const writer = chainWriter(format);

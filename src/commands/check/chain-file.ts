@@ -7,6 +7,7 @@ import {
   firstFaultAnswer,
   provenAnswer,
 } from '../../report/chain/check-answer.js';
+import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { InputFile } from '../framework/input.js';
 import { demandsFrom } from '../options/demands.js';
@@ -19,6 +20,10 @@ export const checkChain: CheckFile = async (source, options, context) => {
   const { claim, shard, hints, all, isByzantine } = options;
   const demands = { ...demandsFrom(options), claim };
   const judgement = await judgeFile(context, source, demands, options);
+  const { problem } =
+    (judgement.kind === 'accepted' ? judgement.verdict.model : judgement.model) ?? {};
+  if (problem && (shard ?? options.result) !== undefined)
+    throw usageError('a chain that states a problem cannot be checked in shards');
   if (judgement.kind === 'accepted') {
     const { verdict, first } = judgement;
     await keepResult(context, options, verdict.model, verdict);

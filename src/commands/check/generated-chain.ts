@@ -21,6 +21,7 @@ import type { ProvenChain } from '../../report/chain/conclusion.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { PLAIN } from '../../report/style.js';
 import type { AsyncWork } from '../../work.js';
+import { problemChain } from '../chain/problem-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { ResultFile } from '../framework/files.js';
@@ -29,6 +30,7 @@ import { perform } from '../framework/perform.js';
 import { version } from '../framework/version.js';
 import { chainFor } from '../options/chain.js';
 import { modelOf, type OrLying, withoutLying } from '../options/model.js';
+import { withChosenProblem } from '../options/problem.js';
 import { GeneratedLinks } from './generated-links.js';
 import { type CheckOptions, demandedOf, poolFor } from './options.js';
 import { readResultFile } from './result-file.js';
@@ -43,7 +45,7 @@ export async function checkGeneratedChain(
 ): Promise<Answer> {
   const options = withoutLying(given);
   if (options === undefined) return (await import('../lying.js')).check(undefined, given);
-  const chain = chainOf(options);
+  const chain = await chainOf(context, options);
   const demanded = demandedOf(options);
   if (demanded !== undefined) throw usageError(`${demanded} applies only to a chain in a file`);
   const { strategy = 'textbook', shard = WHOLE } = options;
@@ -69,14 +71,15 @@ export async function checkGeneratedChain(
   return firstFaultAnswer({ file: SOURCE, diagnostic, model, links: outcome.index - 1 }, outcome);
 }
 
-function chainOf(options: CheckOptions): Chain {
+async function chainOf(context: Context, options: CheckOptions): Promise<Chain> {
   const { processes, faulty, strategy = 'textbook' } = options;
   if (processes === undefined || faulty === undefined)
     throw usageError(
       'nothing to check: pass a file, or -n and -f',
       'use - for standard input, as in "sameview generate -n 3 -f 1 | sameview check -"',
     );
-  return chainFor(strategy, modelOf({ ...options, processes, faulty }));
+  const model = withChosenProblem(modelOf({ ...options, processes, faulty }), options);
+  return model.problem ? problemChain(context, model, strategy) : chainFor(strategy, model);
 }
 
 /** Checks a range of links, skipping those that an earlier run checked, and saves the result. */
@@ -94,7 +97,9 @@ async function checked(
   const save = async (outcome: ShardOutcome): Promise<void> => {
     await file?.write(formatResult({ ...origin, outcome }));
   };
-  const check = new GeneratedLinks(chain, stretch, known, () => poolFor(context, options));
+  // Other threads build the chain again from its strategy, which gives the slides' chain.
+  const openPool = async () => (chain.model.problem ? undefined : poolFor(context, options));
+  const check = new GeneratedLinks(chain, stretch, known, openPool);
   const task = { doing: 'checked', unit: 'links', total: Number(check.left) };
   // Once saving has started, an interrupt must also save the latest progress.
   const release = file === undefined ? undefined : context.holdInterrupts();
@@ -142,7 +147,7 @@ function proven(
   { links, start, end }: Similar,
   { claim, shard }: CheckOptions,
 ): ProvenChain {
-  const own = claimOf(start, end);
+  const own = claimOf(model, start, end);
   if (claim === 'bound' && own !== 'bound')
     throw new Error('a generated chain does not prove the bound');
   return { kind: 'accepted', claim: claim ?? own, model, links, start, end, shard };

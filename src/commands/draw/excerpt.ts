@@ -12,12 +12,14 @@ import {
   OMISSION_KINDS,
   OMISSION_SIGNS,
 } from '../../lower-bound/failures/omissions.js';
+import { chosenProblem, type ProblemChoice } from '../../lower-bound/problem/problem.js';
 import { renameProcesses } from '../../report/pictures/naming.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { assertChainDrawable, MOST_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
 import type { InputFile } from '../framework/input.js';
 import { executionArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
+import { assertSameProblem, withChosenProblem } from '../options/problem.js';
 import type { GivenOptions, SelectionOptions } from './options.js';
 
 /**
@@ -40,8 +42,10 @@ export async function fileExcerpt(
   from: bigint,
   to: bigint | undefined,
   findsDecision: boolean,
+  choice: ProblemChoice,
 ): Promise<Excerpt> {
-  const read = await readExcerpt(input, from, to, MOST_EXECUTIONS, findsDecision);
+  const problem = chosenProblem(choice);
+  const read = await readExcerpt(input, from, to, MOST_EXECUTIONS, findsDecision, problem);
   switch (read.kind) {
     case 'invalid':
       throw new CommandError(read.diagnostic, name);
@@ -50,6 +54,7 @@ export async function fileExcerpt(
     case 'beyond-end':
       throw beyondEnd(to ?? from, read.last);
     case 'excerpt':
+      assertSameProblem(read.excerpt.model, choice);
       assertChainDrawable(read.excerpt.model, read.excerpt.steps.length);
       return {
         ...read.excerpt,
@@ -83,7 +88,7 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
     const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
     return { text, ...executionArgument(text, source, { ...size, first: options.first }) };
   });
-  const { model } = read[0]!;
+  const model = withChosenProblem(read[0]!.model, options);
   assertChainDrawable(model, read.length);
   if (read.some((it) => it.model.n !== model.n))
     throw usageError('the two executions have different numbers of processes');

@@ -1,5 +1,6 @@
 import type { Failures } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
+import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
 import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
 import type { PictureFormat } from '../../report/pictures/render.js';
 import { usageError } from '../framework/command-error.js';
@@ -9,6 +10,7 @@ import type { PictureSize } from '../options/picture.js';
 export interface DrawOptions
   extends Omit<Partial<ModelOptions>, 'values'>,
     SelectionOptions,
+    ProblemChoice,
     ChainPictureOptions,
     PictureSize {
   readonly animate?: true | undefined;

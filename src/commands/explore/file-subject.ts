@@ -1,20 +1,31 @@
 import { basename } from 'node:path';
+import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
 import { givenChainSubject } from '../../explorer/subject/given-chain.js';
 import { recoverySubject } from '../../explorer/subject/recovery.js';
 import type { PageSubject, SubjectResult } from '../../explorer/subject/subject.js';
 import { replicationSubject, traceSubject } from '../../explorer/subject/trace.js';
+import type { Model } from '../../kernel/model/model.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
+import { length } from '../../lower-bound/chain/derivation.js';
 import { chainWriter } from '../../lower-bound/chain/format/write.js';
+import type { Strategy } from '../../lower-bound/chain/strategy.js';
+import { slidesModelFor } from '../../lower-bound/problem/construction.js';
+import { chosenProblem } from '../../lower-bound/problem/problem.js';
+import { problemName } from '../../lower-bound/problem/words.js';
 import { expand } from '../../lower-bound/proof/expand.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { recordTrace } from '../../replication/trace/recorded-trace.js';
+import { impossibility } from '../../report/chain/conclusion.js';
 import { groupedCount } from '../../text/count.js';
+import { sentence } from '../../text/sentence.js';
+import { problemChain } from '../chain/problem-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type InputFile, openFile, openFor } from '../framework/input.js';
 import { windowsSubject } from '../lying.js';
 import { logOptions } from '../options/log.js';
 import { type OrLying, withoutLying } from '../options/model.js';
+import { assertSameProblem, refuseProblem } from '../options/problem.js';
 import { headerIn } from '../options/trace.js';
 import { checkProof, type ProofModelOptions, proofModel } from '../proof/check-proof.js';
 import { crashedRun } from '../recover/names.js';
@@ -35,12 +46,15 @@ export async function fileSubject(
     ? openFor(context, path, logOptions(given) ? 'explore --log' : 'explore')
     : openFile(context, path));
   const options = withoutLying(given);
+  const { name: format = 'chain' } = file.input.format ?? {};
+  if (format !== 'chain' || given.header || logOptions(given)) refuseProblem(given, 'this file');
   if (file.input.format?.name === 'windows' || options === undefined)
     return windowsSubject(given, file);
   refuseChainOptions(options, file.input.format?.name === 'proof');
   const result = await subjectOf(context, file, options);
   const { first } = file.input.reading;
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
+  if (result.subject.kind === 'given') assertSameProblem(result.subject.model, options);
   if (first === 1)
     await context.note('The page numbers processes from 0, so your p1 appears as p0.\n');
   return result.subject;
@@ -92,7 +106,7 @@ async function subjectOf(
     return givenChainSubject(await expandedProof(context, file, options), name);
   return format === 'replication'
     ? replicationSubject(await playStoryFile(file), name)
-    : givenChainSubject(file.input, name);
+    : givenChainSubject(file.input, name, chosenProblem(options));
 }
 
 /** The maximum number of links on a page. */
@@ -111,6 +125,27 @@ async function expandedProof(
   const { links } = result.verdict;
   if (links > MOST_LINKS) throw tooLong(links, name, quoted);
   return written(expand(read.proof, result.verdict));
+}
+
+/**
+ * The page for a model with a problem. A chain that is too long for a page is replaced by the
+ * slides' chain, which the page builds on demand, and which proves the same.
+ * @throws CommandError
+ */
+export async function problemSubject(
+  context: Context,
+  model: Model,
+  strategy: Strategy,
+): Promise<PageSubject> {
+  const chain = await problemChain(context, model, strategy);
+  const slides = length(chain.derivation) > MOST_LINKS && slidesModelFor(model, strategy);
+  if (slides) {
+    const theorem = sentence(impossibility(model));
+    return { ...generatedChainSubject(slides, strategy, undefined), theorem };
+  }
+  const result = await givenChainSubject(written(chain), problemName(model));
+  if (result.kind === 'invalid') throw new Error(result.diagnostic.message);
+  return result.subject;
 }
 
 function tooLong(links: bigint, source: string, quoted: string): CommandError {

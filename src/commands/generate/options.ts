@@ -1,12 +1,13 @@
 import type { Shard } from '../../lower-bound/chain/shard/shard.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
+import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
 import type { ExecutionOptions } from '../options/chain.js';
 import type { ModelOptions } from '../options/model.js';
 
 /** Everything that `generate` can write, the default first. */
 export const FORMATS = ['chain', 'json', 'ndjson', 'coq', 'proof', 'proof-json'] as const;
 
-export interface GenerateOptions extends ModelOptions, ExecutionOptions {
+export interface GenerateOptions extends ModelOptions, ExecutionOptions, ProblemChoice {
   readonly agreement?: number | undefined;
   readonly strategy: Strategy | 'shortest';
   readonly shard?: Shard | undefined;

@@ -7,13 +7,15 @@ import {
 } from '@commander-js/extra-typings';
 import { isExternal, programReference } from '../../isolation/load/modules.js';
 import { FORGES, type Forge, isByzantine } from '../../lower-bound/failures/adversary.js';
-import { DEMANDS, VALIDITIES, type Validity } from '../../refute/algorithm/property.js';
+import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
+import { DEMANDS } from '../../refute/algorithm/property.js';
 import type { FullSetting } from '../../refute/algorithm/setting.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { usageError } from '../framework/command-error.js';
 import { type AlgorithmModelOptions, agreementOption, valuesOption } from './model.js';
 import { numberBetween, wholeNumber } from './number.js';
 import { offering } from './offered.js';
+import { withProblemChoice } from './problem.js';
 
 export function algorithmArgument() {
   return offering(
@@ -92,10 +94,9 @@ export function withLimits<A extends unknown[], O extends OptionValues, G extend
 }
 
 /** The problem that the algorithm must solve. */
-export interface ProblemOptions {
+export interface ProblemOptions extends ProblemChoice {
   readonly property?: readonly string[] | undefined;
   readonly agreement?: number | undefined;
-  readonly validity?: Validity | undefined;
   readonly values?: number | undefined;
   readonly forge?: Forge | undefined;
   readonly signatures?: true | undefined;
@@ -103,8 +104,10 @@ export interface ProblemOptions {
 
 export function withProblem<A extends unknown[], O extends OptionValues, G extends OptionValues>(
   command: Command<A, O, G>,
+  aboutDefault = 'The default is proposed; with Byzantine failures it is unanimous, and only ' +
+    'correct inputs count',
 ) {
-  return command
+  const ofProblem = command
     .addOption(
       new Option(
         '--forge <messages>',
@@ -129,16 +132,8 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
       ),
     )
     .addOption(agreementOption())
-    .addOption(
-      new Option(
-        '--validity <kind>',
-        'validity condition: proposed (decide some input), unanimous (if all inputs are equal, ' +
-          'decide that value), commit (as in atomic commit), weak (like unanimous, but only in ' +
-          "failure-free executions), or sender (decide p0's input if p0 is correct). The default " +
-          'is proposed; with Byzantine failures it is unanimous, and only correct inputs count',
-      ).choices(VALIDITIES),
-    )
     .addOption(valuesOption());
+  return withProblemChoice(ofProblem, aboutDefault);
 }
 
 /** The options of a command that runs an algorithm, other than the number of processes. */
@@ -158,6 +153,8 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
     failures,
     agreement,
     validity,
+    uniform,
+    deadline,
     values,
     coin,
     assumeStateless,
@@ -179,6 +176,8 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
     values,
     agreement,
     validity,
+    uniform,
+    deadline,
     properties,
     coin,
     assumeStateless,

@@ -3,13 +3,15 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
 import { parseArgument } from './execution.js';
 import { type ModelOptions, modelOf } from './model.js';
 import { firstOption } from './naming.js';
 import { wholeNumber } from './number.js';
+import { askedProblem } from './problem.js';
 
 /** Command-line requirements on a chain, besides its model and its claim. */
-export interface DemandOptions {
+export interface DemandOptions extends ProblemChoice {
   readonly first?: number | undefined;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
@@ -38,6 +40,7 @@ export function demandsFrom(options: DemandOptions & Partial<ModelOptions>): Cha
   const model = modelDemand(options);
   return {
     model,
+    problem: askedProblem(options),
     from: endOf(from, '--from', options.first, model),
     to: endOf(to, '--to', options.first, model),
     witnesses,

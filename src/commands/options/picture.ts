@@ -17,6 +17,7 @@ import {
 } from './naming.js';
 import { positiveNumber, processNumber } from './number.js';
 import { formatOption, outputOption } from './output.js';
+import { withOptions } from './with-options.js';
 
 /** The title, size, theme and naming options that all drawing commands share. */
 export interface PictureSize extends NamingOptions {
@@ -89,11 +90,6 @@ export function withExecutionStyle<
   G extends OptionValues,
 >(command: Command<A, O, G>): Command<A, O & ExecutionStyle, G> {
   return withOptions(command, styleOptions());
-}
-
-function withOptions<T>(command: object, options: readonly Option[]): T {
-  for (const option of options) (command as Command).addOption(option);
-  return command as T;
 }
 
 function diagramOptions(): readonly Option[] {

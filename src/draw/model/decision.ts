@@ -1,8 +1,12 @@
 import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
 
 /** The text below an execution, as phrases that must not be split across lines. */
-export function decisionPhrases({ value, reason, required }: ForcedDecision<string>): string[] {
-  if (required !== undefined)
-    return [`decides ${value},`, 'but validity', `requires ${required}:`, 'contradiction'];
-  return reason === 'validity' ? [`decides ${value}`, 'by validity'] : [`decides ${value}`];
+export function decisionPhrases(decision: ForcedDecision<string>): string[] {
+  const { value, reason, required, because } = decision;
+  const why = because === undefined ? [] : `(${because})`.split(/ (?=and )/);
+  if (required !== undefined) {
+    const demand = ['but validity', `requires ${required}`, ...why];
+    return [`decides ${value},`, ...demand.with(-1, `${demand.at(-1)}:`), 'contradiction'];
+  }
+  return [`decides ${value}`, ...(reason === 'validity' ? ['by validity', ...why] : [])];
 }

@@ -11,6 +11,12 @@ import type { Viewport } from './viewport.js';
  */
 export type Decisions = readonly ({ readonly value: number; readonly round: number } | null)[];
 
+/** Like `Decisions`, but a value may be a variable. */
+export type DecisionMarks = readonly ({
+  readonly value: number | string;
+  readonly round: number;
+} | null)[];
+
 /** An execution, and how it is drawn. */
 export interface ExecutionDrawing {
   readonly model: Model;
@@ -20,7 +26,7 @@ export interface ExecutionDrawing {
   /** The causal past to highlight, while the rest is muted. */
   readonly past?: CausalPast | undefined;
   readonly viewport: Viewport;
-  readonly decisions?: Decisions | undefined;
+  readonly decisions?: DecisionMarks | undefined;
 }
 
 /**

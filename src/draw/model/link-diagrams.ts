@@ -2,8 +2,9 @@ import { CausalPast } from '../../lower-bound/link/causal-past.js';
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 import { type LinkMarks, linkMarks } from '../../lower-bound/link/link-marks.js';
 import type { LinkReason } from '../../lower-bound/link/link-reason.js';
+import { earlyDecision } from '../../lower-bound/problem/deadline-witness.js';
 import type { Arrow, Diagram } from './diagram.js';
-import { comparedRows, type Decisions, executionDiagram } from './execution-diagram.js';
+import { comparedRows, type DecisionMarks, executionDiagram } from './execution-diagram.js';
 import type { Viewport } from './viewport.js';
 
 /** Which messages a link's diagrams show. `essential` shows only those relevant to the link. */
@@ -25,15 +26,16 @@ export interface LinkDrawing {
   readonly viewer: number | undefined;
   readonly viewport: Viewport;
   readonly messages: ShownMessages;
-  readonly decisions?: { readonly before: Decisions; readonly after: Decisions } | undefined;
+  readonly decisions?: Readonly<Record<'before' | 'after', DecisionMarks>> | undefined;
 }
 
 /** The space-time diagrams of both executions of a link. */
 export function linkDiagrams(drawing: LinkDrawing): readonly [Diagram, Diagram] {
-  const { comparison, viewer, viewport, messages, decisions } = drawing;
+  const { comparison, viewer, viewport, messages } = drawing;
+  const { decisions = earlyDecisionOf(comparison, viewer) } = drawing;
   const { model } = comparison;
   const marks = drawing.reason && linkMarks(drawing.reason, model.n);
-  const draw = (side: 'first' | 'second', decided: Decisions | undefined): Diagram => {
+  const draw = (side: 'first' | 'second', decided: DecisionMarks | undefined): Diagram => {
     const shown = comparison[side];
     const past = viewer === undefined ? undefined : new CausalPast(model, shown, viewer);
     const plain = executionDiagram({ model, shown, marks, past, viewport, decisions: decided });
@@ -41,6 +43,20 @@ export function linkDiagrams(drawing: LinkDrawing): readonly [Diagram, Diagram] 
     return messages === 'all' ? diagram : withEssentials(diagram, viewer, marks);
   };
   return [draw('first', decisions?.before), draw('second', decisions?.after)];
+}
+
+/** A witness that decides early and then crashes is marked with the value v in both executions. */
+function earlyDecisionOf(
+  { model, first, second, standings }: Comparison,
+  viewer: number | undefined,
+): LinkDrawing['decisions'] {
+  const standing = viewer === undefined ? undefined : standings[viewer];
+  const round = standing && earlyDecision(model, [first.execution, second.execution], standing);
+  if (round === undefined) return undefined;
+  const decided = standings.map(({ process }) =>
+    process === viewer ? { value: 'v', round } : null,
+  );
+  return { before: decided, after: decided };
 }
 
 const LEFT_OUT = 'messages unrelated to the change are not shown';

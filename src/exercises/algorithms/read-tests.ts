@@ -1,6 +1,6 @@
 import { type Invalid, invalid, refused } from '../../input/diagnostic.js';
 import type { Located } from '../../input/located.js';
-import { modelFault, type Path } from '../../kernel/model/model.js';
+import { deadlineFault, modelFault, type Path } from '../../kernel/model/model.js';
 import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { modelWith } from '../../refute/algorithm/judged-model.js';
@@ -35,7 +35,7 @@ export function testsOf(
   for (const [i, data] of tests.entries()) {
     const at = (...field: Path) => json.at([...path, 'tests', i, ...field]);
     const model = modelWith(data, data.rounds ?? 0);
-    const fault = modelFault(model);
+    const fault = modelFault(model) ?? deadlineFault(data.deadline, model.failures);
     if (fault) return refused({ code: fault.code, at: at(), ...explainModelFault(fault, model) });
     const [field, message] = conflictIn(data, rules) ?? [];
     if (field && message) return invalid('format.schema', at(field), message);

@@ -1,6 +1,6 @@
+import { problemProperties } from '../../lower-bound/chain/format/schema.js';
 import { FORGES } from '../../lower-bound/failures/adversary.js';
 import { ALGORITHM_FAILURES } from '../../lower-bound/failures/failure-kinds.js';
-import { VALIDITIES } from '../../refute/algorithm/property.js';
 import type { Acceptable } from '../grading/assignment.js';
 
 const ACCEPTABLE: Readonly<Record<Acceptable, true>> = {
@@ -40,7 +40,7 @@ const test = {
       description: 'Standard properties, or those of the rules (default: consensus).',
     },
     agreement: integer(1, 'The number of different decisions that are allowed.'),
-    validity: { enum: VALIDITIES, description: 'The validity condition.' },
+    ...problemProperties,
     values: integer(2, 'The number of possible input values.'),
     forge: { enum: FORGES, description: 'What a Byzantine process may send.' },
     signatures: { type: 'boolean', description: 'Whether signatures are unforgeable.' },

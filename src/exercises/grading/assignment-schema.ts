@@ -1,4 +1,4 @@
-import { modelSchema } from '../../lower-bound/chain/format/schema.js';
+import { modelSchema, problemProperties } from '../../lower-bound/chain/format/schema.js';
 import { algorithmSchema } from '../algorithms/test-schema.js';
 import { FEEDBACK_HINTS } from './assignment.js';
 
@@ -22,6 +22,7 @@ const part = {
     },
     algorithm: algorithmSchema,
     model: modelSchema,
+    ...problemProperties,
     claim: { enum: ['bound', 'similar'], description: 'What the chain must prove.' },
     from: { type: 'string', description: 'The first execution, as in "0000 p0@1-p3".' },
     to: { type: 'string', description: 'The last execution.' },

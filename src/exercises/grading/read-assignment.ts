@@ -14,12 +14,13 @@ import {
 } from '../../lower-bound/chain/explain-execution.js';
 import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import { parseExecution } from '../../lower-bound/chain/notation.js';
+import { chosenProblem, type ProblemChoice } from '../../lower-bound/problem/problem.js';
 import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
 import { en } from '../texts/en.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';
 import { assignmentSchema } from './assignment-schema.js';
 
-interface PartData {
+interface PartData extends ProblemChoice {
   readonly name: string;
   readonly points?: number;
   readonly partial?: boolean;
@@ -68,7 +69,17 @@ function parseAssignment(bytes: Uint8Array): Assignment | Invalid {
   return { title, hints, parts, texts: en };
 }
 
-const CHAIN_FIELDS = ['model', 'claim', 'from', 'to', 'witnesses', 'links'];
+const CHAIN_FIELDS = [
+  'model',
+  'validity',
+  'uniform',
+  'deadline',
+  'claim',
+  'from',
+  'to',
+  'witnesses',
+  'links',
+];
 
 function algorithmPartOf(
   data: PartData,
@@ -91,12 +102,14 @@ function algorithmPartOf(
 }
 
 function partOf(data: PartData, json: Located, path: Path): Part | Invalid {
-  const { name, points = 1, model, claim, witnesses, links } = data;
+  const { name, points = 1, claim, witnesses, links } = data;
+  const problem = chosenProblem(data);
+  const model = { ...data.model, ...(problem && { problem }) };
   const fault = modelFault(model);
   if (fault)
     return refused({
       code: fault.code,
-      at: json.at([...path, 'model', ...fault.path]),
+      at: json.at([...path, ...(fault.path[0] === 'deadline' ? [] : ['model']), ...fault.path]),
       ...explainModelFault(fault, model),
     });
   const from = endOf(data.from, model, json, [...path, 'from']);

@@ -1,4 +1,5 @@
 import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
+import { whyWitnessIn } from '../../lower-bound/problem/deadline-witness.js';
 import { processNames } from '../../text/list.js';
 import type { ChainPart } from '../chain-part.js';
 import { positionWords } from '../position.js';
@@ -102,7 +103,8 @@ function conclusionOf({ before, after, comparison, witness, decisions }: ShownLi
     : 'can distinguish the executions';
   if (!comparison.witnesses.includes(witness))
     return faultWords(`p${witness} is not a witness, because it ${why}.`);
-  if (decisions === undefined) return h('p', {}, explained(conclusion(witness)));
+  if (decisions === undefined)
+    return h('p', {}, explained(whyWitnessIn(comparison, witness) ?? conclusion(witness)));
   const [first, second] = [before, after].map(({ index }) => `execution ${positionWords(index)}`);
   const words = brokenConclusion(comparison, witness, [
     { name: first!, decisions: decisions.before },

@@ -1,8 +1,9 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { type Chunks, openInput } from '../../input/input.js';
 import { Checker } from '../../kernel/chain/checker.js';
+import type { LinkFault, Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import type { Model, Path } from '../../kernel/model/model.js';
+import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js';
 import type { Step } from '../../lower-bound/chain/chain.js';
 import {
   explainLinkFault,
@@ -13,7 +14,8 @@ import { explainUnreadable } from '../../lower-bound/chain/explain-unreadable.js
 import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink, ReadResult } from '../../lower-bound/chain/format/result.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
-import { conclusion } from '../../report/chain/conclusion.js';
+import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
+import { aboutValidity, conclusion } from '../../report/chain/conclusion.js';
 import { refused, type SubjectResult, type VerdictWords } from './subject.js';
 
 /** The maximum number of executions on a page, and their maximum total length in characters. */
@@ -23,8 +25,12 @@ const [MOST, MOST_CHARACTERS] = [20_000, 6_000_000];
  * Builds the page subject for a user-written chain, checking the chain while reading it. A rejected
  * chain also gets a page if it has an execution to show.
  */
-export async function givenChainSubject(chunks: Chunks, file: string): Promise<SubjectResult> {
-  const collector = new Collector();
+export async function givenChainSubject(
+  chunks: Chunks,
+  file: string,
+  defaultProblem?: AgreementProblem,
+): Promise<SubjectResult> {
+  const collector = new Collector(defaultProblem);
   const input = await openInput(chunks);
   const result = await readChain(input, collector);
   const { checker } = collector;
@@ -54,6 +60,8 @@ class Collector implements ChainSink {
   checker: Checker | undefined;
   /** The number of valid executions read, including one reached by an invalid link. */
   count = 0;
+
+  constructor(readonly defaultProblem: AgreementProblem | undefined) {}
 
   model(model: Model): void {
     this.checker = new Checker(model);
@@ -100,14 +108,23 @@ function isShowable(result: ReadResult, checker: Checker | undefined): boolean {
 function verdictOf(file: string, fault: Diagnostic | undefined, checker: Checker): VerdictWords {
   const verdict = checker.verdict();
   if (fault === undefined && verdict.kind === 'accepted')
-    return { kind: 'accepted', words: conclusion(verdict) };
+    return {
+      kind: 'accepted',
+      words: [...conclusion(verdict), ...(verdict.model.problem ? aboutValidity(verdict) : [])],
+    };
   if (fault === undefined) throw new Error('a chain is rejected without a reason');
   const place = fault.at === undefined ? file : `${file}:${fault.at.line}:${fault.at.column}`;
   const link =
     verdict.kind === 'rejected' && isLinkFault(verdict.fault)
-      ? { link: verdict.index, reason: explainLinkFault(verdict.fault, checker.model).message }
+      ? { link: verdict.index, reason: linkReason(verdict.fault, verdict, checker.model) }
       : { link: undefined, reason: undefined };
   return { ...fault, kind: 'rejected', place, ...link };
+}
+
+/** Only a deadline or uniform agreement needs the executions for its reason. */
+function linkReason(fault: LinkFault, { before, execution }: Rejected, model: Model): string {
+  const pair = hasMoreWitnesses(model) ? ([before!, execution!] as const) : undefined;
+  return explainLinkFault(fault, model, 0, pair).message;
 }
 
 /** Formats as many of these steps as fit on a page, starting from the first. */

@@ -8,6 +8,7 @@ import { standingWords } from '../../lower-bound/chain/explain-standing.js';
 import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
 import { marksOf } from '../../lower-bound/link/link-marks.js';
 import { silenceAfter } from '../../lower-bound/link/link-reason.js';
+import { whyWitnessIn } from '../../lower-bound/problem/deadline-witness.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 
@@ -106,7 +107,10 @@ export function hidingWords({ witnesses }: Comparison): string {
 }
 
 /** Describes the outcome after the last round. */
-export function endWords({ witnesses }: Comparison): string {
+export function endWords(comparison: Comparison): string {
+  const { witnesses } = comparison;
+  const early = whyWitnessIn(comparison, witnesses[0]);
+  if (early !== undefined) return early;
   return witnesses.length === 0
     ? 'This is not a link, because no process is correct in both and has the same view.'
     : `After the last round, p${witnesses[0]} still has the same view in both.`;

@@ -1,13 +1,23 @@
 import type { Diagnostic, Position } from '../../input/diagnostic.js';
 import { openInput, type TextSource } from '../../input/input.js';
 import { Checker } from '../../kernel/chain/checker.js';
+import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Accepted, Rejected, Verdict } from '../../kernel/chain/verdict.js';
-import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
-import { type Model, modelFault, type Path } from '../../kernel/model/model.js';
-import { allPropose } from '../failures/omissions.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import {
+  type AgreementProblem,
+  type Model,
+  modelFault,
+  type Path,
+} from '../../kernel/model/model.js';
 import { type ChainDemands, claimOf, type DemandFault, otherModel } from './demands.js';
 import { readChain } from './format/read.js';
-import type { ChainSink, InvalidExecution, ReadResult } from './format/result.js';
+import {
+  type ChainSink,
+  type InvalidExecution,
+  modelForSink,
+  type ReadResult,
+} from './format/result.js';
 import { hasSameMessages, isSame } from './same-execution.js';
 
 /** An error in a chain: the kernel rejects it, it misses a requirement, or it cannot be parsed. */
@@ -72,8 +82,9 @@ export class ChainJudge implements ChainSink {
   /** The number of links between distinct executions. */
   #different = 0;
   #last: Execution | undefined;
-  /** The first execution, once `append` has replaced the checker that knew it. */
   #start: Execution | undefined;
+  /** Whether `append` has replaced the checker that knew the first execution. */
+  #isAppended = false;
   /** The fault in the last execution, held until its position is known. */
   #found: ((at: Position) => ChainFault) | undefined;
 
@@ -86,13 +97,17 @@ export class ChainJudge implements ChainSink {
   get knownModel(): Model | undefined {
     const { n, f, rounds, ...kind } = this.demands.model ?? {};
     if (n === undefined || f === undefined || rounds === undefined) return undefined;
-    const model = { n, f, rounds, ...kind };
+    const model = modelForSink({ n, f, rounds, ...kind }, this);
     return modelFault(model) ? undefined : model;
+  }
+
+  get defaultProblem(): AgreementProblem | undefined {
+    return this.demands.problem ?? this.demands.model?.problem;
   }
 
   model(model: Model, at: (path: Path) => Position): void {
     this.#checker = new Checker(model, this.demands.claim);
-    const fault = otherModel(model, this.demands.model);
+    const fault = otherModel(model, this.demands);
     if (fault === undefined) return;
     this.#add({ kind: 'demand', at: at(fault.path), fault });
     this.#isOtherModel = true;
@@ -108,6 +123,7 @@ export class ChainJudge implements ChainSink {
     const named = isLinked || index === 0 ? witness : undefined;
     const rejected = this.checker.push(execution, named);
     if (rejected) return this.#reject({ ...rejected, index }, execution);
+    if (index === 0) this.#start = execution;
     const fault = this.#demandFault(execution, witness, index);
     if (fault) {
       this.#found = (at) => ({ kind: 'demand', at, fault });
@@ -127,9 +143,7 @@ export class ChainJudge implements ChainSink {
     const { demands, checker } = this;
     if (demands.executions || this.#different < (demands.links ?? 0)) return false;
     if (checker.count === 0 || !this.#last || !this.#isSame(this.#last, start)) return false;
-    const soFar = checker.verdict();
-    // Only the claim `bound` rejects an unfinished chain. Its start has been checked.
-    this.#start ??= soFar.kind === 'accepted' ? soFar.start : allPropose(checker.model.n, 0);
+    this.#isAppended = true;
     this.#checker = new Checker(checker.model);
     this.#checker.push(end);
     this.#last = end;
@@ -196,9 +210,9 @@ export class ChainJudge implements ChainSink {
   /** The verdict on the whole chain, if it has no fault so far. */
   #verdict(): Verdict {
     const verdict = this.checker.verdict();
-    const start = this.#start;
+    const start = this.#isAppended ? this.#start : undefined;
     if (start === undefined || verdict.kind === 'rejected') return verdict;
-    const [links, proven] = [this.#count - 1, claimOf(start, verdict.end)];
+    const [links, proven] = [this.#count - 1, claimOf(verdict.model, start, verdict.end)];
     const { claim = proven } = this.demands;
     return claim === 'bound' && proven !== 'bound'
       ? wrongEnd(links, verdict.end)
@@ -254,8 +268,11 @@ export class ChainJudge implements ChainSink {
       return verdict.kind === 'rejected' ? verdict : undefined;
     }
     const execution = this.#last;
-    if (this.demands.claim !== 'bound' || !execution || isUnanimous(execution, 1)) return undefined;
-    return wrongEnd(this.#count - 1, execution);
+    if (this.demands.claim !== 'bound' || !execution) return undefined;
+    const { model } = this.checker;
+    const first = (this.#start && forcedValue(model, this.#start)) ?? 0;
+    const isForced = forcedValue(model, execution) === 1 - first;
+    return isForced ? undefined : wrongEnd(this.#count - 1, execution);
   }
 
   #endFault(): DemandFault | undefined {

@@ -1,7 +1,9 @@
+import { areForcedApart } from '../../kernel/chain/problem.js';
 import type { Claim } from '../../kernel/chain/verdict.js';
-import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
-import type { Model, Path } from '../../kernel/model/model.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js';
 import { count, plural } from '../../text/count.js';
+import { problemFields } from '../problem/words.js';
 import type { Explanation } from './explain-execution.js';
 import { briefExecution } from './notation.js';
 import { normalizeModel } from './variant.js';
@@ -12,8 +14,13 @@ import { normalizeModel } from './variant.js';
  */
 export interface ChainDemands {
   readonly claim?: Claim | undefined;
-  /** The given fields must match. `failures` and `values` default to crashes and 2. */
+  /**
+   * The given fields must match. The others default to crashes, 2 values and the slides' consensus.
+   * A chain that states no problem is checked for this one.
+   */
   readonly model?: Partial<Model> | undefined;
+  /** Like `model.problem`, but without a requirement on the rest of the model. */
+  readonly problem?: AgreementProblem | undefined;
   readonly from?: Execution | undefined;
   readonly to?: Execution | undefined;
   /** Every link must name its witness. */
@@ -50,33 +57,37 @@ export type DemandFault = { readonly path: Path } & (
   | { readonly code: 'claim.links'; readonly found: number }
 );
 
-/** What a chain with these ends proves: the bound if it leads from α^0 to α^n. */
-export function claimOf(start: Execution, end: Execution): Claim {
-  return isUnanimous(start, 0) && isUnanimous(end, 1) ? 'bound' : 'similar';
+/** What a chain with these ends proves: the bound if validity forces them apart. */
+export function claimOf(model: Model, start: Execution, end: Execution): Claim {
+  return areForcedApart(model, start, end) ? 'bound' : 'similar';
 }
 
 /** Finds the first field in which the model differs from the required one. */
-export function otherModel(found: Model, wanted: ChainDemands['model']): DemandFault | undefined {
-  if (wanted === undefined) return undefined;
-  const [own, asked] = [withDefaults(found), withDefaults(wanted)];
+export function otherModel(found: Model, demands: ChainDemands): DemandFault | undefined {
+  const [own, asked] = [withDefaults(found), withDefaults(requiredOf(found, demands))];
   const key = KEYS.find((it) => asked[it] !== undefined && asked[it] !== own[it]);
   return key && { code: 'claim.model', path: [key], key, found };
 }
 
-const withDefaults = (model?: Partial<Model>) => ({ failures: 'crash', values: 2, ...model });
+function requiredOf(found: Model, { model = found, problem }: ChainDemands): Partial<Model> {
+  return { ...model, ...(problem && { problem }) };
+}
 
-const KEYS = ['n', 'f', 'rounds', 'failures', 'values'] as const;
+function withDefaults(model?: Partial<Model>) {
+  const problem = problemFields(model?.problem ?? { validity: 'weak' }).join(' ');
+  return { failures: 'crash', values: 2, ...model, problem };
+}
+
+const KEYS = ['n', 'f', 'rounds', 'failures', 'values', 'problem'] as const;
 
 export function explainDemand(fault: DemandFault, demands: ChainDemands, first = 0): Explanation {
   switch (fault.code) {
     case 'claim.model': {
       const { key } = fault;
-      const [found, wanted] = [normalizeModel(fault.found), demands.model].map(
-        (it) => withDefaults(it)[key],
+      const [found, wanted] = [normalizeModel(fault.found), requiredOf(fault.found, demands)].map(
+        (it) => (key === 'problem' ? '' : `${key}=`) + withDefaults(it)[key],
       );
-      return {
-        message: `this chain is for ${key}=${found}, but ${key}=${wanted} is required`,
-      };
+      return { message: `this chain is for ${found}, but ${wanted} is required` };
     }
     case 'claim.start':
     case 'claim.end': {

@@ -1,6 +1,7 @@
+import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, type Step, Walk } from './chain.js';
-import { type ForcedDecision, validDecision } from './forced-decision.js';
+import type { ForcedDecision } from './forced-decision.js';
 
 /** Consecutive executions of a chain. */
 export interface Excerpt {
@@ -29,7 +30,7 @@ export function excerpt(chain: Chain, from: bigint, to: bigint): Excerpt {
     steps.push({ index, ...step, name: walk.name });
   }
   // The links of a generated chain are valid by construction, and there can be too many to check.
-  const value = validDecision(chain.start);
+  const value = forcedValue(chain.model, chain.start);
   const reason = from > 0n ? 'link' : 'validity';
   return { model: chain.model, steps, forced: value === undefined ? undefined : { value, reason } };
 }

@@ -9,6 +9,7 @@ import {
   type ModelFault,
   modelFault,
   type OmissionKind,
+  VALIDITIES,
 } from '../../kernel/model/model.js';
 import { count, ordinal, range } from '../../text/count.js';
 import { list } from '../../text/list.js';
@@ -35,7 +36,7 @@ export function modelDiagnostic(
   );
 }
 
-export function explainModelFault({ code, found }: ModelFault, model: Model): Explanation {
+export function explainModelFault({ code, path, found }: ModelFault, model: Model): Explanation {
   switch (code) {
     case 'model.processes':
       return {
@@ -56,8 +57,18 @@ export function explainModelFault({ code, found }: ModelFault, model: Model): Ex
       return {
         message: `values=${found}: the number of values must be between 2 and ${MAX_VALUES}`,
       };
+    case 'model.problem':
+      return { message: `${path[0]}=${found}: ${PROBLEM_RULES[String(path[0])]}` };
   }
 }
+
+const PROBLEM_RULES: Readonly<Record<string, string>> = {
+  validity: `the validity condition must be ${list(VALIDITIES, 'or')}`,
+  values: 'a chain for this problem supports only the inputs 0 and 1',
+  f: 'a chain for this problem needs a correct process, so f must be less than n',
+  deadline: `the deadline must list rounds from 0 to ${MAX_ROUNDS} that do not decrease`,
+  failures: 'a deadline depends on the number of faulty processes, and this model has none',
+};
 
 /** Explains why execution `index` (from 0) of a chain is invalid in its model. */
 export function explainExecution(

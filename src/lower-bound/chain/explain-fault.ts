@@ -71,7 +71,9 @@ function studentHint(rejected: Rejected, model: Model, first: number): Explanati
     case 'link.witness-faulty':
       return {
         message: `${linkName(rejected, first)}: the witness p${fault.witness + first} is faulty`,
-        hint: 'choose a witness that is correct in both executions',
+        hint: model.problem?.uniform
+          ? 'a witness must be correct in one execution, and reach that deadline with the same view'
+          : 'choose a witness that is correct in both executions',
       };
     case 'link.no-witness':
       return {

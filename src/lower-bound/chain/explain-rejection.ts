@@ -4,6 +4,8 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { range } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { hasMoreWitnesses, whyNoWitness } from '../problem/deadline-witness.js';
+import { whyForced, whyNotForced } from '../problem/words.js';
 import { type Explanation, explainExecution } from './explain-execution.js';
 import { differenceStory, sideName, standingWords } from './explain-standing.js';
 import { briefExecution } from './notation.js';
@@ -33,10 +35,15 @@ export function linkName({ index, before, execution }: Rejected, first: number):
 export function explainClaimFault(
   code: ClaimFault['code'],
   execution: Execution | undefined,
-  { n }: Model,
+  model: Model,
   first = 0,
 ): Explanation {
+  const { n, problem } = model;
   const name = nameOf(execution, first);
+  if (problem && execution) {
+    const verb = code === 'claim.start' ? 'starts' : 'ends';
+    return { message: `the chain ${verb} at ${name}, ${endWords(model, execution, first)}` };
+  }
   switch (code) {
     case 'chain.empty':
       return {
@@ -48,6 +55,15 @@ export function explainClaimFault(
     case 'claim.end':
       return { message: `the chain ends at ${name}, not at α^${n} = ${all('1', n)}` };
   }
+}
+
+/** Why an execution cannot be the second end of a chain for a problem, or either end. */
+export function endWords(model: Model, end: Execution, first: number): string {
+  const why = whyForced(model, end, first);
+  const { validity } = model.problem!;
+  return why === undefined
+    ? `where validity forces no decision because ${whyNotForced(validity, end, first)}`
+    : `where validity forces the same decision as at the start because ${why}`;
 }
 
 function all(digit: string, n: number): string {
@@ -73,6 +89,12 @@ export function explainLinkFault(
   first = 0,
   executions?: readonly [Execution, Execution],
 ): Explanation {
+  if (executions && 'standings' in fault && hasMoreWitnesses(model)) {
+    const { standings } = fault;
+    const shown = 'witness' in fault ? [standings[fault.witness]!] : standings.slice(0, MOST_SHOWN);
+    const message = shown.map((it) => whyNoWitness(model, executions, it, first)).join('; ');
+    return { message, hint: witnessHint(standings, first) ?? NO_WITNESS };
+  }
   if (fault.code === 'link.no-witness') {
     const hint = silenceHint(fault.standings, model, first) ?? SMALLER_LINKS;
     return { message: reasons(fault.standings, first), hint };
@@ -154,7 +176,8 @@ function witnessHint(standings: readonly ProcessComparison[], first: number): st
   if (witnesses.length === 0) return undefined;
   const advice = `use ${list(witnesses.slice(0, MOST_SHOWN), 'or')} as the witness`;
   const changed = standings.find((it) => it.difference?.cause.kind === 'input');
-  return changed && witnesses.length === 1
+  const isUnaware = standings.every((it) => !it.witness || !(it.faulty ?? it.difference));
+  return changed && isUnaware && witnesses.length === 1
     ? `${advice}; it does not hear from p${changed.process + first}`
     : advice;
 }

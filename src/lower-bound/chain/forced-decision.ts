@@ -1,5 +1,6 @@
 import { Checker } from '../../kernel/chain/checker.js';
-import { type Execution, isUnanimous, type Value } from '../../kernel/model/execution.js';
+import { forcedValue } from '../../kernel/chain/problem.js';
+import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Step } from './chain.js';
 
@@ -10,17 +11,13 @@ export interface ForcedDecision<V = Value> {
   readonly reason: 'validity' | 'link';
   /** The other value that validity requires here, if the chain has reached a contradiction. */
   readonly required?: V | undefined;
-}
-
-/** The decision that validity requires, if all inputs are equal and nothing fails. */
-export function validDecision(execution: Execution): Value | undefined {
-  const input = execution.inputs[0]!;
-  return isUnanimous(execution, input) ? input : undefined;
+  /** Why validity forces a value here, if the chain states a problem. */
+  readonly because?: string | undefined;
 }
 
 /**
- * Follows the forced decision along a chain. It starts at a failure-free execution with equal
- * inputs, and stops at the first link that the checker rejects.
+ * Follows the forced decision along a chain. It starts where validity forces one,
+ * and stops at the first link that the checker rejects.
  */
 export class DecisionTracker {
   #carried: { readonly value: Value; readonly checker: Checker } | undefined;
@@ -29,7 +26,7 @@ export class DecisionTracker {
 
   /** The decision in the next execution. `known` is the decision that unseen links force in it. */
   next({ execution, witness }: Step, known?: ForcedDecision): ForcedDecision | undefined {
-    const valid = validDecision(execution);
+    const valid = forcedValue(this.model, execution);
     if (this.#carried?.checker.push(execution, witness)) this.#carried = undefined;
     const carried = this.#carried?.value ?? (known?.reason === 'link' ? known.value : undefined);
     const value = carried ?? valid;

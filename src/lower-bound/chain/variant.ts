@@ -1,5 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { type AlgorithmModel, failuresName } from '../failures/adversary.js';
+import { chosenProblem } from '../problem/problem.js';
+import { problemFields } from '../problem/words.js';
 
 /** Whether the model has only crashes and binary inputs. */
 export function isBinaryCrashModel(model: Model): boolean {
@@ -7,13 +9,16 @@ export function isBinaryCrashModel(model: Model): boolean {
 }
 
 /** Returns the model without the fields that have default values. */
-export function normalizeModel({ n, f, rounds, failures = 'crash', values = 2 }: Model): Model {
+export function normalizeModel(model: Model): Model {
+  const { n, f, rounds, failures = 'crash', values = 2 } = model;
+  const problem = model.problem && chosenProblem(model.problem);
   return {
     n,
     f,
     rounds,
     ...(failures === 'crash' ? {} : { failures }),
     ...(values === 2 ? {} : { values }),
+    ...(problem && { problem }),
   };
 }
 
@@ -27,9 +32,9 @@ export function writtenModel(model: AlgorithmModel): object {
  * Different models never have the same text.
  */
 export function modelText(model: Model, separator = ' '): string {
-  return Object.entries(writtenModel(model))
-    .map(([key, value]) => `${key}=${value}`)
-    .join(separator);
+  const sizes = Object.entries(writtenModel(model)).filter(([key]) => key !== 'problem');
+  const problem = problemFields(normalizeModel(model).problem);
+  return [...sizes.map(([key, value]) => `${key}=${value}`), ...problem].join(separator);
 }
 
 /** Formats a model for use in a sentence: `n=4, f=2, rounds=2`. */

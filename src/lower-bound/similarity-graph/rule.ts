@@ -1,6 +1,7 @@
 import { membersOf } from '../../collections/bits.js';
 import type { UnionFind } from '../../collections/union-find.js';
 import type { Value } from '../../kernel/model/execution.js';
+import { requiredValue, withoutFailure } from '../problem/problem.js';
 import { knownValues } from './known-values.js';
 import { componentsOf, type SimilarityGraph, seenIn } from './similarity-graph.js';
 
@@ -48,11 +49,14 @@ function unanimousFacets(
   knowing: Int32Array,
   value: Value,
 ): ReadonlyMap<number, number> {
+  const { values = 2 } = graph.tree.model;
+  const requires = Array.from({ length: 1 << values }, (_, known) =>
+    requiredValue('unanimous', withoutFailure(membersOf(known)), values),
+  );
   const found = new Map<number, number>();
   for (let x = 0; x < graph.facetCount; x++) {
-    const seen = seenIn(graph, x);
-    if (seen.length > 0 && seen.every((view) => knowing[view] === 1 << value))
-      found.set(components.find(x), x);
+    const known = seenIn(graph, x).reduce((all, view) => all | knowing[view]!, 0);
+    if (requires[known] === value) found.set(components.find(x), x);
   }
   return found;
 }

@@ -18,10 +18,12 @@ export interface NamedProblem {
   readonly properties: readonly string[];
   readonly agreement: number;
   readonly validity: Validity;
+  readonly deadline?: readonly number[];
 }
 
-export function named({ properties, agreement, validity }: Problem): NamedProblem {
-  return { properties: properties.map(nameOfProperty), agreement, validity };
+export function named({ properties, agreement, validity, deadline }: Problem): NamedProblem {
+  const names = properties.map(nameOfProperty);
+  return { properties: names, agreement, validity, ...(deadline && { deadline }) };
 }
 
 /**
@@ -34,11 +36,14 @@ export function problemFor(
     properties = ['agreement', 'validity', 'termination'],
     agreement = CONSENSUS.agreement,
     validity,
+    uniform = false,
+    deadline,
   }: Demands,
 ): Problem {
   const { algorithm } = simulator;
   const invariants = checksOf(algorithm).filter(({ kind }) => kind === 'always');
-  const asked = properties
+  const implied = [uniform ? 'uniform' : [], deadline ? 'termination' : []].flat();
+  const asked = [...properties, ...implied.filter((name) => !properties.includes(name))]
     .filter((name) => invariants.every((it) => it.name !== name))
     .map((name) => DEMANDS.find((it) => it === name) ?? ownProperty(algorithm, name));
   const brought = invariants.map((it) => propertyOfCheck(it, simulator));
@@ -46,6 +51,7 @@ export function problemFor(
   return {
     ...defaults,
     ...(validity && { validity }),
+    ...(deadline && { deadline, ignoresEarlyDecisions: !algorithm.early }),
     agreement,
     properties: [...asked, ...brought],
   };

@@ -1,4 +1,5 @@
 import {
+  deadlineFault,
   isWithin,
   MAX_ROUNDS,
   type Model,
@@ -54,6 +55,7 @@ export interface Setting {
 interface Selection extends Pick<AlgorithmModel, 'customProperty' | 'isBroadcast'> {
   readonly validity?: Validity | undefined;
   readonly properties?: readonly string[] | undefined;
+  readonly deadline?: readonly number[] | undefined;
 }
 
 /**
@@ -73,7 +75,7 @@ export function modelOf(
     ...(customProperty !== undefined && { customProperty }),
     ...((setting.isBroadcast || setting.validity === 'sender') && { isBroadcast: true as const }),
   };
-  const fault = modelFault(model);
+  const fault = modelFault(model) ?? deadlineFault(setting.deadline, model.failures);
   if (fault) return { kind: 'no-model', fault };
   const unsupported = sizeFault(algorithm, model);
   if (unsupported) return { kind: 'faulty', fault: unsupported };

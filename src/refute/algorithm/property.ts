@@ -1,5 +1,6 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
+import { allows, type Validity } from '../../lower-bound/problem/problem.js';
 import type { Predicate, RoundSnapshot, Summary } from './algorithm.js';
 import { writeData } from './data-text.js';
 import type { Outcome } from './outcome.js';
@@ -30,17 +31,8 @@ export interface RoundInvariant {
 /** The standard properties, in the order in which they are checked. */
 export const DEMANDS: readonly Demand[] = ['agreement', 'validity', 'termination', 'uniform'];
 
-/**
- * The validity condition. `proposed`: the decision is some process's input. `unanimous`: if all
- * inputs are equal, that value is decided. `commit`: 1 (commit) only if all inputs are 1, and 0
- * (abort) only if an input is 0, a process fails or a message is lost. `weak`: like `unanimous`,
- * but only in failure-free executions, which is enough for a chain. `sender`, for broadcast: if p0
- * is correct, every correct process decides p0's input. With Byzantine failures, only the inputs of
- * correct processes count, and the default is `unanimous` instead of `proposed`.
- */
-export type Validity = (typeof VALIDITIES)[number];
-
-export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak', 'sender'] as const;
+export { VALIDITIES } from '../../kernel/model/model.js';
+export type { Validity };
 
 /** The problem that an algorithm must solve. */
 export interface Problem {
@@ -49,6 +41,10 @@ export interface Problem {
   /** Maximum number of distinct decisions: 1 for consensus, k for k-set agreement. */
   readonly agreement: number;
   readonly validity: Validity;
+  /** Makes termination stricter: the round by which to decide with 0, 1, … faulty processes. */
+  readonly deadline?: readonly number[];
+  /** With a deadline: true if only decisions after the last round count, since `early` is unset. */
+  readonly ignoresEarlyDecisions?: boolean;
   /** Whether validity only counts the inputs of correct processes, as with Byzantine failures. */
   readonly ignoresFaultyInputs?: boolean;
   /** @deprecated No search reads this any more. */
@@ -62,6 +58,13 @@ export interface Demands {
   /** Maximum number of distinct decided values. */
   readonly agreement?: number | undefined;
   readonly validity?: Validity | undefined;
+  /** Whether to check uniform agreement in addition to the properties. */
+  readonly uniform?: boolean | undefined;
+  /**
+   * The round by which correct processes must decide if 0, 1, … processes are faulty. With more
+   * failures, they decide by the last round. It is checked as part of termination.
+   */
+  readonly deadline?: readonly number[] | undefined;
 }
 
 /** Consensus as defined for the lower bound. */
@@ -83,7 +86,13 @@ export type Violation =
       readonly process: number;
       readonly value: Value;
     }
-  | { readonly property: 'termination'; readonly process: number }
+  | {
+      readonly property: 'termination';
+      readonly process: number;
+      /** The deadline, if the process decides only after it. */
+      readonly deadline?: number;
+      readonly ignoresEarlyDecisions?: boolean;
+    }
   | {
       readonly property: 'own';
       readonly name: string;
@@ -99,21 +108,21 @@ export interface Counterexample extends Outcome {
 
 /** The first violation in the outcome, or undefined if all properties hold. */
 export function counterexample(outcome: Outcome, problem: Problem): Counterexample | undefined {
-  const violation = violationIn(summaryOf(outcome), problem, outcome.execution);
+  const violation = violationIn(summaryOf(outcome), problem, outcome);
   const { execution, decisions } = outcome;
   return violation && { execution, decisions, violation };
 }
 
-/** Invariants are skipped unless `execution` is given. */
+/** Invariants are skipped without `execution`. A deadline needs `decisions` for their rounds. */
 export function violationIn(
   summary: Summary,
   problem: Problem,
-  execution?: Execution,
+  { execution, decisions = [] }: Partial<Outcome> = {},
 ): Violation | undefined {
   for (const property of problem.properties) {
     const violation =
       typeof property === 'string'
-        ? VIOLATIONS[property](summary, problem)
+        ? VIOLATIONS[property](summary, problem, decisions)
         : (ownViolation(summary, property) ??
           (execution && property.invariant?.violationIn(execution)));
     if (violation) return violation;
@@ -134,44 +143,41 @@ export function nameOfProperty(it: Demand | OwnProperty | Violation): string {
 }
 
 const VIOLATIONS: Readonly<
-  Record<Demand, (summary: Summary, problem: Problem) => Violation | undefined>
+  Record<
+    Demand,
+    (summary: Summary, problem: Problem, decided: Outcome['decisions']) => Violation | undefined
+  >
 > = {
   agreement: (summary, { agreement }) =>
     disagreement(summary, 'agreement', agreement, (p) => summary.isCorrect[p]!),
   uniform: (summary, { agreement }) => disagreement(summary, 'uniform', agreement, () => true),
   validity: (summary, { validity, ignoresFaultyInputs }) => {
-    const inputs = summary.inputs.filter((_, p) => !ignoresFaultyInputs || summary.isCorrect[p]);
-    const counted = { ...summary, inputs };
-    const process = summary.decisions.findIndex(
-      (value, p) => value !== undefined && !ALLOWS[validity](counted, value, p),
+    const { inputs, decisions, isCorrect, isMessageLost = false } = summary;
+    const facts = {
+      inputs: inputs.filter((_, p) => !ignoresFaultyInputs || isCorrect[p]),
+      hasFailure: isMessageLost || isCorrect.includes(false),
+      broadcast: isCorrect[0] ? inputs[0] : undefined,
+    };
+    // Only a broadcast leaves faulty processes free to decide anything.
+    const isBound = (p: number): boolean => validity !== 'sender' || isCorrect[p]!;
+    const process = decisions.findIndex(
+      (value, p) => value !== undefined && isBound(p) && !allows(validity, facts, value),
     );
     return process < 0
       ? undefined
-      : { property: 'validity', validity, process, value: summary.decisions[process]! };
+      : { property: 'validity', validity, process, value: decisions[process]! };
   },
-  termination: ({ decisions, isCorrect }) => {
-    const process = isCorrect.findIndex((it, p) => it && decisions[p] === undefined);
-    return process < 0 ? undefined : { property: 'termination', process };
+  termination: ({ decisions, isCorrect }, problem, decided) => {
+    const property = 'termination';
+    const undecided = isCorrect.findIndex((it, p) => it && decisions[p] === undefined);
+    if (undecided >= 0) return { property, process: undecided };
+    const deadline = problem.deadline?.[isCorrect.filter((it) => !it).length];
+    if (deadline === undefined) return undefined;
+    const process = isCorrect.findIndex((it, p) => it && decided[p]!.round > deadline);
+    const note = problem.ignoresEarlyDecisions && { ignoresEarlyDecisions: true };
+    return process < 0 ? undefined : { property, process, deadline, ...note };
   },
 };
-
-type Allows = (summary: Summary, value: Value, process: number) => boolean;
-
-const ALLOWS: Readonly<Record<Validity, Allows>> = {
-  proposed: ({ inputs }, value) => inputs.includes(value),
-  unanimous: ({ inputs }, value) => inputs.includes(value) || new Set(inputs).size > 1,
-  commit: (summary, value) =>
-    value === 1
-      ? summary.inputs.every((it) => it === 1)
-      : value === 0 && (summary.inputs.includes(0) || hasFailure(summary)),
-  weak: (summary, value, p) => hasFailure(summary) || ALLOWS.unanimous(summary, value, p),
-  sender: ({ inputs, isCorrect }, value, p) =>
-    !isCorrect[0] || !isCorrect[p] || value === inputs[0],
-};
-
-function hasFailure({ isCorrect, isMessageLost = false }: Summary): boolean {
-  return isMessageLost || isCorrect.includes(false);
-}
 
 /** If there are too many distinct decisions, reports one process per value. */
 function disagreement(

@@ -26,7 +26,7 @@ export function settingOf(
   { model, coin }: { readonly model: AlgorithmModel; readonly coin?: number | undefined },
 ): FullSetting {
   const { n, f, rounds, values = 2, forge, signatures } = model;
-  const { properties, agreement = 1, validity, assumeStateless } = asked;
+  const { properties, agreement = 1, validity, uniform, deadline, assumeStateless } = asked;
   return {
     n,
     f,
@@ -37,6 +37,8 @@ export function settingOf(
     values,
     agreement,
     validity,
+    uniform,
+    deadline,
     properties,
     coin,
     assumeStateless,

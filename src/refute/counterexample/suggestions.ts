@@ -34,6 +34,7 @@ export function suggestionsFor(
 ): readonly OptionSuggestion[] {
   const signing = aboutSignatures(simulator, found);
   if (isBroadcast(simulator, problem, found)) return [...signing, 'sender'];
+  if ('deadline' in found.violation) return signing;
   return isFailureFree(found.execution) && sent.length > 0 ? ['own-message'] : signing;
 }
 

@@ -62,11 +62,11 @@ export const MAX_UNMERGED = 1_000_000;
 
 /**
  * Executions that are enough for a proof, if they can be run in about a minute or are canonical. A
- * custom property may hold in the canonical executions and fail in others.
+ * custom property or a deadline may hold in the canonical executions and fail in others.
  */
 export function sufficientList({ simulator, problem }: StageSubject): ExecutionList | undefined {
   const { canonical, all } = adversaryOf(simulator.model);
-  if (canonical && !hasCustomProperty(problem)) return canonical;
+  if (canonical && !hasCustomProperty(problem) && !problem.deadline) return canonical;
   return (all?.count() ?? Number.POSITIVE_INFINITY) <= MAX_UNMERGED ? all : undefined;
 }
 

@@ -9,6 +9,7 @@ import { linkHeadline } from '../../lower-bound/chain/explain-rejection.js';
 import { differenceStory } from '../../lower-bound/chain/explain-standing.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
+import { hasMoreWitnesses, whyNoWitness } from '../../lower-bound/problem/deadline-witness.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
 import type { Answer } from '../answer.js';
@@ -16,6 +17,7 @@ import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import {
+  aboutValidity,
   carriedOver,
   chanceData,
   chanceWords,
@@ -66,8 +68,13 @@ export function faultAnswer(result: NotAccepted): Answer {
  */
 export function provenAnswer(file: string, proven: ProvenChain, first = 0, why = false): Answer {
   const { claim, model, links, start, end, shard } = proven;
-  const [result, ...meaning] = [...conclusion(proven, { first }), ...carriedOver(proven)];
-  const isBound = claim === 'bound';
+  const [result, ...meaning] = [
+    ...conclusion(proven, { first }),
+    ...aboutValidity(proven, first),
+    ...carriedOver(proven),
+  ];
+  // The corollary for randomised algorithms is about the slides' consensus.
+  const isBound = claim === 'bound' && model.problem === undefined;
   const details = why
     ? [...reasoning(proven), ...(isBound ? [chanceWords(model, links)] : [])]
     : [];
@@ -155,6 +162,12 @@ function brokenLink(
   const pair = [before, execution] as const;
   const lineAt = (line: number): string | undefined => style.sourceLine?.(file, line);
   const names = typedLink(pair, diagnostic.at?.line ?? 0, lineAt, first);
+  if ('standings' in fault && hasMoreWitnesses(model)) {
+    const shown = 'witness' in fault ? [fault.standings[fault.witness]!] : fault.standings;
+    const reasons = shown.map((it) => `  ${whyNoWitness(model, pair, it, first)}.\n`).join('');
+    const details = `  first   ${names[0]}\n  second  ${names[1]}\n\n${reasons}`;
+    return { headline: linkHeadline(fault, first), details };
+  }
   switch (fault.code) {
     case 'link.view-differs': {
       const { witness, standings } = fault;

@@ -1,14 +1,18 @@
+import { forcedValue } from '../../kernel/chain/problem.js';
 import type { Accepted } from '../../kernel/chain/verdict.js';
 import { isUnanimous } from '../../kernel/model/execution.js';
-import type { Model } from '../../kernel/model/model.js';
+import { type Model, modelFault } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { claimOf } from '../../lower-bound/chain/demands.js';
+import { endWords } from '../../lower-bound/chain/explain-rejection.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { AcceptedLong, Merged } from '../../lower-bound/chain/shard/merge.js';
 import { formatShard, type Shard } from '../../lower-bound/chain/shard/shard.js';
 import { failureFields } from '../../lower-bound/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../../lower-bound/failures/bounds.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
+import { deadlineClause, problemName, whyForced } from '../../lower-bound/problem/words.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
 import { sentence } from '../../text/sentence.js';
@@ -25,7 +29,7 @@ export function conclusion(
   proven: ProvenChain,
   { first = 0 } = {},
 ): readonly [result: string, meaning: string] {
-  const { links, start, end, shard } = proven;
+  const { model, links, start, end, shard } = proven;
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
   if (BigInt(links) === 0n)
     return [`a single execution, ${from}, with no links.`, 'This proves nothing yet.'];
@@ -33,12 +37,12 @@ export function conclusion(
   const merged =
     'results' in proven ? `, merged from ${count(proven.results, 'trusted result')}` : '';
   const ends = `from ${from} to ${to}${merged}`;
-  if (claimOf(start, end) === 'bound') {
+  if (claimOf(model, start, end) === 'bound') {
     const subject = 'cases' in proven ? length : `a valid chain of ${length}`;
     return [`${subject} ${ends}.`, theorem(proven)];
   }
   const part = shard ? `shard ${formatShard(shard)}` : 'a valid chain';
-  return [`${length}, but not the lower bound (${part} ${ends}).`, whatIsMissing(proven)];
+  return [`${length}, but not the lower bound (${part} ${ends}).`, whatIsMissing(proven, first)];
 }
 
 function theorem({ model, isByzantine }: ProvenChain): string {
@@ -53,8 +57,8 @@ export function carriedOver({ isByzantine }: ProvenChain): readonly string[] {
 
 /** Like `conclusion`, for an exercise, which may ask for only part of the lower bound. */
 export function exerciseConclusion(chain: Accepted): readonly string[] {
-  const { start, end } = chain;
-  if (claimOf(start, end) === 'bound') return conclusion(chain);
+  const { model, start, end } = chain;
+  if (claimOf(model, start, end) === 'bound') return conclusion(chain);
   const ends = `from ${briefExecution(start)} to ${briefExecution(end)}`;
   return [`a valid chain of ${lengthWords(chain)} ${ends}.`];
 }
@@ -67,11 +71,10 @@ export function reasoning(proven: ProvenChain): readonly string[] {
     ...('cases' in proven
       ? [`The proof uses ${count(proven.cases.length, 'lemma case')}, each checked once.`]
       : []),
-    'Each link has a witness: a process that is correct in both executions and has the same ' +
-      'view in both.',
-    `So every algorithm that solves ${consensus(model)} ${modelPhrase(model)} decides the same ` +
+    `Each link has a witness: ${witnessWords(model)}.`,
+    `So every algorithm that solves ${problemName(model)} ${modelPhrase(model)} decides the same ` +
       'value at both ends.',
-    ...(claimOf(start, end) === 'bound'
+    ...(claimOf(model, start, end) === 'bound' && !model.problem
       ? ['But validity requires deciding 0 when all inputs are 0, and 1 when all inputs are 1.']
       : []),
     ...('results' in proven
@@ -80,14 +83,45 @@ export function reasoning(proven: ProvenChain): readonly string[] {
   ];
 }
 
+function witnessWords(model: Model): string {
+  if (!hasMoreWitnesses(model))
+    return 'a process that is correct in both executions and has the same view in both';
+  const where = model.problem?.uniform ? 'one execution' : 'both executions';
+  return `a process that is correct in ${where}, and has the same view in both until it decides`;
+}
+
+/**
+ * For a chain with a problem, why its ends are forced. For one that misses the slides' bound, the
+ * validity condition for which it is a proof.
+ */
+export function aboutValidity({ model, start, end, shard }: ProvenChain, first = 0): string[] {
+  if (model.problem) {
+    if (claimOf(model, start, end) !== 'bound') return [];
+    const [from, to] = [start, end].map((it) => whyForced(model, it, first));
+    const [one, other] = [start, end].map((it) => forcedValue(model, it));
+    return [`Validity forces ${one} at the start (${from}), but ${other} at the end (${to}).`];
+  }
+  const isWhole = [start, end].every((it) => forcedValue(model, it) !== undefined);
+  const validity = (['unanimous', 'commit', 'sender'] as const).find((it) => {
+    const stronger = { ...model, problem: { validity: it } };
+    return !modelFault(stronger) && claimOf(stronger, start, end) === 'bound';
+  });
+  return validity && !isWhole && !shard ? [`It proves the bound with --validity ${validity}.`] : [];
+}
+
 function lengthWords(proven: ProvenChain): string {
   const digits = proven.links.toString().length;
   const size = 'cases' in proven && digits > 12 ? ` (${digits} digits)` : '';
   return count(proven.links, 'link') + size;
 }
 
-function whatIsMissing({ model: { n }, start, end, shard }: ProvenChain): string {
+function whatIsMissing({ model, start, end, shard }: ProvenChain, first: number): string {
+  const { n, problem } = model;
   if (shard) return 'Check the other shards, then merge the results.';
+  if (problem)
+    return forcedValue(model, start) === undefined
+      ? `The chain starts ${endWords(model, start, first)}.`
+      : `The chain ends ${endWords(model, end, first)}.`;
   if (isUnanimous(start, 1) && isUnanimous(end, 0))
     return 'Reverse the chain to prove the lower bound: it must start where all inputs are 0.';
   const [zeros, ones] = ['0', '1'].map((digit) => (n <= 12 ? digit.repeat(n) : `all-${digit}`));
@@ -96,7 +130,8 @@ function whatIsMissing({ model: { n }, start, end, shard }: ProvenChain): string
 
 /** The theorem for one model. */
 export function impossibility(model: Model): string {
-  return `no algorithm solves ${consensus(model)} ${modelPhrase(model)}.`;
+  const condition = deadlineClause(model.problem);
+  return `no algorithm solves ${problemName(model)} ${modelPhrase(model)}${condition}.`;
 }
 
 /** A phrase such as `in 1 round with n=3 processes and up to 1 crash`. */
@@ -105,11 +140,6 @@ export function modelPhrase(model: Model): string {
     `in ${count(model.rounds, 'round')} with n=${count(model.n, 'process')} and ` +
     failuresOf(model).budget(model.f)
   );
-}
-
-/** The problem to solve: consensus on 0 and 1, or on more values. */
-export function consensus({ values = 2 }: Model): string {
-  return values === 2 ? 'consensus' : `consensus on ${values} values`;
 }
 
 /*

@@ -4,24 +4,39 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { explainStanding, faultyWords } from '../../lower-bound/chain/explain-standing.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
+import {
+  hasMoreWitnesses,
+  whyNoWitness,
+  whyWitness,
+} from '../../lower-bound/problem/deadline-witness.js';
+import { problemName } from '../../lower-bound/problem/words.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { consensus, modelPhrase } from './conclusion.js';
+import { modelPhrase } from './conclusion.js';
 
 /** Whether two executions of a model are similar, and what follows for algorithms. */
 export function similarityWords(
   model: Model,
-  { witnesses }: Extract<Similarity, { kind: 'compared' }>,
+  { witnesses, standings }: Extract<Similarity, { kind: 'compared' }>,
   style: Style,
   first = 0,
+  pair?: readonly [Execution, Execution],
 ): string {
+  if (pair && hasMoreWitnesses(model) && standings.every((it) => it.faulty ?? it.difference)) {
+    const [witness] = witnesses;
+    if (witness !== undefined)
+      return `${style.good('similar')}: ${whyWitness(model, pair, standings[witness]!, first)}`;
+    const reasons = standings.map((it) => `\n${whyNoWitness(model, pair, it, first)}.`);
+    return `${style.bad('not similar')}: no process is a witness${reasons.join('')}`;
+  }
   if (witnesses.length === 0)
     return `${style.bad('not similar')}: no process is correct and has the same view in both`;
-  const names = list(witnesses.map((p) => `p${p + first}`));
+  const unaware = standings.filter((it) => !(it.faulty ?? it.difference));
+  const names = list(unaware.map(({ process }) => `p${process + first}`));
   return (
     `${style.good('similar')}: ${names} cannot distinguish the executions\n` +
-    `Every algorithm that solves ${consensus(model)} ${modelPhrase(model)} decides the same ` +
+    `Every algorithm that solves ${problemName(model)} ${modelPhrase(model)} decides the same ` +
     'value in both.'
   );
 }

@@ -1,6 +1,8 @@
 import type { Value } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
 import { DecisionTracker, type ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
+import { deadlineWords, problemName, whyForced } from '../../lower-bound/problem/words.js';
 import { count } from '../../text/count.js';
 import { impossibility } from '../chain/conclusion.js';
 
@@ -35,18 +37,18 @@ export function chainDecisions(
       value: named(value),
       reason,
       required: required === undefined ? undefined : named(required),
+      ...(model.problem && { because: whyForced(model, step.execution) }),
     };
   });
   const to = decisions.findIndex((it) => it?.required !== undefined);
   const from = decisions.findLastIndex((it, i) => i === 0 || (i < to && it?.reason === 'validity'));
   const isBroken = decisions.some((it, i) => decisions[i - 1] && it?.reason !== 'link');
   const sentences = [
-    `Suppose that an algorithm solves consensus in ${count(model.rounds, 'round')}.`,
+    supposition(model),
     ...(decisions[0]?.reason === 'link'
       ? [`Validity and the links before this excerpt force the decision ${decisions[0].value}.`]
       : []),
-    'Each ∼ preserves the decision, because the process next to it has the same view ' +
-      'on both sides.',
+    ...linkRule(model),
     ...(isBroken ? ['The decision is not carried across ≁, which is an invalid link.'] : []),
     ...(to < 0 ? [] : [`The result contradicts validity, so ${impossibility(model)}`]),
   ];
@@ -55,4 +57,24 @@ export function chainDecisions(
     contradiction: to < 0 ? undefined : [from, to],
     caption: decisions.some(Boolean) ? sentences.join(' ') : undefined,
   };
+}
+
+function supposition(model: Model): string {
+  const { problem, rounds } = model;
+  const name = problem ? problemName(model) : 'consensus';
+  const deadline = problem?.deadline ? `, and decides ${deadlineWords(problem.deadline)}` : '';
+  return `Suppose that an algorithm solves ${name} in ${count(rounds, 'round')}${deadline}.`;
+}
+
+function linkRule({ problem }: Model): readonly string[] {
+  const until = problem?.deadline ? ' until it decides' : '';
+  const sentences = [
+    'Each ∼ preserves the decision, because the process next to it has the same view on both ' +
+      `sides${until}.`,
+    problem?.deadline &&
+      'A process decides at its mark, because it has the same view as in an execution whose ' +
+        'deadline has come.',
+    problem?.uniform && 'Agreement is uniform, so the others must follow it even if it fails.',
+  ];
+  return sentences.flatMap((sentence) => sentence || []);
 }

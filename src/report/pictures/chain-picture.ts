@@ -28,6 +28,11 @@ import { compare } from '../../lower-bound/link/comparison.js';
 import { executionSummary } from '../../lower-bound/link/execution-summary.js';
 import { linkReason } from '../../lower-bound/link/link-reason.js';
 import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
+import {
+  earlyDecision,
+  hasMoreWitnesses,
+  whyWitnessIn,
+} from '../../lower-bound/problem/deadline-witness.js';
 import type { Work } from '../../work.js';
 import { impossibility } from '../chain/conclusion.js';
 import { type ChainDecisions, chainDecisions, type DecisionOptions } from './chain-decisions.js';
@@ -43,6 +48,9 @@ export interface ChainPictureOptions extends PictureOptions, DecisionOptions {}
  * number.
  */
 const LONGEST_NAME = 20;
+
+/** A chain with more links than this is drawn as its lemmas, unless a part of it is selected. */
+export const LONGEST_STRIP = 63n;
 
 /** Builds the picture of an excerpt, yielding the number of executions drawn so far. */
 export function* chainPicture(
@@ -67,7 +75,11 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   const { decisions, caption } = decided;
   const breaks = stageBreaks(excerpt);
   const stepAt = (i: number): DrawnStep | undefined =>
-    excerpt.steps[i] && { ...shownStep(excerpt, i, 'strip'), blank, decision: decisions[i] };
+    excerpt.steps[i] && {
+      ...withEarlyDecisions(shownStep(excerpt, i, 'strip'), excerpt, i, decisions[i]?.value),
+      blank,
+      decision: decisions[i],
+    };
   const shown: DrawnStep[] = [];
   const cells: PictureCell[] = [];
   for (let step = stepAt(0); step; ) {
@@ -84,6 +96,26 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   };
   const whole = stripOf(shown, cells, options);
   return blank ? whole : { ...whole, caption, isChain: true, links };
+}
+
+/** Marks where the witnesses of an execution's two links decide, if only that makes them count. */
+function withEarlyDecisions(step: DrawnStep, excerpt: Excerpt, i: number, value = 'v'): DrawnStep {
+  const { model, steps } = excerpt;
+  if (!hasMoreWitnesses(model)) return step;
+  const rounds = new Map<number, number>();
+  for (const at of [i, i + 1].filter((it) => it > 0 && it < steps.length)) {
+    const pair = [steps[at - 1]!.execution, steps[at]!.execution] as const;
+    const { witness } = linkTo(excerpt, at).relation;
+    const standing = compare(model, ...pair).standings[witness ?? -1];
+    const round = standing && earlyDecision(model, pair, standing);
+    if (round !== undefined) rounds.set(witness!, Math.min(round, rounds.get(witness!) ?? round));
+  }
+  const events = step.run.events.map((log, p) => {
+    if (!rounds.has(p)) return log;
+    const after = log.findIndex((it) => it.kind === 'compute' && it.round === rounds.get(p));
+    return log.toSpliced(Math.max(0, after) + 1, 0, { kind: 'decide', value });
+  });
+  return { ...step, run: { ...step.run, events } };
 }
 
 /**
@@ -209,7 +241,7 @@ function linkTo({ model, steps }: Excerpt, i: number): Pick<DrawnLink, 'relation
   const witness = step?.witness ?? result.witnesses[0];
   const isSimilar = witness !== undefined && result.witnesses.includes(witness);
   const differ = result.standings
-    .filter((it) => it.faulty === undefined && it.difference !== undefined)
+    .filter((it) => it.faulty === undefined && !it.witness)
     .map((it) => it.process);
   return { relation: { kind: isSimilar ? 'similar' : 'different', witness }, differ };
 }
@@ -252,7 +284,8 @@ export function linkPicture(
   const { sign, witness } = signOf(relation);
   const title = `${names[0]} ${sign}${witness} ${names[1]}`;
   const sentences = [...changeSentences(reason), ...newsSentences(reason)];
-  const caption = `${title}: ${[...sentences, judgement(relation)].join(' ')}`;
+  const last = whyWitnessIn(comparison, relation.witness) ?? judgement(relation);
+  const caption = `${title}: ${[...sentences, last].join(' ')}`;
   const [one, two] = executions.map((execution) => description(execution, model));
   const cells = [
     { diagram: first!, name: names[0], relation: undefined },

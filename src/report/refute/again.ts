@@ -96,6 +96,8 @@ function optionWords(
     agreement: agreement !== 1 && `--agreement ${agreement}`,
     values: values !== agreement + 1 && `--values ${values}`,
     validity: validity !== undefined && `--validity ${validity}`,
+    uniform: setting.uniform === true && '--uniform',
+    deadline: setting.deadline !== undefined && `--deadline ${setting.deadline.join()}`,
     coin: coin !== undefined && `--coin ${coin}`,
     assumeStateless: assumeStateless && '--assume-stateless',
   };

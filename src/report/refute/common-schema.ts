@@ -1,4 +1,8 @@
-import { headerSchema, modelSchema } from '../../lower-bound/chain/format/schema.js';
+import {
+  headerSchema,
+  modelSchema,
+  problemProperties,
+} from '../../lower-bound/chain/format/schema.js';
 import { ALGORITHM_FAILURES } from '../../lower-bound/failures/failure-kinds.js';
 import { VALIDITIES } from '../../refute/algorithm/property.js';
 
@@ -52,16 +56,19 @@ export const model = object(
 export const judged = {
   algorithm: { ...text, description: 'The name of the algorithm.' },
   model,
-  problem: object({
-    properties: {
-      ...texts,
-      description:
-        'agreement, validity, termination, uniform (agreement among all processes, including ' +
-        'faulty ones), or a custom property of the algorithm.',
+  problem: object(
+    {
+      properties: {
+        ...texts,
+        description:
+          'agreement, validity, termination, uniform (agreement among all processes, including ' +
+          'faulty ones), or a custom property of the algorithm.',
+      },
+      agreement: { ...number, description: 'Maximum number of distinct decided values.' },
+      validity: { enum: VALIDITIES },
     },
-    agreement: { ...number, description: 'Maximum number of distinct decided values.' },
-    validity: { enum: VALIDITIES },
-  }),
+    { deadline: problemProperties.deadline },
+  ),
   notes: { ...texts, description: 'Additional notes on the result.' },
 };
 
@@ -106,7 +113,10 @@ export const violation = {
       value: decided,
       ...explanation,
     }),
-    object({ property: { const: 'termination' }, process: number, ...explanation }),
+    object(
+      { property: { const: 'termination' }, process: number, ...explanation },
+      { deadline: number, ignoresEarlyDecisions: { type: 'boolean' } },
+    ),
     object(
       { property: { const: 'own' }, name: text, ...explanation },
       { reason: text, round: number },

@@ -191,7 +191,8 @@ function withWrongDecisions({ marks, columns }: Diagram, violation: Violation): 
   const framed = marks.map((mark) =>
     mark.kind === 'decide' && named.includes(mark.at.row) ? { ...mark, isWrong: true } : mark,
   );
-  if (violation.property !== 'termination' || columns.length === 0) return framed;
+  const isUndecided = violation.property === 'termination' && violation.deadline === undefined;
+  if (!isUndecided || columns.length === 0) return framed;
   const at = { row: violation.process, column: columns.length - 1, side: 'end' } as const;
   const look = { emphasis: 'plain', changed: false, isWrong: true } as const;
   return [...framed, { kind: 'decide', at, text: 'none', ...look }];

@@ -288,9 +288,10 @@ export function modelWords(model: Model): string {
   return `${count(model.rounds, 'round')} with n=${processes} and ${failures}`;
 }
 
-export function propertyNames({ properties, agreement }: Judgement['problem']): string {
+export function propertyNames({ properties, agreement, deadline }: Judgement['problem']): string {
   const kind = agreement > 1 ? `${agreement}-set ` : '';
   const name = (property: string): string => {
+    if (property === 'termination' && deadline) return `termination (deadline ${deadline.join()})`;
     if (property === 'agreement') return `${kind}agreement`;
     return property === 'uniform' ? `uniform ${kind}agreement` : propertyName(property);
   };

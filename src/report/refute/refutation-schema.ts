@@ -42,6 +42,8 @@ const options: ForEachOption<object> = {
   values: number,
   agreement: number,
   validity: text,
+  uniform: { type: 'boolean' },
+  deadline: { type: 'array', items: number },
   properties: texts,
   coin,
   assumeStateless: { type: 'boolean' },

@@ -22,15 +22,13 @@ import {
   type ChainSink,
   continuesAfterError,
   type LinkSyntax,
+  modelForSink,
   type ReadResult,
 } from './result.js';
 import { ExecutionScanner } from './scan.js';
-import { executionSchema, firstHeaderSchema, headerSchema } from './schema.js';
+import { executionSchema, headerSchemas } from './schema.js';
 
-const headerFaults = [
-  formatValidator('chain', firstHeaderSchema),
-  formatValidator('chain', headerSchema),
-] as const;
+const headerFaults = headerSchemas.map((schema) => formatValidator('chain', schema));
 const executionFault = validator(executionSchema, 'run "sameview schema chain" to see the schema');
 
 /** Maximum number of bytes of executions to buffer until the model is known. */
@@ -150,7 +148,7 @@ export class JsonReader implements ChainReader {
   }
 
   #setModel(header: Located): ReadResult | undefined {
-    const { model } = header.value as { model: Model };
+    const model = modelForSink((header.value as { model: Model }).model, this.sink);
     const fault = modelDiagnostic(model, (key) => header.at(['model', key]));
     if (fault) return refused(fault);
     this.#model = model;
@@ -300,10 +298,10 @@ export class JsonReader implements ChainReader {
   }
 }
 
-/** Checks the header. Version 1 allows fewer model fields. */
+/** Checks the header. Earlier versions allow fewer model fields. */
 function headerFault(header: Located): Diagnostic | undefined {
   const { version } = (header.value ?? {}) as { version?: unknown };
-  return headerFaults[version === 1 ? 0 : 1](header);
+  return (headerFaults[Number(version) - 1] ?? headerFaults.at(-1)!)(header);
 }
 
 /** The value of a digit. The model rejects anything else. */

@@ -1,7 +1,7 @@
 import { type Diagnostic, refused } from '../../../input/diagnostic.js';
 import { type Chunks, openInput } from '../../../input/input.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
-import type { Model, Path } from '../../../kernel/model/model.js';
+import type { AgreementProblem, Model, Path } from '../../../kernel/model/model.js';
 import { PackedExecution } from '../../../kernel/model/packed-execution.js';
 import type { Excerpt, NumberedStep } from '../excerpt.js';
 import { explainExecutionFault } from '../explain-execution.js';
@@ -30,12 +30,14 @@ export async function readExcerpt(
   to: bigint | undefined,
   most: number,
   findsDecision = false,
+  defaultProblem?: AgreementProblem,
 ): Promise<ReadExcerpt> {
   const tooFar = from + BigInt(most);
   const collector = new Collector(
     from,
     to === undefined || to > tooFar ? tooFar : to,
     findsDecision,
+    defaultProblem,
   );
   const input = await openInput(chunks);
   const result = await readChain(input, collector);
@@ -70,6 +72,7 @@ class Collector implements ChainSink {
     readonly from: bigint,
     readonly to: bigint,
     readonly findsDecision: boolean,
+    readonly defaultProblem: AgreementProblem | undefined,
   ) {}
 
   get needsNames(): boolean {

@@ -1,10 +1,13 @@
 import type { Diagnostic, Invalid, Position } from '../../../input/diagnostic.js';
 import type { Reader } from '../../../input/reader.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
-import type { Model, Path } from '../../../kernel/model/model.js';
+import type { AgreementProblem, Model, Path } from '../../../kernel/model/model.js';
+import { chosenProblem } from '../../problem/problem.js';
 
 /** Receives a chain while it is read. */
 export interface ChainSink {
+  /** The problem of a chain that does not state one. */
+  readonly defaultProblem?: AgreementProblem | undefined;
   /** Receives the validated model, before any execution. `at` locates its fields. */
   model(model: Model, at: (path: Path) => Position): void;
   /**
@@ -28,6 +31,12 @@ export interface ChainSink {
   ): boolean;
   /** @deprecated Use `continueAfterError`, which takes precedence if a sink has both. */
   isToReadOn?(at: Position, unreadable: Diagnostic | undefined): boolean;
+}
+
+/** The model that a file states, with the sink's problem if the file has none. */
+export function modelForSink({ problem: stated, ...model }: Model, sink: ChainSink): Model {
+  const problem = chosenProblem(stated ?? sink.defaultProblem ?? {});
+  return { ...model, ...(problem && { problem }) };
 }
 
 /** Asks the sink whether to continue after an error, under either name of its method. */

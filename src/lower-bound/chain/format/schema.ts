@@ -1,7 +1,7 @@
-import type { Model } from '../../../kernel/model/model.js';
+import { type Model, VALIDITIES } from '../../../kernel/model/model.js';
 import { FAILURES } from '../../failures/failure-kinds.js';
 import { OMISSION_KINDS } from '../../failures/omissions.js';
-import { isBinaryCrashModel } from '../variant.js';
+import { isBinaryCrashModel, normalizeModel } from '../variant.js';
 
 /**
  * The JSON Schemas (2020-12) for the chain formats. Numbers are left to model validation, which
@@ -37,6 +37,33 @@ export const modelSchema = {
     values: {
       type: 'integer',
       description: 'The number of possible input values. The default is 2.',
+    },
+  },
+} as const;
+
+/** The fields of a problem, which assignments have too. */
+export const problemProperties = {
+  validity: { enum: VALIDITIES, description: 'The validity condition.' },
+  uniform: { type: 'boolean', description: 'Whether agreement also binds faulty processes.' },
+  deadline: {
+    type: 'array',
+    items: { type: 'integer' },
+    description:
+      'The round by which correct processes decide if 0, 1, … processes are faulty. With more ' +
+      'failures, they decide by the last round.',
+  },
+} as const;
+
+const modelThree = {
+  ...modelSchema,
+  properties: {
+    ...modelSchema.properties,
+    problem: {
+      type: 'object',
+      description: 'The problem, if it is not consensus with weak validity.',
+      properties: problemProperties,
+      required: ['validity'],
+      additionalProperties: false,
     },
   },
 } as const;
@@ -89,19 +116,14 @@ const execution = {
   additionalProperties: false,
 } as const;
 
-/**
- * The latest format version. Version 1 supports only crashes and binary inputs, and the writer uses
- * it whenever that is enough.
- */
-const LATEST = 2;
-
-/** The earliest version of the format that can describe a model. */
+/** The earliest version of the format that can describe a model, which is what the writer uses. */
 export function versionOf(model: Model): number {
-  return isBinaryCrashModel(model) ? 1 : LATEST;
+  if (normalizeModel(model).problem) return 3;
+  return isBinaryCrashModel(model) ? 1 : 2;
 }
 
 const format = { const: 'sameview/chain' } as const;
-const versions = { enum: [1, 2] } as const;
+const versions = { enum: [1, 2, 3] } as const;
 
 export const executionSchema = { $schema: DIALECT, ...execution } as const;
 
@@ -112,31 +134,31 @@ export const headerSchema = {
   properties: {
     format,
     version: versions,
-    model: modelSchema,
+    model: modelThree,
     executions: { type: 'array', maxItems: 0 },
   },
   required: ['format', 'version', 'model'],
   additionalProperties: false,
 } as const;
 
-/** The version 1 header. */
-export const firstHeaderSchema = {
+/** The header of each version, starting with 1. */
+export const headerSchemas = [modelOne, modelSchema, modelThree].map((model) => ({
   ...headerSchema,
-  properties: { ...headerSchema.properties, model: modelOne },
-} as const;
+  properties: { ...headerSchema.properties, model },
+}));
 
 export const chainSchema = {
   $schema: DIALECT,
-  title: 'sameview/chain 1 and 2',
+  title: 'sameview/chain 1 to 3',
   description:
     'A chain of executions. As NDJSON, the first line is this object without executions, ' +
     'and each line after it is one execution. Version 1 has neither failures nor values ' +
-    'in its model.',
+    'in its model, and only version 3 has a problem.',
   type: 'object',
   properties: {
     format,
     version: versions,
-    model: modelSchema,
+    model: modelThree,
     executions: { type: 'array', items: { $ref: '#/$defs/execution' } },
   },
   required: ['format', 'version', 'model'],
@@ -144,5 +166,9 @@ export const chainSchema = {
   if: { properties: { version: { const: 1 } }, required: ['version'] },
   // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
   then: { properties: { model: modelOne } },
+  else: {
+    if: { properties: { version: { const: 3 } } },
+    else: { properties: { model: modelSchema } },
+  },
   $defs: { execution },
 } as const;

@@ -12,11 +12,18 @@ import { Reading } from '../../../input/reading.js';
 import type { FastPath, Meant, TextGrammar } from '../../../input/text-reader.js';
 import type { Failures, Model, Path } from '../../../kernel/model/model.js';
 import { quote } from '../../../text/json.js';
+import { chosenProblem, type Validity } from '../../problem/problem.js';
 import { explainExecution, modelDiagnostic } from '../explain-execution.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
 import { plainNotation, wrapSeparator } from './markup.js';
 import { OutlineReader } from './outline.js';
-import { type ChainSink, continuesAfterError, type LinkSyntax, type ReadResult } from './result.js';
+import {
+  type ChainSink,
+  continuesAfterError,
+  type LinkSyntax,
+  modelForSink,
+  type ReadResult,
+} from './result.js';
 import { notALink, unexpected } from './syntax-hint.js';
 import { TextScanner } from './text-scanner.js';
 
@@ -25,21 +32,19 @@ type Stop = Exclude<ReadResult, { readonly kind: 'complete' }>;
 
 const [HASH, TILDE] = [0x23, 0x7e];
 
-const MODEL_FIELD = /^\s*(?:rounds|failures|values|first)\s*=/;
+const MODEL_FIELD = /^\s*(?:rounds|failures|values|first|validity|uniform|deadline)\s*=/;
+
+const PROBLEM_KEYS = ['validity', 'uniform', 'deadline'];
 
 const MODEL: ModelGrammar = {
   needed: ['n', 'f'],
-  optional: ['rounds', 'failures', 'values', 'first'],
-  words: ['failures'],
+  optional: ['rounds', 'failures', 'values', 'first', ...PROBLEM_KEYS],
+  words: ['failures', 'validity', 'deadline'],
   example: 'n=3 f=1 rounds=1',
 };
 
-/** Version 1 has neither `failures` nor `values`. */
-const FIRST_MODEL: ModelGrammar = {
-  ...MODEL,
-  optional: ['rounds', 'first'],
-  later: ['failures', 'values'],
-};
+/** The keys that versions 1 and 2 do not have. */
+const LATER_KEYS = [['failures', 'values', ...PROBLEM_KEYS], PROBLEM_KEYS];
 
 /** The text format of chains (docs/reference/notation.md). */
 export class ChainGrammar implements TextGrammar<ReadResult> {
@@ -72,11 +77,13 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   }
 
   modelLine(version: number): ModelGrammar {
-    return version === 1 ? FIRST_MODEL : MODEL;
+    return { ...MODEL, later: LATER_KEYS[version - 1] ?? [] };
   }
 
   model(line: ModelLine): Diagnostic | undefined {
-    const model = modelOfLine(line);
+    if ((line.number('uniform') ?? 0) > 1)
+      return diagnosticOf('format.schema', line.at('uniform'), 'uniform must be 0 or 1');
+    const model = modelForSink({ ...modelOfLine(line), ...problemOfLine(line) }, this.sink);
     const fault = modelDiagnostic(model, line.at);
     if (fault) return fault;
     const first = line.number('first') ?? this.reading.first;
@@ -273,4 +280,15 @@ export function modelOfLine(line: ModelLine): Model {
     ...(failures === undefined ? {} : { failures }),
     ...(values === undefined ? {} : { values }),
   };
+}
+
+function problemOfLine(line: ModelLine): Pick<Model, 'problem'> {
+  if (PROBLEM_KEYS.every((key) => line.word(key) === undefined)) return {};
+  const deadline = line.word('deadline');
+  const choice = {
+    validity: line.word('validity') as Validity | undefined,
+    uniform: line.number('uniform') === 1,
+    deadline: deadline?.split(',').map((it) => (/^\d+$/.test(it) ? Number(it) : Number.NaN)),
+  };
+  return { problem: chosenProblem(choice) ?? { validity: 'weak' } };
 }

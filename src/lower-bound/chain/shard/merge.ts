@@ -150,7 +150,7 @@ function unfinished(sorted: readonly FiledShard[]): MergeResult | undefined {
 function whole(model: Model, sorted: readonly FiledShard[], claim: Claim | undefined): MergeResult {
   const outcomes = sorted.map(({ result }) => result.outcome as Similar);
   const [{ start }, { end }] = [outcomes[0]!, outcomes.at(-1)!];
-  const proven = claimOf(start, end);
+  const proven = claimOf(model, start, end);
   if (claim === 'bound' && proven !== 'bound')
     return isUnanimous(start, 0)
       ? rejectedAt(sorted.at(-1)!, 'end', 'claim.end', explainClaimFault('claim.end', end, model))

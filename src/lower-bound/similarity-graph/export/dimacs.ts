@@ -1,5 +1,6 @@
 import type { Value } from '../../../kernel/model/execution.js';
 import { modelText } from '../../chain/variant.js';
+import { requiredValue, withoutFailure } from '../../problem/problem.js';
 import { notationOf } from '../outline.js';
 import { type SimilarityGraph, seenIn, unanimous } from '../similarity-graph.js';
 
@@ -64,8 +65,9 @@ function* valid(graph: SimilarityGraph): Generator<Clause> {
   const { values = 2 } = graph.tree.model;
   yield 'Validity: if all inputs are v and no process fails, every process decides v.';
   for (let value = 0; value < values; value++) {
+    const required = requiredValue('weak', withoutFailure([value]), values)!;
     for (const view of seenIn(graph, unanimous(graph.tree, value)))
-      yield [decides(graph, view, value)];
+      yield [decides(graph, view, required)];
   }
 }
 

@@ -8,6 +8,7 @@ import {
   isRunning,
   type ProcessFate,
   type ProcessStatus,
+  type RoundEvents,
   statusesIn,
   withRound,
 } from '../fate.js';
@@ -33,16 +34,25 @@ export function* continuations(
   done: number,
 ): Generator<Execution> {
   if (done === model.rounds) return yield past;
+  for (const events of everyRound(model, fates, statusesIn(past), done + 1))
+    yield* continuations(model, fates, withRound(model, past, events), done + 1);
+}
+
+/** Everything that the adversary can do in one round, the mildest first. */
+export function* everyRound(
+  model: Model,
+  fates: Fates,
+  before: readonly ProcessStatus[],
+  round: number,
+): Generator<RoundEvents> {
   const { mostAtOnce, mostFailing, mostLost } = failuresOf(model);
-  const [round, before] = [done + 1, statusesIn(past)];
   const budget = mostFailing(model) - before.filter((it) => it !== 'correct').length;
   const choices = before.map((status) => fatesOf(fates, status, round));
   for (const chosen of assignments(choices, before, Math.min(mostAtOnce, budget))) {
     if (isRepeated(chosen, choices)) continue;
     for (const lost of subsets(losableIn(model, chosen), mostLost(model))) {
       const isLost = (from: number, to: number) => lost.includes(from * model.n + to);
-      const next = withRound(model, past, { round, before, fates: chosen, isLost });
-      yield* continuations(model, fates, next, round);
+      yield { round, before, fates: chosen, isLost };
     }
   }
 }

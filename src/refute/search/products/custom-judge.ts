@@ -77,8 +77,12 @@ export class CustomJudge implements Judge {
   #distinct(members: readonly Member[], tables: StepTables): readonly Member[] {
     if (this.#invariants.length > 0) return members;
     const keyOf = (it: Member) =>
-      `${withoutRound(tables.decisionOf(localOf(it)))} ${isFaulty(it)} ${inputOf(it)}`;
+      `${this.#visible(tables.decisionOf(localOf(it)))} ${isFaulty(it)} ${inputOf(it)}`;
     return [...new Map(members.map((it) => [keyOf(it), it])).values()];
+  }
+
+  #visible(decision: PackedDecision): PackedDecision {
+    return this.problem.deadline ? decision : withoutRound(decision);
   }
 
   #holds(
@@ -105,6 +109,6 @@ export class CustomJudge implements Judge {
     if (round < this.model.rounds) return true;
     const isCorrect = members.map((it) => !isFaulty(it));
     const summary = { ...outcome(), isCorrect, ...(isMessageLost && { isMessageLost }) };
-    return violationIn(summary, this.problem) === undefined;
+    return violationIn(summary, this.problem, { decisions: decided }) === undefined;
   }
 }

@@ -7,6 +7,7 @@ import type { Problem } from '../../algorithm/property.js';
 import { COST } from '../../runtime/work-meter.js';
 import { type PackedDecision, unpackDecision, withoutRound } from '../tables/packed-decision.js';
 import { Opaque } from '../values/kind.js';
+import { lateIn } from './deadline.js';
 import type { Judge, JudgedPlace } from './judge.js';
 import type { Product } from './layer.js';
 import { inputOf, isFaulty, localOf, type Member } from './members.js';
@@ -94,7 +95,9 @@ export class StandardJudge implements Judge {
     let worst: Prefix | undefined;
     for (const it of prefixes)
       if (this.isBroken(it.tally) && !(worst && worst.faulty <= it.faulty)) worst = it;
-    if (worst === undefined) return undefined;
+    const { deadline } = this.problem;
+    if (worst === undefined)
+      return deadline && this.#checks.termination ? lateIn(product, deadline, place) : undefined;
     const members: Member[] = [];
     for (let it = worst; it.rest; it = it.rest) members.unshift(it.member!);
     return members;

@@ -1,0 +1,108 @@
+import { Option } from '@commander-js/extra-typings';
+import type { Model } from '../kernel/model/model.js';
+import { isByzantine } from '../lower-bound/failures/adversary.js';
+import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
+import type { ProblemChoice } from '../lower-bound/problem/problem.js';
+import { adversaryOf } from '../refute/adversary/adversaries.js';
+import { earliestDeadlines } from '../refute/solve/earliest.js';
+import { DEFAULT_SEARCH_LIMIT } from '../refute/solve/search.js';
+import { solve } from '../refute/solve/solve.js';
+import { PICTURE_FORMATS } from '../report/pictures/render.js';
+import { boundsAnswer, earliestAnswer } from '../report/solve.js';
+import { usageError } from './framework/command-error.js';
+import type { Context } from './framework/context.js';
+import { type HelpExample, withExamples } from './framework/examples.js';
+import { perform } from './framework/perform.js';
+import type { Declare, Reply } from './framework/question.js';
+import {
+  type AlgorithmModelOptions,
+  algorithmFailuresOption,
+  algorithmModelOf,
+  faultyOption,
+  processesOption,
+  roundsOption,
+} from './options/model.js';
+import { wholeNumber } from './options/number.js';
+import { formatOption, jsonOption } from './options/output.js';
+import { refuseProblem, withChosenProblem, withProblemChoice } from './options/problem.js';
+import { assertWritable, type EvidenceFiles, withEvidence } from './solve/evidence-files.js';
+
+const HELP = `
+Every chain is checked as by "check", and every algorithm as by "refute", before it is reported.
+
+Exit code: 0 if solved or possible, 1 if impossible, 3 if a limit was reached.
+`;
+
+const EXAMPLES: readonly HelpExample[] = [
+  ['Find the rounds that atomic commit needs', 'solve -n 4 -f 2 --validity commit --uniform'],
+  ['Ask whether one round is enough for broadcast', 'solve -n 3 -f 1 -r 1 --validity sender'],
+  ['Find out how early uniform consensus can decide', 'solve -n 4 -f 2 --uniform --early'],
+  ['Save both halves of the answer', 'solve -n 3 -f 1 --chain lower.chain --algorithm upper.mjs'],
+];
+
+export const declare: Declare = (command, context, answering) => {
+  const ofModel = withExamples(command, EXAMPLES)
+    .description(
+      'Finds the number of rounds that an agreement problem needs: a chain shows that fewer are ' +
+        'impossible, and an algorithm shows that they are enough.',
+    )
+    .addOption(processesOption().makeOptionMandatory())
+    .addOption(faultyOption().makeOptionMandatory())
+    .addOption(roundsOption('only ask whether this many rounds are enough'))
+    .addOption(algorithmFailuresOption());
+  withProblemChoice(ofModel, 'The default is proposed, or unanimous with Byzantine failures')
+    .addOption(
+      new Option(
+        '--early',
+        'find the earliest deadline for each number of failures, with -r rounds (default: f+1)',
+      ).conflicts('deadline'),
+    )
+    .option('--chain <file>', 'write the chain or proof to this file')
+    .option('-o, --output <file>', 'draw the chain in this file')
+    .addOption(formatOption(PICTURE_FORMATS))
+    .option('--algorithm <file>', 'write the algorithm to this file, as a JavaScript module')
+    .option(
+      '--limit <count>',
+      'maximum number of executions in one search',
+      wholeNumber,
+      DEFAULT_SEARCH_LIMIT,
+    )
+    .addOption(jsonOption())
+    .addHelpText('after', HELP)
+    .action(answering((options) => answer(context, options)));
+};
+
+interface SolveOptions extends AlgorithmModelOptions, ProblemChoice, EvidenceFiles {
+  readonly early?: true | undefined;
+  readonly limit: number;
+}
+
+const TASK = { doing: 'searching', unit: 'steps' };
+
+async function answer(context: Context, options: SolveOptions): Promise<Reply> {
+  const { early, limit, faulty, rounds = early ? faulty + 1 : undefined } = options;
+  const model = modelFor({ ...options, rounds: rounds ?? 0 });
+  await assertWritable(context, options);
+  const bounds = await perform(context, TASK, solve(model, limit, rounds));
+  if (!early || bounds.possible === undefined)
+    return withEvidence(context, boundsAnswer(model, bounds, rounds), bounds, options);
+  const found = await perform(context, TASK, earliestDeadlines(model, limit));
+  const { rows, together } = found;
+  const halves = {
+    impossible: rows.at(-1)?.impossible,
+    possible: together?.kind === 'possible' ? together : undefined,
+  };
+  return withEvidence(context, earliestAnswer(model, found), halves, options);
+}
+
+/** @throws CommandError */
+function modelFor(options: SolveOptions): Model {
+  const model = algorithmModelOf(options);
+  const { validity = adversaryOf(model).defaults.validity, uniform, deadline, early } = options;
+  if (isByzantine(model)) refuseProblem({ uniform, deadline }, '--failures byzantine');
+  if (early && (isByzantine(model) || !failuresOf(model).blamesProcesses))
+    throw usageError(`--early cannot be used with --failures ${options.failures}`);
+  if (model.f === model.n && failuresOf(model).blamesProcesses)
+    throw usageError('solve needs a correct process', 'make -f smaller than -n');
+  return withChosenProblem(model, { validity, uniform, deadline });
+}

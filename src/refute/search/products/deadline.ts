@@ -1,0 +1,24 @@
+import { unpackDecision } from '../tables/packed-decision.js';
+import type { JudgedPlace } from './judge.js';
+import type { Product } from './layer.js';
+import { isFaulty, localOf, type Member } from './members.js';
+
+/**
+ * A configuration of the product in which a correct process decides after its deadline. More
+ * failures never mean an earlier deadline, so it is enough to try the one with the fewest, in which
+ * every correct process decides as late as it can.
+ */
+export function lateIn(
+  product: Product,
+  deadline: readonly number[],
+  { mostFaulty, tables, sets }: JudgedPlace,
+): readonly Member[] | undefined {
+  const roundOf = (member: Member): number =>
+    isFaulty(member) ? -1 : (unpackDecision(tables.decisionOf(localOf(member)))?.round ?? 0);
+  const latest = Array.from(product.sets, (set) =>
+    sets.members(set).reduce((a, b) => (roundOf(b) > roundOf(a) ? b : a)),
+  );
+  const faulty = latest.filter(isFaulty).length;
+  const due = faulty <= mostFaulty ? deadline[faulty] : undefined;
+  return due !== undefined && latest.some((member) => roundOf(member) > due) ? latest : undefined;
+}

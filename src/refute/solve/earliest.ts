@@ -1,0 +1,47 @@
+import type { Model } from '../../kernel/model/model.js';
+import type { AsyncWork } from '../../work.js';
+import type { Impossibility, Possibility } from './evidence.js';
+import { ruleOut, settle } from './solve.js';
+
+/** The earliest round by which all executions with at most some number of failures can decide. */
+interface EarliestRound {
+  /** A lower bound if `possible` is missing. */
+  readonly round: number;
+  /** Why one round earlier is impossible. Missing for round 0. */
+  readonly impossible: Impossibility | undefined;
+  readonly possible: Possibility | undefined;
+}
+
+export interface EarliestDeadlines {
+  /** For 0 to f failures. */
+  readonly rows: readonly EarliestRound[];
+  /** Whether one algorithm meets all these deadlines, which does not follow from the rows. */
+  readonly together: Impossibility | Possibility | undefined;
+}
+
+/** The earliest deadlines in a model in which the problem can be solved without a deadline. */
+export async function* earliestDeadlines(
+  model: Model,
+  limit: number,
+): AsyncWork<EarliestDeadlines> {
+  const withDeadline = (deadline: readonly number[]): Model => ({
+    ...model,
+    problem: { validity: 'weak', ...model.problem, deadline },
+  });
+  const upTo = (faulty: number, round: number) => withDeadline(new Array(faulty + 1).fill(round));
+  const lower: Omit<EarliestRound, 'possible'>[] = [];
+  let impossible: Impossibility | undefined;
+  for (let round = 0; lower.length <= model.f; ) {
+    const found = round < model.rounds && (yield* ruleOut(upTo(lower.length, round), limit));
+    if (found) [impossible, round] = [found, round + 1];
+    else lower.push({ round, impossible });
+  }
+  const together = yield* settle(withDeadline(lower.map(({ round }) => round)), limit);
+  const rows: EarliestRound[] = [];
+  for (const [faulty, row] of lower.entries()) {
+    const own =
+      together?.kind === 'impossible' ? yield* settle(upTo(faulty, row.round), limit) : together;
+    rows.push({ ...row, possible: own?.kind === 'possible' ? own : undefined });
+  }
+  return { rows, together };
+}

@@ -1,0 +1,102 @@
+/* Nothing in `solve` is trusted: a result counts once the kernel or `refute` has confirmed it. */
+
+import { bytesOf } from '../../input/bytes.js';
+import { Checker } from '../../kernel/chain/checker.js';
+import { windowProofFault } from '../../kernel/lying/checker.js';
+import type { Model } from '../../kernel/model/model.js';
+import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
+import { failuresName } from '../../lower-bound/failures/adversary.js';
+import { lyingProof, type NamedWindows } from '../../lower-bound/lying/construction.js';
+import { checkingProof } from '../../lower-bound/proof/check.js';
+import { readProof } from '../../lower-bound/proof/format/read.js';
+import { textbookProof } from '../../lower-bound/proof/textbook.js';
+import type { AsyncWork, Work } from '../../work.js';
+import type { Proven } from '../plan/refutation.js';
+import type { Request } from '../plan/request.js';
+import { refuting } from '../refute.js';
+import type { WrittenAlgorithm } from './table-algorithm.js';
+
+/** Why no algorithm has this many rounds or fewer. */
+export type Impossibility = {
+  readonly kind: 'impossible';
+  readonly rounds: number;
+  /** The last round in which something fails. */
+  readonly lastFailure: number;
+} & (
+  | { readonly by: 'chain'; readonly chain: Chain; readonly links: bigint }
+  | { readonly by: 'proof'; readonly text: string; readonly chain: Chain; readonly links: bigint }
+  | { readonly by: 'windows'; readonly proof: NamedWindows }
+);
+
+/** An algorithm with this many rounds. `bundled` is its name, if it is a bundled one. */
+export interface Possibility {
+  readonly kind: 'possible';
+  readonly rounds: number;
+  readonly bundled: string | undefined;
+  readonly module: string;
+  readonly proven: Proven;
+}
+
+/** Has the kernel check a chain for a problem. */
+export function* checkedChain(chain: Chain): Work<Impossibility> {
+  const checker = new Checker(chain.model, 'bound');
+  let lastFailure = 0;
+  for (const { execution, witness } of stepsFrom(chain)) {
+    checker.push(execution, witness);
+    for (const { round } of [...execution.crashes, ...(execution.omissions ?? [])])
+      lastFailure = Math.max(lastFailure, round);
+    if (checker.count % 1024 === 0) yield checker.count;
+  }
+  const verdict = checker.verdict();
+  if (verdict.kind === 'rejected') throw new Error(`a chain was rejected: ${verdict.fault.code}`);
+  const { rounds } = chain.model;
+  const links = BigInt(verdict.links);
+  return { kind: 'impossible', rounds, lastFailure, by: 'chain', chain, links };
+}
+
+/**
+ * Has the kernel check the proof with lemmas for the crashes of `slides`. Returns undefined if the
+ * check reaches its limit.
+ * @param chain the part of the proof that the problem needs
+ */
+export async function* checkedProof(
+  { n, f, rounds }: Model,
+  chain: Chain,
+): AsyncWork<Impossibility | undefined> {
+  const text = textbookProof({ n, f, rounds });
+  const read = await readProof([bytesOf(text)]);
+  if (read.kind === 'invalid') throw new Error(read.diagnostic.message);
+  const verdict = yield* checkingProof(read.proof, { n, f, rounds }, 'bound');
+  if (verdict.kind === 'too-long') return undefined;
+  if (verdict.kind === 'rejected') throw new Error(`a proof was rejected: ${verdict.fault.code}`);
+  const extent = { rounds: chain.model.rounds, lastFailure: rounds };
+  return { kind: 'impossible', ...extent, by: 'proof', text, chain, links: verdict.links };
+}
+
+/** Has the kernel check that no number of rounds is enough if n ≤ 3f. */
+export function checkedWindows(model: Model): Impossibility | undefined {
+  const proof = lyingProof(model);
+  if (proof === undefined) return undefined;
+  if (windowProofFault(proof)) throw new Error('the proof for n ≤ 3f was rejected');
+  const { rounds } = model;
+  return { kind: 'impossible', rounds, lastFailure: rounds, by: 'windows', proof };
+}
+
+/** Has `refute` test an algorithm. Returns undefined unless it is proven. */
+export function* provenAlgorithm(
+  model: Model,
+  { algorithm, module }: WrittenAlgorithm,
+  bundled?: string,
+): Work<Possibility | undefined> {
+  const { n, f, rounds, problem = { validity: 'weak' } } = model;
+  const request: Request = { n, f, rounds, failures: failuresName(model), ...problem };
+  // The search has bounded a decision table's size, and its code changes no variable.
+  const trusting = { method: { kind: 'exhaustive' }, assumeStateless: true } as const;
+  const proven = yield* refuting(algorithm, {
+    ...request,
+    ...(!bundled && trusting),
+    shrinkLimit: 0,
+  });
+  if (proven.kind !== 'proven' || (bundled && proven.assumptions?.length)) return undefined;
+  return { kind: 'possible', rounds, bundled, module, proven };
+}

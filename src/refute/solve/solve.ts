@@ -1,0 +1,153 @@
+/*
+ * How many rounds a problem needs. For each number of rounds, from the bottom up, this tries the
+ * textbook's construction, then the bundled algorithms, and then a search, which finds a chain or
+ * an algorithm unless it reaches its limit.
+ */
+
+import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import { length } from '../../lower-bound/chain/derivation.js';
+import { provableRounds } from '../../lower-bound/chain/provable.js';
+import { type AlgorithmModel, failuresName } from '../../lower-bound/failures/adversary.js';
+import { constructedChain, slidesModelFor } from '../../lower-bound/problem/construction.js';
+import { type AsyncWork, LimitReached, type Work } from '../../work.js';
+import { adversaryOf } from '../adversary/adversaries.js';
+import { bundled } from '../bundled/bundled.js';
+import { candidatesFor, provenCandidate } from './candidates.js';
+import {
+  checkedChain,
+  checkedProof,
+  checkedWindows,
+  type Impossibility,
+  type Possibility,
+  provenAlgorithm,
+} from './evidence.js';
+import { type SearchOutcome, searchProblem } from './search.js';
+import { tableAlgorithm } from './table-algorithm.js';
+
+/** The best bounds that were confirmed. */
+export interface RoundBounds {
+  readonly impossible?: Impossibility | undefined;
+  readonly possible?: Possibility | undefined;
+  /** Set if a theorem extends `impossible` to every number of rounds. */
+  readonly theorem?: 'message-loss' | 'byzantine' | 'quiet-round';
+}
+
+/**
+ * Finds the least number of rounds, or stops as soon as it is known whether `asked` rounds are
+ * enough. The model's own number of rounds is ignored.
+ * @param limit the maximum number of executions in one search
+ */
+export async function* solve(model: Model, limit: number, asked?: number): AsyncWork<RoundBounds> {
+  const unsolvable = yield* withoutSolution(model, limit);
+  if (unsolvable) return unsolvable;
+  const last = asked ?? MAX_ROUNDS;
+  let impossible: Impossibility | undefined;
+  for (let rounds = firstToTry(model, last); rounds <= last; rounds++) {
+    const found = yield* settle({ ...model, rounds }, limit);
+    if (found === undefined) return { impossible, possible: yield* slower(model, rounds, last) };
+    if (found.kind === 'possible') return { impossible, possible: found };
+    impossible = found;
+    if (model.problem?.deadline && found.lastFailure < rounds)
+      return { impossible, theorem: 'quiet-round' };
+  }
+  return { impossible };
+}
+
+async function* withoutSolution(model: Model, limit: number): AsyncWork<RoundBounds | undefined> {
+  const { validity } = model.problem ?? {};
+  // The proof for n ≤ 3f needs validity in executions with Byzantine processes.
+  if (adversaryOf(model).impossibility && (validity === 'unanimous' || validity === 'proposed'))
+    return { impossible: checkedWindows(model), theorem: 'byzantine' };
+  if (provableRounds(model) < Number.POSITIVE_INFINITY) return undefined;
+  const sample = yield* settle({ ...model, rounds: 1 }, limit);
+  return sample?.kind === 'impossible'
+    ? { impossible: sample, theorem: 'message-loss' }
+    : undefined;
+}
+
+/** The most rounds that the textbook's construction rules out in a way that can be checked. */
+function firstToTry(model: Model, last: number): number {
+  let rounds = Math.min(last, Math.max(0, provableRounds(model)), model.n);
+  while (rounds > 0 && !isCheckable({ ...model, rounds })) rounds--;
+  return rounds;
+}
+
+/** Longer chains are checked as a proof with lemmas. */
+const MAX_LINKS = 200_000n;
+
+function isCheckable(model: Model): boolean {
+  const chain = slidesModelFor(model) && constructedChain(forKernel(model));
+  return chain !== undefined && (length(chain.derivation) <= MAX_LINKS || allowsAllCrashes(model));
+}
+
+/** Whether the proof with lemmas applies. */
+function allowsAllCrashes(model: Model): boolean {
+  return !['one-per-round', 'message-loss'].includes(failuresName(model));
+}
+
+/** A Byzantine process can crash, and a chain for clean crashes has no crash. */
+function forKernel({ adversary, failures, ...model }: AlgorithmModel): Model {
+  return adversary || !failures ? model : { ...model, failures };
+}
+
+/** A search of this many executions is instant, and finds a shorter chain than the textbook's. */
+const SMALL_SEARCH = 50_000;
+
+/** Settles one number of rounds. Returns undefined if a limit is reached first. */
+export async function* settle(
+  model: Model,
+  limit: number,
+): AsyncWork<Impossibility | Possibility | undefined> {
+  if (isCheckable(model)) return yield* byConstruction(model, limit);
+  for (const name of candidatesFor(model)) {
+    const possible = yield* provenCandidate(model, name);
+    if (possible) return possible;
+  }
+  const found = adversaryOf(model).forging ? undefined : yield* searchWithin(model, limit);
+  if (found?.kind === 'chain') return yield* checkedSearch(found.chain);
+  return found && (yield* provenAlgorithm(model, tableAlgorithm(found.table)));
+}
+
+/** Like `settle`, but only looks for a chain, which is quicker than proving an algorithm. */
+export async function* ruleOut(model: Model, limit: number): AsyncWork<Impossibility | undefined> {
+  if (isCheckable(model)) return yield* byConstruction(model, limit);
+  const found = yield* searchWithin(model, limit);
+  return found?.kind === 'chain' ? yield* checkedSearch(found.chain) : undefined;
+}
+
+function checkedSearch(chain: Chain): Work<Impossibility> {
+  return checkedChain({ ...chain, model: forKernel(chain.model) });
+}
+
+async function* byConstruction(model: Model, limit: number): AsyncWork<Impossibility | undefined> {
+  const plain = forKernel(model);
+  const slides = slidesModelFor(model)!;
+  // Validity ignores the inputs of Byzantine processes, so the ends must have no failures.
+  const maySearch = model.rounds === slides.rounds && !adversaryOf(model).forging;
+  const short = maySearch && (yield* searchWithin(plain, Math.min(limit, SMALL_SEARCH)));
+  const chain = short && short.kind === 'chain' ? short.chain : constructedChain(plain)!;
+  return length(chain.derivation) <= MAX_LINKS
+    ? yield* checkedChain(chain)
+    : yield* checkedProof(slides, chain);
+}
+
+function* searchWithin(model: Model, limit: number): Work<SearchOutcome | undefined> {
+  try {
+    return yield* searchProblem(model, limit);
+  } catch (error) {
+    if (error instanceof LimitReached) return undefined;
+    throw error;
+  }
+}
+
+/** A bundled algorithm with its own number of rounds, if that is above `rounds`. */
+function* slower(model: Model, rounds: number, last: number): Work<Possibility | undefined> {
+  for (const name of candidatesFor(model)) {
+    const own = bundled.get(name)!.rounds(model.n, model.f);
+    const possible =
+      own > rounds && own <= last && (yield* provenCandidate({ ...model, rounds: own }, name));
+    if (possible) return possible;
+  }
+  return undefined;
+}

@@ -1,0 +1,155 @@
+import type { Model } from '../kernel/model/model.js';
+import { failuresName } from '../lower-bound/failures/adversary.js';
+import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
+import { deadlineClause, problemName } from '../lower-bound/problem/words.js';
+import type { EarliestDeadlines } from '../refute/solve/earliest.js';
+import type { Impossibility, Possibility } from '../refute/solve/evidence.js';
+import type { RoundBounds } from '../refute/solve/solve.js';
+import { count, groupedCount } from '../text/count.js';
+import { exactNumber } from '../text/json.js';
+import type { Answer } from './answer.js';
+import { executionScope } from './refute/judgement.js';
+import type { Style } from './style.js';
+import { columns } from './table.js';
+
+const OUTCOMES = {
+  solved: 'holds',
+  possible: 'holds',
+  impossible: 'fails',
+  incomplete: 'incomplete',
+} as const;
+
+type SolveVerdict = keyof typeof OUTCOMES;
+
+/** @param asked the number of rounds that the user asked about, if any */
+export function boundsAnswer(model: Model, bounds: RoundBounds, asked?: number): Answer {
+  const { impossible, possible, theorem } = bounds;
+  const [verdict, claim] = claimOf(model, bounds, asked);
+  const rows = [impossible, possible].flatMap((it) =>
+    it ? [[roundsWords(it), it.kind, evidenceWords(it)]] : [],
+  );
+  const remarks = [
+    theorem && THEOREMS[theorem],
+    possible && scopeWords(possible),
+    verdict === 'incomplete' && whyIncomplete(model),
+  ];
+  const headline = `${claim} ${sizeWords(model)}${deadlineClause(model.problem)}`;
+  return answerOf(model, verdict, headline, rows, remarks, {
+    rounds: verdict === 'solved' ? possible!.rounds : (asked ?? null),
+    atLeast: theorem ? null : (impossible?.rounds ?? -1) + 1,
+    atMost: possible?.rounds ?? null,
+    theorem,
+    impossible: impossible && evidenceData(impossible),
+    possible: possible && evidenceData(possible),
+  });
+}
+
+function claimOf(
+  model: Model,
+  { impossible, possible, theorem }: RoundBounds,
+  asked: number | undefined,
+): readonly [SolveVerdict, string] {
+  const name = problemName(model);
+  const least = (impossible?.rounds ?? -1) + 1;
+  if (theorem) return ['impossible', `no number of rounds is enough for ${name}`];
+  if (asked !== undefined && possible)
+    return ['possible', `${name} can be solved in ${count(asked, 'round')}`];
+  if (asked !== undefined && least > asked)
+    return ['impossible', `${name} cannot be solved in ${count(asked, 'round')}`];
+  if (possible?.rounds === least)
+    return ['solved', `${name} needs exactly ${count(least, 'round')}`];
+  const most = possible ? ` and at most ${possible.rounds}` : '';
+  return ['incomplete', `${name} needs at least ${count(least, 'round')}${most}`];
+}
+
+const THEOREMS: Readonly<Record<NonNullable<RoundBounds['theorem']>, string>> = {
+  'message-loss':
+    'The same construction works for any number of rounds, as in the Two Generals problem.',
+  byzantine: 'Byzantine agreement needs n > 3f.',
+  'quiet-round': 'Nothing fails in the last round, so the chain stays valid with more rounds.',
+};
+
+export function earliestAnswer(model: Model, { rows, together }: EarliestDeadlines): Answer {
+  const deadline = rows.map(({ round, possible }) => (possible ? round : null));
+  const isWhole = !deadline.includes(null);
+  const verdict = isWhole && together ? 'solved' : 'incomplete';
+  const subject = `${problemName(model)} in ${count(model.rounds, 'round')} ${sizeWords(model)}`;
+  const headline = isWhole
+    ? `the earliest deadline is ${deadline.join()} for ${subject}`
+    : `not all deadlines are known for ${subject}`;
+  const table = rows.map(({ round, impossible, possible }, faulty) => [
+    count(faulty, 'failure'),
+    `round ${round}${possible ? '' : ' or later'}`,
+    impossible ? `not earlier: ${evidenceWords(impossible)}` : '',
+  ]);
+  const joint =
+    together?.kind === 'possible'
+      ? `All these deadlines are met by ${evidenceWords(together)}.`
+      : together && `No algorithm meets them all at once: ${evidenceWords(together)}.`;
+  return answerOf(model, verdict, headline, table, [joint ?? whyIncomplete(model)], {
+    rounds: model.rounds,
+    deadline,
+    isMetTogether: together ? together.kind === 'possible' : null,
+  });
+}
+
+function answerOf(
+  model: Model,
+  verdict: SolveVerdict,
+  headline: string,
+  rows: readonly (readonly string[])[],
+  remarks: readonly (string | false | undefined)[],
+  data: object,
+): Answer {
+  const { n, f, problem = { validity: 'weak' } } = model;
+  const outcome = OUTCOMES[verdict];
+  const colour = ({ holds: 'good', fails: 'bad', incomplete: 'warning' } as const)[outcome];
+  const text = (style: Style): string =>
+    `${style[colour](verdict)}: ${headline}\n${columns(rows, style)}` +
+    remarks.map((remark) => (remark ? `${remark}\n` : '')).join('');
+  return {
+    outcome,
+    text: ({ style }) => text(style),
+    data: { verdict, model: { n, f, failures: failuresName(model) }, problem, ...data },
+  };
+}
+
+function sizeWords(model: Model): string {
+  return `with n=${count(model.n, 'process')} and ${failuresOf(model).budget(model.f)}`;
+}
+
+function roundsWords(evidence: Impossibility | Possibility): string {
+  const isAny = evidence.kind === 'impossible' && evidence.by === 'windows';
+  return isAny ? 'any number of rounds' : count(evidence.rounds, 'round');
+}
+
+function evidenceWords(evidence: Impossibility | Possibility): string {
+  if (evidence.kind === 'possible') return `${algorithmWords(evidence)}, proven by refute`;
+  if (evidence.by === 'chain')
+    return `a chain of ${groupedCount(Number(evidence.links), 'link')}, accepted by check`;
+  return `${evidence.by === 'proof' ? 'a proof with lemmas' : 'the hexagon'}, accepted by check`;
+}
+
+function algorithmWords({ bundled, proven }: Possibility): string {
+  if (bundled === undefined) return 'an algorithm';
+  if (bundled === 'absent-is-zero') return 'an algorithm that floods the votes';
+  return proven.algorithm.includes('FloodSet') ? proven.algorithm : `the algorithm ${bundled}`;
+}
+
+/** No search covers everything that a Byzantine process can send. */
+function scopeWords({ proven }: Possibility): string | undefined {
+  return proven.forgeries && `The algorithm's proof covers ${executionScope(proven)}`;
+}
+
+function whyIncomplete(model: Model): string {
+  return failuresName(model) === 'byzantine'
+    ? 'With Byzantine failures, only the known proofs and the bundled algorithms are tried.'
+    : 'The search reached its limit. Use a smaller n or f, or raise --limit.';
+}
+
+function evidenceData(evidence: Impossibility | Possibility): object {
+  const { rounds } = evidence;
+  if (evidence.kind === 'possible') return { rounds, algorithm: evidence.bundled ?? 'table' };
+  if (evidence.by === 'windows') return { by: evidence.by };
+  return { rounds, by: evidence.by, links: exactNumber(evidence.links) };
+}
