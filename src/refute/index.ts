@@ -68,9 +68,11 @@ export type {
   NotDeterministicFault,
   PlainDifference,
   ProgramFault,
+  ShapeFault,
   StoppedFault,
   ThrownFault,
   Unjudged,
+  UnloadableFault,
   UnreadableMessageFault,
 } from './algorithm/fault.js';
 export type { NoModel, Setting } from './algorithm/judged-model.js';
