@@ -25,7 +25,7 @@ test('no module imports against the arrows', () => {
 });
 
 describe('inside refute', () => {
-  /** The lowest first. `src/refute/index.ts` describes them. Its own files and `solve` are on top. */
+  /** Lowest first, as in `src/refute/index.ts`. Its own files and `solve` are on top. */
   const FOLDERS = (
     'algorithm messages bundled runtime adversary search plain-runs counterexample stages plan ' +
     'valence'

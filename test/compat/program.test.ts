@@ -8,7 +8,9 @@ test('a program of the first release finds out the same with all that it imports
   const expected = readFileSync(new URL('program.json', import.meta.url), 'utf8');
   // It counts the kinds of failures, and one has come since.
   const added = { failures: [...'012345'], omissions: 6 };
-  const today = JSON.parse(expected, (_, it) => (it?.omissions === 5 ? { ...it, ...added } : it));
+  // It prints the title of the chain schema, which names the versions.
+  const titled = expected.replace('sameview/chain 1 and 2', 'sameview/chain 1 to 3');
+  const today = JSON.parse(titled, (_, it) => (it?.omissions === 5 ? { ...it, ...added } : it));
   expect(JSON.parse(JSON.stringify(await program()))).toEqual(today);
   expect(Object.values(names).filter((it) => it !== undefined)).toHaveLength(132);
 });

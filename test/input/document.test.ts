@@ -80,7 +80,7 @@ const ROWS: readonly Refusal<string>[] = [
   ['another format', '{"format":"sameview/run","version":9}', 'format.other', '1:11 #/format'],
   [
     'a later version',
-    '{"format":"sameview/chain","version":3}',
+    '{"format":"sameview/chain","version":4}',
     'format.version',
     '1:38 #/version',
   ],

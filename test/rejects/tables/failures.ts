@@ -313,6 +313,21 @@ export const FAILURES: readonly Case[] = [
     ~    0020 p2!1 p2!2
     ~p1  0120 p2!1 p2!2
   `,
+  invalid('model.problem', '2:18', 'a later deadline is earlier than the one before')`
+    sameview/chain 3
+    n=4 f=1 rounds=2 deadline=2,1
+
+    0000
+  `,
+  invalid('model.problem', '1:59 #/model/f', 'no process needs to be correct')`
+    {"format":"sameview/chain","version":3,\
+      "model":{"n":2,"f":2,"rounds":1,"problem":{"validity":"commit"}},"executions":[{"inputs":"00"}]}
+  `,
+  invalid('model.problem', '1:81 #/model/values', 'a problem has three values')`
+    {"format":"sameview/chain","version":3,\
+      "model":{"n":3,"f":1,"rounds":1,"values":3,"problem":{"validity":"commit"}}}
+    {"inputs":"000"}
+  `,
   invalid('model.failures', '2:18', 'nothing is known of these failures')`
     sameview/chain 2
     n=4 f=1 rounds=1 failures=byzantine

@@ -198,17 +198,17 @@ export const FIELDS: readonly Case[] = [
     '1:38 #/version',
     'the document is of a later version than this program',
   )`
-    {"format":"sameview/chain","version":3,"model":{"n":3,"f":1,"rounds":1},"executions":["000"]}
+    {"format":"sameview/chain","version":4,"model":{"n":3,"f":1,"rounds":1},"executions":["000"]}
   `,
   invalid(
     'format.version',
     '1:70 #/version',
     'the version shows only after executions that it may have changed',
   )`
-    {"executions":["000"],"format":"sameview/chain","model":{},"version":3}
+    {"executions":["000"],"format":"sameview/chain","model":{},"version":4}
   `,
   invalid('format.version', '1:38 #/version', 'the stream is of a later version than this program')`
-    {"format":"sameview/chain","version":3}
+    {"format":"sameview/chain","version":4}
     {"start":"000"}
   `,
   invalid('format.schema', '1:38 #/version', 'the version is put into quotes')`

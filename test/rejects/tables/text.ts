@@ -22,7 +22,7 @@ export const TEXT: readonly Case[] = [
     000
   `,
   invalid('format.version', '1:1', 'the file is of a later version than this program')`
-    sameview/chain 3
+    sameview/chain 4
     n=3 f=1 rounds=1
     000
   `,

@@ -49,7 +49,7 @@ export class CoqWriter extends ByteWriter {
 
 /** Whether formal/Model.v has the model. */
 export function isProvenInCoq(model: Model): boolean {
-  return failuresOf(model).coq !== undefined && (model.values ?? 2) === 2;
+  return failuresOf(model).coq !== undefined && (model.values ?? 2) === 2 && !model.problem;
 }
 
 function modelTerm(model: Model): string {
