@@ -1,11 +1,13 @@
 import type { Event, Run } from '../events/run.js';
 import { type Cut, crossing, presentCut } from './cut.js';
+import { uselessCheckpoints } from './garbage.js';
 import { type CheckpointPattern, patternOf } from './pattern.js';
 
 /**
  * How far a rollback spreads. `none`: no process crashes. `contained`: only crashed processes roll
- * back. `propagated`: others roll back too. `domino`: cascading rollbacks force a process back to
- * its initial state, or to an initial checkpoint (one that precedes all its application events).
+ * back. `propagated`: others roll back too. `domino`: rollbacks cascade past a useless checkpoint,
+ * and force a process back to its initial state, or to an initial checkpoint (one that precedes all
+ * its application events).
  */
 export type RollbackExtent = 'none' | 'contained' | 'propagated' | 'domino';
 
@@ -48,19 +50,29 @@ export function recover(run: Run, logged: ReadonlySet<number> = new Set()): Reco
   return {
     ...propagation,
     pattern,
-    extent: extentOf({ ...propagation, losses }),
+    extent: extentOf({ ...propagation, losses, pattern }),
     losses,
     inTransit: inTransit(pattern, propagation, logged),
   };
 }
 
-type Rollbacks = Pick<Recovery, 'steps' | 'line' | 'losses'>;
+type Rollbacks = Pick<Recovery, 'steps' | 'line' | 'losses' | 'pattern'>;
 
 function extentOf(rollbacks: Rollbacks): RollbackExtent {
   const { steps } = rollbacks;
   if (steps.length === 0) return 'none';
   if (steps.every(({ reason }) => reason.kind === 'crash')) return 'contained';
-  return dominoSteps(rollbacks).length > 0 ? 'domino' : 'propagated';
+  return dominoSteps(rollbacks).length > 0 && skipsUseless(rollbacks) ? 'domino' : 'propagated';
+}
+
+/**
+ * Without this, a process only returns to its start because the crash came before the checkpoints
+ * that would have stopped the rollback. No policy can prevent that.
+ */
+function skipsUseless({ pattern, line }: Rollbacks): boolean {
+  return uselessCheckpoints(patternOf(pattern.run)).some(
+    ({ process, checkpoint }) => checkpoint > pattern.states[process]![line[process]!]!.checkpoint,
+  );
 }
 
 /** The steps in which an orphan forces a process back to its start, at most one per process. */

@@ -199,7 +199,7 @@ describe('pictures', () => {
       stderr: expect.stringContaining('cannot draw 1,501 messages'),
     });
     const { exit, stdout } = await recover('-', text);
-    expect(exit).toBe(1);
+    expect(exit).toBe(0);
     expect(stdout).not.toContain('▲');
   });
 });

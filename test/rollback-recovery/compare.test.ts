@@ -62,3 +62,10 @@ test.each([
 ])('a crash with %s costs what is undone', async (_, text, cost) => {
   expect(costOf(recover(await runIn(text)), cost.process)).toEqual(cost);
 });
+
+test('only uncoordinated checkpointing has domino effects', () => {
+  const withDominoes = Array.from({ length: 20 }, (_, seed) =>
+    runToEnd(compare({ ...OPTIONS, messages: 60, seed })),
+  ).flatMap((all) => all.filter((it) => it.outcomes.some(({ domino }) => domino)));
+  expect(new Set(withDominoes.map((it) => it.policy))).toEqual(new Set(['uncoordinated']));
+});

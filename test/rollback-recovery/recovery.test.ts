@@ -72,9 +72,11 @@ test.each([
   ['contained', 'p0: a!\np1: a? x\n'],
   ['contained', 'p0: [] a!\np1: [] a? x\n'],
   ['propagated', 'p0: . [] a?\np1: [] a! x\n'],
-  ['domino', 'p0: [] a?\np1: [] a! x\n'],
-  ['domino', 'p0: =1 [] *m? [] a?\np1: *m! [] a! x\n'],
-  ['domino', 'p0: a?\np1: [] a! x\n'],
+  ['propagated', 'p0: [] a?\np1: [] a! x\n'],
+  ['propagated', 'p0: a? []\np1: a! x\n'],
+  ['domino', 'p0: [] a? [] b!\np1: [] a! b? x\n'],
+  ['domino', 'p0: =1 [] *m? [] a? [] b!\np1: *m! [] a! b? x\n'],
+  ['domino', 'p0: a? [] b!\np1: . [] a! b? x\n'],
 ])('a rollback spreads like this: %s', async (extent, text) => {
   expect(recover(await runIn(text)).extent).toBe(extent);
 });
@@ -90,7 +92,14 @@ ofEveryRecovery('initial checkpoints change neither the verdict nor the work los
 
 test('a checkpoint that follows missing events is not an initial checkpoint', async () => {
   const extentFrom = async (count: number) => {
-    const log = `a {"a":1} x\nb {"b":${count}} checkpoint\nb {"a":1,"b":${count + 1}} y`;
+    const log = [
+      'a {"a":1} sends',
+      `b {"b":${count}} checkpoint`,
+      `b {"a":1,"b":${count + 1}} receives`,
+      `b {"a":1,"b":${count + 2}} checkpoint`,
+      `b {"a":1,"b":${count + 3}} replies`,
+      `a {"a":2,"b":${count + 3}} receives`,
+    ].join('\n');
     return recover(withCrashes((await readIn(log, { isIncomplete: true })).run, [0])).extent;
   };
   expect([await extentFrom(1), await extentFrom(2)]).toEqual(['domino', 'propagated']);
