@@ -7,7 +7,8 @@ import { assertShardOptions, type CheckFile, type CheckOptions } from './check/o
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import { openFile, otherCommand, readFrom } from './framework/input.js';
+import { openFile, readFrom } from './framework/input.js';
+import { otherCommand } from './framework/other-command.js';
 import type { Declare } from './framework/question.js';
 import { strategyOption } from './options/chain.js';
 import { claimOption, whyOption } from './options/claim.js';

@@ -95,14 +95,14 @@ export const COMMANDS: readonly CommandEntry[] = [
   {
     name: 'new',
     group: 'Test algorithms',
-    summary: 'write a starter algorithm in Python, TypeScript, Java or C',
+    summary: 'write a starter algorithm, chain, assignment, run or Paxos story',
     produces: 'always',
     load: () => import('./new.js'),
   },
   {
     name: 'refute',
     group: 'Test algorithms',
-    summary: 'search for an execution in which an algorithm fails',
+    summary: 'test an algorithm: prove it, or find a counterexample',
     load: () => import('./refute.js'),
   },
   {

@@ -38,6 +38,7 @@ import {
   roundsOption,
   withoutLying,
 } from './options/model.js';
+import { spelledOut } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { bigNumber } from './options/number.js';
 import { highlighted, withExecutionStyle, withPicture } from './options/picture.js';
@@ -125,10 +126,11 @@ type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimat
 
 async function draw(
   context: Context,
-  what: readonly string[],
+  typed: readonly string[],
   { failures, ...others }: OrLying<DrawOptions> | GivenOptions,
 ): Promise<Drawn> {
-  if (isExecution(what[0] ?? '') && others.processes === undefined) {
+  const what = typed.some(isExecution) ? spelledOut(typed, others) : typed;
+  if (isExecution(what[0] ?? '')) {
     const isForged = what.some((text) => /^[^#]*\*/.test(withPlainSigns(text)));
     if (failures !== 'lying' && (failures !== undefined || !isForged))
       return drawSelected(context, givenExecutions(what, { ...others, failures }), others);
@@ -143,8 +145,8 @@ async function draw(
   if (options === undefined) {
     if (what.length > 0)
       throw usageError(
-        '--failures byzantine cannot be combined with a file, or with -n and an execution',
-        'pass only the execution, or use -n and -f to draw the generated proof',
+        '--failures byzantine cannot be combined with a file or a name',
+        'pass an execution, or use -n and -f to draw the generated proof',
       );
     return drawWindows(context, given);
   }
@@ -175,7 +177,7 @@ async function drawGenerated(
   const { processes, faulty, rounds, failures, strategy = 'textbook' } = options;
   if (!what.every(parseSlideName))
     throw usageError(
-      '-n cannot be combined with an execution or a file',
+      '-n cannot be combined with a file',
       'remove -n, which selects a generated chain',
     );
   if (faulty === undefined)

@@ -66,7 +66,7 @@ export const declare: Declare = (command, context, answering) => {
     .option('--symmetry', 'search executions up to process renaming (default where supported)')
     .option('--no-symmetry', 'search every execution')
     .option('--eccentricity', 'also find the distance from α^0 to the farthest execution')
-    .option('--why', 'also print the corollaries for randomised and approximate agreement')
+    .option('--why', 'also print the corollaries and the size of the search')
     .option(
       '--limit <states>',
       `maximum number of states in memory (default: ${LIMITS.figures}, or ${LIMITS.export} ` +
@@ -156,9 +156,9 @@ async function announceSize(context: Context, model: Model, isRenamed: boolean):
 }
 
 /** The statistics and, if consensus is solvable, the command that exports an algorithm. */
-function textOf(found: Survey, style: Style, withCorollaries = false): string {
-  const text = graphText(found, style, withCorollaries);
+function textOf(found: Survey, style: Style, why = false): string {
+  const text = graphText(found, style, why);
   if (found.shortest !== undefined) return text;
   const command = `sameview graph ${modelArguments(found.model)} --export algorithm`;
-  return `${text}Export an algorithm with: ${command}\n`;
+  return `${text}\nExport an algorithm with: ${command}\n`;
 }

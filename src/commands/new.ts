@@ -3,6 +3,7 @@ import { basename, extname } from 'node:path';
 import { Argument } from '@commander-js/extra-typings';
 import { readableText } from '../input/bytes.js';
 import type { Answer } from '../report/answer.js';
+import { visible, visibleLines } from '../text/escape.js';
 import { shellWord, type UserShell } from '../text/shell.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
@@ -13,8 +14,8 @@ import type { Declare } from './framework/question.js';
 import { outputOption } from './options/output.js';
 
 /**
- * The starters are files in examples/, and each begins with the command that tests it. If there are
- * several, the extension of the output file chooses.
+ * The starters are files in examples/. If there are several, the extension of the output file
+ * chooses. Each algorithm begins with the command that tests it.
  */
 const STARTERS = {
   python: ['floodset/floodset.py'],
@@ -22,13 +23,37 @@ const STARTERS = {
   java: ['floodset/FloodSet.java'],
   c: ['floodset/floodset.c'],
   'signed-broadcast': ['signed-broadcast/broadcast.py', 'signed-broadcast/broadcast.ts'],
+  chain: ['starters/mine.chain'],
+  assignment: ['starters/homework.json'],
+  run: ['starters/domino.run'],
+  story: ['starters/story.json'],
 } as const;
 
 type StarterName = keyof typeof STARTERS;
 
+/** What to do next with the other starters, given the file's quoted path. */
+const NEXT: Readonly<Partial<Record<StarterName, (file: string) => string>>> = {
+  chain: (file) => `Extend the chain, and check it with:\n  sameview check ${file}`,
+  assignment: (file) =>
+    'Students submit proof.chain and consensus.py, one folder each. Grade them with:\n' +
+    `  sameview grade ${file} submissions --trust`,
+  run: (file) => `Draw the domino effect with:\n  sameview recover ${file} -o domino.svg`,
+  story: (file) =>
+    'Draw the slots that the new leader fills with:\n' +
+    `  sameview replicate ${file} --slots -o slots.svg`,
+};
+
 const HELP = `
-The first line of the file is the command that tests it. For another language, port the Java or C
-starter: both use a line protocol on standard input and output.
+Starters:
+  python, typescript, java, c  FloodSet, to edit into your own algorithm
+  signed-broadcast             Dolev–Strong, with signatures
+  chain                        the first links of a proof, for "check" and "draw"
+  assignment                   a proof and an algorithm to hand in, for "grade"
+  run                          checkpoints with a domino effect, for "recover"
+  story                        a new Paxos leader that fills gaps, for "replicate"
+
+The first line of an algorithm is the command that tests it. For another language, port the Java
+or C starter: both use a line protocol on standard input and output.
 
 signed-broadcast is Dolev–Strong with a sign and a verify that --signatures understands. It is in
 Python, or in TypeScript if the output file ends in .ts.
@@ -37,6 +62,10 @@ Overwriting a file requires --force. In Windows PowerShell, use -o, because > wr
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Start an algorithm in Python', 'new python -o mine.py'],
+  ['Start an assignment', 'new assignment -o homework.json'],
+  ['Start a proof by hand', 'new chain -o mine.chain'],
+  ["Write the lecture's domino effect", 'new run -o domino.run'],
+  ["Write the lecture's Paxos story", 'new story -o story.json'],
   ['Start an algorithm in Java', 'new java -o Mine.java'],
   ['Start an algorithm with signatures', 'new signed-broadcast -o signed.py'],
   ['Print the C starter', 'new c'],
@@ -44,9 +73,9 @@ const EXAMPLES: readonly HelpExample[] = [
 
 export const declare: Declare = (command, context, answering) => {
   withExamples(command, EXAMPLES)
-    .description('Writes a starter file with a working algorithm, to edit into your own.')
+    .description('Writes a starter file to edit into your own, and prints the command to run next.')
     .addArgument(
-      new Argument('<starter>', 'FloodSet in a language, or another algorithm').choices(
+      new Argument('<starter>', 'what to write').choices(
         Object.keys(STARTERS) as readonly StarterName[],
       ),
     )
@@ -69,14 +98,20 @@ async function starter(
   if (output === '-') return { outcome: 'holds', document: text };
   if (extname(output) !== extname(name))
     throw usageError(
-      `a ${kind} file needs the extension ${paths.map((it) => extname(it)).join(' or ')}`,
+      `this starter needs the extension ${paths.map((it) => extname(it)).join(' or ')}`,
       `try -o ${name}`,
     );
   const existing = await files.status(output).catch(() => undefined);
   if (existing?.kind === 'file' && existing.size > 0 && !force)
     throw unwritable(output, 'the file already exists', 'choose another name, or add --force');
   const document = text.replace(/.*/, (line) => renamed(line, name, output, shell));
-  return { outcome: 'holds', document };
+  const [, command] = /Test it: (.*)/.exec(document) ?? [];
+  const next = NEXT[kind]?.(shellWord(output, shell)) ?? `Test it with:\n  ${command}`;
+  return {
+    outcome: 'holds',
+    document,
+    error: () => `Wrote ${visible(output)}. ${visibleLines(next)}\n`,
+  };
 }
 
 /** Rejects in a browser, which does not have the examples. */

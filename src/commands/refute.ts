@@ -17,11 +17,14 @@ import {
   COUNTEREXAMPLE_FORMATS,
   type FigureOptions,
   isDrawn,
+  reportForm,
   withCounterexample,
 } from './algorithm/figure.js';
 import { judge, refusedAlgorithm } from './algorithm/judgement.js';
-import { namesakeNotes } from './algorithm/namesake.js';
+import { bundledList } from './algorithm/list.js';
+import { wrongQuestionWarnings } from './algorithm/wrong-question.js';
 import { CommandError, usageError } from './framework/command-error.js';
+import { withAdded } from './framework/command-line.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
@@ -64,6 +67,7 @@ incomplete.
 const EXAMPLES: readonly HelpExample[] = [
   ['Find a counterexample to FloodSet with too few rounds', 'refute floodset -n 4 -f 2 -r 2'],
   ['Test your own algorithm (see "sameview new")', 'refute floodset.py -n 4 -f 2'],
+  ['List the bundled algorithms', 'refute --list'],
   ['Save the counterexample as a figure', 'refute floodset -n 4 -f 2 -r 2 -o counterexample.svg'],
   ['Check every execution', 'refute early-floodset -n 4 -f 2 --exhaustive'],
   [
@@ -132,7 +136,8 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(rulesOption())
     .option('--smallest', 'also find the smallest n, and then f, with a counterexample')
     .option('--trace', 'show every message and state of the counterexample, and mark the cause')
-    .option('--why', 'list what was tried, and explain how a counterexample was found')
+    .option('--why', 'explain how the verdict was found, and describe the model in full')
+    .option('--list', 'describe the bundled algorithms')
     .option('--watch', 'rerun whenever the file or its imports change');
   const ofProblem = withLimits(withProblem(withLanguages(ofAlgorithm))).addOption(reporterOption());
   withOptionalPicture(
@@ -141,8 +146,13 @@ export const declare: Declare = (command, context, answering) => {
     'write the counterexample to this file, as a diagram or a page',
   )
     .addHelpText('after', HELP)
+    .on('option:list', () => {
+      for (const option of command.options) option.makeOptionMandatory(false);
+    })
     .action(
-      answering((algorithm, options) => refute(context, referenceOf(algorithm, options), options)),
+      answering((algorithm, options) =>
+        options.list ? bundledList() : refute(context, referenceOf(algorithm, options), options),
+      ),
     );
 };
 
@@ -181,7 +191,7 @@ async function refute(context: Context, reference: string, options: RefuteOption
     throw new CommandError(withoutChain(context, reference, judgement, options), source);
   const verdict = {
     ...(await reply(context, reference, options.trace ? judgement : untraced(judgement), options)),
-    form: { reporter: options.reporter },
+    form: reportForm(options),
   };
   return hasFigure ? withCounterexample(context, reference, verdict, judgement, options) : verdict;
 }
@@ -222,11 +232,9 @@ async function reply(
   const remarks = {
     source: sourceOf(reference, context.files.directory),
     asked,
-    notes: [
-      ...notesOn(judgement, options),
-      ...traceNotes(judgement, options),
-      ...(await namesakeNotes(context, reference)),
-    ],
+    warnings: await wrongQuestionWarnings(context, reference, judgement, options),
+    withOptions: (added: readonly string[]) => withAdded(context, added),
+    notes: [...limitNotes(judgement), ...traceNotes(judgement, options)],
     why: options.why ?? false,
     again,
     againMalformed: attack && runCommand(reference, attack, context.shell, options),
@@ -247,21 +255,13 @@ async function reply(
   return { ...answer, attachment: { outcome: 'fails', document, form: { output: options.plot } } };
 }
 
-/** Explains why a search was run that the user did not ask for. */
-function notesOn(judgement: Judgement, { why }: RefuteOptions): readonly string[] {
-  const { notByProof } = judgement;
-  if (notByProof === undefined || (judgement.kind === 'refuted' && !why)) return [];
-  const isLimited =
-    judgement.kind === 'not-found' && !judgement.isCompleteForCoins && !isVacuous(judgement);
-  const more =
-    isLimited && !whyUnmerged(judgement.sideEffects ?? {}) && mayFinish(judgement)
-      ? ['Use --exhaustive to search without a limit.']
-      : [];
-  return [
-    `The executions were searched directly, without the lower bound's chain, ` +
-      `because ${notByProof}.`,
-    ...more,
-  ];
+/** Offers a complete search after a default one has reached its limit. */
+function limitNotes(judgement: Judgement): readonly string[] {
+  if (judgement.kind !== 'not-found' || judgement.notByProof === undefined) return [];
+  const isLimited = !judgement.isCompleteForCoins && !isVacuous(judgement);
+  return isLimited && !whyUnmerged(judgement.sideEffects ?? {}) && mayFinish(judgement)
+    ? ['Use --exhaustive to search without a limit.']
+    : [];
 }
 
 function traceNotes(judgement: Judgement, { trace }: RefuteOptions): readonly string[] {

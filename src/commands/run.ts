@@ -8,7 +8,7 @@ import { diagnose } from '../refute/algorithm/diagnose.js';
 import type { Replayed, ReplaySetting } from '../refute/replay.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { replayAnswer } from '../report/refute/answer.js';
-import { type FigureOptions, figureReply, isDrawn } from './algorithm/figure.js';
+import { type FigureOptions, figureReply, isDrawn, reportForm } from './algorithm/figure.js';
 import { performIsolated, refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
 import { noteNamesake } from './algorithm/namesake.js';
 import { usageError } from './framework/command-error.js';
@@ -36,8 +36,10 @@ import {
   type AlgorithmModelOptions,
   algorithmFailuresOption,
   faultyOption,
+  processesOption,
   roundsOption,
 } from './options/model.js';
+import { spelledOut } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { numberBetween } from './options/number.js';
 import { withOptionalPicture } from './options/picture.js';
@@ -72,7 +74,11 @@ export const declare: Declare = (command, context, answering) => {
     )
     .usage('[options] (<algorithm> | --exec <command>) <execution>')
     .addArgument(algorithmArgument())
-    .argument('[execution]', 'the execution, such as "0000 p0@1-p3" (- for standard input)')
+    .argument(
+      '[execution]',
+      'the execution, such as "0000 p0@1-p3" or alpha_1^0 (- for standard input)',
+    )
+    .addOption(processesOption("number of processes (default: the execution's)"))
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
     .addOption(algorithmFailuresOption())
@@ -118,7 +124,7 @@ async function run(
   await noteNamesake(context, reference);
   const source = sourceOf(reference, context.files.directory);
   const answer = replayAnswer(withoutFigureDetails(replayed, options), source, first);
-  if (!hasFigure) return { ...answer, form: { reporter } };
+  if (!hasFigure) return { ...answer, form: reportForm(options) };
   const drawn = { ...replayed, violation: replayed.violations[0], first: firstInCauses(options) };
   const figure = await figureReply(answer.outcome, drawn, options);
   return reporter === 'human' ? figure : { ...answer, form: { reporter }, attachment: figure };
@@ -135,6 +141,7 @@ interface RunOptions
     LimitOptions,
     ProblemOptions,
     FigureOptions {
+  readonly processes?: number | undefined;
   readonly exec?: string | undefined;
   readonly assumeStateless?: true | undefined;
   readonly why?: true | undefined;
@@ -225,5 +232,10 @@ function firstInCauses({ reporter, first }: RunOptions): number | undefined {
 async function readExecution(context: Context, argument: string, options: RunOptions) {
   const [text, source] =
     argument === '-' ? [await readLine(context, argument), STDIN] : [argument, 'the execution'];
-  return parseArgument(text, source, options.first, isByzantine(options));
+  return parseArgument(
+    spelledOut([text], options)[0]!,
+    source,
+    options.first,
+    isByzantine(options),
+  );
 }

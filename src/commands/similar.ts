@@ -12,6 +12,7 @@ import type { Declare } from './framework/question.js';
 import { executionArgument, parseArgument } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
+import { spelledOut } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { jsonOption } from './options/output.js';
 import { assertHasChains, withChosenProblem, withProblemChoice } from './options/problem.js';
@@ -23,6 +24,7 @@ Exit code: 0 if the executions are similar, 1 if not.
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Find the processes that do not notice a crash', "similar '0000' '0000 p0@1-p3'"],
+  ['Compare two executions of the textbook chain', "similar 'alpha^1' 'alpha_1^1' -n 4"],
   ['Compare a send omission with a receive omission', "similar '0000 p0!1-p3' '0000 p3?1-p0'"],
 ];
 
@@ -41,7 +43,9 @@ export const declare: Declare = (command, _, answering) => {
     .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
-    .action(answering((first, second, options) => similar([first, second], options)));
+    .action(
+      answering((first, second, options) => similar(spelledOut([first, second], options), options)),
+    );
 };
 
 /** Longer executions are abbreviated instead of being quoted as typed. */
@@ -51,7 +55,7 @@ interface SimilarOptions extends ExecutionModelOptions, ProblemChoice {
   readonly first?: number | undefined;
 }
 
-function similar([one, other]: readonly [string, string], given: SimilarOptions): Answer {
+function similar([one = '', other = '']: readonly string[], given: SimilarOptions): Answer {
   const [firstSource, source] = ['the first execution', 'the second execution'];
   const executions = [
     parseArgument(one, firstSource, given.first).execution,
@@ -74,8 +78,8 @@ function similar([one, other]: readonly [string, string], given: SimilarOptions)
   return {
     outcome: isSimilar ? 'holds' : 'fails',
     text: ({ style }) =>
-      `${renderStandings(first, second, processes, style, options.first, typed)}\n` +
-      `${similarityWords(model, result, style, options.first, [first, second])}\n`,
+      `${similarityWords(model, result, style, options.first, [first, second])}\n\n` +
+      renderStandings(first, second, processes, style, options.first, typed),
     data: {
       similar: isSimilar,
       model: writtenModel(model),

@@ -10,6 +10,7 @@ import { runCommand } from '../report/refute/again.js';
 import { valenceAnswer } from '../report/valence/answer.js';
 import { valenceTree } from '../report/valence/picture.js';
 import { groupedCount } from '../text/count.js';
+import { isDrawn, reportForm } from './algorithm/figure.js';
 import { performIsolated, refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
@@ -34,6 +35,7 @@ import {
   roundsOption,
   valuesOption,
 } from './options/model.js';
+import { spelledOut } from './options/named-execution.js';
 import { wholeNumber } from './options/number.js';
 import { withPicture } from './options/picture.js';
 import { reporterOption } from './reporters/report.js';
@@ -81,13 +83,9 @@ export const declare: Declare = (command, context, answering) => {
     .addHelpText('after', HELP)
     .action(
       answering(async (one, two, options): Promise<Reply> => {
-        const { format, output, reporter } = options;
-        const isDrawn = format !== undefined || output !== '-';
-        if (isDrawn && reporter !== 'human' && output === '-')
-          throw usageError(
-            'the diagram and the report cannot both go to standard output',
-            'add -o FILE',
-          );
+        const { reporter } = options;
+        const asked = { ...options, output: options.output === '-' ? undefined : options.output };
+        const hasFigure = isDrawn(asked);
         // With --exec, the only argument is the execution.
         const [name, text] = options.exec !== undefined && !two ? [undefined, one] : [one, two];
         const reference = referenceOf(name, options);
@@ -101,8 +99,8 @@ export const declare: Declare = (command, context, answering) => {
           picture: () => valenceTree(valences),
           form: { ...options, reporter: 'human', json: undefined },
         };
-        if (isDrawn && reporter === 'human') return drawn;
-        return { ...answer, form: { reporter }, ...(isDrawn && { attachment: drawn }) };
+        if (hasFigure && reporter === 'human') return drawn;
+        return { ...answer, form: reportForm(asked), ...(hasFigure && { attachment: drawn }) };
       }),
     );
 };
@@ -126,7 +124,8 @@ async function valencesOf(
       'valence does not support Byzantine failures',
       'use --failures send-omission, or "sameview refute" to test the algorithm',
     );
-  const given = text === undefined ? undefined : parseArgument(text, 'the execution');
+  const [notation] = text === undefined ? [] : spelledOut([text], options);
+  const given = notation === undefined ? undefined : parseArgument(notation, 'the execution');
   const execution = given?.execution;
   const n = options.processes ?? execution?.inputs.length;
   if (n === undefined)

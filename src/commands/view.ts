@@ -17,6 +17,7 @@ import type { Declare } from './framework/question.js';
 import { executionArgument, parseArgument } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
+import { spelledOut } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { processNumber } from './options/number.js';
 import { jsonOption } from './options/output.js';
@@ -43,7 +44,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
-    .action(answering((text, options) => view(context, text, options)));
+    .action(answering((text, options) => view(context, spelledOut([text], options)[0]!, options)));
 };
 
 interface ViewOptions extends ExecutionModelOptions {

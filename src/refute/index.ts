@@ -58,6 +58,7 @@ export {
   sometimes,
 } from './algorithm/algorithm.js';
 export type { Assumption } from './algorithm/assumption.js';
+export type { SourcePlace } from './algorithm/describe.js';
 export { diagnose } from './algorithm/diagnose.js';
 export type {
   AlgorithmFault,

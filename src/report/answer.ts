@@ -13,6 +13,8 @@ export interface Answer {
   readonly outcome: 'holds' | 'fails' | 'invalid' | 'incomplete';
   /** The human-readable form. */
   readonly text?: (screen: Screen) => Content;
+  /** Whether `text` includes the diagram, so that the diagram options apply to it. */
+  readonly textHasPicture?: boolean;
   /** The machine-readable form. */
   readonly data?: object;
   /** For reporters: one finding per file, algorithm or case that was checked. */
@@ -24,7 +26,7 @@ export interface Answer {
   readonly document?: Content;
   /** A generated web page, which can also be printed as PDF. */
   readonly page?: string;
-  /** Explains missing output. It is written to standard error. */
+  /** Explains missing output, or says what to do next. It is written to standard error. */
   readonly error?: (screen: Screen) => Content;
   /** Alternative documents, by format name. */
   readonly documents?: Readonly<Record<string, () => Content>>;

@@ -16,12 +16,12 @@ import { columns } from './table.js';
 type Row = readonly [name: string, figure: string, meaning: string];
 
 /** The statistics of a similarity graph, and its verdict. */
-export function graphText(survey: Survey, style: Style, withCorollaries = false): string {
+export function graphText(survey: Survey, style: Style, why = false): string {
   const rows = [...sizeRows(survey), ...distanceRows(survey), ...approximateRows(survey)];
-  const searched = survey.kept.states === 0 ? '' : `${searchWords(survey)}\n`;
+  const searched = why && survey.kept.states > 0 ? `\n${searchWords(survey)}\n` : '';
   const { model, shortest } = survey;
-  const meaning = shortest === undefined || !withCorollaries ? [] : shortestWords(model, shortest);
-  return `${figures(rows)}\n${searched}${[style.strong(verdict(survey)), ...meaning].join('\n')}\n`;
+  const meaning = shortest === undefined || !why ? [] : shortestWords(model, shortest);
+  return `${[style.strong(verdict(survey)), ...meaning].join('\n')}\n\n${figures(rows)}${searched}`;
 }
 
 /** The statistics that are known without a search, if there are any. */

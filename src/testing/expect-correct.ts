@@ -27,8 +27,9 @@ import { renderDiagnostic } from '../report/diagnostic.js';
 import { type Repetition, repetitionOf, runCommand } from '../report/refute/again.js';
 import { isSuccess } from '../report/refute/answer.js';
 import { assumptionSentences, conditionWords } from '../report/refute/assumptions.js';
-import { renderDecisions } from '../report/refute/decisions.js';
-import { faultDiagnostic, renderJudgement } from '../report/refute/judgement.js';
+import { renderCounterexample } from '../report/refute/decisions.js';
+import { faultDiagnostic } from '../report/refute/fault.js';
+import { renderJudgement } from '../report/refute/judgement.js';
 import { WAIVERS } from '../report/refute/side-effects.js';
 import { PLAIN } from '../report/style.js';
 import { shellOf } from '../text/shell.js';
@@ -245,7 +246,7 @@ function errorFor(
       return errorFor(asRefuted(result), asked, again);
     case 'refuted': {
       const { counterexample } = result.shrunk;
-      const picture = renderDecisions(counterexample, result, counterexample.violation, PLAIN);
+      const picture = renderCounterexample(counterexample, result, PLAIN);
       const remark = (it: Refuted) => `Reproduce: ${again(repetitionOf(asked, it))}`;
       const message = renderJudgement(result, PLAIN, { remark });
       return new NotCorrect(message, result, {

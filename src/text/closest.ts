@@ -8,16 +8,19 @@ export function closest(meant: string, words: Iterable<string>): string | undefi
   return best;
 }
 
-/** Computes the edit distance with the Wagner–Fischer algorithm. */
-function lettersBetween(one: string, other: string): number {
-  let row = Array.from({ length: other.length + 1 }, (_, i) => i);
-  for (const letter of one.slice(0, 100)) {
+/** Computes the edit distance, in which swapping two neighbours is one edit. */
+function lettersBetween(meant: string, other: string): number {
+  const one = meant.slice(0, 100);
+  let [before, row] = [[0], Array.from({ length: other.length + 1 }, (_, i) => i)];
+  for (let k = 0; k < one.length; k++) {
     const next = [row[0]! + 1];
     for (let i = 1; i < row.length; i++) {
-      const replaced = row[i - 1]! + (letter === other[i - 1] ? 0 : 1);
-      next.push(Math.min(replaced, row[i]! + 1, next[i - 1]! + 1));
+      const replaced = row[i - 1]! + (one[k] === other[i - 1] ? 0 : 1);
+      const isSwap = k > 0 && i > 1 && one[k] === other[i - 2] && one[k - 1] === other[i - 1];
+      const swapped = isSwap ? before[i - 2]! + 1 : replaced;
+      next.push(Math.min(swapped, replaced, row[i]! + 1, next[i - 1]! + 1));
     }
-    row = next;
+    [before, row] = [row, next];
   }
   return row.at(-1)!;
 }

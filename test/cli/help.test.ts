@@ -62,7 +62,9 @@ test("a command's help starts with examples, and groups a long list of options",
   const { stdout } = await sameview('help draw');
   expect(stdout).toMatch(/^Model options:\n {2}-n, --processes/m);
   expect(headingsOf(stdout).filter((it) => it.endsWith('options:'))).toEqual(
-    ['Model', 'Chain', 'Input', 'Diagram', 'Output', 'Other'].map((it) => `${it} options:`),
+    ['Model', 'Problem', 'Chain', 'Input', 'Diagram', 'Output', 'Other'].map(
+      (it) => `${it} options:`,
+    ),
   );
 });
 
@@ -81,3 +83,18 @@ test('the notation summary fits one screen, and its chain and failures are valid
     expect((await sameview([...command, `0000 ${it}`])).exit, it).toBe(0);
   }
 });
+
+test.each(['', ...names])(
+  '-h fits one screen, and --help groups every option: %s',
+  async (name) => {
+    const helps = name === '' ? [['', ''] as const] : await helpsOf(name);
+    for (const [command, help] of helps) {
+      const { exit, stdout } = await sameview(`${command} -h`);
+      expect([command, exit, stdout.split('\n').length <= 41]).toEqual([command, 0, true]);
+      expect(stdout).toMatch(
+        /^Usage: .*\n\n[A-Z].*(.|\n)*^ {2}sameview (.|\n)*--help" for the full/m,
+      );
+      expect(help).not.toMatch(/^Other options:\n(?! {2}-h, --help)/m);
+    }
+  },
+);

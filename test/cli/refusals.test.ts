@@ -96,7 +96,7 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
     ['no-such-file', 'file.unreadable'],
     ['-n 3', '-n requires -f'],
     ['-n 3 -f 2', 'bound.not-provable'],
-    ['-n 3 -f 1 000', '-n cannot be combined with an execution or a file'],
+    ['-n 3 -f 1 a.chain', '-n cannot be combined with a file'],
     ['-n 3 -f 1 --at 16', 'the chain ends at execution 15'],
     ['-n 3 -f 1 --link 0', 'use --link 1 for the link between executions 0 and 1'],
     ['-n 3 -f 1 --strip 3..1', 'ends before it starts'],
@@ -131,7 +131,7 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
     ['--count 0', 'from 1 to 50'],
   ],
   grade: [
-    ['7', 'a worksheet seed requires -n and -f'],
+    ['7', 'nothing to grade'],
     ['7 -n 4 -f 1', 'specify a folder or a zip archive'],
     ['7 /nowhere -n 4 -f 1', 'no such file'],
     ['7 package.json -n 4 -f 1', 'it is not a valid zip archive'],

@@ -52,9 +52,9 @@ test('lesson writes the same page as explore without arguments', async () => {
 });
 
 test.each([
-  ['help chekc', `unknown command 'chekc'\n  hint: did you mean "sameview check"?`],
+  ['help chekc', `unknown command 'chekc'\n  hint: did you mean "sameview check x"?`],
   ['constructor name', "unknown command 'constructor'"],
-  ['chek x', 'did you mean "sameview check"?'],
+  ['chek x', 'did you mean "sameview check x"?'],
   ['check', 'sameview: usage: nothing to check: pass a file, or -n and -f\n  hint: '],
   ['help nope', `unknown command 'nope'\n  hint: run "sameview --help"`],
   ['answer1.chain', 'no such command or file "answer1.chain"\n  hint: start with a command'],

@@ -29,7 +29,7 @@ test('a conditional proof exits with 0, and lists its assumption after its scope
     'proven: min satisfies agreement, validity and termination under 1 assumption',
     expect.stringMatching(/^This covers every execution/),
     expect.stringContaining(ASSUMPTION),
-    `Tested: the default export in ${conditional}.`,
+    expect.stringMatching(/^Messages between correct processes always arrive/),
   ]);
   expect(exit).toBe(0);
 });
@@ -127,7 +127,7 @@ test.each([
 ])(
   'whether %s with %s is compared with the textbook bound is %s',
   async (name, options, isShown) => {
-    const { stdout } = await refuting(name, `${options} --exhaustive`);
+    const { stdout } = await refuting(name, `${options} --exhaustive --why`);
     expect(stdout).toContain('last decision after');
     expect(stdout.includes('textbook bound')).toBe(isShown);
   },

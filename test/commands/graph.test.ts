@@ -14,7 +14,7 @@ describe('graph', () => {
     const { exit, stdout } = await sameview('graph -n 3 -f 2 --no-symmetry');
     expect(exit).toBe(0);
     expect(stdout).toMatch(/^ {2}shortest +none /m);
-    expect(stdout).toMatch(/^Searched \d+ states before the last round\.$/m);
+    expect(stdout).not.toMatch(/^Searched \d+ states before the last round\.$/m);
     expect(stdout).toMatch(/^disconnected: consensus is solvable in 2 rounds with n=3 processes /m);
     expect(stdout).toContain('sameview graph -n 3 -f 2 --export algorithm\n');
   });

@@ -201,7 +201,7 @@ test('a module variable is named, and --assume-stateless states the assumption',
     export const receive = (own, _, inbox) => Math.min(own, ...inbox.map((it) => it.message));
     export const decide = (own) => (calls++, own);`,
   );
-  expect(await sameview(`refute ${file} -n 3 -f 1`)).toMatchObject({
+  expect(await sameview(`refute ${file} -n 3 -f 1 --why`)).toMatchObject({
     exit: 0,
     stdout: expect.stringContaining('changes calls'),
     stderr: 'loaded\n',

@@ -17,7 +17,7 @@ test('exit 1 if the two executions are not similar', async () => {
   expect(await sameview(['similar', '000', '000 p0@1', '-f', '1'])).toMatchObject({
     exit: 1,
     stdout: expect.stringMatching(
-      /\n\nnot similar: no process is correct and has the same view in both\n$/,
+      /^not similar: no process is correct and has the same view in both\n\n/,
     ),
   });
 });
@@ -39,15 +39,15 @@ test('a long path through many processes is shortened to its ends', async () => 
 
 test('executions with more values than two are compared too', async () => {
   const { stdout } = await sameview("similar '0120 p1@1' '0220 p1@1' -f 1 --values 3");
-  expect(stdout.split('\n').slice(3)).toEqual([
+  expect(stdout.split('\n').toSpliced(2, 3)).toEqual([
+    'similar: p0, p2 and p3 cannot distinguish the executions',
+    'Every algorithm that solves consensus on 3 values in 1 round with n=4 processes and up to 1 ' +
+      'crash decides the same value in both.',
+    '',
     '  p0  witness  has the same view in both',
     '  p1  faulty   crashes in both executions',
     '  p2  witness  has the same view in both',
     '  p3  witness  has the same view in both',
-    '',
-    'similar: p0, p2 and p3 cannot distinguish the executions',
-    'Every algorithm that solves consensus on 3 values in 1 round with n=4 processes and up to 1 ' +
-      'crash decides the same value in both.',
     '',
   ]);
 });

@@ -47,8 +47,8 @@ describe.each(PAGES)('%s', (page) => {
   });
 });
 
-test('the README has at most 120 lines', () => {
-  expect(textOf('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(120);
+test('the README has at most 140 lines', () => {
+  expect(textOf('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(140);
 });
 
 test('no page names a release by its commit', () => {

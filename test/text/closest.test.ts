@@ -11,3 +11,7 @@ test.each([
 ])('who writes %s means %s', (meant, word) => {
   expect(closest(meant, ['floodset', 'eig', 'early-floodset'])).toBe(word);
 });
+
+test('two swapped letters count as one mistake', () => {
+  expect(closest('fromat', ['from', 'format'])).toBe('format');
+});

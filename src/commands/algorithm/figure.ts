@@ -8,7 +8,7 @@ import { visible } from '../../text/escape.js';
 import { tooFewProcesses } from '../explore/too-few-processes.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import type { Reply } from '../framework/question.js';
+import type { Form, Reply } from '../framework/question.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
@@ -26,10 +26,22 @@ export interface FigureOptions extends OptionalPicture {
  * Whether the options ask for a figure.
  * @throws CommandError if it would be mixed with a report for programs
  */
-export function isDrawn({ format, output, reporter }: FigureOptions): boolean {
-  if ((format ?? output) === undefined) return false;
+export function isDrawn(options: FigureOptions): boolean {
+  const { format, output, reporter } = options;
+  if ((format ?? output) === undefined || isReportFile(options)) return false;
   if (reporter === 'human' || (output ?? '-') !== '-') return true;
   throw usageError('the diagram and the report cannot both go to standard output', 'add -o FILE');
+}
+
+/** Whether `-o` names the file for a report, as in `--json -o result.json`. */
+function isReportFile({ format, output = '', reporter }: FigureOptions): boolean {
+  return reporter !== 'human' && format === undefined && /\.(json|sarif|xml)$/i.test(output);
+}
+
+/** Where the verdict goes, and for which reader. */
+export function reportForm(options: FigureOptions): Form {
+  const { reporter, output } = options;
+  return isReportFile(options) ? { reporter, output } : { reporter };
 }
 
 export const COUNTEREXAMPLE_FORMATS = [...PICTURE_FORMATS, 'html'] as const;

@@ -8,7 +8,7 @@ import type { Limits, SearchProgress } from '../../refute/algorithm/limits.js';
 import type { Judgement, TooSlow } from '../../refute/plan/refutation.js';
 import type { Request } from '../../refute/plan/request.js';
 import { type Repetition, runCommand } from '../../report/refute/again.js';
-import { faultDiagnostic } from '../../report/refute/judgement.js';
+import { faultDiagnostic } from '../../report/refute/fault.js';
 import { groupedCount } from '../../text/count.js';
 import { CommandError } from '../framework/command-error.js';
 import { type Context, Interrupted } from '../framework/context.js';
@@ -63,14 +63,20 @@ export function refusedAlgorithm(
   options: LimitOptions & SettingOptions & { readonly first?: number | undefined },
 ): CommandError {
   const again = (it: Repetition) => runCommand(reference, it, shell, options);
+  // A quoted source line replaces the traceback.
+  const { details: _, ...untraced } = fault;
+  const { place } = fault;
   const diagnostic = faultDiagnostic(
-    fault,
+    place ? untraced : fault,
     settingFrom(options),
     files.directory,
     again,
     options.first,
   );
-  return new CommandError(diagnostic, sourceOf(reference, files.directory));
+  if (place === undefined)
+    return new CommandError(diagnostic, sourceOf(reference, files.directory));
+  const { file, ...at } = place;
+  return new CommandError({ ...diagnostic, at }, file);
 }
 
 /** The progress message for an interrupted search. */

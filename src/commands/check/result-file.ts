@@ -4,7 +4,8 @@ import type { ReadShardResult } from '../../lower-bound/chain/shard/read.js';
 import { type ShardOutcome, WHOLE } from '../../lower-bound/chain/shard/shard.js';
 import type { ProvenChain } from '../../report/chain/conclusion.js';
 import type { Context } from '../framework/context.js';
-import { type InputFile, otherCommand } from '../framework/input.js';
+import type { InputFile } from '../framework/input.js';
+import { otherCommand } from '../framework/other-command.js';
 import { version } from '../framework/version.js';
 import type { CheckOptions } from './options.js';
 

@@ -6,6 +6,7 @@ import { diagnosticOf } from '../../input/diagnostic.js';
 import { isExternal } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
+import { parseSlideName } from '../../lower-bound/chain/named-execution.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { isByzantine, isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { executionFault } from '../../lower-bound/failures/execution-fault.js';
@@ -19,12 +20,15 @@ import type { Context } from '../framework/context.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 import { parseArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
+import { spelledOut } from '../options/named-execution.js';
 import type { SubjectOptions } from './options.js';
 import { pageCode } from './page-code.js';
 import { record } from './recording.js';
 import { tooFewProcesses } from './too-few-processes.js';
 
 type Options = Omit<SubjectOptions, 'failures'> & AlgorithmModelOptions;
+
+type PageOptions = SettingOptions & LimitOptions & { readonly title?: string | undefined };
 
 /** The execution that a page opens with, and what a search found. */
 interface Opening {
@@ -71,7 +75,7 @@ export function counterexamplePage(
   context: Context,
   reference: string,
   refuted: Refuted,
-  options: SettingOptions & LimitOptions,
+  options: PageOptions,
 ): Promise<string> {
   return pageOf(context, reference, openingOn(refuted), options);
 }
@@ -84,7 +88,7 @@ async function pageOf(
   context: Context,
   reference: string,
   { model, execution, coin: itsCoin, refuted, searched }: Opening,
-  options: SettingOptions & LimitOptions,
+  options: PageOptions,
 ): Promise<string> {
   const isOnChain = refuted?.found.method === 'proof' && hasChain(options);
   const chain = isOnChain ? generatedChainSubject(model, 'textbook', refuted) : undefined;
@@ -96,10 +100,10 @@ async function pageOf(
     return explorerPage(chain, assets);
   }
   const [coin, demands] = [itsCoin ?? options.coin, settingFrom(options)];
-  const { timeout, python } = options;
+  const { timeout, python, title } = options;
   const start = formatExecution(execution);
   const preface = [tooFewProcesses(reference, model, demands) ?? [], searched ?? []].flat();
-  const subject = { reference, model, demands, start, coin, timeout, python, preface };
+  const subject = { reference, model, demands, start, coin, timeout, python, preface, title };
   const page = (data: AlgorithmSubject, worker: string): string =>
     explorerPage(chain, assets, { script: assets.algorithm, worker, data });
   const code = pageCode(reference, context.files.directory);
@@ -157,7 +161,8 @@ function hasChain(options: SettingOptions): boolean {
 }
 
 function executionIn(model: Model, text: string): Execution {
-  const { execution, errorAt } = parseArgument(text, 'the execution', 0, isByzantine(model));
+  const notation = parseSlideName(text) ? spelledOut([text], { processes: model.n })[0]! : text;
+  const { execution, errorAt } = parseArgument(notation, 'the execution', 0, isByzantine(model));
   const fault = executionFault(model, execution);
   if (fault) throw errorAt(fault, model);
   return execution;

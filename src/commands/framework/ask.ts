@@ -11,9 +11,9 @@ import { checkExtension, formatIn } from '../options/output.js';
 import { usageError } from './command-error.js';
 import type { Context } from './context.js';
 import { quotedFor } from './examples.js';
-import { exists } from './files.js';
-import { GET_STARTED, HELP_LAYOUT } from './help.js';
+import { GET_STARTED, HELP_LAYOUT, useShortHelp } from './help.js';
 import { type CommandHost, needsShell } from './host.js';
+import { ignoredOptionNotes } from './ignored-options.js';
 import { groupOptions } from './option-groups.js';
 import type { Answered, Answering, Declare, Form, Reply } from './question.js';
 import { versionText } from './version.js';
@@ -42,7 +42,7 @@ export async function ask(
   const program = new Command('sameview')
     .exitOverride()
     .configureOutput({ writeOut: collect, writeErr: collect, outputError: () => undefined })
-    .showSuggestionAfterError()
+    .showSuggestionAfterError(false)
     // Commander's own version option needs its text in advance, and reading that slows every start.
     .on('option:version', () => {
       collect(`${versionText()}\n`);
@@ -56,10 +56,12 @@ export async function ask(
       const command = given.at(-1) as CommandUnknownOpts;
       await checkExtension(context, command);
       answers = answersIn(await answer(...given), command);
+      for (const note of ignoredOptionNotes(command, answers)) await context.note(note);
     };
   await declareProgram(program, loadedFor(argv), hosted, (question, command) =>
     question(command, context, answering),
   );
+  if (argv.includes('-h')) withDescendants(program).forEach(useShortHelp);
   let failed: CommandUnknownOpts | undefined;
   for (const command of withDescendants(program))
     command.exitOverride((error) => {
@@ -76,7 +78,7 @@ export async function ask(
       return ofProgram({ outcome: 'invalid', error: () => help });
     const { explainFailure } = await import('./usage.js');
     const called = program.commands.find((it) => it.name() === argv[0]);
-    throw explainFailure(error, failed ?? called ?? program, argv, context.shell);
+    throw await explainFailure(error, failed ?? called ?? program, context);
   }
 }
 
@@ -108,7 +110,9 @@ function nameOf(command: CommandUnknownOpts): string {
 /** Handles a file given in place of a command, by naming the command that reads it. */
 async function refuseFile(context: Context, word = ''): Promise<void> {
   if (word.startsWith('-') || ['help', ...NAMES].includes(word)) return;
-  if (await exists(context.files, word)) {
+  // A project may well have a folder with a name such as "test".
+  const status = await context.files.status(word).catch(() => undefined);
+  if (status !== undefined && status.kind !== 'folder') {
     await (await import('./input.js')).openFor(context, word);
     throw usageError(`${word} is not a command, and its file format is unknown`, COMMAND_FIRST);
   }
@@ -164,14 +168,16 @@ export async function declareProgram(
   hosted: CommandHost['commands'],
   declare: (question: Declare, command: Command) => void,
 ): Promise<void> {
+  const isCommandRun = NAMES.includes(loaded[0] ?? '');
   program
     .configureHelp(HELP_LAYOUT)
     .description(
-      'Generates, checks and explains the indistinguishability proof that consensus needs f+1 ' +
-        'rounds.',
+      'Generates, checks and draws the proof that consensus needs f+1 rounds, and tests ' +
+        'consensus algorithms.',
     )
-    .option('-v, --version', 'print the version and build information')
-    .helpOption('-h, --help', 'show this help')
+    // After a command, -v would end the program with exit code 0 and no verdict.
+    .option(isCommandRun ? '--version' : '-v, --version', 'print the version and build information')
+    .helpOption('-h, --help', 'show help (-h for a summary)')
     .addHelpText('after', HELP);
   for (const { name, group, summary, load = hosted?.[name] } of COMMANDS) {
     program.commandsGroup(`${group}:`);
@@ -181,7 +187,8 @@ export async function declareProgram(
     declare((await load()).declare, command);
     for (const it of withDescendants(command)) {
       addFileOptions(it as Command);
-      addJsonOption(it as Command);
+      addAlias(it as Command, '--reporter', '--json', 'short for --reporter json', 'json');
+      addAlias(it as Command, '--why', '-v, --verbose', 'same as --why', true);
       groupOptions(it);
     }
   }
@@ -196,12 +203,18 @@ function addFileOptions(command: Command): void {
   if (reads) command.option('--strict', 'disable lenient parsing');
 }
 
-/** Adds `--json` to every command with `--reporter`. It conflicts with the same options. */
-function addJsonOption(command: Command): void {
-  const reporter = command.options.find(({ long }) => long === '--reporter');
-  if (reporter === undefined) return;
+/** If a command has the option `long`, adds one that sets it to `value`, with its conflicts. */
+function addAlias(
+  command: Command,
+  long: string,
+  flags: string,
+  description: string,
+  value: unknown,
+): void {
+  const option = command.options.find((it) => it.long === long);
+  if (option === undefined) return;
   // Commander's types omit this field.
-  const { conflictsWith } = reporter as unknown as { readonly conflictsWith: string[] };
-  const json = new Option('--json', 'short for --reporter json');
-  command.addOption(json.implies({ reporter: 'json' }).conflicts(conflictsWith));
+  const { conflictsWith } = option as unknown as { readonly conflictsWith: string[] };
+  const alias = new Option(flags, description).implies({ [option.attributeName()]: value });
+  command.addOption(alias.conflicts(conflictsWith));
 }

@@ -43,6 +43,8 @@ export interface Progress {
 
 /** Everything that a command can use to compute its answer. */
 export interface Context extends System {
+  /** The user's command line, without the program name. Hints are built from it. */
+  readonly argv: readonly string[];
   /** The bytes of the file `-`. */
   readonly stdin: () => AsyncIterable<Uint8Array>;
   /** How to read the file that messages call `source`. Its notes are added to the answer. */

@@ -20,10 +20,10 @@ export function examplesOf(command: object): readonly HelpExample[] {
 }
 
 /** The "Examples" section of a command's help, or an empty string if it has none. */
-export function examplesSection(command: object): string {
-  const entries = examplesOf(command).map(
-    ([purpose, commandLine]) => `  # ${purpose}\n  sameview ${commandLine}\n`,
-  );
+export function examplesSection(command: object, limit?: number): string {
+  const entries = examplesOf(command)
+    .slice(0, limit)
+    .map(([purpose, commandLine]) => `  # ${purpose}\n  sameview ${commandLine}\n`);
   return entries.length === 0 ? '' : `Examples:\n${entries.join('\n')}\n`;
 }
 

@@ -1,6 +1,7 @@
+import type { EventEmitter } from 'node:events';
 import { type CommandUnknownOpts, Help, type HelpConfiguration } from '@commander-js/extra-typings';
 import { examplesSection } from './examples.js';
-import { inHelpOrder } from './option-groups.js';
+import { inHelpOrder, isCommon } from './option-groups.js';
 
 /** Opens the main help, and is printed when no command is given. */
 export const GET_STARTED = `Get started:
@@ -10,6 +11,9 @@ export const GET_STARTED = `Get started:
 `;
 
 const { prototype: standard } = Help;
+
+/** The number of examples that `-h` shows. */
+const SHORT_EXAMPLES = 3;
 
 /** How every help page is laid out: examples first, then subcommands or grouped options. */
 export const HELP_LAYOUT: HelpConfiguration = {
@@ -30,3 +34,43 @@ export const HELP_LAYOUT: HelpConfiguration = {
       .replace(/\(choices: .*\)$/, (it) => it.replaceAll('"', '').replace(', default', '; default'))
       .replace(/(\(default: [^()]*)\) \(choices: /, '$1; choices: '),
 };
+
+/** Makes a command's help fit one screen: its purpose, a few examples and its common options. */
+export function useShortHelp(command: CommandUnknownOpts): void {
+  // The notes that a command adds after its options are left to --help.
+  (command as unknown as EventEmitter).removeAllListeners('afterHelp');
+  command.configureHelp({ ...HELP_LAYOUT, formatHelp: shortHelp });
+}
+
+function shortHelp(command: CommandUnknownOpts, help: Help): string {
+  const section = (heading: string, items: readonly (readonly [string, string])[]): string => {
+    const width = Math.max(0, ...items.map(([term]) => term.length));
+    const lines = items.map(([term, text]) => `${help.formatItem(term, width, text, help)}\n`);
+    return items.length === 0 ? '' : `${heading}:\n${lines.join('')}\n`;
+  };
+  const isProgram = command.parent === null;
+  const options = command.options.filter((it) => !it.hidden && isCommon(command, it.long));
+  const summary = command.summary() || command.description();
+  const purpose = summary.replace(/^./, (it) => it.toUpperCase()).replace(/\.?$/, '.');
+  const path = help.commandUsage(command).replace(/ [[<(].*/, '');
+  return [
+    `Usage: ${help.commandUsage(command)}\n\n`,
+    `${help.boxWrap(purpose, help.helpWidth ?? 80)}\n\n`,
+    isProgram ? `${GET_STARTED}\n` : examplesSection(command, SHORT_EXAMPLES),
+    section(
+      'Commands',
+      command.commands.map((it) => [it.name(), help.subcommandDescription(it)]),
+    ),
+    section(
+      'Arguments',
+      command.registeredArguments.map((it) => [it.name(), help.argumentDescription(it)]),
+    ),
+    isProgram
+      ? ''
+      : section(
+          'Common options',
+          options.map((it) => [it.flags, help.optionDescription(it)]),
+        ),
+    `Run "${path} --help" for the full help.\n`,
+  ].join('');
+}

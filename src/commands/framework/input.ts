@@ -1,10 +1,9 @@
-import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
-import { FORMATS, type Format } from '../../input/format.js';
 import { type Chunks, type Input, linesOf, openInput } from '../../input/input.js';
 import { shellWord } from '../../text/shell.js';
 import { CommandError } from './command-error.js';
 import type { Context } from './context.js';
 import { reasonOf, unreadable } from './files.js';
+import { otherCommand } from './other-command.js';
 import { performOn } from './perform.js';
 
 /** What diagnostics call standard input. */
@@ -86,23 +85,4 @@ export async function* readFrom(
     context.signal.throwIfAborted();
     throw error instanceof CommandError ? error : unreadable(path, reasonOf(error));
   }
-}
-
-/** Names the command that reads a file, unless it is the given command. */
-export function otherCommand(
-  { quoted, input: { format } }: InputFile,
-  command = '',
-): Diagnostic | undefined {
-  if (format === undefined) return undefined;
-  const { title, readBy }: Format = FORMATS[format.name];
-  const isCertain = format.isDeclared || !command.endsWith('--log');
-  if (!isCertain || readBy.some((it) => it === command)) return undefined;
-  const other = readBy.find((it) => nameIn(it) === nameIn(command)) ?? readBy[0];
-  const line = `sameview ${other} ${quoted}`;
-  return diagnosticOf('format.other', format.at, `this is ${title}`, `read it with: ${line}`);
-}
-
-/** The command's name, without its subcommand or options. */
-function nameIn(command: string): string | undefined {
-  return command.split(' ')[0];
 }

@@ -29,7 +29,7 @@ interface Responded {
 export async function respond(given: readonly string[], host: CommandHost): Promise<Responded> {
   const argv = todaysArguments(given);
   const sources = new Sources(host.files);
-  const context = contextOf(host, argv.includes('--strict'), sources);
+  const context = contextOf(host, argv, sources);
   try {
     const all = await ask(argv, context, host.commands);
     const notes = context.notes();
@@ -61,19 +61,19 @@ export async function refuse(
 /** The part of the host that commands can use. It has no output streams. */
 export function contextOf(
   host: CommandHost,
-  isStrict = false,
+  argv: readonly string[] = [],
   sources = new Sources(host.files),
 ): Context & { notes(): FileNote[] } {
   const { files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, stderr } = host;
   const readings: (readonly [string, Reading])[] = [];
   return {
-    ...{ files, signal, progress, holdInterrupts, pageAssets, checkPool, shell },
+    ...{ files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, argv },
     developerTools: host.developerTools,
     scratch: host.scratch,
     stdin: () =>
       sources.record(STDIN, host.stdinIsTerminal ? typedInput(host) : performOn(host, host.stdin)),
     reading(source) {
-      const reading = new Reading(isStrict);
+      const reading = new Reading(argv.includes('--strict'));
       readings.push([source, reading]);
       return reading;
     },

@@ -1,44 +1,68 @@
 import { CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import { closest } from '../../text/closest.js';
-import { shellWord, type UserShell } from '../../text/shell.js';
 import { CommandError, usageError } from './command-error.js';
+import { commandLine, withAdded } from './command-line.js';
+import type { Context } from './context.js';
 import { examplesOf, quotedFor } from './examples.js';
+import { openFor } from './input.js';
+import { meantCommand, meantOption } from './synonyms.js';
 
 /**
  * Returns the error to report for a command line that has failed. Guessing at mistakes only after a
  * failure means that a working command line is never rejected. Bugs and interrupts pass through.
  */
-export function explainFailure(
+export async function explainFailure(
   error: unknown,
   command: CommandUnknownOpts,
-  argv: readonly string[],
-  shell: UserShell | undefined,
-): unknown {
-  if (error instanceof CommandError) return splitExecution(command, argv, shell) ?? error;
-  if (!(error instanceof CommanderError)) return error;
-  return splitExecution(command, argv, shell) ?? usageOf(command, error, shell);
+  context: Context,
+): Promise<unknown> {
+  if (!(error instanceof CommandError || error instanceof CommanderError)) return error;
+  const code = error instanceof CommandError ? error.diagnostic.code : error.code;
+  const other = MAY_BE_OTHER_FILE.includes(code) ? await otherFile(command, context) : undefined;
+  const guess = other ?? splitExecution(command, context);
+  return guess ?? (error instanceof CommandError ? error : usageOf(command, error, context));
 }
 
-/** Words that people try as commands, and the commands that they mean. */
-const SYNONYMS: ReadonlyMap<string, string> = new Map([
-  ['prove', 'generate'],
-  ['verify', 'check'],
-  ['validate', 'check'],
-  ['render', 'draw'],
-  ['compare', 'similar'],
-  ['tutorial', 'lesson'],
-  ['notation', 'help notation'],
-]);
+/** How a command fails if its first argument is a file for another command. */
+const MAY_BE_OTHER_FILE = [
+  'algorithm.unloadable',
+  'commander.excessArguments',
+  'commander.missingMandatoryOptionValue',
+];
 
-/** The error for a name that is not a subcommand of `parent`. */
-export function unknownCommand(parent: CommandUnknownOpts, name: string): CommandError {
+/** The error that names the command for the first argument, if that is a file of another kind. */
+async function otherFile(
+  command: CommandUnknownOpts,
+  context: Context,
+): Promise<CommandError | undefined> {
+  const [path = ''] = command.args;
+  const status = await context.files.status(path).catch(() => undefined);
+  if (status?.kind !== 'file' || command.parent?.parent) return undefined;
+  try {
+    await (await openFor(context, path, command.name())).input.close();
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    return error.diagnostic.code === 'format.other' ? error : undefined;
+  }
+}
+
+/**
+ * The error for a name that is not a subcommand of `parent`.
+ * @param rest the words after the name, which the hint keeps
+ */
+export function unknownCommand(
+  parent: CommandUnknownOpts,
+  name: string,
+  { argv: rest, shell }: Pick<Context, 'argv' | 'shell'> = { argv: [] },
+): CommandError {
   const names = parent.commands.map((it) => it.name());
-  const synonym = parent.parent === null ? SYNONYMS.get(name) : undefined;
-  const meant = synonym ?? closest(name, names);
+  const meant = (parent.parent ? undefined : meantCommand(name)) ?? closest(name, names);
+  const path = `${pathOf(parent)} ${meant}`.split(' ').slice(1);
   const hint =
     meant === undefined
       ? `run "${pathOf(parent)} --help" for a list of commands`
-      : `did you mean "${pathOf(parent)} ${meant}"?`;
+      : `did you mean "${commandLine({ argv: [...path, ...rest], shell })}"?`;
   return usageError(`unknown command '${name}'`, hint);
 }
 
@@ -46,31 +70,43 @@ export function unknownCommand(parent: CommandUnknownOpts, name: string): Comman
 function usageOf(
   command: CommandUnknownOpts,
   { code, message }: CommanderError,
-  shell: UserShell | undefined,
+  context: Context,
 ): CommandError {
-  if (code === 'commander.unknownCommand') return unknownCommand(command, command.args[0] ?? '');
+  const { argv, shell } = context;
+  if (code === 'commander.unknownCommand') {
+    const [name = ''] = command.args;
+    return unknownCommand(command, name, { argv: argv.slice(argv.indexOf(name) + 1), shell });
+  }
   const seeHelp = `run "${pathOf(command)} --help" for usage`;
   const reason = message.replace(/^error: /, '');
   if (code === 'commander.missingArgument')
-    return usageError(reason, exampleHint(command, shell) ?? seeHelp);
-  if (code === 'commander.missingMandatoryOptionValue') {
-    // Commander checks for missing options first, but a mistyped option is the usual cause.
-    const [unknown] = command.parseOptions([...command.args]).unknown;
-    const hint = exampleHint(command, shell) ?? seeHelp;
-    if (unknown === undefined) return usageError(reason, hint);
-    const flags = command.options.flatMap(({ long, hidden }) => (long && !hidden ? [long] : []));
-    const meant = closest(unknown.replace(/=.*/s, ''), flags);
-    return usageError(`unknown option '${unknown}'`, meant ? `did you mean ${meant}?` : hint);
-  }
-  const [, problem = reason, meant] = /^(.*)\n\(Did you mean (.*)\)$/s.exec(reason) ?? [];
-  return usageError(problem, meant === undefined ? seeHelp : `did you mean ${meant}`);
+    return usageError(reason, exampleHint(command, context) ?? seeHelp);
+  if (code !== 'commander.missingMandatoryOptionValue' && code !== 'commander.unknownOption')
+    return usageError(reason, seeHelp);
+  // Commander checks for missing options first, but a mistyped option is the usual cause.
+  const [unknown] = command.parseOptions([...command.args]).unknown;
+  if (unknown === undefined) return usageError(reason, sizeHint(command, context) ?? seeHelp);
+  const corrected = meantOption(command, argv, unknown);
+  const hint = corrected && `did you mean "${commandLine({ argv: corrected, shell })}"?`;
+  return usageError(`unknown option '${unknown}'`, hint ?? seeHelp);
+}
+
+/** The user's command line with the missing `-n` and `-f`, or an example if it lacks more. */
+function sizeHint(command: CommandUnknownOpts, context: Context): string | undefined {
+  const { processes, faulty, exec } = command.opts();
+  if (
+    command.args.length + Number(exec !== undefined) <
+    Math.min(1, command.registeredArguments.length)
+  )
+    return exampleHint(command, context);
+  const needsProcesses = command.options.some((it) => it.short === '-n' && it.mandatory);
+  const n = needsProcesses && processes === undefined ? Math.max(4, Number(faulty ?? 0) + 2) : 0;
+  const added = [...(n > 0 ? ['-n', String(n)] : []), ...(faulty === undefined ? ['-f', '1'] : [])];
+  return `try: ${withAdded(context, added)}`;
 }
 
 /** Offers a complete command line, preferably one that starts with the command itself. */
-function exampleHint(
-  command: CommandUnknownOpts,
-  shell: UserShell | undefined,
-): string | undefined {
+function exampleHint(command: CommandUnknownOpts, { shell }: Context): string | undefined {
   const lines = examplesOf(command).map(([, line]) => `sameview ${line}`);
   const example = lines.find((line) => line.startsWith(pathOf(command))) ?? lines[0];
   return example && `try: ${quotedFor(shell, example)}`;
@@ -81,7 +117,7 @@ function pathOf(command: CommandUnknownOpts): string {
   return command.parent === null ? command.name() : `${pathOf(command.parent)} ${command.name()}`;
 }
 
-const TAKES_EXECUTIONS = ['draw', 'similar', 'view', 'run'];
+const TAKES_EXECUTIONS = ['draw', 'similar', 'view', 'run', 'valence'];
 const INPUTS = /^\d+( |$)/;
 const FAILURE = /^p\d+[@!?/]\d+([:-][p\d,]*)?$/i;
 
@@ -91,8 +127,7 @@ const FAILURE = /^p\d+[@!?/]\d+([:-][p\d,]*)?$/i;
  */
 function splitExecution(
   command: CommandUnknownOpts,
-  argv: readonly string[],
-  shell: UserShell | undefined,
+  { argv, shell }: Context,
 ): CommandError | undefined {
   const expectsExecution = (previous: string): boolean => {
     const option = command.options.find(({ long, short }) => [long, short].includes(previous));
@@ -107,6 +142,6 @@ function splitExecution(
     else words.push(word);
   }
   if (words.length === argv.length) return undefined;
-  const line = words.map((word) => shellWord(word, shell)).join(' ');
-  return usageError('an execution with failures needs quotes', `try: sameview ${line}`);
+  const line = commandLine({ argv: words, shell });
+  return usageError('an execution with failures needs quotes', `try: ${line}`);
 }

@@ -7,7 +7,6 @@ import {
   sheetAssignment,
 } from '../../exercises/grading/sheet-assignment.js';
 import { LANGUAGES } from '../../exercises/texts/languages.js';
-import { isAbout, USUAL } from '../../exercises/worksheet.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { exists } from '../framework/files.js';
@@ -46,13 +45,7 @@ async function ofWorksheet(
   options: SheetChoice,
   roster: Roster | undefined,
 ): Promise<Assignment> {
-  const { processes, faulty, exercises = USUAL, variants = 1, edition } = options;
-  const needsSize = isAbout(exercises, 'chain', 'views', 'valence');
-  if ((processes === undefined || faulty === undefined) && needsSize)
-    throw usageError(
-      'a worksheet seed requires -n and -f',
-      'use the values that created the worksheet',
-    );
+  const { variants = 1, edition } = options;
   if (variants > 1 && roster === undefined)
     throw usageError('--variants requires --roster', 'use the roster that "worksheet" wrote');
   const { sheets } = await sheetsFor(context, seed, options, roster);

@@ -21,7 +21,8 @@ export function algorithmArgument() {
   return offering(
     new Argument(
       '[algorithm]',
-      `a file such as mine.py or mine.ts, a package, or one of ${ALGORITHMS.join(', ')}`,
+      'a file such as mine.py or mine.ts, a package, or a bundled algorithm such as floodset ' +
+        '(see "sameview refute --list")',
     ),
     ALGORITHMS,
   );

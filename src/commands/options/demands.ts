@@ -3,9 +3,11 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import { parseSlideName } from '../../lower-bound/chain/named-execution.js';
 import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
 import { parseArgument } from './execution.js';
 import { type ModelOptions, modelOf } from './model.js';
+import { spelledOut } from './named-execution.js';
 import { firstOption } from './naming.js';
 import { wholeNumber } from './number.js';
 import { askedProblem } from './problem.js';
@@ -65,8 +67,9 @@ function endOf(
   model: Partial<Model> = {},
 ): Execution | undefined {
   if (text === undefined) return undefined;
-  const { execution, errorAt } = parseArgument(text, source, first);
   const { n, f, rounds } = model;
+  const notation = parseSlideName(text) ? spelledOut([text], { processes: n, first })[0]! : text;
+  const { execution, errorAt } = parseArgument(notation, source, first);
   if (n === undefined || f === undefined || rounds === undefined) return execution;
   const whole = { ...model, n, f, rounds };
   const fault = new PackedExecution(whole).load(execution);

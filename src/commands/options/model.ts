@@ -48,6 +48,7 @@ export function withExecutionModel<
   G extends OptionValues,
 >(command: Command<A, O, G>) {
   return command
+    .addOption(processesOption('number of processes, for a name such as alpha_1^0'))
     .addOption(faultyOption('maximum number of faulty processes (default: inferred)'))
     .addOption(roundsOption('number of rounds (default: same as -f, or inferred)'))
     .addOption(failuresAmong([...FAILURES, 'clean-crash']))

@@ -124,6 +124,8 @@ export async function checkExtension(
   const { output = '', reporter = 'human' } = options;
   const extension = extname(output).toLowerCase();
   if ((options.format ?? options.export) !== undefined || NEUTRAL.includes(extension)) return;
+  // Each starter has its own extension, which `new` checks.
+  if (command.name() === 'new') return;
   const declared = formatsOf(command);
   const formats = declared ?? [PAGE_COMMANDS.includes(command.name()) ? 'html' : 'text'];
   if (formatByExtension(formats, output) !== undefined) return;
@@ -155,6 +157,8 @@ function extensionHint(
   const supported = formats.flatMap((it) =>
     it === 'text' ? '.txt' : (Object.keys(EXTENSIONS).find((key) => selects(key, it)) ?? []),
   );
+  if (exports?.includes('dot') && WRITERS[extension] === 'draw')
+    return 'use --export dot, and draw the result with Graphviz';
   const writer = WRITERS[extension];
   const other = writer === undefined ? '' : `, or use "sameview ${writer}" to write ${extension}`;
   return `use ${list(supported, 'or')}${other}`;

@@ -82,6 +82,7 @@ function answerTo(findings: Findings, source: string, options: LineOptions): Ans
   return {
     outcome: isDomino && givesVerdict(options) ? 'fails' : 'holds',
     text: (screen) => textWithPicture(findings, options, screen),
+    textHasPicture: options.steps === true || fitsText(subject.run),
     // Computed lazily, because the data is larger than the run.
     get data() {
       return recoveryData(findings);
@@ -117,7 +118,7 @@ function textWithPicture(findings: Findings, options: LineOptions, screen: Scree
   const words = recoveryText(findings, screen.style);
   if (!options.steps && !fitsText(findings.subject.run)) return words;
   const width = options.width ?? screen.width;
-  const how = { format: 'text', width, naming: namingOf(options) } as const;
+  const how = { ...options, format: 'text', width, naming: namingOf(options) } as const;
   return `${words}\n${renderPicture(pictureOf(findings, options, recoveryPicture), how)}`;
 }
 

@@ -26,10 +26,11 @@ export function slotsAnswer(
   history: SlotHistory,
   steps: readonly number[],
   options: Form & { readonly table?: number | undefined },
-): Pick<Answer, 'text' | 'picture'> {
+): Pick<Answer, 'text' | 'textHasPicture' | 'picture'> {
   const tables = slotTables(history, chosenTables(steps, options.table));
   return {
     picture: () => tables,
+    textHasPicture: true,
     text: (screen) => {
       const width = options.width ?? screen.width;
       const named = renameServers(tables, (it) => renameProcesses(it, namingOf(options) ?? {}));

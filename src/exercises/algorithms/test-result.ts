@@ -10,8 +10,9 @@ import type { NotFound, Proven, Refuted } from '../../refute/plan/refutation.js'
 import { render } from '../../report/pictures/render.js';
 import { againLine, type Repetition, repetitionOf } from '../../report/refute/again.js';
 import { assumptionSentences } from '../../report/refute/assumptions.js';
+import { faultDiagnostic } from '../../report/refute/fault.js';
 import { executionFigure } from '../../report/refute/figure.js';
-import { faultDiagnostic, renderJudgement } from '../../report/refute/judgement.js';
+import { renderJudgement } from '../../report/refute/judgement.js';
 import { PLAIN } from '../../report/style.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';

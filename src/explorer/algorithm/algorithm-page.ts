@@ -161,7 +161,8 @@ export class AlgorithmPage {
     const { reference, model, demands, python } = this.subject;
     this.#shown = shown;
     set(this.element, 'aria-busy', undefined);
-    document.title = this.#title.textContent = coin === undefined ? name : `${name}, coin ${coin}`;
+    const heading = this.subject.title || (coin === undefined ? name : `${name}, coin ${coin}`);
+    document.title = this.#title.textContent = heading;
     set(this.#verdict, 'data-holds', violation === undefined);
     fill(this.#verdict, each('p', sentences));
     this.#command.textContent = runCommand(

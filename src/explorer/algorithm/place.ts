@@ -35,6 +35,8 @@ export interface AlgorithmSubject {
   readonly python?: string | undefined;
   /** Sentences about the algorithm as a whole, which come before the verdict on an execution. */
   readonly preface: readonly string[];
+  /** The heading, if the author has chosen one. */
+  readonly title?: string | undefined;
 }
 
 /** The reader's position: an execution, and the round that has just ended. */

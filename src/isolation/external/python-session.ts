@@ -1,3 +1,4 @@
+import type { SourcePlace } from '../../refute/algorithm/describe.js';
 import { safeSnippet, ThrownByAlgorithm } from '../../refute/algorithm/describe.js';
 import {
   type AlgorithmFault,
@@ -33,6 +34,7 @@ interface PythonFailure {
   readonly hint: string;
   /** More fields of the fault. */
   readonly facts: Pick<UnloadableFault, 'isSyntaxError'> & Pick<ShapeFault, 'choices'>;
+  readonly place: SourcePlace | null;
   /** Outermost first. */
   readonly frames: readonly {
     readonly file: string;
@@ -123,11 +125,12 @@ export class PythonSession {
     if (isPrinted && printed !== '') this.#print(printed);
     if (failure === undefined) return value as T;
     const { kind, hint, frames, facts } = failure;
+    const place = failure.place ?? undefined;
     const [reason, details] = [safeSnippet(() => failure.reason), traceback(frames)];
     switch (kind) {
       case 'threw': {
         const stack = frames.map(({ name, file, line }) => `${name} (${file}:${line})`).reverse();
-        throw new ThrownByAlgorithm(reason, stack, details);
+        throw new ThrownByAlgorithm(reason, stack, details, place);
       }
       case 'message':
         throw new NotData(reason, hint);
@@ -147,9 +150,10 @@ export class PythonSession {
           execution: undefined,
           call: undefined,
           details,
+          place,
         });
       default:
-        throw this.#end({ code: `algorithm.${kind}`, reason, hint, details, ...facts });
+        throw this.#end({ code: `algorithm.${kind}`, reason, hint, details, place, ...facts });
     }
   }
 

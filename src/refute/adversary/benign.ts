@@ -1,5 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import { executionFault } from '../../lower-bound/failures/execution-fault.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { continuations, countExecutions, everyExecution } from './executions/every-execution.js';
 import { randomExecutions } from './executions/random.js';
 import type { Fates } from './fate.js';
@@ -34,6 +35,14 @@ export function benign(model: Model, fates: Fates, assumptions: readonly string[
     caveats: () => ({
       search: [NOT_BYZANTINE],
       proof: [...(model.f === 0 ? NO_FAILURES : assumptions), NOT_BYZANTINE],
+      brief: [briefWords(model)],
     }),
   };
+}
+
+function briefWords(model: Model): string {
+  const network = failuresOf(model).blamesProcesses
+    ? 'Messages between correct processes always arrive'
+    : 'Processes never crash';
+  return `${network}, and Byzantine failures were not tried.`;
 }

@@ -73,4 +73,6 @@ export interface Caveats {
   readonly search: readonly string[];
   /** For a proof: the same, together with what the model assumes about the network. */
   readonly proof: readonly string[];
+  /** `proof` in a line or two, for a reader who has been told the model's name and size. */
+  readonly brief: readonly string[];
 }

@@ -2,6 +2,13 @@ import { type InspectOptions, inspect } from 'node:util';
 import { visible } from '../../text/escape.js';
 import { Misbehaviour, ThrownWhileReading } from './misbehaviour.js';
 
+/** A position in the user's code. Lines and columns count from 1. */
+export interface SourcePlace {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+}
+
 /** Wraps an exception thrown by the algorithm. The message describes the original. */
 export class ThrownByAlgorithm extends Misbehaviour {
   constructor(
@@ -9,6 +16,7 @@ export class ThrownByAlgorithm extends Misbehaviour {
     readonly frames: readonly string[] = [],
     /** The stack trace as the algorithm's language prints it, if that is not JavaScript. */
     readonly details: readonly string[] = [],
+    readonly place?: SourcePlace,
   ) {
     super(message);
   }

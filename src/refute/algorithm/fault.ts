@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import type { Work } from '../../work.js';
 import { valueKey } from './decided-value.js';
-import { describe, ThrownByAlgorithm } from './describe.js';
+import { describe, type SourcePlace, ThrownByAlgorithm } from './describe.js';
 import type { SearchProgress } from './limits.js';
 import { describeDecision, type Outcome } from './outcome.js';
 
@@ -17,9 +17,13 @@ export interface Call {
 /**
  * A reason why an algorithm cannot be checked. This is not a counterexample: the algorithm broke
  * the rules of the model. `coin` is the execution's common coin, if any. `details` are
- * lines to show as they are, such as a Python traceback.
+ * lines to show as they are, such as a Python traceback, and `place` is where that ends.
  */
-export type AlgorithmFault = { readonly coin?: number; readonly details?: readonly string[] } & (
+export type AlgorithmFault = {
+  readonly coin?: number;
+  readonly details?: readonly string[];
+  readonly place?: SourcePlace | undefined;
+} & (
   | UnloadableFault
   | ShapeFault
   | { readonly code: 'algorithm.rounds'; readonly found: string }
@@ -126,6 +130,7 @@ export type MisbehaviourFault =
            */
           readonly stack?: readonly string[];
           readonly details?: readonly string[];
+          readonly place?: SourcePlace | undefined;
           readonly model?: Model;
         }
       | { readonly code: 'algorithm.async' }
@@ -218,7 +223,10 @@ export function answerOf(name: string, ask: () => unknown): boolean | string {
     answer = ask();
   } catch (error) {
     if (error instanceof NoAnswer) throw error;
-    const details = error instanceof ThrownByAlgorithm && { details: error.details };
+    const details = error instanceof ThrownByAlgorithm && {
+      details: error.details,
+      place: error.place,
+    };
     throw new NoAnswer({
       code: 'algorithm.property',
       name,

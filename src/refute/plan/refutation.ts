@@ -37,6 +37,8 @@ export interface Judged {
    * executions were searched instead.
    */
   readonly notByProof?: string | undefined;
+  /** The algorithm's custom properties that the request did not select, if there are any. */
+  readonly unchecked?: readonly string[];
   /** Where the algorithm comes from, if it was loaded from a file or package. */
   readonly tested?: TestedCode;
   /**

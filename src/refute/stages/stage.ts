@@ -188,6 +188,7 @@ export interface AlgorithmSummary {
   readonly effects: SideEffects;
   readonly uncounted: UncountedAnswer | undefined;
   readonly addsMessages: boolean;
+  readonly unchecked?: readonly string[];
 }
 
 /** A counterexample that also occurs in a plain run. See `Refuted` for the fields. */

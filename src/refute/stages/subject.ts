@@ -49,7 +49,10 @@ export function algorithmSummary(
   executions: Iterable<Execution>,
 ): AlgorithmSummary {
   const { algorithm, model, effects } = simulator;
+  const { properties: checked } = named(problem);
+  const unchecked = Object.keys(algorithm.properties ?? {}).filter((it) => !checked.includes(it));
   return {
+    ...(unchecked.length > 0 && { unchecked }),
     uncounted: uncountedAnswer(simulator, problem, executions),
     problem: named(problem),
     effects: { ...effects },

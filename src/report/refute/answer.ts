@@ -37,12 +37,17 @@ import { testedWords } from './tested.js';
 import { whoToldWhat } from './told.js';
 import { renderTrace } from './trace.js';
 import { trialsWords } from './trials.js';
+import { directSearchWords } from './why.js';
 
 /** Extra information for the report on a judgement. */
 export interface JudgementRemarks {
   /** The algorithm, as the user named it. */
   readonly source: string;
   readonly asked: RunSetting;
+  /** Sentences for right after the verdict. */
+  readonly warnings: readonly string[];
+  /** Returns the user's command line with these options added. */
+  readonly withOptions: (options: readonly string[]) => string;
   /** Sentences for the end of the report. */
   readonly notes: readonly string[];
   /** Returns the command that reproduces a counterexample. `isPiped`: from standard input. */
@@ -57,25 +62,37 @@ export interface JudgementRemarks {
   readonly why: boolean;
 }
 
-export function judgementAnswer(
-  judgement: Judgement,
-  { source, asked, notes, again, againMalformed, why, ...demands }: JudgementRemarks,
-): Answer {
+export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): Answer {
+  const { source, asked, notes, warnings, withOptions, again, againMalformed, why } = given;
   const remark = (refuted: Refuted) => againLine(again, refuted);
-  const isEnough = isSuccess(judgement, demands);
+  const isEnough = isSuccess(judgement, given);
   const isRejected = judgement.kind === 'proven' && !isEnough;
-  const all = [...notes, ...uncountedNote(judgement), ...(isRejected ? [NOT_UNCONDITIONAL] : [])];
+  const first = [
+    ...warnings,
+    ...uncountedNote(judgement),
+    ...(isRejected ? [NOT_UNCONDITIONAL] : []),
+  ];
   const remarks = [
     ...sideEffectWords(judgement),
     ...assumptionSentences(judgement.assumptions),
-    ...all,
+    ...(judgement.kind !== 'refuted' || why ? directSearchWords(judgement) : []),
+    ...notes,
+    ...first,
     ...forgeryNotes(judgement),
   ];
+  // A counterexample's diagram shows the decision that counts.
+  const isShown = judgement.kind === 'refuted' && judgement.uncounted?.counts !== undefined;
+  const extras = {
+    warnings: isShown && !why ? warnings : first,
+    withOptions,
+    remark,
+    why,
+    againMalformed,
+  };
   const outcome = isVacuous(judgement) || judgement.kind === 'refuted' ? 'fails' : 'incomplete';
   return {
     outcome: isEnough ? 'holds' : outcome,
-    text: ({ style }) =>
-      renderJudgement(judgement, style, { remark, why, againMalformed }) + notesText(all),
+    text: ({ style }) => renderJudgement(judgement, style, extras) + notesText(notes),
     data: judgementData(judgement, asked, remarks, again, againMalformed),
     findings: [judgementFinding(judgement, source, isEnough)],
   };

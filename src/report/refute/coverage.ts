@@ -3,19 +3,18 @@ import { briefExecution } from '../../lower-bound/chain/notation.js';
 import { failuresName, isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import type { Reachability } from '../../refute/algorithm/algorithm.js';
 import { propertyName } from '../../refute/explanation.js';
-import type { Judgement } from '../../refute/plan/refutation.js';
+import type { Judgement, Proven } from '../../refute/plan/refutation.js';
 import type { DecisionRounds, ProvenOverview } from '../../refute/stages/overview.js';
 import { grouped, groupedCount } from '../../text/count.js';
+import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
 import { columns } from '../table.js';
 import { renderDecisions } from './decisions.js';
 import { percent } from './trials.js';
 
-/** A paragraph on the `sometimes` checks. Empty if there are none. */
-export function renderSometimes({ sometimes }: Judgement): string {
-  if (sometimes === undefined) return '';
-  const lines = sometimes.map((it) => `  sometimes ${propertyName(it.name)}: ${reachWords(it)}\n`);
-  return `\n${lines.join('')}`;
+/** A line for each `sometimes` check. */
+export function sometimesLines({ sometimes = [] }: Judgement): readonly string[] {
+  return sometimes.map((it) => `  sometimes ${propertyName(it.name)}: ${reachWords(it)}`);
 }
 
 function reachWords(it: Reachability): string {
@@ -90,4 +89,15 @@ export function renderLastDecisions(lastDecisions: readonly number[], proven: Ju
     ...(bound ? [`round ${earliestGoal(faulty, proven.model)}`] : []),
   ]);
   return columns([["f' faulty", 'last decision after', ...(bound ? [bound] : [])], ...rows]);
+}
+
+/** The same in one line. Empty unless the algorithm decides early. */
+export function lastDecisionWords({ lastDecisions }: Proven): readonly string[] {
+  if (lastDecisions === undefined) return [];
+  if (new Set(lastDecisions).size === 1)
+    return [`The last decision comes in round ${lastDecisions[0]}, however few processes fail.`];
+  const [faulty, rounds] = [[...lastDecisions.keys()], lastDecisions].map((it) =>
+    list(it.map(String), 'or'),
+  );
+  return [`With ${faulty} faulty processes, the correct ones decide by round ${rounds}.`];
 }

@@ -8,7 +8,12 @@ import { byzantineIn } from '../../lower-bound/failures/adversary.js';
 import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
 import { isFault } from '../../lower-bound/failures/omissions.js';
 import { describeDecision, type Outcome } from '../../refute/algorithm/outcome.js';
-import { correct, involved, type Violation } from '../../refute/algorithm/property.js';
+import {
+  type Counterexample,
+  correct,
+  involved,
+  type Violation,
+} from '../../refute/algorithm/property.js';
 import { count } from '../../text/count.js';
 import { outcomePicture } from '../pictures/outcome-picture.js';
 import { renderPicture } from '../pictures/render.js';
@@ -39,6 +44,35 @@ export function renderDecisions(
   violation: Violation | undefined,
   style: Style,
 ): string {
+  const diagram = picture(outcome, within) ?? TOO_LARGE;
+  return renderExecution(outcome, within, [diagram, table(outcome, within, violation, style)]);
+}
+
+/** Like `renderDecisions`, but the table only stands in for a diagram that is too large. */
+export function renderCounterexample(found: Counterexample, within: Shown, style: Style): string {
+  const diagram = picture(found, within);
+  const parts = diagram ? [diagram] : [TOO_LARGE, table(found, within, found.violation, style)];
+  return renderExecution(found, within, parts);
+}
+
+const TOO_LARGE = '  The diagram is too large for a terminal. Use "sameview run … -o FILE.svg".\n';
+
+function renderExecution(
+  { execution }: Outcome,
+  { sent, first = 0 }: Shown,
+  parts: readonly string[],
+): string {
+  const told = whoToldWhat(execution, sent, first).map((line) => `  ${line}\n`);
+  const all = [`  ${briefExecution(execution, first)}\n`, ...parts, told.join('')];
+  return all.filter((it) => it !== '').join('\n');
+}
+
+function table(
+  outcome: Outcome,
+  within: Shown,
+  violation: Violation | undefined,
+  style: Style,
+): string {
   const { inputs } = outcome.execution;
   const { first = 0 } = within;
   const marked = violation === undefined ? [] : involved(violation);
@@ -54,13 +88,8 @@ export function renderDecisions(
     ];
   });
   const rest = inputs.length - shown.length;
-  const told = whoToldWhat(outcome.execution, within.sent, first);
-  return (
-    `  ${briefExecution(outcome.execution, first)}\n\n` +
-    `${picture(outcome, within)}${columns(rows, style)}` +
-    `${rest === 0 ? '' : `  and ${count(rest, 'more process', 'more processes')}\n`}` +
-    (told.length === 0 ? '' : `\n${told.map((line) => `  ${line}\n`).join('')}`)
-  );
+  const more = rest === 0 ? '' : `  and ${count(rest, 'more process', 'more processes')}\n`;
+  return columns(rows, style) + more;
 }
 
 function decisionWords(outcome: Outcome, process: number): string {
@@ -70,17 +99,16 @@ function decisionWords(outcome: Outcome, process: number): string {
 }
 
 /** The text diagram, if the model is small enough for a terminal. */
-function picture(outcome: Outcome, { model, sent, first }: Shown): string {
+function picture(outcome: Outcome, { model, sent, first }: Shown): string | undefined {
   const { n, rounds } = model;
-  if (n > MOST_DRAWN.n || n * n * rounds > MOST_DRAWN.slots)
-    return '  The diagram is too large for a terminal. Use "sameview run … -o FILE.svg".\n\n';
+  if (n > MOST_DRAWN.n || n * n * rounds > MOST_DRAWN.slots) return undefined;
   const run = sentRun(outcome.execution, rounds, sent);
   const drawn = outcomePicture(outcome, model, { run, naming: first ? { first } : undefined });
   const text = renderPicture(drawn, {
     format: 'text',
     width: { kind: 'plain', value: 78 },
   });
-  return `${text.replace(/^(?=.)/gm, '  ')}\n`;
+  return text.replace(/^(?=.)/gm, '  ');
 }
 
 function failureWords(execution: Execution, process: number, within: Shown): string {

@@ -116,6 +116,12 @@ export const SUGGESTIONS: Readonly<Record<OptionSuggestion, string>> = {
   'own-message': `No process fails in this execution. ${OWN_MESSAGE}`,
 };
 
+/** The options that follow a suggestion, if it needs no change to the code. */
+export const SUGGESTED_OPTIONS: Readonly<Partial<Record<OptionSuggestion, readonly string[]>>> = {
+  signatures: ['--signatures'],
+  sender: ['--validity', 'sender'],
+};
+
 /** The warnings of `run` about typed messages. Processes count from `first`. */
 export function illFormedWords(all: readonly IllFormedMessage[], first = 0): readonly string[] {
   return all.slice(0, MOST.warnings).map(({ process, round, text, expected }) => {

@@ -58,7 +58,7 @@ export function comparisonText(measured: readonly PolicyResult[], crashes: numbe
     `Means over the same ${crashes} single-process crashes; the worst case is in parentheses.`,
     'forced: checkpoints that the policy adds to the scheduled ones',
     'control: control messages',
-    'dominoes: crashes that roll another process back to its initial state',
+    'dominoes: crashes whose rollbacks cascade past useless checkpoints to an initial state',
     'skipped: maximum number of checkpoints that a process rolls back past',
     'lost work: share of all work done before the crash',
   ];

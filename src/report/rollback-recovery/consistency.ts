@@ -12,6 +12,9 @@ import type { Answer, Finding } from '../answer.js';
 import { PLAIN, type Style } from '../style.js';
 import { checkpointWords, shortList, stateWords } from './words.js';
 
+/** Maximum number of orphans to list in text. */
+const MAX_LISTED = 10;
+
 /**
  * Reports whether a cut is consistent, where it lies, and which messages cross it. Orphans are
  * reported as errors.
@@ -27,6 +30,7 @@ export function cutAnswer(source: string, named: NamedRun, through: readonly Che
   const holds = verdict !== 'inconsistent';
   const inTransit = crossed.inTransit.map((m) => nameOf(run, m));
   const faults = crossed.orphans.map((m) => orphanFault(named, pattern, m));
+  const more = faults.length - MAX_LISTED;
   return {
     outcome: holds ? 'holds' : 'fails',
     text: ({ style }) => {
@@ -35,7 +39,8 @@ export function cutAnswer(source: string, named: NamedRun, through: readonly Che
       );
       return [
         `${(holds ? style.good : style.bad)(verdict)}: ${shortList(states)}\n`,
-        ...faults.map((it) => `  ${it.message}\n`),
+        ...faults.slice(0, MAX_LISTED).map((it) => `  ${it.message}\n`),
+        more > 0 ? `  … and ${count(more, 'more orphan')}, which --json lists\n` : '',
         inTransit.length === 0 ? '' : `  in transit: ${shortList(inTransit)}\n`,
       ].join('');
     },

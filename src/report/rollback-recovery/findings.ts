@@ -28,7 +28,7 @@ export interface Findings {
 /** Maximum number of rollbacks or processes to list; the rest are only counted. */
 const MANY = 40;
 
-/** Describes the recovery: the rollbacks, the recovery line, the verdict and the consequences. */
+/** Describes the recovery: the verdict, the recovery line, the rollbacks and the consequences. */
 export function recoveryText(findings: Findings, style: Style): string {
   const { subject, recovery } = findings;
   const { extent } = recovery;
@@ -40,9 +40,9 @@ export function recoveryText(findings: Findings, style: Style): string {
   }[extent];
   const verdict = `${colour(EXTENT_WORDS[extent])}: ${verdictWords(subject, recovery)}\n`;
   const parts = [
-    stepsText(subject, recovery),
-    lineText(subject, recovery),
     verdict,
+    lineText(subject, recovery),
+    stepsText(subject, recovery),
     remarks(findings),
   ];
   return parts.filter((part) => part !== '').join('\n');
@@ -55,7 +55,7 @@ function stepsText(subject: NamedRun, { steps, pattern }: Recovery): string {
     .map(
       (step, i) => `  ${String(i + 1).padStart(width)}  ${rollbackWords(subject, pattern, step)}\n`,
     );
-  return lines.join('') + more(steps.length, 'step');
+  return lines.length === 0 ? '' : `Rollbacks:\n${lines.join('')}${more(steps.length, 'step')}`;
 }
 
 function lineText(subject: NamedRun, { line, pattern, losses }: Recovery): string {

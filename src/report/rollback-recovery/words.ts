@@ -89,10 +89,7 @@ export function verdictWords(subject: NamedRun, recovery: Recovery): string {
     shortList([...processes].sort((a, b) => a - b).map((p) => subject.names[p] ?? ''));
   if (extent === 'contained') return `no other process has to roll back. ${sum}`;
   if (extent === 'propagated')
-    return (
-      `the rollback spreads to ${names(others)}, but forces no process back to its ` +
-      `initial state. ${sum}`
-    );
+    return `the rollback spreads to ${names(others)}, but is no domino effect. ${sum}`;
   const driven = dominoSteps(recovery).map(({ process }) => process);
   const isSaved = driven.every((p) => pattern.states[p]![line[p]!]!.checkpoint > 0);
   const start = `initial ${isSaved ? 'checkpoint' : 'state'}`;

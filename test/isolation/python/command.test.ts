@@ -62,18 +62,18 @@ function isPythonRunning(): boolean {
   }
 }
 
-test('an exception that needs two crashes shows its traceback and smallest execution', () => {
+test('an exception that needs two crashes shows its source line and smallest execution', () => {
   const file = running('assert round < 3 or len(inbox) > 1 or self.seen != {1}, "alone"');
   const { status, stderr } = sameview(`refute ${file} -n 4 -f 2`);
   expect(stderr).toMatch(/algorithm.threw: receive for p\d in round 3 threw AssertionError: alone/);
   expect(stderr).toMatch(/in execution 1111 p\d@\S+ p\d@\S+\n/);
-  expect(stderr).toMatch(/Traceback.*\n +File "case\d+.py", line 7, in receive\n +assert round/);
+  expect(stderr).toMatch(/^case\d+.py:7:\d+: .*\n\n.*\n {2}7 │ +assert round.*\n +│ +\^/);
   expect(stderr).not.toContain('sameview_driver');
   expect(status).toBe(2);
 });
 
 test.each([
-  ['while True: pass', '--timeout 1', /algorithm.time: receive for p\d.*line 7, in receive/s],
+  ['while True: pass', '--timeout 1', /py:7:\d+: algorithm.time: receive for p\d/],
   ['sum(range(10**15))', '--timeout 1', /algorithm.time: receive for p\d/],
   ['while True: inbox[len(inbox) + 9] = "x" * round * 999', '--memory 64', /algorithm.memory/],
   ['os._exit(7)', '--why', /algorithm.exited: receive for p\d.*Python exited with code 7/],

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import linecache
 import os
 import sys
 import traceback
@@ -9,6 +10,7 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 DRIVER = os.path.dirname(__file__)
+LIBRARY = os.path.dirname(os.__file__)
 MOST_FRAMES = 10
 OWN_PROCESS = os.getpid()
 
@@ -24,6 +26,7 @@ class Failure(Exception):
         own = [it for it in frames if not it.filename.startswith((DRIVER, "<"))]
         self.frames = own[-MOST_FRAMES:]
         self.facts: dict[str, object] = {}
+        self.place = next((place_of(it) for it in reversed(own) if is_own(it.filename)), None)
 
     def adding(self, **facts: object) -> Failure:
         """Sets more fields of the fault, under their names in TypeScript."""
@@ -36,7 +39,7 @@ class Failure(Exception):
             for it in self.frames
         ]
         words = {"kind": self.kind, "reason": self.reason, "hint": self.hint}
-        return {**words, "frames": frames, "facts": self.facts}
+        return {**words, "frames": frames, "place": self.place, "facts": self.facts}
 
 
 def call(function: Callable[..., Any], *arguments: object) -> Any:
@@ -65,13 +68,30 @@ def raised(error: BaseException, kind: str = "threw", hint: str = "") -> Failure
         frames.append(traceback.FrameSummary(error.filename, error.lineno or 1, "<module>"))
         version = f"Python {sys.version_info[0]}.{sys.version_info[1]}"
         reason = f"{type(error).__name__}: {error.msg} ({place}) in {version}"
-        is_own = error.filename.endswith(".py") and "-packages" not in error.filename
-        return Failure(kind, reason, hint, frames).adding(isSyntaxError=is_own)
+        is_source = error.filename.endswith(".py") and "-packages" not in error.filename
+        failure = Failure(kind, reason, hint, frames).adding(isSyntaxError=is_source)
+        if failure.place and is_own(error.filename) and (error.offset or 0) > 0:
+            failure.place["column"] = error.offset
+        return failure
     try:
         text = str(error)
     except Exception:
         text = ""
     return Failure(kind, type(error).__name__ + (text and f": {text}"), hint, frames)
+
+
+def is_own(path: str) -> bool:
+    """Whether a file is the user's, and not part of Python or of an installed package."""
+    return not path.startswith((LIBRARY, "<")) and "-packages" not in path
+
+
+def place_of(frame: traceback.FrameSummary) -> dict[str, object]:
+    """Where a frame is. Python before 3.11 records no column, so the statement's is used."""
+    text = linecache.getline(frame.filename, frame.lineno or 1)
+    offset = getattr(frame, "colno", None)
+    indent = len(text) - len(text.lstrip())
+    before = indent if offset is None else len(text.encode()[:offset].decode(errors="ignore"))
+    return {"file": short_path(frame.filename), "line": frame.lineno or 1, "column": before + 1}
 
 
 def short_path(path: str) -> str:

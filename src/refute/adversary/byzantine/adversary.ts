@@ -29,7 +29,7 @@ export function byzantineAdversary(model: Model): AdversaryRules {
     ...(n >= 2 && n <= 3 * f && !hasSignatures(model) && { impossibility: refuteOnHexagon }),
     defaults: { validity: 'unanimous', ignoresFaultyInputs: true },
     caveats: (addsMessages) =>
-      f === 0 ? { search: [], proof: NO_FAILURES } : caveatsOf(model, addsMessages),
+      f === 0 ? { search: [], proof: NO_FAILURES, brief: [] } : caveatsOf(model, addsMessages),
   };
 }
 
@@ -58,14 +58,31 @@ const SIGNATURES =
   "a correct process's signature by copying it unchanged from any message sent so far, even in " +
   'the current round.';
 
+const BRIEF_WELL_FORMED =
+  'A well-formed message is one that a correct process could send, or a mixture of such messages.';
+
+const BRIEF: Readonly<Record<Forge, string>> = {
+  own: 'A Byzantine process only sends what it would send in that round if it were correct.',
+  'well-formed': BRIEF_WELL_FORMED,
+  malformed: BRIEF_WELL_FORMED,
+};
+
+const BRIEF_SIGNATURES = "A correct process's signature can be copied, but not forged.";
+
 const OLD_MESSAGES = 'Messages from earlier rounds count as well-formed too.';
 
 function caveatsOf(model: Model, addsMessages: boolean): Caveats {
+  const declared = addsMessages ? ['The messages that the algorithm declares are included.'] : [];
   const search = [
     ...MESSAGES[forgeOf(model)],
-    ...(addsMessages ? ['The messages that the algorithm declares are included.'] : []),
+    ...declared,
     ...(hasSignatures(model) && forgeOf(model) !== 'own' ? [OLD_MESSAGES] : []),
     ...(hasSignatures(model) ? [SIGNATURES] : []),
   ];
-  return { search, proof: [...search, RELIABLE] };
+  const brief = [
+    BRIEF[forgeOf(model)],
+    ...declared,
+    ...(hasSignatures(model) ? [BRIEF_SIGNATURES] : []),
+  ];
+  return { search, proof: [...search, RELIABLE], brief };
 }

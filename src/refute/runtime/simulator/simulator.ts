@@ -212,7 +212,8 @@ export class Simulator {
       return { code: 'execution.signature', execution, call, ...error.forgery };
     if (error instanceof NoDecision)
       return { code: 'algorithm.decision', execution, call, found: error.message };
-    const { frames: stack = [], details = [] } = error instanceof ThrownByAlgorithm ? error : {};
+    const thrown = error instanceof ThrownByAlgorithm ? error : undefined;
+    const { frames: stack = [], details = [], place } = thrown ?? {};
     const { model } = this;
     return {
       code: 'algorithm.threw',
@@ -222,6 +223,7 @@ export class Simulator {
       stack,
       model,
       ...(details.length > 0 && { details }),
+      ...(place && { place }),
     };
   }
 

@@ -1,0 +1,59 @@
+/* Signs that a verdict answers another question than the one that the user meant to ask. */
+
+import { CATALOGUE } from '../../refute/bundled/catalogue.js';
+import { propertyName } from '../../refute/explanation.js';
+import type { Judgement } from '../../refute/plan/refutation.js';
+import { plural } from '../../text/count.js';
+import { visible } from '../../text/escape.js';
+import { list } from '../../text/list.js';
+import { withAdded } from '../framework/command-line.js';
+import type { Context } from '../framework/context.js';
+import type { ProblemOptions } from '../options/algorithm.js';
+import { namesakeNotes } from './namesake.js';
+
+/** Warnings for right after the verdict, each with a command that asks the other question. */
+export async function wrongQuestionWarnings(
+  context: Context,
+  reference: string,
+  judgement: Judgement,
+  options: ProblemOptions,
+): Promise<readonly string[]> {
+  return [
+    ...(await namesakeNotes(context, reference)),
+    ...otherProblem(context, reference, judgement, options),
+    ...uncheckedProperties(context, judgement, options),
+  ];
+}
+
+/** A bundled algorithm violates the default validity, but is meant for another one. */
+function otherProblem(
+  context: Context,
+  reference: string,
+  judgement: Judgement,
+  { validity }: ProblemOptions,
+): readonly string[] {
+  if (judgement.kind !== 'refuted' || validity !== undefined) return [];
+  if (judgement.suggestions?.includes('sender')) return [];
+  if (judgement.shrunk.counterexample.violation.property !== 'validity') return [];
+  const entry = CATALOGUE.flatMap((it) => it.entries).find(({ name }) => name === reference);
+  const option = entry?.options.find((it) => it.startsWith('--validity'));
+  if (option === undefined) return [];
+  const command = withAdded(context, option.split(' '));
+  return [`This algorithm is meant for another problem. To test it for that one:\n  ${command}`];
+}
+
+/** Custom properties are only checked on request. A user who has selected any knows that. */
+function uncheckedProperties(
+  context: Context,
+  { kind, unchecked }: Judgement,
+  { property, rules }: ProblemOptions & { readonly rules?: string | undefined },
+): readonly string[] {
+  if (unchecked === undefined) return [];
+  if (rules === undefined && (property !== undefined || kind === 'refuted')) return [];
+  const options = unchecked.flatMap((name) => ['--property', name]);
+  const them = plural(unchecked.length, 'it', 'them');
+  return [
+    `Not checked: ${list(unchecked.map(propertyName))}. ` +
+      `To check ${them}: ${visible(withAdded(context, options))}`,
+  ];
+}

@@ -1,0 +1,61 @@
+import { diagnosticOf } from '../../input/diagnostic.js';
+import type { Execution } from '../../kernel/model/execution.js';
+import {
+  namedExecution,
+  parseSlideName,
+  type SlideName,
+} from '../../lower-bound/chain/named-execution.js';
+import { formatNumbered } from '../../lower-bound/chain/notation.js';
+import { textbook } from '../../lower-bound/chain/textbook.js';
+import { count } from '../../text/count.js';
+import { visible } from '../../text/escape.js';
+import { CommandError, usageError } from '../framework/command-error.js';
+
+interface SizeOptions {
+  readonly processes?: number | undefined;
+  readonly first?: number | undefined;
+}
+
+/**
+ * A command's execution arguments, with each name such as `alpha_1^2` replaced by its notation. The
+ * number of processes comes from `-n`, or else from another of the executions.
+ * @throws CommandError if a name has no execution, or if an execution contradicts `-n`
+ */
+export function spelledOut(
+  texts: readonly string[],
+  { processes, first = 0 }: SizeOptions,
+): readonly string[] {
+  const sizes = texts.map((text) => /^\s*(\d+)(?:\s|$)/.exec(text)?.[1]?.length);
+  const other = sizes.findIndex((size) => size !== undefined && size !== (processes ?? size));
+  if (other >= 0) {
+    const message = `-n is ${processes}, but the execution has ${count(sizes[other]!, 'input')}`;
+    const hint = 'remove -n, because the execution has one input digit per process';
+    const diagnostic = diagnosticOf(
+      'execution.inputs-length',
+      { line: 1, column: 1 },
+      message,
+      hint,
+    );
+    throw new CommandError(diagnostic, 'the execution', texts[other]);
+  }
+  const n = processes ?? sizes.find((size) => size !== undefined);
+  return texts.map((text) => {
+    const name = parseSlideName(text);
+    if (name === undefined) return text;
+    if (n === undefined) throw usageError(`${visible(text)} requires -n`, 'add -n 4, for example');
+    const execution = executionCalled(name, n);
+    if (execution) return formatNumbered(execution, first);
+    throw usageError(
+      `there is no execution ${visible(text)} with n=${n}`,
+      `use α^0 to α^${n}, or α_j^i or β_j^i with i and j up to ${n - 1}`,
+    );
+  });
+}
+
+/** α^i exists for every n. The other names are those of the one-round chain, which needs n ≥ 3. */
+function executionCalled(name: SlideName, n: number): Execution | undefined {
+  if (n >= 3) return namedExecution(textbook({ n, f: 1, rounds: 1 }), name)?.execution;
+  const ones = name.i === 'n' ? n : name.i;
+  if (name.letter !== 'α' || name.j > 0 || ones > n) return undefined;
+  return { inputs: Array.from({ length: n }, (_, p) => Number(p < ones)), crashes: [] };
+}

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { bundled } from '../../../src/refute/bundled/bundled.js';
+import { sameview } from '../../cli/sameview.js';
+
+const { algorithms } = JSON.parse((await sameview('refute --list --json')).stdout) as {
+  algorithms: { name: string; command: string; verdict: string }[];
+};
+
+test('refute --list has every bundled algorithm once', () => {
+  expect(algorithms.map((it) => it.name).sort()).toEqual([...bundled.keys()].sort());
+});
+
+test.each(algorithms)('the listed command for $name ends with $verdict', async (it) => {
+  const { stdout } = await sameview(it.command.replace('sameview ', ''));
+  const lines = stdout.trimEnd().split('\n');
+  expect(lines[0]).toMatch(new RegExp(`^${it.verdict}: `));
+  expect(stdout).not.toMatch(/^ {2}sameview refute/m);
+  if (it.verdict === 'proven')
+    expect(lines.length).toBeLessThanOrEqual(it.command.includes('byzantine') ? 8 : 4);
+});
