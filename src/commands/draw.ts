@@ -54,6 +54,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Compare two executions', 'draw "0000 p0@1-p3" "0000 p0@1:p1"'],
   ['Draw an execution from the slides', 'draw "alpha_1^2" -n 4 -f 1 --messages silenced'],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
+  ['Draw the proof that Byzantine agreement needs n > 3f', 'draw -n 3 -f 1 --failures byzantine'],
   ['Animate a short chain', 'draw -n 3 -f 1 --animate -o proof.svg'],
   ['Draw one link of a long chain', 'draw -n 6 -f 4 --link 20000'],
 ];
@@ -66,7 +67,7 @@ export const declare: Declare = (command, context, answering) => {
     )
     .argument(
       '[what...]',
-      'one or two executions such as "0000 p0@1-p3", names such as alpha_1^2 (with -n and -f), ' +
+      'one or two executions such as "0000 p0@1-p3", names such as alpha_1^2 (with -n), ' +
         'or a chain file (- for standard input)',
     )
     .addOption(processesOption('number of processes in the generated chain'))
@@ -174,7 +175,9 @@ async function drawGenerated(
   what: readonly string[],
   options: DrawOptions & { readonly processes: number },
 ): Promise<Drawn> {
-  const { processes, faulty, rounds, failures, strategy = 'textbook' } = options;
+  const { processes, rounds, failures, strategy = 'textbook' } = options;
+  // The names are those of the chain for one crash.
+  const { faulty = what.length > 0 ? 1 : undefined } = options;
   if (!what.every(parseSlideName))
     throw usageError(
       '-n cannot be combined with a file',

@@ -53,6 +53,7 @@ const EXAMPLES: readonly HelpExample[] = [
     'Grade the worksheet with seed 7 and write feedback',
     'grade 7 submissions -n 4 -f 1 --feedback feedback',
   ],
+  ['Grade an assignment (see "sameview new")', 'grade homework.json submissions --trust'],
   [
     'Save the grades, keeping manual edits',
     'grade 7 submissions -n 4 -f 1 --overrides grades.csv -o grades.csv',

@@ -8,11 +8,8 @@ const HELP = `
 "sameview recover FILE" is short for "sameview recover line FILE".`;
 
 const EXAMPLES: readonly HelpExample[] = [
-  [
-    'Create a sample run',
-    'recover simulate --policy uncoordinated --messages 200 --format run -o demo.run',
-  ],
-  ['Find the recovery line if p0 crashes', 'recover demo.run --crash p0'],
+  ['Find the recovery line of a sample run', 'new run | sameview recover -'],
+  ['Draw its domino effect, step by step', 'new run | sameview recover - --steps -o domino.svg'],
   ['Compare checkpointing policies', 'recover simulate --processes 4 --messages 200 --seed 7'],
 ];
 

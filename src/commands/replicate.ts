@@ -12,6 +12,7 @@ const HELP = `
 "sameview replicate FILE" is short for "sameview replicate story FILE".`;
 
 const EXAMPLES: readonly HelpExample[] = [
+  ['Draw how a new leader fills gaps', 'new story | sameview replicate - --slots -o slots.svg'],
   ['Model-check a small Multi-Paxos instance', 'replicate explore --slots 1'],
   ['See what goes wrong if a protocol rule is broken', 'replicate explore --break own-value'],
   ['Show leaders that pre-empt each other forever', 'replicate duel'],

@@ -29,6 +29,14 @@ test.each([
   ['refute phase-king -n 5 -f 1 --byzantine', 'refute phase-king -n 5 -f 1 --failures byzantine'],
   ['check proof.chain --format json', 'check proof.chain --json'],
   ['graph -n 3 -f 1 --format=dot', 'graph -n 3 -f 1 --export dot'],
+  ['new --python', 'new python'],
+  ['solve broadcast -n 3 -f 1', 'solve --validity sender -n 3 -f 1'],
+  ['solve -n 3 -f 1 --problem commit', 'solve -n 3 -f 1 --validity commit'],
+  ['run floodset 011 -f 1 --step', 'run floodset 011 -f 1 --trace'],
+  ['paxos gaps -o a.svg', 'new story -o story.json'],
+  ['recover domino', 'new run -o domino.run'],
+  ['byzantine -n 3', 'draw -n 3 -f 1 --failures byzantine'],
+  ['new chain first.chain', 'new chain -o first.chain'],
   ['draw 011 --svg', 'draw 011 --format svg'],
   ['generate -n 3 -f 1 --round 1', 'generate -n 3 -f 1 -r 1'],
 ])('the guess "%s" leads to "%s", which works', async (guess, meant) => {
@@ -101,6 +109,7 @@ test.each([
   ['similar 1000 beta_1^0', "similar 1000 '1000 p0@1-p3'"],
   ['run floodset alpha^1 -n 3 -f 1', 'run floodset 100 -f 1'],
   ['valence floodset alpha^2 -n 3 -f 1', 'valence floodset 110 -f 1'],
+  ['draw alpha^1 -n 4', 'draw alpha^1 -n 4 -f 1'],
   ['draw 011 -n 3', 'draw 011'],
   ['check proof.chain -n 3 --to alpha^n', 'check proof.chain -n 3 --to 111'],
 ])('"%s" means "%s"', async (line, plain) => {
@@ -117,8 +126,8 @@ test.each([
 
 test.each([
   ['chain', 'mine.chain', 0, /^accepted: 2 links/],
-  ['run', 'domino.run', 0, /^$/],
-  ['story', 'story.json', 0, /^$/],
+  ['run', 'sample.run', 0, /^$/],
+  ['story', 'sample.json', 0, /^$/],
   ['typescript', 'other.ts', 0, /^proven/],
 ])('the starter %s comes with its next command', async (starter, file, exit, output) => {
   const { stderr } = await run(`new ${starter} -o ${file}`);

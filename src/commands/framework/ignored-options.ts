@@ -30,7 +30,7 @@ export function ignoredOptionNotes(
   command: CommandUnknownOpts,
   answers: readonly Answered[],
 ): readonly string[] {
-  const drawn = command.opts().animate ? ['svg'] : answers.flatMap(diagramFormat);
+  const drawn = command.getOptionValue('animate') ? ['svg'] : answers.flatMap(diagramFormat);
   const flagsByReason = new Map<string, string[]>();
   for (const option of command.options.filter((it) => isGiven(command, it))) {
     const reason =
@@ -71,13 +71,13 @@ function whyUnused(
   command: CommandUnknownOpts,
   answers: readonly Answered[],
 ): string | undefined {
-  const options = command.opts();
+  const { export: exported, algorithm, exec } = command.opts();
   const { format = '' } = answers.at(-1)?.form ?? {};
   switch (`${command.name()} ${flag}`) {
     case 'graph --why':
-      return options.export ? 'with --export' : undefined;
+      return exported ? 'with --export' : undefined;
     case 'explore --signatures':
-      return (options.algorithm ?? options.exec) ? undefined : 'without --algorithm';
+      return (algorithm ?? exec) ? undefined : 'without --algorithm';
     case 'worksheet --paper':
       return ['html', 'pdf', 'latex'].includes(format) ? undefined : `on the format ${format}`;
     default:

@@ -11,18 +11,23 @@ const COMMANDS: Readonly<Record<string, string>> = {
   check: 'verify validate',
   solve: 'bound rounds',
   draw: 'render plot diagram figure picture show',
-  similar: 'compare diff',
+  similar: 'compare diff indistinguishable',
   new: 'init create starter template',
   refute: 'test fuzz counterexample',
-  'refute --list': 'list algorithms',
   run: 'simulate replay trace debug',
   worksheet: 'exercise exercises homework quiz exam',
-  'new assignment': 'assignment',
   grade: 'mark autograde',
-  recover: 'recovery rollback checkpoint domino',
-  replicate: 'paxos replication',
   'replicate trace': 'raft',
+};
+
+/** Words that name a subject and not a command, and a complete command line for each subject. */
+const SUBJECTS: Readonly<Record<string, string>> = {
+  'refute --list': 'list algorithms',
   'help notation': 'notation',
+  'draw -n 3 -f 1 --failures byzantine': 'byzantine hexagon',
+  'new assignment -o homework.json': 'assignment',
+  'new run -o domino.run': 'domino recovery rollback checkpoint',
+  'new story -o story.json': 'paxos replication',
 };
 
 /** For each option, the names that people try instead. */
@@ -35,25 +40,28 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--failures message-loss': '--lossy --loss',
   '--failures general-omission': '--omission --omissions',
   '--validity sender': '--broadcast',
+  '--validity proposed': '--consensus',
+  '--validity commit': '--atomic-commit',
   '--format': '--type --to',
   '--format tikz': '--latex --tex',
   '--export': '--format',
-  '--reporter': '--format',
   '--signatures': '--signed --sign --authenticated',
   '--solution': '--answers --key',
   '--roster': '--students --class',
   '--language': '--lang',
   '--why': '--explain --details',
-  '--trace': '--debug --steps',
+  '--trace': '--debug --step --steps',
   '--agreement': '-k',
   '--servers': '-n --processes',
   '--processes': '-n',
 };
 
-/** The words to put in place of an unknown command, by meaning. */
-export function meantCommand(name: string): string | undefined {
-  const isAlgorithm = CATALOGUE.some(({ entries }) => entries.some((it) => it.name === name));
-  return isAlgorithm ? `refute ${name}` : synonymsOf(COMMANDS, name)[0];
+/** The command line that is meant by an unknown command and the words after it, by meaning. */
+export function meantCommand(name: string, rest: readonly string[]): readonly string[] | undefined {
+  if (CATALOGUE.some(({ entries }) => entries.some((it) => it.name === name)))
+    return ['refute', name, ...rest];
+  const [command] = synonymsOf(COMMANDS, name);
+  return command ? [...command.split(' '), ...rest] : synonymsOf(SUBJECTS, name)[0]?.split(' ');
 }
 
 /** The command line with an unknown option replaced, by meaning or else by spelling. */
@@ -63,26 +71,50 @@ export function meantOption(
   typed: string,
 ): readonly string[] | undefined {
   const at = argv.indexOf(typed);
+  if (at < 0) return undefined;
   const [flag = '', attached] = typed.split(/=(.*)/s);
-  const value = attached ?? argv[at + 1];
-  const options = command.options.filter((it) => !it.hidden);
-  const optionCalled = (name: string) => options.find((it) => [it.long, it.short].includes(name));
-  // `--format json` on a command that only has `--json`.
-  if (flag === '--format' && value === 'json' && optionCalled('--json'))
-    return argv.toSpliced(at, attached === undefined ? 2 : 1, '--json');
-  const fits = (meant: string): boolean => {
-    const [name = '', choice = value ?? ''] = meant.split(' ');
-    const option = optionCalled(name);
-    return option !== undefined && (option.argChoices?.includes(choice) ?? true);
-  };
-  const asChoice = options.map(({ long }) => `${long} ${flag.slice(2)}`);
-  const choices = asChoice.filter((_, i) => options[i]!.argChoices !== undefined);
-  const names = options.flatMap(({ long }) => long?.slice(2) ?? []);
+  const value = attached ?? argv[at + 1] ?? '';
+  const rest = attached === undefined ? [] : [attached];
+  const byName = wordsFor(command, flag, value);
+  if (byName) return argv.toSpliced(at, 1, ...byName, ...rest);
+  const names = command.options.flatMap(({ long, hidden }) =>
+    long && !hidden ? long.slice(2) : [],
+  );
   const spelled = flag.startsWith('--') && flag !== '--format' && closest(flag.slice(2), names);
-  const meant =
-    [...synonymsOf(OPTIONS, flag), ...choices].find(fits) ?? (spelled && `--${spelled}`);
-  if (!meant || at < 0) return undefined;
-  return argv.toSpliced(at, 1, ...meant.split(' '), ...(attached === undefined ? [] : [attached]));
+  if (spelled) return argv.toSpliced(at, 1, `--${spelled}`, ...rest);
+  // The value may say what was meant, as in `--format json` or `--problem broadcast`.
+  const byValue = wordsFor(command, `--${value}`);
+  return byValue && argv.toSpliced(at, attached === undefined ? 2 : 1, ...byValue);
+}
+
+/** The command line with a surplus argument replaced by the option that it stands for. */
+export function meantArgument(
+  command: CommandUnknownOpts,
+  argv: readonly string[],
+  typed: string,
+): readonly string[] | undefined {
+  const isOutput = /\.\w+$/.test(typed) && command.getOptionValueSource('output') === 'default';
+  const words = isOutput ? ['-o', typed] : wordsFor(command, `--${typed}`);
+  return words && argv.toSpliced(argv.lastIndexOf(typed), 1, ...words);
+}
+
+/** The option or argument of this command that means the same as `flag`, which `value` follows. */
+function wordsFor(
+  command: CommandUnknownOpts,
+  flag: string,
+  value?: string,
+): readonly string[] | undefined {
+  const word = flag.slice(2);
+  if (command.registeredArguments.some((it) => it.argChoices?.includes(word))) return [word];
+  const options = command.options.filter((it) => !it.hidden);
+  const fits = ([name, choice = value]: readonly string[]): boolean => {
+    const option = options.find((it) => [it.long, it.short].includes(name));
+    if (option === undefined || !option.required) return option !== undefined;
+    return choice !== undefined && (option.argChoices?.includes(choice) ?? true);
+  };
+  const choices = options.flatMap((it) => (it.argChoices ? [[it.long!, word]] : []));
+  const synonyms = synonymsOf(OPTIONS, flag).map((it) => it.split(' '));
+  return [[flag], ...synonyms, ...choices].find(fits);
 }
 
 function synonymsOf(table: Readonly<Record<string, string>>, word: string): readonly string[] {

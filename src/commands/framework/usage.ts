@@ -5,7 +5,7 @@ import { commandLine, withAdded } from './command-line.js';
 import type { Context } from './context.js';
 import { examplesOf, quotedFor } from './examples.js';
 import { openFor } from './input.js';
-import { meantCommand, meantOption } from './synonyms.js';
+import { meantArgument, meantCommand, meantOption } from './synonyms.js';
 
 /**
  * Returns the error to report for a command line that has failed. Guessing at mistakes only after a
@@ -19,8 +19,27 @@ export async function explainFailure(
   if (!(error instanceof CommandError || error instanceof CommanderError)) return error;
   const code = error instanceof CommandError ? error.diagnostic.code : error.code;
   const other = MAY_BE_OTHER_FILE.includes(code) ? await otherFile(command, context) : undefined;
-  const guess = other ?? splitExecution(command, context);
+  const guess = other ?? withStarterHint(error, context) ?? splitExecution(command, context);
   return guess ?? (error instanceof CommandError ? error : usageOf(command, error, context));
+}
+
+/** The starter for each command that reads a file which users write by hand. */
+const STARTERS: Readonly<Record<string, string>> = {
+  recover: 'run -o domino.run',
+  replicate: 'story -o story.json',
+};
+
+/** A bare word such as "domino" in place of a file asks for a sample. */
+function withStarterHint(
+  error: Error,
+  { argv: [name = '', word = ''] }: Context,
+): CommandError | undefined {
+  if (!(error instanceof CommandError) || !Object.hasOwn(STARTERS, name)) return undefined;
+  const { diagnostic, source } = error;
+  const isBareWord = /^[a-z]+$/.test(word) && diagnostic.message.includes(` ${word}:`);
+  if (diagnostic.code !== 'file.unreadable' || diagnostic.hint || !isBareWord) return undefined;
+  const hint = `to start from a sample, run: sameview new ${STARTERS[name]}`;
+  return new CommandError({ ...diagnostic, hint }, source);
 }
 
 /** How a command fails if its first argument is a file for another command. */
@@ -57,12 +76,13 @@ export function unknownCommand(
   { argv: rest, shell }: Pick<Context, 'argv' | 'shell'> = { argv: [] },
 ): CommandError {
   const names = parent.commands.map((it) => it.name());
-  const meant = (parent.parent ? undefined : meantCommand(name)) ?? closest(name, names);
-  const path = `${pathOf(parent)} ${meant}`.split(' ').slice(1);
-  const hint =
-    meant === undefined
-      ? `run "${pathOf(parent)} --help" for a list of commands`
-      : `did you mean "${commandLine({ argv: [...path, ...rest], shell })}"?`;
+  const spelled = closest(name, names);
+  const meant =
+    (parent.parent ? undefined : meantCommand(name, rest)) ??
+    (spelled && [...pathOf(parent).split(' ').slice(1), spelled, ...rest]);
+  const hint = meant
+    ? `did you mean "${commandLine({ argv: meant, shell })}"?`
+    : `run "${pathOf(parent)} --help" for a list of commands`;
   return usageError(`unknown command '${name}'`, hint);
 }
 
@@ -81,15 +101,29 @@ function usageOf(
   const reason = message.replace(/^error: /, '');
   if (code === 'commander.missingArgument')
     return usageError(reason, exampleHint(command, context) ?? seeHelp);
-  if (code !== 'commander.missingMandatoryOptionValue' && code !== 'commander.unknownOption')
-    return usageError(reason, seeHelp);
-  // Commander checks for missing options first, but a mistyped option is the usual cause.
-  const [unknown] = command.parseOptions([...command.args]).unknown;
-  if (unknown === undefined) return usageError(reason, sizeHint(command, context) ?? seeHelp);
-  const corrected = meantOption(command, argv, unknown);
-  const hint = corrected && `did you mean "${commandLine({ argv: corrected, shell })}"?`;
-  return usageError(`unknown option '${unknown}'`, hint ?? seeHelp);
+  if (!MAY_BE_MISTYPED.includes(code)) return usageError(reason, seeHelp);
+  const didYouMean = (meant: readonly string[] | undefined): string =>
+    meant ? `did you mean "${commandLine({ argv: meant, shell })}"?` : seeHelp;
+  // Commander checks for missing options first, but a mistyped word is the usual cause.
+  const { operands, unknown } = command.parseOptions([...command.args]);
+  if (unknown[0] !== undefined)
+    return usageError(
+      `unknown option '${unknown[0]}'`,
+      didYouMean(meantOption(command, argv, unknown[0])),
+    );
+  const expected = command.registeredArguments;
+  const surplus = expected.at(-1)?.variadic ? undefined : operands[expected.length];
+  if (surplus === undefined) return usageError(reason, sizeHint(command, context) ?? seeHelp);
+  const meant = meantArgument(command, argv, surplus);
+  const isMissing = code === 'commander.missingMandatoryOptionValue';
+  return usageError(isMissing ? `unexpected argument '${surplus}'` : reason, didYouMean(meant));
 }
+
+const MAY_BE_MISTYPED = [
+  'commander.excessArguments',
+  'commander.missingMandatoryOptionValue',
+  'commander.unknownOption',
+];
 
 /** The user's command line with the missing `-n` and `-f`, or an example if it lacks more. */
 function sizeHint(command: CommandUnknownOpts, context: Context): string | undefined {

@@ -25,9 +25,10 @@ import { slotsAnswer, tableOption } from './slots.js';
 const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Narrate a story', 'replicate explore --break own-value --format story | sameview replicate -'],
+  ['Narrate how a new leader fills gaps', 'new story | sameview replicate -'],
+  ['Draw its messages', 'new story | sameview replicate - -o messages.svg'],
   [
-    'Draw its slot tables',
+    "Draw the slot tables of a broken protocol's counterexample",
     'replicate explore --break own-value --format story | sameview replicate - --slots',
   ],
 ];

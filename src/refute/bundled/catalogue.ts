@@ -1,5 +1,5 @@
 /** What a bundled algorithm is, and the question that it is meant for. */
-export interface CatalogueEntry {
+interface CatalogueEntry {
   /** Its name on the command line. */
   readonly name: string;
   readonly summary: string;

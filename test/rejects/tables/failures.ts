@@ -321,7 +321,8 @@ export const FAILURES: readonly Case[] = [
   `,
   invalid('model.problem', '1:59 #/model/f', 'no process needs to be correct')`
     {"format":"sameview/chain","version":3,\
-      "model":{"n":2,"f":2,"rounds":1,"problem":{"validity":"commit"}},"executions":[{"inputs":"00"}]}
+      "model":{"n":2,"f":2,"rounds":1,"problem":{"validity":"commit"}},\
+      "executions":[{"inputs":"00"}]}
   `,
   invalid('model.problem', '1:81 #/model/values', 'a problem has three values')`
     {"format":"sameview/chain","version":3,\
