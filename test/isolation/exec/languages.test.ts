@@ -82,7 +82,7 @@ async function verdictOf(argv: readonly string[]) {
     exit,
     verdict: /^\w+/.exec(stdout)?.[0],
     violation: stdout.match(/\b(agreement|validity|termination): .*/g) ?? [],
-    decisions: lines.filter((line) => /^ {2}p\d+ {2}input /.test(line)),
+    decisions: lines.flatMap((it) => /^ {2}(p\d+) .*─\[(.*)\]/.exec(it)?.slice(1) ?? []),
     execution: /^Reproduce: .* '?(\d+(?: p[^']+)?)'? -f /m.exec(stdout)?.[1],
   };
 }

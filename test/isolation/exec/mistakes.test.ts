@@ -86,9 +86,9 @@ posixTest.each([
 });
 
 test('a printed state merges views, and the verdict states the assumption', async () => {
-  const { output } = await refuteProgram(floodset('state'));
+  const { output } = await refuteProgram(floodset('state'), '-n 3 -f 1 --why');
   expect(output).toMatch(/^proven: [\s\S]*its printed state is complete/);
-  const unmerged = await refuteProgram(floodset(''));
+  const unmerged = await refuteProgram(floodset(''), '-n 3 -f 1 --why');
   const statesIn = (text: string) => Number(/merged into (\d+) states/.exec(text)?.[1]);
   expect(statesIn(output)).toBeLessThan(statesIn(unmerged.output));
 });

@@ -62,7 +62,7 @@ test.each(['send', 'receive', 'decide'] as const)(
   async (method) => {
     const { stderr } = await refuting(rarely(method, 'raise KeyError(5)'));
     expect(stderr).toContain(`${WHERE[method]} threw KeyError: 5 in execution`);
-    expect(stderr).toMatch(/line 9, in trap\n +raise KeyError/);
+    expect(stderr).toMatch(/9 │ +raise KeyError.*at trap /s);
   },
 );
 

@@ -12,7 +12,8 @@ async function output(command: string, file: string, options: string): Promise<s
   return stderr + stdout;
 }
 
-const refuting = (code: string, options = '-n 3 -f 1') => output('refute', source(code), options);
+const refuting = (code: string, options = '-n 3 -f 1 --why') =>
+  output('refute', source(code), options);
 
 /** FloodSet with one more attribute. */
 const holding = (declarations: string, value: string) => `
