@@ -38,9 +38,10 @@ async function paste(visit: Visit, code: string): Promise<void> {
 
 const downloads = ({ requests }: Visit) => requests.filter((url) => !/^(blob|data):/.test(url));
 
-/** The README's lines of output for a command. */
+/** The README's output for a command, with its wrapped lines joined. */
 function transcript(command: string): string {
-  return README.split(`sameview ${command} | `)[1]!.replace(/.*\n/, '').split('```')[0]!;
+  const printed = README.split(`sameview ${command}\n`)[1]!.split('```')[0]!;
+  return printed.replace(/(?<=^.{80,})\n {4}(?=\S)/gm, ' ');
 }
 
 /** FloodSet, with some methods replaced. */
@@ -95,7 +96,7 @@ describe('Python on the site', { timeout: 2 * PATIENCE }, () => {
   test('errors show the file and the line', async () => {
     const visit = await testing('\n    def decide(self): return 1 // 0');
     expect(await output(visit)).toMatch(
-      /algorithm\.threw.*ZeroDivisionError.*File "mine\.py", line 8, in decide\n.*1 \/\/ 0/s,
+      /mine\.py:8:\d+: algorithm\.threw.*ZeroDivisionError.*8 │ .*1 \/\/ 0/s,
     );
     await paste(visit, 'class Process\n');
     expect(await output(visit)).toContain("SyntaxError: expected ':' (mine.py:1)");
@@ -110,7 +111,7 @@ describe('Python on the site', { timeout: 2 * PATIENCE }, () => {
             try: sum(it for it in range(100))
             except BaseException: pass`;
     const visit = await testing(loop, 'refute mine.py -n 3 -f 1 --timeout 5');
-    expect(await output(visit)).toMatch(/algorithm\.time: decide for p\d.*File "mine\.py", line/s);
+    expect(await output(visit)).toMatch(/mine\.py:\d+:\d+: algorithm\.time: decide for p\d/);
     await paste(visit, floodSet('\n    def decide(self): return 1 in iter(int, 1)'));
     expect(await output(visit)).toMatch(/algorithm\.time: decide for p\d/);
     await paste(visit, floodSet(' pass'));
