@@ -73,7 +73,7 @@ describe('the page of a generated chain', () => {
     await visit.press('ArrowRight', 'ArrowRight', 'End', 'ArrowLeft');
     expect(await visit.title()).toBe('Link 14');
     await visit.page.goBack();
-    expect(await visit.title()).toBe('Link 3');
+    await expect.poll(() => visit.title()).toBe('Link 3');
   });
 
   test.each([
