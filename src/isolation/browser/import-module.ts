@@ -1,6 +1,7 @@
-import { dirname, isAbsolute, join, resolve } from 'pathe';
+import { dirname, isAbsolute, join, relative, resolve } from 'pathe';
 import { transform } from 'sucrase';
 import { readableText } from '../../input/bytes.js';
+import { sourceLines, sourcePlaces, ThrownByAlgorithm } from '../../refute/algorithm/describe.js';
 import * as refute from '../index.js';
 import { type Exports, isFile } from '../load/modules.js';
 import type { ModuleReader } from '../platform.js';
@@ -11,11 +12,11 @@ const PACKAGES: Readonly<Record<string, Exports>> = { sameview: refute, 'samevie
 
 /** Runs a user's JavaScript or TypeScript module from an in-memory file. */
 export async function importModule(path: string, directory: string): Promise<Exports> {
-  return load(isFile(path) ? resolve(directory, path) : path, new Map());
+  return load(isFile(path) ? resolve(directory, path) : path, directory, new Map());
 }
 
 /** Each module runs once, even with circular imports. */
-function load(id: string, known: Map<string, { exports: Exports }>): Exports {
+function load(id: string, directory: string, known: Map<string, { exports: Exports }>): Exports {
   const ours = PACKAGES[id];
   if (ours !== undefined) return ours;
   const file = fileOf(id);
@@ -24,9 +25,32 @@ function load(id: string, known: Map<string, { exports: Exports }>): Exports {
   const module = { exports: {} };
   known.set(file, module);
   const near = (name: string) =>
-    load(name.startsWith('.') ? join(dirname(file), name) : name, known);
-  new Function('module', 'exports', 'require', translated(file))(module, module.exports, near);
+    load(name.startsWith('.') ? join(dirname(file), name) : name, directory, known);
+  const code = locatedCode(file, relative(directory, file));
+  new Function('module', 'exports', 'require', code)(module, module.exports, near);
   return module.exports;
+}
+
+/** The lines that `new Function` puts before the code. The translation itself moves no line. */
+const HEADER_LINES = 2;
+
+/** Translates a file so that its errors point to their line. `name` is what the user calls it. */
+function locatedCode(file: string, name: string): string {
+  sourceLines.set(file, (line) => line - HEADER_LINES);
+  sourcePlaces.set(file, (generated) => {
+    const line = generated - HEADER_LINES;
+    const text = readableText(place.files.get(file)!).split('\n')[line - 1] ?? '';
+    return { file: name, line, column: Math.max(0, text.search(/\S/)) + 1 };
+  });
+  try {
+    return translated(file);
+  } catch (error) {
+    const { loc, message } = error as Error & { loc?: { line: number; column: number } };
+    if (loc === undefined) throw error;
+    const reason = message.replace(/^Error transforming .*?: | \(\d+:\d+\)$/g, '');
+    const at = { file: name, line: loc.line, column: loc.column };
+    throw new ThrownByAlgorithm(`SyntaxError: ${reason}`, [], [], at);
+  }
 }
 
 function fileOf(id: string): string {

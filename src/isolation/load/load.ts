@@ -2,7 +2,7 @@ import { types } from 'node:util';
 import { platform } from '#platform';
 import { once } from '../../collections/lazy.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
-import { describe, safeSnippet } from '../../refute/algorithm/describe.js';
+import { describe, placeOf, safeSnippet } from '../../refute/algorithm/describe.js';
 import { type AlgorithmFault, NoAnswer, type Unjudged } from '../../refute/algorithm/fault.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { guarded } from '../../refute/runtime/guarded.js';
@@ -105,6 +105,8 @@ function instancesOf(
 export function unloadable(error: unknown, path: string): AlgorithmFault {
   const code = 'algorithm.unloadable';
   const reason = reasonOf(error);
+  const place = placeOf(error);
+  if (place) return { code, reason, place };
   // A file that Node cannot parse goes to jiti, which reports the error in this way.
   if (reason.startsWith('ParseError: ')) return { code, reason, isSyntaxError: true };
   if (isFile(path) && /^Cannot find (module|package) '[^./]/.test(reason))

@@ -81,6 +81,20 @@ const MOST_FRAMES = 10;
 /** For each transpiled file, maps a position in the generated code to its source line. */
 export const sourceLines = new Map<string, (line: number, column: number) => number>();
 
+/** For each file whose host marks errors in an editor, maps a generated line to its source. */
+export const sourcePlaces = new Map<string, (line: number) => SourcePlace>();
+
+/** Where an error was thrown, if that is in one of the files of `sourcePlaces`. */
+export function placeOf(error: unknown): SourcePlace | undefined {
+  try {
+    if (error instanceof ThrownByAlgorithm) return error.place;
+    const frame = framesOf(error as Error).find((it) => sourcePlaces.has(fileOf(it))) ?? '';
+    return sourcePlaces.get(fileOf(frame))?.(Number(/(\d+):\d+\)?$/.exec(frame)![1]));
+  } catch {
+    return undefined;
+  }
+}
+
 /** Follows the file name in stack frames of a module's extra instance, whose lines may differ. */
 export const INSTANCE = '?instance';
 

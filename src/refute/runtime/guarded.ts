@@ -10,6 +10,7 @@ import {
   describe,
   framesAbove,
   GivesPromise,
+  placeOf,
   safeSnippet,
   ThrownByAlgorithm,
 } from '../algorithm/describe.js';
@@ -172,7 +173,8 @@ function guard<Arguments extends unknown[], Result>(
     try {
       answer = Reflect.apply(run, owner, its);
     } catch (error) {
-      throw new ThrownByAlgorithm(describe(error), framesAbove(error, new Error()));
+      const frames = framesAbove(error, new Error());
+      throw new ThrownByAlgorithm(describe(error), frames, [], placeOf(error));
     }
     if (typeof answer !== 'object' || !types.isPromise(answer)) return answer;
     // The promise is not awaited, so its rejection would end the process.
