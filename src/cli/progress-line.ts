@@ -1,5 +1,5 @@
 import type { Progress } from '../commands/framework/context.js';
-import { grouped } from '../text/count.js';
+import { progressWords } from '../report/progress.js';
 import type { TaskDescription } from '../work.js';
 import { yieldToEventLoop } from './interrupts.js';
 import type { Io } from './io.js';
@@ -37,31 +37,4 @@ export class ProgressLine implements Progress {
   async end(): Promise<void> {
     if (this.#shown > 0) await this.io.stderr.write('\r\u001b[K');
   }
-}
-
-/** For example, "checked 1,200 links, 600 a second, 50 %, 2 s left". */
-function progressWords(
-  { doing, unit, total }: Omit<TaskDescription, 'unit'> & { readonly unit: string | undefined },
-  done: number,
-  seconds: number,
-): string {
-  const [count, rate] = [done, done / seconds].map((it) => grouped(Math.round(it)));
-  const counted = unit === undefined ? doing : `${doing} ${count} ${unit}, ${rate} a second`;
-  const whole = unit === undefined ? 1 : total;
-  if (whole === undefined) return counted;
-  const share = (100 * done) / whole;
-  const left = (seconds * (whole - done)) / done;
-  return `${counted}, ${share.toFixed(share < 10 ? 1 : 0)} %, ${duration(left)} left`;
-}
-
-function duration(seconds: number): string {
-  const units: readonly (readonly [number, string])[] = [
-    [31_557_600, 'years'],
-    [86_400, 'days'],
-    [3600, 'h'],
-    [60, 'min'],
-  ];
-  const [size, unit] = units.find(([length]) => seconds >= 2 * length) ?? [1, 's'];
-  const count = seconds / size;
-  return `${count >= 1e6 ? count.toExponential(1) : Math.round(count)} ${unit}`;
 }

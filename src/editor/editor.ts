@@ -9,12 +9,19 @@ import { type Diagnostic as Mark, setDiagnostics } from '@codemirror/lint';
 import { Compartment, EditorState, type Extension, type Text } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import { indentedWrapping } from './wrapping.js';
 
 /** An error to mark in the text. Lines and columns count from 1. */
 export interface Remark {
   readonly line: number;
   readonly column: number;
   readonly message: string;
+}
+
+/** An undo history that the editor's owner keeps. */
+export interface UndoHistory {
+  undo(): void;
+  redo(): void;
 }
 
 /**
@@ -30,24 +37,25 @@ export class Editor {
 
   /**
    * `changed` is called for the user's edits, but not for programmatic ones. `languageOf` selects
-   * the language for a file name.
+   * the language for a file name. Without `undoHistory`, the editor keeps its own.
    */
   constructor(
     readonly changed: (text: string) => void,
     readonly languageOf: (name: string) => Extension,
+    undoHistory?: UndoHistory,
   ) {
     this.element.className = 'editor';
     const root = this.element.attachShadow({ mode: 'open' });
     const state = EditorState.create({
       extensions: [
         lineNumbers(),
-        history(),
+        undoHistory ? undoKeys(undoHistory) : [history(), keymap.of(historyKeymap)],
         bracketMatching(),
         indentOnInput(),
         highlightActiveLine(),
         // Escape, then Tab, leaves the editor.
-        keymap.of([...defaultKeymap, ...historyKeymap, indentWithTab]),
-        EditorView.lineWrapping,
+        keymap.of([...defaultKeymap, indentWithTab]),
+        indentedWrapping,
         appearance,
         this.#language.of([]),
         this.#label.of([]),
@@ -69,6 +77,7 @@ export class Editor {
     this.#view.dispatch({
       changes: { from: 0, to: this.#view.state.doc.length, insert: text },
       selection: { anchor: 0 },
+      scrollIntoView: true,
       effects: [
         this.#language.reconfigure(this.languageOf(name)),
         this.#label.reconfigure(
@@ -78,6 +87,25 @@ export class Editor {
     });
     this.#isSilent = false;
     this.mark([]);
+  }
+
+  /** Changes only the part of the text that differs, and puts the cursor after it. */
+  update(text: string): void {
+    const old = this.text;
+    if (text === old) return;
+    let from = 0;
+    while (from < old.length && old[from] === text[from]) from++;
+    let kept = 0;
+    const shortest = Math.min(old.length, text.length);
+    while (from + kept < shortest && old.at(-1 - kept) === text.at(-1 - kept)) kept++;
+    const insert = this.#view.state.toText(text.slice(from, text.length - kept));
+    this.#isSilent = true;
+    this.#view.dispatch({
+      changes: { from, to: old.length - kept, insert },
+      selection: { anchor: from + insert.length },
+      scrollIntoView: true,
+    });
+    this.#isSilent = false;
   }
 
   /** Replaces all error marks. */
@@ -95,6 +123,29 @@ export class Editor {
   }
 }
 
+function undoKeys(undoHistory: UndoHistory): Extension {
+  const undo = (): boolean => {
+    undoHistory.undo();
+    return true;
+  };
+  const redo = (): boolean => {
+    undoHistory.redo();
+    return true;
+  };
+  return [
+    keymap.of([
+      { key: 'Mod-z', run: undo },
+      { key: 'Mod-y', run: redo },
+      { key: 'Mod-Shift-z', run: redo },
+    ]),
+    // The browser's own menus send these events.
+    EditorView.domEventHandlers({
+      beforeinput: ({ inputType }) =>
+        (inputType === 'historyUndo' && undo()) || (inputType === 'historyRedo' && redo()),
+    }),
+  ];
+}
+
 /** The range of the word at a position or, at the end of a line, of the preceding character. */
 function rangeOf(doc: Text, { line, column }: Remark): { from: number; to: number } {
   const { from, text } = doc.line(Math.min(Math.max(line, 1), doc.lines));
@@ -107,8 +158,9 @@ function rangeOf(doc: Text, { line, column }: Remark): { from: number; to: numbe
 const words = HighlightStyle.define([
   { tag: tags.comment, color: 'var(--dim)', fontStyle: 'italic' },
   { tag: [tags.keyword, tags.operatorKeyword], color: 'var(--accent)', fontWeight: '600' },
-  { tag: [tags.typeName, tags.variableName], color: 'var(--accent)' },
-  { tag: [tags.string, tags.number], color: 'var(--bad)' },
+  { tag: [tags.typeName, tags.labelName], color: 'var(--accent)' },
+  { tag: [tags.function(tags.definition(tags.variableName)), tags.className], fontWeight: '600' },
+  { tag: [tags.string, tags.number, tags.bool, tags.null], color: 'var(--bad)' },
 ]);
 
 /** Inherits the page's colours, in both light and dark mode. */
@@ -119,6 +171,10 @@ const theme = EditorView.theme({
   '.cm-content': { caretColor: 'var(--sv-ink)', padding: '0.6rem 0' },
   '.cm-gutters': { backgroundColor: 'transparent', color: 'var(--dim)', border: 'none' },
   '.cm-activeLine': { backgroundColor: 'var(--soft)' },
+  '.cm-line:has(.cm-lintRange-error, .cm-lintPoint-error)': {
+    backgroundColor: 'color-mix(in srgb, var(--bad) 9%, var(--sv-paper))',
+    boxShadow: 'inset 3px 0 var(--bad)',
+  },
   '.cm-tooltip': {
     color: 'var(--sv-ink)',
     backgroundColor: 'var(--sv-paper)',

@@ -8,7 +8,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   [/^"(?:[^"\\]|\\.)*"?/, 'string'],
   [/^sameview\/\w+/, 'keyword'],
   [/^(?:lemma|theorem|for|each|other|if|let|be|from|to|undo|remove|restore|witness)\b/, 'keyword'],
-  [/^~\s*p?\d*/, 'variableName'],
+  [/^~\s*p?\d*/, 'labelName'],
   [new RegExp(String.raw`^p\d+(?:${FAILURE_SIGN}\d+)?`), 'typeName'],
   [/^-?\d+/, 'number'],
   [/^[\p{L}\w]+/u, 'name'],

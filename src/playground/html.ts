@@ -1,17 +1,24 @@
 import { packText } from '../editor/packed-text.js';
 import { colours, escapedScript, htmlPage, inert, named } from '../explorer/html.js';
+import type { DeclaredOptions } from './options/declared.js';
 import type { EmbeddedAssets } from './program.js';
 import type { Example } from './session.js';
+
+/** What the build collects for the page. */
+export interface PlaygroundData {
+  readonly examples: readonly Example[];
+  readonly options: DeclaredOptions;
+}
 
 /** The page's contents: the built scripts and style sheet, and the examples. */
 export interface PlaygroundParts {
   /** The worker script. */
   readonly program: string;
   readonly page: string;
-  /** The assets for the explorer, which opens in a frame. The playground shares its editor. */
+  /** The assets for the explorer, which opens in a frame. */
   readonly explorer: EmbeddedAssets;
   readonly style: string;
-  readonly examples: readonly Example[];
+  readonly data: PlaygroundData;
   /** Set for the site's copy, which downloads Python from the site. */
   readonly hasPython: boolean;
 }
@@ -31,7 +38,7 @@ export function playgroundPage(parts: PlaygroundParts): string {
   ];
   return htmlPage('sameview playground', allowed, `${colours()}\n${parts.style}`, [
     '<noscript>Enable JavaScript to use the playground. It works offline.</noscript>',
-    ...inert('text/plain', 'examples', packText(JSON.stringify(parts.examples))),
+    ...inert('text/plain', 'data', packText(JSON.stringify(parts.data))),
     ...inert('text/plain', 'program', escapedScript(parts.program)),
     ...Object.entries(parts.explorer).flatMap(([id, it]) =>
       inert('text/plain', id, escapedScript(it)),

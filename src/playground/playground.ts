@@ -1,297 +1,201 @@
-import type { StreamParser } from '@codemirror/language';
-import { typescript } from '@codemirror/legacy-modes/mode/javascript';
-import type { Extension } from '@codemirror/state';
 import { unpackText } from '../editor/packed-text.js';
-import type { RunnerOffer } from '../explorer/algorithm/runner.js';
 import { menu, textButton, themeButton } from '../explorer/browser/controls.js';
-import { each, fill, h, set } from '../explorer/browser/dom.js';
-import { editorParts, embeddedText } from '../explorer/browser/embedded.js';
-import type { PythonAssets } from '../isolation/browser/python-assets.js';
-import { isPython } from '../isolation/load/modules.js';
-import { commandLineFault, commandsOf } from '../scenario/command-line.js';
-import { drawingOf, exploringOf } from './drawing.js';
-import { notationWords } from './notation-words.js';
-import { OptionFields } from './option-fields.js';
-import { type FileRemark, PlaygroundProgram, type ProgramInput, timeLimitOf } from './program.js';
-import { ExplorerDialog, ResultPanel } from './result-panel.js';
-import { type Example, formatSession, parseSession, type Session } from './session.js';
-import { CHOSEN, QUESTIONS, STARTS, type TabStart } from './starts.js';
-
-/** What the site's playground adds to run Python. */
-export interface PythonSupport {
-  /** Replaces the tab with the same name. */
-  readonly start: TabStart;
-  readonly mode: StreamParser<unknown>;
-  download(): Promise<PythonAssets>;
-  /** Runs the algorithm of the explorer's page that these commands write. */
-  runners(input: ProgramInput, assets: PythonAssets): RunnerOffer;
-}
+import { h, set } from '../explorer/browser/dom.js';
+import { embeddedText } from '../explorer/browser/embedded.js';
+import { commandsOf } from '../scenario/command-line.js';
+import type { PlaygroundData } from './html.js';
+import { OptionFields } from './options/option-fields.js';
+import { exploringOf } from './result/drawing.js';
+import { type PythonSupport, SessionRunner } from './result/session-runner.js';
+import {
+  type Example,
+  formatSession,
+  isSameSession,
+  mainFile,
+  parseSession,
+  type Session,
+  withRenamed,
+} from './session.js';
+import { textsOf } from './source/opened-files.js';
+import { SourcePanel } from './source/source-panel.js';
+import { type SessionStore, TabHistory } from './source/tab-history.js';
+import { EXAMPLES, TABS, type Tab, tabFor } from './tabs.js';
 
 /** Fills the page. The program and the examples are stored in separate, inert elements. */
 export function openPlayground(python?: PythonSupport): void {
-  const examples = JSON.parse(unpackText(embeddedText('examples')) ?? '[]') as readonly Example[];
-  document.body.append(new Playground(examples, python).element, h('div'));
+  const data = JSON.parse(unpackText(embeddedText('data'))!) as PlaygroundData;
+  const playground = new Playground(data, python);
+  document.body.append(playground.element);
+  playground.follow();
+  window.addEventListener('hashchange', () => playground.follow());
 }
 
-const { Editor, languageOf, codeMirror } = editorParts();
+/** The delay between the last keystroke and the run, in milliseconds. */
+const DELAY = { algorithm: 600, other: 150 };
 
-/** Every file that is not an algorithm uses one of sameview's own formats. */
-function languageIn(name: string, python: PythonSupport | undefined): Extension {
-  if (isPython(name)) return python ? codeMirror.StreamLanguage.define(python.mode) : [];
-  return /\.[cm]?[jt]s$/.test(name)
-    ? codeMirror.StreamLanguage.define(typescript)
-    : [languageOf(name), notationOnHover(name)];
-}
+/** Even naming `localStorage` throws if the user has blocked it. */
+const STORE: SessionStore = {
+  getItem: (key) => localStorage.getItem(key),
+  setItem: (key, value) => localStorage.setItem(key, value),
+};
 
-function notationOnHover(name: string): Extension {
-  return codeMirror.hoverTooltip(({ state }, pos) => {
-    const { text, from } = state.doc.lineAt(pos);
-    const words = notationWords(name, text, pos - from);
-    return words
-      ? { pos, create: () => ({ dom: h('div', { class: 'cm-diagnostic' }, words) }) }
-      : null;
-  });
-}
-
-/** Wrapped lines would hide Python's indentation. */
-const UNWRAPPED = 'div.cm-content[data-language=python] { white-space: pre; flex-shrink: 0 }';
-
-function usesPython(commands: ProgramInput['commands']): boolean {
-  return commands.flat().some(isPython);
-}
-
-/** The delay between the last keystroke and checking the text, in milliseconds. */
-const PAUSE = 150;
-
-/** The virtual directory that contains the files. */
-const FOLDER = '/playground/here';
-
-/** The page: a command line, its files, and the program's output. */
+/** The page: tabs, each with a command line, its files, and the program's output. */
 class Playground {
-  readonly #program = new PlaygroundProgram();
-  readonly #result = new ResultPanel();
-  readonly #explorer = new ExplorerDialog();
-  readonly #editor = new Editor(
-    (text) => this.#edit(text),
-    (name) => languageIn(name, this.python),
-  );
-  readonly #options = new OptionFields((line) => this.#change({ ...this.#session, line }));
+  readonly #source = new SourcePanel({
+    type: (session) => this.#type(session),
+    change: (session) => this.#load(this.#tab, session),
+    undo: () => this.#step('undo'),
+    redo: () => this.#step('redo'),
+    open: (files) => void this.#open(files),
+    reset: () => this.#load(this.#tab, this.#startOf(this.#tab), 'The example'),
+  });
   readonly #line = h('input', {
     class: 'line',
     'aria-label': 'Command line',
     spellcheck: 'false',
     autocapitalize: 'off',
-    oninput: () => this.#change({ ...this.#session, line: this.#line.value }),
+    oninput: () => this.#type({ ...this.#session, line: this.#line.value }),
   });
-  readonly #starts: readonly TabStart[];
-  readonly #tabs: readonly HTMLButtonElement[];
-  readonly #hint = h('p', { class: 'hint' });
-  readonly #files = h('select', {
-    'aria-label': 'File',
-    onchange: () => this.#open(this.#files.value),
-  });
-  readonly #remarks = h('ul', { class: 'remarks' });
-  readonly #questions = h('ul', { class: 'questions' });
-  readonly #exploring = textButton('Explore', () => void this.#explore());
+  readonly #tabButtons = TABS.map((tab) => textButton(tab.title, () => this.#show(tab)));
+  readonly #explore = textButton(
+    'Explore',
+    () => void this.#runner.explore(this.#session, exploringOf(commandsOf(this.#session.line))!),
+    { title: 'Step through this in the explorer' },
+  );
   readonly #examples: ReadonlyMap<string, Example>;
+  readonly #histories: ReadonlyMap<Tab, TabHistory>;
+  readonly #options: OptionFields;
+  readonly #runner: SessionRunner;
   readonly element: HTMLElement;
-  #session: Session = { line: '', files: {} };
-  #file = '';
-  #timer: number | undefined;
-  #turn = 0;
-  #pythonAssets: PythonAssets | undefined;
+  #tab = TABS[0]!;
 
-  constructor(
-    examples: readonly Example[],
-    readonly python: PythonSupport | undefined,
-  ) {
-    this.#starts = STARTS.map((it) => (it.tab === python?.start.tab ? python.start : it));
+  constructor({ examples, options }: PlaygroundData, python: PythonSupport | undefined) {
     this.#examples = new Map(examples.map((it) => [it.name, it]));
-    this.#tabs = [...STARTS.map(({ tab }) => tab), 'Any n and f'].map((name, i) =>
-      textButton(name, () => this.#startTab(i)),
+    this.#histories = new Map(
+      TABS.map((tab) => [tab, new TabHistory(STORE, `sameview/${tab.id}`, this.#startOf(tab))]),
     );
-    const questions = QUESTIONS.map(({ title, line }) =>
-      textButton([title, h('code', {}, line)], () =>
-        this.#start({ line, files: {} }, STARTS.length),
-      ),
-    );
-    fill(this.#questions, each('li', questions));
-    this.#editor.element.shadowRoot!.append(h('style', {}, UNWRAPPED));
+    this.#options = new OptionFields(options, (line) => this.#type({ ...this.#session, line }));
+    this.#runner = new SessionRunner(python, (remarks) => this.#source.mark(remarks));
     this.element = this.#build();
-    window.addEventListener('hashchange', () => this.#follow());
-    this.#follow();
+  }
+
+  /** Opens the tab that the URL names, or loads the session that it contains. */
+  follow(): void {
+    const fragment = location.hash.slice(1);
+    const named = TABS.find(({ id }) => id === fragment);
+    const shared = named ? undefined : parseSession(fragment);
+    if (shared) this.#load(tabFor(shared), shared, 'The link');
+    else this.#show(named ?? TABS[0]!);
+    if (!shared && !named && fragment !== '')
+      this.#source.tell('The link is incomplete, so its content could not be loaded.');
+  }
+
+  get #session(): Session {
+    return this.#histories.get(this.#tab)!.current;
   }
 
   #build(): HTMLElement {
-    const input = [this.#hint, this.#files, this.#questions, this.#editor.element, this.#remarks];
+    const { status, result, explorer } = this.#runner;
     const prompt = h('span', { 'aria-hidden': 'true' }, 'sameview');
-    const command = h('div', { class: 'command' }, prompt, this.#line, this.#exploring);
-    const answer = h(
-      'div',
-      { class: 'answer' },
-      command,
-      this.#options.element,
-      this.#result.element,
-    );
+    const command = h('div', { class: 'command' }, prompt, this.#line, this.#explore);
+    const answer = [command, this.#options.element, status.element, result.element];
     return h(
       'div',
       { class: 'playground' },
       this.#header(),
-      h('nav', { 'aria-label': 'What to try' }, this.#tabs),
-      h('main', {}, h('section', { class: 'source', 'aria-label': 'Input' }, input), answer),
-      this.#explorer.element,
+      h('nav', { 'aria-label': 'What to try' }, this.#tabButtons),
+      h('main', {}, this.#source.element, h('div', { class: 'answer' }, answer)),
+      explorer.element,
     );
   }
 
   #header(): HTMLElement {
     // Only the copy on the website has a link to the documentation.
     const docs = document.querySelector<HTMLLinkElement>('link[rel=help]')?.href;
-    const share = textButton('Copy URL', () => {
-      void navigator.clipboard?.writeText(location.href).then(() => fill(share, 'Copied'));
-      setTimeout(() => fill(share, 'Copy URL'), 1500);
-    });
-    const choose = (it: (typeof CHOSEN)[number]) => this.#start(this.#examples.get(it.example)!);
+    const offered = EXAMPLES.filter(({ example }) => this.#examples.has(example));
+    const choose = ({ example }: (typeof EXAMPLES)[number]): void => {
+      const session = this.#examples.get(example)!;
+      this.#load(tabFor(session), session, 'The example');
+    };
     return h(
       'header',
       {},
-      h('h1', {}, 'sameview'),
-      h('p', {}, 'Everything is checked as you type. Nothing leaves your browser.'),
-      textButton('Lesson', () => void this.#explore([['explore', '-o', '-']])),
+      h('h1', {}, docs ? h('a', { href: './' }, 'sameview') : 'sameview'),
+      h('p', {}, 'Checked as you type, and saved in your browser. Nothing is uploaded.'),
+      textButton('Lesson', () => void this.#runner.explore(this.#session, [['lesson', '-o', '-']])),
       docs && h('a', { href: docs }, 'Documentation'),
-      menu('Examples', 'More examples …', CHOSEN, (it) => it.title, choose),
-      share,
+      menu('Examples', 'Examples …', offered, (it) => it.title, choose),
+      textButton('Copy URL', () => void this.#share(), { title: 'Copy a link to your work' }),
       themeButton(),
     );
   }
 
-  /** Shows the session in the URL, or else the first tab. */
-  #follow(): void {
-    const packed = location.hash.slice(1);
-    if (packed !== '' && packed === formatSession(this.#session)) return;
-    const shared = parseSession(packed);
-    if (shared) this.#start(shared);
-    else this.#startTab(0);
+  #startOf({ starts = [], questions = [] }: Tab): Example {
+    const [example] = starts.flatMap((it) => this.#examples.get(it.example) ?? []);
+    return example ?? { name: '', line: questions[0]!.line, files: {} };
   }
 
-  #startTab(index: number): void {
-    const example = this.#examples.get(this.#starts[index]?.example ?? '');
-    this.#start(example ?? { line: QUESTIONS[0]!.line, files: {} }, index);
-  }
-
-  #start(session: Session, tab = -1): void {
-    for (const [i, it] of this.#tabs.entries()) set(it, 'aria-pressed', String(i === tab));
-    fill(this.#hint, this.#starts[tab]?.hint ?? '');
-    const names = Object.keys(session.files);
-    const texts = names.filter((name) => typeof session.files[name] === 'string');
-    fill(
-      this.#files,
-      texts.map((name) => h('option', { value: name }, name)),
-    );
-    set(this.#files, 'hidden', texts.length < 2);
-    set(this.#editor.element, 'hidden', texts.length === 0);
-    set(this.#questions, 'hidden', texts.length > 0);
-    this.#session = session;
-    this.#result.draw(undefined);
-    this.#open(texts.find((name) => session.line.includes(name)) ?? texts[0] ?? '');
-    this.#change(session, 0);
-  }
-
-  #open(name: string): void {
-    const text = this.#session.files[name];
-    this.#file = name;
-    this.#files.value = name;
-    this.#editor.open(name, typeof text === 'string' ? text : '');
-  }
-
-  #edit(text: string): void {
-    const files = { ...this.#session.files, [this.#file]: text };
-    this.#change({ ...this.#session, files });
-  }
-
-  /** Applies the user's edit, and runs the command line after a delay. */
-  #change(session: Session, pause = PAUSE): void {
-    this.#session = session;
-    if (this.#line.value !== session.line) this.#line.value = session.line;
-    this.#options.follow(session.line);
-    // Any pending result is now stale.
-    this.#turn++;
-    this.#result.wait();
-    fill(this.#remarks);
-    clearTimeout(this.#timer);
-    this.#timer = window.setTimeout(() => void this.#run(), pause);
-  }
-
-  async #run(): Promise<void> {
-    const turn = this.#turn;
+  #show(tab: Tab, delay = 0): void {
+    if (tab !== this.#tab) this.#runner.result.show(undefined);
+    this.#tab = tab;
+    if (location.hash !== `#${tab.id}`) history.replaceState(undefined, '', `#${tab.id}`);
+    for (const [i, it] of this.#tabButtons.entries())
+      set(it, 'aria-pressed', String(TABS[i] === tab));
     const { line } = this.#session;
-    history.replaceState(undefined, '', `#${formatSession(this.#session)}`);
-    const commands = commandsOf(line);
-    set(this.#exploring, 'hidden', exploringOf(commands) === undefined);
-    const fault = commandLineFault(line) ?? (await this.#prepare(commands));
-    if (turn !== this.#turn) return;
-    if (fault !== undefined) {
-      this.#result.draw(undefined);
-      this.#result.show({ exit: 2, stdout: '', stderr: `${fault}\n` });
-      return;
-    }
-    this.#result.wait();
-    const run = this.#program.begin();
-    const output = await run(this.#input(commands));
-    if (turn !== this.#turn) return;
-    if (output === undefined) {
-      this.#result.showStopped(timeLimitOf(this.#input(commands)));
-      return;
-    }
-    this.#result.show(output, commands.at(-1)?.[0]);
-    this.#remark(output.remarks ?? []);
-    const drawing = drawingOf(commands, output.again, this.#result.width);
-    const drawn = drawing && (await run(this.#input(drawing)));
-    if (turn !== this.#turn) return;
-    this.#result.draw(drawn?.stdout.startsWith('<svg') ? drawn.stdout : undefined);
+    if (this.#line.value !== line) this.#line.value = line;
+    this.#options.follow(line);
+    set(this.#explore, 'hidden', exploringOf(commandsOf(line)) === undefined);
+    this.#source.show(tab, this.#startOf(tab), this.#histories.get(tab)!);
+    this.#runner.run(this.#session, delay);
   }
 
-  /** Downloads Python when a command first needs it. Returns the error message if that fails. */
-  async #prepare(commands: ProgramInput['commands']): Promise<string | undefined> {
-    if (!this.python || this.#pythonAssets || !usesPython(commands)) return undefined;
-    this.#result.wait('Loading Python …');
-    try {
-      this.#pythonAssets = await this.python.download();
-      return undefined;
-    } catch (error) {
-      return `Cannot download Python (${(error as Error).message}). Check your connection.`;
-    }
+  #type(session: Session): void {
+    this.#histories.get(this.#tab)!.change(session, Date.now());
+    this.#show(this.#tab, this.#tab.id === 'algorithm' ? DELAY.algorithm : DELAY.other);
   }
 
-  #remark(all: readonly FileRemark[]): void {
-    const remarks = all.filter(({ file }) => file === this.#file);
-    this.#editor.mark(remarks);
-    const items = remarks.map((it) => [
-      textButton(`Line ${it.line}`, () => this.#editor.goTo(it)),
-      h('span', {}, it.message),
-    ]);
-    fill(this.#remarks, each('li', items));
+  #step(direction: 'undo' | 'redo'): void {
+    this.#histories.get(this.#tab)![direction]();
+    this.#show(this.#tab, DELAY.other);
   }
 
-  async #explore(commands = exploringOf(commandsOf(this.#session.line))): Promise<void> {
-    if (commands === undefined) return;
-    fill(this.#exploring, 'Opening …');
-    await this.#prepare(commands);
-    const input = this.#input(commands);
-    const page = await this.#program.aside(input).finally(() => fill(this.#exploring, 'Explore'));
-    if (page?.exit === 0)
-      this.#explorer.show(page.stdout, input.python && this.python?.runners(input, input.python));
-    else if (page) this.#result.show(page);
-  }
-
-  #input(commands: ProgramInput['commands']): ProgramInput {
-    const files = Object.entries(this.#session.files).map(
-      ([name, content]) =>
-        [
-          `${FOLDER}/${name}`,
-          typeof content === 'string' ? content : Uint8Array.from(content),
-        ] as const,
+  /** Replaces a tab's session. If that came from a `source`, the user is told how to get back. */
+  #load(tab: Tab, session: Session, source?: string): void {
+    const versions = this.#histories.get(tab)!;
+    const losesWork = [session, this.#startOf(tab)].every(
+      (it) => !isSameSession(it, versions.current),
     );
-    const python = usesPython(commands) ? this.#pythonAssets : undefined;
-    return { commands, files, folder: FOLDER, python };
+    versions.change(session);
+    this.#show(tab);
+    if (source && losesWork && versions.isSaved)
+      this.#source.tell(`${source} has replaced what was in this tab. Undo brings it back.`);
+  }
+
+  /** The first file that a tab knows takes the place of that tab's main file. */
+  async #open(chosen: readonly File[]): Promise<void> {
+    const files = await textsOf(chosen);
+    if (typeof files === 'string') return this.#source.tell(files);
+    const [tab, name] =
+      Object.keys(files).flatMap((file) =>
+        TABS.filter((it) => it.files?.test(file)).map((it) => [it, file] as const),
+      )[0] ?? [];
+    if (tab === undefined || name === undefined)
+      return this.#load(this.#tab, {
+        ...this.#session,
+        files: { ...this.#session.files, ...files },
+      });
+    const { current } = this.#histories.get(tab)!;
+    const { line } = withRenamed(current, mainFile(current) ?? '', name);
+    this.#load(tab, { line, files }, name);
+  }
+
+  async #share(): Promise<void> {
+    const url = new URL(`#${formatSession(this.#session)}`, location.href).href;
+    try {
+      await navigator.clipboard.writeText(url);
+      this.#source.tell('Copied a link that contains this tab’s files and command line.');
+    } catch {
+      window.prompt('Copy this link:', url);
+    }
   }
 }

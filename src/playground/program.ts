@@ -1,7 +1,9 @@
+import { EXIT } from '../commands/framework/host.js';
 import type { Remark } from '../editor/editor.js';
 import { embeddedText } from '../explorer/browser/embedded.js';
 import type { PageAssets } from '../explorer/html.js';
 import type { PythonAssets } from '../isolation/browser/python-assets.js';
+import type { TracedRound } from '../refute/runtime/simulator/trace.js';
 
 /** A command pipeline: each command's arguments, and the files available to the commands. */
 export interface ProgramInput {
@@ -28,9 +30,22 @@ export interface ProgramOutput {
   readonly exit: number;
   readonly stdout: string;
   readonly stderr: string;
+  /** The end of what the user's algorithm printed. */
+  readonly printed?: string;
+  /** The verdict in a word or two, if the command gives one. */
+  readonly verdict?: string | undefined;
   readonly remarks?: readonly FileRemark[];
-  /** The command line that reproduces a counterexample. */
-  readonly again?: string;
+  readonly counterexample?: CounterexampleData | undefined;
+  /** The files that the commands wrote, as text. */
+  readonly written?: Readonly<Record<string, string>>;
+}
+
+/** The fields of a refutation's JSON that the page shows. */
+export interface CounterexampleData {
+  /** The command line that reproduces it. */
+  readonly again: string;
+  readonly notes: readonly string[];
+  readonly trace?: readonly TracedRound[] | undefined;
 }
 
 /** A diagnostic or note about a location in a file. */
@@ -38,13 +53,14 @@ export interface FileRemark extends Remark {
   readonly file: string;
 }
 
-/** The time limit for a pipeline, in seconds. Python's includes starting its interpreters. */
-export function timeLimitOf({ python }: ProgramInput): number {
-  return python ? 120 : 30;
-}
+/** A worker reports its progress any number of times, and then its output. */
+export type ProgramMessage = ProgramOutput | { readonly progress: string };
+
+/** Runs a pipeline. If the job is stopped, the promise never settles. */
+export type RunPipeline = (input: ProgramInput) => Promise<ProgramOutput>;
 
 /**
- * Runs command lines in workers, which can be terminated at any time. A spare worker is always
+ * Runs command lines in a worker, which can be terminated at any time. A spare worker is always
  * ready, because starting one takes longer than checking a chain.
  */
 export class PlaygroundProgram {
@@ -64,37 +80,27 @@ export class PlaygroundProgram {
   #ready = new Worker(this.#address);
   #running: Worker | undefined;
 
-  /**
-   * Terminates the current worker. The returned function runs command lines one at a time in a new
-   * worker.
-   */
-  begin(): (input: ProgramInput) => Promise<ProgramOutput | undefined> {
+  /** Stops the current job, and begins one that runs its pipelines one at a time. */
+  begin(onProgress: (words: string) => void): RunPipeline {
     const worker = this.#ready;
-    this.#running?.terminate();
+    this.stop();
     this.#running = worker;
     this.#ready = new Worker(this.#address);
-    return (input) => this.#perform(worker, input);
+    return (input) =>
+      new Promise((resolve) => {
+        const hear = (message: ProgramMessage): void => {
+          if (worker !== this.#running) return;
+          if ('progress' in message) onProgress(message.progress);
+          else resolve(message);
+        };
+        worker.onerror = ({ message }) => hear({ exit: EXIT.bug, stdout: '', stderr: message });
+        worker.onmessage = ({ data }: MessageEvent<ProgramMessage>) => hear(data);
+        worker.postMessage({ ...input, ...this.#scripts });
+      });
   }
 
-  /** Runs a command line without interrupting the current one. */
-  aside(input: ProgramInput): Promise<ProgramOutput | undefined> {
-    const worker = new Worker(this.#address);
-    return this.#perform(worker, input).finally(() => worker.terminate());
-  }
-
-  /** Resolves to a command line's output, or to undefined if it times out. */
-  #perform(worker: Worker, input: ProgramInput): Promise<ProgramOutput | undefined> {
-    return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => {
-        worker.terminate();
-        resolve(undefined);
-      }, timeLimitOf(input) * 1000);
-      worker.onerror = ({ message }) => reject(new Error(message));
-      worker.onmessage = ({ data }: MessageEvent<ProgramOutput>) => {
-        clearTimeout(timer);
-        resolve(data);
-      };
-      worker.postMessage({ ...input, ...this.#scripts });
-    });
+  stop(): void {
+    this.#running?.terminate();
+    this.#running = undefined;
   }
 }

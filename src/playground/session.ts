@@ -1,4 +1,5 @@
 import { packText, unpackText } from '../editor/packed-text.js';
+import { commandsOf, lineOf } from '../scenario/command-line.js';
 
 /** A command line and the files available to it. A binary file is stored as a list of bytes. */
 export interface Session {
@@ -19,12 +20,48 @@ export function formatSession({ line, files }: Session): string {
 /** Parses the output of `formatSession`. Returns undefined for anything else. */
 export function parseSession(address: string): Session | undefined {
   try {
-    const value = JSON.parse(unpackText(address) ?? '') as Partial<Session>;
-    const { line, files = {} } = value;
-    const contents = Object.values(files);
-    const isWhole = contents.every((it) => typeof it === 'string' || Array.isArray(it));
-    return typeof line === 'string' && isWhole ? { line, files } : undefined;
+    return sessionIn(JSON.parse(unpackText(address) ?? ''));
   } catch {
     return undefined;
   }
+}
+
+/** Checks that parsed JSON is a session. */
+export function sessionIn(value: unknown): Session | undefined {
+  const { line, files = {} } = (value ?? {}) as Partial<Session>;
+  if (typeof line !== 'string' || typeof files !== 'object' || files === null) return undefined;
+  const isWhole = Object.values(files).every((it) => typeof it === 'string' || Array.isArray(it));
+  return isWhole ? { line, files } : undefined;
+}
+
+export function isSameSession(a: Session, b: Session): boolean {
+  return a.line === b.line && JSON.stringify(a.files) === JSON.stringify(b.files);
+}
+
+/** The names of the files that can be edited. */
+export function textFiles({ files }: Session): readonly string[] {
+  return Object.keys(files).filter((name) => typeof files[name] === 'string');
+}
+
+/** The file that the command line is about. */
+export function mainFile(session: Session): string | undefined {
+  const names = textFiles(session);
+  const words = commandsOf(session.line).flat();
+  return names.find((name) => words.some((word) => pathIn(word) === name)) ?? names[0];
+}
+
+/** Renames a file, in the command line too. */
+export function withRenamed(session: Session, from: string, to: string): Session {
+  const renamed = (word: string): string =>
+    pathIn(word) === from ? word.replace(from, () => to) : word;
+  const files = Object.entries(session.files).map(([name, it]) => [name === from ? to : name, it]);
+  return {
+    line: lineOf(commandsOf(session.line).map((words) => words.map(renamed))),
+    files: Object.fromEntries(files),
+  };
+}
+
+/** The file in a word such as `./mine.py#Process`. */
+function pathIn(word: string): string {
+  return word.replace(/^\.\/|#\w+$/g, '');
 }

@@ -1,10 +1,22 @@
 import { type Captured, capture, type QuietHost } from '../commands/framework/capture.js';
+import type { Progress } from '../commands/framework/context.js';
 import { EXIT } from '../commands/framework/host.js';
 import { MemoryFiles } from '../commands/framework/memory-files.js';
 import { serveQuestion } from '../explorer/algorithm/serve-question.js';
+import { readableText } from '../input/bytes.js';
 import { serveAlgorithm } from '../isolation/browser/algorithm-worker.js';
 import { place } from '../isolation/browser/place.js';
-import type { FileRemark, ProgramInput, ProgramOutput, ProgramScripts } from './program.js';
+import { progressWords } from '../report/progress.js';
+import type { TaskDescription } from '../work.js';
+import type {
+  CounterexampleData,
+  FileRemark,
+  ProgramInput,
+  ProgramMessage,
+  ProgramOutput,
+  ProgramScripts,
+} from './program.js';
+import { verdictOf } from './result/verdict.js';
 
 /*
  * The script for every playground worker. It checks an algorithm, runs a pipeline, or answers an
@@ -14,43 +26,79 @@ import type { FileRemark, ProgramInput, ProgramOutput, ProgramScripts } from './
 self.onmessage = async ({ data }: MessageEvent) => {
   if ('task' in data) await serveAlgorithm(data);
   else if ('question' in data) serveQuestion(data);
-  else self.postMessage(await serveProgram(data));
+  else say(await serveProgram(data));
 };
 
+const say = (message: ProgramMessage): void => self.postMessage(message);
+
 const nothing = async (): Promise<void> => undefined;
+
+/** The number of characters that are kept of what an algorithm prints. */
+const MAX_PRINTED = 50_000;
 
 /** Runs a pipeline on in-memory files. The page stops it by terminating the worker. */
 async function serveProgram(input: ProgramInput & ProgramScripts): Promise<ProgramOutput> {
   const files = new MemoryFiles(input.files, input.folder, true);
   Object.assign(place, { files: files.contents, script: input.script, python: input.python });
+  let printed = '';
   const host: QuietHost = {
     files,
     signal: new AbortController().signal,
-    progress: () => ({ at: nothing, end: nothing }),
+    progress: progressOf,
+    printed(text) {
+      printed += text;
+      if (printed.length > 2 * MAX_PRINTED) printed = `…${printed.slice(-MAX_PRINTED)}`;
+    },
     holdInterrupts: () => nothing,
     pageAssets: async () => ({ ...input.assets, algorithmWorker: input.script }),
   };
   try {
     const result = await capture(input.commands, () => host);
     const { exit, stdout, stderr } = result;
-    const again = input.commands.at(-1)?.[0] === 'refute' && result.data?.['again'];
+    const written = [...files.written].map(([path, bytes]) => [path, readableText(bytes)]);
     return {
       exit,
       stdout,
       stderr,
+      printed,
+      verdict: verdictOf(result),
       remarks: remarksOf(result),
-      ...(typeof again === 'string' && { again }),
+      counterexample:
+        input.commands.at(-1)?.[0] === 'refute' ? counterexampleOf(result) : undefined,
+      written: Object.fromEntries(written),
     };
   } catch (error) {
     return { exit: EXIT.bug, stdout: '', stderr: `${String(error)}\n` };
   }
 }
 
+/** Milliseconds between two progress reports. */
+const INTERVAL = 250;
+
+function progressOf(task: TaskDescription): Progress {
+  const start = Date.now();
+  let last = start;
+  return {
+    async at(done, unit = task.unit) {
+      if (Date.now() - last < INTERVAL) return;
+      last = Date.now();
+      say({ progress: progressWords({ ...task, unit }, done, (last - start) / 1000) });
+    },
+    end: nothing,
+  };
+}
+
+function counterexampleOf({ data }: Captured): CounterexampleData | undefined {
+  if (data?.['verdict'] !== 'refuted') return undefined;
+  const { again, notes, trace } = data as unknown as CounterexampleData;
+  return { again, notes, trace };
+}
+
 function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {
   const faults = findings.flatMap((it) => {
     if (!('diagnostic' in it)) return [];
-    const { code, at, message, hint } = it.diagnostic;
-    const words = `${code}: ${message}${hint === undefined ? '' : `\nhint: ${hint}`}`;
+    const { code, at, message } = it.diagnostic;
+    const words = `${code}: ${message}`;
     return at === undefined ? [] : [{ source: it.source, at, message: words }];
   });
   return [...notes.map((it) => ({ ...it, message: `note: ${it.message}` })), ...faults].map(

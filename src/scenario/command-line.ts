@@ -13,6 +13,13 @@ export function commandsOf(run: string): readonly (readonly string[])[] {
   return commands.map((words) => (words[0] === 'sameview' ? words.slice(1) : words));
 }
 
+/** The inverse of `commandsOf`. */
+export function lineOf(commands: readonly (readonly string[])[]): string {
+  const quoted = (word: string): string =>
+    /^[^\s'"|<>;&`$]+$/.test(word) ? word : `'${word.replaceAll("'", `'"'"'`)}'`;
+  return commands.map((words) => words.map(quoted).join(' ')).join(' | ');
+}
+
 /** Explains why a command line is malformed or needs a real shell. Undefined if it is fine. */
 export function commandLineFault(run: string): string | undefined {
   const plain = run.replace(/'[^']*'|"[^"]*"/g, (quoted) => '_'.repeat(quoted.length));

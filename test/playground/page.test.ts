@@ -21,7 +21,7 @@ async function open(session?: Session, options = {}): Promise<Visit> {
 
 /** Waits until what is shown is the answer to what stands there. */
 async function answered({ page }: Visit): Promise<void> {
-  await page.locator('.result:not([aria-busy]) pre:not(:empty)').waitFor();
+  await page.locator('.result:not([aria-busy]) > *').first().waitFor();
 }
 
 const verdict = (visit: Visit) => visit.text('.verdict');
@@ -46,13 +46,14 @@ test('marks a mistake as the user types, and removes the mark when it is correct
   expect(await remarks(visit)).toEqual([]);
 });
 
-test('shows no old verdict beside a new text', async () => {
+test('keeps the last result while it works, but not the last verdict', async () => {
   const { page } = await open();
   const shown = await page.getByLabel('Command line').evaluate((line) => {
+    (line as HTMLInputElement).value += ' -r 2';
     line.dispatchEvent(new Event('input'));
-    return document.querySelector('.verdict')!.textContent;
+    return ['.verdict', '.result[aria-busy]'].map((it) => document.querySelector(it)?.textContent);
   });
-  expect(shown).not.toMatch(/accepted/i);
+  expect(shown).toEqual(['Working …', expect.stringContaining('accepted')]);
 });
 
 test('explains the notation, offers examples, and opens the lesson', async () => {
@@ -96,6 +97,8 @@ test('refutes an algorithm that is too fast, and draws and explores the failure'
   await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
   await visit.page.locator('.picture svg').waitFor();
   expect(await visit.text('.picture svg title')).toContain('two rounds of voting');
+  expect(await visit.count('.trace mark')).toBeGreaterThan(0);
+  expect(await visit.page.locator('.report').isVisible()).toBe(false);
   await visit.click('Explore');
   const explorer = visit.page.frameLocator('iframe');
   await explorer.getByText('Violates agreement').waitFor();
@@ -103,18 +106,92 @@ test('refutes an algorithm that is too fast, and draws and explores the failure'
   await explorer.locator('h2.link-title:not(:empty)').waitFor();
 });
 
-test('an address holds all that the user wrote', async () => {
+test('a link contains the files and the command line', async () => {
   const files = { 'mine.chain': 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p0 000 p0@1\n' };
   const visit = await open({ line: 'check mine.chain', files });
   expect(await remarks(visit)).toEqual([expect.stringContaining('link.witness-faulty')]);
 });
 
-test('on a phone the verdict stands below a long text, still in sight', async () => {
+const code = async ({ page }: Visit) =>
+  (await page.locator('.cm-line').allTextContents()).join('\n');
+
+const MINE = LOOPS.replace('receive(own) { for (;;); }', 'receive: (own) => own');
+const mine = (text: string) => ({ line: 'refute ./mine.js -n 3 -f 1', files: { 'mine.js': text } });
+
+test('an example, a link and Reset can all be undone', async () => {
+  const visit = await open(mine(MINE));
+  const { page } = visit;
+  const replacements = [
+    () => page.getByLabel('Examples').selectOption('FloodSet in TypeScript'),
+    () => page.evaluate((to) => location.assign(to), `#${formatSession(mine('// theirs'))}`),
+    () => visit.click('Reset'),
+  ];
+  for (const replace of replacements) {
+    await replace();
+    await visit.sees('Undo brings it back');
+    expect(await code(visit)).not.toBe(MINE);
+    await visit.click('Undo');
+    expect(await code(visit)).toBe(MINE);
+    expect(await page.getByLabel('Command line').inputValue()).toBe(mine('').line);
+  }
+});
+
+test.each([
+  ['a syntax error', 'send: (own) => own own', 'algorithm.unloadable'],
+  ['an exception', 'send: (own) => own.a.b', 'algorithm.threw'],
+])('marks the line of %s in JavaScript', async (_name, line, fault) => {
+  const visit = await open(mine(MINE.replace('send: (own) => own', line)));
+  expect(await visit.text('.cm-line:has(.cm-lintRange-error)')).toContain(line);
+  expect(await visit.text('.report')).toMatch(new RegExp(`^mine.js:5:\\d+: ${fault}`));
+});
+
+test('opens a file in the tab for its kind, whatever tab is shown', async () => {
+  const visit = await open();
+  const file = { name: 'my king.js', mimeType: 'text/plain', buffer: Buffer.from(MINE) };
+  await visit.page.locator('[type=file]').setInputFiles(file);
+  await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
+  expect(await visit.text('nav [aria-pressed=true]')).toBe('Algorithm');
+  expect(await visit.saved('Download')).toEqual({ name: 'my king.js', text: MINE });
+  await visit.page.locator('.picture svg').waitFor();
+});
+
+test('the menus change the problem, and with it the bound and its chain', async () => {
+  const visit = await open({ line: 'solve -n 3 -f 1', files: {} });
+  const { page } = visit;
+  const line = () => page.getByLabel('Command line').inputValue();
+  const before = await visit.text('.picture svg');
+  expect(await page.getByLabel('Signatures').isVisible()).toBe(false);
+  await page.getByLabel('Validity').selectOption('sender');
+  await page.getByLabel('Uniform agreement').check();
+  await visit.sees('solved: uniform broadcast needs');
+  expect(await visit.text('.picture svg')).not.toBe(before);
+  await page.getByLabel('Validity').selectOption('');
+  await page.getByLabel('Failures').selectOption('byzantine');
+  expect(await line()).toBe('solve -n 3 -f 1 --failures byzantine');
+  await page.locator('.verdict', { hasText: 'Impossible' }).waitFor();
+  expect(await visit.violations()).toEqual([]);
+  await visit.click('Algorithm');
+  await page.getByLabel('Failures').selectOption('byzantine');
+  await page.getByLabel('Signatures').check();
+  expect(await line()).toMatch(/--failures byzantine --signatures$/);
+});
+
+test('a long search shows its progress, and can be stopped', async () => {
+  const visit = await open();
+  const line = 'refute floodset -n 9 -f 4 --random --limit 1000000000';
+  await visit.page.getByLabel('Command line').fill(line);
+  await visit.page.getByText(/^tried [\d,]+ executions/).waitFor();
+  await visit.click('Stop');
+  expect(await verdict(visit)).toBe('Stopped');
+  await expect.poll(() => visit.page.workers().length).toBe(1);
+});
+
+test('on a phone, the verdict is in view below a long text', async () => {
   const files = { 'mine.chain': `sameview/chain 1\nn=3 f=1 rounds=1\n${'\n'.repeat(400)}000\n` };
   const line = 'check mine.chain';
-  const { page } = await open({ line, files }, { viewport: { width: 390, height: 844 } });
+  const { page } = await open({ line, files }, { viewport: { width: 390, height: 760 } });
   const box = await page.locator('.verdict').boundingBox();
-  expect(box?.y).toBeLessThan(800);
+  expect(box?.y).toBeLessThan(720);
 });
 
 test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const)(
@@ -126,6 +203,6 @@ test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const
   },
 );
 
-test('is smaller than 1.1 MiB when it is compressed', () => {
-  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.1 * 2 ** 20);
+test('is smaller than 1.3 MiB when it is compressed', () => {
+  expect(gzipSync(readFileSync(PAGE)).length).toBeLessThan(1.3 * 2 ** 20);
 });

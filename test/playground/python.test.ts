@@ -1,13 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { PYTHON_START } from '../../src/playground/python/start.js';
 import { formatSession, type Session } from '../../src/playground/session.js';
-import { readmeExample } from '../../tools/site/readme-example.js';
+import { TABS } from '../../src/playground/tabs.js';
 import { servedSite } from '../docs/served-site.js';
 import { Chromium, type Visit } from '../explorer/browser/chromium.js';
 
 /** Every run starts several interpreters, which is slow on a busy machine. */
-const PATIENCE = 300_000;
+const TIMEOUT = 300_000;
 
 const site = servedSite();
 const chromium = new Chromium();
@@ -16,18 +15,18 @@ afterEach(() => Promise.all(chromium.visits.splice(0).map((it) => it.page.close(
 afterAll(() => chromium.close());
 
 const README = readFileSync('README.md', 'utf8');
-const EARLY = readmeExample().files['early.py'] as string;
+const { hint } = TABS.find(({ id }) => id === 'algorithm')!.starts![0]!;
 
 async function open(session?: Session): Promise<Visit> {
   const hash = session === undefined ? '' : `#${formatSession(session)}`;
   const visit = await chromium.visit(`${site.home}playground.html${hash}`);
-  visit.page.setDefaultTimeout(PATIENCE);
+  visit.page.setDefaultTimeout(TIMEOUT);
   return visit;
 }
 
 /** The output for the current text and command line. */
 async function output({ page }: Visit): Promise<string> {
-  return (await page.locator('.result:not([aria-busy]) pre:not(:empty)').textContent()) ?? '';
+  return (await page.locator('.result:not([aria-busy]) .report').textContent()) ?? '';
 }
 
 async function paste(visit: Visit, code: string): Promise<void> {
@@ -35,6 +34,9 @@ async function paste(visit: Visit, code: string): Promise<void> {
   await visit.press('Control+A');
   await visit.page.keyboard.insertText(code);
 }
+
+const code = async ({ page }: Visit) =>
+  (await page.locator('.cm-line').allTextContents()).join('\n');
 
 const downloads = ({ requests }: Visit) => requests.filter((url) => !/^(blob|data):/.test(url));
 
@@ -57,17 +59,36 @@ class Process(FloodSet):${code}
 const testing = (code: string, line = 'refute mine.py -n 3 -f 1') =>
   open({ line, files: { 'mine.py': floodSet(code) } });
 
-describe('Python on the site', { timeout: 2 * PATIENCE }, () => {
-  test('the README’s example is refuted, explored, fixed and proven', async () => {
+const DEDENT = '';
+
+/** The lines that a student types. The editor supplies all indentation. */
+const HOMEWORK = [
+  ...['class Process:', 'def __init__(self, p, n, f, value):', 'self.p, self.seen = p, {value}'],
+  ...[DEDENT, 'def send(self, round, to):', 'return self.seen'],
+  ...[DEDENT, 'def receive(self, round, inbox):', 'print(f"p{self.p} receives")'],
+  'self.seen = self.seen.union(*inbox.values())',
+  ...[DEDENT, 'def decide(self):', 'return min(self.seen)'],
+  ...[DEDENT, DEDENT, 'def rounds(n, f):'],
+];
+
+describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
+  test('the example has the README’s bug, and is explored, fixed and proven', async () => {
     const visit = await open();
     const { page } = visit;
     await output(visit);
     expect(downloads(visit)).toHaveLength(1);
     await visit.click('Algorithm');
-    const lines = await page.locator('.cm-line').allTextContents();
-    expect(lines.join('\n')).toBe(EARLY);
-    await paste(visit, EARLY);
-    expect(await output(visit)).toContain(transcript('refute early.py -n 3 -f 1'));
+    const example = await code(visit);
+    await page.getByLabel('File name').fill('early');
+    await visit.press('Enter');
+    const [verdict, diagram] = transcript('refute early.py -n 3 -f 1').split(
+      /(?=\n\n {13}round)|(?<=decision\n)/,
+    );
+    expect(await output(visit)).toContain(verdict! + diagram!);
+    const heights = await page
+      .locator('.cm-line')
+      .evaluateAll((lines) => lines.map((it) => it.clientHeight));
+    expect(Math.max(...heights), 'no line is wrapped').toBeLessThan(2 * Math.min(...heights) - 2);
     await page.locator('.picture svg').waitFor();
     expect(await visit.violations()).toEqual([]);
 
@@ -82,8 +103,8 @@ describe('Python on the site', { timeout: 2 * PATIENCE }, () => {
     await explorer.getByText('Violates agreement').waitFor();
     await visit.click('Close');
 
-    const [wrong, right] = Array.from(PYTHON_START.hint.matchAll(/“(.*?)”/g), ([, it]) => it!);
-    const fixed = EARLY.replace(wrong!, right!);
+    const [wrong, right] = Array.from(hint.matchAll(/“(.*?)”/g), ([, it]) => it!);
+    const fixed = example.replace(wrong!, right!);
     expect(fixed).toContain(/^\+( +self.*)/m.exec(README)![1]);
     await paste(visit, fixed);
     await page.getByLabel('Command line').fill('refute early.py -n 4 -f 2');
@@ -91,6 +112,69 @@ describe('Python on the site', { timeout: 2 * PATIENCE }, () => {
     expect(visit.complaints).toEqual([]);
     expect(downloads(visit).filter((url) => !url.startsWith(site.home))).toEqual([]);
     expect(new Set(downloads(visit)).size).toBe(downloads(visit).length);
+  });
+
+  test('a homework session loses nothing', async () => {
+    const visit = await open({
+      line: 'refute mine.py -n 3 -f 1 --timeout 600',
+      files: { 'mine.py': '' },
+    });
+    const { page } = visit;
+    const badge = (words: string) => page.locator('.verdict', { hasText: words }).waitFor();
+    const append = async (line: string, text: string) => {
+      await page.locator('.cm-line', { hasText: line }).click();
+      await visit.press('End');
+      await page.keyboard.type(text);
+    };
+    await page.locator('.cm-content').focus();
+    for (const line of HOMEWORK) {
+      if (line === DEDENT) await visit.press('Backspace');
+      else await page.keyboard.type(`${line}\n`);
+    }
+    await page.keyboard.type('return f');
+    await append('def rounds', '');
+    await visit.press('Backspace');
+    await page.locator('.cm-line:has(.cm-lintRange-error)', { hasText: 'def rounds' }).waitFor();
+    expect(await visit.violations()).toEqual([]);
+    await page.keyboard.type(':');
+    await append('def decide', '\nwhile True: pass');
+    const looping = await code(visit);
+    expect(looping).toContain('    def decide(self):\n        while True: pass\n        return');
+
+    await visit.click('Chain');
+    await badge('Accepted');
+    await visit.click('Algorithm');
+    expect(await code(visit)).toBe(looping);
+    await page.reload();
+    expect(await code(visit)).toBe(looping);
+    await visit.sees('running Python');
+    await visit.click('Stop');
+    await badge('Stopped');
+
+    await page.locator('.cm-content').focus();
+    await visit.press('Control+z');
+    expect(await code(visit)).not.toBe(looping);
+    await visit.press('Control+y');
+    expect(await code(visit)).toBe(looping);
+    await paste(visit, looping.replace('        while True: pass\n', ''));
+    await badge('Refuted');
+    expect(await visit.count('.picture svg')).toBe(1);
+    expect(await visit.text('.trace')).toContain('(missing)');
+    expect(await visit.text('.printed')).toMatch(/^(p\d receives\n){2}$/);
+    expect(await visit.violations()).toEqual([]);
+
+    await append('return f', ' + 1');
+    await badge('Proven');
+    await page.getByLabel('File name').fill('flood.py');
+    await visit.press('Enter');
+    const saved = await visit.saved('Download');
+    expect(saved).toEqual({ name: 'flood.py', text: await code(visit) });
+    expect(await output(visit)).toMatch(/^proven: flood satisfies/);
+    await page.locator('.cm-content').focus();
+    await visit.press('Escape', 'Tab');
+    await expect.poll(() => visit.count('.cm-focused')).toBe(0);
+    expect(await code(visit)).toBe(saved.text);
+    expect(visit.complaints).toEqual([]);
   });
 
   test('errors show the file and the line', async () => {
@@ -124,7 +208,7 @@ describe('Python on the site', { timeout: 2 * PATIENCE }, () => {
     def decide(self): return int(next(iter(self.seen)) == "commit")
 print("loaded")`);
     expect(await output(visit)).toMatch(
-      /^loaded\n(proven|refuted).*This assumes.*with PYTHONHASHSEED=\d it decides/s,
+      /^(proven|refuted).*This assumes.*with PYTHONHASHSEED=\d it decides/s,
     );
   });
 

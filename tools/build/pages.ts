@@ -1,12 +1,8 @@
-import { isUtf8 } from 'node:buffer';
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { playgroundPage } from '../../src/playground/html.js';
 import type { EmbeddedAssets } from '../../src/playground/program.js';
-import { PYTHON_START } from '../../src/playground/python/start.js';
-import type { Example, Session } from '../../src/playground/session.js';
-import { CHOSEN, STARTS } from '../../src/playground/starts.js';
 import { licensesIn } from './licenses.js';
 import { origin } from './origin.js';
 
@@ -86,7 +82,7 @@ export async function buildPages({ withPlayground }: { withPlayground: boolean }
   writeFileSync('dist/explorer/browser/editor.js', explorer.editor);
   writeFileSync('dist/explorer/browser/algorithm.js', explorer.algorithm);
   writeFileSync('dist/explorer/browser/algorithm-worker.js', worker);
-  if (withPlayground) writeFileSync('dist/playground.html', await playground(explorer));
+  if (withPlayground) writeFileSync('dist/playground.html', await playground(explorer, false));
   writeFileSync('dist/licenses-of-pages.txt', licensesIn(bundles));
 }
 
@@ -123,12 +119,12 @@ function searchWorker(file: string): Promise<string> {
   });
 }
 
-/** The site's playground, whose Algorithm tab starts with this Python example. */
-export async function sitePlayground(python: Session): Promise<string> {
-  return playground(await explorerAssets(), { ...python, name: PYTHON_START.example });
+/** The site's playground, which also runs Python. */
+export async function sitePlayground(): Promise<string> {
+  return playground(await explorerAssets(), true);
 }
 
-async function playground(explorer: EmbeddedAssets, python?: Example): Promise<string> {
+async function playground(explorer: EmbeddedAssets, hasPython: boolean): Promise<string> {
   const [program, page, style] = await Promise.all([
     bundled('src/playground/worker.ts', {
       define: {
@@ -141,11 +137,11 @@ async function playground(explorer: EmbeddedAssets, python?: Example): Promise<s
       },
       plugins: [standIns()],
     }),
-    bundled(python ? 'src/playground/python/page.ts' : 'src/playground/page.ts'),
+    bundled(hasPython ? 'src/playground/python/page.ts' : 'src/playground/page.ts'),
     bundled('src/playground/page.css'),
   ]);
-  const examples = [...scenarios(), ...(python ? [python] : [])];
-  return playgroundPage({ program, page, style, explorer, examples, hasPython: Boolean(python) });
+  const data = await (await import('./playground-data.js')).playgroundData(hasPython);
+  return playgroundPage({ program, page, style, explorer, data, hasPython });
 }
 
 async function bundled(
@@ -161,26 +157,4 @@ async function bundled(
   });
   bundles.push(metafile);
   return outputFiles[0]!.text.trim();
-}
-
-/** The scenarios that the playground offers. People read words, so none of them asks for JSON. */
-function scenarios(): readonly Example[] {
-  const names = new Set([...STARTS, ...CHOSEN].map((it) => it.example));
-  return [...names].map((name) => {
-    const folder = join('scenarios', name);
-    const { run } = JSON.parse(readFileSync(join(folder, 'scenario.json'), 'utf8')) as {
-      readonly run: string;
-    };
-    const own = readdirSync(folder, { recursive: true, encoding: 'utf8' });
-    const others = run.split(' ').filter((word) => word.startsWith('../'));
-    const files = [...own, ...others]
-      .filter((file) => file !== 'scenario.json' && statSync(join(folder, file)).isFile())
-      .map((file) => [file.replaceAll(sep, '/'), contentOf(readFileSync(join(folder, file)))]);
-    const line = run.replace(/ (?:--reporter json|--json|--format json)$/, '');
-    return { name, line, files: Object.fromEntries(files) };
-  });
-}
-
-function contentOf(bytes: Buffer): string | readonly number[] {
-  return isUtf8(bytes) ? bytes.toString() : [...bytes];
 }

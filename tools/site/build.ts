@@ -4,7 +4,6 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sitePlayground } from '../build/pages.js';
 import { writePython } from './python.js';
-import { readmeExample } from './readme-example.js';
 
 /** Builds the site into tools/site/dist, a folder for any static host: npm run site. */
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -22,7 +21,7 @@ const sameview = (line: string, page: string): void =>
   run('bin/sameview.js', ...line.split(' '), '-o', join(DIST, page));
 sameview('lesson', 'lesson.html');
 sameview('explore --algorithm floodset -n 4 -f 2', 'bivalence.html');
-linkToDocs(await sitePlayground(readmeExample()), 'playground.html');
+linkToDocs(await sitePlayground(), 'playground.html');
 linkToDocs(readFileSync(join(DIST, 'lesson.html'), 'utf8'), 'lesson.html');
 await writePython(join(DIST, 'python'));
 for (const path of linkedSources()) {

@@ -112,7 +112,7 @@ export async function performIsolated<T>(
     unit: 'executions',
     ...(total === undefined ? {} : { total }),
   });
-  const printed = new UserOutputSanitizer((text) => void context.note(text));
+  const printed = new UserOutputSanitizer(context.printed ?? ((text) => void context.note(text)));
   // On Ctrl-C the command reports its progress. This thread is idle, so it gets every signal.
   const release = context.holdInterrupts();
   try {

@@ -20,6 +20,8 @@ export interface System {
   readonly checkPool?: ((jobs?: number) => Promise<CheckPool | undefined>) | undefined;
   /** The shell for which printed commands are quoted. The default is a POSIX shell. */
   readonly shell?: UserShell | undefined;
+  /** Receives what the user's algorithm prints. By default, that goes to standard error. */
+  readonly printed?: ((text: string) => void) | undefined;
   readonly developerTools?: DeveloperTools | undefined;
   /** Absent if the host has no disk. */
   readonly scratch?: (() => Promise<ScratchSpace>) | undefined;

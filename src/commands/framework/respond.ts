@@ -70,6 +70,7 @@ export function contextOf(
     ...{ files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, argv },
     developerTools: host.developerTools,
     scratch: host.scratch,
+    printed: host.printed,
     stdin: () =>
       sources.record(STDIN, host.stdinIsTerminal ? typedInput(host) : performOn(host, host.stdin)),
     reading(source) {

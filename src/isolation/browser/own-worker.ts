@@ -32,6 +32,8 @@ async function performInThread(task: Task, limits: Limits): Promise<TaskResult> 
 function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResult> {
   const { timeout, log, progress, signal } = limits;
   let last: CurrentCall | undefined;
+  // A replay repeats its execution to check it, which would repeat what the algorithm prints.
+  let isRepetition = false;
   // Our own start-up time does not count towards the limit.
   let isLate: (() => boolean) | undefined;
   return new Promise((resolve, reject) => {
@@ -42,9 +44,10 @@ function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResul
     worker.onerror = ({ message }) => resolve(stopped('algorithm.exited', last ?? {}, message));
     worker.onmessage = ({ data }: MessageEvent<AlgorithmMessage>) => {
       isLate = data.kind === 'paused' ? undefined : timeLimit(timeout);
-      if (data.kind === 'printed') log?.(data.text);
+      if (data.kind === 'printed' && !isRepetition) log?.(data.text);
       else if (data.kind === 'begun') {
         last = data.current;
+        isRepetition = task.job.kind === 'replay' && data.begun.executions > 1;
         progress?.(data.begun);
       } else if (data.kind === 'answer') {
         clearInterval(timer);

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sameview } from '../../src/cli/index.js';
-import { STARTS } from '../../src/playground/starts.js';
+import { hintFor, TABS, tabFor } from '../../src/playground/tabs.js';
 import { bundled } from '../../src/refute/bundled/bundled.js';
 import { refute } from '../../src/refute/refute.js';
 
 /** A tab's hint and file, and a function that runs its command line on an edited file. */
 function tab(name: string, file: string) {
-  const { example, hint } = STARTS.find((it) => it.tab === name)!;
+  const { example, hint } = TABS.find((it) => it.title === name)!.starts!.at(-1)!;
   const read = (path: string) =>
     readFileSync(new URL(`../../scenarios/${example}/${path}`, import.meta.url), 'utf8');
   const { run: line } = JSON.parse(read('scenario.json')) as { readonly run: string };
@@ -63,7 +63,37 @@ test('the leader fills any deleted slot from 1 to 10 with a no-op', async () => 
 });
 
 test('the algorithm can be fixed by keeping the smallest vote for f+1 rounds', () => {
-  expect(STARTS.find((it) => it.tab === 'Algorithm')!.hint).toContain('keep the smallest vote');
+  expect(tab('Algorithm', 'votes.ts').hint).toContain('keep the smallest vote');
   const verdict = (rounds: number) => refute(bundled.get('floodmin')!, { n: 5, f: 2, rounds }).kind;
   expect([verdict(2), verdict(3)]).toEqual(['refuted', 'proven']);
+});
+
+test.each(TABS.find(({ id }) => id === 'bounds')!.questions!)(
+  'the question "$title" has a complete answer',
+  async ({ line }) => {
+    expect(['solved', 'impossible']).toContain((await sameview(line)).data?.['verdict']);
+  },
+);
+
+test.each([
+  ['check a.chain', 'a.chain', 'chain'],
+  ['check a.proof -n 4 -f 2', 'a.proof', 'proof'],
+  ['check answer.txt', 'answer.txt', 'chain'],
+  ['refute ./a.py#Mine -n 3 -f 1', 'a.py', 'algorithm'],
+  ['refute floodset -n 3 -f 1', undefined, 'commands'],
+  ['generate -n 3 -f 1 | check -', undefined, 'commands'],
+  ['solve -n 3 -f 1', undefined, 'bounds'],
+  ['recover bank.log --log shiviz', 'bank.log', 'checkpoints'],
+])('a link to "%s" opens in its own tab', (line, file, id) => {
+  expect(tabFor({ line, files: file ? { [file]: '' } : {} }).id).toBe(id);
+});
+
+test('the hint about an example survives an edit, but not another algorithm', () => {
+  const { hint, text } = tab('Algorithm', 'votes.ts');
+  const algorithm = TABS.find(({ id }) => id === 'algorithm')!;
+  const session = (code: string) => ({ line: '', files: { 'votes.ts': code } });
+  const start = { name: 'refute-my-module', ...session(text) };
+  expect(hintFor(algorithm, start, session(text.replace('=> 2', '=> 3')))).toBe(hint);
+  const other = readFileSync('examples/floodset/floodset.ts', 'utf8');
+  expect(hintFor(algorithm, start, session(other))).toBe(algorithm.about);
 });

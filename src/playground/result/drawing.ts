@@ -1,4 +1,4 @@
-import { commandsOf } from '../scenario/command-line.js';
+import { commandsOf } from '../../scenario/command-line.js';
 
 type Words = readonly string[];
 
@@ -17,8 +17,9 @@ export function drawingOf(
   const drawing = plainDrawing(commands, again);
   const last = drawing?.at(-1);
   if (drawing === undefined || last === undefined) return undefined;
-  // A single execution is drawn at its natural width.
-  const most = last[0] === 'run' ? [] : ['--width', `${Math.max(300, width)}`];
+  // These commands draw at their natural width.
+  const most =
+    last[0] === 'run' || last[0] === 'solve' ? [] : ['--width', `${Math.max(300, width)}`];
   return [...drawing.slice(0, -1), [...last, '--format', 'svg', ...most]];
 }
 
@@ -48,11 +49,13 @@ function plainDrawing(
     case 'valence':
     case 'draw':
       return [...before, [name, ...rest]];
+    case 'solve':
+      return [[name, ...rest, '-o', 'chain.svg']];
     case 'similar':
     case 'view':
       return [...before, ['draw', ...rest]];
     case 'refute':
-      return again === undefined ? undefined : commandsOf(again);
+      return again === undefined ? undefined : commandsOf(again).map(withoutFormat);
     default:
       return undefined;
   }
@@ -74,7 +77,7 @@ export function exploringOf(commands: readonly Words[]): readonly Words[] | unde
   return undefined;
 }
 
-function withoutFormat(words: Words): Words {
+export function withoutFormat(words: Words): Words {
   return words.filter(
     (it, i) => !/^--(format|json|reporter|all|trace)$/.test(it) && !isValue(words[i - 1]),
   );

@@ -1,0 +1,26 @@
+import type { OfferingFrame, RunnerOffer } from '../../explorer/algorithm/runner.js';
+import { button } from '../../explorer/browser/controls.js';
+import { h } from '../../explorer/browser/dom.js';
+
+/** Shows an explorer page in a modal dialog. The page can be saved as a standalone file. */
+export class ExplorerDialog {
+  readonly #frame: HTMLIFrameElement & OfferingFrame = h('iframe', { title: 'Explorer' });
+  readonly #save = h('a', { download: 'sameview.html' }, 'Save this page');
+  readonly #close = button('Close', 'Close (Escape)', () => this.element.close());
+  readonly element: HTMLDialogElement = h(
+    'dialog',
+    { 'aria-label': 'Explorer', onclose: () => this.#frame.runners?.close() },
+    h('div', {}, this.#save, this.#close),
+    this.#frame,
+  );
+
+  /** `runners` run the page's algorithm, if the page cannot do that itself. */
+  show(html: string, runners?: RunnerOffer): void {
+    this.#frame.runners?.close();
+    this.#frame.runners = runners;
+    const address = URL.createObjectURL(new Blob([html], { type: 'text/html' }));
+    this.#frame.src = address;
+    this.#save.href = address;
+    this.element.showModal();
+  }
+}

@@ -1,0 +1,92 @@
+import { properties } from '../../draw/render/svg-style.js';
+import { type Child, fill, h, set } from '../../explorer/browser/dom.js';
+import type { CounterexampleData } from '../program.js';
+import type { Evaluation } from './evaluate.js';
+import { traceTable } from './trace-table.js';
+
+/** The margin on each side of a diagram, in pixels. */
+const MARGIN = 16;
+
+/** A report with more lines than this goes below its diagram. */
+const MAX_LEADING_LINES = 10;
+
+/** Shows a command's report and its diagram. */
+export class ResultPanel {
+  readonly element = h('section', { class: 'result', 'aria-label': 'Result' });
+
+  /** The maximum width of a diagram, in pixels. */
+  get width(): number {
+    return this.element.clientWidth - 2 * MARGIN;
+  }
+
+  /** Dims the result, which stays in place until there is a new one. */
+  markOutdated(): void {
+    set(this.element, 'aria-busy', 'true');
+  }
+
+  show(evaluation: Evaluation | undefined): void {
+    set(this.element, 'aria-busy', undefined);
+    fill(this.element, evaluation && partsOf(evaluation));
+  }
+}
+
+function partsOf(evaluation: Evaluation): Child {
+  const { stdout, stderr, printed, figure, counterexample } = evaluation;
+  const text = stderr + stdout;
+  const report = text === '' ? undefined : scrolling('pre', 'report', 'Command output', text);
+  const picture = figure === undefined ? undefined : pictureOf(figure);
+  const prints = printed ? scrolling('pre', 'printed', 'Printed output', printed) : undefined;
+  if (counterexample && picture)
+    return [
+      picture,
+      detailsOf(counterexample),
+      prints && [h('h2', {}, 'Printed in this execution'), prints],
+      folded('Text report', report),
+    ];
+  const isShort = text.split('\n').length <= MAX_LEADING_LINES;
+  return [
+    isShort ? [report, picture] : [picture, report],
+    prints && [h('h2', {}, 'Printed by your algorithm'), prints],
+  ];
+}
+
+function detailsOf({ notes, trace }: CounterexampleData): Child {
+  return [
+    notes.map((note) => h('p', { class: 'note' }, note)),
+    trace && [
+      h('h2', {}, 'Trace'),
+      h('p', { class: 'minor' }, 'What led to the violation is ', h('mark', {}, 'marked'), '.'),
+      scrolling('div', 'trace', 'Trace', traceTable(trace)),
+    ],
+  ];
+}
+
+function pictureOf(svg: string): HTMLElement {
+  const picture = scrolling('div', 'picture', 'Diagram', undefined);
+  picture.attachShadow({ mode: 'open' }).innerHTML = withColoursOfPage(svg) + FITTED;
+  return picture;
+}
+
+/** A diagram shrinks to the panel's width, as long as its text stays legible. */
+const FITTED = '<style>svg { display: block; max-width: max(100%, 480px); height: auto }</style>';
+
+/** An element that may scroll, so the keyboard must be able to reach it. */
+function scrolling(tag: 'pre' | 'div', kind: string, name: string, content: Child): HTMLElement {
+  return h(tag, { class: kind, tabindex: 0, role: 'group', 'aria-label': name }, content);
+}
+
+function folded(title: string, content: Child): HTMLElement {
+  return h('details', {}, h('summary', {}, title), content);
+}
+
+/** Replaces the light-theme colours in a diagram's style sheet with the page's current colours. */
+function withColoursOfPage(svg: string): string {
+  const colours = [...properties('light').matchAll(/(--[\w-]+):(#\w+)/g)];
+  return svg.replace(/<style>.*?<\/style>/gs, (style) =>
+    colours.reduce(
+      (text, [, name, colour = '']) =>
+        text.replace(new RegExp(`${colour}(?!\\w)`, 'g'), `var(${name})`),
+      style.replace(/@media \(prefers-color-scheme:dark\)\{.*(?=<\/style>)/s, ''),
+    ),
+  );
+}

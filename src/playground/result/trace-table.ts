@@ -1,0 +1,48 @@
+import { type Child, h, headRow } from '../../explorer/browser/dom.js';
+import type { TracedRound, TracedStep } from '../../refute/runtime/simulator/trace.js';
+import { shownTrace } from '../../report/refute/shown-trace.js';
+import { messageTexts } from '../../report/refute/trace.js';
+
+/** A counterexample's messages and states, round by round. What led to the violation is marked. */
+export function traceTable(rounds: readonly TracedRound[]): HTMLElement {
+  const n = rounds[0]?.steps.length ?? 0;
+  const bodies = shownTrace(rounds).map(({ round, steps }) => {
+    const title = round === 0 ? 'Initial states' : `Round ${round}`;
+    const heading = h('tr', {}, h('th', { scope: 'rowgroup', colspan: HEADS.length }, title));
+    return h('tbody', {}, heading, ...steps.map((step) => rowOf(step, n)));
+  });
+  return h('table', {}, h('thead', {}, headRow(HEADS)), bodies);
+}
+
+const HEADS = ['Process', 'Sends', 'Receives', 'State', 'Decides'];
+
+function rowOf(step: TracedStep, n: number): HTMLElement {
+  const { process, state = 'crashes', decides = '', marks } = step;
+  const messages = (kind: 'sends' | 'receives'): Child => {
+    const marked = marks?.[kind] ?? [];
+    const missing = marked.filter((p) => !step[kind].some(({ peers }) => peers.includes(p)));
+    return [...step[kind], { message: '(missing)', peers: missing }].flatMap(({ message, peers }) =>
+      [false, true].map((isMarked) => {
+        const part = { message, peers: peers.filter((p) => marked.includes(p) === isMarked) };
+        if (part.peers.length === 0) return undefined;
+        return h('div', {}, markedIf(isMarked, messageTexts([part], n)[0]!));
+      }),
+    );
+  };
+  const cells = [
+    messages('sends'),
+    messages('receives'),
+    markedIf(marks?.state, state),
+    markedIf(marks?.decides, decides),
+  ];
+  return h(
+    'tr',
+    {},
+    h('th', { scope: 'row' }, `p${process}`),
+    ...cells.map((it) => h('td', {}, it)),
+  );
+}
+
+function markedIf(isMarked: boolean | undefined, text: string): Child {
+  return isMarked && text !== '' ? h('mark', {}, text) : text;
+}

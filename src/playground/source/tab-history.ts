@@ -1,0 +1,114 @@
+import { isSameSession, type Session, sessionIn } from '../session.js';
+
+/** The part of `localStorage` that a history needs. Both methods may throw. */
+export type SessionStore = Pick<Storage, 'getItem' | 'setItem'>;
+
+interface Versions {
+  /** Oldest first. */
+  readonly past: readonly Session[];
+  readonly current: Session;
+  /** Nearest first. */
+  readonly future: readonly Session[];
+}
+
+/** Keystrokes are undone together unless there are this many milliseconds between them. */
+const TYPING_PAUSE = 1000;
+
+/** The maximum number of characters stored for a tab's history. Browsers allow five million. */
+const MAX_STORED = 500_000;
+
+/**
+ * A tab's session with its undo history, saved after every change. Typing, renaming and loading an
+ * example are all steps of this one history.
+ */
+export class TabHistory {
+  #versions: Versions;
+  /** What the store held when this window last used it. */
+  #stored: string | null = null;
+  #lastTyped = Number.NEGATIVE_INFINITY;
+  /** False if the browser refused to store the last change. */
+  isSaved = true;
+
+  constructor(
+    readonly store: SessionStore,
+    readonly key: string,
+    start: Session,
+  ) {
+    this.#versions = this.#readNew() ?? { past: [], current: start, future: [] };
+  }
+
+  get current(): Session {
+    return this.#versions.current;
+  }
+
+  get canUndo(): boolean {
+    return this.#versions.past.length > 0;
+  }
+
+  get canRedo(): boolean {
+    return this.#versions.future.length > 0;
+  }
+
+  /** Records a new session. `typedAt` is the time of the keystroke, if there was one. */
+  change(session: Session, typedAt?: number): void {
+    const { past, current } = this.#versions;
+    if (isSameSession(session, current)) return;
+    const isSameStep = typedAt !== undefined && typedAt - this.#lastTyped < TYPING_PAUSE;
+    this.#save({ past: isSameStep ? past : [...past, current], current: session, future: [] });
+    this.#lastTyped = typedAt ?? Number.NEGATIVE_INFINITY;
+  }
+
+  undo(): void {
+    const { past, current, future } = this.#versions;
+    if (past.length === 0) return;
+    this.#save({ past: past.slice(0, -1), current: past.at(-1)!, future: [current, ...future] });
+  }
+
+  redo(): void {
+    const { past, current, future } = this.#versions;
+    if (future.length === 0) return;
+    this.#save({ past: [...past, current], current: future[0]!, future: future.slice(1) });
+  }
+
+  #save(versions: Versions): void {
+    // What another window has saved in the meantime becomes an undo step, so that it is not lost.
+    const other = this.#readNew()?.current;
+    this.#versions = other ? { ...versions, past: [...versions.past, other] } : versions;
+    this.#lastTyped = Number.NEGATIVE_INFINITY;
+    try {
+      const text = JSON.stringify(withinLimit(this.#versions));
+      this.store.setItem(this.key, text);
+      this.#stored = text;
+      this.isSaved = true;
+    } catch {
+      this.isSaved = false;
+    }
+  }
+
+  /** The stored history, unless this window has seen it before or it cannot be read. */
+  #readNew(): Versions | undefined {
+    try {
+      const text = this.store.getItem(this.key);
+      if (text === this.#stored) return undefined;
+      this.#stored = text;
+      const { past, current, future } = JSON.parse(text ?? '') as Versions;
+      return [...past, current, ...future].every(sessionIn) ? { past, current, future } : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+function withinLimit({ past, current, future }: Versions): Versions {
+  return { past: nearest(past.toReversed()).toReversed(), current, future: nearest(future) };
+}
+
+/** The first sessions that fit into half of the limit. The very first is always kept. */
+function nearest(sessions: readonly Session[]): readonly Session[] {
+  let size = 0;
+  const end = sessions.findIndex((session) => {
+    size += JSON.stringify(session).length;
+    return size > MAX_STORED / 2;
+  });
+  return end < 0 ? sessions : sessions.slice(0, Math.max(1, end));
+}
