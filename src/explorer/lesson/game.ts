@@ -84,10 +84,7 @@ export class Game {
   /** Only for a puzzle that has `alone`. */
   lone(play: Play): LoneBoard {
     const board = this.board(play);
-    const { upTo, caption } = this.puzzle.alone!(play);
-    const problem = problemOf(play, board);
-    const words = problem ? `In this execution, ${problem}` : caption;
-    return { board, upTo, caption: words, isAlarming: problem !== undefined };
+    return { board, caption: this.puzzle.alone!, outcome: undefined, ...outcomeOf(play, board) };
   }
 
   pair(play: Play): BoardPair {
@@ -97,14 +94,15 @@ export class Game {
     const previous = comparison.first.execution;
     const after = this.board(play);
     const before = { ...chainBoard(model, previous, run), marks: after.marks };
-    const pair = pairOf({ ...before, ...draw?.(previous, model) }, after, problemOf(play, after));
+    const pair = pairOf({ ...before, ...draw?.(previous, model) }, after);
+    const { outcome, caption = pair.captions[1] } = outcomeOf(play, after) ?? {};
     const isUnmoved = previous === run;
     const name = isUnmoved ? 'Starting execution' : 'Previous execution';
     const captions = [
       this.puzzle.isFree ? name : `${name}: decides 0 ${this.#whyZero(previous)}`,
-      isUnmoved ? 'Your copy: make your move here' : pair.captions[1],
+      isUnmoved ? 'Make your move here' : caption,
     ] as const;
-    return { ...pair, captions };
+    return { ...pair, captions, outcome };
   }
 
   /** Why the decision of an execution in the reader's chain is known. */
@@ -142,16 +140,22 @@ export class Game {
 
   #undo(play: Play): Play {
     if (play.previous === undefined) return this.start;
-    const back = { ...play.previous, mistakes: play.mistakes, isRefused: false, film: [] };
-    const { retry } = this.puzzle;
-    return play.isBroken && retry ? { ...back, words: retry(back) } : back;
+    const back = { ...play.previous, isRefused: false, film: [] };
+    if (!play.isBroken) return back;
+    const wiser = { ...back, mistakes: play.mistakes };
+    return { ...wiser, words: this.puzzle.retry?.(wiser) ?? back.words };
   }
 }
 
-function problemOf({ isBroken }: Play, { decisions, comparison }: Board): string | undefined {
-  if (isBroken) return 'there is no witness';
+/** The reader is the adversary, so correct processes that disagree are a win. */
+function outcomeOf(
+  { isBroken }: Play,
+  { decisions, comparison }: Board,
+): Omit<LoneBoard, 'board'> | undefined {
+  if (isBroken) return { outcome: 'mistake', caption: 'Current execution: there is no witness' };
   const decided = new Set(decisions.filter((_, p) => !comparison.second.crashOf(p)));
-  return decided.size > 1 ? 'the processes disagree' : undefined;
+  if (decided.size < 2) return undefined;
+  return { outcome: 'win', caption: 'You win: the processes disagree' };
 }
 
 function replied(play: Play, reply: SceneReply): Play {
@@ -203,6 +207,6 @@ export class LessonProgress {
 
   readonly solutions: Solutions = (puzzle) => {
     const play = this.play(puzzle);
-    return (play.isDone ? play : this.game(puzzle).solved()).moves;
+    return play.isDone ? play.moves : (puzzle.solution ?? this.game(puzzle).solved().moves);
   };
 }

@@ -82,7 +82,7 @@ export class ProofLevel {
       before,
       after,
       captions: ['First execution of this level', 'Last execution of this level'],
-      isAlarming: false,
+      outcome: undefined,
       between: { links },
     };
   }

@@ -2,33 +2,35 @@ import type { Board } from '../../draw/board/board.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { compare } from '../../lower-bound/link/comparison.js';
-import type { Reveal } from './scene.js';
 import { knownValues, type ViewsTable, viewsTable } from './views.js';
+
+/** What an execution means for the reader, if anything. Its caption gives the reason. */
+type BoardOutcome = 'mistake' | 'win' | 'contradiction' | undefined;
 
 /** The two executions that a scene shows. */
 export interface BoardPair {
   readonly before: Board;
   readonly after: Board;
   readonly captions: readonly [before: string, after: string];
-  /** True if something is wrong with the second execution. Its caption says what. */
-  readonly isAlarming: boolean;
+  readonly outcome: BoardOutcome;
   /** Their views, or the length of the chain between them if they are its two ends. */
   readonly between: ViewsTable | { readonly links: number };
 }
 
 /** The only execution of a scene that compares nothing. */
-export interface LoneBoard extends Reveal {
+export interface LoneBoard {
   readonly board: Board;
-  readonly isAlarming: boolean;
+  readonly caption: string;
+  readonly outcome: BoardOutcome;
 }
 
 /** A board next to the execution that it is compared with. */
-export function pairOf(before: Board, after: Board, problem?: string): BoardPair {
+export function pairOf(before: Board, after: Board): BoardPair {
   return {
     before,
     after,
-    captions: ['Previous execution', `Current execution${problem ? `: ${problem}` : ''}`],
-    isAlarming: problem !== undefined,
+    captions: ['Previous execution', 'Current execution'],
+    outcome: undefined,
     between: after.marks === 'zero' ? knownValues(before, after) : viewsTable(after),
   };
 }
@@ -42,6 +44,25 @@ export function chainBoard(model: Model, run: Execution, other = run): Board {
   };
 }
 
+/** The two ends of a chain, each with the decision that validity requires. */
+export function endsPair(
+  model: Model,
+  first: Execution,
+  last: Execution,
+  links: number,
+): BoardPair {
+  return {
+    before: chainBoard(model, first),
+    after: { ...chainBoard(model, last), decisions: last.inputs.map(() => '1') },
+    captions: [
+      'First execution, α^0: must decide 0',
+      `Last execution, α^${model.n}: must decide 1`,
+    ],
+    outcome: undefined,
+    between: { links },
+  };
+}
+
 /** The two ends of a chain, where the decision 0 meets the inputs 1. */
 export function contradictionPair(
   model: Model,
@@ -50,14 +71,11 @@ export function contradictionPair(
   links: number,
 ): BoardPair {
   const wrong = { processes: [...last.inputs.keys()], demanded: '1' };
+  const ends = endsPair(model, first, last, links);
   return {
-    before: chainBoard(model, first),
+    ...ends,
     after: { ...chainBoard(model, last), wrong },
-    captions: [
-      'First execution, α^0: must decide 0',
-      `Last execution, α^${model.n}: must decide 1, but decides 0`,
-    ],
-    isAlarming: true,
-    between: { links },
+    captions: [ends.captions[0], `${ends.captions[1]}, but decides 0`],
+    outcome: 'contradiction',
   };
 }

@@ -3,12 +3,13 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import { count, grouped } from '../../text/count.js';
 import { type IndexedChain, indexChain } from '../indexed-chain.js';
 import { purposeOf } from '../purpose.js';
-import { type BoardPair, chainBoard, contradictionPair, pairOf } from './pair.js';
+import { type BoardPair, chainBoard, contradictionPair, endsPair, pairOf } from './pair.js';
 import { firstToNotice, newsOf, stillZero } from './step-words.js';
+import { viewsTable } from './views.js';
 
 /**
- * A whole chain, with two executions and a sentence for each position. Position 0 is the first
- * execution, 1 to `steps` are the links, and `end` is the contradiction.
+ * A whole chain, with two executions and a sentence for each position. Position 0 shows its two
+ * ends, 1 to `steps` are the links, and `end` is the contradiction.
  */
 export class ChainRide {
   readonly steps: number;
@@ -30,12 +31,13 @@ export class ChainRide {
 
   pair(step: number): BoardPair {
     const { model } = this.chain;
-    if (step === this.end)
-      return contradictionPair(model, this.#run(0), this.#run(this.steps), this.steps);
-    const run = this.#run(step);
-    const previous = step === 0 ? run : this.#run(step - 1);
+    const ends = [model, this.#run(0), this.#run(this.steps), this.steps] as const;
+    if (step === 0) return endsPair(...ends);
+    if (step === this.end) return contradictionPair(...ends);
+    const [previous, run] = [this.#run(step - 1), this.#run(step)];
     const pair = pairOf(chainBoard(model, previous, run), chainBoard(model, run, previous));
-    return step === 0 ? { ...pair, captions: ['First execution', 'Current execution'] } : pair;
+    // The links go by too fast to read two-round views digit by digit.
+    return { ...pair, between: viewsTable(pair.after, 1) };
   }
 
   /** `step` is at least 1. */

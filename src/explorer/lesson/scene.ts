@@ -46,8 +46,10 @@ export interface Puzzle extends SceneWords {
   readonly isFree?: boolean;
   /** True if the reader must repair a move that everyone notices, instead of undoing it. */
   readonly insists?: boolean;
-  /** Set if the scene comes before views are introduced, and so shows only one execution. */
-  readonly alone?: (play: Play) => Reveal;
+  /** The caption of the only execution, in a scene that comes before views are introduced. */
+  readonly alone?: string;
+  /** The execution to reach. If it is set, the reader's chain is drawn as it grows towards it. */
+  readonly goal?: Execution;
   readonly handles: (play: Play) => readonly Handle[];
   /** Expands one tap into several moves; `given` is the solution to the previous puzzle. */
   readonly shortcut?: (move: Handle, given: readonly Handle[]) => readonly Handle[];
@@ -56,18 +58,14 @@ export interface Puzzle extends SceneWords {
   readonly whenForbidden?: (play: Play, move: Handle) => SceneReply;
   /** The text to show after a step is undone. Defaults to the text shown before that step. */
   readonly retry?: (play: Play) => string;
-  /** A move towards the goal. */
+  /** A move towards the goal. A board that marks a handle must mark this one. */
   readonly hint: (play: Play) => Handle;
+  /** The textbook's solution, if the hints lead to a shorter one. */
+  readonly solution?: readonly Handle[];
   /** Overrides for both boards, in a scene whose executions do not form a chain. */
   readonly draw?: (run: Execution, model: Model) => Partial<Board>;
   /** Overrides for the board of the current execution. */
   readonly board?: (play: Play) => Partial<Board>;
-}
-
-/** How much of a single execution is visible, from left to right. */
-export interface Reveal {
-  readonly upTo: 'inputs' | 'messages' | 'decisions';
-  readonly caption: string;
 }
 
 /** A sentence to show. The `done` form also ends the scene. */

@@ -25,22 +25,29 @@ const KEYS = [
   `A view is a process’s own input and the inputs it received. ${MISSING} is a missing message.`,
   'Each box lists the inputs that its column’s process knew after round 1. ' +
     `${MISSING} marks a missing input or report.`,
-  'Each m is everything a sender knew before the last round, and m′ differs from m. ' +
-    `${MISSING} is a missing message.`,
 ];
 
-/** The views in both executions of a board, with a box for each sender in the last round. */
-export function viewsTable(board: Board): ViewsTable {
+const NAMED_KEY =
+  'Each m is everything a sender knew before the last round, and m′ differs from m. ' +
+  `${MISSING} is a missing message.`;
+
+/**
+ * The views in both executions of a board, with a box for each sender in the last round. Views grow
+ * exponentially, so with more than `detailedRounds` rounds a box only names its content.
+ */
+export function viewsTable(board: Board, detailedRounds: 1 | 2 = 2): ViewsTable {
   const { model, processes, first, second } = board.comparison;
+  const isNamed = model.rounds > detailedRounds;
+  const boxes = isNamed ? namedBoxes : detailedBoxes;
   return {
     subject: 'view',
     senders: processes.map((q) => `p${q}`),
     rows: processes.map((p) => ({
-      before: boxes(board.comparison, first, p),
-      after: boxes(board.comparison, second, p),
+      before: first.crashOf(p) ? undefined : boxes(board.comparison, first, p),
+      after: second.crashOf(p) ? undefined : boxes(board.comparison, second, p),
       sign: lineEnd(board, p).sign,
     })),
-    key: KEYS[Math.min(model.rounds, KEYS.length) - 1]!,
+    key: isNamed ? NAMED_KEY : KEYS[model.rounds - 1]!,
   };
 }
 
@@ -60,17 +67,28 @@ export function knownValues(before: Board, after: Board): ViewsTable {
   };
 }
 
-/** Views grow exponentially, so beyond two rounds a box only names its content. */
-function boxes(comparison: Comparison, side: ComparedExecution, p: number): string[] | undefined {
-  const { model, processes, second, hasParted } = comparison;
-  const received = (to: number, round: number): string[] =>
-    processes.map((q) =>
-      q === to || side.pattern.hears(to, q, round) ? state(q, round - 1) : MISSING,
-    );
-  const state = (q: number, round: number): string => {
-    if (round === 0) return String(side.execution.inputs[q]);
-    if (round === 1) return received(q, 1).join('');
-    return side === second && hasParted(q, round) ? 'm′' : 'm';
-  };
-  return side.crashOf(p) ? undefined : received(p, model.rounds);
+function detailedBoxes({ model }: Comparison, side: ComparedExecution, p: number): string[] {
+  const state = (q: number, round: number): string =>
+    round === 0 ? String(side.execution.inputs[q]) : view(q, round).join('');
+  const view = (to: number, round: number): string[] =>
+    received(side, to, round, (q) => state(q, round - 1));
+  return view(p, model.rounds);
+}
+
+function namedBoxes(comparison: Comparison, side: ComparedExecution, p: number): string[] {
+  const { model, second, hasParted } = comparison;
+  const name = (q: number) => (side === second && hasParted(q, model.rounds - 1) ? 'm′' : 'm');
+  return received(side, p, model.rounds, name);
+}
+
+/** A box for each sender in a round. A process's own box holds what it knew already. */
+function received(
+  { execution, pattern }: ComparedExecution,
+  to: number,
+  round: number,
+  content: (sender: number) => string,
+): string[] {
+  return execution.inputs.map((_, q) =>
+    q === to || pattern.hears(to, q, round) ? content(q) : MISSING,
+  );
 }

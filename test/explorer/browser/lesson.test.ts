@@ -1,6 +1,6 @@
 import { parseXml } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
-import { BONUS, SCENES, sceneNamed } from '../../../src/explorer/lesson/scenes.js';
+import { BONUS, SCENES } from '../../../src/explorer/lesson/scenes.js';
 import { sameview } from '../../cli/sameview.js';
 import { sharedChromium } from './chromium.js';
 
@@ -38,42 +38,42 @@ test('a trick that is tapped on a phone survives a reload, and is saved and shar
   expect(await friend.text('.ending')).toContain('shared proof, rechecked: 100 links');
 });
 
-test('on a phone, the buttons and the slider cover nothing in any scene', async () => {
+test('on a phone, the buttons are in view and cover no diagram, at every move', async () => {
   const viewport = { width: 390, height: 760 };
   const visit = await chromium.visit(await lesson(), { viewport, reducedMotion: 'reduce' });
-  for (const { name } of [...SCENES, ...BONUS]) {
-    await visit.page.evaluate((hash) => location.assign(hash), `#lesson=${name}`);
-    await expect.poll(() => visit.page.title()).toContain(sceneNamed(name)!.title);
-    const parts = await visit.page.locator('.lesson :is(.mode > *, footer)').all();
-    const boxes = await Promise.all(parts.map((it) => it.boundingBox()));
-    const sorted = boxes.map((it) => it!).sort((a, b) => a.y - b.y);
-    const overlaps = sorted.slice(1).filter((it, i) => it.y < sorted[i]!.y + sorted[i]!.height - 1);
-    expect(overlaps, name).toEqual([]);
+  const edges = (selector: string, edge: 'top' | 'bottom'): Promise<number[]> =>
+    visit.page
+      .locator(selector)
+      .evaluateAll((all, side) => all.map((it) => it.getBoundingClientRect()[side]), edge);
+  for (const scene of [...SCENES, ...BONUS]) {
+    await visit.page.evaluate((hash) => location.assign(hash), `#lesson=${scene.name}`);
+    await expect.poll(() => visit.page.title()).toContain(scene.title);
+    for (let move = 0; move < ('model' in scene ? 4 : 1); move++) {
+      expect(await edges('.lesson footer', 'bottom'), scene.name).toEqual([viewport.height]);
+      // The bonus levels list their parts above the diagrams, and so need scrolling.
+      if ('textbook' in scene) continue;
+      const [limit] = await edges('.lesson footer', 'top');
+      const lowest = Math.max(...(await edges('.both, .trail', 'bottom')));
+      expect(lowest, scene.name).toBeLessThanOrEqual(limit!);
+      await visit.press('s');
+    }
   }
 });
 
-test('the first scene adds messages and then decisions to a single diagram', async () => {
+test('the first scene opens on a whole execution, and three taps solve it', async () => {
   const visit = await chromium.visit(await lesson(), { reducedMotion: 'reduce' });
-  // A point that is clipped away belongs to the surrounding figure.
-  const isVisible = (selector: string): Promise<boolean> =>
-    visit.page
-      .locator(selector)
-      .first()
-      .evaluate((it) => {
-        const { x, y, width, height } = it.getBoundingClientRect();
-        return Boolean(document.elementFromPoint(x + width / 2, y + height / 2)?.closest('.board'));
-      });
-  const shown = async () => [
-    await isVisible('.board svg'),
-    await isVisible('.decided'),
-    await visit.count('.bead'),
-  ];
-  expect([await visit.count('.board'), await visit.count('.lesson table')]).toEqual([1, 0]);
-  expect(await shown()).toEqual([false, false, 0]);
-  await visit.click('Change p1’s input');
-  expect(await shown()).toEqual([true, false, 0]);
-  await visit.click('Change p2’s input');
-  expect(await shown()).toEqual([true, true, 2]);
+  await visit.page.locator('.decided').last().click({ trial: true });
+  for (const name of ['Change p1’s input', 'Change p2’s input', 'message to p2'])
+    await visit.click(name);
+  expect(await visit.text('[data-outcome=win] figcaption')).toMatch(/^You win/);
+  expect(await visit.text('.sentence[data-solved]')).toMatch(/^You broke the algorithm/);
+});
+
+test('the reader’s chain grows by a box with every link', async () => {
+  const visit = await chromium.visit(await lesson('#lesson=first-value'));
+  await expect.poll(() => visit.count('.trail [role=img]')).toBe(3);
+  await visit.click('Drop p0’s round-1 message to p1');
+  await expect.poll(() => visit.count('.trail [role=img]')).toBe(4);
 });
 
 test('the keyboard opens the recursion level by level, and a reload keeps the level', async () => {
@@ -92,17 +92,13 @@ test('the keyboard opens the recursion level by level, and a reload keeps the le
   expect(await visit.text('.sentence')).toMatch(/^p4 would report this change/);
 });
 
-test('the commands that the ending suggests work', async () => {
+test('a standalone lesson ends with links within the file, and suggests no command', async () => {
   const visit = await chromium.visit(await lesson('#lesson=end'));
   await visit.sees('Next steps');
-  const lines = await visit.page.locator('.ending code').allTextContents();
-  expect(lines).toHaveLength(5);
-  // A bundled algorithm replaces the reader's file, so that Python is not needed.
-  for (const line of lines) {
-    const words = line.replace(/^npx sameview | > .*/g, '').replace('mine.py', 'floodset');
-    const { exit } = await sameview(words.startsWith('explore') ? `${words} -o -` : words);
-    expect([line, exit]).toEqual([line, 0]);
-  }
+  expect(await visit.count('.lesson a:not([href^="#"])')).toBe(0);
+  expect(await visit.text('.lesson')).not.toContain('npx');
+  await visit.click('Open the full proof', 'link');
+  expect(await visit.title()).toBe('Link 1');
 });
 
 test('a page opens on the proof, or on the lesson if explore had no arguments', async () => {

@@ -21,6 +21,7 @@ import { opening } from '../../../src/explorer/lesson/scenes/opening.js';
 import { secondRound } from '../../../src/explorer/lesson/scenes/second-round.js';
 import { trick, wholeChain } from '../../../src/explorer/lesson/scenes/two-crashes.js';
 import { BONUS, LARGER, SCENES, sceneNamed } from '../../../src/explorer/lesson/scenes.js';
+import { ownTrail } from '../../../src/explorer/lesson/trail.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { sameview } from '../../cli/sameview.js';
 import { IN_CI, law } from '../../law.js';
@@ -99,7 +100,13 @@ describe('whatever the reader touches', () => {
       for (const puzzle of PUZZLES) {
         const game = progress.game(puzzle);
         const plays = stumble(progress, puzzle, picks);
-        for (const play of plays) expectTrueOf(game.pair(play), play.words);
+        for (const play of plays) {
+          expectTrueOf(game.pair(play), play.words);
+          // "Show a move" makes the marked move, and a sentence mentions only a mark that exists.
+          const { cue } = game.board(play);
+          if (cue || /marked/.test(play.words))
+            expect(game.hint(play)).toBe(cue && handleName(cue.handle));
+        }
         expect([puzzle.name, new LessonProgress(String(progress)).play(puzzle).isDone]).toEqual([
           puzzle.name,
           true,
@@ -198,6 +205,35 @@ test.each([
   expect(captions[0]).toBe(`Previous execution: decides 0 ${why}`);
 });
 
+test('breaking an algorithm is a win, and a move without a witness is a mistake', () => {
+  const game = (puzzle: Puzzle) => new LessonProgress().game(puzzle);
+  expect(game(opening).lone(played(opening, 'i1-i2-021')).outcome).toBe('win');
+  expect(game(breakIt).pair(game(breakIt).solved()).outcome).toBe('win');
+  expect(game(trick).pair(played(trick, '031')).outcome).toBe('mistake');
+});
+
+test.each([
+  ['', '010, p1 010 p0@1-p2, goal 110'],
+  ['021-i0', '010, goal 110'],
+  ['011', '010, p1 010 p0@1-p2, p2 010 p0@1, goal 110'],
+  ['011-011', '010, p1 010 p0@1-p2, goal 110'],
+  ['011-i0-011-021', '010, p1 010 p0@1-p2, p2 010 p0@1, p1 110 p0@1, p2 110 p0@1-p2, p1 110'],
+])('after the moves "%s", the reader’s chain is %s', (actions, chain) => {
+  const stops = ownTrail(firstValue, played(firstValue, actions)).map(({ run, witness, state }) => {
+    const link = witness === undefined ? '' : `p${witness} `;
+    return (state === 'ahead' ? 'goal ' : link) + formatExecution(run);
+  });
+  expect(stops.join(', ')).toBe(chain);
+});
+
+test('the whole chain opens on its two ends, and its views show no digits', () => {
+  const ride = new ChainRide(wholeChain.chain(new LessonProgress().solutions));
+  const { before, after, between } = ride.pair(0);
+  expect([before.decisions[0], after.decisions[0], between]).toEqual(['0', '1', { links: 148 }]);
+  const views = ride.pair(6).between;
+  expect('rows' in views && JSON.stringify(views.rows)).toMatch(/^\D*"m"\D*$/);
+});
+
 test('a chain ends with its first and last executions side by side', () => {
   const ride = new ChainRide(contradiction.chain(new LessonProgress().solutions));
   const { before, after, between } = ride.pair(ride.end);
@@ -246,6 +282,11 @@ test('against three rounds, the hint goes on from the way that the reader chose'
   const play = played(enough, '011-021-312');
   expect(play.words).toContain('p2 reveals it in round 3');
   expect(handleName(enough.hint(play))).toBe('213');
+});
+
+test('undoing back to the start marks the goal again, as its sentence says', () => {
+  const play = played(trick, '122-031-undo-undo');
+  expect([play.words, handleName(trick.hint(play))]).toEqual([trick.task, '031']);
 });
 
 test('a touch after a step that everybody notices takes that step back, and counts', () => {

@@ -6,9 +6,10 @@ import { ChainRide } from '../../lesson/ride.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
 import { BONUS, ENDING, LARGER } from '../../lesson/scenes.js';
 import { textButton } from '../controls.js';
-import { type Child, each, h } from '../dom.js';
+import { each, h, set } from '../dom.js';
 import { save, svgBlob } from '../download.js';
 import { emphasised } from './emphasised.js';
+import { siteUrl } from './site.js';
 import { type LessonStage, type SceneView, StripView } from './stage.js';
 
 const CLAIM = 'No algorithm solves consensus in 2 rounds with 4 processes and up to 2 crashes';
@@ -42,7 +43,7 @@ export function endingView(
     textButton('Copy URL', () => void copy(`#lesson=end&${moves}`, note)),
     textButton('Save diagram', () => save('my-proof.svg', svgBlob(stripPoster(strip, CLAIM)))),
     textButton('Save as .chain', () => save('my-proof.chain', new Blob([chainFile(chain)]))),
-    link(`lesson=chain&${moves}`, 'Walk through it'),
+    link(`#lesson=chain&${moves}`, 'Walk through it'),
   );
   const summary = `${origin(progress, isShared)}: ${steps} links, each with a witness. ${CLAIM}.`;
   const proof = h(
@@ -59,16 +60,17 @@ export function endingView(
     {},
     h('h2', {}, 'The argument'),
     h('ol', {}, each('li', ARGUMENT.map(emphasised))),
-    link(`lesson=${LARGER[0]!.name}`, 'Open the recursion level by level'),
+    link(`#lesson=${LARGER[0]!.name}`, 'Open the recursion level by level'),
   );
-  const bonus = h(
-    'p',
-    { class: 'row' },
-    BONUS.map(({ name, title }) => link(`lesson=${name}`, title)),
-  );
+  const playground = siteUrl('next');
+  const exit = playground
+    ? link(playground, 'Open the playground')
+    : link('#proof', 'Open the full proof');
+  set(exit, 'data-main', true);
   return {
-    content: [h('div', { class: 'ending' }, argument, proof, nextSteps(), bonus)],
+    content: [h('div', { class: 'ending' }, argument, proof, nextSteps())],
     buttons: [],
+    exit,
     open() {
       stage.say(ENDING.task, false);
       poster.show(strip);
@@ -96,46 +98,40 @@ async function copy(hash: string, note: HTMLElement): Promise<void> {
   if (!address.startsWith('http')) note.append(' (It works only on this computer.)');
 }
 
-/** Commands work everywhere. Only the copy on the website can link to other pages. */
+/** A standalone file offers only what it contains, because its reader may have nothing else. */
 function nextSteps(): HTMLElement {
-  const docs = document.querySelector<HTMLLinkElement>('link[rel=help]')?.href;
-  const page = (path: string, words: string): Child =>
-    docs && h('a', { href: new URL(path, docs).href, target: '_top' }, words);
-  const command = (line: string): Child => h('code', {}, `npx sameview ${line}`);
-  const step = (title: string, words: string, ...rest: readonly Child[]): HTMLElement =>
-    h('li', {}, h('h3', {}, title), h('p', {}, words), rest);
+  const [playground, docs] = [siteUrl('next'), siteUrl('help')];
+  const step = (title: string, words: string, ...links: readonly HTMLElement[]): HTMLElement =>
+    h('li', {}, h('h3', {}, title), h('p', {}, words), links);
   const steps = [
+    playground &&
+      step(
+        'Your own algorithm',
+        'Write it in Python in your browser, and sameview looks for an execution that breaks it.',
+        link(playground, 'Test an algorithm'),
+      ),
     step(
       'The full proof',
       'Explore the textbook chain, with its lemmas and every view.',
-      link('proof', 'Open the proof, link by link'),
-      command('explore -n 5 -f 3'),
+      link('#proof', 'Open the proof, link by link'),
     ),
-    step(
-      'The bivalence view',
-      'A second proof keeps the execution bivalent, which means that both decisions are possible.',
-      page('../bivalence.html', 'Play it against FloodSet'),
-      command('explore --algorithm floodset -n 4 -f 2'),
-    ),
-    step(
-      'Your own algorithm',
-      'Write it in Python, and sameview looks for an execution that breaks it.',
-      page('how-to/python.html', 'Test an algorithm in Python'),
-      command('new python > mine.py'),
-      command('refute mine.py -n 4 -f 2'),
-    ),
-    step(
-      'The documentation',
-      docs
-        ? 'Tutorials, how-to guides and the reference.'
-        : 'Start with docs/README.md in the sameview package, or list the commands.',
-      page('./', 'Read the documentation'),
-      command('help'),
+    docs &&
+      step(
+        'The bivalence proof',
+        'A second proof keeps both decisions possible for as long as it can.',
+        link(new URL('../bivalence.html', docs).href, 'Play it against FloodSet'),
+      ),
+    h(
+      'li',
+      {},
+      h('h3', {}, 'More puzzles'),
+      BONUS.map(({ name, title }) => link(`#lesson=${name}`, title)),
     ),
   ];
   return h('section', {}, h('h2', {}, 'Next steps'), h('ul', {}, steps));
 }
 
-function link(address: string, words: string): HTMLElement {
-  return h('a', { href: `#${address}` }, words);
+/** A link to another page replaces the whole window, even if the lesson is embedded. */
+function link(href: string, words: string): HTMLElement {
+  return h('a', { href, target: !href.startsWith('#') && '_top' }, words);
 }

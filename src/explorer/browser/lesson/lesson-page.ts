@@ -15,6 +15,7 @@ import { endingView } from './ending-view.js';
 import { LevelsView } from './levels-view.js';
 import { PuzzleView } from './puzzle-view.js';
 import { RideView } from './ride-view.js';
+import { siteUrl } from './site.js';
 import type { LessonStage, SceneView } from './stage.js';
 
 /** The lesson, one scene at a time. */
@@ -45,8 +46,10 @@ export class LessonPage implements Mode, LessonStage {
     const presenter = presenterKeys(this.element, () => this.#go(this.#scene));
     const present = textButton('Present', presenter.p);
     const forKeys = h('span', { class: 'for-keys row' }, present, helpButton('lesson'));
+    const home = siteUrl('home');
+    const brand = home && h('a', { class: 'home', href: home, target: '_top' }, 'sameview');
     this.element.append(
-      h('header', { class: 'row' }, this.#scenes, links, forKeys, themeButton()),
+      h('header', { class: 'row' }, brand, this.#scenes, links, forKeys, themeButton()),
       h(
         'main',
         {},
@@ -87,7 +90,7 @@ export class LessonPage implements Mode, LessonStage {
     if (window === top || document.hasFocus()) this.#title.focus();
     this.#view = this.#viewOf(this.#scene);
     fill(this.#content, this.#view.content);
-    fill(this.#footer, this.#view.buttons, this.#next);
+    fill(this.#footer, this.#view.buttons, this.#next, this.#view.exit);
     this.#view.open();
     window.scrollTo(0, 0);
   };
@@ -101,6 +104,7 @@ export class LessonPage implements Mode, LessonStage {
     const leave = SCENES.includes(this.#scene) ? onward : 'Back';
     this.#next.textContent = this.#scene === ENDING ? restart : leave;
     set(this.#next, 'data-main', isDone);
+    set(this.#sentence, 'data-solved', isDone);
     // Move the focus, because the focused handle is about to be removed.
     if (isDone && document.activeElement?.closest('.board')) this.#next.focus();
   }

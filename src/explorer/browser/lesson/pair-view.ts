@@ -33,14 +33,14 @@ export class PairView {
   }
 
   show(pair: BoardPair, motion?: Parameters<BoardView['show']>[1]): void {
-    const { before, after, captions, isAlarming, between } = pair;
+    const { before, after, captions, outcome, between } = pair;
     const { n, rounds } = after.comparison.model;
     const isEnd = 'links' in between;
     for (const [i, it] of this.#captions.entries()) fill(it, emphasised(captions[i]!));
-    const summary = isAlarming ? contradiction : collapsed;
+    const summary = outcome === 'contradiction' ? contradiction : collapsed;
     fill(this.#between, isEnd ? summary(between.links) : table(between));
     fill(this.#key, isEnd ? undefined : between.key);
-    set(this.element, 'data-alarming', isAlarming);
+    set(this.element, 'data-outcome', outcome);
     set(this.element, 'data-end', isEnd);
     set(this.element, 'data-deep', !isEnd && rounds > 1 && between.senders.length > 0);
     set(this.element, 'data-playable', after.handles && (rounds > 1 ? 'crowded' : true));

@@ -1,11 +1,13 @@
 import type { Game } from '../../lesson/game.js';
 import type { Play } from '../../lesson/scene.js';
+import { ownTrail } from '../../lesson/trail.js';
 import type { BoardView } from '../board-view.js';
 import { textButton } from '../controls.js';
 import { set } from '../dom.js';
 import { LoneView } from './lone-view.js';
 import { PairView } from './pair-view.js';
 import type { LessonStage, SceneView } from './stage.js';
+import { TrailView } from './trail-view.js';
 
 /** How long each intermediate step of a shortcut is shown, in milliseconds. */
 const SMALL_STEP = 1000;
@@ -13,6 +15,7 @@ const SMALL_STEP = 1000;
 /** A scene in which the reader changes the execution on the board. */
 export class PuzzleView implements SceneView {
   readonly #boards: LoneView | PairView;
+  readonly #trail: TrailView | undefined;
   readonly #undo = textButton('Undo', () => this.undo());
   readonly #help = textButton('', () => this.showMe());
   readonly content: readonly HTMLElement[];
@@ -28,7 +31,9 @@ export class PuzzleView implements SceneView {
     const onTouch = (name: string | undefined): void =>
       name ? this.#act(name) : this.#draw(this.#play, 'pulse');
     this.#boards = game.puzzle.alone ? new LoneView(onTouch) : new PairView(onTouch);
-    this.content = [this.#boards.element, this.#boards.legend];
+    this.#trail = game.puzzle.goal && new TrailView(game.puzzle.model);
+    const trail = this.#trail ? [this.#trail.element] : [];
+    this.content = [this.#boards.element, this.#boards.legend, ...trail];
     this.#actions = actions;
     this.#play = game.replay(actions);
   }
@@ -79,6 +84,7 @@ export class PuzzleView implements SceneView {
 
   #draw(play: Play, motion: Parameters<BoardView['show']>[1]): void {
     set(this.#boards.element, 'aria-busy', false);
+    this.#trail?.show(ownTrail(this.game.puzzle, play));
     if (this.#boards instanceof LoneView) this.#boards.show(this.game.lone(play), motion);
     else this.#boards.show(this.game.pair(play), motion);
   }

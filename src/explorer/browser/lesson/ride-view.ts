@@ -1,5 +1,6 @@
 import { grouped } from '../../../text/count.js';
 import type { ChainRide } from '../../lesson/ride.js';
+import { chainTrail } from '../../lesson/trail.js';
 import { button, textButton } from '../controls.js';
 import { h, set } from '../dom.js';
 import { PairView } from './pair-view.js';
@@ -40,7 +41,7 @@ export class RideView implements SceneView {
   ) {
     this.#step = done ? ride.end : Number.parseInt(step, 10) || 0;
     this.#slider.max = String(ride.end);
-    this.#overview = ride.steps > LONGEST_TRAIL ? new StripView() : new TrailView(ride.chain);
+    this.#overview = ride.steps > LONGEST_TRAIL ? new StripView() : new TrailView(ride.chain.model);
     const carry = h('div', { class: 'carry' }, this.#slider, this.#knob);
     this.content = [this.#pair.element, this.#pair.legend, this.#overview.element, carry];
   }
@@ -81,8 +82,9 @@ export class RideView implements SceneView {
     const link = Math.min(step, steps);
     this.#slider.value = String(step);
     this.#knob.style.setProperty('--place', String(step / end));
-    const words = `Link ${grouped(link)} of ${grouped(steps)}. Every execution so far decides 0.`;
-    if (this.#overview instanceof TrailView) this.#overview.show(step);
+    const place = `Link ${grouped(link)} of ${grouped(steps)}. Every execution so far decides 0.`;
+    const words = step === 0 ? `The whole chain has ${grouped(steps)} links.` : place;
+    if (this.#overview instanceof TrailView) this.#overview.show(chainTrail(this.ride.chain, step));
     else this.#overview.show({ ...strip, place: link / steps, words });
     set(this.#pair.element, 'aria-busy', this.#isPlaying && 'true');
     this.#pair.show(this.ride.pair(step));

@@ -6,6 +6,8 @@ import { h } from '../dom.js';
 export interface SceneView {
   readonly content: readonly HTMLElement[];
   readonly buttons: readonly HTMLElement[];
+  /** The link that leads out of the lesson. */
+  readonly exit?: HTMLElement;
   /** Called once the content is on the page. */
   open(): void;
   /** Performs the next step for the reader. */

@@ -17,6 +17,7 @@ export const generals: Puzzle = {
     'any number of rounds, and the generals can never be sure of agreeing.',
   model: { n: 2, f: 1, rounds: 1, failures: 'message-loss' },
   start: { inputs: [0, 0], crashes: [] },
+  goal: { inputs: [1, 1], crashes: [] },
   isWholeChain: true,
   handles: () => [input(0), input(1), message(0, 1, 1), message(1, 0, 1)],
   reply({ run, comparison, isBroken }) {

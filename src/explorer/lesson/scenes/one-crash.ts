@@ -29,7 +29,7 @@ export const validity: Puzzle = {
   model,
   start,
   isFree: true,
-  alone: () => ({ upTo: 'decisions', caption: 'An execution of an unknown algorithm' }),
+  alone: 'An execution of an unknown algorithm',
   handles: () => [0, 1, 2].map(input),
   reply(play) {
     if (hasSeenAll(play, 0) && hasSeenAll(play, 1))
@@ -125,6 +125,7 @@ export const firstValue: Puzzle = {
   model,
   start,
   continues: witness,
+  goal: { inputs: [1, 1, 0], crashes: [] },
   handles: () => [input(0), ...MESSAGES],
   reply({ run, comparison, isBroken, moves }) {
     if (isBroken)

@@ -1,20 +1,13 @@
 import type { Handle } from '../../../draw/board/board.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { input, isSent, message } from '../move.js';
-import type { Play, Puzzle, Reveal } from '../scene.js';
+import type { Puzzle } from '../scene.js';
 
 const INPUTS = [0, 1, 2].map(input);
 const MESSAGES = [message(0, 1, 1), message(0, 2, 1)];
 
 /** The inputs with which p0's crash matters. */
 const LONE_ZERO = [0, 1, 1];
-
-/** Each of the first moves adds one element to the diagram. */
-const REVEALS: readonly Reveal[] = [
-  { upTo: 'inputs', caption: 'Three processes and their inputs' },
-  { upTo: 'messages', caption: 'One round of messages' },
-  { upTo: 'decisions', caption: 'An execution: inputs, messages and decisions' },
-];
 
 /** The reader breaks one algorithm, before the proof breaks all of them. */
 export const opening: Puzzle = {
@@ -25,7 +18,9 @@ export const opening: Puzzle = {
       'You will prove that this takes *f + 1 rounds* of messages. First, break a one-round ' +
       'algorithm in three taps.',
   ],
-  task: 'Each process starts with an *input*, 0 or 1. Tap p1’s input to change it.',
+  task:
+    'Each process sends its *input* to the others, and *decides* the smallest value it knows. ' +
+    'Tap p1’s input to change it.',
   more:
     'Time runs from left to right, each line is a process, and each arrow is a message. A ' +
     'process that crashes reaches only some of the others in that round. It receives nothing ' +
@@ -33,31 +28,22 @@ export const opening: Puzzle = {
   model: { n: 3, f: 1, rounds: 1 },
   start: { inputs: [0, 0, 0], crashes: [] },
   isFree: true,
-  alone: reveal,
-  handles: (play) => (reveal(play).upTo === 'decisions' ? [...INPUTS, ...MESSAGES] : INPUTS),
-  reply(play) {
-    const { run, moves } = play;
+  alone: 'An execution: inputs, one round of messages, decisions',
+  handles: ({ moves }) => (moves.length < 2 ? INPUTS : [...INPUTS, ...MESSAGES]),
+  reply({ run }) {
     const [, p1, p2] = decisionsIn(run);
     if (p1 !== p2)
       return {
         done:
-          `p0 crashed, and p1 decides ${p1} while p2 decides ${p2}. You broke the algorithm! ` +
+          `You broke the algorithm! p0 crashed, so p1 decides ${p1} while p2 decides ${p2}. ` +
           'Could a cleverer one-round algorithm survive a crash?',
       };
-    const news = [
-      'In a *round*, each process sends its input to the others.',
-      `Each process then *decides* the smallest value it knows, so all decide ${p1}.`,
-    ][moves.length - 1];
-    return `${news ?? `They still agree on ${p1}.`} ${advice(run)}`;
+    return `They still agree on ${p1}. ${advice(run)}`;
   },
   hint: ({ run }) => nextTap(run),
   draw: (run) => ({ marks: 'none', decisions: decisionsIn(run) }),
   board: ({ run, isDone }) => (isDone ? {} : { cue: { handle: nextTap(run), words: 'tap' } }),
 };
-
-function reveal({ moves }: Play): Reveal {
-  return REVEALS[moves.length] ?? REVEALS.at(-1)!;
-}
 
 function advice(run: Execution): string {
   const wrong = wrongInput(run);

@@ -11,16 +11,16 @@ import { newsOf, stillZero } from '../step-words.js';
 const model = { n: 4, f: 2, rounds: 2 };
 const start = { inputs: [0, 1, 0, 1], crashes: [{ process: 0, round: 2, reaches: [] }] };
 const TARGET = message(0, 3, 1);
+const REPORTS = [message(3, 2, 2), message(3, 1, 2)];
 
 export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
   lead: [
-    'Now two of four processes may crash. p0 is silent in round 2. Assume again that all decide 0.',
+    'Now two of four processes may crash. p0 is silent in round 2. Assume again that all decide ' +
+      '0. Your *goal* is to drop p0’s round-1 message to p3, with a witness at every move.',
   ],
-  task:
-    'Your goal is to drop the marked message with a witness at every move. First try dropping ' +
-    'it directly, and see who notices.',
+  task: 'First try dropping the marked message directly, and see who notices.',
   more:
     'A last-round message can be dropped safely, because its receiver has no time to tell ' +
     'anyone. To drop an earlier message, first crash its receiver. This takes four ' +
@@ -42,14 +42,21 @@ export const trick: Puzzle = {
   },
   whenForbidden: (play) => `No third crash is allowed. ${advice(play)}`,
   retry: advice,
-  board: ({ run }) => (isSent(run, TARGET) ? { cue: { handle: TARGET, words: 'goal' } } : {}),
-  hint({ run, mistakes, moves }) {
-    if (mistakes + moves.length === 0) return TARGET;
-    const helper = run.crashes[1]?.process ?? 3;
-    const isSilencing = helper === 3 && isSent(run, TARGET);
-    return messagesOf(run, helper, 2).findLast((it) => isSent(run, it) === isSilencing) ?? TARGET;
-  },
+  board: (play) =>
+    !play.isBroken && isSent(play.run, TARGET) && nextMove(play) === TARGET
+      ? { cue: { handle: TARGET, words: 'goal' } }
+      : {},
+  hint: nextMove,
+  solution: [...REPORTS, TARGET, ...REPORTS.toReversed()],
 };
+
+/** The move that `advice` describes. */
+function nextMove({ run, mistakes, previous }: Play): Handle {
+  const helper = run.crashes[1]?.process;
+  if (helper === undefined) return mistakes === 0 && previous === undefined ? TARGET : REPORTS[0]!;
+  if (helper === 3 && isSent(run, TARGET)) return TARGET;
+  return messagesOf(run, helper, 2).findLast((it) => !isSent(run, it)) ?? TARGET;
+}
 
 function advice({ run, mistakes }: Play): string {
   const helper = run.crashes[1]?.process;
@@ -59,8 +66,8 @@ function advice({ run, mistakes }: Play): string {
   if (helper !== undefined)
     return `But p3 is the one to silence, so restore p${helper}’s messages.`;
   return mistakes > 1
-    ? 'First drop one of p3’s round-2 messages, then the marked message.'
-    : 'Who would report the marked message missing? Crash that process in round 2 first.';
+    ? 'First drop one of p3’s round-2 messages, then p0’s message to p3.'
+    : 'Who would report that p0’s message is missing? Crash that process in round 2 first.';
 }
 
 export const shortcut: Puzzle = {
@@ -117,10 +124,11 @@ export const wholeChain: Ride = {
   title: 'The whole chain',
   lead: [
     'Silence p0, change its input, and bring it back: α^0 ≈ α^1. Do the same for the others, ' +
-      'up to α^4. In the strip, a bar narrows as its process loses messages, and each small dip ' +
-      'is your trick.',
+      'up to α^4.',
   ],
-  task: 'The strip below shows the whole chain. Drag the 0 along it, or press Play.',
+  task:
+    'The strip shows the whole chain, and each small dip is your trick. Drag the 0 along it, or ' +
+    'press Play.',
   more:
     'In the strip, each process fades out as 0 and comes back as 1. No execution has more than ' +
     'two crashes.',
