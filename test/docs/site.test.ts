@@ -34,7 +34,8 @@ function leadsSomewhere(link: string, page: string): boolean {
   const { pathname, hash } = new URL(link, `http://host/${dirname(page)}/${page.split('/').pop()}`);
   const file = fileOf(pathname);
   if (file === undefined || hash === '') return file !== undefined;
-  if (pathname === '/playground.html') return parseSession(hash.slice(1)) !== undefined;
+  if (pathname === '/playground.html')
+    return hash === '#algorithm' || parseSession(hash.slice(1)) !== undefined;
   return readFileSync(file, 'utf8').includes(`id="${decodeURIComponent(hash.slice(1))}"`);
 }
 
@@ -54,24 +55,55 @@ test('indices and exponents are set as such, and names with an underscore stay',
   expect(page('trust')).toContain('>n_minus_one<');
 });
 
-test('the first page shows the lesson above the fold, and leads into it', async (context) => {
+test.for([
+  { width: 1280, height: 800 },
+  { width: 390, height: 760 },
+])(
+  'without scripts, the first page shows the proof and three choices in $width pixels',
+  async (viewport, context) => {
+    await chromium.start(context);
+    const visit = await chromium.visit(site.home, { viewport, javaScriptEnabled: false });
+    expect(await visit.count('.proof .pair svg:has(.message)')).toBe(2);
+    const choices = visit.page.getByRole('main').getByRole('link');
+    expect(await choices.locator('strong').allTextContents()).toEqual([
+      'Learn the proof',
+      'Test an algorithm',
+      'Teach a course',
+    ]);
+    const last = (await choices.last().boundingBox())!;
+    expect(last.y + last.height).toBeLessThan(viewport.height);
+  },
+);
+
+test('the proof on the first page plays, and stops when the reader steps', async (context) => {
   await chromium.start(context);
-  const viewport = { width: 1280, height: 640 };
-  const { page, complaints } = await chromium.visit(site.home, { viewport });
-  const skip = await page
-    .frameLocator('iframe')
-    .getByRole('button', { name: 'Skip' })
-    .boundingBox();
-  expect(skip!.y + skip!.height).toBeLessThan(viewport.height);
-  await page.getByRole('link', { name: 'Start', exact: true }).click();
-  await page.getByRole('button', { name: 'Change p1’s input' }).click();
-  await page.getByText('each process sends its input').waitFor();
-  await page.keyboard.press('End');
-  const links = await page
-    .locator('.ending a[target]')
+  const visit = await chromium.visit(`${site.home}overview`);
+  await visit.page.waitForFunction(() => '__vue_app__' in document.querySelector('#app')!);
+  await visit.page.clock.install();
+  await visit.page.locator('a.title').click();
+  await visit.sees('Suppose that an algorithm');
+  await visit.page.clock.runFor(5000);
+  await expect.poll(() => visit.text('.caption')).toContain('has the same view');
+  await visit.click('Next link');
+  const caption = await visit.text('.caption');
+  await visit.page.clock.runFor(5000);
+  expect(await visit.text('.caption')).toBe(caption);
+});
+
+test('the first page leads into the lesson, which ends in the playground', async (context) => {
+  await chromium.start(context);
+  const visit = await chromium.visit(site.home);
+  await visit.click('Learn the proof', 'link');
+  await visit.click('Change p1’s input');
+  await visit.sees('They still agree');
+  await visit.press('End');
+  const links = await visit.page
+    .locator('.lesson a[target]')
     .evaluateAll((all) => all.map((it) => it.getAttribute('href')!));
-  expect(links.map((it) => fileOf(it) !== undefined)).toEqual([true, true, true]);
-  expect(complaints).toEqual([]);
+  expect(links.map((it) => fileOf(it) !== undefined)).toEqual([true, true, true, true]);
+  expect(visit.complaints).toEqual([]);
+  await visit.click('Open the playground', 'link');
+  await visit.page.waitForURL(/playground\.html/);
 });
 
 test('a command of a tutorial is copied alone, and opens in the playground', async (context) => {

@@ -34,12 +34,14 @@ function run(...words: readonly string[]): void {
   execFileSync(process.execPath, words, { cwd: ROOT, stdio: 'inherit' });
 }
 
-/** Writes a page into the site, and tells it where the documentation is. */
+/** Writes a page into the site, and tells it where the documentation and its neighbours are. */
 function linkToDocs(html: string, page: string): void {
-  writeFileSync(
-    join(DIST, page),
-    html.replace('</title>', '</title><link rel="help" href="docs/">'),
-  );
+  const links = Object.entries({
+    home: './',
+    help: 'docs/',
+    next: 'playground.html#algorithm',
+  }).map(([rel, href]) => `<link rel="${rel}" href="${href}">`);
+  writeFileSync(join(DIST, page), html.replace('</title>', `</title>${links.join('')}`));
 }
 
 /** The files and folders of the repository to which pages lead. */

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitepress';
-import { forTheSite, githubSlug } from './markdown.js';
+import { properties } from '../../../src/draw/render/svg-style.ts';
+import { forTheSite, githubSlug, pageOf } from './markdown.js';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -13,13 +14,18 @@ export default defineConfig({
   title: 'sameview',
   description: 'Generate, check and draw the proof that consensus needs f+1 rounds.',
   lang: 'en',
-  head: [['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(ICON)}` }]],
+  head: [
+    ['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(ICON)}` }],
+    ['style', {}, `:root{${properties('light')}}.dark{${properties('dark')}}`],
+  ],
   srcDir: '../..',
-  srcExclude: readdirSync(ROOT)
-    .filter((name) => !['README.md', 'CONTRIBUTING.md', 'docs'].includes(name))
-    .flatMap((name) => [name, `${name}/**`]),
+  srcExclude: [
+    ...allBut('', ['README.md', 'CONTRIBUTING.md', 'docs', 'tools']),
+    ...allBut('tools/', ['site']),
+    ...allBut('tools/site/', ['index.md']),
+  ],
   outDir: './dist',
-  rewrites: (page) => page.replace(/README\.md$/, 'index.md'),
+  rewrites: pageOf,
   // On a host that has the site in a folder: SITE_BASE=/sameview/ npm run site.
   base: process.env.SITE_BASE ?? '/',
   markdown: {
@@ -33,15 +39,22 @@ export default defineConfig({
     search: { provider: 'local' },
     nav: [
       { text: 'Lesson', link: '/lesson.html', target: '_self' },
-      { text: 'Tutorials', link: '/docs/tutorials/first-proof' },
-      { text: 'All pages', link: '/docs/' },
       { text: 'Playground', link: '/playground.html', target: '_self' },
+      { text: 'Overview', link: '/overview' },
+      { text: 'Documentation', link: '/docs/' },
       { text: 'Library', link: '/api/index.html', target: '_self' },
     ],
     sidebar: sidebar(readFileSync(`${ROOT}docs/README.md`, 'utf8')),
     outline: { level: [2, 3] },
   },
 });
+
+/** Patterns for everything in a folder except the given names. */
+function allBut(folder, names) {
+  return readdirSync(ROOT + folder)
+    .filter((name) => !names.includes(name))
+    .flatMap((name) => [folder + name, `${folder}${name}/**`]);
+}
 
 /** The list of all pages, as it stands in the documentation: a group for each of its sections. */
 function sidebar(list) {

@@ -13,6 +13,13 @@ export function githubSlug(heading) {
     .replace(/\s/g, '-');
 }
 
+const MOVED = { 'tools/site/index.md': 'index.md', 'README.md': 'overview.md' };
+
+/** Where a Markdown file of the repository is on the site. */
+export function pageOf(file) {
+  return MOVED[file] ?? file.replace(/README\.md$/, 'index.md');
+}
+
 /** What the pages need besides Markdown: see `changed`. */
 export function forTheSite(markdown) {
   markdown.core.ruler.push('for-the-site', ({ tokens, env }) => {
@@ -77,5 +84,5 @@ function onSite(href, { relativePath }) {
   const hash = anchor === undefined ? '' : `#${anchor}`;
   if (!/^(?:docs\/.*|README|CONTRIBUTING)\.md$/.test(target))
     return `/source/${target.replace(/\/$/, '')}.txt`;
-  return `/${target.replace(/README\.md$/, '')}${hash}`;
+  return `/${pageOf(target).replace(/index\.md$/, '')}${hash}`;
 }

@@ -2,14 +2,15 @@ import { useData, withBase } from 'vitepress';
 import DefaultTheme from 'vitepress/theme-without-fonts';
 import { h } from 'vue';
 import { commandsIn } from '../../console-block.ts';
+import { Landing } from './landing.js';
 import './style.css';
 
-/** The first page, and the page about the lesson, begin with the lesson itself. */
+/** The page about the lesson begins with the lesson itself. */
 const Start = {
   setup() {
     const { page } = useData();
     return () =>
-      ['index.md', 'docs/tutorials/lesson.md'].includes(page.value.relativePath) &&
+      page.value.relativePath === 'docs/tutorials/lesson.md' &&
       h('section', { class: 'start', 'aria-label': 'The lesson' }, [
         h('strong', 'Why do f crashes cost f\u00a0+\u00a01 rounds?'),
         h('p', 'Find the proof yourself, in your browser.'),
@@ -31,7 +32,10 @@ async function copyCommands(event) {
 }
 
 export default {
-  enhanceApp: () => globalThis.document?.addEventListener('click', copyCommands),
+  enhanceApp({ app }) {
+    app.component('Landing', Landing);
+    globalThis.document?.addEventListener('click', copyCommands);
+  },
   extends: DefaultTheme,
   Layout: () => h(DefaultTheme.Layout, null, { 'doc-before': () => h(Start) }),
 };

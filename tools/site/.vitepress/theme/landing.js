@@ -1,0 +1,43 @@
+import { withBase } from 'vitepress';
+import { h } from 'vue';
+import { ProofPlayer } from './proof-player.js';
+import './landing.css';
+
+/** `target` makes the router leave a page that VitePress did not build to the browser. */
+const CHOICES = [
+  {
+    title: 'Learn the proof',
+    words: 'Play the adversary in 12 short scenes.',
+    link: '/lesson.html',
+    target: '_self',
+  },
+  {
+    title: 'Test an algorithm',
+    words: 'Write it in Python, and see what breaks it.',
+    link: '/playground.html#algorithm',
+    target: '_self',
+  },
+  {
+    title: 'Teach a course',
+    words: 'Make worksheets, and grade the answers.',
+    link: '/docs/tutorials/first-sheet.html',
+  },
+];
+
+/** The site's first page: the theorem, its proof in motion, and three ways to go on. */
+export function Landing() {
+  const choices = CHOICES.map(({ title, words, link, target }) =>
+    h('li', h('a', { href: withBase(link), target }, [h('strong', title), h('span', words)])),
+  );
+  return h('main', { class: 'landing' }, [
+    h('h1', 'Why consensus needs f\u00a0+\u00a01\u00a0rounds'),
+    h(
+      'p',
+      { class: 'claim' },
+      'See why no deterministic algorithm survives f crashes in f rounds, and find the execution ' +
+        'that breaks your own.',
+    ),
+    h(ProofPlayer),
+    h('ul', { class: 'choices' }, choices),
+  ]);
+}

@@ -1,0 +1,66 @@
+import type { AnimationScene } from '../../src/draw/layout/animation.js';
+import { Geometry } from '../../src/draw/layout/geometry.js';
+import { layOutPanel } from '../../src/draw/layout/layout.js';
+import { METRICS, type Metrics } from '../../src/draw/layout/metrics.js';
+import { type PictureCell, signOf } from '../../src/draw/model/picture.js';
+import { elements } from '../../src/draw/render/svg.js';
+import { length } from '../../src/lower-bound/chain/derivation.js';
+import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
+import { textbook } from '../../src/lower-bound/chain/textbook.js';
+import { chainAnimation } from '../../src/report/pictures/chain-animation.js';
+
+/** One scene of the landing page's animation. */
+export interface ProofFrame extends Omit<AnimationScene, 'picture'> {
+  readonly executions: readonly DrawnExecution[];
+  /** The sign between the two executions, unless nothing connects them yet. */
+  readonly relation: ReturnType<typeof signOf> | undefined;
+  readonly caption: string;
+}
+
+interface DrawnExecution {
+  readonly viewBox: string;
+  readonly markup: string;
+  readonly verdict: string;
+  readonly isWrong: boolean;
+}
+
+/** Narrow enough for two executions side by side on a phone. */
+const NARROW: Metrics = {
+  ...METRICS.full,
+  header: 14,
+  small: 11,
+  edge: 3,
+  pad: 8,
+  roundMax: 112,
+  tail: 20,
+};
+
+/**
+ * The scenes of `sameview draw -n 3 -f 1 --animate`. Only the diagrams are SVG, so that the page
+ * can wrap the words instead of shrinking them.
+ */
+export function proofFrames(): readonly ProofFrame[] {
+  const chain = textbook({ n: 3, f: 1, rounds: 1 });
+  const { scenes } = chainAnimation(excerpt(chain, 0n, length(chain.derivation)), {});
+  return scenes.map(({ picture: { cells, caption = '' }, ...timing }) => {
+    const { relation } = cells[1]!;
+    return {
+      ...timing,
+      executions: cells.map(drawn),
+      relation: relation && signOf(relation),
+      caption,
+    };
+  });
+}
+
+function drawn({ diagram }: PictureCell): DrawnExecution {
+  const { width, height, items } = layOutPanel(new Geometry(diagram, NARROW));
+  const { value, reason, required } = diagram.decision!;
+  const forced = reason === 'validity' ? `must decide ${value}` : `decides ${value}`;
+  return {
+    viewBox: `0 0 ${width} ${height}`,
+    markup: elements(items),
+    verdict: required === undefined ? forced : `decides ${value}, must be ${required}`,
+    isWrong: required !== undefined,
+  };
+}
