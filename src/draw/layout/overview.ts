@@ -2,11 +2,11 @@ import { abbreviated } from '../../text/count.js';
 import { lines, measure } from '../model/label.js';
 import {
   type ChainOutline,
-  isOpened,
   linkCount,
   OPENED_NOTE,
   type OutlineEntry,
-  outlineEntries,
+  type OutlineLevel,
+  outlineLevel,
 } from '../model/outline.js';
 import { padded, stack } from './arrange.js';
 import type { Block, Figure, Item, Point } from './figure.js';
@@ -21,10 +21,12 @@ export interface OverviewOptions {
 }
 
 const MARGIN = 10;
-const HEIGHT = 60;
-const GAP = 14;
+const GAP = 18;
 const FONT = 12;
 const LINE = 1.5 * FONT;
+
+/** The expanded bars have a heavy border, so that the eye can follow the recursion. */
+const EXPANDED = 'change';
 
 const MEANINGS = { lemma: 'lemma', link: 'single link', more: 'parts not shown' } as const;
 
@@ -38,20 +40,23 @@ export function overview(
   { width = 900, depth = 10 }: OverviewOptions = {},
 ): Figure {
   const rows = rowsBelow(outline, depth);
-  const isDeeper = rows.length === depth && rows.at(-1)?.entries.some(isOpened);
+  const isDeeper = (rows.at(-1)?.opened ?? -1) >= 0;
   const notes = [
     `${OPENED_NOTE}; widths are not to scale`,
     ...(isDeeper ? ['deeper levels are not shown'] : []),
   ];
-  const whole: BarRow = { entries: [outline], opened: 0 };
+  const whole: OutlineLevel = { entries: [outline], opened: 0 };
   const chart = chartOf([whole, ...rows], width - 2 * MARGIN);
-  const roles = new Set([whole, ...rows].flatMap(({ entries }) => entries.map(roleOf)));
+  const collapsed = [whole, ...rows].flatMap(({ entries, opened }, i) =>
+    entries.filter((_, k) => k !== opened || i === rows.length),
+  );
+  const roles = new Set(collapsed.map(roleOf));
   const keys = [...roles].map((it) => ({
     items: [box(MIDDLE, 22, 13, 2, it)],
     words: MEANINGS[it],
   }));
-  const zoom = { items: [zoomLine({ x: 2, y: 3 }, { x: 22, y: 13 })], words: 'expanded below' };
-  const legend = legendBlock(rows.length > 0 ? [...keys, zoom] : keys, chart.width, FONT - 1);
+  const expanded = { items: [box(MIDDLE, 22, 13, 2, EXPANDED)], words: 'lemma expanded below' };
+  const legend = legendBlock(rows.length > 0 ? [expanded, ...keys] : keys, chart.width, FONT - 1);
   const block = stack([chart, legend, ...notes.map(noteBlock)], 6, 'left');
   return {
     title: `${outline.title}: ${linkCount(outline.length)}`,
@@ -64,35 +69,51 @@ export function overview(
   };
 }
 
-/** The parts of one lemma. The next row shows the parts of entry number `opened`. */
-interface BarRow {
-  readonly entries: readonly OutlineEntry[];
-  readonly opened: number;
-}
-
-function rowsBelow(outline: ChainOutline, depth: number): readonly BarRow[] {
-  const entries = outlineEntries(outline);
-  if (depth === 0 || entries.length === 0) return [];
-  const row = { entries, opened: entries.findIndex(isOpened) };
-  const next = entries[row.opened];
+/** Each row shows the parts of the entry that is opened in the row above. */
+function rowsBelow(outline: ChainOutline, depth: number): readonly OutlineLevel[] {
+  const row = outlineLevel(outline);
+  if (depth === 0 || row.entries.length === 0) return [];
+  const next = row.entries[row.opened];
   return [row, ...(next === undefined ? [] : rowsBelow(next, depth - 1))];
 }
 
-function chartOf(rows: readonly BarRow[], width: number): Block {
-  const items = rows.flatMap((row, i) => {
-    const top = i * (HEIGHT + GAP);
-    const edges = edgesOf(row, width);
-    const bars = row.entries.flatMap((entry, k) => bar(entry, edges[k]!, edges[k + 1]!, top));
-    if (i === rows.length - 1) return bars;
-    const [left, right] = [edges[row.opened]!, edges[row.opened + 1]!];
-    const [above, below] = [top + HEIGHT, top + HEIGHT + GAP];
-    return [
-      ...bars,
-      zoomLine({ x: left + 2, y: above }, { x: 2, y: below }),
-      zoomLine({ x: right - 2, y: above }, { x: width - 2, y: below }),
-    ];
+function chartOf(rows: readonly OutlineLevel[], width: number): Block {
+  const blocks = rows.map((row, i) => rowBlock(row, width, i + 1 < rows.length));
+  return stack(blocks, GAP, 'left');
+}
+
+/** A row of bars, as tall as its longest title needs. The zoom lines extend into the gap below. */
+function rowBlock(row: OutlineLevel, width: number, hasNext: boolean): Block {
+  const edges = edgesOf(row, width);
+  const bars = row.entries.map((entry, k): Bar => {
+    const [left, right] = [edges[k]! + 2, edges[k + 1]! - 2];
+    const names = titleLines(entry.title, right - left - 8);
+    return { entry, left, right, names, isExpanded: hasNext && k === row.opened };
   });
-  return { width, height: rows.length * (HEIGHT + GAP) - GAP, items };
+  const height = LINE * (1 + Math.max(...bars.map((it) => it.names.length))) + 8;
+  const zoom = bars
+    .filter((it) => it.isExpanded)
+    .flatMap(({ left, right }) => [
+      zoomLine({ x: left, y: height }, { x: 2, y: height + GAP }),
+      zoomLine({ x: right, y: height }, { x: width - 2, y: height + GAP }),
+    ]);
+  return { width, height, items: [...zoom, ...bars.flatMap((it) => barItems(it, height))] };
+}
+
+/** At most two lines, balanced if possible, so that no round number is left next to the count. */
+function titleLines(title: string, width: number): readonly string[] {
+  const full = lines(title, width, FONT);
+  const balanced = lines(title, Math.min(width, 0.7 * measure(title, FONT)), FONT);
+  return (balanced.length === full.length ? balanced : full).slice(0, 2);
+}
+
+/** An entry with its horizontal position and the lines of its title. */
+interface Bar {
+  readonly entry: OutlineEntry;
+  readonly left: number;
+  readonly right: number;
+  readonly names: readonly string[];
+  readonly isExpanded: boolean;
 }
 
 /** A line from the expanded bar to the row that shows its parts. */
@@ -101,7 +122,7 @@ function zoomLine(from: Point, to: Point): Item {
 }
 
 /** Where each bar of a row begins, and where the last one ends. */
-function edgesOf({ entries }: BarRow, width: number): readonly number[] {
+function edgesOf({ entries }: OutlineLevel, width: number): readonly number[] {
   const weights = entries.map((entry) => weight(entry.length));
   const total = weights.reduce((sum, it) => sum + it, 0);
   const edges = [0];
@@ -119,10 +140,10 @@ function roleOf({ isRest, length }: OutlineEntry): keyof typeof MEANINGS {
   return length === 1n ? 'link' : 'lemma';
 }
 
-function bar(entry: OutlineEntry, left: number, right: number, top: number): readonly Item[] {
-  const { title, length } = entry;
-  const [at, width] = [{ x: (left + right) / 2, y: top + HEIGHT / 2 }, right - left - 4];
-  const names = lines(title, width - 8, FONT).slice(0, 2);
+function barItems(bar: Bar, height: number): readonly Item[] {
+  const { entry, left, right, names, isExpanded } = bar;
+  const { length } = entry;
+  const [at, width] = [{ x: (left + right) / 2, y: height / 2 }, right - left];
   const words = [...names, linkCount(length)];
   const labels = words.map((it, i) => {
     const y = at.y + (i - (words.length - 1) / 2) * LINE;
@@ -130,7 +151,7 @@ function bar(entry: OutlineEntry, left: number, right: number, top: number): rea
     const fitting = measure(it, FONT) < width ? it : abbreviated(length);
     return text({ x: at.x, y }, 'middle', fitting, FONT, wordRole);
   });
-  return [box(at, width, HEIGHT, 3, roleOf(entry)), ...labels];
+  return [box(at, width, height, 3, isExpanded ? EXPANDED : roleOf(entry)), ...labels];
 }
 
 function noteBlock(note: string): Block {
