@@ -29,6 +29,7 @@ test.each([
   ['refute phase-king -n 5 -f 1 --byzantine', 'refute phase-king -n 5 -f 1 --failures byzantine'],
   ['check proof.chain --format json', 'check proof.chain --json'],
   ['graph -n 3 -f 1 --format=dot', 'graph -n 3 -f 1 --export dot'],
+  ['graph -n 3 -f 1 --format json', 'graph -n 3 -f 1 --json'],
   ['new --python', 'new python'],
   ['solve broadcast -n 3 -f 1', 'solve --validity sender -n 3 -f 1'],
   ['solve -n 3 -f 1 --problem commit', 'solve -n 3 -f 1 --validity commit'],
@@ -76,6 +77,7 @@ test.each([
   ],
   ['refute floodset -n 3 -f 1 -r 1 -o a.html --no-legend', '--no-legend has no effect on a page'],
   ['draw 011 --format svg --standalone', '--standalone has no effect on the format svg'],
+  ['graph -n 3 -f 1 --format svg --limit 5', '--limit has no effect on a figure'],
   ['graph -n 3 -f 1 --export dot --why', '--why has no effect with --export'],
   ['worksheet --seed 1 --format markdown --paper letter', '--paper has no effect on the format'],
 ])('an option without an effect gets a note: %s', async (line, note) => {

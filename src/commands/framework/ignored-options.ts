@@ -73,9 +73,14 @@ function whyUnused(
 ): string | undefined {
   const { export: exported, algorithm, exec } = command.opts();
   const { format = '' } = answers.at(-1)?.form ?? {};
+  const onFigure = answers.at(-1)?.answer.picture && 'on a figure';
   switch (`${command.name()} ${flag}`) {
     case 'graph --why':
-      return exported ? 'with --export' : undefined;
+      return exported ? 'with --export' : onFigure;
+    case 'graph --eccentricity':
+    case 'graph --limit':
+    case 'graph --symmetry':
+      return onFigure;
     case 'explore --signatures':
       return (algorithm ?? exec) ? undefined : 'without --algorithm';
     case 'worksheet --paper':

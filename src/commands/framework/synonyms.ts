@@ -87,6 +87,20 @@ export function meantOption(
   return byValue && argv.toSpliced(at, attached === undefined ? 2 : 1, ...byValue);
 }
 
+/** The command line with the option that writes a format which `--format` does not offer. */
+export function meantFormat(
+  command: CommandUnknownOpts,
+  argv: readonly string[],
+): readonly string[] | undefined {
+  const words = argv.flatMap((it) => (it.startsWith('--format=') ? it.split('=') : it));
+  const at = words.indexOf('--format');
+  const format = words[at + 1] ?? '';
+  const offered = command.options.find(({ long }) => long === '--format')?.argChoices;
+  if (at < 0 || offered?.includes(format)) return undefined;
+  const meant = wordsFor(command, `--${format}`);
+  return meant && words.toSpliced(at, 2, ...meant);
+}
+
 /** The command line with a surplus argument replaced by the option that it stands for. */
 export function meantArgument(
   command: CommandUnknownOpts,

@@ -5,7 +5,7 @@ import { commandLine, withAdded } from './command-line.js';
 import type { Context } from './context.js';
 import { examplesOf, quotedFor } from './examples.js';
 import { openFor } from './input.js';
-import { meantArgument, meantCommand, meantOption } from './synonyms.js';
+import { meantArgument, meantCommand, meantFormat, meantOption } from './synonyms.js';
 
 /**
  * Returns the error to report for a command line that has failed. Guessing at mistakes only after a
@@ -101,9 +101,11 @@ function usageOf(
   const reason = message.replace(/^error: /, '');
   if (code === 'commander.missingArgument')
     return usageError(reason, exampleHint(command, context) ?? seeHelp);
-  if (!MAY_BE_MISTYPED.includes(code)) return usageError(reason, seeHelp);
   const didYouMean = (meant: readonly string[] | undefined): string =>
     meant ? `did you mean "${commandLine({ argv: meant, shell })}"?` : seeHelp;
+  if (code === 'commander.invalidArgument')
+    return usageError(reason, didYouMean(meantFormat(command, argv)));
+  if (!MAY_BE_MISTYPED.includes(code)) return usageError(reason, seeHelp);
   // Commander checks for missing options first, but a mistyped word is the usual cause.
   const { operands, unknown } = command.parseOptions([...command.args]);
   if (unknown[0] !== undefined)
