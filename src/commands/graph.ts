@@ -11,6 +11,7 @@ import {
   survey,
 } from '../lower-bound/similarity-graph/survey.js';
 import type { Answer } from '../report/answer.js';
+import { FIGURE_FORMATS } from '../report/pictures/render.js';
 import { graphJson, graphText, sizesJson, sizesText } from '../report/similarity-graph.js';
 import type { Style } from '../report/style.js';
 import { grouped } from '../text/count.js';
@@ -27,10 +28,19 @@ import {
   withModel,
 } from './options/model.js';
 import { wholeNumber } from './options/number.js';
-import { jsonOption, outputOption } from './options/output.js';
+import { formatOf, jsonOption } from './options/output.js';
+import { withPicture } from './options/picture.js';
 
 /** The formats of `--export`. */
 const EXPORTS = ['dot', 'graphml', 'csv', 'dimacs', 'algorithm'] as const;
+
+/** The statistics, or a figure. */
+const FORMATS = ['text', ...FIGURE_FORMATS] as const;
+
+const HELP = `
+With a diagram format, such as -o FILE.svg, the output is a figure of the graph instead of the
+statistics. It shows α^0, α^n and a shortest chain, and is only available for small models.
+`;
 
 interface GraphOptions extends AlgorithmModelOptions {
   readonly symmetry?: boolean | undefined;
@@ -39,6 +49,7 @@ interface GraphOptions extends AlgorithmModelOptions {
   readonly limit?: number | undefined;
   readonly export?: (typeof EXPORTS)[number] | undefined;
   readonly json?: true | undefined;
+  readonly format?: (typeof FORMATS)[number] | undefined;
   readonly output: string;
 }
 
@@ -52,12 +63,13 @@ function limitOf(options: GraphOptions): number {
 const EXAMPLES: readonly HelpExample[] = [
   ['Show graph statistics and the length of a shortest chain', 'graph -n 4 -f 2'],
   ['Do the same for omission failures', 'graph -n 4 -f 2 --failures general-omission'],
+  ['Draw the graph of a small model', 'graph -n 3 -f 1 -o graph.svg'],
   ['Export an algorithm for a model that has no chain', 'graph -n 3 -f 2 --export algorithm'],
   ['Export the problem for a SAT solver', 'graph -n 3 -f 1 --export dimacs'],
 ];
 
 export const declare: Declare = (command, context, answering) => {
-  withModel(withExamples(command, EXAMPLES))
+  const ofModel = withModel(withExamples(command, EXAMPLES))
     .description(
       'Counts the executions, facets and components of the similarity graph, and finds the ' +
         'length of a shortest chain from α^0 to α^n. A facet groups the executions in which ' +
@@ -79,8 +91,9 @@ export const declare: Declare = (command, context, answering) => {
         'export the graph, a SAT problem or an algorithm instead of the statistics',
       ).choices(EXPORTS),
     )
-    .addOption(jsonOption())
-    .addOption(outputOption())
+    .addOption(jsonOption());
+  withPicture(ofModel, FORMATS)
+    .addHelpText('after', HELP)
     .action(
       answering(async (options) => {
         const answer = await graph(context, options);
@@ -97,7 +110,11 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
     throw usageError(
       `-n ${model.n}: a similarity graph can have at most ${MOST_PROCESSES} processes`,
     );
-  if (options.export === undefined) return figures(context, model, options);
+  if (isDrawn(options)) {
+    const { graphDrawing } = await import('./graph/graph-drawing.js');
+    return graphDrawing(context, model);
+  }
+  if (options.export === undefined) return statistics(context, model, options);
   const option = options.json ? '--json' : options.eccentricity ? '--eccentricity' : undefined;
   if (option !== undefined) throw usageError(`${option} cannot be used with --export`);
   const { graphExport } = await import('./graph/graph-export.js');
@@ -107,15 +124,19 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
   return { outcome: 'holds', document: { task: { doing: 'written', unit: 'lines' }, pieces } };
 }
 
+/** Whether a figure is wanted. `--json` and `--export` take precedence over the file extension. */
+function isDrawn(options: GraphOptions): boolean {
+  const other = options.json ? '--json' : options.export && '--export';
+  if (other === undefined) return formatOf(FORMATS, options) !== 'text';
+  if (options.format !== undefined) throw usageError(`--format cannot be used with ${other}`);
+  return false;
+}
+
 /**
  * The statistics of a similarity graph. If the limit is exceeded, only those that need no search
  * are reported.
  */
-export async function figures(
-  context: Context,
-  model: Model,
-  options: GraphOptions,
-): Promise<Answer> {
+async function statistics(context: Context, model: Model, options: GraphOptions): Promise<Answer> {
   const { eccentricity = false } = options;
   const limit = limitOf(options);
   const isRenamed = isRenamedIn(model, options);

@@ -162,6 +162,7 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
     ['-n 3 -f 1 --values 11', 'model.values'],
     ['-n 3 -f 4', 'model.faulty'],
     ['-n 3 -f 1 --export algorithm', 'graph.connected: no algorithm exists for n=3, f=1'],
+    ['-n 3 -f 1 --export dot --format svg', '--format cannot be used with --export'],
     ['-n 3 -f 1 --export png', 'invalid'],
     ['-n 3 -f 1 --export csv --json', '--json cannot be used with --export'],
     ['-n 3 -f 1 --export dot --eccentricity', '--eccentricity cannot be used with --export'],

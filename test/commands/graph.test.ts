@@ -186,3 +186,44 @@ describe('graph', () => {
     }
   });
 });
+
+describe('the figure of a graph', () => {
+  const textsOf = (svg: string) =>
+    [...svg.matchAll(/<text .*?<\/text>/g)].map(([it]) => it.replace(/<.*?>/g, ''));
+
+  test('is selected by the extension, unless --export or --json is given', async () => {
+    const file = join(folder, 'graph.svg');
+    const written = async (rest: string) => {
+      expect(await sameview(`graph -n 3 -f 1 -o '${file}'${rest}`)).toMatchObject({ exit: 0 });
+      return readFileSync(file, 'utf8');
+    };
+    expect(await written('')).toMatch(/^<svg .*has 8 links\. All 92 facets are shown/s);
+    expect(await written(' --export dot')).toMatch(/^graph "similarity/);
+    expect(JSON.parse(await written(' --json')).shortest).toBe(8);
+  });
+
+  test('says so if there is no chain, and counts the facets that it leaves out', async () => {
+    const { stdout } = await sameview('graph -n 3 -f 2 --format svg');
+    expect(textsOf(stdout)).toEqual(expect.arrayContaining(['α0', 'αn', 'no chain']));
+    expect(textsOf(stdout)).not.toContain('a shortest chain');
+    expect(stdout).toContain('Of the 410 facets, only the 44 connected to');
+  });
+
+  test('follows the diagram options', async () => {
+    const options = '--no-caption --no-legend --first-process 1 --value-names no,yes';
+    const texts = textsOf((await sameview(`graph -n 3 -f 1 --format svg ${options}`)).stdout);
+    expect(texts).toEqual(expect.arrayContaining(['no', 'yes', '∼p3']));
+    expect(texts.join()).not.toMatch(/p0|shortest/);
+  });
+
+  test.each([
+    '-n 6 -f 1',
+    '-n 20 -f 18',
+    '-n 8 -f 7 --failures receive-omission',
+    '-n 3 -f 0 -r 21',
+  ])('is too large for %s, and the error names the limit and the export', async (model) => {
+    const { exit, stdout, stderr } = await sameview(`graph ${model} --format svg`);
+    expect({ exit, stdout }).toEqual({ exit: 3, stdout: '' });
+    expect(stderr).toMatch(/more than 10,000 facets.*--export dot/s);
+  });
+});

@@ -105,6 +105,11 @@ const LIMITS: readonly Limit[] = [
   },
   { what: 'Processes in a graph', past: { line: 'graph -n 21 -f 1' } },
   {
+    what: 'Facets in a drawn graph',
+    past: { line: 'graph -n 6 -f 1 --format svg' },
+    within: { line: 'graph -n 4 -f 1 --format svg' },
+  },
+  {
     what: 'Process names in views',
     past: { line: `view ${zeros(200)} -f 198` },
     within: { line: `view ${zeros(200)} -f 198 --process p0` },

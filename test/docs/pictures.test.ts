@@ -14,6 +14,9 @@ test.each([
     'draw examples/slides/general.chain --link 3 --messages silenced --format svg ' +
       "--process-names 'p_0,…,p_{i-1},p_i,p_{i+1},…,p_{n-1}'",
   ],
+  ['outline.svg', 'draw -n 4 -f 2 --format svg'],
+  ['graph.svg', 'graph -n 3 -f 1 --format svg'],
+  ['graph-disconnected.svg', 'graph -n 3 -f 1 -r 2 --format svg'],
   ['omissions.svg', "draw '0120 p0!1-p3' '0120 p3?1-p0' --format svg"],
   ['generals.svg', 'draw -n 2 -f 1 -r 1 --failures message-loss --width 700 --format svg'],
   ['lost-messages.svg', 'draw -n 3 -f 2 -r 1 --failures message-loss --strip 0..5 --format svg'],

@@ -157,8 +157,6 @@ function extensionHint(
   const supported = formats.flatMap((it) =>
     it === 'text' ? '.txt' : (Object.keys(EXTENSIONS).find((key) => selects(key, it)) ?? []),
   );
-  if (exports?.includes('dot') && WRITERS[extension] === 'draw')
-    return 'use --export dot, and draw the result with Graphviz';
   const writer = WRITERS[extension];
   const other = writer === undefined ? '' : `, or use "sameview ${writer}" to write ${extension}`;
   return `use ${list(supported, 'or')}${other}`;

@@ -4,7 +4,7 @@ import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { STRATEGIES, type Strategy } from '../../lower-bound/chain/strategy.js';
-import { NONE } from '../../lower-bound/similarity-graph/execution-tree.js';
+import { componentAround } from '../../lower-bound/similarity-graph/component.js';
 import { facetOf } from '../../lower-bound/similarity-graph/facet-of.js';
 import { notationOf } from '../../lower-bound/similarity-graph/outline.js';
 import {
@@ -91,28 +91,16 @@ function executionGraph(chain: Chain): ExecutionGraph | undefined {
 }
 
 function connectedPart(graph: SimilarityGraph, chain: Chain): ExecutionGraph | undefined {
-  const distances = distancesFrom(graph, graph.zero);
-  const connected = [...distances.keys()].filter((facet) => distances[facet] !== NONE);
-  if (connected.length > MOST_NODES) return undefined;
-  const nodeOf = new Map(connected.map((facet, node) => [facet, node]));
+  const { nodeOf, views, distances } = componentAround(graph, graph.zero);
+  if (nodeOf.size > MOST_NODES) return undefined;
   const executions = [...stepsFrom(chain)].map(({ execution }) => execution);
-  const shortest = shortestPath(graph, distances, graph.one) ?? [];
+  const shortest = shortestPath(graph, distancesFrom(graph, graph.zero), graph.one) ?? [];
   return {
-    nodes: connected.map((facet) => notationOf(graph, facet)),
-    views: viewsOf(graph, nodeOf),
-    distances: connected.map((facet) => distances[facet]!),
+    nodes: [...nodeOf.keys()].map((facet) => notationOf(graph, facet)),
+    views,
+    distances,
     of: graph.facetCount,
     chain: executions.map((execution) => nodeOf.get(facetOf(graph, execution))!),
     shortest: shortest.map(({ facet }) => nodeOf.get(facet)!),
   };
-}
-
-/** Every view that several nodes share. */
-function viewsOf(
-  { viewCount, first, facets }: SimilarityGraph,
-  nodeOf: ReadonlyMap<number, number>,
-): ExecutionGraph['views'] {
-  return Array.from({ length: viewCount }, (_, view) =>
-    [...facets.subarray(first[view], first[view + 1])].flatMap((facet) => nodeOf.get(facet) ?? []),
-  ).filter((nodes) => nodes.length > 1);
 }

@@ -4,6 +4,7 @@ import type { Run } from '../../events/run.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
+import type { GraphComponent } from '../../lower-bound/similarity-graph/component.js';
 import type { SlotHistory, SlotStep } from '../../report/replication/slot-grid.js';
 
 /**
@@ -30,12 +31,8 @@ export interface GeneratedChain {
  * All executions of a small model that are connected to α^0. A node is a class of executions that
  * no correct process can distinguish, represented by one of its members.
  */
-export interface ExecutionGraph {
+export interface ExecutionGraph extends GraphComponent {
   readonly nodes: readonly string[];
-  /** For each view that a correct process has in several nodes, the list of those nodes. */
-  readonly views: readonly (readonly number[])[];
-  /** Each node's distance from α^0, in links. */
-  readonly distances: readonly number[];
   /** The total number of classes, connected or not. */
   readonly of: number;
   /** The node of each execution of the chain. */

@@ -1,3 +1,4 @@
+import type { DrawnGraph } from '../../draw/graph/drawn-graph.js';
 import type { Ring } from '../../draw/layout/ring.js';
 import type { Diagram, Row } from '../../draw/model/diagram.js';
 import type { Picture, PictureCell } from '../../draw/model/picture.js';
@@ -112,4 +113,20 @@ export function renameTree(tree: ConfigurationTree, naming: Naming): Configurati
       })),
     })),
   };
+}
+
+/** Applies custom names to a graph's decisions, and to the processes in its chain. */
+export function renameGraph(graph: DrawnGraph, naming: Naming): DrawnGraph {
+  const { decisions, end } = graph;
+  const named: DrawnGraph = {
+    ...graph,
+    decisions: [valueName(naming, decisions[0]), valueName(naming, decisions[1])],
+  };
+  if (end.kind === 'disconnected') return named;
+  const chain = end.chain.map(({ node, execution, witness }) => ({
+    node,
+    execution: renameProcesses(execution, naming),
+    witness: witness && renameProcesses(witness, naming),
+  }));
+  return { ...named, end: { ...end, chain } };
 }

@@ -1,3 +1,5 @@
+import type { DrawnGraph } from '../../draw/graph/drawn-graph.js';
+import { graphFigure } from '../../draw/graph/graph-figure.js';
 import type { Figure } from '../../draw/layout/figure.js';
 import type { Room } from '../../draw/layout/geometry.js';
 import { layOutPicture, type SheetOptions } from '../../draw/layout/lay-out-picture.js';
@@ -20,7 +22,14 @@ import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 import { treeFigure, treeSlides } from '../../draw/tree/tree-figure.js';
 import { treeMermaid, treeText } from '../../draw/tree/tree-text.js';
 import { type Drawable, withoutCaption, withoutTitle } from './drawable.js';
-import { type Naming, renamePicture, renameProcesses, renameRing, renameTree } from './naming.js';
+import {
+  type Naming,
+  renameGraph,
+  renamePicture,
+  renameProcesses,
+  renameRing,
+  renameTree,
+} from './naming.js';
 import { type PictureWidth, pixels, TEXT_COLUMN, TEXT_HEIGHT } from './width.js';
 
 /** The formats of every command that draws. */
@@ -69,6 +78,7 @@ export function render(original: Drawable, given: Rendering): string {
 function renderBody(it: Drawable, how: Rendering): string {
   if ('windows' in it) return renderRing(it, how);
   if ('levels' in it) return renderTree(it, how);
+  if ('component' in it) return renderGraph(it, how);
   if ('tables' in it) return renderSlots(it, how);
   return 'parts' in it ? renderOutline(it, how) : renderPicture(it, how);
 }
@@ -117,6 +127,18 @@ function renderTree(original: ConfigurationTree, how: Rendering): string {
   return format === 'beamer'
     ? slides(tree.title, ({ width }) => treeSlides(drawn, width), how)
     : renderFigure((width) => treeFigure(drawn, width), how);
+}
+
+/** A graph is laid out this much wider than a slide, and then scaled to fit. */
+const GRAPH_WIDER = 1.5;
+
+/** A graph has no text form, so `how` must name one of the `FIGURE_FORMATS`. */
+function renderGraph(original: DrawnGraph, how: Rendering): string {
+  const graph = renameGraph(original, how.naming ?? {});
+  const layOut: LayOut = (width) => graphFigure(graph, { width, legend: how.legend !== false });
+  return how.format === 'beamer'
+    ? slides(graph.title, ({ width }) => [layOut(GRAPH_WIDER * width)], how)
+    : renderFigure(layOut, how);
 }
 
 /** A table this much wider than a slide still has 8-point text once it is scaled to fit. */

@@ -1,3 +1,4 @@
+import { type GraphLayout, layOutGraph } from '../../../draw/graph/graph-layout.js';
 import type { Point } from '../../../draw/layout/figure.js';
 import { text } from '../../../draw/layout/items.js';
 import { distance, moved } from '../../../draw/layout/plane.js';
@@ -9,6 +10,11 @@ import type { ExecutionGraph } from '../../subject/subject.js';
 import { fill, h, label, path, pointIn, set, svgElement } from '../dom.js';
 import { pathLegend } from '../drawing.js';
 import type { Panel, ShownLink } from '../panel.js';
+
+const GRAPH_SIZE = { width: 700, height: 400 } as const;
+
+/** The space that a node needs. */
+const DOT = 5;
 
 /**
  * Shows all executions of a small model that are connected to α^0. Each dot is a class of
@@ -59,7 +65,7 @@ export class GraphView implements Panel {
   }
 
   #draw(): GraphLayout {
-    const layout = layOutGraph(this.graph);
+    const layout = layOutGraph(this.graph, GRAPH_SIZE, DOT);
     const { views, chain, shortest } = this.graph;
     const at = (node: number): Point => layout.nodes[node]!;
     const spokes = views.flatMap((nodes, i) => nodes.map((it) => way(layout.views[i]!, at(it))));
@@ -100,56 +106,4 @@ function summaryOf({ nodes, of, chain, shortest }: ExecutionGraph): string {
 
 function way(...points: readonly Point[]): string {
   return `M${points.map(({ x, y }) => [x.toFixed(1), y.toFixed(1)]).join('L')}`;
-}
-
-const GRAPH_SIZE = { width: 700, height: 400 } as const;
-
-/** The positions of a graph's nodes and views, within `GRAPH_SIZE`. */
-export interface GraphLayout {
-  readonly nodes: readonly Point[];
-  readonly views: readonly Point[];
-}
-
-const SWEEPS = 6;
-
-/** The space that a node needs. */
-const DOT = 5;
-
-/**
- * Lays out one column per distance from α^0, with each view centred among its nodes. To reduce
- * crossings, each column is repeatedly sorted by the height of its nodes' views.
- */
-function layOutGraph(graph: ExecutionGraph): GraphLayout {
-  const { distances } = graph;
-  const last = Math.max(1, ...distances);
-  const nodes = distances.map((it) => ({
-    x: (GRAPH_SIZE.width * it) / last,
-    y: GRAPH_SIZE.height / 2,
-    views: [] as Point[][],
-  }));
-  const views = graph.views.map((view) => view.map((node) => nodes[node]!));
-  for (const view of views) for (const node of view) node.views.push(view);
-  const columns = Array.from({ length: last + 1 }, (_, d) =>
-    nodes.filter((_, i) => distances[i] === d),
-  );
-  const most = Math.max(...columns.map((it) => it.length));
-  const stepOf = ({ length }: readonly Point[]) => GRAPH_SIZE.height / Math.sqrt(length * most);
-  for (let sweep = 0; sweep < SWEEPS; sweep++)
-    for (const column of columns) {
-      const wishes = column.map((node) => ({ node, y: middle(node.views.map(middle)).y }));
-      for (const [i, { node }] of wishes.sort((a, b) => a.y - b.y).entries())
-        node.y = GRAPH_SIZE.height / 2 + (i - (column.length - 1) / 2) * stepOf(column);
-    }
-  // In a crowded column, stagger neighbouring nodes horizontally.
-  for (const column of columns) {
-    const abreast = Math.ceil(DOT / stepOf(column));
-    for (const [i, node] of column.sort((a, b) => a.y - b.y).entries())
-      node.x += DOT * ((i % abreast) - (abreast - 1) / 2);
-  }
-  return { nodes, views: views.map(middle) };
-}
-
-function middle(points: readonly Point[]): Point {
-  const mean = (axis: 'x' | 'y') => points.reduce((sum, it) => sum + it[axis] / points.length, 0);
-  return { x: mean('x'), y: mean('y') };
 }

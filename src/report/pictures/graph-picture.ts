@@ -1,0 +1,43 @@
+import type { DrawnGraph } from '../../draw/graph/drawn-graph.js';
+import { componentAround } from '../../lower-bound/similarity-graph/component.js';
+import { notationOf } from '../../lower-bound/similarity-graph/outline.js';
+import {
+  distancesFrom,
+  type SimilarityGraph,
+  shortestPath,
+} from '../../lower-bound/similarity-graph/similarity-graph.js';
+import { grouped, groupedCount } from '../../text/count.js';
+import { sentence } from '../../text/sentence.js';
+import { modelPhrase } from '../chain/conclusion.js';
+
+/** The facets connected to α^0 or α^n, with a shortest chain between the two if there is one. */
+export function graphPicture(graph: SimilarityGraph): DrawnGraph {
+  const component = componentAround(graph, graph.zero);
+  const path = shortestPath(graph, distancesFrom(graph, graph.zero), graph.one);
+  const where = modelPhrase(graph.tree.model);
+  const common = { title: 'The similarity graph', component, decisions: ['0', '1'] } as const;
+  if (path === undefined) {
+    const other = componentAround(graph, graph.one);
+    const caption =
+      `No chain leads from α^0 to α^n ${where}, so their components can decide different ` +
+      `values. ${shownWords(graph, component.nodeOf.size + other.nodeOf.size)}`;
+    return { ...common, caption, end: { kind: 'disconnected', component: other } };
+  }
+  const chain = path.map(({ facet, witness }) => ({
+    node: component.nodeOf.get(facet)!,
+    execution: notationOf(graph, facet),
+    witness: witness === undefined ? undefined : `p${witness}`,
+  }));
+  const links = groupedCount(chain.length - 1, 'link');
+  const caption =
+    `${sentence(where)}, a shortest chain from α^0 to α^n has ${links}. ` +
+    `${shownWords(graph, component.nodeOf.size)} Each column is one link further from α^0.`;
+  return { ...common, caption, end: { kind: 'connected', chain } };
+}
+
+function shownWords({ facetCount }: SimilarityGraph, shown: number): string {
+  const all = groupedCount(facetCount, 'facet');
+  return shown === facetCount
+    ? `All ${all} are shown.`
+    : `Of the ${all}, only the ${grouped(shown)} connected to α^0 or α^n are shown.`;
+}
