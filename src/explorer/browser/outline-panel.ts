@@ -1,3 +1,4 @@
+import { linkCount } from '../../draw/model/outline.js';
 import { abbreviated } from '../../text/count.js';
 import type { ChainPart } from '../chain-part.js';
 import { type LemmaLine, type TreeLine, treeLines } from '../lemma-tree.js';
@@ -170,8 +171,15 @@ export class OutlinePanel {
   }
 }
 
-function lengthLabel({ length }: LemmaLine): HTMLElement {
-  return h('span', { class: 'length', title: `${length} links` }, label(shortNumber(length)));
+/** The number of links as a badge. The top line names the unit for the whole column. */
+function lengthLabel({ length, level }: LemmaLine): HTMLElement {
+  const unit = h(
+    'span',
+    level === 1 ? {} : { class: 'hidden' },
+    length === 1n ? ' link' : ' links',
+  );
+  const badge = { class: 'length', title: linkCount(length) };
+  return h('span', badge, label(shortNumber(length)), unit);
 }
 
 /** Shortens a long number to its first two digits and a power of ten. */

@@ -50,6 +50,7 @@ export class Tabs {
   });
   readonly elements: readonly HTMLElement[];
   readonly #buttons: readonly HTMLElement[];
+  #chosen: Panel | undefined;
 
   constructor(
     readonly panels: readonly Panel[],
@@ -78,11 +79,20 @@ export class Tabs {
   }
 
   show(chosen: Panel): void {
+    if (chosen === this.#chosen) return;
+    this.#chosen = chosen;
     for (const [i, button] of this.#buttons.entries()) {
       const isChosen = this.panels[i] === chosen;
       set(button, 'aria-selected', String(isChosen));
       button.tabIndex = isChosen ? 0 : -1;
       set(this.elements[i]!, 'hidden', !isChosen);
+      if (isChosen) requestAnimationFrame(() => this.#reveal(button));
     }
+  }
+
+  /** In a narrow window the row scrolls sideways. This centres a tab without moving the page. */
+  #reveal(button: HTMLElement): void {
+    const [row, tab] = [this.element.getBoundingClientRect(), button.getBoundingClientRect()];
+    this.element.scrollLeft += (tab.left + tab.right - row.left - row.right) / 2;
   }
 }

@@ -100,6 +100,50 @@ describe('the page of a generated chain', () => {
     expect(boxes.smallest).toBeGreaterThanOrEqual(11);
   });
 
+  test('leaves most of a phone’s screen to the link, and shows the selected tab', async () => {
+    const viewport = { width: 390, height: 760 };
+    const visit = await chromium.explore('-n 4 -f 2', { viewport });
+    const boxOf = async (selector: string) => (await visit.page.locator(selector).boundingBox())!;
+    const [tabs, bar] = [await boxOf('.tabs'), await boxOf('.bar')];
+    expect(bar.y - tabs.y - tabs.height).toBeGreaterThan(0.62 * viewport.height);
+    await visit.page.evaluate(() => {
+      location.hash = '#link=1&tab=length';
+    });
+    const overhang = async () => {
+      const { x, width } = await boxOf('#tab-length');
+      return x + width - viewport.width;
+    };
+    await expect.poll(overhang).toBeLessThanOrEqual(0);
+  });
+
+  test('keeps each round number in the outline next to the word "round"', async () => {
+    const { page } = await chromium.explore('-n 4 -f 2');
+    const rounds = await page.locator('.line .title').evaluateAll((titles) =>
+      titles.flatMap(({ lastChild, textContent }) => {
+        const words = /round \d+$/.exec(lastChild?.textContent ?? '');
+        if (!lastChild || !words) return [];
+        const range = document.createRange();
+        range.selectNodeContents(lastChild);
+        range.setStart(lastChild, words.index);
+        return [{ textContent, lines: range.getClientRects().length }];
+      }),
+    );
+    expect(rounds.length).toBeGreaterThan(5);
+    expect(rounds.filter(({ lines }) => lines > 1)).toEqual([]);
+  });
+
+  test('draws the changed message three times as thick as any other', async () => {
+    const { page } = await chromium.explore('-n 4 -f 2');
+    const widest = (selector: string) =>
+      page
+        .locator(`.pair .message${selector}`)
+        .evaluateAll((all) =>
+          Math.max(...all.map((it) => Number.parseFloat(getComputedStyle(it).strokeWidth))),
+        );
+    await expect.poll(() => widest('.changed')).toBeGreaterThan(0);
+    expect(await widest('.changed')).toBeGreaterThanOrEqual(3 * (await widest(':not(.changed)')));
+  });
+
   test('keeps the lines of the outline that a step does not change', async () => {
     const visit = await chromium.explore('-n 4 -f 2 #link=40');
     const { page } = visit;
