@@ -1,6 +1,7 @@
 import type { Arrow } from '../model/diagram.js';
 import type { CentredBox, Point } from './figure.js';
 import type { Geometry } from './geometry.js';
+import { along } from './plane.js';
 
 /**
  * The points at which a message in a timed diagram bends, so that it passes behind no box. It
@@ -17,27 +18,42 @@ export function bendsOf(geometry: Geometry, arrow: Arrow): readonly Point[] {
   const left = tip.y - geometry.y(last);
   const beyond = Math.sign(left) * Math.min(1.9 * small, Math.abs(left) / 2);
   const start = crosses ? { x: from.x + dot, y: geometry.y(last) + beyond } : from;
-  const clearance = 1.5 * dot;
-  const leaving = around(start, tip, geometry.boxesIn(crosses ? last : sender), clearance);
-  const arriving = around(tip, leaving.at(-1) ?? start, geometry.boxesIn(receiver), clearance);
-  return [...(crosses ? [start] : []), ...leaving, ...arriving.toReversed()];
+  const corners = [
+    ...cornersOf(geometry.boxesIn(crosses ? last : sender), start, tip, 1.5 * dot),
+    ...cornersOf(geometry.boxesIn(receiver), tip, start, 1.5 * dot),
+  ];
+  return [...(crosses ? [start] : []), ...taut(start, tip, corners)];
 }
 
-/** The corners that a taut line touches on its way past the boxes in the row of `from`. */
-function around(
+/** A point that a line must pass below (`side` is 1) or above (−1). */
+interface Corner extends Point {
+  readonly side: number;
+}
+
+/** The corners that a line must pass on its way out of the row of `from`. */
+function cornersOf(
+  boxes: readonly CentredBox[],
   from: Point,
   to: Point,
-  boxes: readonly CentredBox[],
   clearance: number,
-): readonly Point[] {
-  const [right, down] = [Math.sign(to.x - from.x), Math.sign(to.y - from.y)];
-  const slopeOf = ({ x, y }: Point): number => (down * (y - from.y)) / (right * (x - from.x));
-  const corners = boxes
-    .map(({ at, width, height }) => ({
-      x: at.x - right * (width / 2 + clearance / 2),
-      y: at.y + down * (height / 2 + clearance),
-    }))
-    .filter(({ x }) => (x - from.x) * (to.x - x) > 0);
-  const steepest = corners.reduce((best, it) => (slopeOf(it) > slopeOf(best) ? it : best), to);
-  return steepest === to ? [] : [steepest, ...around(steepest, to, boxes, clearance)];
+): readonly Corner[] {
+  const [right, side] = [Math.sign(to.x - from.x), Math.sign(to.y - from.y)];
+  return boxes.map(({ at, width, height }) => ({
+    x: at.x - right * (width / 2 + clearance / 2),
+    y: at.y + side * (height / 2 + clearance),
+    side,
+  }));
+}
+
+/**
+ * The corners that a taut line touches. A bend at one row's corner moves the line towards the other
+ * row, so both parts are checked against all corners again.
+ */
+function taut(from: Point, to: Point, corners: readonly Corner[]): readonly Point[] {
+  const depthOf = ({ x, y, side }: Corner): number =>
+    side * (y - along(from, to, (x - from.x) / (to.x - from.x)).y);
+  const between = corners.filter(({ x }) => (x - from.x) * (to.x - x) > 0);
+  const [deepest] = between.filter((it) => depthOf(it) > 0).sort((a, b) => depthOf(b) - depthOf(a));
+  if (deepest === undefined) return [];
+  return [...taut(from, deepest, between), deepest, ...taut(deepest, to, between)];
 }
