@@ -35,6 +35,8 @@ export type Role =
   | 'link'
   | 'more'
   | 'sign'
+  | 'marker'
+  | `ballot${0 | 1 | 2 | 3 | 4 | 5}`
   | `tint${0 | 1 | 2 | 3 | 4 | 5}`;
 
 /** What a text item represents. `bold` is typeset verbatim, without subscripts. */

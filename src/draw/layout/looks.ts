@@ -3,7 +3,7 @@ import type { LineItem, Role, SimpleItem, TextItem } from './figure.js';
 /**
  * Every colour, for the light and dark themes. Black shows what happens, blue (`lit`, `band`) shows
  * a process's view, and orange (`lost`, `change`) shows differences. The tints distinguish ballots
- * and terms.
+ * and terms, and each has a shade for lines.
  */
 export const COLOURS = {
   paper: ['#ffffff', '#15181c'],
@@ -21,6 +21,12 @@ export const COLOURS = {
   tint3: ['#c6e9e8', '#1c4446'],
   tint4: ['#f5d3df', '#52293a'],
   tint5: ['#e2ddd3', '#403c35'],
+  shade0: ['#2e7031', '#8fd18a'],
+  shade1: ['#7a6200', '#e0c95c'],
+  shade2: ['#65409b', '#c0a3ee'],
+  shade3: ['#0b6a6e', '#72d0d0'],
+  shade4: ['#a02f5b', '#f09ab9'],
+  shade5: ['#66583c', '#c4b79e'],
 } as const;
 
 export type ColourName = keyof typeof COLOURS;
@@ -72,6 +78,13 @@ const LOOKS: Readonly<Record<Role, ItemLook>> = {
   tint3: { fill: 'tint3' },
   tint4: { fill: 'tint4' },
   tint5: { fill: 'tint5' },
+  marker: { pen: 'lost', fill: 'change', width: 1.2 },
+  ballot0: { pen: 'shade0', fill: 'tint0', width: 1.5 },
+  ballot1: { pen: 'shade1', fill: 'tint1', width: 1.5 },
+  ballot2: { pen: 'shade2', fill: 'tint2', width: 1.5 },
+  ballot3: { pen: 'shade3', fill: 'tint3', width: 1.5 },
+  ballot4: { pen: 'shade4', fill: 'tint4', width: 1.5 },
+  ballot5: { pen: 'shade5', fill: 'tint5', width: 1.5 },
 };
 
 /** Emphasis changes a line's weight as well as its colour, so that it shows in greyscale print. */

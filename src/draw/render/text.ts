@@ -122,6 +122,11 @@ export function textTitle(title: string, { width = 80, ascii }: TextOptions = {}
   return `${wrapped(glyphs.text(title).split(' '), ' ', width).join('\n')}\n\n`;
 }
 
+/** Wraps a text, which may contain the user's words, into lines of at most `width`. */
+export function textParagraph(content: string, width: number): readonly string[] {
+  return wrapped(wordsOf(UNICODE.text(content)), ' ', width);
+}
+
 /** Wraps words into lines of at most `width`. A longer word gets a line of its own. */
 function wrapped(words: readonly string[], space: string, width: number): readonly string[] {
   const sized = words.map((word) => ({ word, width: stringWidth(word) }));

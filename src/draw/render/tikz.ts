@@ -141,11 +141,12 @@ class Writer {
   }
 
   /** Text is scaled from ten points, so its size does not depend on the document. */
-  #text({ at, anchor, text, size }: TextItem, style: string): string {
+  #text({ at, anchor, text, size, role }: TextItem, style: string): string {
     const side = { start: 'mid west', middle: 'mid', end: 'mid east' }[anchor];
     const scale = decimal((size * UNIT * this.scale) / 10);
     const middle = point({ x: at.x, y: at.y + 0.1 * size });
-    return `\\node[${style},anchor=${side},scale=${scale}] at ${middle} {${tex(text)}};`;
+    const content = role === 'bold' ? `\\textbf{${tex(text)}}` : tex(text);
+    return `\\node[${style},anchor=${side},scale=${scale}] at ${middle} {${content}};`;
   }
 
   #style(item: SimpleItem, { pen, fill, width = 1, dash }: ItemLook): string {
