@@ -2,15 +2,24 @@ import type { DrawnGraph } from '../../draw/graph/drawn-graph.js';
 import type { Ring } from '../../draw/layout/ring.js';
 import type { ChainOutline } from '../../draw/model/outline.js';
 import type { Picture } from '../../draw/model/picture.js';
+import type { PhaseDiagram } from '../../draw/phases/phase-diagram.js';
 import type { SlotTables } from '../../draw/slots/slot-tables.js';
 import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 
 /** Everything that can be written in all diagram formats. */
-export type Drawable = Picture | ChainOutline | Ring | SlotTables | ConfigurationTree | DrawnGraph;
+export type Drawable =
+  | Picture
+  | ChainOutline
+  | Ring
+  | SlotTables
+  | ConfigurationTree
+  | DrawnGraph
+  | PhaseDiagram;
 
 /** Removes the sentences below a figure, for a document that has its own caption. */
 export function withoutCaption(drawn: Drawable): Drawable {
   if ('cells' in drawn) return withoutRemarks(drawn);
+  if ('lanes' in drawn) return { ...drawn, caption: undefined };
   if ('levels' in drawn || 'component' in drawn) return { ...drawn, caption: '' };
   if (!('windows' in drawn)) return drawn;
   return { ...drawn, windows: drawn.windows.map((window) => ({ ...window, note: '' })) };

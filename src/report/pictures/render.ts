@@ -9,6 +9,9 @@ import { outlineSlides, pictureSlides } from '../../draw/layout/slides.js';
 import { titled } from '../../draw/layout/title.js';
 import type { ChainOutline } from '../../draw/model/outline.js';
 import type { Picture } from '../../draw/model/picture.js';
+import { type PhaseDiagram, renameLanes } from '../../draw/phases/phase-diagram.js';
+import { phaseFigure, phaseSlides } from '../../draw/phases/phase-figure.js';
+import { phaseText } from '../../draw/phases/phase-text.js';
 import { beamer } from '../../draw/render/beamer.js';
 import { mermaid, mermaidOutline, mermaidRing, mermaidTitle } from '../../draw/render/mermaid.js';
 import { svg } from '../../draw/render/svg.js';
@@ -64,7 +67,7 @@ export type { Drawable };
 export function render(original: Drawable, given: Rendering): string {
   const captioned = given.caption === false ? withoutCaption(original) : original;
   const drawn = given.title === undefined ? captioned : withoutTitle(captioned);
-  const own = 'cells' in drawn && drawn.showsTitle ? drawn.title : undefined;
+  const own = 'lanes' in drawn || ('cells' in drawn && drawn.showsTitle) ? drawn.title : undefined;
   const title = given.title ?? (own && given.naming ? renameProcesses(own, given.naming) : own);
   const body = renderBody(drawn, { ...given, title });
   const { format } = given;
@@ -80,6 +83,7 @@ function renderBody(it: Drawable, how: Rendering): string {
   if ('levels' in it) return renderTree(it, how);
   if ('component' in it) return renderGraph(it, how);
   if ('tables' in it) return renderSlots(it, how);
+  if ('lanes' in it) return renderPhases(it, how);
   return 'parts' in it ? renderOutline(it, how) : renderPicture(it, how);
 }
 
@@ -154,6 +158,15 @@ function renderSlots(original: SlotTables, how: Rendering): string {
         how,
       )
     : renderFigure((width) => slotFigure(tables, width), how);
+}
+
+function renderPhases(original: PhaseDiagram, how: Rendering): string {
+  const diagram = renameLanes(original, (it) => renameProcesses(it, how.naming ?? {}));
+  const legend = how.legend !== false;
+  if (how.format === 'text') return phaseText(diagram, { width: charactersOf(how), legend });
+  return how.format === 'beamer'
+    ? slides(diagram.title, () => phaseSlides(diagram, { legend }), how)
+    : renderFigure((width) => phaseFigure(diagram, { width, legend }), how);
 }
 
 function charactersOf({ width }: Rendering): number | undefined {

@@ -1,0 +1,111 @@
+import { flowedRows, padded, stack, textBlock } from '../layout/arrange.js';
+import type { Block, Figure, Item } from '../layout/figure.js';
+import { box, line, text } from '../layout/items.js';
+import { arrow, bar, contradiction, cross } from '../layout/signs.js';
+import { measure } from '../model/label.js';
+import { describePhases, PHASE_KEYS, type PhaseDiagram } from './phase-diagram.js';
+import { PhaseGrid } from './phase-grid.js';
+import { ballotRole, phasePanel, splitColumns } from './phase-panels.js';
+
+interface PhaseOptions {
+  readonly width?: number | undefined;
+  readonly legend: boolean;
+}
+
+/** The default width, and the width of a figure that is still legible on a slide. */
+const [WIDTH, SLIDE] = [1200, 1000];
+
+/** A figure may be this much too wide, and be scaled down, if it then needs fewer panels. */
+const WIDER = 1.25;
+
+const [MARGIN, FONT, NARROWEST_TEXT] = [10, 14, 520];
+
+/** The whole diagram, in panels below each other if it is too wide. */
+export function phaseFigure(diagram: PhaseDiagram, { width, legend }: PhaseOptions): Figure {
+  const grid = new PhaseGrid(diagram);
+  const room = (width ?? WIDTH) - 2 * MARGIN;
+  const [fitting, wider] = [splitColumns(grid, room), splitColumns(grid, WIDER * room)];
+  const split = width !== undefined && wider.length < fitting.length ? wider : fitting;
+  const panels = split.flatMap((it, i) => [...(i > 0 ? [CONTINUED] : []), phasePanel(grid, it)]);
+  const body = stack(panels, 8, 'left');
+  const textWidth = Math.max(body.width, Math.min(room, NARROWEST_TEXT));
+  return framed(diagram, body, remarks(diagram, textWidth, legend));
+}
+
+/** Slides that add one column at a time. A diagram that is too wide continues on a fresh slide. */
+export function phaseSlides(diagram: PhaseDiagram, { legend }: PhaseOptions): readonly Figure[] {
+  const grid = new PhaseGrid(diagram);
+  const split = splitColumns(grid, SLIDE);
+  const width = Math.max(NARROWEST_TEXT, ...split.map((it) => phasePanel(grid, it).width));
+  const below = remarks(diagram, width, legend);
+  return split.flatMap((it) =>
+    Array.from({ length: Math.max(1, it.end - it.first) }, (_, i) =>
+      framed(diagram, phasePanel(grid, it, it.first + i + 1), below),
+    ),
+  );
+}
+
+const CONTINUED: Block = {
+  width: 0,
+  height: 2 * FONT,
+  items: [text({ x: 0, y: 1.5 * FONT }, 'start', 'continued', FONT - 1, 'note')],
+};
+
+function framed(diagram: PhaseDiagram, body: Block, below: readonly Block[]): Figure {
+  return {
+    title: diagram.title,
+    get description() {
+      return describePhases(diagram);
+    },
+    stroke: 1,
+    ...padded(stack([body, ...below], 10, 'centre'), MARGIN),
+  };
+}
+
+function remarks(diagram: PhaseDiagram, width: number, legend: boolean): readonly Block[] {
+  const keys = legend ? flowedRows(legendKeys(diagram), width, FONT / 2) : [];
+  return [
+    ...(keys.length > 0 ? [stack(keys, 2, 'centre')] : []),
+    ...(diagram.caption ? [textBlock(diagram.caption, width, FONT + 1, 'caption')] : []),
+  ];
+}
+
+const [LEFT, MIDDLE, RIGHT] = [
+  { x: 0, y: 10 },
+  { x: 13, y: 10 },
+  { x: 26, y: 10 },
+];
+
+/** With more ballots than this, colours repeat, and only the boxes name the ballots. */
+const MOST_BALLOTS = 6;
+
+/** A key for each symbol that the diagram uses. */
+function legendKeys({ ballots, steps, messages }: PhaseDiagram): readonly Block[] {
+  const used = [...ballots.keys()].filter((i) => steps.some(({ ballot }) => ballot === i));
+  const has = (kind: string): boolean =>
+    steps.some((it) => it.kind === kind) || messages.some((it) => it.fate === kind);
+  const adopting = messages.some((it) => it.fate === 'received' && it.isMarked)
+    ? arrow(LEFT, RIGHT, 'changed')
+    : box(MIDDLE, 22, 12, 3, 'marker');
+  const keys = [
+    ...(used.length > MOST_BALLOTS ? [] : used).map((i) =>
+      key(`ballot ${ballots[i]} (@${ballots[i]})`, box(MIDDLE, 22, 14, 3, ballotRole(i))),
+    ),
+    steps.some(({ details }) => details.some((it) => it.isMarked)) &&
+      key(PHASE_KEYS.marked, adopting),
+    has('arrival') && key(PHASE_KEYS.arrival, arrow(LEFT, RIGHT, 'muted')),
+    has('lost') && key('lost', line(LEFT, RIGHT, 'lost'), bar(RIGHT, 6)),
+    has('in transit') && key('in transit', arrow(LEFT, RIGHT, 'muted', 'more')),
+    has('crash') && key('crash', cross(MIDDLE, 5)),
+    steps.some((it) => it.violates) &&
+      key(PHASE_KEYS.violation, contradiction({ at: MIDDLE, width: 22, height: 14 })),
+    used.length > MOST_BALLOTS && key(PHASE_KEYS.ballot),
+  ];
+  return keys.filter((it) => it !== false);
+}
+
+function key(words: string, ...items: readonly Item[]): Block {
+  const x = items.length > 0 ? RIGHT.x + 6 : 0;
+  const label = text({ x, y: MIDDLE.y }, 'start', words, FONT, 'note');
+  return { width: x + measure(words, FONT), height: 2 * MIDDLE.y, items: [...items, label] };
+}
