@@ -45,5 +45,5 @@ function violatingRun(broken: BreakableRule) {
     explore(usualInstance(broken), { limit: MOST_STATES, symmetry: true }),
   );
   if (!isViolated(exploration)) throw new Error(`${broken} does not lead to a violation`);
-  return counterexampleRun(exploration);
+  return counterexampleRun(exploration).run;
 }

@@ -1,4 +1,3 @@
-import type { Run } from '../../events/run.js';
 import type { Model } from '../../kernel/model/model.js';
 import { grouped, groupedCount } from '../../text/count.js';
 import { CommandError } from './command-error.js';
@@ -14,7 +13,7 @@ const MOST_CHAIN_MESSAGES = 2_500_000;
 
 /** Throws CommandError if the run is too large to draw this many times. */
 export function assertDrawable(
-  { messages }: Run,
+  { messages }: { readonly messages: readonly unknown[] },
   pictures = 1,
   hint = 'use --format json, which has no size limit',
 ): void {

@@ -36,7 +36,8 @@ const GROUPS: Readonly<Record<string, string>> = {
     --no-marks --blank draw:--messages run:--messages refute:--messages --no-decisions
     story:--slots --table`,
   'Output options:': `--output --format --export --reporter --json --force --why --verbose
-    --hints --all --steps --outcomes --chain --process`,
+    --hints --all --steps --outcomes --chain --process story:--messages explore:--messages
+    duel:--messages trace:--messages`,
 };
 
 /** A help page with fewer options than this is easier to read as one list. */

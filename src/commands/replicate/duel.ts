@@ -1,15 +1,16 @@
 import { duel, type Lasso, LONGEST } from '../../replication/search/duel.js';
 import type { Answer } from '../../report/answer.js';
-import { FIGURE_FORMATS } from '../../report/pictures/render.js';
-import { duelPicture, duelRun, duelText } from '../../report/replication/duel.js';
+import { type Drawable, FIGURE_FORMATS } from '../../report/pictures/render.js';
+import { duelRun, duelText } from '../../report/replication/duel.js';
+import type { MessagesChoice } from '../../report/replication/picture.js';
 import { usageError } from '../framework/command-error.js';
-import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
 import { numberBetween } from '../options/number.js';
 import { withPicture } from '../options/picture.js';
 import { assertLeaders, fillOption, leadersOption, serversOption } from './cluster-options.js';
+import { messageFigure, messagesOption } from './figure.js';
 
 const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
@@ -40,31 +41,25 @@ export const declareDuel: Declare = (replicate, context, answering) => {
       'give up after this many actions',
       numberBetween(1, LONGEST),
       LONGEST,
-    );
+    )
+    .addOption(messagesOption());
   withPicture(withExamples(ofCluster, EXAMPLES), FORMATS)
     .addHelpText('after', HELP)
     .action(
-      answering(async ({ servers, leaders, fill, limit }) => {
+      answering(async ({ servers, leaders, fill, limit, messages }) => {
         assertLeaders(leaders, servers);
         const cluster = { servers, leaders, slots: undefined, fill, broken: undefined };
         const task = { doing: 'tried', unit: 'actions' };
         const lasso = await perform(context, task, duel(cluster, limit));
-        return lasso === undefined ? noLoop(limit) : answerTo(lasso);
+        return lasso === undefined ? noLoop(limit) : answerTo(lasso, { messages });
       }),
     );
 };
 
-function answerTo(lasso: Lasso): Answer {
-  const drawable = (): Lasso => {
-    assertDrawable(duelRun(lasso));
-    return lasso;
-  };
-  return {
-    outcome: 'holds',
-    text: () => duelText(drawable()),
-    data: lasso,
-    picture: () => duelPicture(drawable()),
-  };
+function answerTo(lasso: Lasso, choice: MessagesChoice): Answer {
+  const picture = (): Drawable =>
+    messageFigure(duelRun(lasso), { title: 'Leaders that pre-empt each other' }, choice);
+  return { outcome: 'holds', text: () => duelText(lasso, picture()), data: lasso, picture };
 }
 
 /** The answer if the search gives up. An infinite schedule may still exist. */

@@ -6,18 +6,17 @@ import { formatTrace, traceOf } from '../../replication/trace/trace-of.js';
 import type { Answer } from '../../report/answer.js';
 import { FIGURE_FORMATS } from '../../report/pictures/render.js';
 import {
-  counterexampleName,
+  counterexampleAccount,
   counterexampleRun,
   explorationText,
   isViolated,
   type Violated,
 } from '../../report/replication/exploration.js';
 import { explorationFinding } from '../../report/replication/findings.js';
-import { runPicture } from '../../report/replication/picture.js';
+import type { MessagesChoice } from '../../report/replication/picture.js';
 import { violationWords } from '../../report/replication/words.js';
 import { jsonDocument } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
-import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
@@ -25,6 +24,7 @@ import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
 import { instanceCommand, instanceOf } from './cluster-options.js';
+import { messageFigure, messagesOption } from './figure.js';
 
 const FORMATS = ['text', 'json', ...FIGURE_FORMATS, 'story', 'trace'] as const;
 
@@ -49,7 +49,8 @@ export const declareExplore: Declare = (replicate, context, answering) => {
       'Checks safety in every reachable state of a small Multi-Paxos instance. The network may ' +
         'delay, lose, duplicate and reorder messages. If safety is violated, shows a shortest ' +
         'counterexample.',
-    );
+    )
+    .addOption(messagesOption());
   withPicture(withExamples(ofInstance, EXAMPLES), FORMATS)
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
@@ -57,28 +58,25 @@ export const declareExplore: Declare = (replicate, context, answering) => {
       answering(async (options) => {
         const task = { doing: 'visited', unit: 'states' };
         const exploration = await perform(context, task, explore(instanceOf(options), options));
-        return answerTo(exploration, formatOf(FORMATS, options));
+        return answerTo(exploration, formatOf(FORMATS, options), options);
       }),
     );
 };
 
 /** Formats other than text and JSON write the counterexample. */
-function answerTo(exploration: Exploration, format: string): Answer {
+function answerTo(exploration: Exploration, format: string, choice: MessagesChoice): Answer {
   const violated = (): Violated => {
     if (isViolated(exploration)) return exploration;
     throw usageError(`no violation was found, so there is nothing to write as ${format}`);
   };
   return {
     outcome: OUTCOMES[exploration.outcome.kind],
-    text: ({ style }) => explorationText(exploration, style),
+    text: ({ style }) => explorationText(exploration, style, choice),
     // The first release called this field `places`.
     data: { ...exploration, places: exploration.localStates },
     findings: [explorationFinding(exploration)],
-    picture: () => {
-      const run = counterexampleRun(violated());
-      assertDrawable(run);
-      return runPicture(run, counterexampleName(violated()));
-    },
+    picture: () =>
+      messageFigure(counterexampleRun(violated()), counterexampleAccount(violated()), choice),
     documents: { story: () => storyTo(violated()), trace: () => traceTo(violated()) },
   };
 }

@@ -2,31 +2,33 @@ import { Option } from '@commander-js/extra-typings';
 import { lastSlot } from '../../replication/protocol/server.js';
 import { playStory } from '../../replication/story/play-story.js';
 import { readStory } from '../../replication/story/read-story.js';
-import { runOf } from '../../replication/story/run-of.js';
+import { recordStory } from '../../replication/story/run-of.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import type { Answer } from '../../report/answer.js';
 import { FIGURE_FORMATS } from '../../report/pictures/render.js';
 import { storyFinding } from '../../report/replication/findings.js';
+import type { MessagesChoice } from '../../report/replication/picture.js';
 import { changingSteps } from '../../report/replication/slot-grid.js';
 import { storyData, storyText } from '../../report/replication/story.js';
-import { storyPicture } from '../../report/replication/story-picture.js';
+import { storyAccount } from '../../report/replication/story-account.js';
 import { slotsByEvent, slotsByStage } from '../../report/replication/story-slots.js';
 import { count, groupedCount } from '../../text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { type InputFile, openFor, sourceName } from '../framework/input.js';
 import type { Declare, Form } from '../framework/question.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
+import { messageFigure, messagesOption } from './figure.js';
 import { slotsAnswer, tableOption } from './slots.js';
 
 const FORMATS = ['text', 'json', ...FIGURE_FORMATS] as const;
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Narrate how a new leader fills gaps', 'new story | sameview replicate -'],
-  ['Draw its messages', 'new story | sameview replicate - -o messages.svg'],
+  ['Draw its phases on one slide', 'new story | sameview replicate - -o story.svg'],
+  ['Draw every message', 'new story | sameview replicate - --messages all -o messages.svg'],
   [
     "Draw the slot tables of a broken protocol's counterexample",
     'replicate explore --break own-value --format story | sameview replicate - --slots',
@@ -55,6 +57,7 @@ export const declareStory: Declare = (replicate, context, answering) => {
       ]),
     )
     .addOption(tableOption())
+    .addOption(messagesOption().conflicts('slots'))
     .option(
       '--outcomes',
       'list the values that can still be chosen, starting from the initial state',
@@ -74,7 +77,7 @@ export const declareStory: Declare = (replicate, context, answering) => {
     );
 };
 
-interface StoryOptions extends Form {
+interface StoryOptions extends Form, MessagesChoice {
   readonly format?: (typeof FORMATS)[number];
   readonly output: string;
   readonly steps?: boolean | undefined;
@@ -98,20 +101,19 @@ interface PlayedStory {
 function answerTo(
   { story, found }: PlayedStory,
   source: string,
-  { steps = false, outcomes = false }: StoryOptions,
+  { steps = false, outcomes = false, messages }: StoryOptions,
 ): Answer {
   return {
     outcome: found.violation === undefined ? 'holds' : 'fails',
     text: ({ style }) => {
       if (steps) assertShort(found);
-      return storyText(story, found, { steps, outcomes, style });
+      return storyText(story, found, { steps, outcomes, style, messages });
     },
     data: storyData(story, found),
     findings: [storyFinding(source, found)],
     picture: () => {
-      const run = runOf(story, found);
-      assertDrawable(run);
-      return storyPicture(story, found, run);
+      const recording = recordStory(story, found).recording();
+      return messageFigure(recording, storyAccount(story, found), { messages });
     },
   };
 }

@@ -3,15 +3,14 @@ import { refused } from '../../input/diagnostic.js';
 import { judgeTrace } from '../../replication/trace/check.js';
 import { type RecordedTrace, recordTrace } from '../../replication/trace/recorded-trace.js';
 import type { Answer } from '../../report/answer.js';
-import { renamePicture } from '../../report/pictures/naming.js';
 import { FIGURE_FORMATS } from '../../report/pictures/render.js';
-import { runPicture } from '../../report/replication/picture.js';
+import type { MessagesChoice } from '../../report/replication/picture.js';
 import { changingSteps } from '../../report/replication/slot-grid.js';
 import { traceAnswer } from '../../report/replication/trace-answer.js';
 import { traceSlots } from '../../report/replication/trace-slots.js';
+import { traceEventWords } from '../../report/replication/words.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { openFile } from '../framework/input.js';
 import { otherCommand } from '../framework/other-command.js';
@@ -19,6 +18,7 @@ import type { Declare, Form } from '../framework/question.js';
 import { withPicture } from '../options/picture.js';
 import { headerIn, headerOption } from '../options/trace.js';
 import { reporterOption } from '../reporters/report.js';
+import { messageFigure, messagesOption } from './figure.js';
 import { slotsAnswer } from './slots.js';
 
 const EXAMPLES: readonly HelpExample[] = [
@@ -64,13 +64,14 @@ export const declareTrace: Declare = (replicate, context, answering) => {
         'reporter',
       ),
     )
+    .addOption(messagesOption().conflicts('slots'))
     .addOption(reporterOption());
   withPicture(withExamples(ofTrace, EXAMPLES), FORMATS)
     .addHelpText('after', HELP)
     .action(answering((path, options) => answerTo(context, path, options)));
 };
 
-interface TraceOptions extends Form {
+interface TraceOptions extends Form, MessagesChoice {
   readonly header?: string | undefined;
   readonly parser?: readonly string[] | undefined;
   readonly slots?: boolean | undefined;
@@ -124,7 +125,10 @@ function drawing(trace: RecordedTrace, title: string, options: TraceOptions): An
         : [history.steps.length - 1];
     return { outcome, ...slotsAnswer(history, shown, options) };
   }
-  const { run, names } = trace.run;
-  assertDrawable(run, 1, 'draw only the first lines of the log, or use --slots');
-  return { outcome, picture: () => renamePicture(runPicture(run, title), { processes: names }) };
+  const hint = 'draw only the first lines of the log, or use --slots';
+  const caption =
+    trace.wrong && `The diagram ends before this invalid event: ${traceEventWords(trace.wrong)}.`;
+  const account = { title, caption, names: trace.run.names };
+  const figure = messageFigure(trace.recording, account, options, hint);
+  return { outcome, picture: () => figure };
 }

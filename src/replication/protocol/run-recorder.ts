@@ -1,21 +1,45 @@
 import { addToGroup } from '../../collections/groups.js';
 import type { Message as Arrow, Event, Run } from '../../events/run.js';
-import type { PrepareEvent, TraceEvent } from '../trace/event.js';
+import type { BallotName, PrepareEvent, TraceEvent } from '../trace/event.js';
 import { traceEventOf } from '../trace/trace-of.js';
 import type { Cluster } from './cluster.js';
 import { shortValue } from './command.js';
-import type { PaxosMessage } from './message.js';
+import type { PaxosMessage, Vote } from './message.js';
 import { messageLabel, prepareLabel, promiseLabel, valueLabel } from './message-label.js';
 import type { PaxosEvent } from './reaction.js';
 import type { Server } from './server.js';
 import { type Action, serverOf, step, type Transition } from './step.js';
+
+/** A run, with what its messages and steps mean in the protocol. */
+export interface Recording {
+  readonly run: Run;
+  /** The topic of each of the run's messages. */
+  readonly topics: readonly Topic[];
+  /** What the servers did, in order. The times are those of the run's events. */
+  readonly acts: readonly TimedAct[];
+}
+
+/** A message's kind and ballot. A notification of a chosen value has no ballot. */
+export interface Topic {
+  readonly kind: PaxosMessage['kind'];
+  readonly ballot?: BallotName | undefined;
+}
+
+interface TimedAct {
+  readonly server: number;
+  readonly time: number;
+  readonly event: RecordedEvent;
+}
+
+/** `lead` means that a simulated leader completes phase 1, but has nothing to propose yet. */
+export type RecordedEvent = TraceEvent | { readonly event: 'lead'; readonly ballot: BallotName };
 
 /** Replays actions in order. Returns each transition, and the whole sequence as a run. */
 export function replay(
   cluster: Cluster,
   start: readonly Server[],
   actions: readonly Action[],
-): { readonly steps: readonly Transition[]; readonly run: Run } {
+): Recording & { readonly steps: readonly Transition[] } {
   const recorder = new RunRecorder(start.length);
   let servers = start;
   const steps = actions.map((action) => {
@@ -24,12 +48,13 @@ export function replay(
     servers = after.servers;
     return after;
   });
-  return { steps, run: recorder.run() };
+  return { steps, ...recorder.recording() };
 }
 
 /** A send event. Later events may add more messages to it. */
 interface Sending {
   readonly from: number;
+  readonly topic: Topic;
   readonly label: string | undefined;
   readonly time: number;
   readonly sent: Event[];
@@ -44,6 +69,8 @@ const DOWN = 'down';
 export class RunRecorder {
   readonly #logs: readonly (readonly Event[])[][];
   readonly #arrows: Arrow[] = [];
+  readonly #topics: Topic[] = [];
+  readonly #acts: TimedAct[] = [];
   /** By message content: the latest send event, and the numbers of the copies in transit. */
   readonly #sendings = new Map<string, Sending>();
   readonly #underway = new Map<string, number[]>();
@@ -53,6 +80,8 @@ export class RunRecorder {
   readonly #proposals = new Map<string, string>();
   /** The latest logged "prepare" for each ballot, and for each ballot in a slot that it lists. */
   readonly #prepares = new Map<string, string>();
+  /** Each simulated server's ballot, while it leads in phase 2. */
+  readonly #leading = new Map<number, number | undefined>();
   readonly #steps: (readonly number[])[] = [];
   #time = 0;
 
@@ -73,6 +102,10 @@ export class RunRecorder {
     return { events, messages: this.#arrows };
   }
 
+  recording(): Recording {
+    return { run: this.run(), topics: this.#topics, acts: this.#acts };
+  }
+
   /** The number of events at each server at the end of each completed step. */
   lengths(): readonly (readonly number[])[] {
     const sums = this.#logs.map((log) => {
@@ -90,14 +123,28 @@ export class RunRecorder {
   /**
    * Records an action whose messages are known. A message delivered twice is drawn as sent twice.
    */
-  record(action: Action, { sent, events }: Transition): void {
+  record(action: Action, { servers, sent, events }: Transition): void {
     const server = serverOf(action);
     if (action.kind === 'deliver') this.#ensureSent(action.message);
     this.#time++;
     if (action.kind === 'deliver') this.#receive(server, JSON.stringify(action.message));
     if (events[0]?.kind === 'campaign') this.#add(server, { kind: 'compute' });
-    for (const event of events) this.#mark(server, traceEventOf(event));
+    for (const event of events) {
+      // A leader may already have accepted its own proposals, which its promise did not report.
+      const isEarlier = ({ ballot }: Vote): boolean => 'slots' in event && ballot < event.ballot;
+      const votes = event.kind === 'promise' ? servers[server]!.votes.filter(isEarlier) : [];
+      this.#mark(server, traceEventOf(event, votes));
+    }
     for (const message of sent) this.#post(message, labelOf(message, events));
+    this.#noteLeading(servers[server]!, events);
+  }
+
+  #noteLeading({ id, leading }: Server, events: readonly PaxosEvent[]): void {
+    const ballot = leading?.phase === 2 ? leading.ballot : undefined;
+    const isNew = ballot !== undefined && ballot !== this.#leading.get(id);
+    if (isNew && events.length === 0)
+      this.#acts.push({ server: id, time: this.#time, event: { event: 'lead', ballot } });
+    this.#leading.set(id, ballot);
   }
 
   /** Marks one copy of a message as lost. */
@@ -116,7 +163,8 @@ export class RunRecorder {
 
   #post(message: PaxosMessage, label: string | undefined): void {
     const key = JSON.stringify(message);
-    this.#offer(message.from, key, label);
+    const ballot = 'ballot' in message ? message.ballot : undefined;
+    this.#offer(message.from, key, { kind: message.kind, ballot }, label);
     this.#send(key, message.to);
     if (!this.#originals.has(key)) this.#originals.set(key, this.#sendings.get(key)!);
   }
@@ -131,12 +179,13 @@ export class RunRecorder {
     if (it.event === 'prepare') this.#prepare(server, ballot, it);
     else if (it.event === 'promise') {
       const label = promiseLabel(it.ballot, it.accepted ?? []);
-      this.#answer(server, this.#prepareFor(ballot, it.slots?.[0]), label);
+      this.#answer(server, this.#prepareFor(ballot, it.slots?.[0]), 'promise', label);
     } else if (it.event === 'accept')
-      this.#answer(server, slot + ballot, `accepted ${valueLabel(it)}`);
+      this.#answer(server, slot + ballot, 'accepted', `accepted ${valueLabel(it)}`);
     else if (it.event === 'propose') {
       this.#collect(server, this.#prepareFor(ballot, it.slot));
-      this.#offer(server, slot + ballot, `accept ${valueLabel(it)}`);
+      const topic = { kind: 'accept', ballot: it.ballot } as const;
+      this.#offer(server, slot + ballot, topic, `accept ${valueLabel(it)}`);
       this.#proposals.set(`${server} ${slot}`, slot + ballot);
     } else if (it.event === 'chosen') {
       const proposal = this.#proposals.get(`${server} ${slot}`);
@@ -144,7 +193,8 @@ export class RunRecorder {
       else this.#collect(server, proposal);
     }
     this.#mark(server, it);
-    if (it.event === 'chosen' && !this.#sendings.has(slot)) this.#offer(server, slot);
+    if (it.event === 'chosen' && !this.#sendings.has(slot))
+      this.#offer(server, slot, { kind: 'chosen' });
   }
 
   /** If each slot has its own phase 1, several requests can have the same ballot. */
@@ -152,7 +202,7 @@ export class RunRecorder {
     const slots = it.from === undefined ? (it.slots ?? []) : [];
     const key = `prepare ${slots}${ballot}`;
     for (const slot of ['', ...slots]) this.#prepares.set(slot + ballot, key);
-    this.#offer(server, key, prepareLabel(it.ballot));
+    this.#offer(server, key, { kind: 'prepare', ballot: it.ballot }, prepareLabel(it.ballot));
   }
 
   #prepareFor(ballot: string, slot: number | undefined): string {
@@ -160,6 +210,7 @@ export class RunRecorder {
   }
 
   #mark(server: number, it: TraceEvent): void {
+    this.#acts.push({ server, time: this.#time, event: it });
     if (it.event === 'crash') this.#add(server, { kind: 'checkpoint', label: DOWN });
     if (it.event === 'recover') this.#add(server, { kind: 'checkpoint', label: 'up' });
     if (it.event === 'chosen') this.#add(server, { kind: 'decide', value: valueLabel(it) });
@@ -169,17 +220,18 @@ export class RunRecorder {
     this.#logs[server]!.push([{ ...event, time: this.#time }]);
   }
 
-  #offer(from: number, key: string, label?: string): void {
+  #offer(from: number, key: string, topic: Topic, label?: string): void {
     const sent: Event[] = [];
     this.#logs[from]!.push(sent);
-    this.#sendings.set(key, { from, label, time: this.#time, sent });
+    this.#sendings.set(key, { from, topic, label, time: this.#time, sent });
   }
 
   #send(key: string, to: number): void {
     const latest = this.#sendings.get(key)!;
     const original = latest.sent.length > 0 ? this.#originals.get(key) : undefined;
-    const { from, label, time, sent } = original ?? latest;
+    const { from, topic, label, time, sent } = original ?? latest;
     const message = this.#arrows.push({ from, to, lost: false, ...(label && { label }) }) - 1;
+    this.#topics.push(topic);
     sent.push({ kind: 'send', message, time });
     addToGroup(this.#underway, key, message);
   }
@@ -198,10 +250,11 @@ export class RunRecorder {
     return from;
   }
 
-  #answer(server: number, key: string, label: string): void {
+  #answer(server: number, key: string, kind: Topic['kind'], label: string): void {
     const to = this.#receive(server, key);
     if (to === undefined) return;
-    this.#offer(server, `${to} for ${key}`, label);
+    const { ballot } = this.#sendings.get(key)!.topic;
+    this.#offer(server, `${to} for ${key}`, { kind, ballot }, label);
     this.#send(`${to} for ${key}`, to);
   }
 

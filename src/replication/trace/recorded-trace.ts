@@ -1,7 +1,7 @@
 import type { NamedRun } from '../../events/named-run.js';
 import { type Invalid, refused } from '../../input/diagnostic.js';
 import type { TextSource } from '../../input/input.js';
-import { RunRecorder } from '../protocol/run-recorder.js';
+import { type Recording, RunRecorder } from '../protocol/run-recorder.js';
 import { newReader, type TraceVerdict, verdictOf } from './check.js';
 import type { TraceEvent } from './event.js';
 import type { RaftHistory } from './raft/history.js';
@@ -12,6 +12,8 @@ export interface RecordedTrace {
   readonly kind: 'recorded';
   readonly verdict: Extract<TraceVerdict, { kind: 'accepted' | 'rejected' }>;
   readonly run: NamedRun;
+  /** The same run, with what its messages and steps mean. */
+  readonly recording: Recording;
   /** Each event, with the number of run events that each server has had by then. */
   readonly steps: readonly { readonly event: TraceEvent; readonly kept: readonly number[] }[];
   /** The Multi-Paxos event that violates a rule. */
@@ -34,22 +36,23 @@ export async function recordTrace(
     const wrong = halt && { wrong: halt.event as TraceEvent };
     // A violation can come to light after later events have been checked.
     const before = kept.slice(0, verdict.summary?.events);
-    return { kind: 'recorded', verdict, ...recording(header!.servers, before), ...wrong };
+    return { kind: 'recorded', verdict, ...recorded(header!.servers, before), ...wrong };
   }
   if (history?.state !== undefined) {
     const names = [...history.state.servers.keys()];
-    return { kind: 'recorded', verdict, ...recording(names, []), raft: history };
+    return { kind: 'recorded', verdict, ...recorded(names, []), raft: history };
   }
   if (verdict.kind === 'accepted') throw new Error('a trace was read that has no header');
   return refused(verdict.diagnostic);
 }
 
-function recording(names: readonly string[], events: readonly TraceEvent[]) {
+function recorded(names: readonly string[], events: readonly TraceEvent[]) {
   const recorder = new RunRecorder(names.length);
   for (const event of events) {
     if ('server' in event) recorder.infer(names.indexOf(event.server), event);
     recorder.endStep();
   }
   const steps = recorder.lengths().map((kept, i) => ({ event: events[i]!, kept }));
-  return { run: { run: recorder.run(), names }, steps };
+  const recording = recorder.recording();
+  return { run: { run: recording.run, names }, recording, steps };
 }

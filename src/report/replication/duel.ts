@@ -1,11 +1,10 @@
-import type { Picture } from '../../draw/model/picture.js';
-import type { Run } from '../../events/run.js';
+import type { Recording } from '../../replication/protocol/run-recorder.js';
 import type { Lasso } from '../../replication/search/duel.js';
-import { renderPicture } from '../pictures/render.js';
-import { delivered, replayed, runPicture } from './picture.js';
+import { type Drawable, render } from '../pictures/render.js';
+import { delivered, replayed } from './picture.js';
 
 /** Describes an infinite schedule: its prefix and loop, what it demonstrates, and a diagram. */
-export function duelText(lasso: Lasso): string {
+export function duelText(lasso: Lasso, picture: Drawable): string {
   const { cluster, start, prefix, loop, shift } = lasso;
   const lines = replayed(cluster, start.servers, [...prefix, ...loop]).lines(5);
   const [before, repeated] = [lines.slice(0, prefix.length), lines.slice(prefix.length)];
@@ -18,14 +17,10 @@ By the FLP result, no deterministic algorithm solves consensus in an asynchronou
 one process may crash. Paxos is always safe, so it cannot always be live. Random back-off and
 leader leases make schedules like this one unlikely.
 
-${renderPicture(duelPicture(lasso), { format: 'text' })}`;
-}
-
-export function duelPicture(lasso: Lasso): Picture {
-  return runPicture(duelRun(lasso), 'Leaders that pre-empt each other');
+${render(picture, { format: 'text' })}`;
 }
 
 /** The prefix and one iteration of the loop. */
-export function duelRun({ cluster, start, prefix, loop }: Lasso): Run {
-  return delivered(replayed(cluster, start.servers, [...prefix, ...loop]).run);
+export function duelRun({ cluster, start, prefix, loop }: Lasso): Recording {
+  return delivered(replayed(cluster, start.servers, [...prefix, ...loop]).recording);
 }

@@ -1,13 +1,14 @@
-import type { Run } from '../../events/run.js';
 import { type Instance, startOf } from '../../replication/protocol/instance.js';
 import { BREAKABLE_RULES } from '../../replication/protocol/rule.js';
+import type { Recording } from '../../replication/protocol/run-recorder.js';
 import type { Action } from '../../replication/protocol/step.js';
 import type { Exploration } from '../../replication/search/explore.js';
 import type { ScheduleTotals } from '../../replication/search/schedule.js';
 import type { Liveness } from '../../replication/search/stable-leader.js';
 import { count, grouped, groupedCount } from '../../text/count.js';
 import type { Style } from '../style.js';
-import { delivered, replayed, smallPicture } from './picture.js';
+import type { Account } from './phases/phase-picture.js';
+import { delivered, type MessagesChoice, replayed, smallPicture } from './picture.js';
 import { instanceWords, SAFETY_WORDS, violationWords } from './words.js';
 
 /** An exploration that has found a state in which safety is violated. */
@@ -16,9 +17,15 @@ export type Violated = Exploration & {
 };
 
 /** The verdict of an exploration, followed by a shortest counterexample if there is one. */
-export function explorationText(exploration: Exploration, style: Style): string {
+export function explorationText(
+  exploration: Exploration,
+  style: Style,
+  choice: MessagesChoice,
+): string {
   const verdict = `${conclusion(exploration, style)}\n${instanceText(exploration.instance)}`;
-  return isViolated(exploration) ? `${verdict}\n${counterexampleText(exploration)}` : verdict;
+  return isViolated(exploration)
+    ? `${verdict}\n${counterexampleText(exploration, choice)}`
+    : verdict;
 }
 
 export function isViolated(exploration: Exploration): exploration is Violated {
@@ -26,25 +33,30 @@ export function isViolated(exploration: Exploration): exploration is Violated {
 }
 
 /** A shortest run to a violation. */
-export function counterexampleRun({ instance, outcome }: Violated): Run {
-  const { run } = replayed(instance.cluster, startOf(instance), outcome.actions);
-  return delivered(run, { keepSteps: true });
+export function counterexampleRun({ instance, outcome }: Violated): Recording {
+  const { recording } = replayed(instance.cluster, startOf(instance), outcome.actions);
+  return delivered(recording, { keepSteps: true });
 }
 
-export function counterexampleName({ instance, outcome }: Violated): string {
-  return `${instance.cluster.broken ?? 'Multi-Paxos'}: ${violationWords(outcome.violation)}`;
+export function counterexampleAccount({ instance, outcome: { violation } }: Violated): Account {
+  const title = `Multi-Paxos violates ${violationWords(violation)}`;
+  return { title, caption: brokenRule(instance), violation };
 }
 
 /** Describes the instance and the rule that its servers break. */
 function instanceText(instance: Instance): string {
-  const { broken } = instance.cluster;
-  const rule = broken ? `Broken rule: ${broken} (${BREAKABLE_RULES[broken]}).\n` : '';
-  return `Instance: ${instanceWords(instance)}.\n${rule}`;
+  const rule = brokenRule(instance);
+  return `Instance: ${instanceWords(instance)}.\n${rule ? `${rule}\n` : ''}`;
 }
 
-function counterexampleText(exploration: Violated): string {
+function brokenRule({ cluster: { broken } }: Instance): string | undefined {
+  return broken && `Broken rule: ${broken} (${BREAKABLE_RULES[broken]}).`;
+}
+
+function counterexampleText(exploration: Violated, choice: MessagesChoice): string {
   const { instance, outcome } = exploration;
-  const picture = smallPicture(counterexampleRun(exploration), counterexampleName(exploration));
+  const account = counterexampleAccount(exploration);
+  const picture = smallPicture(counterexampleRun(exploration), account, choice);
   return `Counterexample:\n${actionList(instance, outcome.actions)}${picture}`;
 }
 

@@ -1,20 +1,45 @@
 import { type Picture, single } from '../../draw/model/picture.js';
+import type { PhaseDiagram } from '../../draw/phases/phase-diagram.js';
 import { fates } from '../../events/fates.js';
 import type { Event, Run } from '../../events/run.js';
 import type { Cluster } from '../../replication/protocol/cluster.js';
-import { replay } from '../../replication/protocol/run-recorder.js';
+import { type Recording, replay } from '../../replication/protocol/run-recorder.js';
 import type { Server } from '../../replication/protocol/server.js';
 import type { Action } from '../../replication/protocol/step.js';
-import { renderPicture } from '../pictures/render.js';
+import { renamePicture } from '../pictures/naming.js';
+import { render } from '../pictures/render.js';
+import { type Account, phasePicture } from './phases/phase-picture.js';
 import { transitionWords } from './words.js';
 
-/** Maximum number of messages in a text diagram that accompanies a report. */
+/** Whether a diagram has one arrow per phase and receiver (the default), or every message. */
+export interface MessagesChoice {
+  readonly messages?: 'phases' | 'all' | undefined;
+}
+
+/** The diagram of a Multi-Paxos run. */
+export function messagePicture(
+  recording: Recording,
+  account: Account,
+  { messages }: MessagesChoice,
+): PhaseDiagram | Picture {
+  if (messages !== 'all') return phasePicture(recording, account);
+  const picture = runPicture(recording.run, account.title, account.caption);
+  return account.names ? renamePicture(picture, { processes: account.names }) : picture;
+}
+
+/** Maximum number of arrows in a text diagram that accompanies a report. */
 const MAX_IN_TEXT = 24;
 
-/** A text diagram to print below a report, or nothing if the run is too large. */
-export function smallPicture(run: Run, name: string): string {
-  if (run.messages.length === 0 || run.messages.length > MAX_IN_TEXT) return '';
-  return `\n${renderPicture({ ...runPicture(run, name), notes: [] }, { format: 'text' })}`;
+/** A text diagram to print below a report, or nothing if it is too large. */
+export function smallPicture(
+  recording: Recording,
+  account: Account,
+  choice: MessagesChoice,
+): string {
+  const { messages } = choice.messages === 'all' ? recording.run : phasePicture(recording, account);
+  if (messages.length === 0 || messages.length > MAX_IN_TEXT) return '';
+  const picture = messagePicture(recording, account, choice);
+  return `\n${render(picture, { format: 'text', title: '', caption: false })}`;
 }
 
 /**
@@ -34,11 +59,11 @@ const GLOSSARY =
   'A leader sends prepare, and then accept once a quorum has promised. ' +
   'A server decides when it learns that a quorum has accepted a value.';
 
-/** Replays actions. Returns the run, and one text line per action. */
+/** Replays actions. Returns their recording, and one text line per action. */
 export function replayed(cluster: Cluster, start: readonly Server[], actions: readonly Action[]) {
-  const { steps, run } = replay(cluster, start, actions);
+  const { steps, ...recording } = replay(cluster, start, actions);
   return {
-    run,
+    recording,
     lines: (width: number) =>
       steps.map((it, i) => `${`${i + 1}`.padStart(width)}  ${transitionWords(actions[i]!, it)}\n`),
   };
@@ -48,7 +73,8 @@ export function replayed(cluster: Cluster, start: readonly Server[], actions: re
  * Leaves out the messages that are not delivered. With `keepSteps`, a labelled message stays if
  * none of its copies is delivered, because it shows what its sender has proposed or accepted.
  */
-export function delivered(run: Run, { keepSteps = false } = {}): Run {
+export function delivered(recording: Recording, { keepSteps = false } = {}): Recording {
+  const { run } = recording;
   const outcomes = fates(run);
   const sends = run.events.flat().filter((event) => event.kind === 'send');
   const isReceived = ({ message }: Send): boolean => outcomes[message] === 'received';
@@ -57,7 +83,7 @@ export function delivered(run: Run, { keepSteps = false } = {}): Run {
   const isOnlyTrace = (send: Send): boolean =>
     keepSteps && run.messages[send.message]!.label !== undefined && !visible.has(stepOf(send));
   const isShown = (it: Event): boolean => it.kind !== 'send' || isReceived(it) || isOnlyTrace(it);
-  return { ...run, events: run.events.map((log) => log.filter(isShown)) };
+  return { ...recording, run: { ...run, events: run.events.map((log) => log.filter(isShown)) } };
 }
 
 type Send = Extract<Event, { readonly kind: 'send' }>;

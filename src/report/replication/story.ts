@@ -3,14 +3,14 @@ import { type SlotTextOptions, tableText } from '../../draw/slots/slot-text.js';
 import { shortValue } from '../../replication/protocol/command.js';
 import type { Server } from '../../replication/protocol/server.js';
 import { outcomesOf } from '../../replication/story/outcomes.js';
-import { runOf } from '../../replication/story/run-of.js';
+import { recordStory } from '../../replication/story/run-of.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { count, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import { PLAIN, type Style } from '../style.js';
 import { narrative } from './narrative.js';
-import { smallPicture } from './picture.js';
+import { type MessagesChoice, smallPicture } from './picture.js';
 import { slotTables } from './slot-grid.js';
 import { storyHistory, storyName } from './story-slots.js';
 import { SAFETY_WORDS, storyEventWords, violationWords } from './words.js';
@@ -22,19 +22,21 @@ import { SAFETY_WORDS, storyEventWords, violationWords } from './words.js';
 export function storyText(
   story: Story,
   found: StoryOutcome,
-  { steps, outcomes, style }: StoryStyle,
+  { steps, outcomes, style, messages }: StoryStyle,
 ): string {
   const words = steps ? stepByStep(story, found, style) : narrative(story, found);
   const title = story.title === undefined ? '' : `${visible(story.title)}\n\n`;
+  const account = { title: storyName(story), violation: found.violation };
+  const picture = smallPicture(recordStory(story, found).recording(), account, { messages });
   return (
     `${title}Before:\n${slotTable(story.start, style)}` +
     `${outcomes ? outcomeWords(story.start) : ''}\n${words}\n` +
     `After:\n${slotTable(found.servers, style)}${machineWords(found)}\n` +
-    `${verdict(found, style)}${smallPicture(runOf(story, found), storyName(story))}`
+    `${verdict(found, style)}${picture}`
   );
 }
 
-interface StoryStyle {
+interface StoryStyle extends MessagesChoice {
   readonly steps: boolean;
   readonly outcomes: boolean;
   readonly style: Style;

@@ -13,13 +13,18 @@ import { list } from '../../text/list.js';
 
 /** Formats sorted slots as ranges, as in `1–10, 13 and 15`. */
 export function ranges(slots: readonly number[]): string {
+  return list(slotRanges(slots));
+}
+
+/** The ranges of consecutive slots among sorted slots, such as `1–10` and `13`. */
+export function slotRanges(slots: readonly number[]): readonly string[] {
   const found: { from: number; to: number }[] = [];
   for (const slot of slots) {
     const last = found.at(-1);
     if (last?.to === slot - 1) last.to = slot;
     else found.push({ from: slot, to: slot });
   }
-  return list(found.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`)));
+  return found.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`));
 }
 
 /** Describes the slots that a phase-1 message covers. */

@@ -104,5 +104,7 @@ refuses('replicate simulate', '', [
 test('a counterexample shows a proposal even if no other server receives it', async () => {
   const { stdout } = await sameview('replicate explore --break lowest-ballot --format svg');
   // p0 proposes a1 in ballot 1, where only it accepts the value, and again in ballot 3.
-  expect(stdout.match(/>accept a1</g)).toHaveLength(2);
+  expect(stdout.match(/>accept @[13]</g)).toHaveLength(2);
+  const all = await sameview('replicate explore --break lowest-ballot --format svg --messages all');
+  expect(all.stdout.match(/>accept a1</g)).toHaveLength(2);
 });

@@ -47,8 +47,28 @@ describe('replicate tells a story', () => {
   test.each(['svg', 'tex'])('as a picture: %s', async (ending) => {
     const out = join(folder, `story.${ending}`);
     expect(await sameview(['replicate', SLIDES, '-o', out])).toMatchObject({ exit: 0, stdout: '' });
-    expect(readFileSync(out, 'utf8')).toContain('for slot 16');
+    expect(readFileSync(out, 'utf8')).toContain('slot 16: d2');
   });
+
+  test.each(['text', 'svg', 'tikz', 'beamer'])(
+    '--messages all draws every message as %s',
+    async (format) => {
+      const stdin = JSON.stringify({
+        format: 'sameview/replication',
+        version: 1,
+        servers: 3,
+        steps: [{ campaign: 0 }],
+      });
+      const phases = await sameview(`replicate - --format ${format}`, { stdin });
+      const all = await sameview(`replicate - --format ${format} --messages all`, { stdin });
+      expect(phases.stdout).toContain('prepare @1');
+      expect(all).toMatchObject({
+        exit: 0,
+        stderr: '',
+        stdout: expect.not.stringContaining('prepare @1'),
+      });
+    },
+  );
 });
 
 refuses('replicate story', '', [

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bendsOf } from '../../../src/draw/layout/detour.js';
+import type { Geometry } from '../../../src/draw/layout/geometry.js';
 import { panelsOf } from '../../../src/draw/layout/layout.js';
 import { METRICS } from '../../../src/draw/layout/metrics.js';
 import { along } from '../../../src/draw/layout/plane.js';
@@ -9,52 +10,14 @@ import { timedLanes } from '../../../src/draw/render/lanes.js';
 import { runFault } from '../../../src/events/fault.js';
 import { readRun } from '../../../src/events/format/read.js';
 import { runToJson } from '../../../src/events/format/write.js';
-import { newServers } from '../../../src/replication/protocol/instance.js';
 import { playStory } from '../../../src/replication/story/play-story.js';
 import { runOf } from '../../../src/replication/story/run-of.js';
-import type { Story, StoryEvent, StoryStep } from '../../../src/replication/story/story.js';
-import { storyPicture } from '../../../src/report/replication/story-picture.js';
+import type { StoryEvent } from '../../../src/replication/story/story.js';
+import { runPicture } from '../../../src/report/replication/picture.js';
+import { storyAccount } from '../../../src/report/replication/story-account.js';
 import { law } from '../../law.js';
-import { CLUSTER, played } from '../../replication/setup.js';
-
-const server = fc.nat(2);
-const which = fc.oneof(
-  fc.record({ to: server }),
-  fc.record({ from: server }),
-  fc.record({ kind: fc.constantFrom('prepare', 'promise', 'accept', 'accepted', 'chosen') }),
-);
-const anyStep: fc.Arbitrary<StoryStep> = fc.oneof(
-  { weight: 8, arbitrary: fc.record({ kind: fc.constant('deliver'), which }) },
-  { weight: 1, arbitrary: fc.constant({ kind: 'deliver', which: 'all' } as const) },
-  { weight: 3, arbitrary: fc.record({ kind: fc.constantFrom('lose', 'duplicate'), which }) },
-  { weight: 2, arbitrary: fc.record({ kind: fc.constant('campaign'), server: fc.nat(1) }) },
-  {
-    weight: 4,
-    arbitrary: fc.record({ kind: fc.constantFrom('crash', 'recover', 'resend'), server }),
-  },
-);
-
-/** A story with those of the steps that are possible. */
-function storyOf(steps: readonly StoryStep[]): Story {
-  const start = newServers(CLUSTER, 2);
-  const taken: StoryStep[] = [];
-  const story = {
-    title: undefined,
-    cluster: CLUSTER,
-    start,
-    steps: taken,
-    isRequested: () => true,
-  };
-  for (const step of steps) {
-    taken.push(step);
-    if (playStory(story).impossible) taken.pop();
-  }
-  return story;
-}
-
-const anyStory = fc
-  .array(anyStep, { minLength: 10, maxLength: 40 })
-  .map((steps) => storyOf([{ kind: 'campaign', server: 0 }, ...steps]));
+import { played } from '../../replication/setup.js';
+import { anyStory, TAKEOVER } from './stories.js';
 
 /** What the narrative says about an event, as far as a diagram shows it. */
 function narrated(event: StoryEvent): readonly string[] {
@@ -94,7 +57,7 @@ law([anyStory, fc.constantFrom(400, 900, 100_000)], { numRuns: 400 })(
     const found = playStory(story);
     const run = runOf(story, found);
     expect(runFault(run)).toBeUndefined();
-    const { diagram } = storyPicture(story, found, run).cells[0]!;
+    const { diagram } = runPicture(run, 'story').cells[0]!;
     const expected = found.events.flatMap(narrated);
     const inFigure = panelsOf(diagram, METRICS.full, width).flatMap((panel) =>
       read(diagram, panel.diagram, (it) => {
@@ -112,7 +75,7 @@ law([anyStory, fc.constantFrom(600, 900, 100_000)], { numRuns: 200 })(
   'no message is covered by a box',
   (story, width) => {
     const found = playStory(story);
-    const { diagram } = storyPicture(story, found, runOf(story, found)).cells[0]!;
+    const { diagram } = runPicture(runOf(story, found), 'story').cells[0]!;
     for (const panel of panelsOf(diagram, METRICS.full, width)) {
       const boxes = diagram.rows.flatMap((_, row) => panel.boxesIn(row));
       const points = panel.diagram.arrows.flatMap((it) => {
@@ -130,21 +93,31 @@ law([anyStory, fc.constantFrom(600, 900, 100_000)], { numRuns: 200 })(
   },
 );
 
-const TAKEOVER = [
-  { request: 'a1 x=5', to: 0 },
-  { campaign: 0 },
-  { deliver: { to: 1 } },
-  { deliver: { kind: 'promise' } },
-  { deliver: { kind: 'accept', to: 1 } },
-  { crash: 0 },
-  { request: 'b1 x=7', to: 1 },
-  { campaign: 1 },
-  { deliver: 'all' },
-];
+test('a message that bends around a box in one row stays clear of a tall box in the other', () => {
+  const boxes = [
+    [{ at: { x: 760, y: 145 }, width: 114, height: 78 }],
+    [{ at: { x: 865, y: 243 }, width: 54, height: 35 }],
+  ];
+  const [from, tip] = [
+    { x: 530, y: 145 },
+    { x: 913, y: 243 },
+  ];
+  const geometry = {
+    metrics: METRICS.full,
+    point: () => from,
+    tip: () => tip,
+    boxesIn: (row: number) => boxes[row],
+    y: (row: number) => 145 + 98 * row,
+  };
+  const arrow = { from: { row: 0 }, to: { row: 1 } };
+  const bends = bendsOf(geometry as unknown as Geometry, arrow as Diagram['arrows'][number]);
+  expect(bends.map(({ x }) => Math.round(x))).toEqual([701, 894]);
+});
 
 test('a figure names the messages in words, and says why a new leader keeps a value', async () => {
   const { story, ...found } = await played({ steps: TAKEOVER });
-  const { title, caption, cells } = storyPicture(story, found, runOf(story, found));
+  const { title, caption } = storyAccount(story, found);
+  const { cells } = runPicture(runOf(story, found), title);
   const boxes = cells[0]!.diagram.marks.filter(({ text }) => text);
   const inOrder = boxes.toSorted((a, b) => a.at.column - b.at.column);
   expect(inOrder.slice(0, 9).map(({ at, text }) => `p${at.row} ${text}`)).toEqual([

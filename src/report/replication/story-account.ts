@@ -1,19 +1,26 @@
-import type { Picture } from '../../draw/model/picture.js';
-import type { Run } from '../../events/run.js';
 import { shortValue } from '../../replication/protocol/command.js';
 import type { PaxosEvent } from '../../replication/protocol/reaction.js';
 import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { runPicture } from './picture.js';
+import type { Account } from './phases/phase-picture.js';
 import { ranges, violationWords } from './words.js';
 
-/** The diagram of a story's run, with a title and a caption that say what happens. */
-export function storyPicture(story: Story, found: StoryOutcome, run: Run): Picture {
+/** The title and caption of a story's figure, which say what happens. */
+export function storyAccount(story: Story, found: StoryOutcome): Account {
   const events = found.events.flatMap((it) => (it.kind === 'action' ? it.transition.events : []));
-  const ending = found.violation ? [`This violates ${violationWords(found.violation)}.`] : [];
-  const caption = [...sentencesOf(events), ...ending].join(' ') || undefined;
-  return runPicture(run, story.title ?? titleOf(events, found), caption);
+  const untold = story.title === undefined ? undefined : found.violation;
+  const ending = untold ? [`This violates ${violationWords(untold)}.`] : [];
+  const caption = [...startWords(story), ...sentencesOf(events), ...ending].join(' ') || undefined;
+  return { title: story.title ?? titleOf(events, found), caption, violation: found.violation };
+}
+
+/** The slots that every server knows from the start, which no message mentions. */
+function startWords({ start }: Story): readonly string[] {
+  const known = start.map(({ chosen }) => new Set(chosen.map(({ slot }) => slot)));
+  const slots = [...known[0]!].filter((slot) => known.every((it) => it.has(slot)));
+  if (slots.length === 0) return [];
+  return [`All servers already know ${slotsWords(slots)}.`];
 }
 
 type Proposal = Extract<PaxosEvent, { readonly kind: 'propose' }>;

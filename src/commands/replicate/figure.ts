@@ -1,0 +1,26 @@
+import { Option } from '@commander-js/extra-typings';
+import type { Recording } from '../../replication/protocol/run-recorder.js';
+import type { Drawable } from '../../report/pictures/render.js';
+import type { Account } from '../../report/replication/phases/phase-picture.js';
+import { type MessagesChoice, messagePicture } from '../../report/replication/picture.js';
+import { assertDrawable } from '../framework/drawable.js';
+
+export function messagesOption() {
+  return new Option(
+    '--messages <which>',
+    'draw one arrow per phase and receiver (the default), or all messages',
+  ).choices(['phases', 'all'] as const);
+}
+
+/** The figure of a Multi-Paxos run. Throws CommandError, with this hint, if it is too large. */
+export function messageFigure(
+  recording: Recording,
+  account: Account,
+  choice: MessagesChoice,
+  hint?: string,
+): Drawable {
+  if (choice.messages === 'all') assertDrawable(recording.run, 1, hint);
+  const picture = messagePicture(recording, account, choice);
+  if ('lanes' in picture) assertDrawable(picture, 1, hint);
+  return picture;
+}
