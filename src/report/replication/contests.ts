@@ -1,7 +1,10 @@
 import type { Figure, Item, Point } from '../../draw/layout/figure.js';
-import { line, text } from '../../draw/layout/items.js';
+import { box, line, text } from '../../draw/layout/items.js';
+import { decimal, moved } from '../../draw/layout/plane.js';
+import type { Emphasis } from '../../draw/model/diagram.js';
 import type { Cluster } from '../../replication/protocol/cluster.js';
 import { type Contest, type Contests, decidedBy } from '../../replication/search/backoff.js';
+import { count } from '../../text/count.js';
 import { columns } from '../table.js';
 
 /** The table's columns, as fractions of the horizon. */
@@ -41,60 +44,81 @@ function curve(contests: readonly Contest[], horizon: number): string {
   ).join('');
 }
 
-const [WIDTH, LEFT, RIGHT, TOP, PANEL, GAP, BOTTOM] = [720, 136, 24, 52, 96, 26, 74];
+const [WIDTH, HEIGHT] = [720, 400];
+const PLOT = { left: 62, right: WIDTH - 24, top: 52, bottom: 310 } as const;
 
-/** The number of points on a curve. */
-const POINTS = 120;
+/** The number of points on a curve, and how many of them lie between two markers. */
+const [POINTS, MARKER_EVERY] = [120, 12];
 
-/** Plots one panel per back-off strategy, showing the share of decided contests over time. */
+interface CurveLook {
+  readonly emphasis: Emphasis;
+  readonly marker: (at: Point, emphasis: Emphasis) => Item;
+}
+
+/** The curves differ in their markers as well as in colour. */
+const LOOKS: readonly CurveLook[] = [
+  {
+    emphasis: 'changed',
+    marker: (at, emphasis) => ({ kind: 'cross', at, radius: 4, role: 'crash', emphasis }),
+  },
+  {
+    emphasis: 'lit',
+    marker: (at, emphasis) => ({ kind: 'dot', at, radius: 4, role: 'compute', emphasis }),
+  },
+  { emphasis: 'plain', marker: (at, emphasis) => box(at, 7, 7, 0, 'value', emphasis) },
+];
+
+/** Plots the share of decided contests over time, with one curve per back-off strategy. */
 export function contestPlot(all: readonly Contests[], horizon: number): Figure {
-  const height = TOP + all.length * (PANEL + GAP) + BOTTOM;
   const shares = all.map(
     ({ backOff, contests }) => `${backOff} ${Math.round(100 * decidedBy(contests, horizon))} %`,
   );
-  const title = 'Leaders that pre-empt each other';
+  const trials = count(all[0]?.contests.length ?? 0, 'trial');
+  const title = `Share of ${trials} in which competing leaders have decided`;
   return {
     title,
     description: `Decided after ${horizon} message delays: ${shares.join(', ')}.`,
     stroke: 1,
     width: WIDTH,
-    height,
+    height: HEIGHT,
     items: [
-      text({ x: WIDTH / 2, y: 20 }, 'middle', title, 16, 'name'),
-      ...all.flatMap((it, i) => panel(it, horizon, TOP + i * (PANEL + GAP))),
-      ...timeAxis(horizon, TOP + all.length * (PANEL + GAP) - GAP),
-      text(
-        { x: WIDTH / 2, y: height - 14 },
-        'middle',
-        `Share of ${all[0]?.contests.length ?? 0} trials that have decided by each time.`,
-        12,
-        'note',
-      ),
+      text({ x: WIDTH / 2, y: 22 }, 'middle', title, 16, 'name'),
+      ...axes(horizon),
+      ...all.flatMap((it, i) => series(it, i, horizon)),
     ],
   };
 }
 
-function x(share: number): number {
-  return LEFT + share * (WIDTH - LEFT - RIGHT);
+/** The point for a fraction of the horizon and a share of the trials. */
+function plotted(time: number, share: number): Point {
+  const { left, right, top, bottom } = PLOT;
+  return { x: left + time * (right - left), y: bottom - share * (bottom - top) };
 }
 
-function panel({ backOff, contests }: Contests, horizon: number, top: number): readonly Item[] {
-  const y = (share: number): number => top + PANEL * (1 - share);
-  const at = (i: number): Point => ({
-    x: x(i / POINTS),
-    y: y(decidedBy(contests, (i / POINTS) * horizon)),
-  });
-  const lines = Array.from({ length: POINTS }, (_, i) => line(at(i), at(i + 1), 'process', 'lit'));
-  const grid = [0, 0.5, 1].flatMap((share) => [
-    line({ x: x(0), y: y(share) }, { x: x(1), y: y(share) }, 'boundary'),
-    text({ x: LEFT - 8, y: y(share) }, 'end', `${100 * share} %`, 11, 'round'),
-  ]);
-  return [...grid, ...lines, text({ x: x(1) - 4, y: y(0.5) - 10 }, 'end', backOff, 13, 'label')];
-}
-
-function timeAxis(horizon: number, bottom: number): readonly Item[] {
-  const ticks = [0, 0.25, 0.5, 0.75, 1].map((share) =>
-    text({ x: x(share), y: bottom + 16 }, 'middle', `${horizon * share}`, 12, 'round'),
+/** A curve and its key. Markers are staggered, so that equal curves all remain visible. */
+function series({ backOff, contests }: Contests, index: number, horizon: number): readonly Item[] {
+  const { emphasis, marker } = LOOKS[index % LOOKS.length]!;
+  const points = Array.from({ length: POINTS + 1 }, (_, i) =>
+    plotted(i / POINTS, decidedBy(contests, (i / POINTS) * horizon)),
   );
-  return [...ticks, text({ x: x(0.5), y: bottom + 36 }, 'middle', 'message delays', 12, 'round')];
+  const first = ((index + 0.5) * MARKER_EVERY) / LOOKS.length;
+  const key = { x: 170 + 150 * index, y: HEIGHT - 20 };
+  return [
+    ...points.slice(1).map((to, i) => line(points[i]!, to, 'process', emphasis)),
+    line(moved(key, -14), moved(key, 14), 'process', emphasis),
+    ...[key, ...points.filter((_, i) => i % MARKER_EVERY === first)].map((at) =>
+      marker(at, emphasis),
+    ),
+    text(moved(key, 20), 'start', backOff, 13, 'label'),
+  ];
+}
+
+function axes(horizon: number): readonly Item[] {
+  const ticks = [0, 1, 2, 3, 4, 5].flatMap((i) => [
+    line(plotted(0, i / 5), plotted(1, i / 5), 'boundary'),
+    text(moved(plotted(0, i / 5), -8), 'end', `${20 * i} %`, 12, 'round'),
+    text(moved(plotted(i / 5, 0), 0, 18), 'middle', decimal((horizon * i) / 5), 12, 'round'),
+  ]);
+  const name = text(moved(plotted(0.5, 0), 0, 40), 'middle', 'time in message delays', 13, 'round');
+  return [...ticks, name];
 }
