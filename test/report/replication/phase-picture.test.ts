@@ -106,6 +106,34 @@ test('a promise that arrives after the quorum does not lead to a later proposal'
   ]);
 });
 
+test("a leader's own vote is marked if it adopts that value", async () => {
+  const rows = await rowsOf({ steps: TAKEOVER });
+  expect(rows.filter((it) => it.includes('*'))).toEqual([
+    'p1 prepare @2 (has accepted: * slot 1: a1 @1)',
+    'p1 accept @2 (* slot 1: a1; slot 2: b1)',
+  ]);
+});
+
+test('a promise counts towards the quorum even if the leader resends in between', async () => {
+  const state = [
+    { server: 1, accepted: [{ slot: 1, ballot: 2, value: 'b1 x=2' }] },
+    { server: 3, promised: 2 },
+    { server: 4, promised: 2 },
+  ];
+  const steps = [
+    { campaign: 0, ballot: 6 },
+    { deliver: { to: 1 } },
+    { deliver: { from: 1 } },
+    { resend: 0 },
+    { deliver: 'all' },
+  ];
+  const rows = await rowsOf({ servers: 5, state, steps });
+  expect(rows.filter((it) => it.includes('*'))).toEqual([
+    'p1 promise @6 (* b1 @2)',
+    'p0 accept @6 (* b1)',
+  ]);
+});
+
 test('each ballot has its own colour, and every coloured box names its ballot', async () => {
   const { steps, ballots } = pictureOf((await played({ steps: TAKEOVER })).story);
   expect(ballots).toEqual(['1', '2']);

@@ -159,14 +159,17 @@ class Merger {
     else this.#step(server, isRequest ? 'ignore' : 'arrival', ballot, received);
   }
 
-  /** Takes back the answers that have just arrived, now that they are part of a quorum. */
+  /** Takes back the answers since the last decision, now that they are part of a quorum. */
   #awaited(server: number, kind: Topic['kind'], ballot: string | undefined): readonly number[] {
     const lane = this.#lanes[server]!;
     const isAwaited = (it: MergedStep): boolean =>
       it.kind === 'arrival' &&
       it.ballot === ballot &&
       it.received.every((message) => this.#topics[message]!.kind === kind);
-    const arrivals = lane.splice(lane.findLastIndex((it) => !isAwaited(it)) + 1);
+    const since = lane.findLastIndex((it) => it.kind === 'chosen') + 1;
+    const recent = lane.splice(since);
+    const arrivals = recent.filter(isAwaited);
+    lane.push(...recent.filter((it) => !isAwaited(it)));
     for (const it of arrivals) this.steps.delete(it);
     if (arrivals.length > 0) this.#open[server]!.delete('arrival');
     return arrivals.flatMap((it) => it.received);
