@@ -8,6 +8,7 @@ import {
 } from '../../lower-bound/failures/delivery.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
 import { list } from '../../text/list.js';
+import { adversaryOf } from '../adversary/adversaries.js';
 import { valueText } from '../algorithm/decided-value.js';
 import { NoAnswer } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
@@ -48,7 +49,8 @@ export function causesOf(
   const broken = narrowedTo(found, problem);
   const cures = experiments.filter(({ outcome }) => holdsIn(outcome, broken));
   const telling = cures.length > 0 ? cures : experiments;
-  if (hasByzantine) return byzantineCauses(found, telling, cures[0], first);
+  const isSigned = adversaryOf(simulator.model).forging?.isSigned ?? false;
+  if (hasByzantine) return byzantineCauses(found, telling, cures[0], { first, isSigned });
   const causes = processes.flatMap((p) => causeFor(p, found, sent, telling, first) ?? []);
   if (causes.length > 0) return causes;
   if (cures[0])
@@ -87,17 +89,17 @@ export function nearestCure(
 }
 
 /**
- * The counterexample without the input value that its failures hide, if the property then holds. A
+ * The counterexample without each input value that its failures hide, if the property then holds. A
  * value is hidden if one named process decides it, and no message path brings it to another.
  */
-export function hiddenInput(
+export function hiddenInputs(
   simulator: Simulator,
   problem: Problem,
   found: Counterexample,
   sent: readonly MessageSlot[],
-): Execution | undefined {
+): readonly Execution[] {
   const { execution, violation } = found;
-  if (byzantineIn(execution).size > 0) return undefined;
+  if (byzantineIn(execution).size > 0) return [];
   const pairs = involved(violation).flatMap((p) => involved(violation).map((q) => [p, q] as const));
   const changed = pairs.flatMap(([p, q]) => {
     const [value, other] = [decided(found, p), decided(found, q)];
@@ -108,7 +110,7 @@ export function hiddenInput(
     return origins.length > 0 ? [{ ...execution, inputs }] : [];
   });
   const broken = narrowedTo(found, problem);
-  return changed.slice(0, MOST_TRIED).find((other) => {
+  return changed.slice(0, MOST_TRIED).filter((other) => {
     const outcome = simulator.observe(other);
     return outcome.kind === 'ran' && holdsIn(outcome, broken);
   });
@@ -166,13 +168,15 @@ function byzantineCauses(
   found: Counterexample,
   experiments: readonly Experiment[],
   cure: Experiment | undefined,
-  first: number,
+  { first, isSigned }: { readonly first: number; readonly isSigned: boolean },
 ): readonly string[] {
+  // With signatures, "forged" would suggest a false signature.
+  const changed = isSigned ? 'deviated from the algorithm in' : 'forged';
   const deviation = ({ slot: { from, to, round } }: Experiment): string => {
     const own = forgeriesIn(found.execution).find(
       (it) => it.process === from && it.round === round,
     );
-    const verb = own?.forged?.[to] === undefined ? 'withheld' : 'forged';
+    const verb = own?.forged?.[to] === undefined ? 'withheld' : changed;
     return `p${from + first} ${verb} its round-${round} message to p${to + first}`;
   };
   const causes = involved(found.violation).flatMap((p) => {

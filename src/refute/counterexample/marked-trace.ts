@@ -11,17 +11,18 @@ import {
   trace,
 } from '../runtime/simulator/trace.js';
 import { runNotingSent } from '../runtime/simulator/watched.js';
-import { hiddenInput, nearestCure } from './cause.js';
+import { hiddenInputs, nearestCure } from './cause.js';
 
 type Steps = (round: number, process: number) => TracedStep | undefined;
 
 /**
  * The trace of a counterexample's plain run, with marks on what led to the wrong decision.
  *
- * The marks are on the differences from up to three other executions, as far as they have a path to
- * the decision: without the one failure that breaks the property, without all forgeries, and
- * without the input that the failures hide. If there is no such execution, the marks are on the
- * steps in which a process that the violation names changes its state.
+ * The marks are on the differences from other executions, as far as they have a path to the
+ * decision. If the failures hide inputs, those are the executions without each such input, so that
+ * every marked message depends on one. Otherwise they are the executions without the one failure
+ * that breaks the property, and without all forgeries. If there is no such execution, the marks are
+ * on the steps in which a process that the violation names changes its state.
  */
 export function markedTrace(
   simulator: Simulator,
@@ -39,11 +40,14 @@ export function markedTrace(
     round: lastRound ?? decisions[process]?.round ?? simulator.model.rounds,
   }));
   const { sent = [] } = runNotingSent(simulator, found.execution);
-  const hidden = hiddenInput(simulator, problem, found, sent);
-  const cures = [nearestCure(simulator, problem, found, sent), withoutForgeries(found.execution)];
+  const hidden = hiddenInputs(simulator, problem, found, sent);
+  const cures =
+    hidden.length > 0
+      ? []
+      : [nearestCure(simulator, problem, found, sent), withoutForgeries(found.execution)];
   const all = [
     ...cures.flatMap((cure) => (cure ? [differences(own, stepsIn(traceOf(cure)), ends)] : [])),
-    ...(hidden ? [hiddenPath(own, stepsIn(traceOf(hidden)), ends, simulator.model)] : []),
+    ...hidden.map((other) => hiddenPath(own, stepsIn(traceOf(other)), ends, simulator.model)),
   ];
   if (all.length === 0) all.push(changes(own, ends));
   return rounds.map(({ round, steps }) => ({
@@ -118,13 +122,17 @@ function differences(own: Steps, cured: Steps, all: readonly End[]): Marks {
 
 /**
  * Follows an input to the processes whose decision depends on it, and marks the lost messages that
- * would have brought it to the others. `changed` is the execution with another input.
+ * would have brought it to the others, and their decisions. `changed` has another input.
  */
 function hiddenPath(own: Steps, changed: Steps, ends: readonly End[], { n }: Model): Marks {
   const marks = differences(own, changed, ends);
   const add = (round: number, process: number, part: 'sends' | 'receives', peer: number): void => {
     const its = marks.get(`${round} ${process}`) ?? UNMARKED;
     marks.set(`${round} ${process}`, { ...its, [part]: [...its[part], peer] });
+  };
+  const markEnd = (round: number, process: number): void => {
+    const its = marks.get(`${round} ${process}`) ?? UNMARKED;
+    marks.set(`${round} ${process}`, { ...its, state: true, decides: true });
   };
   const unaware = ends.filter(
     ({ round, process }) => own(round, process)?.decides === changed(round, process)?.decides,
@@ -138,6 +146,7 @@ function hiddenPath(own: Steps, changed: Steps, ends: readonly End[], { n }: Mod
         if (heard.has(from) || !isSent || !differingPeers(a!, b!).includes(to)) continue;
         add(round, from, 'sends', to);
         add(round, to, 'receives', from);
+        markEnd(last, to);
       }
     }
   return marks;
