@@ -73,14 +73,52 @@ test('the path of a hidden value leads to one decision, and is cut before the ot
     'p0->>p1',
     'p0--xp2',
   ]);
-  expect(linesWith(lines, '(violates agreement)')).toEqual(['Note over p1', 'Note over p2']);
+  expect(linesWith(lines, '(conflicting decisions)')).toEqual(['Note over p1', 'Note over p2']);
 });
 
 test('a forged value is followed through the correct processes that pass it on', async () => {
   const run = ['run', 'floodmin', '111 p0*1:p2=0', '-f1', '--failures', 'byzantine'];
   const lines = await mermaid(run);
   expect(linesWith(lines, ', forged')).toEqual(['p0-->>p2']);
-  expect(linesWith(lines, 'affected by a Byzantine process')).toEqual(['p2->>p1']);
+  expect(linesWith(lines, 'affected by p0')).toEqual(['p2->>p1']);
+});
+
+test('a message that does not depend on the hidden value is not on its path', async () => {
+  const run = ['run', 'floodset', '011 p0@2-p1 p0!1', '-f1', '--failures', 'general-omission'];
+  const path = linesWith(await mermaid(run), "path of p0's 0");
+  expect(path).toEqual(['Note over p0', 'p0--xp1', 'p0--xp1', 'p0->>p2']);
+});
+
+test('the figure names k-set agreement, and follows every hidden value', async () => {
+  const lines = await mermaid('refute floodmin -n 5 -f 2 -r 1 --agreement 2'.split(' '));
+  expect(lines[1]).toContain('violates 2-set agreement');
+  expect(linesWith(lines, "paths of p3's 1 and p4's 0")).toEqual(
+    expect.arrayContaining(['p3->>p1', 'p3--xp2', 'p4->>p0', 'p4--xp1']),
+  );
+});
+
+test('a crash is marked if the messages that it prevents later are to blame', async () => {
+  const lines = await mermaid('refute two-phase-commit -n 3 -f 1 --validity commit'.split(' '));
+  expect(lines).toContain('  Note over p0: crashes (leads to the violation)');
+});
+
+test.each(['svg', 'text', 'mermaid'])(
+  'neither the report nor the %s figure calls a validly signed message forged',
+  async (format) => {
+    const signed = '--failures byzantine --validity sender --signatures';
+    const line = `refute lenient-dolev-strong -n 3 -f 1 ${signed} --format ${format}`;
+    const { stdout, stderr } = await sameview(line);
+    for (const output of [stdout.replace(/<style.*<\/style>|class=".*?"/gs, ''), stderr]) {
+      expect(output).toContain('deviates from the algorithm');
+      expect(output).not.toMatch(/forge/);
+    }
+  },
+);
+
+test('the caption lists the forgeries only if the arrows do not show them', async () => {
+  const line = 'refute short-phase-king -n 5 -f 1 --failures byzantine --format text';
+  expect((await sameview(line)).stdout).not.toContain('p0 tells');
+  expect((await sameview(`${line} --no-labels`)).stdout).toContain('p0 tells');
 });
 
 test('a process that never decides is marked', async () => {
@@ -90,7 +128,7 @@ test('a process that never decides is marked', async () => {
       receive: (p) => p, decide: (p) => (p === 1 ? undefined : 0) };`,
   );
   const lines = await mermaid(['run', silent, '000', '-f1']);
-  expect(lines).toContain('  Note over p1: decides none (violates termination)');
+  expect(lines).toContain('  Note over p1: decides none (no decision in time)');
 });
 
 test('names and --first apply to the title, the caption and the legend once', async () => {
@@ -141,8 +179,8 @@ test('an empty title and --no-caption leave only the diagram and its legend', as
     '--no-caption',
   ]);
   expect(stdout).toMatch(/^ +round 1/);
-  expect(stdout).not.toMatch(/because|The execution/);
-  expect(stdout).toContain('violates agreement');
+  expect(stdout).not.toMatch(/because|No algorithm/);
+  expect(stdout).toContain('conflicting decisions');
 });
 
 test('a title is text in every format', async () => {

@@ -1,4 +1,4 @@
-import { lines, measure } from '../model/label.js';
+import { lines, measure, packed } from '../model/label.js';
 import type { Block, Item, TextRole } from './figure.js';
 import { group, text } from './items.js';
 
@@ -75,7 +75,22 @@ export function evenFlow<B extends { readonly width: number }>(
 
 /** Centred text, wrapped to `width`. */
 export function textBlock(content: string, width: number, size: number, role: TextRole): Block {
-  const broken = lines(content, width, size);
+  return centred(lines(content, width, size), size, role);
+}
+
+/** Where prose may break, best first: after a sentence, after a colon, or not before a number. */
+const BREAKS = [/(?<=\.) /, /(?<=[.:]) /, / (?!\d)/];
+
+/** Like `textBlock`, but with the best breaks that fit in as few lines. */
+export function proseBlock(content: string, width: number, size: number, role: TextRole): Block {
+  const fitting = BREAKS.map((at) => packed(content.split(at), width, size)).filter((all) =>
+    all.every((it) => measure(it, size) <= width),
+  );
+  const best = fitting.find((all) => all.length <= fitting.at(-1)!.length);
+  return centred(best ?? lines(content, width, size), size, role);
+}
+
+function centred(broken: readonly string[], size: number, role: TextRole): Block {
   const widest = Math.max(...broken.map((it) => measure(it, size)));
   const height = 1.5 * size;
   const items = broken.map((it, i) =>

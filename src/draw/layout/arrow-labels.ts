@@ -1,5 +1,6 @@
+import { groupBy } from '../../collections/groups.js';
 import { isFault, OMISSION_SIGNS } from '../../lower-bound/failures/omissions.js';
-import type { Arrow, Row } from '../model/diagram.js';
+import type { Arrow, Diagram, Row } from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import type { CentredBox, Item, Point, Role } from './figure.js';
 import type { Geometry } from './geometry.js';
@@ -19,9 +20,12 @@ interface Writing extends Label {
  */
 export function arrowLabels(geometry: Geometry): readonly Item[] {
   const { rows, arrows, marks, violation } = geometry.diagram;
-  const contents = arrows.map((it) => it.label ?? omissionSign(it, rows));
+  const repeats = violation ? repeatedLabels(geometry.diagram) : undefined;
+  const contents = arrows.map(
+    (it) => (repeats?.has(it) ? undefined : it.label) ?? omissionSign(it, rows),
+  );
   if (arrows.every(({ cut }, i) => contents[i] === undefined && cut === undefined)) return [];
-  const { small, dot } = geometry.metrics;
+  const { small, dot, cross } = geometry.metrics;
   const height = 1.1 * small;
   const stretches = arrows.map((arrow) => {
     return { from: geometry.point(arrow.from), to: geometry.tip(arrow) };
@@ -35,8 +39,7 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
     const [content, { cut, hidden, from, tampered }] = [contents[i], it];
     if (content === undefined || cut === 'from') return [];
     const name = { arrow: stretches[i]!, content, hidden, width: measure(content, small), height };
-    const isOnPath = violation !== undefined && (it.changed || it.emphasis === 'lit');
-    const isFramed = rows[from.row]?.isByzantine || isOnPath;
+    const isFramed = rows[from.row]?.isByzantine || (violation !== undefined && isOnPath(it));
     if (it.label !== undefined && !isFramed) return [name];
     const frame = tampered ? 'change' : 'value';
     return [{ ...name, frame, width: name.width + 0.7 * small, height: 1.3 * small }];
@@ -56,12 +59,34 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
       ? { at: to, width: 10 * dot, height: 8 * dot }
       : { at: to, width: 3 * dot, height: 4 * dot },
   );
-  const taken = [...boxes, ...letterPlaces, ...heads];
-  const namePlaces = placeLabels(names, { boxes: taken, lines, arrows: stretches });
+  const crashes = marks.flatMap(({ kind, at }) =>
+    violation && kind === 'crash'
+      ? { at: geometry.crash(at), width: 3 * cross, height: 3 * cross }
+      : [],
+  );
+  const taken = [...boxes, ...letterPlaces, ...heads, ...crashes];
+  const marked = stretches.filter(
+    (_, i) => violation && (arrows[i]!.emphasis !== 'muted' || isOnPath(arrows[i]!)),
+  );
+  const namePlaces = placeLabels(names, { boxes: taken, lines, arrows: stretches, marked });
   return [
     ...letters.flatMap((it, i) => written(it, letterPlaces[i]!, small)),
     ...names.flatMap((it, i) => written(it, namePlaces[i]!, small)),
   ];
+}
+
+function isOnPath({ changed, emphasis }: Arrow): boolean {
+  return changed || emphasis === 'lit';
+}
+
+/** The copies of a broadcast on the path, apart from its shortest arrow, which has the label. */
+function repeatedLabels({ arrows, rows }: Diagram): ReadonlySet<Arrow> {
+  const labelled = arrows.filter((it) => isOnPath(it) && !rows[it.from.row]?.isByzantine);
+  const span = ({ from, to }: Arrow): number => Math.abs(from.row - to.row);
+  const broadcasts = groupBy(labelled, ({ from, label }) => `${from.row} ${from.column} ${label}`);
+  return new Set(
+    [...broadcasts.values()].flatMap((all) => all.toSorted((a, b) => span(a) - span(b)).slice(1)),
+  );
 }
 
 /** Says which end omits a message, if the symbols after the process names allow both. */
@@ -113,6 +138,8 @@ export interface Obstacles {
   /** The y coordinates of horizontal lines. */
   readonly lines: readonly number[];
   readonly arrows: readonly Stretch[];
+  /** The arrows that stand out, which even a framed label avoids. */
+  readonly marked?: readonly Stretch[];
 }
 
 /** Candidate label positions, as fractions of the arrow's length. */
@@ -134,15 +161,21 @@ const [BOX, LINE, ARROW] = [100, 10, 1];
  */
 export function placeLabels(
   labels: readonly Label[],
-  { boxes, lines, arrows }: Obstacles,
+  { boxes, lines, arrows, marked = [] }: Obstacles,
 ): readonly CentredBox[] {
   const taken: CentredBox[] = [...boxes];
+  // Two labels that almost touch look like a pile, and each could belong to the other's arrow.
+  const isNextToLabel = ({ at, width, height }: CentredBox): boolean =>
+    taken
+      .slice(boxes.length)
+      .some((other) => overlap({ at, width: width + 3 * height, height: 2 * height }, other));
   return labels.map((label) => {
-    const others = label.frame ? [] : arrows.filter((arrow) => arrow !== label.arrow);
+    const others = (label.frame ? marked : arrows).filter((arrow) => arrow !== label.arrow);
     const harmOf = (place: CentredBox): number =>
       BOX * taken.filter((other) => overlap(place, other)).length +
       LINE * lines.filter((y) => Math.abs(y - place.at.y) <= place.height / 2).length +
-      ARROW * others.filter((arrow) => isCrossed(place, arrow)).length;
+      ARROW * others.filter((arrow) => isCrossed(place, arrow)).length +
+      ARROW * Number(marked.length > 0 && isNextToLabel(place));
     let [best, least] = [undefined as CentredBox | undefined, Number.POSITIVE_INFINITY];
     for (const place of placesFor(label)) {
       const harm = harmOf(place);

@@ -27,6 +27,7 @@ export type Role =
   | 'crash'
   | 'value'
   | 'one'
+  | 'two'
   | 'decide'
   | 'chosen'
   | 'checkpoint'

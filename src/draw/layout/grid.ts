@@ -38,10 +38,11 @@ const MOST_ROUNDS = 16;
 
 /**
  * The columns are rounds if all messages and computations have a round, and single events if all
- * events have a time. Otherwise they are causal steps.
+ * events have a time. Otherwise they are causal steps. A run with more than `mostRounds` rounds
+ * loses its uneventful ones.
  */
-export function grid(run: Run): Grid {
-  if (isSynchronous(run)) return roundGrid(run);
+export function grid(run: Run, mostRounds = MOST_ROUNDS): Grid {
+  if (isSynchronous(run)) return roundGrid(run, mostRounds);
   const events = run.events.flat();
   const isTimed = events.length > 0 && events.every((event) => event.time !== undefined);
   return isTimed ? timedGrid(run) : eventGrid(run);
@@ -130,8 +131,8 @@ function middle(row: number, column: number): Spot {
   return { row, column, side: 'middle' };
 }
 
-function roundGrid(run: Run): Grid {
-  const columns = roundColumns(run);
+function roundGrid(run: Run, mostRounds: number): Grid {
+  const columns = roundColumns(run, mostRounds);
   const columnOf = new Map(
     columns.flatMap((column, i) => (column.kind === 'round' ? [[column.round, i]] : [])),
   );
@@ -175,11 +176,11 @@ function roundOf(run: Run, event: Event): number | undefined {
 /**
  * One column per round. In a long run, three or more consecutive uneventful rounds become a gap.
  */
-function roundColumns(run: Run): readonly Column[] {
+function roundColumns(run: Run, mostRounds: number): readonly Column[] {
   const { last, eventful } = eventfulRounds(run);
   const columns: Column[] = [];
   for (let round = 1; round <= last; round++) {
-    const to = last > MOST_ROUNDS ? lastQuietRound(eventful, round, last) : round;
+    const to = last > mostRounds ? lastQuietRound(eventful, round, last) : round;
     if (to - round < 2) columns.push({ kind: 'round', round });
     else {
       columns.push({ kind: 'gap', from: round, to });

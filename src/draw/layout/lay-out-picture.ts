@@ -1,5 +1,5 @@
 import type { Picture } from '../model/picture.js';
-import { padded, stack, textBlock } from './arrange.js';
+import { padded, proseBlock, stack, textBlock } from './arrange.js';
 import { cellRows } from './cells.js';
 import type { Block, Figure } from './figure.js';
 import { CHAIN_LEGEND, type LegendWords, legendBlock, legendOf } from './legend.js';
@@ -20,7 +20,11 @@ export interface SheetOptions {
 
 const WIDTH = 900;
 const MARGIN = 10;
-const NARROWEST_TEXT = 520;
+/** The text below the diagrams: its least room, its gaps relative to theirs, and how it wraps. */
+const TEXT = {
+  usual: { narrowest: 520, gap: 1, block: textBlock },
+  counterexample: { narrowest: 720, gap: 0.35, block: proseBlock },
+} as const;
 const FONTS = {
   full: { text: 14, space: 18, stroke: 1 },
   compact: { text: 12, space: 12, stroke: 0.62 },
@@ -35,15 +39,20 @@ export function layOutPicture(picture: Picture, options: SheetOptions = {}): Fig
   const limit = (options.width ?? WIDTH) - 2 * MARGIN;
   const { space, stroke } = FONTS[size];
   const body = stack(cellRows(picture, size, limit), space, 'left');
-  const textWidth = Math.max(body.width, Math.min(limit, NARROWEST_TEXT));
+  const { narrowest, gap } = textStyle(picture.cells);
+  const textWidth = Math.max(body.width, Math.min(limit, narrowest));
   const below = remarks(picture, textWidth, FONTS[size].text, options.legend);
-  const whole = stack([body, ...below], space, 'centre');
+  const whole = stack([body, ...below], gap * space, 'centre');
   return {
     title: picture.title,
     description: picture.description,
     stroke,
     ...padded(whole, MARGIN),
   };
+}
+
+function textStyle(cells: Picture['cells']) {
+  return cells.some(({ diagram }) => diagram.violation) ? TEXT.counterexample : TEXT.usual;
 }
 
 function isLarge({ cells }: Picture): boolean {
@@ -62,10 +71,11 @@ export function remarks(
   const between = isCarried && cells.length > 2 ? CHAIN_LEGEND : [];
   const signs =
     legend === false ? [] : [...legendOf(diagrams, legend === true ? {} : legend), ...between];
-  const blocks = notes.map((note) => textBlock(note, width, font - 1, 'note'));
+  const { block } = textStyle(cells);
+  const blocks = notes.map((note) => block(note, width, font - 1, 'note'));
   return [
     ...(signs.length === 0 ? [] : [legendBlock(signs, width, font - 1)]),
-    ...(caption === undefined ? [] : [textBlock(caption, width, font, 'caption')]),
+    ...(caption === undefined ? [] : [block(caption, width, font, 'caption')]),
     ...(blocks.length === 0 ? [] : [stack(blocks, 2, 'centre')]),
   ];
 }

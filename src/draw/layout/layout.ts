@@ -21,6 +21,7 @@ import { along, moved } from './plane.js';
 import { recoveryLine, rollbackArrows } from './rollback-marks.js';
 import { arrow, bar, contradiction, cross, disc, dot, equality, halo } from './signs.js';
 import { highestBox, isBoxed, stepBox } from './step-box.js';
+import { hasValueHeadings, valueHeadings } from './value-headings.js';
 
 /**
  * Laid-out items, keyed by what they show. The executions of a chain repeat the same few rounds
@@ -90,21 +91,32 @@ function heightened(diagram: Diagram, metrics: Metrics): Metrics {
   return { ...metrics, row: higher(metrics.row), crowdedRow: higher(metrics.crowdedRow) };
 }
 
-/** Narrows a counterexample's rounds if that keeps its path in one panel, with room for labels. */
-function withNarrowRounds(diagram: Diagram, metrics: Metrics, width: number): Metrics {
+/** The width that a counterexample fills if it can, in heights of a row, and its flattest round. */
+const COUNTEREXAMPLE = { width: 14, slope: 2 };
+
+/**
+ * Widens a counterexample's rounds to the width of its caption, which separates the marked arrows
+ * and their labels. Narrows them if that keeps its path in one panel, with room for labels.
+ */
+function withFittedRounds(diagram: Diagram, usual: Metrics, width: number): Metrics {
+  const metrics = { ...usual, row: 1.2 * usual.row };
   const { margin, width: natural } = new Geometry(diagram, metrics);
-  const round = (width - margin) / diagram.columns.length;
+  const share = (whole: number): number => (whole - margin) / diagram.columns.length;
+  const roomy = Math.min(
+    share(COUNTEREXAMPLE.width * metrics.row),
+    COUNTEREXAMPLE.slope * diagram.rows.length * metrics.row,
+  );
+  const round = Math.min(share(width), Math.max(share(natural), roomy));
   const least = diagram.arrows.reduce(
     (most, { label = '' }) => Math.max(most, measure(label, metrics.small) + 6 * metrics.pill),
     0.6 * metrics.roundMin,
   );
-  const fits = natural > width && round >= least;
-  return fits ? { ...metrics, roundMin: round, roundMax: round } : metrics;
+  return round >= least ? { ...metrics, roundMin: round, roundMax: round } : metrics;
 }
 
 /** Narrows the columns of a rollback if it then fits in one panel, and its labels still fit. */
 function squeezed(diagram: Diagram, metrics: Metrics, width: number): Metrics {
-  if (diagram.violation) return withNarrowRounds(diagram, metrics, width);
+  if (diagram.violation) return withFittedRounds(diagram, metrics, width);
   if (diagram.rollbacks === undefined) return metrics;
   const excess = new Geometry(diagram, metrics).width - width;
   const event = metrics.event - excess / diagram.columns.length;
@@ -118,14 +130,19 @@ function squeezed(diagram: Diagram, metrics: Metrics, width: number): Metrics {
 
 /**
  * Omits what is implicit in a run with rounds: that a process computes, and that it receives
- * nothing after crashing. If anything is marked as changed, the other messages are faded.
+ * nothing after crashing. If anything is marked as changed, the other messages are faded, except
+ * for those that show what else a Byzantine process says.
  */
 export function drawnPart(diagram: Diagram): Diagram {
-  const arrows = diagram.arrows.filter(({ fate, to }) => fate !== 'unseen' || to.side !== 'end');
-  const isTampered = diagram.violation !== undefined && arrows.some((it) => it.tampered);
+  const { violation, rows } = diagram;
+  const seen = diagram.arrows.filter(({ fate, to }) => fate !== 'unseen' || to.side !== 'end');
+  // A counterexample without arrows would suggest that the algorithm sends nothing.
+  const arrows = violation && seen.length === 0 ? diagram.arrows : seen;
+  const isTampered = violation !== undefined && arrows.some((it) => it.tampered);
+  const isTold = (it: Arrow) => violation && it.label && rows[it.from.row]?.isByzantine;
   const isFaded = arrows.some(isNews) || hasHalo(diagram) || isTampered;
   const faded = (it: Arrow): Arrow =>
-    it.emphasis === 'plain' && !it.tampered ? { ...it, emphasis: 'muted' } : it;
+    it.emphasis === 'plain' && !it.tampered && !isTold(it) ? { ...it, emphasis: 'muted' } : it;
   return {
     ...diagram,
     arrows: isFaded ? arrows.map(faded) : arrows,
@@ -175,6 +192,7 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
   const items = [
     group(rows.flatMap((row, y) => band(geometry, row, y))),
     layer('columns', columns, heading),
+    ...valueHeadings(geometry),
     ...sent.map((arrows) => layer(name, arrows.sort(byWeight), draw, arrowKey)),
     layer('lines', rows, lifeline, (it) => JSON.stringify({ ...it, value: 0, changed: 0 })),
     layer('news', news, message, arrowKey),
@@ -232,7 +250,8 @@ function heading(geometry: Geometry, column: Column, i: number): readonly Item[]
   const [x, room] = [edges[i]!, edges[i + 1]! - edges[i]!];
   const number = column.kind === 'gap' ? '⋯' : `${column.round}`;
   const full = `${geometry.diagram.roundWord ?? 'round'} ${number}`;
-  const words = column.kind === 'round' && measure(full, small) < room - 4 ? full : number;
+  const margin = hasValueHeadings(geometry.diagram) ? 2 * small : 4;
+  const words = column.kind === 'round' && measure(full, small) < room - margin ? full : number;
   return [
     ...(isHeaded
       ? [text({ x: x + room / 2, y: 0.85 * small }, 'middle', words, small, 'round')]
@@ -345,7 +364,8 @@ function mark(geometry: Geometry, it: Mark): readonly Item[] {
       const inner = place.width - place.height + 2 * pill;
       return [contradiction(place), ...disc(place.at, words, metrics, emphasis, inner)];
     }
-    if (it.at.side !== 'middle') return disc(place.at, words, metrics, emphasis, place.width);
+    if (it.at.side !== 'middle' || geometry.diagram.violation)
+      return disc(place.at, words, metrics, emphasis, place.width);
     const frame = box(place.at, place.width, place.height, 3, 'decide', emphasis);
     return [frame, text(place.at, 'middle', words, small, 'value')];
   }

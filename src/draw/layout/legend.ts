@@ -1,6 +1,6 @@
 import { FORGERY_SIGN } from '../../lower-bound/chain/forgery-notation.js';
 import { omissionLegend } from '../model/describe.js';
-import type { Diagram, Emphasis } from '../model/diagram.js';
+import { type Diagram, type Emphasis, forgedWords, type Mark } from '../model/diagram.js';
 import { measure } from '../model/label.js';
 import { flowedRows, stack } from './arrange.js';
 import type { Block, Item } from './figure.js';
@@ -9,6 +9,7 @@ import { drawnPart, hasHalo, isCrowded, isNews, roleOf, shownEmphasis } from './
 import { stepNumber } from './rollback-marks.js';
 import { arrow, bar, contradiction, cross, disc, dot, equality, halo, implies } from './signs.js';
 import { isBoxed } from './step-box.js';
+import { hasValueHeadings } from './value-headings.js';
 
 /** The size of a legend symbol. */
 export const KEY = { width: 24, height: 16 } as const;
@@ -35,7 +36,7 @@ const SIGNS = {
   decided: ['decision (right)', ...disc(MIDDLE, '', DISC)],
   changed: ['differs', line(LEFT, RIGHT, 'process', 'changed')],
   affected: ['affected', arrow(LEFT, RIGHT, 'lit')],
-  wrong: ['wrong decision', contradiction({ at: MIDDLE, width: 16, height: 16 })],
+  wrong: ['wrong decision', contradiction({ at: MIDDLE, width: 13, height: 13 })],
   unchanged: ['unchanged', arrow(LEFT, RIGHT, 'muted')],
   cause: ['causes this step', arrow(LEFT, RIGHT, 'changed')],
   orphan: ['orphan message', arrow(LEFT, RIGHT, 'changed')],
@@ -80,7 +81,11 @@ export const CHAIN_LEGEND: readonly LegendEntry[] = [
 
 /** The legend entries for the symbols that these diagrams use. */
 export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}): LegendEntry[] {
-  const own = { ...violationWords(diagrams[0]), ...given };
+  const own: LegendWords = {
+    forged: forgedWords(diagrams[0]),
+    ...violationWords(diagrams[0]),
+    ...given,
+  };
   const found = new Set(diagrams.flatMap((it) => [...signsIn(drawnPart(it))]));
   const viewers = diagrams.flatMap(({ rows }) => rows.filter((it) => it.emphasis === 'lit'));
   const names = [...new Set(viewers.map((it) => it.name ?? `p${it.process}`))].join(', ');
@@ -100,9 +105,20 @@ export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}):
 function violationWords(diagram: Diagram | undefined): LegendWords {
   if (diagram?.violation === undefined) return {};
   const { path, decisions } = diagram.violation;
-  const isFaded = drawnPart(diagram).arrows.some((it) => it.emphasis === 'muted');
-  const faded = isFaded && { message: '', unchanged: 'other message' };
-  return { input: 'input (left)', changed: path, affected: path, wrong: decisions, ...faded };
+  // Headings name the inputs and the final decisions, and the other arrows need no explanation.
+  const isHeaded = hasValueHeadings(diagram);
+  const isEarly = ({ kind, at, isWrong }: Mark): boolean =>
+    kind === 'decide' && !isWrong && at.column < diagram.columns.length - 1;
+  return {
+    input: isHeaded ? '' : 'input (left)',
+    message: '',
+    unchanged: '',
+    decide: '',
+    decided: isHeaded ? (diagram.marks.some(isEarly) ? 'decision' : '') : 'decision (right)',
+    changed: path,
+    affected: path,
+    wrong: decisions,
+  };
 }
 
 /** Adapts a symbol to the way these diagrams draw it. A change is a line, a ring or both. */

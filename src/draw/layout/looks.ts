@@ -61,6 +61,7 @@ const LOOKS: Readonly<Record<Role, ItemLook>> = {
   sign: { pen: 'lit', width: 2 },
   value: HOLLOW,
   one: SOLID,
+  two: { ...HOLLOW, fill: 'faint' },
   decide: { ...HOLLOW, width: 1.8 },
   chosen: { pen: 'ink', fill: 'tint0', width: 1.8 },
   checkpoint: HOLLOW,

@@ -24,7 +24,10 @@ export function dot(at: Point, radius: number, emphasis: Emphasis = 'plain'): It
   return { kind: 'dot', at, radius, role: 'compute', emphasis };
 }
 
-/** A value, solid for 1 and hollow otherwise. An empty value is a blank to be filled in. */
+/** The fills of the values from 0. The first three also differ in greyscale. */
+const FILLS = ['value', 'one', 'two', 'tint1', 'tint3', 'tint4', 'tint0', 'tint2'] as const;
+
+/** A value: hollow for 0, solid for 1, then shaded. An empty value is a blank to be filled in. */
 export function disc(
   at: Point,
   value: string,
@@ -32,12 +35,14 @@ export function disc(
   emphasis?: Emphasis,
   width = 2 * pill,
 ): Item[] {
-  const isOne = value === '1';
-  const frame = box(at, width, 2 * pill, pill, isOne ? 'one' : 'value', emphasis);
+  const fill = FILLS.find((_, i) => `${i}` === value) ?? 'value';
+  // A tint has no outline of its own.
+  const roles: readonly Role[] = fill.startsWith('tint') ? [fill, 'blank'] : [fill];
+  const frame = roles.map((role) => box(at, width, 2 * pill, pill, role, emphasis));
   const size = Math.max(small, 1.15 * pill);
   return value === ''
-    ? [frame]
-    : [frame, text(at, 'middle', value, size, isOne ? 'inverse' : 'value')];
+    ? frame
+    : [...frame, text(at, 'middle', value, size, fill === 'one' ? 'inverse' : 'value')];
 }
 
 /** The ring that marks an item of this size as changed. It is filled, so draw it first. */

@@ -1,4 +1,4 @@
-import { padded, stack, textBlock } from './arrange.js';
+import { padded, proseBlock, stack } from './arrange.js';
 import type { Block, Figure } from './figure.js';
 
 const [FONT, MARGIN] = [16, 10];
@@ -14,5 +14,5 @@ export function titled(figure: Figure, title: string, limit = Number.POSITIVE_IN
 }
 
 export function titleBlock(title: string, width: number): Block {
-  return textBlock(title, width, FONT, 'name');
+  return proseBlock(title, width, FONT, 'name');
 }

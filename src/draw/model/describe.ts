@@ -11,7 +11,10 @@ import { list } from '../../text/list.js';
 const MOST_LISTED = 6;
 
 /** Describes a run in words, for readers who cannot see the diagram. */
-export function describe(run: Run): string {
+export function describe(
+  run: Run,
+  { isSigned = false }: { readonly isSigned?: boolean | undefined } = {},
+): string {
   const lost = lostByCrash(run);
   const events = run.events.flatMap((log, process) =>
     log.flatMap((event) => eventSentence(process, event, lost.get(process) ?? [])),
@@ -23,7 +26,7 @@ export function describe(run: Run): string {
     ...(isQuiet && !run.byzantine ? ['No process crashes.'] : []),
     ...events,
     ...omissionSentences(run),
-    ...byzantineSentences(run),
+    ...byzantineSentences(run, isSigned),
   ].join(' ');
 }
 
@@ -77,7 +80,10 @@ function omissionSentences({ messages, omitters = [] }: Run): readonly string[] 
   ];
 }
 
-function byzantineSentences({ messages, byzantine = [] }: Run): readonly string[] {
+function byzantineSentences(
+  { messages, byzantine = [] }: Run,
+  isSigned: boolean,
+): readonly string[] {
   const groups = groupBy(
     messages.filter((it) => it.tampered),
     (it) => `${it.round} ${it.from} ${it.tampered}`,
@@ -86,7 +92,7 @@ function byzantineSentences({ messages, byzantine = [] }: Run): readonly string[
     ...byzantine.map((p) => `p${p} is Byzantine.`),
     ...[...groups.values()].map((group) => {
       const { from, round, tampered } = group[0]!;
-      const verb = tampered === 'forged' ? 'forges' : 'withholds';
+      const verb = tampered === 'withheld' ? 'withholds' : isSigned ? 'deviates in' : 'forges';
       const peers = processWords(group.map(({ to }) => to));
       return `p${from} ${verb} its round-${round} message to ${peers}.`;
     }),

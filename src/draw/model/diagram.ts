@@ -126,8 +126,15 @@ export interface Diagram {
   readonly decision?: ForcedDecision<string> | undefined;
   /** Present in a counterexample. All messages that are not marked are then faded. */
   readonly violation?: ViolationLegend | undefined;
+  /** Whether messages are signed, so that a Byzantine process can deviate but cannot forge. */
+  readonly isSigned?: boolean | undefined;
   /** What the diagram leaves out. */
   readonly notes: readonly string[];
+}
+
+/** What to call a message that a Byzantine process sends instead of the algorithm's. */
+export function forgedWords(diagram: Diagram | undefined): string {
+  return diagram?.isSigned ? 'deviates from the algorithm' : 'forged';
 }
 
 /** How to draw a run. By default, everything that would be legible is drawn. */
@@ -146,6 +153,8 @@ export interface DiagramOptions {
   readonly blank?: boolean | undefined;
   /** What to mark as changed. */
   readonly changes?: Changes | undefined;
+  /** Draw every round and every message, however many there are. */
+  readonly isComplete?: boolean | undefined;
 }
 
 /** If there are more messages than this, only the interesting ones are drawn. */
@@ -188,7 +197,7 @@ class DiagramBuilder {
     readonly options: DiagramOptions,
   ) {
     const { kept, highlight } = options;
-    this.grid = grid(run);
+    this.grid = grid(run, options.isComplete ? Number.POSITIVE_INFINITY : undefined);
     this.#lit = kept ?? (highlight === undefined ? undefined : causalPast(run, highlight));
     this.#fates = fates(run);
     this.#crashRounds = crashRounds(run);
@@ -287,7 +296,7 @@ class DiagramBuilder {
    * round in which their sender crashes.
    */
   interesting(arrows: readonly Arrow[]): readonly Arrow[] {
-    if (arrows.length <= MOST_MESSAGES) return arrows;
+    if (arrows.length <= MOST_MESSAGES || this.options.isComplete) return arrows;
     return arrows.filter(({ message, fate, changed, tampered }) => {
       const { from, round } = this.run.messages[message]!;
       return fate === 'lost' || tampered || changed || this.#crashRounds[from] === round;

@@ -101,8 +101,13 @@ const WIDE = /[A-Z~≈=+−<>#]/u;
 
 /** Wraps a label at spaces into lines of at most `width`. A wider word gets a line of its own. */
 export function lines(label: string, width: number, size: number): readonly string[] {
+  return packed(label.split(' '), width, size);
+}
+
+/** Joins words or phrases with spaces, as many to a line as fit in `width`. */
+export function packed(words: readonly string[], width: number, size: number): readonly string[] {
   const broken: string[] = [];
-  for (const word of label.split(' ')) {
+  for (const word of words) {
     const last = broken.at(-1);
     const longer = last === undefined ? word : `${last} ${word}`;
     if (last === undefined || measure(longer, size) > width) broken.push(word);

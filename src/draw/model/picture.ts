@@ -12,6 +12,8 @@ export interface DrawnRun {
   readonly name?: string | undefined;
   /** Draw only the process lines, for filling in by hand. */
   readonly blank?: boolean | undefined;
+  /** Whether messages are signed. A Byzantine process's messages are then not called forged. */
+  readonly isSigned?: boolean | undefined;
 }
 
 /** One diagram in a picture, with its name and its relation to the previous diagram. */
@@ -40,7 +42,7 @@ export interface Picture {
 
 /** Options that all pictures share. */
 export interface PictureOptions
-  extends Pick<DiagramOptions, 'labels' | 'values' | 'highlight' | 'lost'> {
+  extends Pick<DiagramOptions, 'labels' | 'values' | 'highlight' | 'lost' | 'isComplete'> {
   /** Whether to mark differences from the previous execution (default true). */
   readonly marks?: boolean | undefined;
   /** `silenced` draws only the messages of the processes being silenced (default `all`). */
@@ -50,10 +52,11 @@ export interface PictureOptions
 }
 
 /** A picture of a single run. */
-export function single({ run, name, blank }: DrawnRun, options: PictureOptions = {}): Picture {
+export function single(shown: DrawnRun, options: PictureOptions = {}): Picture {
+  const { run, name, blank, isSigned } = shown;
   const drawn = styled(diagram(run, { ...options, blank }), [run], options);
-  const cell = { diagram: drawn, name, relation: undefined };
-  return picture(name ?? 'A run', describe(run), [cell], undefined, options);
+  const cell = { diagram: isSigned ? { ...drawn, isSigned } : drawn, name, relation: undefined };
+  return picture(name ?? 'A run', describe(run, shown), [cell], undefined, options);
 }
 
 /** Two executions, and how the second one relates to the first. */

@@ -4,7 +4,7 @@ import type { Column } from '../layout/grid.js';
 import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
 import { decisionPhrases } from '../model/decision.js';
 import { omissionWords } from '../model/describe.js';
-import type { Arrow, Diagram, Mark, Row } from '../model/diagram.js';
+import { type Arrow, type Diagram, forgedWords, type Mark, type Row } from '../model/diagram.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
 import { type Picture, type PictureCell, signOf } from '../model/picture.js';
 
@@ -88,13 +88,13 @@ function rowLines(row: Row, violation: Diagram['violation']): readonly string[] 
 
 /** Lists the messages sent in a column first, followed by the other events. */
 function columnLines(diagram: Diagram, column: number): readonly string[] {
-  const { arrows, marks, rows, violation } = diagram;
+  const { arrows, marks, rows } = diagram;
   const nameOf = (row: number) => `p${rows[row]!.process}`;
   const messages = arrows
     .filter((arrow) => arrow.from.column === column)
     .map((it) => {
       const [from, to] = [nameOf(it.from.row), nameOf(it.to.row)];
-      return `  ${from}${arrowSign(it)}${to}: ${arrowWords(it, violation)}`;
+      return `  ${from}${arrowSign(it)}${to}: ${arrowWords(it, diagram)}`;
     });
   const events = marks
     .filter((mark) => mark.at.column === column && (mark.kind !== 'compute' || mark.text))
@@ -107,12 +107,14 @@ function arrowSign({ fate, tampered }: Arrow): string {
   return { received: '->>', lost: '--x', unseen: '--)' }[fate];
 }
 
-function arrowWords(arrow: Arrow, violation: Diagram['violation']): string {
+function arrowWords(arrow: Arrow, diagram: Diagram): string {
+  const { violation } = diagram;
   const { label, fate, omitted, tampered, emphasis, changed } = arrow;
   const loss = isFault(omitted) ? `not ${{ send: 'sent', receive: 'received' }[omitted]}` : 'lost';
   const words = [
     ...(label === undefined ? [] : [escapeMermaid(label)]),
-    ...(tampered ? [tampered] : fate === 'lost' ? [loss] : []),
+    ...(tampered === 'forged' ? [forgedWords(diagram)] : []),
+    ...(fate === 'lost' ? [tampered ?? loss] : []),
     ...(fate === 'unseen' ? ['never received'] : []),
     ...(emphasis === 'lit' ? [markedWord('seen', violation)] : []),
     ...(changed ? [markedWord('changed', violation)] : []),
@@ -137,7 +139,7 @@ function markWords(mark: Mark, { violation, isTimed }: Diagram): string {
   if (isTimed && text !== undefined) return escapeMermaid(text);
   const value = text === undefined ? '' : ` ${escapeMermaid(text)}`;
   if (isWrong && violation) return `${VERBS[kind]}${value} (${escapeMermaid(violation.decisions)})`;
-  return `${VERBS[kind]}${value}${changed ? ' (changed)' : ''}`;
+  return `${VERBS[kind]}${value}${changed ? ` (${markedWord('changed', violation)})` : ''}`;
 }
 
 /**

@@ -2,7 +2,7 @@ import { isFault } from '../../lower-bound/failures/omissions.js';
 import { isImplicit } from '../layout/layout.js';
 import { isBoxed } from '../layout/step-box.js';
 import { omissionLegend } from '../model/describe.js';
-import type { Diagram } from '../model/diagram.js';
+import { type Diagram, forgedWords } from '../model/diagram.js';
 import type { Glyphs } from './glyphs.js';
 
 /** The meaning of each symbol in these text diagrams. */
@@ -32,7 +32,7 @@ export function textLegend(diagrams: readonly Diagram[], glyphs: Glyphs): readon
     ],
     [losses.size > 0, glyphs.lost, [...losses].join(' or ')],
     ...omissionLegend(diagrams).map((entry) => [true, entry] as const),
-    [arrows.some((it) => it.tampered === 'forged'), glyphs.forged, 'forged'],
+    [arrows.some((it) => it.tampered === 'forged'), glyphs.forged, forgedWords(diagrams[0])],
     [arrows.some((it) => it.fate === 'unseen'), glyphs.unseen, 'never received'],
     [diagrams.some((it) => it.isTimed), `( )${glyphs.send}`, 'what is sent'],
     [kinds.has('crash'), glyphs.crash, 'crash'],

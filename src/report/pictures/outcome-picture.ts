@@ -2,6 +2,7 @@ import { type Picture, type PictureOptions, single } from '../../draw/model/pict
 import type { Message, Run } from '../../events/run.js';
 import { unfold } from '../../events/unfold.js';
 import type { Model } from '../../kernel/model/model.js';
+import { hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
@@ -22,12 +23,13 @@ const [LONGEST_LINE, MOST_LINES] = [160, 10];
  */
 export function outcomePicture(
   outcome: Outcome,
-  { rounds }: Model,
+  model: Model,
   { trace: traced, run: sent, naming, ...style }: OutcomeDetails = {},
 ): Picture {
   const trace = traced && shownTrace(traced, naming?.first);
-  const run = decided(sent ?? unfold(outcome.execution, rounds), outcome);
-  const drawn = single({ run: trace ? labelled(run, trace) : run }, style);
+  const run = decided(sent ?? unfold(outcome.execution, model.rounds), outcome);
+  const isSigned = hasSignatures(model);
+  const drawn = single({ run: trace ? labelled(run, trace) : run, isSigned }, style);
   // The states contain the user's text, so they are added after renaming.
   const renamed = naming ? renamePicture(drawn, naming) : drawn;
   return { ...renamed, notes: [...(trace ? statesOf(trace, naming) : []), ...renamed.notes] };

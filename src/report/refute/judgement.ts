@@ -3,7 +3,7 @@ import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import type { Caveats } from '../../refute/adversary/rules.js';
-import { nameOfProperty } from '../../refute/algorithm/property.js';
+import { nameOfProperty, type Violation } from '../../refute/algorithm/property.js';
 import type { OptionSuggestion } from '../../refute/counterexample/suggestions.js';
 import { brokenProperty, explainViolation, propertyName } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
@@ -263,6 +263,14 @@ export function modelWords(model: Model): string {
   const processes = count(model.n, 'process', 'processes');
   const failures = failuresOf(model).budget(model.f);
   return `${count(model.rounds, 'round')} with n=${processes} and ${failures}`;
+}
+
+/** The name of the violated property, such as "2-set agreement". */
+export function violatedName(violation: Violation, problem: Judgement['problem']): string {
+  const { property } = violation;
+  return property === 'agreement' || property === 'uniform'
+    ? propertyNames({ ...problem, properties: [property] })
+    : brokenProperty(violation);
 }
 
 export function propertyNames({ properties, agreement, deadline }: Judgement['problem']): string {

@@ -1,8 +1,18 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { BoxItem, LineItem } from '../../../src/draw/layout/figure.js';
+import type { BoxItem, LineItem, TextItem } from '../../../src/draw/layout/figure.js';
 import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
-import { arrowHead } from '../../../src/draw/layout/plane.js';
+import { lookOf } from '../../../src/draw/layout/looks.js';
+import { METRICS } from '../../../src/draw/layout/metrics.js';
+import { arrowHead, distance } from '../../../src/draw/layout/plane.js';
+import { disc } from '../../../src/draw/layout/signs.js';
+import { titleBlock } from '../../../src/draw/layout/title.js';
+import { readRun } from '../../../src/explorer/algorithm/place.js';
+import type { Execution } from '../../../src/kernel/model/execution.js';
+import type { Model } from '../../../src/kernel/model/model.js';
+import { failureFields } from '../../../src/lower-bound/failures/adversary.js';
+import { bundled } from '../../../src/refute/bundled/bundled.js';
+import { type ReplaySetting, replay } from '../../../src/refute/replay.js';
 import { executionFigure } from '../../../src/report/refute/figure.js';
 import { flattened } from '../any-diagram.js';
 
@@ -56,4 +66,51 @@ test('a counterexample is narrowed to fit a column, so that its path is not spli
     (it) => it.kind === 'text' && it.role === 'process',
   );
   expect(names).toHaveLength(3);
+});
+
+/** The items of a bundled algorithm's counterexample. */
+function itemsOf(name: string, run: string, setting: ReplaySetting & Model) {
+  const execution = readRun(run, setting) as Execution;
+  const replayed = replay(bundled.get(name)!, execution, { ...setting, isTraced: true });
+  if (replayed.kind !== 'replayed') throw new Error(replayed.kind);
+  const picture = executionFigure({ ...replayed, violation: replayed.violations[0] });
+  return flattened(layOutPicture(picture, { legend: false }).items);
+}
+
+test('every label of a Byzantine counterexample is on an arrow that is not faded', () => {
+  const model = { n: 5, f: 1, rounds: 2, ...failureFields('byzantine') };
+  const items = itemsOf('short-phase-king', '10111 p0*1:p4=0 p0*2:p4=0', model);
+  const strong = items.filter(
+    (it): it is LineItem => it.kind === 'line' && it.head && it.emphasis !== 'muted',
+  );
+  const labels = items.filter((it): it is TextItem => it.kind === 'text' && it.role === 'label');
+  expect(labels).toHaveLength(8);
+  for (const { at } of labels) {
+    const detours = strong.map(
+      ({ from, to }) => distance(from, at) + distance(at, to) - distance(from, to),
+    );
+    expect(Math.min(...detours)).toBeCloseTo(0);
+  }
+});
+
+test('a broadcast on the path has one label', () => {
+  const items = itemsOf('floodset', '1110 p0@2:p1 p3@1:p0', { n: 4, f: 2, rounds: 2 });
+  const labels = items.flatMap((it) => (it.kind === 'text' && it.role === 'label' ? it.text : []));
+  expect(labels.toSorted()).toEqual(['{0, 1}', '{0}']);
+});
+
+test('different values have discs with different fills', () => {
+  const fills = [...'01234567'].map(
+    (value) => lookOf(flattened(disc({ x: 0, y: 0 }, value, METRICS.full))[0]!).fill,
+  );
+  expect(new Set(fills).size).toBe(8);
+});
+
+test('a title breaks after its colon if it can, and never before a number', () => {
+  const title = 'stubborn phase king violates agreement: p1 decides 0 and p2 decides 1';
+  const linesAt = (width: number) =>
+    flattened(titleBlock(title, width).items).map((it) => (it as TextItem).text);
+  expect(linesAt(600)).toEqual(title.split(/(?<=:) /));
+  for (let width = 120; width < 800; width += 5)
+    expect(linesAt(width).filter((it) => /^\d/.test(it))).toEqual([]);
 });

@@ -24,7 +24,7 @@ function diagramsOf({ model, a, b }: Pair) {
 }
 
 const DRAWN_AS = {
-  input: /<rect class="sv (value|one)/,
+  input: /<rect class="sv (value|one|two|blank)/,
   message: / head"/,
   lost: /"sv lost/,
   crash: /"sv crash/,
@@ -44,8 +44,8 @@ law([pairs(smallVariant)])('a legend has the signs that are drawn, and no others
   );
 });
 
-/** Process lines and round boundaries are labelled in place. `paper` is behind labels. */
-const SELF_EXPLANATORY = ['process', 'boundary', 'paper'];
+/** Lines, round boundaries and values above 1 are labelled in place. `paper` is behind labels. */
+const SELF_EXPLANATORY = ['process', 'boundary', 'paper', 'two', 'tint1', 'blank'];
 
 law([anyDiagram])('every symbol in a diagram is in its legend', (diagram) => {
   const symbols = (items: readonly SimpleItem[]) =>

@@ -1,0 +1,26 @@
+import type { Diagram } from '../model/diagram.js';
+import type { Item, Point } from './figure.js';
+import type { Geometry } from './geometry.js';
+import { text } from './items.js';
+
+/** The headings above a counterexample's inputs and final decisions. */
+export function valueHeadings(geometry: Geometry): readonly Item[] {
+  const { diagram, metrics, isHeaded, valueWidth } = geometry;
+  // A board has its own headings, because its decisions are in the tail.
+  if (!hasValueHeadings(diagram) || !isHeaded || metrics.tail > 0) return [];
+  const above = ({ x }: Point, words: string): Item =>
+    text({ x, y: 0.85 * metrics.small }, 'middle', words, metrics.small, 'round');
+  const last = diagram.marks.find(
+    ({ kind, at }) =>
+      kind === 'decide' && at.side === 'end' && at.column === diagram.columns.length - 1,
+  );
+  return [
+    ...(valueWidth > 0 ? [above(geometry.value(0), 'input')] : []),
+    ...(last ? [above(geometry.decision(last).at, 'decides')] : []),
+  ];
+}
+
+/** A diagram in another language leaves these words to the legend, which can be translated. */
+export function hasValueHeadings({ violation, columns, roundWord }: Diagram): boolean {
+  return violation !== undefined && roundWord === undefined && columns[0]?.kind === 'round';
+}
