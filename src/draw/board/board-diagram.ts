@@ -1,24 +1,44 @@
 import { count } from '../../text/count.js';
 import type { Item } from '../layout/figure.js';
 import { box, line, text } from '../layout/items.js';
+import { drawnPart } from '../layout/layout.js';
 import { type LegendEntry, legendOf, MIDDLE } from '../layout/legend.js';
 import { moved } from '../layout/plane.js';
-import { arrow, contradiction, equality } from '../layout/signs.js';
-import type { Arrow, Diagram, Emphasis, Mark, Row } from '../model/diagram.js';
+import { equality } from '../layout/signs.js';
+import type { Arrow, Diagram, Mark, Row } from '../model/diagram.js';
 import { comparedRows } from '../model/execution-diagram.js';
 import {
   type Board,
+  type BoardMessage,
   boardMessages,
+  earlyRound,
   handleName,
   lineEnd,
-  type MessageHandle,
+  messageOf,
   spotsOf,
 } from './board.js';
 import type { BoardLayout } from './board-layout.js';
 
 /** The diagram of a board's execution. A lost message still passes through its bead. */
 export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
-  const { comparison, viewer, round: now } = board;
+  const { run, handles = [], round: now } = board;
+  const diagram = run ? boardPart(board, run) : comparedDiagram(board, layout);
+  const beads = new Set(handles.map(handleName));
+  const arrows = diagram.arrows.map((arrow): Arrow => {
+    const it = messageOf(arrow);
+    const isLater = !diagram.violation && it.round > (now ?? it.round);
+    const reach = beads.has(handleName(it)) ? layout.share(it) : undefined;
+    return { ...arrow, reach, emphasis: isLater ? 'muted' : arrow.emphasis };
+  });
+  const cut =
+    now === undefined
+      ? undefined
+      : diagram.rows.map((_, row) => ({ row, column: now - 1, side: 'end' as const }));
+  return { ...diagram, arrows, cut };
+}
+
+function comparedDiagram(board: Board, layout: BoardLayout): Diagram {
+  const { comparison, viewer } = board;
   const { second, witnesses } = comparison;
   const { diagram } = layout.geometry;
   const marks = second.execution.crashes.map(({ process, round }): Mark => {
@@ -37,61 +57,50 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
       sign: lineEnd(board, p).sign || undefined,
     }),
   );
-  const cut =
-    now === undefined
-      ? undefined
-      : rows.map((_, row) => ({ row, column: now - 1, side: 'end' as const }));
-  return { ...diagram, rows, arrows: boardArrows(board, layout), marks, cut };
+  return { ...diagram, rows, arrows: boardMessages(board).map(comparedArrow), marks };
 }
 
-/** A violation's path is orange, or blue if orange is needed for forged and withheld messages. */
-function boardArrows(board: Board, layout: BoardLayout): readonly Arrow[] {
-  const { handles = [], round: now, tampering, violation } = board;
-  const messages = boardMessages(board);
-  const beads = new Set(handles.map(handleName));
-  const isTampered = messages.some((it) => tampering?.(it)?.tampered);
-  const isOnPath = (it: MessageHandle): boolean => violation?.isOnPath(it) ?? false;
-  const hasPath = messages.some(isOnPath);
-  const emphasisOf = (it: MessageHandle): Emphasis => {
-    if (!hasPath) return it.round > (now ?? it.round) ? 'muted' : 'plain';
-    if (tampering?.(it)?.tampered) return 'plain';
-    if (!isOnPath(it)) return 'muted';
-    return isTampered ? 'lit' : 'plain';
+/** An algorithm's diagram without its labels and final decisions, which the board places itself. */
+function boardPart(board: Board, run: Diagram): Diagram {
+  const { arrows, marks, ...rest } = drawnPart(run);
+  return {
+    ...rest,
+    arrows: arrows.map((it) => ({ ...it, label: undefined, omitted: undefined })),
+    marks: marks.filter((it) => it.kind !== 'decide' || earlyRound(board, it.at.row) !== undefined),
   };
-  return messages.map((it, message): Arrow => {
-    return {
-      ...spotsOf(it),
-      message,
-      fate: it.arrives ? 'received' : 'lost',
-      reach: beads.has(handleName(it)) ? layout.share(it) : undefined,
-      changed: it.isNews || (isOnPath(it) && !isTampered),
-      control: false,
-      emphasis: emphasisOf(it),
-      label: undefined,
-      cut: undefined,
-      tampered: tampering?.(it)?.tampered,
-    };
-  });
+}
+
+function comparedArrow(it: BoardMessage, message: number): Arrow {
+  return {
+    ...spotsOf(it),
+    message,
+    fate: it.arrives ? 'received' : 'lost',
+    changed: it.isNews,
+    control: false,
+    emphasis: 'plain',
+    label: undefined,
+    cut: undefined,
+  };
 }
 
 /** A board's legend also counts the crashes, and explains beads and decisions. */
 export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntry[] {
-  const { comparison, handles, wrong, decisions, tampering, violation } = board;
-  const { arrows, marks } = diagram;
-  const hasPath = boardMessages(board).some((it) => violation?.isOnPath(it));
-  const faint = hasPath ? 'other message' : 'not sent yet';
-  const faded = arrows.some((it) => it.emphasis === 'muted') ? faint : '';
-  const news = board.marks === 'zero' ? 'first brings the 0' : 'differs from before';
-  const signs = legendOf([diagram], {
+  const { comparison, handles, wrong, decisions, tampering, run } = board;
+  const { arrows, marks, violation } = diagram;
+  const faded = !violation && arrows.some((it) => it.emphasis === 'muted') ? 'not sent yet' : '';
+  const crashes = marks.filter(({ kind }) => kind === 'crash').length;
+  const signs = legendOf([run ? { ...diagram, marks: run.marks } : diagram], {
     input: '',
-    message: hasPath || arrows.some(({ fate }) => fate === 'lost') ? '' : 'message',
-    crash: `${marks.length} of ${count(comparison.model.f, 'crash', 'crashes')}`,
+    message: violation || arrows.some(({ fate }) => fate === 'lost') ? '' : 'message',
+    crash: `${crashes} of ${count(comparison.model.f, 'crash', 'crashes')}`,
     cut: 'now',
     unchanged: faded,
     outside: faded,
-    changed: hasPath ? ON_PATH : news,
+    ...(!violation && {
+      decided: marks.some(({ kind }) => kind === 'decide') ? 'decision' : '',
+      changed: board.marks === 'zero' ? 'first brings the 0' : 'differs from before',
+    }),
   });
-  if (violation) signs.push(...violationLegend(violation.processes, arrows));
   if (handles?.some(({ kind }) => kind === 'message'))
     signs.unshift({
       items: tampering
@@ -104,19 +113,6 @@ export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntr
     signs.push({ items: [text(MIDDLE, 'middle', '?', 16, 'bold')], words: 'unknown' });
   return signs;
 }
-
-function violationLegend(processes: readonly number[], arrows: readonly Arrow[]): LegendEntry[] {
-  const path = { items: [arrow(moved(MIDDLE, -11), moved(MIDDLE, 10), 'lit')], words: ON_PATH };
-  const words = processes.length > 1 ? 'conflicting decisions' : 'violation';
-  return [
-    ...(arrows.some((it) => it.emphasis === 'lit') ? [path] : []),
-    ...(processes.length > 0
-      ? [{ items: [contradiction({ at: MIDDLE, width: 14, height: 14 })], words }]
-      : []),
-  ];
-}
-
-const ON_PATH = 'led to the violation';
 
 const [MINUS, UPRIGHT] = [
   [3, 0],

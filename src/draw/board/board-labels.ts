@@ -4,13 +4,23 @@ import type { CentredBox } from '../layout/figure.js';
 import type { Geometry } from '../layout/geometry.js';
 import { along, moved } from '../layout/plane.js';
 import { measure } from '../model/label.js';
-import { type Board, boardMessages, handleName, type MessageHandle, spotsOf } from './board.js';
+import {
+  type Board,
+  boardMessages,
+  earlyRound,
+  handleName,
+  type MessageHandle,
+  spotsOf,
+} from './board.js';
 
 /** The height of a label, and the gap that is kept free around it, in pixels. */
 const [HEIGHT, GAP] = [17, 3];
 
 /** The area at the end of a round in which arrowheads meet. */
 const ARRIVALS = { width: 26, height: 24 };
+
+/** The size of a decision before the last round, which covers the start of the next round. */
+export const EARLY_DECISION = 42;
 
 /** A lost message stops within this last part of its round. */
 const STOPPING = 0.25;
@@ -40,11 +50,17 @@ export function messageBoxes(board: Board, geometry: Geometry): MessageBoxes {
     (a, b) => a.round - b.round || textOf(b).length - textOf(a).length || span(a) - span(b),
   );
   const lines = comparison.processes.map((p) => geometry.y(p));
+  const decisions = comparison.processes.flatMap((row) => {
+    const column = earlyRound(board, row);
+    if (column === undefined) return [];
+    const at = { x: geometry.edges[column]! + EARLY_DECISION / 2, y: geometry.y(row) };
+    return { at, width: EARLY_DECISION, height: EARLY_DECISION };
+  });
   const places = new Map<string, CentredBox>();
   let [isCrowded, earlier] = [false, [] as readonly CentredBox[]];
   for (const [round, messages] of groupBy(all, (it) => it.round)) {
     const ends = [round - 1, round].flatMap((it) => (it > 0 ? arrivals(geometry, it, lost) : []));
-    const boxes = [...geometry.margins(), ...ends, ...earlier];
+    const boxes = [...geometry.margins(), ...ends, ...earlier, ...decisions];
     const labels = messages.map((it) => labelOf(geometry, it, textOf(it)));
     earlier = placeLabels(labels, { boxes, lines, arrows: [] });
     for (const [i, place] of earlier.entries()) {

@@ -7,12 +7,13 @@ import type { Diagram } from '../model/diagram.js';
 import {
   type Board,
   byzantineOn,
+  earlyRound,
   type Handle,
   handleName,
   type MessageHandle,
   spotsOf,
 } from './board.js';
-import { type MessageBoxes, messageBoxes } from './board-labels.js';
+import { EARLY_DECISION, type MessageBoxes, messageBoxes } from './board-labels.js';
 
 /** A touch within this distance of a handle selects it. */
 const REACH = 24;
@@ -37,11 +38,14 @@ export class BoardLayout {
   /** The geometry of the empty diagram. */
   readonly geometry: Geometry;
   readonly #boxes: MessageBoxes | undefined;
+  readonly #board: Board | undefined;
 
-  /** With Byzantine failures, pass the `board`, because its names and labels need room. */
+  /** For an algorithm's run, pass the `board`, whose names, labels and decisions need room. */
   constructor(model: Model, width: number, height: number, board?: Board) {
     this.isWide = width > 620;
-    const diagram = emptyDiagram(model, board ? byzantineOn(board) : []);
+    this.#board = board;
+    const empty = emptyDiagram(model, board ? byzantineOn(board) : []);
+    const diagram = { ...empty, rows: board?.run?.rows ?? empty.rows };
     const base = { ...LARGE, tail: this.isWide ? 190 : 60 };
     const limits = { row: [36, 110], column: [20, width] } as const;
     this.geometry = new Geometry(diagram, stretched(diagram, base, { width, height }, limits));
@@ -74,7 +78,9 @@ export class BoardLayout {
     const [box, [from, end]] = [this.box(message), this.ends(message)];
     if (box) return distance(from, box.at) / distance(from, end);
     const shares = this.isWide ? [0.2, 0.42] : [0.25, process === 0 ? 0.39 : 0.78];
-    return shares[Math.abs(process - to) - 1] ?? 0.45;
+    const share = shares[Math.abs(process - to) - 1] ?? 0.45;
+    const isCovered = this.#board && earlyRound(this.#board, process) === message.round - 1;
+    return isCovered ? share + ((1 - share) * EARLY_DECISION) / (end.x - from.x) : share;
   }
 
   spot(handle: Handle): Point {

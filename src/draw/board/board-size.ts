@@ -1,4 +1,5 @@
-import type { Board } from './board.js';
+import { type Board, earlyRound } from './board.js';
+import { EARLY_DECISION } from './board-labels.js';
 import { BoardLayout } from './board-layout.js';
 
 /** A board's units per em, and the room outside the rounds in em. */
@@ -12,7 +13,9 @@ export function leastSize(board: Board): { readonly width: number; readonly heig
   const { comparison, handles = [], tampering } = board;
   const { model } = comparison;
   const height = 3 + 4 * model.n;
-  const round = handles.length > 0 || tampering ? Math.max(6.5, 2 * model.n - 1.5) : 4;
+  const isEarly = comparison.processes.some((p) => earlyRound(board, p) !== undefined);
+  const arrows = handles.length > 0 || tampering ? Math.max(6.5, 2 * model.n - 1.5) : 4;
+  const round = arrows + (isEarly ? EARLY_DECISION / EM : 0);
   const widths = Array.from({ length: MOST_WIDENINGS + 1 }, (_, i) =>
     Math.ceil(MARGIN + model.rounds * round * WIDENING ** i),
   );

@@ -4,6 +4,7 @@ import { Geometry } from '../layout/geometry.js';
 import { box, text } from '../layout/items.js';
 import { layOutPanel } from '../layout/layout.js';
 import { legendBlock } from '../layout/legend.js';
+import { moved } from '../layout/plane.js';
 import { contradiction, disc, equality } from '../layout/signs.js';
 import { elements } from '../render/svg.js';
 import {
@@ -11,6 +12,8 @@ import {
   boardMessages,
   boardWords,
   byzantineOn,
+  decisionOf,
+  earlyRound,
   type Handle,
   handleName,
   lineEnd,
@@ -96,11 +99,18 @@ function decision(board: Board, layout: BoardLayout, p: number): readonly Item[]
   const { words } = lineEnd(board, p);
   const value = (shift: number, it: string, pill: number) =>
     disc(at(shift), it, { pill, small: 15 });
-  if (board.violation?.processes.includes(p))
+  const [mark, round] = [decisionOf(board, p), earlyRound(board, p)];
+  // The disc of an early decision is on the line, so this only refers to it.
+  if (round !== undefined)
+    return [
+      text(moved(at(39), 0, -8), 'middle', `${decisions[p]} after`, 13, 'note'),
+      text(moved(at(39), 0, 8), 'middle', `round ${round}`, 13, 'note'),
+    ].map((it) => (mark?.isWrong ? { ...it, emphasis: 'changed' } : it));
+  if (mark?.isWrong)
     return [contradiction({ at: at(42), width: 38, height: 38 }), ...value(42, decisions[p]!, 14)];
   if (byzantineOn(board).includes(p))
     return [layout.isWide ? note(at(46), words) : note(at(38), 'faulty')];
-  if (comparison.second.pattern.isFaulty(p)) return [note(at(38), words)];
+  if (!mark && comparison.second.pattern.isFaulty(p)) return [note(at(38), words)];
   const isWrong = wrong?.processes.includes(p);
   const items = isWrong
     ? [

@@ -1,6 +1,6 @@
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 import type { Spot } from '../layout/grid.js';
-import type { Arrow } from '../model/diagram.js';
+import type { Arrow, Diagram, Mark } from '../model/diagram.js';
 
 /** One execution, with its differences from the previous one and its interactive handles. */
 export interface Board {
@@ -11,12 +11,13 @@ export interface Board {
   /** What each process decides; `?` if only the algorithm knows. */
   readonly decisions: readonly string[];
   readonly wrong?: WrongDecisions | undefined;
-  /** Set if an algorithm goes wrong. The messages that did not lead to that are faint. */
-  readonly violation?: BoardViolation | undefined;
+  /**
+   * What an algorithm does in the execution, with a column for every round. The board then shows
+   * this diagram's messages, decisions and marks.
+   */
+  readonly run?: Diagram | undefined;
   /** The process highlighted by the band. Defaults to every witness. */
   readonly viewer?: number | undefined;
-  /** Which messages an algorithm sends. Defaults to all of them. */
-  readonly isSent?: (message: MessageHandle) => boolean;
   /** Set if the faulty processes are Byzantine. Returns undefined for a correct sender. */
   readonly tampering?: ((message: MessageHandle) => Tampering | undefined) | undefined;
   /** The reader is at the end of this round, and later messages are faint. 0 is the start. */
@@ -35,12 +36,6 @@ export type Tampering = Pick<Arrow, 'label' | 'tampered'>;
 export interface WrongDecisions {
   readonly processes: readonly number[];
   readonly demanded: string;
-}
-
-/** The processes whose decisions violate a property, and the messages that led to that. */
-interface BoardViolation {
-  readonly processes: readonly number[];
-  readonly isOnPath: (message: MessageHandle) => boolean;
 }
 
 /** A part of the board that can be touched. */
@@ -68,6 +63,10 @@ export function spotsOf({ process, to, round }: MessageHandle): Record<'from' | 
   return { from: { row: process, column, side: 'start' }, to: { row: to, column, side: 'end' } };
 }
 
+export function messageOf({ from, to }: Arrow): MessageHandle {
+  return { kind: 'message', process: from.row, to: to.row, round: from.column + 1 };
+}
+
 /** A message on the board. `isNews` is set if it differs from the previous execution's. */
 export interface BoardMessage extends MessageHandle {
   readonly arrives: boolean;
@@ -78,11 +77,11 @@ export interface BoardMessage extends MessageHandle {
  * The messages to processes that are still running. A crash shows lost messages only in the round
  * in which it happens.
  */
-export function boardMessages({
-  comparison,
-  marks,
-  isSent = () => true,
-}: Board): readonly BoardMessage[] {
+export function boardMessages({ comparison, marks, run }: Board): readonly BoardMessage[] {
+  if (run)
+    return run.arrows
+      .filter(({ fate }) => fate !== 'unseen')
+      .map((it) => ({ ...messageOf(it), arrives: it.fate === 'received', isNews: false }));
   const { model, processes, first, second, hasParted } = comparison;
   const between = (process: number, to: number, round: number): readonly BoardMessage[] => {
     if (process === to || !second.pattern.computes(to, round)) return [];
@@ -97,9 +96,19 @@ export function boardMessages({
   };
   return Array.from({ length: model.rounds }, (_, k) =>
     processes.flatMap((from) => processes.flatMap((to) => between(from, to, k + 1))),
-  )
-    .flat()
-    .filter(isSent);
+  ).flat();
+}
+
+/** The mark of a process's decision in an algorithm's run. */
+export function decisionOf({ run }: Board, p: number): Mark | undefined {
+  return run?.marks.find(({ kind, at }) => kind === 'decide' && at.row === p);
+}
+
+/** The round after which a process decides, if that is before the last round. It can be 0. */
+export function earlyRound(board: Board, p: number): number | undefined {
+  const at = decisionOf(board, p)?.at;
+  const round = at && at.column + Number(at.side === 'end');
+  return round === board.comparison.model.rounds ? undefined : round;
 }
 
 export function byzantineOn({ comparison: { processes, second }, tampering }: Board): number[] {
@@ -136,13 +145,18 @@ export function boardWords(board: Board): string {
   const lines = processes.map((p) => {
     const value = board.decisions[p] === '–' ? 'nothing' : board.decisions[p];
     const decides = value === '?' ? 'decision unknown' : `decides ${value}`;
-    const crash = second.crashOf(p);
-    const end = crash ? [`crashes in round ${crash.round}`] : [decides, lineEnd(board, p).words];
+    const [crash, round] = [second.crashOf(p), earlyRound(board, p)];
+    const early = round === undefined ? '' : `${decides} after round ${round}`;
+    const end = crash
+      ? [early, `crashes in round ${crash.round}`]
+      : [early || decides, lineEnd(board, p).words];
     return `p${p} has input ${second.execution.inputs[p]}, ${end.filter(Boolean).join(', ')}.`;
   });
   const messages = boardMessages(board);
   const lost = messages.filter(({ arrives }) => !arrives).map((it) => `Lost: ${messageWords(it)}.`);
-  const path = messages.filter((it) => board.violation?.isOnPath(it)).map(messageWords);
+  const path = (board.run?.arrows ?? [])
+    .filter((it) => board.run?.violation && (it.changed || it.tampered || it.emphasis === 'lit'))
+    .map((it) => messageWords(messageOf(it)));
   const led = path.length > 0 ? [`Led to the violation: ${path.join(', ')}.`] : [];
   return [...lines, ...lost, ...led].join(' ');
 }

@@ -97,7 +97,7 @@ export class AlgorithmPage {
     const how = this.#runner ? (HOW[failuresName(model)] ?? USUAL_HOW) : RECORDED_HOW;
     const controls = h(
       'div',
-      { class: 'controls row' },
+      { class: 'actions row' },
       button('←', 'Previous round (←)', () => this.#step(-1)),
       this.#round,
       button('→', 'Next round (→)', () => this.#step(1)),
@@ -120,7 +120,7 @@ export class AlgorithmPage {
     );
   }
 
-  /** Shows the execution at `given`, in its round or else in the round of a violation. */
+  /** Shows the execution at `given`, in its round or else in the round that causes a violation. */
   open(given: RunPlace, opensOn: 'round' | 'violation' = 'round'): void {
     const { execution } = given;
     const place = this.#byzantine
@@ -153,7 +153,8 @@ export class AlgorithmPage {
   #failed(error: string): ShownRun {
     const { execution, coin, round } = this.place;
     const words = `The algorithm cannot run here: ${error}`;
-    return { name: this.subject.reference, coin, ...failedRun(execution, { words, round }) };
+    const { reference: name, model } = this.subject;
+    return { name, coin, ...failedRun(model, execution, { words, round }) };
   }
 
   #show(shown: ShownRun): void {

@@ -1,4 +1,5 @@
-import { type Board, type Handle, handleName } from '../../draw/board/board.js';
+import { type Board, earlyRound, type Handle, handleName } from '../../draw/board/board.js';
+import { EARLY_DECISION } from '../../draw/board/board-labels.js';
 import type { BoardLayout } from '../../draw/board/board-layout.js';
 import { leastSize } from '../../draw/board/board-size.js';
 import { BoardView } from '../browser/board-view.js';
@@ -49,17 +50,20 @@ export class BoardFrame {
     this.#view.show(board);
   }
 
-  /** Scrolls no further than is needed to show the current round, or at least its end. */
+  /** Scrolls no further than is needed to show the current round, or its end and decisions. */
   #scroll({ geometry }: BoardLayout): void {
     const { element } = this;
-    const { round = 0 } = this.#board!;
+    const board = this.#board!;
+    const { round = 0 } = board;
     const state = `${round} ${element.clientWidth} ${element.scrollWidth}`;
     if (state === this.#scrolledFor) return;
     this.#scrolledFor = state;
     const { edges, width } = geometry;
     const scale = this.#view.element.clientWidth / width;
     const most = scale * (edges[Math.max(0, round - 1)]! - edges[0]!);
-    const least = scale * (edges[round]! + DECISIONS) - element.clientWidth;
+    const decides = board.comparison.processes.some((p) => earlyRound(board, p) === round);
+    const end = edges[round]! + (decides ? EARLY_DECISION : 0);
+    const least = scale * (end + DECISIONS) - element.clientWidth;
     element.scrollLeft = Math.max(least, Math.min(most, element.scrollLeft));
   }
 }

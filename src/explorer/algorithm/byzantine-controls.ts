@@ -45,7 +45,7 @@ export class ByzantineControls {
         'aria-label': `p${p} is Byzantine`,
       }),
     );
-    this.element = h('div', { class: 'controls byzantine' }, 'Byzantine:', this.#buttons);
+    this.element = h('div', { class: 'actions byzantine' }, 'Byzantine:', this.#buttons);
   }
 
   open(place: RunPlace): void {

@@ -1,10 +1,15 @@
+import { diagram } from '../../draw/model/diagram.js';
 import type { Execution } from '../../kernel/model/execution.js';
+import type { Model } from '../../kernel/model/model.js';
+import { hasSignatures } from '../../lower-bound/failures/adversary.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
+import { sentRun } from '../../report/refute/sent-run.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
 import type { ShownRun } from './shown-run.js';
 
 /** A run that ends in an error, with its trace up to that point. */
 export function failedRun(
+  model: Model,
   execution: Execution,
   error: { readonly words: string; readonly round: number },
   traced: readonly TracedRound[] = [],
@@ -15,10 +20,12 @@ export function failedRun(
       sends.flatMap(({ message: text, peers }) => peers.map((to) => ({ from, to, round, text }))),
     ),
   );
+  const drawn = diagram(sentRun(execution, model.rounds, sent), { isComplete: true });
   return {
-    violation: { round: error.round, processes: [] },
+    violation: { round: error.round },
     sentences: [error.words],
     decisions: execution.inputs.map(() => '?'),
+    diagram: { ...drawn, isSigned: hasSignatures(model) },
     trace,
     sent,
   };

@@ -5,7 +5,7 @@ import { h } from '../browser/dom.js';
  * elements, in the board's units. The inputs come after the names.
  */
 const COLUMNS = {
-  names: { selector: 'text.bold', narrowest: 0, after: 37 },
+  names: { selector: 'text.bold', narrowest: 0, after: 42 },
   decisions: { selector: '.decided', narrowest: 56, after: 0 },
 } as const;
 

@@ -66,7 +66,7 @@ function* run(
   if (result.kind !== 'faulty') throw new RangeError('not an execution of the model');
   const { fault } = result;
   const round = ('call' in fault ? fault.call?.round : undefined) ?? 0;
-  const failed = failedRun(execution, { words: diagnose(fault).message, round }, detailed);
+  const failed = failedRun(model, execution, { words: diagnose(fault).message, round }, detailed);
   return { name: algorithm.name, coin, ...failed, ...forging };
 }
 

@@ -1,11 +1,12 @@
-import type { Model } from '../../kernel/model/model.js';
-import type { SentMessage } from '../../lower-bound/failures/delivery.js';
+import type { Diagram } from '../../draw/model/diagram.js';
+import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import { type Counterexample, involved } from '../../refute/algorithm/property.js';
-import { brokenProperty, explainViolation } from '../../refute/explanation.js';
+import { explainViolation } from '../../refute/explanation.js';
 import type { Replayed } from '../../refute/replay.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
-import { propertyNames } from '../../report/refute/judgement.js';
+import { propertyNames, violatedName } from '../../report/refute/judgement.js';
+import { runDiagram } from '../../report/refute/marked-picture.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
 import type { MessageLabels, MessageTable } from './messages.js';
 
@@ -18,6 +19,8 @@ export interface ShownRun {
   /** The verdict, followed by its causes. */
   readonly sentences: readonly string[];
   readonly decisions: readonly string[];
+  /** The diagram of the run's figure, with all its rounds and messages. */
+  readonly diagram: Diagram;
   /** Its marks show what led to the violation. It ends early if the algorithm throws. */
   readonly trace: readonly TracedRound[];
   /** The messages that are sent, including lost ones. */
@@ -28,10 +31,9 @@ export interface ShownRun {
   readonly labels?: MessageLabels;
 }
 
-/** The round in which an execution goes wrong, and the processes whose decisions show it. */
 interface ShownViolation {
+  /** The round that causes the violation. */
   readonly round: number;
-  readonly processes: readonly number[];
 }
 
 /**
@@ -39,29 +41,39 @@ interface ShownViolation {
  * with longer texts.
  */
 export function shownRun(replayed: Replayed, detailed = replayed.trace ?? []): ShownRun {
-  const { outcome, violations, problem, model, causes = [], sent = [] } = replayed;
+  const { outcome, violations, problem, causes = [], sent = [] } = replayed;
   const found = violations.map((violation): Counterexample => ({ ...outcome, violation }));
   const broken = found.map(
-    (it) => `Violates ${brokenProperty(it.violation)}: ${explainViolation(it)}.`,
+    (it) => `Violates ${violatedName(it.violation, problem)}: ${explainViolation(it)}.`,
   );
   return {
     name: replayed.algorithm,
     coin: replayed.coin,
-    violation: found[0] && shownViolation(found[0], model),
+    violation: found[0] && { round: causingRound(found[0], replayed) },
     sentences: found[0]
       ? [...broken, ...causes]
       : [`This execution satisfies ${propertyNames(problem)}.`],
     decisions: outcome.decisions.map((it) => valueText(it?.value, '–')),
+    diagram: runDiagram({ ...replayed, violation: violations[0] }),
     trace: shownTrace(withMarks(detailed, replayed.trace)),
     sent,
   };
 }
 
-function shownViolation({ violation, decisions }: Counterexample, model: Model): ShownViolation {
-  const processes = involved(violation);
-  if (violation.property === 'own') return { round: violation.round ?? model.rounds, processes };
-  const rounds = processes.map((p) => decisions[p]?.round ?? model.rounds);
-  return { round: Math.max(...rounds), processes };
+/**
+ * The last round in which a failure on the marked path takes effect, or else the round of the first
+ * wrong decision. An invariant has its own round.
+ */
+function causingRound(found: Counterexample, { model, trace = [] }: Replayed): number {
+  const { violation, decisions, execution } = found;
+  if (violation.property === 'own' && violation.round !== undefined) return violation.round;
+  const failing = trace.findLast(({ round, steps }) =>
+    steps.some(({ process: to, marks }) =>
+      marks?.receives.some((from) => lossAt(execution, { from, to, round })),
+    ),
+  );
+  const rounds = involved(violation).map((p) => decisions[p]?.round ?? model.rounds);
+  return failing?.round ?? Math.min(model.rounds, ...rounds);
 }
 
 function withMarks(

@@ -24,7 +24,8 @@ function program(rounds: number): string {
 test('the page of a program records every round of its counterexample', async () => {
   const { recording } = (await explore('--exec', program(1))).subject;
   expect(recording?.sentences[0]).toContain('Violates agreement');
-  expect(recording?.violation).toMatchObject({ round: 1, processes: { length: 2 } });
+  expect(recording?.violation).toEqual({ round: 1 });
+  expect(recording?.diagram.marks.filter((it) => it.isWrong)).toHaveLength(2);
   expect(recording?.trace.map(({ steps }) => steps.length)).toEqual([3, 3]);
 });
 

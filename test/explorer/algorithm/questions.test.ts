@@ -1,10 +1,17 @@
 import { describe, expect, test } from 'vitest';
+import { boardWords } from '../../../src/draw/board/board.js';
+import { boardDiagram } from '../../../src/draw/board/board-diagram.js';
+import { BoardLayout } from '../../../src/draw/board/board-layout.js';
+import { drawnPart } from '../../../src/draw/layout/layout.js';
 import { type AlgorithmSubject, readRun } from '../../../src/explorer/algorithm/place.js';
 import { QUESTIONS } from '../../../src/explorer/algorithm/questions.js';
+import { runBoard } from '../../../src/explorer/algorithm/run-board.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import { type AlgorithmModel, failureFields } from '../../../src/lower-bound/failures/adversary.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
+import { type Replayed, replay } from '../../../src/refute/replay.js';
 import { guarded } from '../../../src/refute/runtime/guarded.js';
+import { executionFigure } from '../../../src/report/refute/figure.js';
 import { runToEnd } from '../../../src/work.js';
 import { sameview } from '../../cli/sameview.js';
 
@@ -12,6 +19,35 @@ function asking(name: string, model: AlgorithmModel, run: string, round = 0) {
   const place = { execution: readRun(run, model) as Execution, round, coin: undefined };
   return [guarded(bundled.get(name)!), { model, demands: {} } as AlgorithmSubject, place] as const;
 }
+
+test.each([
+  ['hasty-floodset', '011 p0@1-p2', 1],
+  ['stale-floodset', '011 p0@1-p2', 1],
+  ['forgetful-floodset', '110 p0@1:p1,p2', 2],
+])('the violation of %s in "%s" is caused in round %d', (name, run, round) => {
+  const shown = runToEnd(QUESTIONS.run(...asking(name, { n: 3, f: 1, rounds: 2 }, run)));
+  expect(shown.violation?.round).toBe(round);
+});
+
+test('the board has the arrows and the early decision of the figure', () => {
+  const model = { n: 3, f: 1, rounds: 2 };
+  const [algorithm, subject, place] = asking('hasty-floodset', model, '011 p0@1-p2');
+  const shown = runToEnd(QUESTIONS.run(algorithm, subject, place));
+  const board = runBoard(model, place.execution, JSON.parse(JSON.stringify(shown)));
+  const page = boardDiagram(board, new BoardLayout(model, 900, 300, board));
+  const replayed = replay(algorithm, place.execution, { ...model, isTraced: true }) as Replayed;
+  const { cells } = executionFigure({ ...replayed, violation: replayed.violations[0] });
+  const figure = drawnPart(cells[0]!.diagram);
+  expect(page.arrows).toEqual(figure.arrows.map((it) => ({ ...it, label: undefined })));
+  expect(page.marks).toEqual(figure.marks.filter(({ at }) => at.column === 0));
+  expect(boardWords(board)).toContain('p2 has input 1, decides 1 after round 1.');
+});
+
+test('the board of a long run has every round and every message', () => {
+  const model = { n: 10, f: 1, rounds: 20 };
+  const { diagram } = runToEnd(QUESTIONS.run(...asking('floodmin', model, '0'.repeat(10))));
+  expect([diagram.columns.length, diagram.arrows.length]).toEqual([20, 20 * 90]);
+});
 
 test('a model with too many configurations has a reason instead of valences', () => {
   const request = asking('floodmin', { n: 10, f: 1, rounds: 2, values: 3 }, '0'.repeat(10));

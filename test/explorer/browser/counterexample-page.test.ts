@@ -33,6 +33,23 @@ test.each([
   expect(await visit.violations()).toEqual([]);
 });
 
+test('a page opens on an early wrong decision, and draws it before the next round', async () => {
+  const visit = await open([
+    ...'--algorithm hasty-floodset -n 3 -f 1 --run'.split(' '),
+    '011 p0@1-p2',
+  ]);
+  await expect.poll(() => visit.text('h2')).toBe('Round 1 of 2');
+  const left = (selector: string) =>
+    visit.page
+      .locator(selector)
+      .evaluateAll((all) => all.map((it) => it.getBoundingClientRect().x));
+  const [boundary] = await left('.board .boundary');
+  const frames = await left('.board rect.change');
+  expect(frames.map((x) => Math.abs(x - boundary!) < 10)).toEqual([true, false]);
+  await visit.page.setViewportSize({ width: 760, height: 390 });
+  expect(await visit.page.locator('h2').isVisible()).toBe(true);
+});
+
 test('a URL keeps its round, also if that is the initial state', async () => {
   const visit = await open(
     '--algorithm floodset -n 4 -f 2 -r 2',
