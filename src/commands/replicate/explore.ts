@@ -1,5 +1,5 @@
 import { startOf } from '../../replication/protocol/instance.js';
-import { replay } from '../../replication/protocol/run-recorder.js';
+import { recordActions } from '../../replication/protocol/run-recorder.js';
 import { type Exploration, explore } from '../../replication/search/explore.js';
 import { storyOf } from '../../replication/story/story-of.js';
 import { formatTrace, traceOf } from '../../replication/trace/trace-of.js';
@@ -87,7 +87,7 @@ function storyTo({ instance, outcome: { actions, violation } }: Violated): strin
 
 function traceTo({ instance, outcome }: Violated): string {
   const { cluster } = instance;
-  const { steps } = replay(cluster, startOf(instance), outcome.actions);
+  const { steps } = recordActions(cluster, startOf(instance), outcome.actions);
   const events = steps.flatMap((it) => it.events);
   return formatTrace(traceOf(cluster, events));
 }

@@ -39,6 +39,16 @@ export function replay(
   cluster: Cluster,
   start: readonly Server[],
   actions: readonly Action[],
+): { readonly steps: readonly Transition[]; readonly run: Run } {
+  const { steps, run } = recordActions(cluster, start, actions);
+  return { steps, run };
+}
+
+/** Like `replay`, but also returns what a phase diagram needs. */
+export function recordActions(
+  cluster: Cluster,
+  start: readonly Server[],
+  actions: readonly Action[],
 ): Recording & { readonly steps: readonly Transition[] } {
   const recorder = new RunRecorder(start.length);
   let servers = start;

@@ -3,7 +3,7 @@ import type { PhaseDiagram } from '../../draw/phases/phase-diagram.js';
 import { fates } from '../../events/fates.js';
 import type { Event, Run } from '../../events/run.js';
 import type { Cluster } from '../../replication/protocol/cluster.js';
-import { type Recording, replay } from '../../replication/protocol/run-recorder.js';
+import { type Recording, recordActions } from '../../replication/protocol/run-recorder.js';
 import type { Server } from '../../replication/protocol/server.js';
 import type { Action } from '../../replication/protocol/step.js';
 import { renamePicture } from '../pictures/naming.js';
@@ -61,7 +61,7 @@ const GLOSSARY =
 
 /** Replays actions. Returns their recording, and one text line per action. */
 export function replayed(cluster: Cluster, start: readonly Server[], actions: readonly Action[]) {
-  const { steps, ...recording } = replay(cluster, start, actions);
+  const { steps, ...recording } = recordActions(cluster, start, actions);
   return {
     recording,
     lines: (width: number) =>
