@@ -11,6 +11,8 @@ export class AddressBar {
   #timer: number | undefined;
   #written = location.hash;
   #latest = location.hash;
+  /** `#written` as the browser reports it, which may encode some characters. */
+  #shown = location.hash;
 
   /** `current` translates fragments from earlier releases. */
   constructor(readonly current = (hash: string): string => hash) {}
@@ -32,13 +34,16 @@ export class AddressBar {
     if (hash === this.#written) return;
     this.#latest = this.#written = hash;
     history.pushState(null, '', hash);
+    this.#shown = location.hash;
   }
 
   #replace(): void {
     window.clearTimeout(this.#timer);
-    if (this.#latest === this.#written) return;
+    // The reader may just have gone back or followed a link, of which the event is still to come.
+    if (this.#latest === this.#written || location.hash !== this.#shown) return;
     this.#written = this.#latest;
     history.replaceState(null, '', this.#written);
+    this.#shown = location.hash;
   }
 
   /** Calls `show` now, and again whenever the reader navigates. */
@@ -52,9 +57,9 @@ export class AddressBar {
       show();
     });
     window.addEventListener('hashchange', () => {
-      if (location.hash === this.#written) return;
+      if (location.hash === this.#shown) return;
       window.clearTimeout(this.#timer);
-      this.#latest = this.#written = location.hash;
+      this.#latest = this.#written = this.#shown = location.hash;
       show();
     });
     show();

@@ -72,6 +72,7 @@ describe('the page of a generated chain', () => {
     const visit = await chromium.explore('-n 3 -f 1');
     await visit.press('ArrowRight', 'ArrowRight', 'End', 'ArrowLeft');
     expect(await visit.title()).toBe('Link 14');
+    await visit.page.waitForURL(/link=14/);
     await visit.page.goBack();
     await expect.poll(() => visit.title()).toBe('Link 3');
   });
