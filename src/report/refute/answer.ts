@@ -183,7 +183,9 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
   });
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
-    text: ({ style }) => renderReplay(replayed, style, first) + notesText(notesFrom(first)),
+    text: ({ style }) =>
+      renderReplay(replayed, style, first) +
+      notesText([...extensionNote(replayed), ...notesFrom(first)]),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };
