@@ -1,5 +1,6 @@
 /* Signs that a verdict answers another question than the one that the user meant to ask. */
 
+import { isFailureFree } from '../../lower-bound/failures/omissions.js';
 import { CATALOGUE } from '../../refute/bundled/catalogue.js';
 import { propertyName } from '../../refute/explanation.js';
 import type { Judgement } from '../../refute/plan/refutation.js';
@@ -16,11 +17,12 @@ export async function wrongQuestionWarnings(
   context: Context,
   reference: string,
   judgement: Judgement,
-  options: ProblemOptions,
+  options: ProblemOptions & { readonly rounds?: number | undefined },
 ): Promise<readonly string[]> {
   return [
     ...(await namesakeNotes(context, reference)),
     ...otherProblem(context, reference, judgement, options),
+    ...cutShort(judgement, options.rounds),
     ...uncheckedProperties(context, judgement, options),
   ];
 }
@@ -40,6 +42,18 @@ function otherProblem(
   if (option === undefined) return [];
   const command = withAdded(context, option.split(' '));
   return [`This algorithm is meant for another problem. To test it for that one:\n  ${command}`];
+}
+
+/** An algorithm that counts the rounds itself does not decide earlier because of `-r`. */
+function cutShort(judgement: Judgement, rounds: number | undefined): readonly string[] {
+  if (judgement.kind !== 'refuted' || rounds === undefined) return [];
+  const { violation, execution } = judgement.shrunk.counterexample;
+  if (violation.property !== 'termination' || 'deadline' in violation) return [];
+  if (!isFailureFree(execution)) return [];
+  return [
+    `-r ${rounds} ends the execution, but does not make a process decide. To test a faster ` +
+      `algorithm, change its code to decide by round ${rounds}.`,
+  ];
 }
 
 /** Custom properties are only checked on request. A user who has selected any knows that. */

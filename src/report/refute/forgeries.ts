@@ -97,7 +97,7 @@ export function malformedWords(attack: MalformedAttack): string {
 }
 
 export const OWN_MESSAGE =
-  'Unlike "send to all" in pseudocode, a process does not receive its own message.';
+  'If your code waits for all n processes, note that a process does not receive its own message.';
 
 export const SUGGESTIONS: Readonly<Record<OptionSuggestion, string>> = {
   signatures:
