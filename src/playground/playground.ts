@@ -97,8 +97,16 @@ class Playground {
   #build(): HTMLElement {
     const { status, result, explorer } = this.#runner;
     const prompt = h('span', { 'aria-hidden': 'true' }, 'sameview');
-    const command = h('div', { class: 'command' }, prompt, this.#line, this.#explore);
-    const answer = [command, this.#options.element, status.element, result.element];
+    const command = h('div', { class: 'command' }, prompt, this.#line);
+    const settings = h('div', { class: 'settings' }, command, this.#options.element);
+    // On a phone, the settings would push the result out of view.
+    const toggle = textButton(
+      'Settings',
+      () => set(toggle, 'aria-expanded', String(settings.classList.toggle('open'))),
+      { class: 'toggle', 'aria-expanded': 'false' },
+    );
+    status.element.append(toggle, this.#explore);
+    const answer = [settings, status.element, result.element];
     return h(
       'div',
       { class: 'playground' },
@@ -123,8 +131,8 @@ class Playground {
       h('h1', {}, docs ? h('a', { href: './' }, 'sameview') : 'sameview'),
       h('p', {}, 'Checked as you type, and saved in your browser. Nothing is uploaded.'),
       textButton('Lesson', () => void this.#runner.explore(this.#session, [['lesson', '-o', '-']])),
-      docs && h('a', { href: docs }, 'Documentation'),
-      menu('Examples', 'Examples …', offered, (it) => it.title, choose),
+      docs && h('a', { href: docs }, 'Docs'),
+      menu('Examples', 'Examples', offered, (it) => it.title, choose),
       textButton('Copy URL', () => void this.#share(), { title: 'Copy a link to your work' }),
       themeButton(),
     );

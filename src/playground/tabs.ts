@@ -11,7 +11,11 @@ export interface Tab {
   /** Examples to start with, each with a task. The first that the page contains is used. */
   readonly starts?: readonly { readonly example: string; readonly hint: string }[];
   /** Command lines that need no file. A tab without examples starts with the first. */
-  readonly questions?: readonly { readonly title: string; readonly line: string }[];
+  readonly questions?: readonly {
+    readonly title: string;
+    readonly line: string;
+    readonly note?: string;
+  }[];
   /** Matches the commands that belong in the tab. */
   readonly commands?: RegExp;
   /** Matches the names of the files that belong in the tab. */
@@ -30,8 +34,9 @@ export const TABS: readonly Tab[] = [
       {
         example: 'slides-n3-by-hand',
         hint:
-          'This chain proves that one round is not enough to tolerate a crash. Hover over a word ' +
-          'to see what it means. Delete any line that ends in -p1 or -p2, and see which link breaks.',
+          'This chain proves that one round is not enough to tolerate a crash. Each line is an ' +
+          'execution: hover over a word, or tap it, to see what it means. Delete any line that ' +
+          'ends in -p1 or -p2, and see which link breaks.',
       },
     ],
     commands: /^check$/,
@@ -47,8 +52,9 @@ export const TABS: readonly Tab[] = [
       {
         example: 'examples/first-steps/my_algorithm.py',
         hint:
-          'The example decides too early. To fix it, replace “least == self.value” with ' +
-          '“len(inbox) == self.heard”. Or write your own class, or open a file.',
+          'The example stops as soon as its value is unchanged, which is too early. To wait for ' +
+          'a round without a new crash, replace “least == self.value” with ' +
+          '“len(inbox) == self.heard”. For an empty class, see Examples.',
       },
       {
         example: 'refute-my-module',
@@ -65,15 +71,39 @@ export const TABS: readonly Tab[] = [
     id: 'bounds',
     title: 'Bounds',
     about:
-      'How many rounds does a problem need? Pick a question, then change one assumption in the ' +
-      'menus, and see the bound and its chain change.',
+      'How many rounds does a problem need? A chain shows that fewer are impossible, and an ' +
+      'algorithm that they are enough. Pick a problem, then change one assumption in the menus.',
     questions: [
-      { title: 'Consensus with crashes', line: 'solve -n 3 -f 1' },
-      { title: 'Broadcast', line: 'solve -n 3 -f 1 --validity sender' },
-      { title: 'Atomic commit', line: 'solve -n 4 -f 2 --validity commit --uniform' },
-      { title: 'Deciding early when few processes fail', line: 'solve -n 4 -f 2 --early' },
-      { title: 'Two generals', line: 'solve -n 2 -f 1 --failures message-loss' },
-      { title: 'One Byzantine process out of three', line: 'solve -n 3 -f 1 --failures byzantine' },
+      {
+        title: 'Consensus',
+        note: 'All correct processes decide the same input. With n ≥ f+2, that takes f+1 rounds.',
+        line: 'solve -n 3 -f 1',
+      },
+      {
+        title: 'Broadcast',
+        note: 'They decide the same value, which must be p0’s input if p0 is correct.',
+        line: 'solve -n 3 -f 1 --validity sender',
+      },
+      {
+        title: 'Atomic commit',
+        note: 'All decide 0 if any input is 0, and 1 if all inputs are 1 and nothing fails.',
+        line: 'solve -n 4 -f 2 --validity commit --uniform',
+      },
+      {
+        title: 'Deciding early',
+        note: 'How soon can consensus be reached if fewer than f processes actually crash?',
+        line: 'solve -n 4 -f 2 --early',
+      },
+      {
+        title: 'Two generals',
+        note: 'No process fails, but one message per round may be lost.',
+        line: 'solve -n 2 -f 1 --failures message-loss',
+      },
+      {
+        title: 'Byzantine agreement',
+        note: 'One process out of three may send whatever it likes.',
+        line: 'solve -n 3 -f 1 --failures byzantine',
+      },
     ],
     commands: /^solve$/,
   },
@@ -141,6 +171,7 @@ export const TABS: readonly Tab[] = [
 
 /** The list of examples. */
 export const EXAMPLES: readonly { readonly title: string; readonly example: string }[] = [
+  { title: 'An empty class in Python', example: 'examples/first-steps/empty.py' },
   { title: 'FloodSet in Python', example: 'examples/floodset/floodset.py' },
   { title: 'FloodSet in TypeScript', example: 'examples/floodset/floodset.ts' },
   { title: 'Signed broadcast in Python', example: 'examples/signed-broadcast/broadcast.py' },

@@ -98,7 +98,8 @@ function remarksOf({ findings, notes }: Captured): readonly FileRemark[] {
   const faults = findings.flatMap((it) => {
     if (!('diagnostic' in it)) return [];
     const { code, at, message } = it.diagnostic;
-    const words = `${code}: ${message}`;
+    // The error of an algorithm's own language says more than sameview's code for it.
+    const words = code.startsWith('algorithm.') ? message : `${code}: ${message}`;
     return at === undefined ? [] : [{ source: it.source, at, message: words }];
   });
   return [...notes.map((it) => ({ ...it, message: `note: ${it.message}` })), ...faults].map(

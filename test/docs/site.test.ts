@@ -122,7 +122,7 @@ test('a command of a tutorial is copied alone, and opens in the playground', asy
     block.locator('+ .try-it a').click(),
   ]);
   await playground.locator('.result', { hasText: 'two-rounds.chain:5:2' }).waitFor();
-  await playground.getByRole('link', { name: 'Documentation' }).click();
+  await playground.getByRole('link', { name: 'Docs' }).click();
   await playground.waitForURL(`${site.home}docs/`);
 });
 

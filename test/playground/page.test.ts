@@ -106,6 +106,16 @@ test('refutes an algorithm that is too fast, and draws and explores the failure'
   await explorer.locator('h2.link-title:not(:empty)').waitFor();
 });
 
+test('Back closes the explorer, and stays in the playground', async () => {
+  const visit = await open();
+  await visit.click('Explore');
+  await visit.page.locator('dialog').waitFor();
+  await visit.page.frameLocator('iframe').locator('h2.link-title:not(:empty)').waitFor();
+  await visit.page.evaluate(() => history.back());
+  await visit.page.locator('dialog').waitFor({ state: 'hidden' });
+  expect(await verdict(visit)).toBe('Accepted');
+});
+
 test('a link contains the files and the command line', async () => {
   const files = { 'mine.chain': 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p0 000 p0@1\n' };
   const visit = await open({ line: 'check mine.chain', files });

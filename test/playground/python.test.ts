@@ -131,7 +131,7 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
       if (line === DEDENT) await visit.press('Backspace');
       else await page.keyboard.type(`${line}\n`);
     }
-    await page.keyboard.type('return f');
+    await page.keyboard.type('return f ');
     await append('def rounds', '');
     await visit.press('Backspace');
     await page.locator('.cm-line:has(.cm-lintRange-error)', { hasText: 'def rounds' }).waitFor();
@@ -163,7 +163,7 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
     expect(await visit.text('.printed')).toMatch(/^(p\d receives\n){2}$/);
     expect(await visit.violations()).toEqual([]);
 
-    await append('return f', ' + 1');
+    await append('return f', '+ 1');
     await badge('Proven');
     await page.getByLabel('File name').fill('flood.py');
     await visit.press('Enter');

@@ -17,9 +17,8 @@ export function drawingOf(
   const drawing = plainDrawing(commands, again);
   const last = drawing?.at(-1);
   if (drawing === undefined || last === undefined) return undefined;
-  // These commands draw at their natural width.
-  const most =
-    last[0] === 'run' || last[0] === 'solve' ? [] : ['--width', `${Math.max(300, width)}`];
+  // A counterexample needs some room for its labels, and is scaled down instead.
+  const most = ['--width', `${Math.max(last[0] === 'run' ? 460 : 300, width)}`];
   return [...drawing.slice(0, -1), [...last, '--format', 'svg', ...most]];
 }
 
@@ -50,7 +49,11 @@ function plainDrawing(
     case 'draw':
       return [...before, [name, ...rest]];
     case 'solve':
-      return [[name, ...rest, '-o', 'chain.svg']];
+      // `draw` fits a chain to the width. The figure of `solve` itself is for a proof with lemmas.
+      return [
+        [name, ...rest, '--chain', 'solved.chain', '-o', 'solved.svg'],
+        ['draw', 'solved.chain'],
+      ];
     case 'similar':
     case 'view':
       return [...before, ['draw', ...rest]];

@@ -14,6 +14,10 @@ export class ExplorerDialog {
     this.#frame,
   );
 
+  constructor() {
+    window.addEventListener('popstate', () => this.element.close());
+  }
+
   /** `runners` run the page's algorithm, if the page cannot do that itself. */
   show(html: string, runners?: RunnerOffer): void {
     this.#frame.runners?.close();
@@ -22,5 +26,7 @@ export class ExplorerDialog {
     this.#frame.src = address;
     this.#save.href = address;
     this.element.showModal();
+    // The dialog looks like a new page, so Back closes it instead of leaving the playground.
+    if (history.state !== 'explorer') history.pushState('explorer', '');
   }
 }

@@ -1,11 +1,13 @@
 import { properties } from '../../draw/render/svg-style.js';
 import { type Child, fill, h, set } from '../../explorer/browser/dom.js';
-import type { CounterexampleData } from '../program.js';
+import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
 import type { Evaluation } from './evaluate.js';
 import { traceTable } from './trace-table.js';
 
 /** The margin on each side of a diagram, in pixels. */
 const MARGIN = 16;
+
+const MIN_SCALE = 0.6;
 
 /** A report with more lines than this goes below its diagram. */
 const MAX_LEADING_LINES = 10;
@@ -39,7 +41,8 @@ function partsOf(evaluation: Evaluation): Child {
   if (counterexample && picture)
     return [
       picture,
-      detailsOf(counterexample),
+      counterexample.notes.map((note) => h('p', { class: 'note' }, note)),
+      counterexample.trace && traceOf(counterexample.trace),
       prints && [h('h2', {}, 'Printed in this execution'), prints],
       folded('Text report', report),
     ];
@@ -50,25 +53,23 @@ function partsOf(evaluation: Evaluation): Child {
   ];
 }
 
-function detailsOf({ notes, trace }: CounterexampleData): Child {
+function traceOf(trace: readonly TracedRound[]): Child {
   return [
-    notes.map((note) => h('p', { class: 'note' }, note)),
-    trace && [
-      h('h2', {}, 'Trace'),
-      h('p', { class: 'minor' }, 'What led to the violation is ', h('mark', {}, 'marked'), '.'),
-      scrolling('div', 'trace', 'Trace', traceTable(trace)),
-    ],
+    h('h2', {}, 'Trace'),
+    h('p', { class: 'minor' }, 'What led to the violation is ', h('mark', {}, 'marked'), '.'),
+    scrolling('div', 'trace', 'Trace', traceTable(trace)),
   ];
 }
 
 function pictureOf(svg: string): HTMLElement {
   const picture = scrolling('div', 'picture', 'Diagram', undefined);
-  picture.attachShadow({ mode: 'open' }).innerHTML = withColoursOfPage(svg) + FITTED;
+  picture.attachShadow({ mode: 'open' }).innerHTML = withColoursOfPage(svg);
+  // A diagram shrinks to the panel's width, but only as far as its text stays legible.
+  const { style, width } = picture.shadowRoot!.querySelector('svg')!;
+  const least = MIN_SCALE * width.baseVal.value;
+  style.cssText = `display: block; height: auto; max-width: max(100%, ${least}px)`;
   return picture;
 }
-
-/** A diagram shrinks to the panel's width, as long as its text stays legible. */
-const FITTED = '<style>svg { display: block; max-width: max(100%, 480px); height: auto }</style>';
 
 /** An element that may scroll, so the keyboard must be able to reach it. */
 function scrolling(tag: 'pre' | 'div', kind: string, name: string, content: Child): HTMLElement {

@@ -14,7 +14,7 @@ export function traceTable(rounds: readonly TracedRound[]): HTMLElement {
   return h('table', {}, h('thead', {}, headRow(HEADS)), bodies);
 }
 
-const HEADS = ['Process', 'Sends', 'Receives', 'State', 'Decides'];
+const HEADS = ['p', 'Sends', 'Receives', 'State', 'Decides'];
 
 function rowOf(step: TracedStep, n: number): HTMLElement {
   const { process, state = 'crashes', decides = '', marks } = step;

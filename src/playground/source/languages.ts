@@ -1,8 +1,15 @@
+import {
+  acceptCompletion,
+  autocompletion,
+  closeCompletion,
+  completeAnyWord,
+  moveCompletionSelection,
+} from '@codemirror/autocomplete';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { pythonLanguage } from '@codemirror/lang-python';
 import { indentUnit } from '@codemirror/language';
-import type { Extension } from '@codemirror/state';
-import { hoverTooltip } from '@codemirror/view';
+import { type Extension, Prec } from '@codemirror/state';
+import { hoverTooltip, keymap } from '@codemirror/view';
 import { languageOf } from '../../editor/language.js';
 import { h } from '../../explorer/browser/dom.js';
 import { isPython } from '../../isolation/load/modules.js';
@@ -10,10 +17,28 @@ import { notationWords } from './notation-words.js';
 
 /** Highlighting and indentation for a file. One that is not an algorithm has a sameview format. */
 export function languageIn(name: string): Extension {
-  if (isPython(name)) return [pythonLanguage, indentUnit.of('    ')];
-  if (/\.[cm]?[jt]s$/.test(name)) return typescriptLanguage;
+  if (isPython(name)) return [pythonLanguage, indentUnit.of('    '), completion];
+  if (/\.[cm]?[jt]s$/.test(name)) return [typescriptLanguage, completion];
   return [languageOf(name), notationOnHover(name)];
 }
+
+/** Offers the words of the file. Only Tab accepts one, so that Enter always starts a new line. */
+const completion: Extension = [
+  autocompletion({
+    override: [completeAnyWord],
+    filterStrict: true,
+    defaultKeymap: false,
+    icons: false,
+  }),
+  Prec.highest(
+    keymap.of([
+      { key: 'Tab', run: acceptCompletion },
+      { key: 'Escape', run: closeCompletion },
+      { key: 'ArrowDown', run: moveCompletionSelection(true) },
+      { key: 'ArrowUp', run: moveCompletionSelection(false) },
+    ]),
+  ),
+];
 
 function notationOnHover(name: string): Extension {
   return hoverTooltip(({ state }, pos) => {

@@ -38,6 +38,7 @@ export class SourcePanel {
   );
   readonly #undo = textButton('Undo', () => this.actions.undo());
   readonly #redo = textButton('Redo', () => this.actions.redo());
+  readonly #toolbar = h('div', { class: 'toolbar' });
   readonly #questions = h('ul', { class: 'questions' });
   readonly #remarks = h('ul', { class: 'remarks' });
   readonly #editor: Editor;
@@ -60,11 +61,12 @@ export class SourcePanel {
       h('span', { class: 'group' }, this.#undo, this.#redo),
       textButton('Reset', () => actions.reset(), { title: 'Restore the example of this tab' }),
     ];
+    fill(this.#toolbar, toolbar, this.#picker);
     this.element = h(
       'section',
       { class: 'source', 'aria-label': 'Input' },
       this.#hint,
-      h('div', { class: 'toolbar' }, toolbar, this.#picker),
+      this.#toolbar,
       this.#questions,
       this.#editor.element,
       h('p', { class: 'keys' }, 'Tab indents. To leave the editor, press Escape and then Tab.'),
@@ -86,6 +88,7 @@ export class SourcePanel {
     fill(this.#hint, withCode(hintFor(tab, start, session)));
     fill(this.#files, ...names.map((it) => new Option(it, it, false, it === this.#file)));
     set(this.#files, 'hidden', names.length < 2);
+    set(this.#toolbar, 'hidden', names.length === 0 && !history.canUndo && !history.canRedo);
     for (const it of [this.#name, this.#download, this.#editor.element])
       set(it, 'hidden', names.length === 0);
     set(this.#questions, 'hidden', names.length > 0);
@@ -122,10 +125,14 @@ export class SourcePanel {
   }
 
   #listQuestions({ questions = [] }: Tab): void {
-    const buttons = questions.map(({ title, line }) =>
-      textButton([title, h('code', {}, line)], () => this.actions.change({ line, files: {} }), {
-        value: line,
-      }),
+    const buttons = questions.map(({ title, line, note }) =>
+      textButton(
+        [title, h('small', {}, note ?? h('code', {}, line))],
+        () => this.actions.change({ line, files: {} }),
+        {
+          value: line,
+        },
+      ),
     );
     fill(this.#questions, each('li', buttons));
   }

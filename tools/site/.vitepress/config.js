@@ -39,7 +39,7 @@ export default defineConfig({
     search: { provider: 'local' },
     nav: [
       { text: 'Lesson', link: '/lesson.html', target: '_self' },
-      { text: 'Playground', link: '/playground.html', target: '_self' },
+      { text: 'Playground', link: '/playground.html#algorithm', target: '_self' },
       { text: 'Overview', link: '/overview' },
       { text: 'Documentation', link: '/docs/' },
       { text: 'Library', link: '/api/index.html', target: '_self' },
