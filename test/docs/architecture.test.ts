@@ -6,20 +6,8 @@ import { LAYERS } from '../layers.js';
 
 const page = readFileSync(`${ROOT}docs/explanation/architecture.md`, 'utf8');
 
-/** The numbers of lines in a map, and the map without them. */
-function split(map: string): { readonly drawing: string; readonly lines: readonly number[] } {
-  const lines = [...map.matchAll(/([\d,]+) lines/g)].map(([, it]) => Number(it!.replace(',', '')));
-  return { drawing: map.replace(/[\d,]+ lines/g, ''), lines };
-}
-
 test('the map has the modules, layers and arrows of the code (npm run docs draws it)', () => {
-  const [drawn, fresh] = [split(MAP.exec(page)?.[0] ?? ''), split(layerMap())];
-  expect(drawn.drawing).toBe(fresh.drawing);
-  // A module may grow by half before the map must be drawn again.
-  const isOld = drawn.lines.map(
-    (it, i) => Math.max(it, fresh.lines[i]!) > 1.5 * Math.min(it, fresh.lines[i]!) + 100,
-  );
-  expect(isOld).not.toContain(true);
+  expect(MAP.exec(page)?.[0]).toBe(layerMap());
 });
 
 test('every module has its line in the table', () => {

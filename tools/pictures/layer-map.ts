@@ -1,16 +1,15 @@
-import { grouped } from '../../src/text/count.js';
-import { imports, LAYERS, moduleOf, sources } from '../../test/layers.js';
+import { imports, LAYERS, moduleOf } from '../../test/layers.js';
 
 /**
- * The map of the code as a Mermaid flowchart: a box for each module with its number of lines, layer
- * by layer, and arrows from a module to those that it imports from. An arrow is left out if other
- * arrows lead to the same module.
+ * The map of the code as a Mermaid flowchart: a box for each module, layer by layer, and arrows
+ * from a module to those that it imports from. An arrow is left out if other arrows lead to the
+ * same module.
  */
 export function layerMap(): string {
   const layers = LAYERS.toReversed().flatMap((modules, i) => [
     `  subgraph layer${LAYERS.length - 1 - i}[" "]`,
     '    direction LR',
-    ...modules.map((module) => `    ${module}["${module}<br/>${grouped(linesOf(module))} lines"]`),
+    ...modules.map((module) => `    ${module}["${module}"]`),
     '  end',
   ]);
   const arrows = shortest(arrowsBetweenModules()).map(([from, to]) => `  ${from} --> ${to}`);
@@ -19,13 +18,6 @@ export function layerMap(): string {
 
 /** The map in a text, from its first line to its last. */
 export const MAP = /```mermaid\nflowchart TB\n.*?```/s;
-
-/** To the nearest hundred, so that the map does not change with every commit. */
-function linesOf(module: string): number {
-  const files = [...sources].filter(([file]) => moduleOf(file) === module);
-  const lines = files.reduce((sum, [, source]) => sum + source.getLineStarts().length - 1, 0);
-  return Math.max(100, Math.round(lines / 100) * 100);
-}
 
 type Arrow = readonly [from: string, to: string];
 
