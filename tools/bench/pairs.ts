@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { eig } from './algorithms/eig-lists.js';
 import { type Measured, measure, measureBrief } from './measure.js';
-import { fullTree, search } from './spin.js';
+import { fullTree, type SpinModel, search } from './spin.js';
 
 /*
  * npm run bench -- pairs [--runs 3] [--before FOLDER] [ROW...]
@@ -32,6 +32,8 @@ const ROWS: Readonly<Record<string, () => readonly Runner[]>> = {
   eig: () => eigWith(2),
   'eig-3': () => eigWith(3),
   floodset: () => sameview('refute floodset -n 100 -f 98 -r 98'.split(' '), 'refuted'),
+  'floodset-10': () => refuting('floodset', 10, () => 1),
+  'eig-5': () => refuting('eig', 5, fullTree),
   rotating: () => proving('rotating-coordinator -n 100 -f 98'),
   early: () => proving('early-floodset -n 6 -f 4'),
   'floodset-15': () => floodSetWith(15, 1),
@@ -112,6 +114,15 @@ function compiledFloodSet(): string {
 
 function proving(words: string): readonly Runner[] {
   return sameview(`refute ${words} --exhaustive`.split(' '), 'proven');
+}
+
+/** The time to the first counterexample with n = f+2 and f rounds. */
+function refuting(name: string, n: number, treeSize: SpinModel['treeSize']): readonly Runner[] {
+  const model = { file: `${name}-reduced.pml`, compile: ['-DHC4'], treeSize };
+  return [
+    ...sameview(`refute ${name} -n ${n} -f ${n - 2} -r ${n - 2}`.split(' '), 'refuted'),
+    ['Spin', 'errors: 1', () => search(model, n, n - 2, SECONDS, MEBIBYTES)],
+  ];
 }
 
 function floodSetWith(n: number, f: number): readonly Runner[] {
