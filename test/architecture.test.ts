@@ -19,7 +19,7 @@ test('every module is in one layer', () => {
   expect([...modules].sort()).toEqual(LAYERS.flat().sort());
 });
 
-test('no module imports against the arrows', () => {
+test('a module imports only from lower layers', () => {
   const wrong = imports.filter((it) => !isAllowed(it));
   expect(wrong.map(({ file, target }) => `${file} imports ${target}`)).toEqual([]);
 });
@@ -48,12 +48,12 @@ describe('inside refute', () => {
       moduleOf(file) === 'refute' && pattern.test(text) ? file : [],
     );
 
-  test('the layers above the adversary ask it what can be forged', () => {
+  test('no layer above the adversary inspects the Byzantine settings directly', () => {
     const asking = filesWith(/\b(isByzantine|hasSignatures|forgeOf)\(/);
     expect(asking.filter((file) => levelOf(file) > FOLDERS.indexOf('adversary'))).toEqual([]);
   });
 
-  test('only the verdict makes a proof', () => {
+  test('only plan/verdict.ts creates a "proven" result', () => {
     expect(filesWith(/(?<!readonly )kind: 'proven'/)).toEqual(['refute/plan/verdict.ts']);
   });
 
@@ -72,13 +72,13 @@ test('there is no import cycle', () => {
   expect(cycleFrom([...sources.keys()])).toBeUndefined();
 });
 
-test('every import leads to a source file, or to a package', () => {
+test('every import resolves to a source file or a package', () => {
   expect(imports.filter(({ target }) => target.endsWith('.ts') && !sources.has(target))).toEqual(
     [],
   );
 });
 
-test('nothing is exported by default', () => {
+test('no source file has a default export', () => {
   expect(
     [...sources]
       .filter(([, source]) => source.statements.some(isDefaultExport))
@@ -120,7 +120,7 @@ test.each(BUDGETS)('the kernel for $what has at most $most lines of code', ({ fo
   expect(lines.reduce((sum, count) => sum + count, 0)).toBeLessThanOrEqual(most);
 });
 
-describe('these checks see', () => {
+describe('the architecture checks detect', () => {
   const seen = (text: string) =>
     importsOf('events/a.ts', parse('events/a.ts', text)).map(({ target }) => target);
 
@@ -143,7 +143,7 @@ describe('these checks see', () => {
     ['lower-bound/a.ts', 'replication/a.ts', false],
     ['index.ts', 'cli/a.ts', false],
     ['elsewhere/a.ts', 'kernel/a.ts', false],
-  ])('whether %s may import %s', (file, target, isRight) => {
+  ])('whether %s is allowed to import %s', (file, target, isRight) => {
     expect(isAllowed({ file, target })).toBe(isRight);
   });
 

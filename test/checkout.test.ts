@@ -21,18 +21,18 @@ function pathsIn(folder: string): readonly string[] {
 /** Windows keeps these names for devices, whatever the ending, and allows neither these signs. */
 const FORBIDDEN = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)|[<>:"\\|?*]|[. ]$/i;
 
-test('every file can be checked out with Windows', () => {
+test('every file name and path is valid on Windows', () => {
   const names = paths.map((path) => path.replace(/.*\//, ''));
   expect(names.filter((name) => FORBIDDEN.test(name))).toEqual([]);
   expect(paths.filter((path) => path.length > 150)).toEqual([]);
 });
 
-test('no two files have names that differ only in capital letters', () => {
+test('no two file paths differ only in case', () => {
   const seen = new Set<string>();
   const twice = paths.filter((path) => seen.size === seen.add(path.toLowerCase()).size);
   expect(twice).toEqual([]);
 });
 
-test('a checkout changes no line ends that a test compares', () => {
+test('.gitattributes forces LF line endings on checkout', () => {
   expect(readFileSync(join(ROOT, '.gitattributes'), 'utf8')).toMatch(/^\* text=auto eol=lf$/m);
 });

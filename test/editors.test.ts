@@ -29,13 +29,13 @@ const files = (folder: string, end: string): string =>
     .join('\n');
 
 test.each([...Object.values(OMISSION_SIGNS), '%'])(
-  'the sign %s of a failure has a colour',
+  'the editor grammar highlights the failure symbol %s',
   (sign) => {
     expect(uncoloured('chain', `p0${sign}1-p1`)).toBe('');
   },
 );
 
-test('every word of each format has a colour in an editor', async () => {
+test('the editor grammars highlight every token of each file format', async () => {
   const { stdout: chain } = await sameview('generate -n 5 -f 2 --count 200');
   const { stdout: proof } = await sameview('generate -n 5 -f 2 --format proof');
   const { stdout: run } = await sameview('recover simulate --format run');

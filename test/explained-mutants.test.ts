@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { beginning, EXPLAINED } from '../tools/mutation/explained.js';
 
-test('every line whose changes are explained still stands in its file', () => {
+test('every source line with an explained surviving mutant still exists', () => {
   const gone = EXPLAINED.flatMap(({ changes }) =>
     Object.entries(changes).flatMap(([file, lines]) => {
       const code = new Set(readFileSync(file, 'utf8').split('\n').map(beginning));

@@ -27,7 +27,7 @@ test('the deprecated names are exactly the remaining names of the first release'
   expect(root.deprecated).toEqual(firstRelease.filter((name) => !root.current.includes(name)));
 });
 
-test('a class is the same, whichever entry it comes from', async () => {
+test('the main and kernel entry points export the same Checker class', async () => {
   const [main, kernel] = await Promise.all(
     ['index', 'kernel/index'].map(
       (entry) => import(new URL(`../dist/${entry}.js`, import.meta.url).href),
@@ -37,7 +37,7 @@ test('a class is the same, whichever entry it comes from', async () => {
   expect(main.Checker).toBe(kernel.Checker);
 });
 
-test('a chain can be iterated again and again, and lazily', () => {
+test('a chain can be iterated repeatedly and lazily', () => {
   const chain = shortChain({ n: 3, f: 1, rounds: 1 });
   const steps = Array.from({ length: 9 }, (_, i) => stepAt(chain, BigInt(i)));
   expect([...chain, ...chain]).toEqual([...steps, ...steps]);
@@ -45,7 +45,7 @@ test('a chain can be iterated again and again, and lazily', () => {
   expect(second?.witness).toBe(1);
 });
 
-test('a reader takes a string, bytes, and streams that are cut anywhere', async () => {
+test('a reader accepts a string, bytes, or a stream with any chunk boundaries', async () => {
   const text = 'p0: ä😀 x\n';
   const bytes = new TextEncoder().encode(text);
   const expected = await readRun([bytes]);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 const DIST = fileURLToPath(new URL('../dist/', import.meta.url));
 
-test('the package has the license of each package whose code it holds', () => {
+test('the package includes the license of every bundled dependency', () => {
   const code = readdirSync(`${DIST}shared`).map((it) =>
     readFileSync(`${DIST}shared/${it}`, 'utf8'),
   );

@@ -14,7 +14,7 @@ law([fc.integer(), fc.integer({ min: 1, max: 50 })])(
 );
 
 law([fc.integer(), fc.array(fc.nat())])(
-  'a shuffle loses nothing, and a pick is one of those there are',
+  'shuffling keeps all elements, and pick returns one of the elements',
   (seed, values) => {
     const random = new Random(seed);
     expect([...random.shuffled(values)].sort()).toEqual([...values].sort());
@@ -24,7 +24,7 @@ law([fc.integer(), fc.array(fc.nat())])(
 );
 
 law([fc.integer(), fc.bigInt({ min: 1n, max: 10n ** 200n })])(
-  'numbers of any size are below their limit, fractions below 1',
+  'a random bigint is below its limit, and a random fraction is below 1',
   (seed, limit) => {
     const random = new Random(seed);
     const big = random.belowBig(limit);
@@ -34,7 +34,7 @@ law([fc.integer(), fc.bigInt({ min: 1n, max: 10n ** 200n })])(
   },
 );
 
-test('every number comes up', () => {
+test('below(6) produces all six values within 200 draws', () => {
   const random = new Random(1);
   expect(new Set(Array.from({ length: 200 }, () => random.below(6))).size).toBe(6);
 });

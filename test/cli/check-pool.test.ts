@@ -9,7 +9,7 @@ import { sameview } from './sameview.js';
 const folder = sharedFolder();
 const model = { n: 4, f: 2, rounds: 2 };
 
-test('one job needs no pool', () => {
+test('no worker pool is created for a single job', () => {
   expect(checkPool(1)).toBeUndefined();
 });
 

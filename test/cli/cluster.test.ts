@@ -40,7 +40,7 @@ rm -f lost
 
 beforeEach(() => writeFileSync(join(folder, 'sbatch'), SBATCH, { mode: 0o755 }));
 
-test('the Slurm script submits an array, then what is missing, until merge answers', () => {
+test('the Slurm script submits a job array, then resubmits the missing shards', () => {
   writeFileSync(join(folder, 'lost'), '1\n3\n4\n');
   const output = bash(`'${EXAMPLES}/slurm.sh' 4 2 4 out`);
   expect(output).toContain('merge.missing: no result for shard 1,3-4 of 4');
@@ -49,7 +49,7 @@ test('the Slurm script submits an array, then what is missing, until merge answe
   expect(JSON.parse(readFileSync(join(folder, 'out/2.json'), 'utf8')).shard).toBe('2/4');
 });
 
-test('the Slurm script gives up if jobs leave nothing, or if merge fails', () => {
+test('the Slurm script gives up if the jobs write no results, or if merge fails', () => {
   bash('mkdir out; sameview check -n 4 -f 2 --shard 1/2 --result out/1.json >/dev/null');
   writeFileSync(join(folder, 'lost'), '2\n');
   expect(bash(`'${EXAMPLES}/slurm.sh' 4 2 2 out`)).toMatch(

@@ -29,7 +29,7 @@ const COMPLETED = [
   ['sameview check home', 'sameview check homework/'],
 ] as const;
 
-describe('Tab completes the word', () => {
+describe('Tab completes a partly typed argument', () => {
   test('in bash', (context) => {
     const bash = tool('Bash', context);
     // ^U empties the line, so that nothing of it is run. Bash shows the line on standard error.
@@ -78,7 +78,7 @@ test('commands are suggested first, also after help', async () => {
   expect(await suggested('help', 'recover', 'c')).toEqual(['cut']);
 });
 
-test('the value of an option is not taken for an argument', async () => {
+test('completion does not mistake an option’s value for an argument', async () => {
   expect(await suggested('refute', '-n', '4', 'maj')).toEqual(['majority']);
   expect(await suggested('check', '--hints', '')).toEqual(['all', 'few']);
   expect(await suggested('check', '--hints', '=', 'f')).toEqual(['few']);

@@ -93,7 +93,7 @@ test('--inspect listens on loopback, and stops once, in init', async () => {
   expect(await closed).toEqual([0, null]);
 });
 
-test('an exception shows its source lines, even through an alias, and a command', async () => {
+test('an exception shows source lines, even via a path alias, and a Reproduce line', async () => {
   writeFileSync(
     `${folder}/tsconfig.json`,
     '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',

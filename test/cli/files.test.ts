@@ -19,7 +19,7 @@ test('a file may have the longest name that the system allows', async () => {
   expect(readdirSync(folder)).toEqual([name]);
 });
 
-test('a file that is read-only stays as it is, unless --force is given', async () => {
+test('a read-only file is not overwritten unless --force is given', async () => {
   writeFileSync(at('a.chain'), 'mine');
   chmodSync(at('a.chain'), 0o440);
   const { exit, stderr } = await generate(at('a.chain'));
@@ -40,7 +40,7 @@ test.each([
   ['a picture', 'draw FILE --format svg -o OUTPUT', 'n=3 f=1 rounds=1\n000\n'],
   ['a run', 'recover FILE --format json -o OUTPUT', 'p0: a! [] x\np1: a?\n'],
   ['an algorithm', 'run FILE 000 -f 1 --format svg -o OUTPUT', ALGORITHM],
-])('a command does not write %s over what it reads, whatever the name', async (_, line, body) => {
+])('a command does not overwrite %s that it reads, even via a link', async (_, line, body) => {
   const format = { expand: 'proof', recover: 'run' }[line.split(' ')[0]!] ?? 'chain';
   const text = body === ALGORITHM ? body : `sameview/${format} 1\n${body}`;
   const name = body === ALGORITHM ? 'input.mjs' : 'input';
@@ -59,7 +59,7 @@ test.each([
 });
 
 test.each(['SIGHUP', 'SIGTERM', 'SIGINT'] as const)(
-  '%s ends a command that writes, also when it comes twice, and leaves no temporary file',
+  '%s stops a command that is writing, even if sent twice, and leaves no temporary file',
   async (signal) => {
     const child = spawn(process.execPath, [
       `--import=${new URL('repeat-signal.mjs', import.meta.url)}`,

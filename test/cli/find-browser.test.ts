@@ -18,7 +18,7 @@ test('on Windows, Chrome and Edge are found where their installers put them', ()
   );
 });
 
-test('on macOS, they are found among the applications of the system and of the user', () => {
+test('on macOS, browsers are found in the system’s and the user’s Applications folder', () => {
   expect(browserCandidates({ HOME: '/Users/ada' }, 'darwin')).toEqual(
     expect.arrayContaining([
       '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',

@@ -72,7 +72,7 @@ const files = (Object.keys(FILES) as FormatName[]).flatMap((format) =>
   }),
 );
 
-test('the table has every command that reads a format', () => {
+test('these tests cover every command that reads a file format', () => {
   const known = Object.values(FORMATS).flatMap(({ readBy }: Format) => readBy);
   expect([...new Set(known)].sort()).toEqual([...COMMANDS].sort());
 });
@@ -87,11 +87,11 @@ async function answer(command: string, path: string): Promise<string> {
 const named = (text: string, path: string) =>
   new RegExp(`read it with: sameview (.*) '?${path}'?\n`).exec(text)?.[1];
 
-describe.each(files)('$name', ({ format, path }) => {
+describe.each(files)('the sample file $name', ({ format, path }) => {
   const { title, readBy }: Format = FORMATS[format];
   const isDeclared = !path.endsWith('short.run');
 
-  test.each(COMMANDS)('%s reads it, or names the command that does', async (command) => {
+  test.each(COMMANDS)('%s reads the file, or names the command that can', async (command) => {
     const text = await answer(command, path);
     if (readBy.includes(command) || (command.endsWith('--log') && !isDeclared))
       return expect(text).not.toContain('format.other');
@@ -100,21 +100,21 @@ describe.each(files)('$name', ({ format, path }) => {
     expect(text).toMatch(/exit 2$/);
   });
 
-  test('without a command, the usual one is named', async () => {
+  test('without a command, the error suggests the usual command for the file', async () => {
     const text = await answer('', path);
     expect(text).toContain(`format.other: this is ${title}\n`);
     expect([named(text, path), text.slice(-6)]).toEqual([readBy[0], 'exit 2']);
   });
 });
 
-test('the named command begins like the one that was called, where there is one', async () => {
+test('the error for a wrong format prefers a variant of the command that was typed', async () => {
   const log = join(folder, 'a.log');
   expect(named(await answer('explore', log), log)).toBe('explore --log');
   expect(named(await answer('recover', log), log)).toBe('recover --log');
   expect(named(await answer('check', log), log)).toBe('recover --log');
 });
 
-test('standard input is called -, and the report of check has the answer', async () => {
+test('the JSON report of check suggests the right command for a run on stdin', async () => {
   const stdin = FILES.run['a.run']!;
   const { exit, stdout } = await sameview('check - --reporter json', { stdin });
   expect([exit, JSON.parse(stdout).diagnostics]).toEqual([
@@ -130,7 +130,7 @@ test('standard input is called -, and the report of check has the answer', async
   ]);
 });
 
-test('a file in an unknown format is not a command', async () => {
+test('a file of unknown format given in place of a command is an error', async () => {
   const path = join(folder, 'notes.txt');
   writeFileSync(path, 'buy milk\n');
   expect(await answer('', path)).toMatch(

@@ -53,7 +53,7 @@ test('modification times do not decide whether a result is replaced', async () =
   await expect(second.write('second')).rejects.toThrow('another command is writing to it');
 });
 
-test('a command that has lost its lock knows it, and leaves the new lock alone', async () => {
+test('a command detects that it lost its lock, and does not remove the new lock', async () => {
   const lock = new FileLock(join(folder, 'result.json'));
   await lock.acquire();
   expect(await lock.isHeld()).toBe(true);

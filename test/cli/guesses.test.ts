@@ -40,14 +40,14 @@ test.each([
   ['new chain first.chain', 'new chain -o first.chain'],
   ['draw 011 --svg', 'draw 011 --format svg'],
   ['generate -n 3 -f 1 --round 1', 'generate -n 3 -f 1 -r 1'],
-])('the guess "%s" leads to "%s", which works', async (guess, meant) => {
+])('the error for "%s" suggests "%s", which works', async (guess, meant) => {
   const { exit, stdout, stderr } = await run(guess);
   expect(exit).toBe(2);
   expect(stdout + stderr).toMatch(new RegExp(`sameview ${meant}("\\?)?\\n`));
   expect((await run(meant)).exit).toBe(0);
 });
 
-test('an option that is only spelled like another one gets no suggestion', async () => {
+test('an unknown option that only resembles a real one gets no suggestion', async () => {
   const { stderr } = await run('explore proof.chain --format pdf');
   expect(stderr).toContain('run "sameview explore --help"');
 });
@@ -59,7 +59,7 @@ test('after a command, -v means --why or is an error, and never prints the versi
   expect(await run('-v')).toEqual(await run('--version'));
 });
 
-describe('a probably wrong question is pointed out right after the verdict', () => {
+describe('if an option was probably forgotten, a hint follows the verdict', () => {
   test.each([
     ['refute dolev-strong -n 4 -f 1', '--validity sender', 0],
     ['refute floodset -n 3 -f 1 --rules rules.mjs', '--property never', 1],
@@ -89,7 +89,7 @@ test.each([
   'draw -n 3 -f 1 --animate --theme dark',
   'refute floodset -n 3 -f 1 -r 1 -o b.svg --theme dark --json',
   'refute floodset -n 3 -f 1 -r 1 -o b.html --title Lecture',
-])('an option with an effect gets none: %s', async (line) => {
+])('an option that has an effect gets no "no effect" note: %s', async (line) => {
   expect((await run(line)).stderr).not.toContain('no effect');
 });
 
@@ -131,7 +131,7 @@ test.each([
   ['run', 'sample.run', 0, /^$/],
   ['story', 'sample.json', 0, /^$/],
   ['typescript', 'other.ts', 0, /^proven/],
-])('the starter %s comes with its next command', async (starter, file, exit, output) => {
+])('"new %s" prints a next command that works', async (starter, file, exit, output) => {
   const { stderr } = await run(`new ${starter} -o ${file}`);
   const [, next = ''] = /^ {2}sameview (.*)/m.exec(stderr) ?? [];
   expect(await run(next)).toMatchObject({ exit, stdout: expect.stringMatching(output) });

@@ -194,7 +194,7 @@ const LINES: Readonly<Record<string, readonly Line[]>> = {
   ],
 };
 
-test.each(Object.keys(LINES))('nothing obeys a hostile text from %s', async (group) => {
+test.each(Object.keys(LINES))('control codes are neutralised in text from %s', async (group) => {
   for (const words of LINES[group]!) {
     const { exit, ...written } = await sameview(words, { env: { FORCE_COLOR: '1' } });
     expect(exit).not.toBe(70);

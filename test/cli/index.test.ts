@@ -11,7 +11,7 @@ test.each([
   'graph -n 3 -f 1 --json',
   'recover simulate --messages 20 --format json',
   'refute floodset -n 3 -f 1 -r 1 --json',
-])('output matches the shell, and data matches the JSON report: %s', async (line) => {
+])('the library returns the same output and JSON data as the CLI: %s', async (line) => {
   const plain = line.replace(/ --(\w+ )?json$/, '');
   const data = JSON.parse((await inShell(line)).stdout);
   expect(await sameview(plain)).toMatchObject({ ...(await inShell(plain)), data });
@@ -36,7 +36,7 @@ slowTest(
   },
 );
 
-test('shards are kept, resumed and merged in memory', async () => {
+test('shard results are saved, resumed and merged with in-memory files', async () => {
   const shard = (i: number) => `check -n 3 -f 1 --shard ${i}/2 --resume --result out/${i}.json`;
   const line = `${shard(1)} | ${shard(2)} | ${shard(2)} | merge out/`;
   expect(await sameview(line, { files: {} })).toMatchObject({
@@ -59,7 +59,7 @@ slowTest('an output that does not fit into memory ends the pipeline', async () =
   expect([exit, stderr]).toEqual([2, expect.stringContaining('limited to 256 MiB')]);
 });
 
-test('a signal stops long work', async () => {
+test('an abort signal stops a long-running command', async () => {
   const signal = AbortSignal.timeout(20);
   await expect(sameview('check -n 20 -f 18', { signal })).rejects.toThrow(/timeout/);
 });

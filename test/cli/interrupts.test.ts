@@ -25,13 +25,13 @@ async function interrupted(line: string, atWork: number) {
 }
 
 /** `npx jiti test/fuzz/signals.ts` sends others, at any moment. */
-test.each(tried(LONG_WORK))('Ctrl-C ends "%s" by the signal while it works', async (line) => {
+test.each(tried(LONG_WORK))('Ctrl-C kills "%s" promptly while it is computing', async (line) => {
   const { status, after } = await interrupted(line, AT_WORK);
   expect(status).toBe('SIGINT');
   expect(after).toBeLessThan(WITHIN);
   expect(readdirSync(folder).filter((name) => /new|tmp/.test(name))).toEqual([]);
 });
 
-test.each(WAITING)('Ctrl-C ends "%s" by the signal while it waits for input', async (line) => {
+test.each(WAITING)('Ctrl-C kills "%s" while it waits for input', async (line) => {
   expect((await interrupted(line, 0)).status).toBe('SIGINT');
 });

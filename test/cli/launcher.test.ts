@@ -41,7 +41,7 @@ test.each<[string, () => void]>([
   ['empty', () => writeFileSync(CACHE, '')],
   ['damaged', () => writeFileSync(CACHE, readFileSync(CACHE).fill(0xff, 1000, 200_000))],
   ['for another command', () => cpSync(join(folder, 'dist/cli/generate.cjs.cache'), CACHE)],
-])('a cache that is %s changes no result', (_, spoil) => {
+])('a bytecode cache that is %s does not change the result', (_, spoil) => {
   spoil();
   expect(check()).toMatchObject(ACCEPTED);
 });

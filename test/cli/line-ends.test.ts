@@ -44,7 +44,7 @@ async function expectSameAnswers(original: string, file: string): Promise<void> 
 }
 
 describe.each(inputs)('every file in $folder', ({ folder, files }) => {
-  test.each(files)('%s has the same answer with all line ends', async (file) => {
+  test.each(files)('%s gives the same output with any line endings', async (file) => {
     await expectSameAnswers(readFileSync(`${ROOT}${folder}/${file}`, 'utf8'), file);
   });
 });
@@ -53,17 +53,17 @@ describe.each(inputs)('every file in $folder', ({ folder, files }) => {
 const isPlain = ({ bytes }: (typeof CASES)[number]) => isUtf8(bytes) && !bytes.includes(0);
 
 test.each(tried(CASES.filter(isPlain)))(
-  'a chain has the same answer with all line ends: $title',
+  'a chain gives the same output with any line endings: $title',
   async ({ bytes }) => {
     await expectSameAnswers(bytes.toString(), 'a.chain');
   },
 );
 
-test.each(SAMPLES)('a log has the same answer with all line ends: $name', async ({ log }) => {
+test.each(SAMPLES)('a log gives the same output with any line endings: $name', async ({ log }) => {
   await expectSameAnswers(log, 'a.log');
 });
 
-test('a log with vector clocks keeps its checkpoints on Windows', async () => {
+test('checkpoints in a vector-clock log are found with LF, CR LF and CR endings', async () => {
   const log = 'put\nbank {"bank":1}\ncheckpoint\nbank {"bank":2}\ngot\nshop {"shop":1, "bank":1}\n';
   const runs = [log, log.replaceAll('\n', '\r\n'), log.replaceAll('\n', '\r')].map((stdin) =>
     sameview('recover - --log --format run', { stdin }),

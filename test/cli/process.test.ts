@@ -54,7 +54,7 @@ test('an existing file is replaced only by a complete one', () => {
   expect(JSON.parse(readFileSync(join(folder, 'a.json'), 'utf8')).executions).toHaveLength(16);
 });
 
-test('a link is written through, and a file keeps its mode', () => {
+test('-o writes through a symbolic link, and keeps the file’s permissions', () => {
   bash(
     'echo old >target; chmod 640 target; ln -s target link; sameview generate -n 3 -f 1 -o link',
   );
@@ -63,7 +63,7 @@ test('a link is written through, and a file keeps its mode', () => {
   );
 });
 
-test('a special file is written directly', () => {
+test('-o writes directly to a named pipe instead of replacing it', () => {
   expect(
     bash(
       'mkfifo pipe; sameview generate -n 3 -f 1 -o pipe & head -1 pipe; wait; test -p ' +
@@ -72,7 +72,7 @@ test('a special file is written directly', () => {
   ).toBe('sameview/chain 1\npipe\n');
 });
 
-test('output that does not fit is reported and leaves no file', () => {
+test('exceeding the file size limit is reported and leaves no partial file', () => {
   const script =
     "(trap '' XFSZ; ulimit -f 1; sameview generate -n 6 -f 1 -o short.chain 2>err; echo " +
     '$?); ls -A; cut -c1-40 err';

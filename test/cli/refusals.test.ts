@@ -176,7 +176,7 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
   schema: [['nothing', 'Allowed choices']],
 };
 
-describe.each(Object.entries(REFUSED))('%s', (command, cases) => {
+describe.each(Object.entries(REFUSED))('invalid arguments of sameview %s', (command, cases) => {
   test.each(cases)('%s is rejected: %s', async (options, reason) => {
     const { exit, stdout, stderr } = await sameview(`${command} ${options}`);
     expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });

@@ -80,7 +80,7 @@ test.each([
   expect(stdout.includes('\u001b[')).toBe(coloured);
 });
 
-test('Ctrl-C ends with 130, a closed pipe quietly with 0', async () => {
+test('Ctrl-C exits with 130, and a closed pipe exits quietly with 0', async () => {
   const aborted = (reason: Error): World => ({ signal: AbortSignal.abort(reason) });
   expect(await sameview('generate -n 7 -f 5', aborted(new Interrupted()))).toMatchObject({
     exit: 130,

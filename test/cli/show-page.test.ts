@@ -26,7 +26,7 @@ test('explore alone writes the lesson and names the file, even if no browser sta
   expect(readFileSync(path, 'utf8')).toContain('"n":4,"f":2');
 });
 
-test('at a terminal, the page of a proof goes to a file too', async () => {
+test('in a terminal, explore writes the proof page to sameview.html', async () => {
   const { exit, stdout } = await sameview('explore -n 3 -f 1', {
     stdoutIsTerminal: true,
     env: { BROWSER: 'none' },

@@ -36,7 +36,7 @@ const SLIPS = [
   'lesson -o lesson.pdf',
 ];
 
-test('each typical slip is a usage error that names the mistake and writes nothing', async () => {
+test('each typical mistake gets a usage error that explains it, and writes no file', async () => {
   let transcript = '';
   for (const line of SLIPS) {
     const { exit, stdout, stderr } = await pipeline(commandsOf(line), folder);

@@ -50,7 +50,7 @@ test.each([
   ['cc a.c -o a&&./a', ['a.c']],
   ['./a 2>log', ['./a']],
   ['make && ./a', []],
-])('the inputs of the command %s', (command, expected) => {
+])('finds the files to watch for the command %s', (command, expected) => {
   for (const name of ['My Set.java', 'Main.class', 'a', 'a.c', 'b.exe', 'log']) write(name, '');
   expect(commandFiles(command, folder)).toEqual(expected);
 });

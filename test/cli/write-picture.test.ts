@@ -57,7 +57,7 @@ test('an unusable temporary folder is named in the error', async () => {
   ]);
 });
 
-test('without Chromium, the answer says what to install', async () => {
+test('without Chromium, the error says what to install', async () => {
   const world = { env: { CHROMIUM: join(folder, 'missing') } };
   const { exit, stderr } = await sameview(`draw 000 -o ${join(folder, 'b.png')}`, world);
   expect(exit).toBe(2);

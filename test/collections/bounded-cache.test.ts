@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BoundedCache } from '../../src/collections/bounded-cache.js';
 
-test('a cache keeps values until it is full, and then only the new ones', () => {
+test('a full cache drops its old entries when a new one is added', () => {
   const cache = new BoundedCache<number, string>(2);
   expect([cache.set(1, 'a'), cache.set(2, 'b'), cache.get(1)]).toEqual(['a', 'b', 'a']);
   cache.set(3, 'c');

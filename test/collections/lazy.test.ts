@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LazyList } from '../../src/collections/lazy.js';
 
-test('an element is made when it is first read, and only once', () => {
+test('an element is computed only once, when it is first read', () => {
   const made: number[] = [];
   const list = new LazyList(1000, (i) => {
     made.push(i);

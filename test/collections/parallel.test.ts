@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { ExclusiveJobs, inParallel } from '../../src/collections/parallel.js';
 import { law } from '../law.js';
 
-test('results keep their order, and exactly the limit runs at once', async () => {
+test('results keep their order, and concurrency reaches but never exceeds the limit', async () => {
   let [running, most] = [0, 0];
   const results = inParallel([3, 1, 2, 0, 4], 2, async (turns) => {
     most = Math.max(most, ++running);
@@ -15,7 +15,7 @@ test('results keep their order, and exactly the limit runs at once', async () =>
   expect([await Promise.all(results), most]).toEqual([[3, 1, 2, 0, 4], 2]);
 });
 
-test('nothing starts after a failure', async () => {
+test('no further job starts after a job fails', async () => {
   const started: number[] = [];
   const results = inParallel([0, 1, 2], 1, async (item) => {
     if (started.push(item) === 2) throw new Error('broken');

@@ -10,7 +10,7 @@ const someRows = fc.integer({ min: 1, max: 4 }).chain((width) =>
   }),
 );
 
-law([someRows])('rows have the numbers that a map of their texts gives them', (rows) => {
+law([someRows])('equal rows get the same number, as in a Map keyed by row text', (rows) => {
   const [table, known] = [new Rows(rows[0]!.length), new Map<string, number>()];
   for (const row of rows) {
     expect(table.find(Int32Array.from(row))).toBe(known.get(row.join()));
@@ -24,7 +24,7 @@ law([someRows])('rows have the numbers that a map of their texts gives them', (r
   }
 });
 
-test.each([0, 5000])('a table that grows knows all its rows, with room for %i at first', (room) => {
+test.each([0, 5000])('a table with initial capacity %i finds all rows after growing', (room) => {
   const [table, count] = [new Rows(2), 10_000];
   const rowOf = (i: number) => Int32Array.of(i % 7, i);
   for (const _ of table.reserve(room));
@@ -33,7 +33,7 @@ test.each([0, 5000])('a table that grows knows all its rows, with room for %i at
   expect(numbers).toEqual(Array.from({ length: count }, (_, i) => i));
 });
 
-test('room is made in steps, and then the table does not have to grow', () => {
+test('reserve grows the table incrementally, and does nothing if there is enough room', () => {
   const table = new Rows(1);
   for (let i = 0; i < 40_000; i++) table.intern(Int32Array.of(i));
   expect([...table.reserve(40_000)].length).toBeGreaterThan(2);

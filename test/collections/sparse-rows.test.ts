@@ -6,7 +6,7 @@ import { law } from '../law.js';
 const MOST = 6;
 const pairs = fc.array(fc.tuple(fc.nat(MOST - 1), fc.nat()), { maxLength: 30 });
 
-law([pairs])('each row has its items, in the order in which they were put', (pairs) => {
+law([pairs])('each row holds its items in insertion order', (pairs) => {
   const { starts, items } = sparseRows(MOST, (put) => {
     for (const [row, item] of pairs) put(row, item);
   });

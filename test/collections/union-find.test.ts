@@ -6,7 +6,7 @@ import { law } from '../law.js';
 const MOST = 12;
 const unions = fc.array(fc.tuple(fc.nat(MOST - 1), fc.nat(MOST - 1)), { maxLength: 20 });
 
-law([unions])('things are together exactly if unions connect them', (unions) => {
+law([unions])('two elements are in the same set exactly if unions connect them', (unions) => {
   const [sets, plain] = [new UnionFind(MOST), Array.from({ length: MOST }, (_, i) => i)];
   for (const [a, b] of unions) {
     sets.union(a, b);

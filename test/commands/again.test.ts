@@ -108,7 +108,7 @@ function brokenIn(text: string): string | undefined {
     ?.trim();
 }
 
-test('a command that is too long for a line is in the JSON document', async () => {
+test('a Reproduce command that is too long to print is given in the JSON report', async () => {
   const line = 'refute floodset -n 21 -f 19 -r 19 --shrink 0';
   expect((await sameview(line)).stdout).toMatch(
     /^Reproduce: .*"shrunk.execution" field to\n {2}sameview run floodset - -f 19 -r 19 --trace$/m,

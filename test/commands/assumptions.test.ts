@@ -34,7 +34,7 @@ test('a conditional proof exits with 0, and lists its assumption after its scope
   expect(exit).toBe(0);
 });
 
-test.each(['json', 'github', 'junit', 'sarif'])('the %s reporter shows it', async (reporter) => {
+test.each(['json', 'github', 'junit', 'sarif'])('%s reports list assumptions', async (reporter) => {
   const options = `-n 3 -f 1 --reporter ${reporter}`;
   expect((await refuting(conditional, options)).stdout).toContain(ASSUMPTION);
   const strict = await refuting(conditional, `${options} --unconditional`);
@@ -125,7 +125,7 @@ test.each([
   ['three-phase-commit', '-n 3 -f 1 --validity commit --property all', false],
   [late, '-n 4 -f 2 --agreement 2 --property all', false],
 ])(
-  'whether %s with %s is compared with the textbook bound is %s',
+  'whether the report for %s with %s mentions the textbook bound: %s',
   async (name, options, isShown) => {
     const { stdout } = await refuting(name, `${options} --exhaustive --why`);
     expect(stdout).toContain('last decision after');

@@ -35,7 +35,7 @@ test.each([
   expect(stdout).not.toContain('omits');
 });
 
-test('showMessage is used where it works', async () => {
+test('reports format messages with showMessage, and fall back if it throws', async () => {
   const show = "send: () => [7], decide: () => 0, showMessage: (it) => 'vote ' + it.join()";
   const { stdout } = await run('000 p0*1:p1=5', '', algorithmFile(folder, 'shows', show));
   expect(stdout).toContain("p0 tells p1 '5' but tells p2 'vote 7'.");
@@ -60,13 +60,13 @@ test.each([
   ['111 p0*1:p1=0;p2=1', '1:13: execution.message'],
   ['111 p0*:p1=0', '1:8: format.syntax: expected a round number'],
   ['111 p0*1=[1', '1:10: format.syntax: expected a message'],
-])('%s is rejected at %s', async (execution, error) => {
+])('the execution %s is rejected with the error %s', async (execution, error) => {
   const { exit, stderr } = await run(execution, '-r 2');
   expect(exit).toBe(2);
   expect(stderr).toContain(error);
 });
 
-test('a forgery in another model gets a hint', async () => {
+test('a forged message without --failures byzantine gets a hint to add the option', async () => {
   const { stderr } = await sameview("run floodmin '111 p0*1=0' -f 1");
   expect(stderr).toContain('with --failures byzantine');
 });
@@ -91,7 +91,7 @@ test('a counterexample that is too long to print is reproduced through a pipe', 
   expect(JSON.parse(stdout).violations).toContainEqual(shrunk.violation);
 });
 
-test('the account of a huge execution is bounded', () => {
+test('the description of a huge Byzantine execution is truncated', () => {
   const round = (r: number) =>
     `p0*${r}:${Array.from({ length: 50 }, (_, q) => `p${q + 1}=${'m'.repeat(200)}${q}`)}`;
   const rounds = Array.from({ length: 20 }, (_, r) => round(r + 1));

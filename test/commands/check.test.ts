@@ -55,7 +55,7 @@ describe('check', () => {
     ]);
   });
 
-  test('shows only what matters of many rounds and processes, and counts the rest', async () => {
+  test('shortens the table of views for a large model, and counts the omitted rows', async () => {
     const inputs = '0'.repeat(60);
     const links = `${inputs} p0@20\n~p3 ${inputs} p0@20:p1\n`;
     const chain = `sameview/chain 1\nn=60 f=58 rounds=58\n${links}`;
@@ -79,7 +79,7 @@ describe('check', () => {
     expect(stdout).not.toMatch(/round.1|as the witness|hears p0/);
   });
 
-  test('a chain on more values than two says so, whatever it claims', async () => {
+  test('the verdict mentions a third input value, whichever claim is checked', async () => {
     const { stdout: stdin } = await sameview('generate -n 3 -f 1 --values 3');
     for (const claim of ['bound', 'similar'])
       expect((await sameview(`check - --claim ${claim}`, { stdin })).stdout).toContain(
@@ -87,7 +87,7 @@ describe('check', () => {
       );
   });
 
-  test('a chain that is generated here is judged as the same chain in a file', async () => {
+  test('a chain generated with -n and -f gets the same verdict as from a file', async () => {
     const options = '-n 4 -f 2 --failures one-per-round --values 3';
     const { stdout: stdin } = await sameview(`generate ${options}`);
     for (const claim of ['', '--claim similar'])
@@ -102,8 +102,8 @@ const folder = sharedFolder();
 const head = (n: number, f: number, rounds = f) =>
   `sameview/chain 1\nn=${n} f=${f} rounds=${rounds}\n\n`;
 
-describe('check with demands', () => {
-  test('what generate writes fulfils all demands, in whichever way an end is told', async () => {
+describe('check with requirements and several files', () => {
+  test('a generated chain meets all requirements, with --from crashes in any order', async () => {
     const { stdout: stdin } = await sameview('generate -n 4 -f 2 --from 3 --count 30');
     const [first, ...others] = stdin
       .split('\n')
@@ -143,7 +143,7 @@ describe('check --all', () => {
     '',
   ].join('\n');
 
-  test('reports every fault, even after unreadable lines, and counts valid links', async () => {
+  test('reports every error, even after unreadable lines, and counts valid links', async () => {
     const { exit, stdout } = await sameview('check - --strict --all --claim bound --hints few', {
       stdin: FAULTY,
     });
@@ -157,19 +157,19 @@ describe('check --all', () => {
     expect(exit).toBe(1);
   });
 
-  test('gives each fault to tools, and the numbers to programs', async () => {
+  test('the GitHub reporter lists every error, and the JSON report has the counts', async () => {
     const github = await sameview('check - --strict --all --reporter github', { stdin: FAULTY });
     expect(github.stdout.match(/^::error /gm)).toHaveLength(4);
     const { stdout } = await sameview('check - --strict --all --reporter json', { stdin: FAULTY });
     expect(JSON.parse(stdout)).toMatchObject({ links: 1, of: 7, moreDiagnostics: 0 });
   });
 
-  test('finds only the first fault of a chain where that is the only one', async () => {
+  test('gives the same report as plain check if the chain has only one error', async () => {
     const [line, stdin] = ['check - --reporter sarif', `${head(3, 1)}000\n~p2 000 p0@1-p2\n`];
     expect(await sameview(`${line} --all`, { stdin })).toEqual(await sameview(line, { stdin }));
   });
 
-  test('counts faults that it does not show', async () => {
+  test('says how many further errors are not shown', async () => {
     const wrong = '~p1 000\n~p1 111\n'.repeat(60);
     const { stdout } = await sameview('check - --all', { stdin: `${head(3, 1)}000\n${wrong}` });
     expect(stdout).toContain('… and 19 more errors\n');

@@ -63,7 +63,7 @@ const mermaid = async (args: readonly string[]) =>
 const linesWith = (lines: readonly string[], words: string) =>
   lines.filter((line) => line.includes(words)).map((line) => line.trim().split(':')[0]);
 
-test('the path of a hidden value leads to one decision, and is cut before the other', async () => {
+test('a figure traces a hidden value to the process it reaches and the one it misses', async () => {
   const lines = await mermaid(FLOODSET);
   expect(lines[1]).toBe(`title: "${TITLE}"`);
   expect(linesWith(lines, "path of p3's 0")).toEqual([
@@ -131,7 +131,7 @@ test('a process that never decides is marked', async () => {
   expect(lines).toContain('  Note over p1: decides none (no decision in time)');
 });
 
-test('names and --first apply to the title, the caption and the legend once', async () => {
+test('--process-names and --first apply exactly once to a figure’s title and caption', async () => {
   const named = [...FLOODSET, '--process-names', 'a,b,c,d', '--format', 'text', '--width', '200'];
   const { stdout } = await sameview(named);
   expect(stdout).toContain('b decides 0 and c decides 1');
@@ -183,7 +183,7 @@ test('an empty title and --no-caption leave only the diagram and its legend', as
   expect(stdout).toContain('conflicting decisions');
 });
 
-test('a title is text in every format', async () => {
+test('markup in a figure’s title is escaped in SVG, TikZ and Mermaid', async () => {
   const title = '<b>&"```\\input{x}';
   const drawn = async (format: string) =>
     (await sameview(['draw', '000', '--format', format, '--title', title])).stdout;

@@ -5,7 +5,7 @@ import { namedExecution, parseSlideName } from '../../src/lower-bound/chain/name
 import { sameview } from '../cli/sameview.js';
 
 test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).slice(2))(
-  'every slide name in the chain for %o leads to its execution',
+  'every name such as α^1 in the chain for %o resolves to the right execution',
   (model) => {
     const chain = crashChain(model);
     const walk = new Walk(chain, 0n);
@@ -22,7 +22,7 @@ test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).sli
 );
 
 test.each(['alpha_1^2', 'a_1^2', 'α^2_1', '\\alpha_{1}^{2}', 'α₁²'])(
-  '%s is α_1^2, which is execution 15',
+  'the name %s is read as α_1^2, which is execution 15',
   async (name) => {
     const model = ['-n', '4', '-f', '1'];
     expect(await sameview(['draw', name, ...model])).toEqual(
@@ -31,7 +31,7 @@ test.each(['alpha_1^2', 'a_1^2', 'α^2_1', '\\alpha_{1}^{2}', 'α₁²'])(
   },
 );
 
-test('two names are compared, and β_0^i is α^(i+1)', async () => {
+test('draw compares two executions given by name, and reads β_0^i as α^(i+1)', async () => {
   const { stdout } = await sameview(['draw', 'β_1^0', 'β_0^0', '-n4', '-f1']);
   expect(stdout).toContain('β_1^0 ~p1 α^1');
 });

@@ -14,8 +14,8 @@ const drawn = async (...argv: readonly string[]): Promise<string> => {
   return stdout;
 };
 
-describe('what is drawn', () => {
-  test('an execution, in as many rounds as it needs or is told', async () => {
+describe('draw shows', () => {
+  test('an execution, with the number of rounds inferred or set by -f or -r', async () => {
     const rounds = async (...argv: readonly string[]) =>
       (await drawn(...argv)).split('\n')[1]?.match(/\S+ \d+/g);
     expect(await rounds('0110')).toEqual(['round 1']);
@@ -24,13 +24,13 @@ describe('what is drawn', () => {
     expect(await rounds('0110', '-r', '3')).toEqual(['round 1', 'round 2', 'round 3']);
   });
 
-  test('two executions that are not a link', async () => {
+  test('why two executions are not similar', async () => {
     expect(await drawn('000', '000 p0@1')).toMatch(
       /to pass it on\. No\sprocess\sis\scorrect\sin\sboth/,
     );
   });
 
-  test('omissions and other values, in the mildest model that has them', async () => {
+  test('omissions and non-binary inputs, inferring the weakest failure model', async () => {
     expect(await drawn('0120 p0!1-p3')).toMatch(
       /^ *0120 p0!1-p3\n.*\np0! 0 .*\n.*\np1 {2}1 .*\n.*\np2 {2}2 .*\n.*\np3 {2}0 .*!/,
     );
@@ -53,7 +53,7 @@ describe('what is drawn', () => {
     );
   });
 
-  test('one execution of a chain, a stretch of it, or all of it', async () => {
+  test('one execution of a chain, a range of executions, or the whole chain', async () => {
     expect(await drawn('-n', '3', '-f', '1', '--at', '2')).toMatch(/^ +α_2\^0\n/);
     expect(
       (await drawn('-n', '3', '-f', '1', '--strip', '1..3')).match(/α_1\^0|α_2\^0|β_2\^0/g)?.length,
@@ -62,7 +62,7 @@ describe('what is drawn', () => {
     expect((await drawn('-n', '3', '-f', '1')).match(/round 1/g)?.length).toBe(18);
   });
 
-  test('a chain that is too long to list, as its lemmas', async () => {
+  test('an outline of the lemmas if the chain is too long to list', async () => {
     expect(await drawn('-n', '6', '-f', '4')).toMatch(
       /^α\^0 to α\^n +26,166 links\n├─ α\^0 +4,361\n/,
     );
@@ -70,7 +70,7 @@ describe('what is drawn', () => {
   });
 
   test.each(['chain', 'json', 'ndjson'])(
-    'a chain in a file of the format %s, with every link checked',
+    'a chain from a file in %s format, and checks every link',
     async (format) => {
       const chain = (await sameview(`generate -n 3 -f 1 --format ${format}`)).stdout;
       const wrong = chain.replace(/~p1|"witness":1/, format === 'chain' ? '~p2' : '"witness":2');
@@ -96,7 +96,7 @@ describe('formats and options', () => {
     expect(readdirSync(folder).length).toBe(4);
   });
 
-  test('options for handouts', async () => {
+  test('handout options such as --blank, --no-labels and --scale change the diagram', async () => {
     expect(await drawn('000 p0@1', '--format', 'ascii')).toMatch(/^[\n -~]*$/);
     expect(await drawn('000 p0@1', '--lost', 'hide')).not.toMatch(/ø|◦/);
     expect(await drawn('000 p0@1', '--no-labels')).not.toMatch(/p1|round/);
@@ -136,7 +136,7 @@ describe('a chain in a file that cannot be drawn is rejected', () => {
     ],
     ['draw -', 'sameview/chain 1\nn=3 f=1 rounds=1\n', 'chain.empty'],
     ['draw -', 'hello', 'format.syntax'],
-  ])('%s of %j: %s', async (line, stdin, reason) => {
+  ])('"%s" with the input %j reports: %s', async (line, stdin, reason) => {
     expect(await sameview(line, { stdin })).toMatchObject({
       exit: 2,
       stdout: '',
@@ -145,7 +145,7 @@ describe('a chain in a file that cannot be drawn is rejected', () => {
   });
 });
 
-test('a terminal shows the picture in colour, unless NO_COLOR is set', async () => {
+test('a terminal shows the diagram in colour, unless NO_COLOR is set', async () => {
   const line = ['draw', '0000', '0000 p0@1-p3'];
   const { stdout } = await sameview(line, { stdoutIsTerminal: true });
   expect(stdout).toContain('\u001b[31mø\u001b[39m');

@@ -16,7 +16,7 @@ test('shows the meaning, an example and the fix', async () => {
 });
 
 test.each('usage proof.end algorithm.shape run.cycle story.step merge.gap window.end'.split(' '))(
-  'finds the page of %s',
+  'explains how to fix the error code %s',
   async (code) => {
     expect(await explain(code)).toContain('\nFix: ');
   },
@@ -27,7 +27,7 @@ test('gives the reason for a trace rule', async () => {
   expect(await explain('trace.truncated')).toContain(`Paxos: ${TRACE_RULES['trace.truncated']}`);
 });
 
-test('accepts an earlier name, but prefers a current code with the same name', async () => {
+test('accepts a code’s former name, unless a current code has that name', async () => {
   expect(await explain('complex.even')).toMatch(/^simplices\.even: .*called complex\.even/s);
   expect(await explain('model.failures')).toMatch(/^model\.failures: /);
 });

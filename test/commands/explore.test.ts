@@ -51,7 +51,7 @@ describe('explore', () => {
     expect(verdict).toMatchObject({ kind: 'rejected', code: 'link.view-differs', link: 20_021 });
   });
 
-  test('a proof is shown as the chain that it stands for in a model', async () => {
+  test('a proof file is shown as the chain that it expands to for the given n and f', async () => {
     const proof = 'explore proofs/by-hand.proof';
     expect(await subject(`${proof} -n 4 -f 2`)).toMatchObject({
       from: 0,
@@ -63,7 +63,7 @@ describe('explore', () => {
     expect((await sameview(proof)).stderr).toContain('proof.no-model');
   });
 
-  test('an execution that is not one of the model ends the page before it', async () => {
+  test('the page shows a chain only up to its first invalid execution', async () => {
     expect(await subject('explore -', `${START}~p1 000 p0@2\n`)).toMatchObject({
       total: 1,
       executions: ['000'],
@@ -80,7 +80,7 @@ describe('explore', () => {
     expect((await sameview('explore -', { stdin: smaller })).stdout).not.toContain('The run has');
   });
 
-  test('the graph is on the page where it is small, with a shortest chain', async () => {
+  test('the page includes the graph and a shortest chain only for small models', async () => {
     const { graph } = await subject('explore -n 3 -f 1');
     expect([graph.nodes.length, graph.chain.length, graph.shortest.length]).toEqual([92, 16, 9]);
     expect(await subject('explore -n 7 -f 5')).not.toHaveProperty('graph');

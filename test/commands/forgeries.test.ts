@@ -53,7 +53,7 @@ async function data(...given: Parameters<typeof refute>) {
 const TAGGED = '({ sender: s.p, value: s.value })';
 
 describe('--forge', () => {
-  test('only the default and random attacks let a process speak out of turn', async () => {
+  test('out-of-turn messages are forged by default and with --random, not with own', async () => {
     const file = king('anyone', { order: 'inbox[0]' });
     const exits = ['', '--random --seed 1', '--forge own'].map(
       async (it) => (await refute(file, it)).exit,
@@ -61,7 +61,7 @@ describe('--forge', () => {
     expect(await Promise.all(exits)).toEqual([1, 1, 0]);
   });
 
-  test('a proof describes its messages and an uncovered one, in text and in JSON', async () => {
+  test('a proof lists the forged messages it covers, and one that it does not cover', async () => {
     const file = king('tagged', { pack: TAGGED, vote: 'm.value === 1 ? 1 : 0' });
     const { stdout } = await refute(file);
     expect(stdout).toContain('rounds 1 and 3: {sender: 0–4, value: 0 or 1};');
@@ -77,12 +77,12 @@ describe('--forge', () => {
     });
   });
 
-  test('a proof says where the mixtures were too many', async () => {
+  test('a proof says when there were too many field combinations to forge them all', async () => {
     const file = king('wide', { pack: 'Array(20).fill(s.value)', vote: 'm[0] === 1 ? 1 : 0' });
     expect((await refute(file)).stdout).toMatch(/one of 2 messages such as \[1, .*unmixed/);
   });
 
-  test('a proof with an unfinished search of the edits is conditional', async () => {
+  test('a proof is conditional if only a sample of the edited messages was tried', async () => {
     const { exit, stdout } = await refute(
       'dolev-strong',
       '--signatures --validity sender --exhaustive --limit 3000 --unconditional',
@@ -91,7 +91,7 @@ describe('--forge', () => {
     expect([exit, stdout]).toEqual([3, expect.stringMatching(/covered a random [\d,]+ of 4,\d+/)]);
   });
 
-  test('an exception that needs the message of another process is an assumption', async () => {
+  test('executions that throw on an impersonated message are excluded from the proof', async () => {
     const vote = "m.sender === from ? m.value : (() => { throw new Error('impostor'); })()";
     const file = king('strict', { pack: TAGGED, vote });
     expect((await refute(file)).stdout).toMatch(/^proven.*were left out.*For example.*impostor/s);
@@ -107,7 +107,7 @@ describe('--forge', () => {
     expect((await refute(king('needy', { order }))).stderr).toContain('algorithm.threw');
   });
 
-  test('damaged messages add a note to a proof, and refute it on request', async () => {
+  test('a failure on malformed messages is only a note, unless --forge malformed', async () => {
     const file = king('sums', { vote: 'm' });
     const { verdict, malformed } = await data(file);
     expect([verdict, malformed.again]).toEqual([
@@ -118,7 +118,7 @@ describe('--forge', () => {
     expect((await refute(file, '--forge malformed')).exit).toBe(1);
   });
 
-  test('a proof survives if a damaged message causes an infinite loop', async () => {
+  test('an infinite loop on a malformed message does not prevent a proof', async () => {
     const vote = '(() => { let bits = 0; for (; m; m >>= 1) bits = 1; return bits; })()';
     expect((await refute(king('loops', { vote }), '--timeout 1')).exit).toBe(0);
   });
@@ -134,7 +134,7 @@ test.each([
   ['1100 p2*2=[1]', '', true],
   ['1100 p2*1=[0] p2*2=[1,0,1]', '', false],
   ['1100 p2*1=1', '--forge malformed', false],
-])('run of EIG in "%s" %s warns about the message: %s', async (execution, flags, warns) => {
+])('whether EIG in "%s" %s warns of a malformed message: %s', async (execution, flags, warns) => {
   const { exit, stdout } = await run('eig-majority', execution, flags);
   expect([exit, stdout.includes('does not look well-formed')]).toEqual([0, warns]);
 });
@@ -167,7 +167,7 @@ describe('--signatures', () => {
     expect((await run('dolev-strong', execution, `${SIGNED} ${flags}`)).stdout).toContain(text);
   });
 
-  test('an algorithm without a signature is told how to write one', async () => {
+  test('an algorithm that signs nothing gets a hint on how to sign a message', async () => {
     const { stderr } = await refute('phase-king', '--signatures');
     expect(stderr).toMatch(/algorithm.unsigned.*\{ signer: p, value \}/s);
   });

@@ -10,7 +10,7 @@ describe('generate', () => {
   test.each([
     ['textbook', 325],
     ['short', 63],
-  ])('--strategy %s makes a chain of %i links, which is drawn as well', async (strategy, links) => {
+  ])('--strategy %s gives %i links, and works with draw', async (strategy, links) => {
     const { stdout } = await sameview(`generate -n 5 -f 2 --strategy ${strategy} --no-names`);
     expect(stdout.trimEnd().split('\n').slice(3)).toHaveLength(links + 1);
     expect((await sameview(`draw -n 5 -f 2 --strategy ${strategy} --at ${links}`)).exit).toBe(0);
@@ -22,12 +22,12 @@ describe('generate', () => {
     ).toBe(0);
   });
 
-  test('a stretch begins without a witness, since there is no link before it', async () => {
+  test('with --from, the first execution is written without a witness', async () => {
     const { stdout } = await sameview('generate -n 3 -f 1 --from 3 --count 2 --no-names');
     expect(stdout.split('\n').slice(3)).toEqual(['100 p0@1', '~p2 100 p0@1-p2', '']);
   });
 
-  test('every stretch of a chain is the same part of the whole', async () => {
+  test('--from and --count write the matching slice of the whole chain', async () => {
     const whole = (await sameview('generate -n 4 -f 2 --no-names')).stdout.split('\n').slice(3, -1);
     for (const from of [0, 1, 50, 147, 148]) {
       const part = (await sameview(`generate -n 4 -f 2 --no-names --from ${from} --count 3`)).stdout
@@ -39,14 +39,14 @@ describe('generate', () => {
     }
   });
 
-  test('no rounds at all: the inputs alone are flipped', async () => {
+  test('with zero rounds, the chain only flips the inputs one by one', async () => {
     const { stdout } = await sameview('generate -n 2 -f 0 --no-names');
     expect(stdout.split('\n').slice(3)).toEqual(['00', '~p1 10', '~p0 11', '']);
   });
 });
 
 describe('generate --strategy shortest', () => {
-  test('writes a stretch of it', async () => {
+  test('--from and --count write a slice of the shortest chain', async () => {
     const whole = (await sameview('generate -n 4 -f 1 --strategy shortest')).stdout.split('\n');
     const part = (
       await sameview('generate -n 4 -f 1 --strategy shortest --from 2 --count 3')
@@ -58,7 +58,7 @@ describe('generate --strategy shortest', () => {
 
 describe('generate --shard', () => {
   test.each([1, 2, 7, 20])(
-    'writes one of %i parts, which are the whole but for the executions that neighbours share',
+    '%i shards together form the whole chain, and adjacent shards share one execution',
     async (k) => {
       const executions = async (options: string) =>
         (await sameview(`generate -n 3 -f 1 ${options}`)).stdout
@@ -72,7 +72,7 @@ describe('generate --shard', () => {
     },
   );
 
-  test('finds any part of a chain of any length', async () => {
+  test('writes a shard of a chain with more than 10^190 links', async () => {
     const { exit, stdout } = await sameview(
       `generate -n 100 -f 98 --shard 5/1${'0'.repeat(190)} --format ndjson`,
     );

@@ -62,7 +62,7 @@ const WRONG: Readonly<Record<string, string>> = {
   'niklaus/answer2': 'format.syntax',
 };
 
-test('one command writes the grades and a JUnit document, which others can read', async () => {
+test('one command writes both a valid CSV of grades and a valid JUnit report', async () => {
   const grades = join(folder, 'grades.csv');
   const line = ['grade', SHEET, join(CLASS, 'handed-in'), '-o', grades, '--reporter', 'junit'];
   const { exit, stdout } = await sameview(line);
@@ -144,7 +144,7 @@ posixTest('a submission that cannot be graded gets a row with the reason', async
   ]);
 });
 
-posixTest('a folder with answers, but without students, is of one student', async () => {
+posixTest('a folder that directly contains answers is graded as one student', async () => {
   handIn({ 'answer1.chain': RIGHT, 'README.md': '# Homework', 'homework.json': '{}' });
   const { stdout } = await sameview(['grade', SHEET, folder, '--reporter', 'github']);
   expect(stdout.match(/^::\w+ file=.*?,/gm)).toEqual([
@@ -153,7 +153,7 @@ posixTest('a folder with answers, but without students, is of one student', asyn
   ]);
 });
 
-test('a folder that cannot be opened leaves the grades of its student open', async () => {
+test('if a student’s folder is unreadable, the grades are left for manual review', async () => {
   const denied = invalid('file.unreadable', undefined, 'cannot read the file: permission denied');
   const files: readonly SubmittedFile[] = [
     { path: 'ada/', read: async () => denied },
@@ -180,13 +180,13 @@ test('a folder that cannot be opened leaves the grades of its student open', asy
   expect(text).toMatch(/ada +answer1 +open +\?\/0\.1 +cannot read the file/);
 });
 
-posixTest('no byte from the name of a folder reaches a terminal as a command', async () => {
+posixTest('escape sequences in folder and file names never reach the terminal', async () => {
   handIn({ '\u001b[2Jada/\u001b[31m.chain': RIGHT, 'bob/answer1.chain': RIGHT });
   for (const options of [['--format', 'csv'], ['--format', 'json'], [], ['--reporter', 'github']])
     expect((await sameview(['grade', SHEET, folder, ...options])).stdout).not.toContain('\u001b');
 });
 
-test('a file without the name of a student does not touch the grades of the others', async () => {
+test('a file without a student’s name does not affect other students’ grades', async () => {
   handIn({
     'answer1.chain': RIGHT,
     'ada-answer1.chain': RIGHT,
@@ -201,7 +201,7 @@ test('a file without the name of a student does not touch the grades of the othe
   ]);
 });
 
-test('names that Moodle writes become participants of a table that it reads', async () => {
+test('Moodle folder names become participant IDs and names in the CSV', async () => {
   handIn({
     'Zoë Ng_4711_assignsubmission_file/answer1.chain': RIGHT,
     'Zoë Ng_815_assignsubmission_file_answer1.chain': RIGHT,
@@ -219,7 +219,7 @@ test('names that Moodle writes become participants of a table that it reads', as
 describe('feedback', () => {
   const names = (path: string) => readdirSync(path).sort();
 
-  test('is a file for each student, as sparse as asked', async () => {
+  test('is one file per student, with as much detail as --hints allows', async () => {
     handIn({ 'john/answer2.chain': readFileSync(`${CLASS}/handed-in/john/answer2.chain`, 'utf8') });
     const told = async (hints: string) => {
       await table('--feedback', join(root, hints), '--hints', hints);
@@ -253,7 +253,7 @@ describe('feedback', () => {
     expect(names(out)).toEqual(['ETC.md', 'a.md', 'class.md', 'etc (2).md']);
   });
 
-  posixTest('does not follow a symbolic link that stands in its place', async () => {
+  posixTest('is not written through a symbolic link', async () => {
     handIn({ 'ada/answer1.chain': RIGHT });
     const [out, victim] = [join(root, 'linked'), join(root, 'victim')];
     mkdirSync(out);

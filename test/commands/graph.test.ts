@@ -10,7 +10,7 @@ import { testIo } from '../io.js';
 const folder = sharedFolder();
 
 describe('graph', () => {
-  test('reports disconnected ends, and how to export an algorithm', async () => {
+  test('reports all-0 and all-1 as disconnected, and how to export an algorithm', async () => {
     const { exit, stdout } = await sameview('graph -n 3 -f 2 --no-symmetry');
     expect(exit).toBe(0);
     expect(stdout).toMatch(/^ {2}shortest +none /m);
@@ -37,7 +37,7 @@ describe('graph', () => {
     });
   });
 
-  test('supports clean crashes, which commands for chains reject', async () => {
+  test('supports clean crashes, although generate rejects them', async () => {
     const model = '-n 3 -f 1 --failures clean-crash';
     expect(JSON.parse((await sameview(`graph ${model} --json`)).stdout)).toMatchObject({
       verdict: 'disconnected',
@@ -47,8 +47,8 @@ describe('graph', () => {
   });
 
   test(
-    'JSON has the same figures with and without symmetry; what is too large for a number ' +
-      'is a string',
+    'the JSON report has the same counts with and without symmetry reduction, and uses ' +
+      'strings for very large numbers',
     async () => {
       const [renamed, each] = await Promise.all(
         ['', ' --no-symmetry'].map((rest) => sameview(`graph -n 4 -f 2 --json${rest}`)),
@@ -63,7 +63,7 @@ describe('graph', () => {
     },
   );
 
-  test('gives up at the limit with what it knows, exit 3', async () => {
+  test('stops at --limit, prints the counts known so far, and exits with 3', async () => {
     const { exit, stdout, stderr } = await sameview('graph -n 4 -f 2 --limit 10');
     expect(exit).toBe(3);
     expect(stdout).toMatch(/^ {2}facets +7,304 /m);
@@ -102,8 +102,8 @@ describe('graph', () => {
   });
 
   test(
-    'JSON carries the failures and the values; how many executions there are is only said ' +
-      'of crashes',
+    'the JSON report names the failure model and the number of values, and counts ' +
+      'executions only for crash failures',
     async () => {
       const omitting = JSON.parse(
         (await sameview('graph -n 4 -f 2 --failures send-omission --json')).stdout,
@@ -143,7 +143,7 @@ describe('graph', () => {
     expect((await sameview('graph -n 20 -f 12 --failures receive-omission')).exit).toBe(3);
   });
 
-  test('is on the page of the explorer for other failures, too', async () => {
+  test('is embedded in the explore page for omission failures too', async () => {
     const file = join(folder, 'omissions.html');
     expect(
       (await sameview(['explore', '-n', '4', '-f', '1', '--failures', 'send-omission', '-o', file]))
@@ -171,7 +171,7 @@ describe('graph', () => {
     expect(await searched).toBe(130);
   });
 
-  test.each(['dot', 'graphml', 'csv', 'dimacs'])('writes %s', async (format) => {
+  test.each(['dot', 'graphml', 'csv', 'dimacs'])('exports the graph as %s', async (format) => {
     const file = join(folder, `graph.${format}`);
     const { exit, stdout } = await sameview(`graph -n 3 -f 1 --export ${format} -o '${file}'`);
     expect({ exit, stdout }).toEqual({ exit: 0, stdout: '' });
@@ -221,7 +221,7 @@ describe('the figure of a graph', () => {
     '-n 20 -f 18',
     '-n 8 -f 7 --failures receive-omission',
     '-n 3 -f 0 -r 21',
-  ])('is too large for %s, and the error names the limit and the export', async (model) => {
+  ])('is rejected as too large for %s, with a hint to use --export', async (model) => {
     const { exit, stdout, stderr } = await sameview(`graph ${model} --format svg`);
     expect({ exit, stdout }).toEqual({ exit: 3, stdout: '' });
     expect(stderr).toMatch(/more than 10,000 facets.*--export dot/s);

@@ -46,8 +46,8 @@ async function checkShards(k: number, without: readonly number[] = []): Promise<
 
 describe('check', () => {
   test(
-    'says of a shard that it generates what it says of the same shard in a file, and keeps ' +
-      'the same',
+    'gives the same output and result file for a shard, whether it generates the shard or ' +
+      'reads it from a file',
     async () => {
       const { stdout } = await sameview('generate -n 4 -f 2 --shard 2/3');
       const [own, read] = [
@@ -65,7 +65,7 @@ describe('check', () => {
   );
 
   test(
-    'leaves no result of what is no chain, and refuses before it reads what it could not ' + 'keep',
+    'writes no result for a malformed chain, and rejects an unwritable ' + 'result path first',
     async () => {
       const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n000\n';
       expect((await sameview(`check - --result ${at('1.json')}`, { stdin })).exit).toBe(2);
@@ -90,7 +90,7 @@ function trusting<T extends { readonly stdout: string }>(results: number, whole:
 
 describe('merge', () => {
   test(
-    'says of all shards what check says of the whole, whether they are given one by one or ' +
+    'gives the same verdict as checking the whole chain, whether the results are listed or ' +
       'in a folder',
     async () => {
       await checkShards(5);
@@ -112,8 +112,8 @@ describe('merge', () => {
   );
 
   test(
-    'of a folder it reads only what is called as results are: no logs, and nothing that a ' +
-      'killed process has not finished',
+    'reads only the result files in a folder, and ignores logs, backups and the temporary ' +
+      'files of killed processes',
     async () => {
       await checkShards(2);
       for (const name of ['1.log', '.2.json.17.tmp', '.2.json', '2.json.old'])
@@ -122,7 +122,7 @@ describe('merge', () => {
     },
   );
 
-  test('takes more shards than there are links, and a whole chain in one shard', async () => {
+  test('accepts more shards than links, and a single shard with the whole chain', async () => {
     for (let i = 1; i <= 3; i++)
       await sameview(`check -n 2 -f 0 --shard ${i}/3 --result ${at(`${i}.json`)}`);
     expect((await sameview(`merge ${folder} --claim bound`)).stdout).toMatch(
@@ -155,7 +155,7 @@ describe('merge', () => {
     });
   });
 
-  test('lists missing shards as ranges, or one by one for as long as they are read', async () => {
+  test('lists missing shards as ranges, or streams them one by one with --missing', async () => {
     await sameview(`check -n 100 -f 98 --shard 7/1${'0'.repeat(191)} --result ${at('7.json')}`);
     expect((await sameview(`merge ${folder}`)).stdout).toContain(
       `no result for shard 1-6,8-1${'0'.repeat(191)} of`,
@@ -171,7 +171,7 @@ describe('merge', () => {
   });
 
   test(
-    'joins the shards of a chain by another strategy, and refuses one of the textbook ' +
+    'merges the shards of a chain from --strategy short, and rejects a shard of the textbook ' +
       'chain among them',
     async () => {
       const short = (i: number) =>
@@ -191,7 +191,7 @@ describe('merge', () => {
     },
   );
 
-  test('refuses a shard that was cut off or changed; it counts as missing', async () => {
+  test('rejects a truncated or edited result file, and counts its shard as missing', async () => {
     await checkShards(3);
     const text = textOf('2.json');
     const tool = /"tool": "(.*)"/.exec(text)![1]!;
@@ -204,14 +204,14 @@ describe('merge', () => {
     expect(stderr).toMatch(/2\.json:20:13: shard\.digest: /);
   });
 
-  test('writes nothing but numbers of missing shards to standard output', async () => {
+  test('with --missing, writes errors to standard error, not standard output', async () => {
     writeFileSync(at('1.json'), 'damaged');
     const { exit, stdout, stderr } = await sameview(`merge ${folder} --missing`);
     expect([exit, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(/1\.json:1:1: format\.syntax: .*merge\.empty: /s);
   });
 
-  test('a shard that was rejected is no reason to check it again: exit 1', async () => {
+  test('exits with 1 if any shard was rejected', async () => {
     await checkShards(2);
     const wrong = 'sameview/chain 1\nn=4 f=2 rounds=2\n0000 p1@2\n~ 0000 p1@1-p2\n';
     expect(
@@ -229,7 +229,7 @@ describe('merge', () => {
 test.each([
   ['-r 1', 0],
   ['-r 2', 1],
-])('the verdict on a proof with %s is kept for merge', async (rounds, exit) => {
+])('the verdict on a proof checked with %s carries over to merge', async (rounds, exit) => {
   const stdin = textbookProof({ n: 3, f: 1, rounds: 1 });
   await sameview(`check - ${rounds} --result ${at('1.json')}`, { stdin });
   expect((await sameview(`merge ${folder}`)).exit).toBe(exit);
@@ -244,8 +244,8 @@ describe('check --resume', () => {
   const interrupted = { signal: AbortSignal.abort(new Interrupted()) };
 
   test(
-    'what was interrupted says how far it has come, and is gone on with from there to the ' +
-      'same result',
+    'an interrupted check saves its progress, and resuming it gives the same result as ' +
+      'an uninterrupted check',
     async () => {
       expect((await sameview(big(), interrupted)).exit).toBe(130);
       expect(JSON.parse(textOf('2.json'))).toMatchObject({
@@ -273,7 +273,7 @@ describe('check --resume', () => {
     writeFileSync(at('1.json'), formatResult(result));
   }
 
-  test('what is done already is not done again: 177,733,593 links take no time', async () => {
+  test('does not recheck a shard whose result is already complete', async () => {
     writeResult(7, 'complete', 177_733_593n, 177_733_593n);
     const { exit, stdout, stderr } = await sameview(
       `check -n 9 -f 7 --result ${at('1.json')} --resume`,
@@ -284,7 +284,7 @@ describe('check --resume', () => {
     );
   });
 
-  test('a result whose executions are elsewhere in the chain is computed anew', async () => {
+  test('starts over if the saved result belongs to a different chain', async () => {
     writeResult(2, 'partial', 8n, 7n);
     const { exit, stderr } = await sameview(`check -n 4 -f 2 --result ${at('1.json')} --resume`);
     expect([exit, stderr]).toEqual([
@@ -294,7 +294,7 @@ describe('check --resume', () => {
     expect(JSON.parse(textOf('1.json'))).toMatchObject({ state: 'complete', links: '148' });
   });
 
-  test('without it, the check begins anew', async () => {
+  test('without --resume, an interrupted check starts over', async () => {
     await sameview(big(), interrupted);
     expect((await sameview(big(), interrupted)).exit).toBe(130);
     expect(JSON.parse(textOf('2.json'))).toMatchObject({ links: `${batch(7)}` });
@@ -304,7 +304,7 @@ describe('check --resume', () => {
     ['shard 3/3', '-n 4 -f 2 --shard 3/3'],
     ['n=5, f=2', '-n 5 -f 2 --shard 2/3'],
     ['shard 1/1', '-n 4 -f 2'],
-  ])('the result of other work is not written over: %s', async (words, options) => {
+  ])('does not overwrite another shard’s result when asked for %s', async (words, options) => {
     await checkShard(2, 3);
     const before = textOf('2.json');
     const { exit, stderr } = await sameview(`check ${options} --result ${at('2.json')} --resume`);
@@ -317,7 +317,7 @@ describe('check --resume', () => {
     expect(textOf('2.json')).toBe(before);
   });
 
-  test('a result that came to harm is checked anew, and it is said why', async () => {
+  test('rechecks a shard whose result file is damaged, and says why', async () => {
     await checkShard(1, 2);
     const whole = textOf('1.json');
     const resume = () => sameview(`check -n 4 -f 2 --shard 1/2 --result ${at('1.json')} --resume`);
@@ -332,8 +332,8 @@ describe('check --resume', () => {
   });
 
   test(
-    'of a process that is killed there is a whole result of a part, from which another ' +
-      'goes on to the same end',
+    'a check killed with SIGKILL leaves a valid partial result, and resuming it gives ' +
+      'the same final result',
     async () => {
       const child = spawn(
         process.execPath,
@@ -356,7 +356,7 @@ describe('check --resume', () => {
     },
   );
 
-  test('a process that is asked to end says how far it has come', async () => {
+  test('a check saves its progress on SIGTERM', async () => {
     const args = `check -n 9 -f 7 --shard 2/2 --checkpoint 0 --result ${at('2.json')}`;
     const child = spawn(process.execPath, [PROGRAM, ...args.split(' ')], { stdio: 'ignore' });
     const ended = new Promise((resolve) => child.once('exit', (_, signal) => resolve(signal)));
@@ -369,7 +369,7 @@ describe('check --resume', () => {
   });
 });
 
-test('results of different models are not merged; missing ones are named', async () => {
+test('merge rejects results of different models, and names missing shards', async () => {
   const check = (values: number, i: number) =>
     sameview(
       `check -n 4 -f 2 --failures send-omission --values ${values} --shard ${i}/2 ` +

@@ -9,11 +9,11 @@ test.each([
   ["view '020 p0/1 p1/2-p0'", { n: 3, f: 2, rounds: 2, failures: 'message-loss', values: 3 }],
   ["similar 000 '000 p0@1-p2'", { n: 3, f: 1, rounds: 1 }],
   ["similar '000 p0!1-p2' '000 p2?1-p0'", { n: 3, f: 1, rounds: 1, failures: 'general-omission' }],
-])('%s infers only what its options leave open', async (line, model) => {
+])('%s infers the model parameters that no option sets', async (line, model) => {
   expect(JSON.parse((await sameview(`${line} --json`)).stdout).model).toEqual(model);
 });
 
-test('an execution that fits no model is blamed, not the inferred model', async () => {
+test('if an execution fits no model, the error is about the execution, not the model', async () => {
   expect((await sameview("view '00 p0@1 p1@1 p2@1'")).stderr).toContain('execution.');
 });
 

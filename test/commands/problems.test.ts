@@ -20,14 +20,14 @@ n=3 f=2 rounds=3 uniform=1 deadline=1
 
 const run = (line: string, chain = UNANIMOUS) => sameview(line, { files: { 'a.chain': chain } });
 
-test('check names the validity for which a chain is a proof, and then accepts it', async () => {
+test('check names the validity condition that a chain needs, and accepts it with it', async () => {
   expect((await run('check a.chain')).stdout).toContain('with --validity unanimous');
   expect((await run('check a.chain --claim bound --validity unanimous')).exit).toBe(0);
   const { exit, stdout } = await run('check a.chain --claim bound --validity sender');
   expect([exit, stdout]).toEqual([1, expect.stringContaining('no decision because p0 is faulty')]);
 });
 
-test.each(['chain', 'json', 'ndjson'])('the format %s keeps the problem', async (format) => {
+test.each(['chain', 'json', 'ndjson'])('%s files record the problem variant', async (format) => {
   const problem = '--validity sender --uniform --deadline 1,2';
   const { stdout } = await sameview(`generate -n 4 -f 2 -r 3 ${problem} --format ${format}`);
   expect((await run('check a.chain --claim bound', stdout)).data).toMatchObject({

@@ -13,7 +13,7 @@ function recover(line: string, stdin: string = DOMINO) {
   return sameview(`recover ${line}`, { stdin });
 }
 
-describe('names from a textbook', () => {
+describe('process and checkpoint names in textbook style', () => {
   const BOOK = 'Pi: [Ci0] *m! a! [C1.1] [last] x\nPj: [Cj0] *m? a? [Cj1] [last]\n';
 
   test.each([
@@ -22,7 +22,7 @@ describe('names from a textbook', () => {
     ['zigzag - Ci0 p1.Cj1', 'zigzag - Pi.1 Pj.2'],
     ['- --logged *m', '- --logged m'],
     ['- --process-names λ,q --crash q', '- --process-names λ,q --crash Pj'],
-  ])('%s means %s', async (line, numbered) => {
+  ])('"%s" gives the same result as "%s"', async (line, numbered) => {
     const { exit, stdout } = await recover(numbered, BOOK);
     expect(exit).toBeLessThan(2);
     expect(await recover(line, BOOK)).toMatchObject({ exit, stdout });
@@ -53,7 +53,7 @@ describe('names from a textbook', () => {
 });
 
 describe('recover line', () => {
-  test('crashes other processes instead, or none', async () => {
+  test('--crash selects which processes crash, and a run may have no crash', async () => {
     expect((await recover('- --crash p0')).stdout).toContain(
       '  1  p0 rolls back to checkpoint 2 because it crashed',
     );
@@ -76,7 +76,7 @@ describe('recover line', () => {
     expect(stdout).toContain(words);
   });
 
-  test('with logged messages it replays', async () => {
+  test('with --logged, a process replays its logged messages after rolling back', async () => {
     const text = 'p0: [] u? a! x\np1: u! a?\n';
     const { exit, stdout } = await recover('- --logged u', text);
     expect(exit).toBe(0);
@@ -85,14 +85,14 @@ describe('recover line', () => {
     );
   });
 
-  test('the graph is one that Graphviz reads, and what is undone is filled', async () => {
+  test('--format dot writes a Graphviz graph with the undone intervals filled', async () => {
     const { stdout } = await recover('- --format dot', 'p0: [] a! x\np1: a? [the "end"]\n');
     expect(stdout).toContain('"p0.1" -> "p1.0" [label="a"];');
     expect(stdout.match(/style=filled/g)).toHaveLength(3);
     expect(stdout.split('{').length).toBe(stdout.split('}').length);
   });
 
-  test('a run is written again as it is understood', async () => {
+  test('--format run writes the parsed run back, with the crash from --crash', async () => {
     const { stdout } = await recover('- --crash p0 --format run');
     expect(stdout).toContain('p0: a? [] b! c? [] d! x\np1: a! b? [] c! d?\n');
   });
@@ -109,7 +109,7 @@ describe('recover line', () => {
     expect((await recover(`- --format ${format}`)).exit).toBe(exit);
   });
 
-  test('findings for another tool end with the verdict', async () => {
+  test('with --reporter sarif, a domino effect still exits with 1', async () => {
     expect((await recover('- --reporter sarif')).exit).toBe(1);
   });
 
@@ -124,8 +124,8 @@ describe('recover line', () => {
   ]);
 });
 
-describe('pictures', () => {
-  test('with --steps, one for what happened and one for each domino', async () => {
+describe('recovery diagrams', () => {
+  test('--steps draws the original run, then one diagram per rollback', async () => {
     const { stdout } = await recover('- --steps');
     for (const name of [
       'What happened',
@@ -146,7 +146,7 @@ describe('pictures', () => {
   }
 
   test.each(['', '--width 345pt'])(
-    'one panel shows the line, the orphans and the numbered cascade %s',
+    'a single diagram shows the recovery line, the orphans and the numbered rollbacks %s',
     async (width) => {
       const texts = await textsIn(
         `'${join(ROOT, 'scenarios/recover-domino/domino.run')}' ${width}`,
@@ -161,7 +161,7 @@ describe('pictures', () => {
     },
   );
 
-  test('a run that wraps has its recovery line once, and says that it continues', async () => {
+  test('a wrapped diagram draws the recovery line once, and marks the continuation', async () => {
     const line = '- --width 160 --no-legend';
     const { stdout } = await recover(`${line} --format svg`);
     expect(stdout.match(/class="sv cut"/g)).toHaveLength(3);
@@ -170,7 +170,7 @@ describe('pictures', () => {
 
   const LOG = 'x\nbank {"bank":1}\ny\nshop {"shop":1,"bank":1}\n';
 
-  test.each(['text', 'svg', 'tikz', 'beamer'])('%s uses the names in a log', async (format) => {
+  test.each(['text', 'svg', 'tikz', 'beamer'])('%s shows a log’s host names', async (format) => {
     for (const options of ['', '--steps', '--process-names bank,shop', '--first-process 1']) {
       const { stdout } = await recover(`- --log --crash bank --format ${format} ${options}`, LOG);
       expect(stdout).toMatch(/^shop [─━║]|>shop<|\{shop\}/m);
@@ -184,13 +184,13 @@ describe('pictures', () => {
     expect(await textsIn('- --log', LOG.replaceAll('bank', long))).toContain(`p0 is ${long}`);
   });
 
-  test.each(['', ' --first-process 1'])('processes may count from 1%s', async (option) => {
+  test.each(['', ' --first-process 1'])('processes can be numbered from 1%s', async (option) => {
     const { stdout } = await recover(`- --steps --crash P1${option}`, 'P1: [] a!\nP2: a? b!P1');
     expect(stdout).toMatch(/1\. p1 rolls back.*^p1 .*─X.*^p2 /ms);
     expect(stdout).not.toMatch(/p[03]/);
   });
 
-  test('what is too large to be drawn is refused, or left out below the words', async () => {
+  test('a run too large to draw is rejected for SVG, and gets no diagram in text', async () => {
     const n = 1501;
     const sends = Array.from({ length: n }, (_, i) => `m${i}!`).join(' ');
     const text = `p0: ${sends} x\np1: ${sends.replaceAll('!', '?')}\n`;
@@ -219,7 +219,7 @@ a|{"a":1}|alone
     '- --parser ^(?<host>\\w+)\\|(?<clock>.*)\\|(?<event>.*)$ --separator ' +
     '^===\\s(?<trace>.*)\\s===$';
 
-  test('is read with any parser and separator; options say what a checkpoint is', async () => {
+  test('is read with a custom parser, separator and checkpoint pattern', async () => {
     const { stdout, stderr } = await recover(
       `${OPTIONS} --execution first --checkpoint-event saved|SAVED --crash-event down --format run`,
       LOG,
@@ -236,7 +236,7 @@ a|{"a":1}|alone
 
 const judged = (line: string) => sameview(`recover cut ${line}`, { stdin: DOMINO });
 
-test('a process without a checkpoint in the list is in its current state', async () => {
+test('recover cut uses the current state of a process that has no listed checkpoint', async () => {
   expect(await judged('- p1.1')).toMatchObject({
     exit: 1,
     stdout: expect.stringContaining('p0 at its current state and p1 at checkpoint 1'),
@@ -264,7 +264,7 @@ test('a checkpoint on a zigzag cycle is useless', async () => {
   });
 });
 
-test('between two checkpoints, no more paths than the limit', async () => {
+test('recover zigzag lists at most --limit paths between two checkpoints', async () => {
   expect((await listed('- p0.0 p1.1 --limit 1')).stdout).toMatch(
     /^more than 1 zigzag path from p0\.0 to p1\.1, so no consistent cut .* both\n.*\n {2}…\n$/,
   );
@@ -272,7 +272,7 @@ test('between two checkpoints, no more paths than the limit', async () => {
   expect(JSON.parse(stdout)).toMatchObject({ paths: [['b']], complete: false });
 });
 
-test('no path is a good answer', async () => {
+test('recover zigzag exits with 0 if there is no zigzag path or cycle', async () => {
   expect(await listed('- p0.1 p1.0')).toMatchObject({
     exit: 0,
     stdout: 'no zigzag path from p0.1 to p1.0\n',
@@ -291,7 +291,7 @@ refuses('recover zigzag', DOMINO, [
 
 const simulate = (line: string) => sameview(`recover simulate ${line}`);
 
-test('writes the run of one policy, markers included', async () => {
+test('recover simulate writes the run of one policy, including marker messages', async () => {
   const { stdout } = await simulate(
     '--processes 3 --messages 20 --interval 3 --policy coordinated --format run',
   );
@@ -307,7 +307,7 @@ test('a simulation can have a single process', async () => {
   expect((await simulate('--processes 1 --format json')).exit).toBe(0);
 });
 
-test('the comparison is plotted, with every crash', async () => {
+test('the SVG that compares checkpointing policies plots every simulated crash', async () => {
   const { stdout } = await simulate(
     '--messages 100 --crashes 30 --policy coordinated,index-based --format svg',
   );

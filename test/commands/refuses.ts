@@ -7,7 +7,7 @@ export function refuses(
   stdin: string,
   rows: readonly (readonly [options: string, reason: string])[],
 ): void {
-  test.each(rows)(`${command} %s is refused: %s`, async (options, reason) => {
+  test.each(rows)(`${command} %s is rejected: %s`, async (options, reason) => {
     const stderr = expect.stringContaining(reason);
     expect(await sameview(`${command} ${options}`, { stdin })).toEqual({
       exit: 2,

@@ -53,7 +53,7 @@ test.each([
   ['run floodset 00x -f 1', 2, 'invalid'],
   ["run floodset '000 p0@7' -f 1", 2, 'invalid'],
   ['run FOLDER/throws.mjs 000 -f 1', 2, 'invalid'],
-])('%s --json: exit %i, verdict %s, as the schema says', async (line, code, verdict) => {
+])('%s --json exits with %i and verdict %s, and fits the schema', async (line, code, verdict) => {
   const { exit, stdout } = await sameview(`${line.replace('FOLDER', folder)} --json`);
   const answer = JSON.parse(stdout);
   expect({ exit, verdict: answer.verdict }).toEqual({ exit: code, verdict });
@@ -65,7 +65,7 @@ test('these tests notice a field that the schema does not declare', async () => 
   expect(() => CHECKERS.refute({ ...answer, model: { ...answer.model, extra: 1 } })).toThrow();
 });
 
-test.each(['github', 'junit', 'sarif'])('%s gets a report of every answer', async (reporter) => {
+test.each(['github', 'junit', 'sarif'])('the %s reporter covers all verdicts', async (reporter) => {
   const say = async (line: string) =>
     (await sameview(`${line.replace('FOLDER', folder)} --reporter ${reporter}`)).stdout;
   expect(await say('refute floodset -n 4 -f 2 -r 2')).toContain('algorithm.refuted');
@@ -77,14 +77,14 @@ test.each(['github', 'junit', 'sarif'])('%s gets a report of every answer', asyn
   expect(await say('refute random-threshold -n 3 -f 1')).toContain('algorithm.size');
 });
 
-test('text from a module never starts a line', async () => {
+test('text from an algorithm’s module cannot inject a line into the output', async () => {
   const { stdout } = await sameview(`refute ${folder}/own.mjs -n 3 -f 1 --property fair`);
   expect(stdout).toContain('"fair": it is not fair.');
   const { stderr } = await sameview(`refute ${folder}/throws.mjs -n 3 -f 1`);
   expect(stderr).not.toMatch(/^refuted|\u001b/m);
 });
 
-test('programs that were written for the first release find its fields', async () => {
+test('JSON reports still have the fields of the first release', async () => {
   const usual = ['agreement', 'validity', 'termination'];
   expect(await dataOf('refute floodset -n 3 -f 1 --exhaustive')).toMatchObject({
     properties: usual,
@@ -109,12 +109,12 @@ test('programs that were written for the first release find its fields', async (
   });
 });
 
-test('the line that repeats a counterexample has its coin', async () => {
+test('the Reproduce command of a randomised algorithm includes the coin value', async () => {
   const { again } = await dataOf(`refute ${folder}/coin.mjs -n 3 -f 1 --property validity`);
   expect(await dataOf(again)).toMatchObject({ verdict: 'violated', coin: 0.999999 });
 });
 
-test('the worst execution of the chain is drawn, and can be counted again', async () => {
+test('--plot draws the trials, and the suggested command reproduces their counts', async () => {
   const generals = 'random-threshold -n 2 -f 1 --failures message-loss --validity weak';
   const { trials, notes } = await dataOf(
     `refute ${generals} --trials 2000 --seed 1 --plot ${folder}/a.svg`,

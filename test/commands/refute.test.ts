@@ -44,7 +44,7 @@ test.each([
     'changes',
     /^The algorithm changes its decision: p0 decides 0 after .*Only the first decision counts/m,
   ],
-])('it says which answers of %s do not count', async (name, said) => {
+])('the report says which decisions of %s are ignored', async (name, said) => {
   const changing =
     'early: true, rounds: () => 2, init: () => 0, receive: (own) => own + 1, ' +
     'decide: (own) => (own === 2 ? 1 : 0)';
@@ -61,7 +61,7 @@ test('a mistyped property gets a suggestion', async () => {
   expect(stderr).toMatch(/unknown property "agrement"\n.*did you mean "agreement"\?/);
 });
 
-test('an exhaustive search of a model too large to count is incomplete, too', async () => {
+test('an exhaustive search of a huge model stops at --limit and claims no proof', async () => {
   const { exit, stdout } = await sameview(
     'refute floodset -n 31 -f 1 -r 1 --property validity --exhaustive --limit 5',
   );
@@ -82,7 +82,7 @@ test('uniform agreement is checked only on request', async () => {
   );
 });
 
-test('the report ends with its command, and --why makes no claim about rounds', async () => {
+test('the report ends with the Reproduce line, and --why lists the methods tried', async () => {
   const line = 'refute own-value -n 3 -f 1 -r 1';
   expect((await sameview(line)).stdout).toMatch(/\nReproduce: .*\n$/);
   expect((await sameview(`${line} --why`)).stdout).toMatch(
@@ -101,7 +101,7 @@ test('a diagram shows only the messages that were sent, even when it wraps', asy
   );
 });
 
-test('an unreachable check fails even with --accept-unproven', async () => {
+test('a "sometimes" check that never holds fails even with --accept-unproven', async () => {
   const file = algorithm('idle', "checks: [{ kind: 'sometimes', name: 'x', holds: () => false }]");
   const line = `refute ${file} -n 2 -f 1 --property validity --accept-unproven`;
   expect(await sameview(line)).toMatchObject({
@@ -144,14 +144,14 @@ test('an algorithm that never returns is stopped after --timeout', async () => {
   );
 });
 
-test('what it prints goes to standard error', async () => {
+test('an algorithm’s console output goes to standard error', async () => {
   const file = algorithm('prints', "init: (p, n, f, input) => (console.log('hello'), input)");
   const { stdout, stderr } = await sameview(['refute', file, '-n', '3', '-f', '1', '--json']);
   expect(() => JSON.parse(stdout)).not.toThrow();
   expect(stderr).toMatch(/^hello\n/);
 });
 
-test('what it prints in pieces controls neither a terminal nor a CI service', async () => {
+test('an algorithm cannot print terminal or CI commands, even in separate chunks', async () => {
   const file = algorithm(
     'controls',
     `init: (p, n, f, input) => {
@@ -163,7 +163,7 @@ test('what it prints in pieces controls neither a terminal nor a CI service', as
   expect(stderr).toMatch(/^∷error::no\n␛c::error::no\n/);
 });
 
-test('Ctrl-C ends it, whatever the algorithm does', async () => {
+test('Ctrl-C stops refute even if the algorithm is in an infinite loop', async () => {
   const abort = new AbortController();
   const begun = join(folder, 'begun');
   const file = algorithm(
@@ -176,7 +176,7 @@ test('Ctrl-C ends it, whatever the algorithm does', async () => {
   expect((await refuted).exit).toBe(130);
 });
 
-test('a terminal sees progress, and at Ctrl-C how far the search came', async () => {
+test('a terminal shows progress, and Ctrl-C prints how far the search got', async () => {
   const abort = new AbortController();
   const io = testIo({ signal: abort.signal, stderrIsTerminal: true });
   const line = 'refute floodset -n 5 -f 3 --random --limit 1000000000';
@@ -191,7 +191,7 @@ test('a terminal sees progress, and at Ctrl-C how far the search came', async ()
   );
 });
 
-test('a module variable is named, and --assume-stateless states the assumption', async () => {
+test('the report names a mutated global variable, and --assume-stateless waives it', async () => {
   const file = join(folder, 'counting.mjs');
   writeFileSync(
     file,
@@ -225,7 +225,7 @@ test('a search that runs out of memory does not blame a call of the algorithm', 
   expect(exit).toBe(2);
 });
 
-test('--json has the setting, and says where a search stopped', async () => {
+test('--json includes the model and problem, and says where a search stopped', async () => {
   const { exit, stdout } = await sameview(
     'refute eig -n 4 -f 2 --exhaustive --limit 100 --validity weak --json',
   );

@@ -27,7 +27,7 @@ test('a report and a diagram can be combined if the diagram goes to a file', asy
   expect(refused.stderr).toContain('cannot both go to standard output');
 });
 
-test.skipIf(process.platform === 'win32')('a folder that was deleted is named', () => {
+test.skipIf(process.platform === 'win32')('a deleted working directory is an error', () => {
   const program = fileURLToPath(new URL('../../bin/sameview.js', import.meta.url));
   const script = 'cd "$(mktemp -d)"; rmdir "$PWD"; exec "$0" "$1" run floodset 000 -f 1';
   const { status, stderr } = spawnSync('sh', ['-c', script, process.execPath, program]);
@@ -44,7 +44,7 @@ test('--first 1 numbers the processes from p1 in the input and the whole report'
   expect(fromOne.stdout).toBe(fromZero.stdout.replace(/p(\d)/g, (_, p) => `p${Number(p) + 1}`));
 });
 
-test('--first 1 renumbers diagrams and errors, but not JSON or the text of an error', async () => {
+test('--first 1 renumbers diagrams and errors, but not JSON or exception messages', async () => {
   const line = "run floodset '011 p1@1:p2' -f 1 --first 1";
   expect((await sameview(`${line} --format text`)).stdout).toMatch(/^p3 1/m);
   expect(JSON.parse((await sameview(`${line} --json`)).stdout).execution).toBe('011 p0@1-p2');

@@ -34,7 +34,7 @@ function manifest(title: string, content: object | string): void {
   );
 }
 
-test('any number of scenarios is read without a warning', async () => {
+test('loading over 100 scenarios emits no Node warning', async () => {
   const warning = vi.spyOn(process, 'emitWarning');
   const { found, broken } = await findScenarios(contextOf(await shellHost(testIo())), []);
   expect([found.length > 100, broken]).toEqual([true, []]);
@@ -42,7 +42,7 @@ test('any number of scenarios is read without a warning', async () => {
   warning.mockRestore();
 });
 
-test('a folder of a user: each case in a line, its differences below, and the total', async () => {
+test('prints one line per scenario, the differences of failed ones, and a total', async () => {
   manifest('good', { expect: { exit: 0, json: { links: 15 } } });
   manifest('bad', { expect: { exit: 1, json: { links: 16 } } });
   const { exit, stdout } = await replay(folder);
@@ -58,7 +58,7 @@ test('a folder of a user: each case in a line, its differences below, and the to
   }
 });
 
-test('what was printed is shown where it is not as expected', async () => {
+test('a scenario’s output is shown if it differs from the expected output', async () => {
   const run = 'generate -n 3 -f 1';
   manifest('bad', { run, expect: { exit: 0, stdout: ['sameview/chain 2'] } });
   const { stdout } = await replay(folder);
@@ -82,7 +82,7 @@ test.each([
     'format.syntax: unsupported shell syntax &&',
   ],
   [{ run: 'schema run | | check -', expect: { exit: 0 } }, 'missing command before or after |'],
-])('the broken manifest %j is named', async (content, reason) => {
+])('the invalid manifest %j is reported with its location', async (content, reason) => {
   manifest('broken', content);
   const alone = await replay(folder);
   expect(alone.exit).toBe(2);
@@ -90,7 +90,7 @@ test.each([
   expect(alone.stdout).toContain(reason);
 });
 
-test('a broken manifest does not stop the others', async () => {
+test('an invalid manifest does not stop the other scenarios', async () => {
   manifest('broken', '{');
   manifest('good', { expect: { exit: 0 } });
   const both = await replay(folder);
@@ -98,14 +98,14 @@ test('a broken manifest does not stop the others', async () => {
   expect(both.stdout).toMatch(/FAIL {2}.*broken[\s\S]*ok {4}.*good[\s\S]*1 of 2 scenarios failed/);
 });
 
-test('a misspelled manifest is named', async () => {
+test('a manifest with a misspelled file name is reported', async () => {
   writeFileSync(join(folder, 'senario.json'), '{}');
   expect((await replay(folder)).stdout).toContain(
     'senario.json: file.unreadable: this file is not named',
   );
 });
 
-test('tools get a finding for each scenario', async () => {
+test('the GitHub reporter prints one annotation per scenario', async () => {
   manifest('bad', { expect: { exit: 1 } });
   manifest('good', { expect: { exit: 0 } });
   const { exit, stdout } = await replay(folder, '--reporter', 'github');
@@ -120,7 +120,7 @@ test('tools get a finding for each scenario', async () => {
   ]);
 });
 
-test('commands are connected as in a shell', async () => {
+test('a scenario can pipe one command into another', async () => {
   manifest('pipe', {
     run: 'sameview generate -n 3 -f 1|sameview check - --reporter json',
     expect: { exit: 0, json: { links: 15 } },
@@ -128,13 +128,13 @@ test('commands are connected as in a shell', async () => {
   expect(await replay(folder)).toMatchObject({ exit: 0 });
 });
 
-describe('a scenario from a stranger', () => {
+describe('an untrusted scenario', () => {
   const WRITES = 'generate -n 3 -f 1 -o';
   const PROGRAM = "import { writeFileSync } from 'node:fs'; writeFileSync('ran', '');";
 
   test.each([
     ['runs no program', 'run ./x.mjs 000 -f 1', 'this scenario runs the program ./x.mjs'],
-    ['runs none to refute it', 'refute ./x.mjs -n 3 -f 1', 'runs the program'],
+    ['runs no program through refute', 'refute ./x.mjs -n 3 -f 1', 'runs the program'],
     ['writes no file', `${WRITES} a.chain`, 'this scenario writes the file a.chain'],
     ['replays no scenarios', 'scenarios .', 'a scenario cannot replay scenarios'],
   ])('%s', async (_title, run, reason) => {
@@ -151,7 +151,7 @@ describe('a scenario from a stranger', () => {
     ["run 'exec:node x.mjs' 000 -f 1", 'runs the program'],
     ['run x.py 000 -f 1 --python ./x.sh', 'runs the program x.py'],
     ['refute floodset -n 3 -f 1 --python ./x.sh', '--python requires a .py file'],
-  ])('starts no other language with %s', async (run, reason) => {
+  ])('cannot start an external program with %s', async (run, reason) => {
     manifest('stranger', { run, expect: { exit: 0 } });
     const path = (name: string) => join(folder, 'stranger', name);
     writeFileSync(path('x.mjs'), PROGRAM);
@@ -162,7 +162,7 @@ describe('a scenario from a stranger', () => {
     expect(existsSync(path('ran'))).toBe(false);
   });
 
-  test('may run programs and write files in its folder if it is trusted', async () => {
+  test('may run programs and write files in its folder only with --trust', async () => {
     manifest('program', { run: 'run ./x.mjs 000 -f 1', expect: { exit: 2 } });
     writeFileSync(join(folder, 'program', 'x.mjs'), PROGRAM);
     manifest('file', { run: `${WRITES} a.chain`, expect: { exit: 0 } });
@@ -171,7 +171,7 @@ describe('a scenario from a stranger', () => {
     expect(existsSync(join(folder, 'file', 'a.chain'))).toBe(true);
   });
 
-  test.each(['../b.chain', 'link/b.chain'])('never writes %s, which is outside', async (path) => {
+  test.each(['../b.chain', 'link/b.chain'])('cannot write outside, to %s', async (path) => {
     manifest('out', { run: `${WRITES} ${path}`, expect: { exit: 0 } });
     symlinkSync(folder, join(folder, 'out', 'link'));
     const { exit, stdout } = await replay(join(folder, 'out', 'scenario.json'), '--trust');
@@ -179,7 +179,7 @@ describe('a scenario from a stranger', () => {
     expect(existsSync(join(folder, 'b.chain'))).toBe(false);
   });
 
-  test('is the only one that fails if its command line cannot be run', async () => {
+  test('fails without affecting the others if its command cannot start', async () => {
     manifest('nul', { run: 'check a\0b', expect: { exit: 2 } });
     manifest('long', { run: `check ${'a'.repeat(200_000)}`, expect: { exit: 2 } });
     manifest('right', { expect: { exit: 0 } });
@@ -188,13 +188,13 @@ describe('a scenario from a stranger', () => {
     expect(stdout.match(/could not start: /g)).toHaveLength(2);
   });
 
-  test('ends when its time is over', async () => {
+  test('is stopped after --timeout', async () => {
     manifest('long', { run: 'graph -n 7 -f 4', expect: { exit: 0 } });
     const { stdout } = await replay(folder, '--timeout', '1');
     expect(stdout).toContain('timed out after 1 s');
   });
 
-  test('ends with all processes that it has started', async () => {
+  test('has all its child processes killed on Ctrl-C', async () => {
     const lasting =
       "import { spawn } from 'node:child_process'; import { writeFileSync } from 'fs';" +
       "writeFileSync('pid', String(spawn('sleep', ['600']).pid)); for (;;);";
@@ -225,7 +225,7 @@ test('a folder with the name of a manifest is not a manifest', async () => {
   });
 });
 
-test('a folder without a manifest, or none at all, is rejected', async () => {
+test('a folder that has no manifest or does not exist is rejected', async () => {
   expect(await replay(folder)).toMatchObject({
     exit: 2,
     stderr: expect.stringContaining('no scenario.json'),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 
-test('the slides: p1 and p2 are witnesses, p0 is faulty, p3 misses a message', async () => {
+test('the output says which processes are witnesses, faulty, or see a difference', async () => {
   const { exit, stdout } = await sameview(['similar', '0000', '0000 p0@1-p3', '-f', '1']);
   expect(exit).toBe(0);
   for (const line of [
@@ -13,7 +13,7 @@ test('the slides: p1 and p2 are witnesses, p0 is faulty, p3 misses a message', a
     expect(stdout).toMatch(line);
 });
 
-test('exit 1 if the two executions are not similar', async () => {
+test('exits with 1 if the two executions are not similar', async () => {
   expect(await sameview(['similar', '000', '000 p0@1', '-f', '1'])).toMatchObject({
     exit: 1,
     stdout: expect.stringMatching(
@@ -22,7 +22,7 @@ test('exit 1 if the two executions are not similar', async () => {
   });
 });
 
-test('a long path through many processes is shortened to its ends', async () => {
+test('the explanation of a difference abbreviates a long path of messages', async () => {
   const n = 9;
   const crashes = Array.from({ length: n - 2 }, (_, p) => `p${p}@${p + 1}:p${p + 1}`).join(' ');
   const { stdout } = await sameview([
@@ -37,7 +37,7 @@ test('a long path through many processes is shortened to its ends', async () => 
   );
 });
 
-test('executions with more values than two are compared too', async () => {
+test('executions with more than two input values can be compared', async () => {
   const { stdout } = await sameview("similar '0120 p1@1' '0220 p1@1' -f 1 --values 3");
   expect(stdout.split('\n').toSpliced(2, 3)).toEqual([
     'similar: p0, p2 and p3 cannot distinguish the executions',

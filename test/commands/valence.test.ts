@@ -63,7 +63,7 @@ test.each([
     'FOLDER/cautious.mjs -n 4 -f 2 -r 2',
     { proof: { path: [{ round: 0 }], counterexample: { violation: { property: 'termination' } } } },
   ],
-])('valence %s', async (line, expected) => {
+])('valence %s --json reports the expected result', async (line, expected) => {
   expect(await dataOf(line)).toMatchObject(expected);
 });
 
@@ -77,7 +77,7 @@ test.each([
   ['FOLDER/throws.mjs -n 3 -f 1', 2, 'algorithm.threw'],
   ['FOLDER/hides.mjs -n 3 -f 1', 2, 'algorithm.not-comparable'],
   ['FOLDER/remembers.mjs -n 3 -f 1', 2, 'algorithm.not-comparable'],
-])('valence %s gives no valences', async (line, exit, code) => {
+])('valence %s fails with a diagnostic', async (line, exit, code) => {
   expect(await dataOf(line)).toMatchObject({ exit, diagnostics: [{ code }] });
 });
 

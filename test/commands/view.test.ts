@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 
-test('a view tells whom a process hears and misses, and what it knows through others', async () => {
+test('a view lists received and missed messages, and inputs learned indirectly', async () => {
   const { stdout } = await sameview(['view', '0100 p0@1-p3', '-f', '2', '-p', '3', '--json']);
   const [p3] = JSON.parse(stdout).processes;
   expect(p3.rounds[0]).toMatchObject({ hears: [1, 2], misses: [0] });
@@ -9,7 +9,7 @@ test('a view tells whom a process hears and misses, and what it knows through ot
   expect(p3.rounds[1].knows.map((it: { process: number }) => it.process)).toEqual([0, 1, 2, 3]);
 });
 
-test('a process can be named with or without its p', async () => {
+test('-p accepts both 2 and p2', async () => {
   const [number, name] = await Promise.all(
     ['2', 'p2'].map((it) => sameview(`view 0000 -f 1 -p ${it}`)),
   );

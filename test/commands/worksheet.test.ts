@@ -7,13 +7,13 @@ import { refuses } from './refuses.js';
 
 const folder = sharedFolder();
 
-test('without --seed, the sheet says which one was drawn', async () => {
+test('without --seed, the worksheet prints the random seed that reproduces it', async () => {
   const { stdout } = await sameview('worksheet --exercises chosen');
   const [, seed] = /_Sheet (\d+)\./.exec(stdout)!;
   expect((await sameview(`worksheet --exercises chosen --seed ${seed}`)).stdout).toBe(stdout);
 });
 
-test('the pictures of a Markdown file stand in files beside it', async () => {
+test('a Markdown worksheet’s figures are written as SVG files next to it', async () => {
   const output = join(folder, 'my sheet.md');
   await sameview(['worksheet', '-n', '3', '-f', '1', '--seed', '1', '-o', output]);
   expect(readdirSync(folder).sort()).toEqual([
@@ -31,7 +31,7 @@ test.each([
   ['html', '<!doctype html>'],
   ['md', '# Indistinguishable executions'],
   ['xml', '<?xml'],
-])('the ending .%s is enough to choose the format', async (ending, start) => {
+])('the extension .%s selects the worksheet format', async (ending, start) => {
   const output = join(folder, `endings.${ending}`);
   expect(await sameview(['worksheet', '--seed', '1', '-o', output])).toMatchObject({ exit: 0 });
   expect(readFileSync(output, 'utf8').startsWith(start)).toBe(true);

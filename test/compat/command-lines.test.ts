@@ -19,7 +19,7 @@ const LINES = readFileSync(new URL('command-lines.txt', import.meta.url), 'utf8'
   .split('\n')
   .map((line) => line.split(/ +\| /));
 
-test.each(LINES)('ends with %s and says %s: %s', async (exit, text, line) => {
+test.each(LINES)('exits with %s and prints %s, as it always has: %s', async (exit, text, line) => {
   const [words = []] = commandsOf(line!);
   const found = await pipeline([words.map((word) => word.replace('OUT', out))], FILES);
   expect([found.exit, found.stderr]).toEqual([Number(exit), expect.not.stringContaining('usage')]);

@@ -4,7 +4,7 @@ import { breakingChanges, merged } from '../../tools/api/compare.js';
 import { surfaceOf } from '../../tools/api/surface.js';
 import { ROOT } from '../folder.js';
 
-test('the declarations keep everything that a release has promised', async () => {
+test('the type declarations have no breaking changes since any release', async () => {
   const lines = readFileSync(`${ROOT}test/compat/declarations.txt`, 'utf8').trimEnd().split('\n');
   const released = Object.fromEntries(
     lines.map((line) => line.split('\t')).map(([key, ...parts]) => [key, parts]),

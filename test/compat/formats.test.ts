@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { FORMATS, type Format } from '../../src/input/format.js';
 import { REFUTATION, RUN_RESULT, VALENCE } from '../../src/report/refute/formats.js';
 
-test('the page on compatibility has every format with its latest version', () => {
+test('the compatibility page lists every format with its latest version', () => {
   const page = readFileSync(
     new URL('../../docs/reference/compatibility.md', import.meta.url),
     'utf8',

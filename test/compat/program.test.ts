@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import * as names from './names.js';
 import { program } from './program.js';
 
-test('a program of the first release finds out the same with all that it imports', async () => {
+test('a program written for the first release’s API still gets the same results', async () => {
   // Written by this program with the library of commit be407ac.
   const expected = readFileSync(new URL('program.json', import.meta.url), 'utf8');
   // It counts the kinds of failures, and one has come since.
@@ -26,7 +26,7 @@ test.each([
       executions: [0, 1, 2].map(() => ({ inputs: '000' })),
     }),
   ],
-])('a sink with the earlier method isToReadOn reads on in %s', async (_, text) => {
+])('the old sink method isToReadOn still works for %s chains', async (_, text) => {
   let calls = 0;
   const sink = { model() {}, execution: () => [], isToReadOn: () => ++calls > 0 };
   expect(await names.readChain([Buffer.from(text)], sink)).toMatchObject({ kind: 'complete' });

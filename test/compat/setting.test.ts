@@ -3,7 +3,7 @@ import type { Failures, Model } from '../../src/kernel/model/model.js';
 import type { Setting } from '../../src/refute/index.js';
 
 // Released programs rely on the first two facts, so a setting's failures cannot be a model's.
-test("a setting has more failure models than a model, and can be narrowed to a model's", () => {
+test('the Setting type allows more failure models than Model, and can be narrowed to it', () => {
   expectTypeOf<'byzantine' | 'clean-crash'>().toExtend<Setting['failures']>();
   expectTypeOf<Model['failures']>().toEqualTypeOf<Failures | undefined>();
   expectTypeOf<(Setting & Pick<Model, 'failures'>)['failures']>().toExtend<Model['failures']>();

@@ -14,7 +14,7 @@ function script(): string {
 
 const folder = sharedFolder();
 
-test('the GitHub Action marks what is wrong, and adds the feedback to the summary', () => {
+test('the GitHub Action annotates errors, and adds the feedback to the job summary', () => {
   cpSync(join(ROOT, 'examples/student-repository'), folder, { recursive: true });
   const summary = join(folder, 'summary.md');
   const { status, stdout } = spawnSync('bash', ['-e', '-o', 'pipefail', '-c', script()], {

@@ -10,12 +10,12 @@ test('the map has the modules, layers and arrows of the code (npm run docs draws
   expect(MAP.exec(page)?.[0]).toBe(layerMap());
 });
 
-test('every module has its line in the table', () => {
+test('the architecture page has a table row for every module', () => {
   const modules = [...page.matchAll(/^\| `([a-z-]+)(?:\/|\.ts)` /gm)].map(([, module]) => module);
   expect(modules).toEqual(LAYERS.flat());
 });
 
-test('every file that contributors are sent to is there', () => {
+test('every path that CONTRIBUTING.md mentions exists', () => {
   const guide = readFileSync(`${ROOT}CONTRIBUTING.md`, 'utf8');
   const paths = [...guide.matchAll(/`((?:src|test|docs|scenarios|tools)\/[^`\s]*)`/g)].map(
     (it) => it[1]!,

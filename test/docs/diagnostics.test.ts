@@ -44,7 +44,7 @@ const WITHOUT_EXAMPLE: readonly string[] = [
   'merge.partial',
 ];
 
-test('every code has a section, which begins with its meaning', () => {
+test('every diagnostic code has a section that begins with its meaning', () => {
   const meanings = SECTIONS.map(({ code, text }) => {
     const meaning = text.split('\n\n')[1]!.replace(/\s+/g, ' ').replaceAll('`', '');
     return [code, meaning.replace(/\.$/, '').toLowerCase()];
@@ -61,7 +61,7 @@ test('every section has an example, apart from the listed exceptions', () => {
   expect(without.map(({ code }) => code).sort()).toEqual([...WITHOUT_EXAMPLE].sort());
 });
 
-describe.each(PAGES)('%s', (page) => {
+describe.each(PAGES)('the diagnostics page %s', (page) => {
   const sections = sectionsOf(page).filter(({ code }) => !WITHOUT_EXAMPLE.includes(code));
   const needsPython = sections.some(({ text }) => /^```\w+ \S+\.py$/m.test(text));
 

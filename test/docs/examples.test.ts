@@ -12,7 +12,7 @@ const OPTIONS = {
 };
 
 // An example with a wrong field still runs, and prints something. `npm run build` writes the types.
-test('the examples of the library fit the types of the package', () => {
+test('the examples in the library reference pass type checking', () => {
   const examples = new Map<string, string>(
     readdirSync(`${ROOT}docs/reference`, { recursive: true, encoding: 'utf8' })
       .filter((page) => /^library.*\.md$/.test(page))

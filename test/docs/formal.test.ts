@@ -15,7 +15,7 @@ function linkTo(name: string, file: string): string {
   return `[${name}](${file}#L${line + 1})`;
 }
 
-test('each statement links to its proof and its code (UPDATE_DOCS=1 fixes the lines)', () => {
+test('links to Coq proofs and code point to the right lines (UPDATE_DOCS=1 fixes them)', () => {
   const text = readFileSync(PAGE, 'utf8');
   const fresh = text.replace(LINK, (_, name: string, file: string) => linkTo(name, file));
   expect(text.match(LINK)?.length).toBeGreaterThan(20);

@@ -165,7 +165,7 @@ async function diagnosed({ line, stdin = '' }: Command): Promise<{ exit: number;
   return { exit, told: told.replace(/^.*?(?=(usage|[a-z]+\.[a-z-]+): )/, '') };
 }
 
-test('the table has every limit with what is said past it (UPDATE_DOCS=1 writes it)', async () => {
+test('the limits table has the error for each limit (UPDATE_DOCS=1 rewrites it)', async () => {
   const rows: string[][] = [['limit', 'exit', 'diagnostic']];
   for (const { what, past } of LIMITS) {
     const { exit, told } = await diagnosed(past);
@@ -180,7 +180,7 @@ test('the table has every limit with what is said past it (UPDATE_DOCS=1 writes 
 });
 
 test.each(LIMITS.flatMap(({ what, within }) => (within ? [{ what, ...within }] : [])))(
-  'within its limit, this is done: $what',
+  'a command within the limit succeeds: $what',
   async (command) => {
     expect((await sameview(command.line, command)).exit).toBeLessThan(2);
   },

@@ -15,7 +15,7 @@ const PAGES = [
 ];
 const textOf = (page: string): string => readFileSync(ROOT + page, 'utf8');
 
-describe.each(PAGES)('%s', (page) => {
+describe.each(PAGES)('the page %s', (page) => {
   const text = textOf(page);
 
   test('shows what its commands print today (npm run docs rewrites it)', async (context) => {
@@ -27,7 +27,7 @@ describe.each(PAGES)('%s', (page) => {
     else if (fresh !== text) writeFileSync(ROOT + page, fresh);
   });
 
-  test('closes every block before the next, so that none hides from these tests', () => {
+  test('closes every code block before opening the next one', () => {
     const fences = text.split('\n').filter((line) => line.startsWith('```'));
     expect(
       fences.filter((fence, i) => (i % 2 === 0 ? !/^```[a-z]/.test(fence) : fence !== '```')),
@@ -39,7 +39,7 @@ describe.each(PAGES)('%s', (page) => {
     expect(text.split('\n').filter(isLong)).toEqual([]);
   });
 
-  test('links to files that are there', () => {
+  test('links only to files that exist', () => {
     const links = [...text.matchAll(/\]\(([^)#:]+)\)/g)].map((match) =>
       join(ROOT, dirname(page), match[1]!),
     );
@@ -56,7 +56,7 @@ test('no page names a release by its commit', () => {
   expect([...PAGES, 'CHANGELOG.md'].filter((page) => hash.test(textOf(page)))).toEqual([]);
 });
 
-test('the generated reference has the help of every command, and every code', () => {
+test('the generated reference covers every command and every diagnostic code', () => {
   const page = textOf('docs/reference/generated/commands.md');
   const hasHelp = ({ name }: { readonly name: string }) =>
     page.includes(`\n## \`sameview ${name}\`\n`) && page.includes(`Usage: sameview ${name} `);
@@ -74,7 +74,7 @@ test('every page is linked from the list of all pages, or from the index of code
   expect(pages.filter((page) => !linked.includes(page))).toEqual([]);
 });
 
-test('every lemma that the kernel is tagged with is in the list of lemmas, with its file', () => {
+test('every @lemma tag in the kernel is listed in trust.md with its file', () => {
   const kernel = readdirSync(`${ROOT}src/kernel`, { recursive: true, encoding: 'utf8' });
   const tagged = kernel
     .filter((file) => file.endsWith('.ts'))

@@ -11,7 +11,7 @@ const site = servedSite();
 const chromium = new Chromium();
 afterAll(() => chromium.close());
 
-test('no link of the site is broken, nor the place in the page to which it leads', () => {
+test('the site has no broken links or anchors', () => {
   const pages = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter(
     (file) => file.endsWith('.html') && !file.startsWith('api/') && file !== 'playground.html',
   );
@@ -39,7 +39,7 @@ function leadsSomewhere(link: string, page: string): boolean {
   return readFileSync(file, 'utf8').includes(`id="${decodeURIComponent(hash.slice(1))}"`);
 }
 
-test('the map of the code has a row for each layer, and says all arrows', () => {
+test('the architecture diagram has a row per layer, and describes every import in text', () => {
   const page = readFileSync(`${DIST}docs/explanation/architecture.html`, 'utf8');
   const rows = new Set(Array.from(page.matchAll(/<rect [^>]*y="(\d+)"/g), ([, y]) => y));
   expect(rows.size).toBe(LAYERS.length);
@@ -48,7 +48,7 @@ test('the map of the code has a row for each layer, and says all arrows', () => 
   expect(drawn.map(([, ...ends]) => ends)).toEqual(arrows.map(([, ...ends]) => ends));
 });
 
-test('indices and exponents are set as such, and names with an underscore stay', () => {
+test('subscripts and superscripts are typeset, but identifiers keep their underscores', () => {
   const page = (name: string) => readFileSync(`${DIST}docs/explanation/${name}.html`, 'utf8');
   expect(page('one-idea')).toContain('n(2n−1)<sup>r</sup>');
   expect(page('short')).toContain('T<sub>k+1</sub>');
@@ -59,7 +59,7 @@ test.for([
   { width: 1280, height: 800 },
   { width: 390, height: 760 },
 ])(
-  'without scripts, the first page shows the proof and three choices in $width pixels',
+  'without JavaScript, the home page shows the proof and three links at $width pixels wide',
   async (viewport, context) => {
     await chromium.start(context);
     const visit = await chromium.visit(site.home, { viewport, javaScriptEnabled: false });
@@ -75,7 +75,7 @@ test.for([
   },
 );
 
-test('the proof on the first page plays, and stops when the reader steps', async (context) => {
+test('the home page’s proof animates until the reader clicks "Next link"', async (context) => {
   await chromium.start(context);
   const visit = await chromium.visit(`${site.home}overview`);
   await visit.page.waitForFunction(() => '__vue_app__' in document.querySelector('#app')!);
@@ -90,7 +90,7 @@ test('the proof on the first page plays, and stops when the reader steps', async
   expect(await visit.text('.caption')).toBe(caption);
 });
 
-test('the first page leads into the lesson, which ends in the playground', async (context) => {
+test('the home page leads to the lesson, which leads to the playground', async (context) => {
   await chromium.start(context);
   const visit = await chromium.visit(site.home);
   await visit.click('Learn the proof', 'link');
@@ -106,7 +106,7 @@ test('the first page leads into the lesson, which ends in the playground', async
   await visit.page.waitForURL(/playground\.html/);
 });
 
-test('a command of a tutorial is copied alone, and opens in the playground', async (context) => {
+test('a tutorial command can be copied, and opens in the playground', async (context) => {
   await chromium.start(context);
   const permissions = ['clipboard-read', 'clipboard-write'];
   const { page } = await chromium.visit(`${site.home}docs/tutorials/first-proof`, { permissions });
@@ -126,7 +126,7 @@ test('a command of a tutorial is copied alone, and opens in the playground', asy
   await playground.waitForURL(`${site.home}docs/`);
 });
 
-test('the search finds a diagnostic, and no request leaves the host', async (context) => {
+test('the site search finds a diagnostic code without external requests', async (context) => {
   await chromium.start(context);
   const { page, requests, complaints } = await chromium.visit(site.home);
   await page.getByRole('button', { name: 'Search' }).click();
@@ -169,7 +169,7 @@ test.for([
   ['docs/tutorials/first-proof', 'light'],
   ['docs/reference/diagnostics/chains', 'dark'],
   ['docs/explanation/architecture', 'light'],
-] as const)('axe-core finds no fault in /%s, %s', async ([path, colorScheme], context) => {
+] as const)('axe-core finds no violations in /%s, %s', async ([path, colorScheme], context) => {
   await chromium.start(context);
   const visit = await chromium.visit(site.home + path, { colorScheme });
   expect(await visit.violations()).toEqual([]);

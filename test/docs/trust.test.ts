@@ -56,7 +56,7 @@ function reachedFrom(files: readonly string[]): readonly string[] {
   return [...reached];
 }
 
-test('the page has a row for each verdict', () => {
+test('the trust page lists the trusted code for each verdict', () => {
   expect([...ROWS.keys()]).toEqual(Object.keys(JUDGES));
 });
 

@@ -46,7 +46,7 @@ async function grade(files: Readonly<Record<string, string>>, ...options: string
   return { ...result, folder, data, marks: Object.fromEntries(marks) };
 }
 
-test('without --trust, nothing runs', async () => {
+test('grade runs no submitted code without --trust', async () => {
   const files = { 'hw.json': assignment({ tests: [SMALL] }), 'in/ada/flood.mjs': module() };
   const { exit, stderr } = await graded(files, 'grade hw.json in');
   expect(exit).toBe(2);
@@ -135,7 +135,7 @@ function optionsSuggestedIn(folder: string): string[] {
     .filter((line) => /\\?-\\?-[a-z]/.test(line) && !line.includes('Reproduce'));
 }
 
-test('a wrong answer stays open if another file or export does better', async () => {
+test('a wrong answer needs manual review if another file or export does better', async () => {
   const [right, wrong] = [module(), module('rounds: () => 1')];
   const named = (name: string, text: string) => text.replace('default', `const ${name} =`);
   const { marks, data } = await grade({
@@ -166,7 +166,7 @@ test('a wrong answer stays open if another file or export does better', async ()
   );
 });
 
-test('a time limit that is not reached again costs nothing', async () => {
+test('a timeout that does not recur on a retry costs no points', async () => {
   const marker = JSON.stringify(join(root, 'has-run'));
   const once = `import fs from 'node:fs';
 const isFirst = !fs.existsSync(${marker});
@@ -181,7 +181,7 @@ fs.writeFileSync(${marker}, '');`;
 test.each([
   ['throws', 'decisions.every((it) => it.toString())', 'null algorithm.property'],
   ['hangs', '{ while (decisions.includes(undefined)); return true; }', 'null algorithm.time'],
-])('a property of the rules that %s after a crash costs nothing', async (_, body, mark) => {
+])('an instructor’s property that %s costs the student no points', async (_, body, mark) => {
   const tests = [{ ...SMALL, timeout: 2, properties: ['mine'] }];
   const { marks } = await grade({
     'hw.json': assignment({ rules: 'rules.mjs', tests }),
@@ -206,7 +206,7 @@ class Process:
     def decide(self): raise NotImplementedError
 `;
 
-test('Python that is merely unusual is graded or left open', async (context) => {
+test('unusual Python submissions are graded or left for manual review', async (context) => {
   tool('Python', context);
   const counted = (text: string) =>
     `calls = []${text.replace('return self.seen', 'calls.append(1); $&')}`;
@@ -291,7 +291,7 @@ test("the instructor's properties replace a submission's, also in the Reproduce 
   expect((await sameview([...run, '--rules', join(folder, 'rules.mjs')])).exit).toBe(1);
 });
 
-test("under the instructor's rules, a submission's notation rules out no message", async () => {
+test('with --rules, a submission’s messageText cannot exclude a forged message', async () => {
   const write = writerIn(root);
   const file = write('narrow.mjs', module('messageText: { write: String, read: () => 1 }'));
   const rules = write('rules.mjs', 'export const properties = {};');
@@ -310,7 +310,7 @@ test("an error in the instructor's rules costs nobody any points", async () => {
   expect(stdout + stderr).toContain('algorithm.property');
 });
 
-test("a student's own folder is one submission, next to a chain, and fits Gradescope", async () => {
+test('one student’s folder with an algorithm and a chain gives a Gradescope report', async () => {
   const chain = { name: 'answer1', model: { n: 3, f: 1, rounds: 1 }, claim: 'similar' };
   const { data } = await grade(
     {
@@ -338,7 +338,7 @@ test.each([
   [{ n: 3, f: 1, forge: 'own' }, '"forge" requires Byzantine failures'],
   [{ n: 3, f: 1, properties: ['mine'] }, 'requires "rules"'],
   [{ n: 3, f: 4 }, 'model.'],
-])('the test %j is rejected before anything runs', async (test, words) => {
+])('the assignment test %j is rejected before any code runs', async (test, words) => {
   const files = { 'hw.json': assignment({ tests: [test] }), 'in/ada/flood.mjs': module() };
   const { exit, stderr } = await graded(files, 'grade hw.json in --trust');
   expect(exit).toBe(2);

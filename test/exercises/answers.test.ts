@@ -69,7 +69,7 @@ function fileOf(model: Model, steps: readonly Execution[]): string {
 }
 
 law([anySeed, anyChain, fc.constantFrom(...ON_FILE), fc.constantFrom(...DIFFICULTIES)])(
-  'the solution is right, and what the sheet gives is not',
+  'the solution is accepted, and the unchanged answer form is rejected',
   async (seed, chain, name, size) => {
     const exercise = exerciseOf(name, seed, chain, size);
     if (exercise === undefined) return;
@@ -85,7 +85,7 @@ law([anySeed, anyChain, fc.constantFrom(...ON_FILE), fc.constantFrom(...DIFFICUL
 );
 
 law([anySeed, fc.constantFrom(...DIFFICULTIES)])(
-  'a chain as long as the given one is not shorter',
+  'the "shorter" exercise rejects a chain that exceeds the allowed number of links',
   async (seed, size) => {
     const exercise = exerciseOf('shorter', seed, textbook(SMALL), size)!;
     const [, links, most] = /(\d+) links\..*at most (\d+) link/.exec(exercise.task)!;
@@ -98,7 +98,7 @@ law([anySeed, fc.constantFrom(...DIFFICULTIES)])(
 );
 
 law([anySeed], { numRuns: IN_CI ? 40 : 12 })(
-  'every execution that is similar to both ends is the missing one, and no other',
+  'the "missing" exercise accepts exactly the executions that are similar to both neighbours',
   async (seed) => {
     const { solution, isRightChain, model } = exerciseOf('missing', seed)!;
     const [first, last] = [solution[0]!, solution[2]!];
@@ -139,7 +139,7 @@ function isLostIn({ crashes }: Execution, from: number, to: number, round: numbe
 }
 
 law([anySeed], { numRuns: IN_CI ? 60 : 16 })(
-  'every execution with the told changes comes next, and no other',
+  'the "next" exercise accepts exactly the similar executions with the described changes',
   async (seed) => {
     const { task, solution, isRightChain, model } = exerciseOf('next', seed)!;
     const before = solution[0]!;
@@ -152,7 +152,7 @@ law([anySeed], { numRuns: IN_CI ? 60 : 16 })(
 );
 
 law([anySeed, fc.nat(), fc.nat()])(
-  'every process that sees the same is a right witness, but a link that is left out is missed',
+  'the "witness" exercise accepts any valid witness, and rejects a chain that skips a link',
   async (seed, at, choice) => {
     const { solution, isRight, isRightChain, model } = exerciseOf('witness', seed)!;
     const link = 1 + (at % (solution.length - 1));

@@ -50,7 +50,7 @@ test.each([
   [3, 1, 30],
   [3, 2, 6],
   [4, 1, 6],
-])('for n=%d, f=%d the answers match a run of every execution', (n, f, seeds) => {
+])('for n=%d, f=%d, the solution’s valences match a brute-force search', (n, f, seeds) => {
   const model = { n, f, rounds: f + 1 };
   const rules = new Set<string>();
   for (let seed = 0; seed < seeds; seed++) {
@@ -85,7 +85,7 @@ test.each([
   ['chair', '010', 1, 1, 0],
   ['deputies', '01-1', 0, 2, 1],
   ['deputies', '1101', 1, 2, 0],
-] as const)('%s on %s (%d, p%d) is %d', (name, text, value, process, decision) => {
+] as const)('rule %s on %s (bias %d, p%d) decides %d', (name, text, value, process, decision) => {
   const known = [...text].map((it) => (it === '-' ? undefined : Number(it)));
   expect(DECISION_RULES[name](known, { value, process })).toBe(decision);
 });
@@ -100,13 +100,13 @@ test.each([
   ['0 or 1', 'bivalent'],
   ['not bivalent', undefined],
   ['univalent', undefined],
-])('"%s" means %s', (written, meant) => {
+])('the valence answer "%s" is read as %s', (written, meant) => {
   expect(choicesIn(written, exerciseOf(3, 1, 0).questions[0]!)?.join()).toBe(meant);
 });
 
 const SHEET = '-n 3 -f 1 --exercises bivalent --difficulty easy --partial';
 
-test('a seed keeps its exercise', async () => {
+test('a fixed seed always produces the same exercise', async () => {
   const { stdout } = await graded({}, `worksheet --seed 7 ${SHEET} --solution --format form`);
   expect(stdout).toMatchInlineSnapshot(`
     "# (Valence: solutions)
@@ -134,7 +134,7 @@ test('each correct line earns credit, and feedback follows --hints', async () =>
   expect(await feedback('all')).toMatch(/is bivalent: .* crashes before sending anything/);
 });
 
-test('grading rejects a size that no worksheet has', async () => {
+test('grading rejects a number of processes that is too large for a worksheet', async () => {
   const { stderr } = await graded({ 'in/a.txt': '' }, 'grade 7 in -n 60 -f 1 --exercises valence');
   expect(stderr).toContain('limited to 8 processes');
 });

@@ -38,14 +38,14 @@ test.each([
   ['name,variant\nAda,0\n', 2, 'not a variant'],
   ['name\n"Ada\nAlan\n', 2, 'never closed'],
   ['PK\x03\x04', 1, 'office document'],
-])('the roster %j is refused', async (text, line, words) => {
+])('the invalid roster %j is rejected with its line number', async (text, line, words) => {
   expect(await roster(text)).toMatchObject({
     diagnostic: { at: { line }, message: expect.stringContaining(words) },
   });
 });
 
 law([fc.string({ unit: fc.constantFrom(...'ab1é=,;"\n\t '), maxLength: 30 })], { numRuns: 400 })(
-  'a roster is refused, or its record gives the same class',
+  'any accepted roster is unchanged after being written and read back',
   async (rows) => {
     const first = await roster(`name;number\n${rows}`);
     if (first.kind === 'roster')
@@ -53,7 +53,7 @@ law([fc.string({ unit: fc.constantFrom(...'ab1é=,;"\n\t '), maxLength: 30 })], 
   },
 );
 
-test('variants go round, and a student who comes late gets a new one', async () => {
+test('variants are assigned round-robin, and a student added later gets a new one', async () => {
   const having = (...variants: number[]) => ({
     students: variants.map((variant) => ({ variant })),
   });
@@ -69,7 +69,7 @@ test.each([
   ['Li Wei', -1],
   ['Jörg', -1],
   ['Hans Jörg Müller', -1],
-])('the folder %s is of student %i', (name, place) => {
+])('the folder %s matches the student at index %i (-1: nobody)', (name, place) => {
   const students = [
     { name: 'Jörg Müller', logins: ['jm42@example.org'] },
     { name: 'Li Wei', number: '20001' },
@@ -86,7 +86,7 @@ test.each([
   ['jo-lee', -1],
   ['kim-lee-2', -1],
   ['jo-lee-2', 2],
-])('the end of %s does not outweigh a name or a number in it', (name, place) => {
+])('a login at the end of %s does not override a name or student number', (name, place) => {
   const students = [
     { name: 'Al Lee', logins: ['lee@example.org'] },
     { name: 'Kim Lee', number: '10003' },
@@ -104,7 +104,7 @@ test.each([
   ['paxos-meier paxos-lee', ''],
   ['consensus-octocat', ''],
   ['bernd-meier blatt3-lee', ''],
-])('of the folders %s, "%s" is not taken for the login at its end', async (folders, unlisted) => {
+])('among the folders %s, "%s" is not matched by login suffix', async (folders, unlisted) => {
   const files = Object.fromEntries(folders.split(' ').map((it) => [`in/${it}/answer1.chain`, ONE]));
   const roster = 'name,login\nBernd Otto Meier,meier\nAl Lee,lee\nJo Wu,wu\nMo Li,octocat';
   const { points } = await graded(
@@ -128,7 +128,7 @@ test("a lone folder is credited to the login that follows the assignment's title
   expect(await students('Lower')).toEqual(['Mo Li', 'lower-bound-octocat']);
 });
 
-test('the files of two students with one name say whose they are', async () => {
+test('worksheet files of two students with the same name include the student number', async () => {
   const files = { 'class.csv': 'name,number\nLi Wei,20002\nLi Wei,7' };
   const options = `${SHEET} --roster class.csv`;
   const write = `worksheet --seed 7 ${options} --format form --solution --split in`;
@@ -137,7 +137,7 @@ test('the files of two students with one name say whose they are', async () => {
   expect((await graded({ ...files, ...written }, `grade 7 in ${options}`)).totals).toEqual([2, 2]);
 });
 
-test('two sheets of a class share no exercise, or that is said', () => {
+test('worksheet variants have different exercises, and any repeated type is reported', () => {
   const chain = textbook({ n: 3, f: 1, rounds: 1 });
   const first = worksheet(chain, 1, { names: ['witness', 'missing', 'continue'] });
   const { sheets, shared } = runToEnd(variantsOf(chain, first, 40, {}));
@@ -145,7 +145,7 @@ test('two sheets of a class share no exercise, or that is said', () => {
   expect([different(0), different(1), shared]).toEqual([40, 40, ['continue']]);
 });
 
-test('the record of a class says who had which sheet, and who handed in nothing', async () => {
+test('the roster keeps each student’s variant, and missing submissions are listed', async () => {
   const write = `worksheet --seed 7 ${SHEET} --roster class.csv --format form`;
   const printed = await graded(
     { 'class.csv': 'name\nada\nbob\ncem\ndan\neve' },
@@ -182,7 +182,7 @@ test.each([
   expect(text('all-roster.csv.bak')).toContain('Ada');
 });
 
-test('joiners stay in a name, and wide characters do not shift the columns', async () => {
+test('names keep zero-width non-joiners, and wide characters keep columns aligned', async () => {
   const names = ['Bo', 'مهدی\u200cزاده', '李小龍'];
   const files = Object.fromEntries(names.map((it) => [`in/${it}/answer1.chain`, ONE]));
   const { stdout } = await graded(files);
@@ -191,7 +191,7 @@ test('joiners stay in a name, and wide characters do not shift the columns', asy
 });
 
 test.each(['--format csv', '--format excel', '--format excel --language de'])(
-  'with %s, no separator makes a formula of a name',
+  'with %s, a student’s name cannot inject a spreadsheet formula',
   async (format) => {
     const files = { 'in/a;=1+1;b,@c,/answer1.chain': ONE };
     const line = `grade 7 in ${SHEET} ${format} -o g.csv`;
@@ -204,7 +204,7 @@ test.each(['--format csv', '--format excel', '--format excel --language de'])(
   },
 );
 
-test('the assignment, the README and earlier output are not students', async () => {
+test('the assignment, the README and old feedback are not mistaken for submissions', async () => {
   const parts = [{ name: 'answer1', points: 1, model: { n: 3, f: 1, rounds: 1 } }];
   const files = {
     'task.json': JSON.stringify({ format: 'sameview/assignment', version: 1, title: 'T', parts }),

@@ -126,7 +126,7 @@ const days = fc.array(fc.integer({ min: 1, max: 28 }), { minLength: 1 });
 const layouts = fc.constantFrom(...Object.keys(LAYOUTS));
 
 law([layouts, fc.array(student, { minLength: 2, maxLength: 3 }), days], { numRuns: 600 })(
-  'in any layout and clutter, a correct answer earns its points and a wrong one never does',
+  'with any folder layout and extra files, only a correct answer earns the points',
   async (layout, all, times) => {
     const students = layout === 'single' ? all.slice(0, 1) : all;
     const entries = students.flatMap((its, i) => filesOf(layout, i + 1, its));

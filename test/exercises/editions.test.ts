@@ -4,7 +4,7 @@ import { graded } from './graded.js';
 describe.each([
   ['continue', 7, 'using at least 3 links', '1000 p0@1\n~p1 1000 p0@1:p2\n~p2 1000\n'],
   ['mistake', 8, 'without making it shorter', '1110 p3@1:p0\n~p1 1111 p3@1:p0\n~p0 1111\n'],
-])('the minimum length in %s', (name, seed, words, chain) => {
+])('the minimum chain length in the exercise "%s"', (name, seed, words, chain) => {
   const sheet = `-n 4 -f 1 --exercises ${name}`;
 
   test.each([
@@ -31,7 +31,7 @@ describe.each([
 test.each([
   ['view', 'Whom does $1 hear in', /Who does (p\d) hear from in/g],
   ['line', 'goes on from', /restarts from/g],
-])('a blank %s form with the earlier wording earns 0', async (name, earlier, current) => {
+])('a blank %s form with an earlier release’s wording earns 0', async (name, earlier, current) => {
   const sheet = `-n 4 -f 1 --exercises ${name}`;
   const { stdout: form } = await graded({}, `worksheet --seed 7 ${sheet} --format form`);
   expect(form).toMatch(current);

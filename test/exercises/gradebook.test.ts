@@ -25,7 +25,7 @@ test.each([
     grade: '83.50',
   },
 ])(
-  'a worksheet gets $grade and a comment in HTML, and keeps all else',
+  'a Moodle grading worksheet gets the grade $grade and an HTML comment, and no other change',
   async ({ head, row, column, grade }) => {
     const rows = [head, ...['12', '11', '13'].map((it) => row.replaceAll('#', it).split('|'))];
     const csv = rows.map((cells) => cells.map((it) => `"${it.replaceAll('"', '""')}"`)).join('\n');
@@ -37,14 +37,14 @@ test.each([
   },
 );
 
-test('a worksheet with a scale is refused before anything is written', async () => {
+test('a Moodle grading worksheet with a non-numeric scale is rejected up front', async () => {
   const files = { ...FILES, 'm.csv': 'a,b,c,d,e,f,g\nParticipant 11,J,Sent,,fail pass,Yes,-\n' };
   const result = await graded(files, `${LINE} --gradebook m.csv --feedback out -o g.csv`);
   expect([result.exit, result.written]).toEqual([2, {}]);
   expect(result.stderr).toContain('not a scale');
 });
 
-test('feedback files have the participant behind the first underscore', async () => {
+test('feedback file names have the Moodle participant ID after the first underscore', async () => {
   const { written } = await graded(FILES, `${LINE} --feedback out.zip`);
   expect(Object.keys(unzipSync(written['out.zip']!))).toEqual([
     'Jörg M_11_assignsubmission_file_feedback.html',
@@ -58,7 +58,7 @@ test('a German spreadsheet has a byte-order mark, semicolons and decimal commas'
 });
 
 test.each(['excel', 'csv'])(
-  'in %s, what a person changed stays, and the rest is graded again',
+  'in %s format, --overrides keeps manual edits and regrades everything else',
   async (format) => {
     const line = `${LINE} --overrides g.csv -o g.csv --format ${format}`;
     const files = { ...FILES, 'in/=cem/answer1.chain': WRONG };
@@ -86,7 +86,7 @@ test.each(['excel', 'csv'])(
   },
 );
 
-test('without --overrides, a table is saved before a row of it is replaced', async () => {
+test('without --overrides, an edited grade table is backed up before it is replaced', async () => {
   const line = `${LINE} -o g.csv`;
   const table = (await graded(FILES, line)).text('g.csv');
   const late = await graded({ ...FILES, 'in/cem/answer1.chain': ONE, 'g.csv': table }, line);
@@ -103,14 +103,14 @@ test.each([
   ['name,answer1\nLee,1', '"Lee" does not match exactly one student'],
   ['name,answer1\nLi_Wei,1\nLi_Wei,0', 'duplicate row'],
   ['name,points\nLi_Wei,1', 'expected a "Full name" column'],
-])('the overrides %j are refused', async (table, words) => {
+])('the invalid overrides file %j is rejected', async (table, words) => {
   expect(
     (await graded({ ...FILES, 'g.csv': table }, `${LINE} --overrides g.csv`)).stderr,
   ).toContain(words);
 });
 
 test.each(['Name,', ''])(
-  'a deadline override adds dates to a worksheet with "%s"',
+  'a Moodle grading worksheet with extra deadline columns is filled in (name column: "%s")',
   async (name) => {
     const date = '"Friday, 6 March 2026, 12:00 AM"';
     const row = `Participant 11,${name}Sent,,${date},,,10.00,Yes,${date},-,`;
@@ -149,7 +149,7 @@ test('a Canvas gradebook keeps the student columns and one assignment', async ()
   ]);
 });
 
-test('a Canvas gradebook without the title is rejected before anything is written', async () => {
+test('a Canvas gradebook is rejected up front if no column matches --title', async () => {
   const { exit, written, stderr } = await graded(CANVAS, `${LINE} --gradebook c.csv -o g.csv`);
   expect([exit, written]).toEqual([2, {}]);
   expect(stderr).toContain('--title: "Quiz (6)" or "Chains (7)"');
@@ -169,7 +169,7 @@ test('grades typed into a filled gradebook survive, and the others are recompute
   }
 });
 
-test('without its record, a filled gradebook is recomputed and backed up', async () => {
+test('a filled gradebook with no record of the last run is backed up and recomputed', async () => {
   const earlier = (await graded(CANVAS, CANVAS_LINE)).text('c-filled.csv');
   const files = { ...CANVAS, 'c-filled.csv': earlier, 'in/liwei_501_9004_answer2.chain': TWO };
   const { text, stdout } = await graded(files, CANVAS_LINE);

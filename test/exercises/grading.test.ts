@@ -11,7 +11,7 @@ const CLASS = { 'class.csv': 'name\nada\nbob\n' };
 law([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 'de -f 2')], {
   numRuns: 12,
 })(
-  'the solution of every exercise earns all points, and its form none',
+  'for every exercise, the solution earns all points and the blank form earns none',
   async (seed, level, more) => {
     const options = `--exercises ${EXERCISE_NAMES} --difficulty ${level}`;
     const shared = `${options} -n 4 --language ${more} --roster class.csv --partial`;
@@ -42,7 +42,7 @@ test.each([
   ['niemand', false],
   ['all but p0', undefined],
   ['not p1, p2', undefined],
-])('"%s" for p1 and p2 is %s', (written, verdict) => {
+])('if the solution is p1 and p2, the answer "%s" is graded as %s', (written, verdict) => {
   const question = listQuestion('', ['p0', 'p1', 'p2'], ['p1', 'p2']);
   const named = choicesIn(written, question);
   expect(named && isRight(question, named)).toBe(verdict);
@@ -61,12 +61,12 @@ test.each([
   ['an answer on the next line', FORM.replace(/: no.*/, ':\nno'), null],
   ['a line twice', `${FORM}1a: yes\n1b: yes\n`, null],
   ['the code of another sheet', FORM.replace('code: ', 'code: 1'), null],
-])('a form with %s', async (_, text, total) => {
+])('an answer form with %s gets the expected points', async (_, text, total) => {
   const line = `grade 7 in ${CHOSEN} --points 2 --partial`;
   expect((await graded({ 'in/ada/answers.txt': text }, line)).totals).toEqual([total]);
 });
 
-test('only --hints all tells the right answer, and --hints none not even the line', async () => {
+test('only --hints all reveals the answer, and --hints none hides the wrong line', async () => {
   const files = { 'in/ada/answer1.txt': FORM.replace(': no', ': yes') };
   const told = async (hints: string) =>
     (await graded(files, `grade 7 in ${CHOSEN} --feedback out --hints ${hints}`)).text(
@@ -77,7 +77,7 @@ test('only --hints all tells the right answer, and --hints none not even the lin
   expect(await told('none')).not.toMatch(/1[ab]/);
 });
 
-test('short answers number the processes as their sheet does', async () => {
+test('short answers are graded with the worksheet’s process numbering', async () => {
   const options = '-n 3 -f 1 --exercises view --difficulty hard';
   const { stdout } = await graded(
     {},
@@ -89,7 +89,7 @@ test('short answers number the processes as their sheet does', async () => {
   expect((await graded(files, `grade 7 in ${options}`)).totals).toEqual([null]);
 });
 
-test('a frequent mistake in a form is named by the word that was needed', async () => {
+test('the summary of frequent mistakes names the answer that students missed', async () => {
   const text = FORM.replace(': no', ': yes');
   const { stdout } = await graded({ 'in/a.txt': text, 'in/b.txt': text }, `grade 7 in ${CHOSEN}`);
   expect(stdout).toContain('2×  answer1  missed the answer "no"');
@@ -106,7 +106,7 @@ test.each([
   ['half a bridge', 2, [start, middle, end.replace(/~p\d/, '~p?')].join('\n'), 1.5],
   ['the start twice', 2, [start, `${witness} ${start}`, end].join('\n'), 0],
   ['another end', 2, [start, middle, '~p0 010'].join('\n'), 0],
-])('a chain with %s earns its share only if the sheet says so', async (_, part, text, total) => {
+])('a chain with %s earns partial credit only with --partial', async (_, part, text, total) => {
   const [files, line] = [
     { [`in/ada/answer${part}.chain`]: text },
     `grade 7 in ${SHEET} --points 3`,
@@ -122,18 +122,18 @@ function assigned(files: FileTree, ...changes: readonly object[]) {
   return graded({ ...files, sheet }, 'grade sheet in --format csv');
 }
 
-test('a part of an assignment can give shares, too', async () => {
+test('a part in an assignment file can enable partial credit', async () => {
   const { totals } = await assigned({ 'in/ada/a.chain': WRONG }, { points: 3, partial: true });
   expect(totals).toEqual([2]);
 });
 
-test('points of tenths have no other digits in their sum', async () => {
+test('fractional points add up without floating-point noise', async () => {
   const files = { 'in/ada/a.chain': ONE, 'in/ada/b.chain': ONE };
   const { stdout } = await assigned(files, { points: 0.1 }, { name: 'b', points: 0.2 });
   expect(stdout.split('\n')[1]).toBe(',ada,0.3,0.3,,,0.1,0.2');
 });
 
-test('a file is for the part with the longest fitting name, in any order of parts', async () => {
+test('a file is matched to the part with the longest matching name, in any order', async () => {
   const files = { 'in/ada/long-a.chain': ONE, 'in/bob-long-a.chain': ONE, 'in/bob-a.chain': ONE };
   const long = { name: 'long-a' };
   expect((await assigned(files, {}, long)).points).toEqual({ ada: [0, 1], bob: [1, 1] });
@@ -146,7 +146,7 @@ test.each([
   [[{}, {}], 'format.duplicate-key: two parts are named a'],
   [[{ model: { n: 0, f: 1, rounds: 1 } }], 'model.processes'],
   [[{ name: '../a' }], 'format.schema: name '],
-])('an assignment with the parts %j is refused', async (parts, reason) => {
+])('an assignment with the invalid parts %j is rejected', async (parts, reason) => {
   const { exit, stderr } = await assigned({}, ...parts);
   expect([exit, stderr]).toEqual([2, expect.stringMatching(/^sheet:1:\d+: /)]);
   expect(stderr).toContain(reason);
@@ -168,7 +168,7 @@ test('the report ends with points per exercise, frequent mistakes and equal answ
   expect(stdout).not.toContain('salt');
 });
 
-test('with a wrong salt a class gets no zeros, and the teacher is told', async () => {
+test('with a wrong --salt, nobody gets a zero and the instructor is warned', async () => {
   const { totals, stderr } = await graded(THREE, `grade 7 in ${SHEET} --salt milk --format csv`);
   expect(totals).toEqual([null, null, null]);
   expect(stderr).toContain('the salt or the seed is probably wrong');

@@ -19,7 +19,7 @@ test.each([
   'answer1_final.chain',
   'answer1 (1).chain',
   'Aufgabe_01.txt',
-])('%s is for answer1, and the feedback says so', async (name) => {
+])('a file named %s is graded as answer1, and the feedback says so', async (name) => {
   const files = { [`in/ada/${name}`]: ONE.replace('-p', '–p'), [`in/bob-${name}`]: '111\n' };
   const { points, text } = await graded(files, `grade 7 in ${SHEET} --feedback out`);
   expect(points).toEqual({ ada: [1, 0], bob: [0, 0] });
@@ -59,7 +59,7 @@ test.each<[string, FileTree, (number | null)[]]>([
     { 'answer1.chain': Buffer.from(`#\x81\n${ONE}`, 'latin1') },
     [1, 0],
   ],
-])('a student hands in %s', async (_, files, ada) => {
+])('a submission with %s is graded or left for manual review', async (_, files, ada) => {
   const { points, stdout } = await graded(inFolder('in/ada', files));
   expect(points).toEqual({ ada });
   expect(stdout.includes('Needs review:')).toBe(ada.includes(null));
@@ -74,7 +74,7 @@ test.each([
   [['ada/one/answer1.chain', 'ada/two/answer2.chain'], 'ada'],
   [['ada/answer1.chain', 'ada/old/answer1.chain'], 'ada'],
   [['ada/first.chain', 'ada/second.chain'], 'ada'],
-])('the files %j are of %s', async (paths, students) => {
+])('the files %j are attributed to the students %s', async (paths, students) => {
   const { points } = await graded(Object.fromEntries(paths.map((it) => [`in/${it}`, ONE])));
   expect(Object.keys(points).join(' ')).toBe(students);
 });
@@ -84,7 +84,7 @@ test.each([
   ['2026-02-28 23:00', 0, '"answer1.chain" is the newest and was graded'],
   ['2026-03-01 10:00', null, 'submitted 2 times'],
   ['1980-01-02 00:00', null, 'submitted 2 times'],
-])('in an archive, a right file of %s earns %s', async (mtime, earned, words) => {
+])('of two uploads in a zip, the correct one dated %s earns %s', async (mtime, earned, words) => {
   const archive = zipSync({
     'ada/answer1.chain': [Buffer.from(WRONG), { mtime: '2026-03-01 10:00' }],
     'ada/answer1 (1).chain': [Buffer.from(ONE), { mtime }],
@@ -103,7 +103,7 @@ const anyText = fc.array(fc.oneof(fc.constantFrom(...PIECES), unicodeText()), {
 });
 
 law([anyText, fc.constantFrom('answer1.chain', 'answer2.txt', 'onlinetext.html')])(
-  'no text stops the grading, or is right without the right witness',
+  'arbitrary text never crashes grading, and never earns full points with a wrong witness',
   async (pieces, name) => {
     const files = { [`in/ada/${name}`]: pieces.join(''), 'in/bob/answer1.chain': ONE };
     const { points } = await graded(

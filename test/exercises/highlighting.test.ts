@@ -50,7 +50,7 @@ law([
 
 const SHEET = worksheet(textbook(MODELS[1]!), 7, { names: EXERCISE_NAMES });
 
-test('every exercise type has a plain question, and a solution that highlights', () => {
+test('every exercise type highlights the answer in the solution, not in the question', () => {
   expect(SHEET.names).toEqual(EXERCISE_NAMES);
   for (const [i, { picture }] of SHEET.exercises.entries()) {
     const name = SHEET.names[i]!;

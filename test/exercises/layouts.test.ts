@@ -84,7 +84,7 @@ async function expectFairGrades(layout: string, { given, hasStranger }: (typeof 
   }
 }
 
-test("Brightspace's latest upload of each part counts, and its roster loses the #", async () => {
+test('Brightspace: each part’s latest upload counts, and IDs lose their leading #', async () => {
   const { points, data } = await graded(
     {
       r: 'OrgDefinedId,Username,Last Name,First Name,End-of-Line Indicator\n#301,#al.ng,Ng,Al,#',
@@ -99,7 +99,7 @@ test("Brightspace's latest upload of each part counts, and its roster loses the 
   expect(data).toMatchObject({ students: [{ number: '301' }] });
 });
 
-test('two Brightspace users with one name are two people', async () => {
+test('two Brightspace users with the same name are graded separately', async () => {
   const upload = (id: number) => `in/${id}-35 - Al Ng - May 9, 2026 930 AM/answer1.chain`;
   const { totals } = await graded(
     { r: 'name\nAl Ng', [upload(1)]: ONE, [upload(2)]: WRONG },
@@ -149,7 +149,7 @@ const CLASSROOM = {
   'in/sheet-7-pl-dev/all.txt': ONE + TWO,
 };
 
-test('an authors file settles what the names leave open, and --why lists the matches', async () => {
+test('--authors resolves ambiguous submissions, and --why lists the matches', async () => {
   expect((await graded(CLASSROOM, WITH_ROSTER)).points).toMatchObject({
     'Al Ng': [null, null],
     'Jo Wu': [null, 1],

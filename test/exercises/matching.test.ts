@@ -142,7 +142,7 @@ test.each([
   ['jo.lee', 'name,login\nJo Ann Lee,jo.lee\nJo Lee,jo.lee2', 'Jo Lee or Jo Ann Lee'],
   ['wu-2025', 'name,number\nAl Ng,2025\nJo Wu,2024', 'Al Ng (2025) or Jo Wu (2024)'],
   ['wu-4711', 'name,number\nAl Ng,4711\nJo Wu,4712', 'Al Ng (4711) or Jo Wu (4712)'],
-])('%s points to two students, whose grades stay open', async (folder, r, authors) => {
+])('the folder %s matches two students, so both need review', async (folder, r, authors) => {
   const files = { r, [`in/${folder}/all.txt`]: ONE + TWO };
   const { totals, stdout } = await graded(files, WITH_ROSTER);
   expect(totals).toEqual([null, null, 2]);
@@ -157,7 +157,7 @@ test.each([
     'ngalbert_51_text.html',
   ],
   ['identifier,github_username,github_id,name\n"Ng, Al",an,5,x\n"Wu, Jo",,,', 'hw-an/all.txt'],
-])('the export %j is a roster of two students', async (r, path) => {
+])('the platform export %j is read as a roster of two students', async (r, path) => {
   const { points } = await graded({ r, [`in/${path}`]: `<pre>${ONE}${TWO}</pre>` }, WITH_ROSTER);
   expect(points).toEqual({ 'Ng, Al': [1, 1], 'Wu, Jo': [0, 0] });
 });
@@ -185,7 +185,7 @@ test("Blackboard's newest attempt counts, and so does an answer typed into a rec
 test.each([
   [['al/hw_3_2026_answer1.chain', 'jo/hw_3_2026_answer1.chain'], 'al jo'],
   [['hw_3_1001_answer1.chain', 'hw_3_1002_answer1.chain'], 'hw_3_1001 hw_3_1002'],
-])('the hand-named files %j are not taken for a Canvas download', async (paths, students) => {
+])('the manually named files %j are not read as a Canvas download', async (paths, students) => {
   const { points } = await graded(Object.fromEntries(paths.map((it) => [`in/${it}`, ONE])));
   expect(Object.keys(points).join(' ')).toBe(students);
 });

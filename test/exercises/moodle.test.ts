@@ -34,7 +34,7 @@ function fieldsIn(question: XmlElement) {
   });
 }
 
-test('each question stands for itself, and a list is a multiple response', () => {
+test('each exercise becomes a self-contained Moodle question with the right field types', () => {
   const sheet = worksheet(chain, 1, { names: EXERCISE_NAMES });
   const [category, ...all] = questionsIn(moodle(sheet, { ...PAPER, course: 'DS 26/27' }));
   expect(textOf(category!, 'category')).toBe('$course$/DS 26//27/Exercises');
@@ -66,7 +66,7 @@ law([
     minLength: 1,
     maxLength: 4,
   }),
-])('the name of a process stays text in a field', (name) => {
+])('special characters in a process name are escaped in a cloze field', (name) => {
   const sheet = worksheet(chain, 1, { names: ['too-big'], difficulty: 'hard' });
   const fields = fieldsIn(
     questionsIn(moodle(sheet, { ...PAPER, naming: { processes: [name] } }))[1]!,

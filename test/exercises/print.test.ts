@@ -41,7 +41,7 @@ const PRINTERS = {
 };
 
 test.for(Object.entries(PRINTERS))(
-  'a PDF from %s has the planned pages, and its forms can be copied exactly',
+  'a PDF from %s has the expected page count, and its answer forms can be copied as text',
   { timeout: 120_000 },
   async ([, print], context) => {
     const pdftotext = tool('pdftotext', context);

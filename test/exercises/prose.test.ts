@@ -24,7 +24,7 @@ const FORMATS = {
   ],
 } as const;
 
-describe.each(Object.entries(FORMATS))('in %s', (format, [write, code, blocks]) => {
+describe.each(Object.entries(FORMATS))('a worksheet in %s', (format, [write, code, blocks]) => {
   const printed = (sheet: Worksheet, style: Partial<SheetStyle>) => {
     const text = write(sheet, { isSolved: false, paper: 'a4', ...style }).replace(blocks, '');
     const typed = Array.from(text.matchAll(code), ([, it]) =>
@@ -46,7 +46,7 @@ describe.each(Object.entries(FORMATS))('in %s', (format, [write, code, blocks]) 
       expect(words).not.toMatch(/@\d|\.chain|\.txt|sameview check|`|(p\d|<\/sub>|\}\$)\.\d/);
   });
 
-  test('custom names neither change file syntax nor start any', () => {
+  test('custom process names do not change or add inline code', () => {
     const sheet = worksheet(chain, 7, { names: ['missing', 'next', 'useless'] });
     const typed = (naming?: SheetStyle['naming']) =>
       printed(sheet, { isSolved: true, naming }).typed.filter((it) => !/^p\d$/.test(it));

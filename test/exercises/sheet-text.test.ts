@@ -10,7 +10,7 @@ import { textbook } from '../../src/lower-bound/chain/textbook.js';
 const chain = textbook({ n: 4, f: 1, rounds: 1 });
 const PAPER = { isSolved: false, paper: 'a4' } as const;
 
-test('a sheet has other names where they are asked for, and its files keep the notation', () => {
+test('a worksheet uses custom names, and explains how to write them in answer files', () => {
   const naming = { processes: ['λ', 'q', 'r', 's'], values: ['abort', 'commit'] };
   const page = html(worksheet(chain, 1), { ...PAPER, naming, hidesSeed: true });
   expect(page.replace(/<.?(i|sub|code)>/g, '')).toContain('In the file, λ is p0, q is p1, r is p2');
@@ -29,7 +29,7 @@ test('the comments of a solved form stay aligned when p9 becomes p10', () => {
   );
 });
 
-test('in Markdown, the name of a process is no markup', () => {
+test('Markdown syntax in a process name is escaped', () => {
   const naming = { processes: ['*a*', '<b>', '`c`', '-'] };
   const sheet = worksheet(chain, 1, { names: ['missing', 'next', 'line'] });
   const text = markdown(sheet, { ...PAPER, naming }, () => 'picture');
@@ -40,7 +40,7 @@ test('in Markdown, the name of a process is no markup', () => {
 });
 
 test.each(['html', 'latex', 'markdown'])(
-  'a sheet in %s has a head, which stays text',
+  'a worksheet in %s has a header with course, date and student, with markup escaped',
   async (format) => {
     const head = "--course 'R&D <b>' --title 'Blatt_3' --date Montag --points 1.5,2 --language de";
     const line = `worksheet --exercises chosen,proposals --roster class.csv ${head}`;
@@ -52,20 +52,20 @@ test.each(['html', 'latex', 'markdown'])(
   },
 );
 
-test('a German sheet and its solution have no English sentence', () => {
+test('a German worksheet and its solution contain no English', () => {
   const sheet = worksheet(chain, 1, { names: EXERCISE_NAMES, texts: de });
   for (const isSolved of [false, true])
     expect(markdown(sheet, { ...PAPER, isSolved }, () => '')).not.toMatch(/\b(?:the|is|of|and)\b/);
 });
 
-test('the rules for pictures stand once in the sheets of a class', () => {
+test('an HTML file with several worksheets includes the figure styles only once', () => {
   const sheet = worksheet(chain, 1);
   const styles = (page: string) => page.match(/<style>.*?<\/style>/gs)!.join('');
   expect(styles(html(sheet, PAPER))).toContain('stroke');
   expect(styles(html([sheet, sheet], PAPER))).toBe(styles(html(sheet, PAPER)));
 });
 
-test('no printed command says which link is the mistake', async () => {
+test('a worksheet suggests no check command that would solve the "mistake" exercise', async () => {
   const { stdout } = await sameview('worksheet --seed 7 --exercises witness,mistake');
   expect(stdout.match(/sameview check.*/g)).toEqual([expect.stringContaining('answer1.chain')]);
 });
@@ -80,7 +80,7 @@ test.each([
   expect(stderr.includes('add --salt or --hide-seed')).toBe(warns);
 });
 
-test('the model names its exercises if others have their own', async () => {
+test('a worksheet says which exercises its model applies to, if not to all', async () => {
   const sheet = async (names: string) =>
     (await sameview(`worksheet --seed 7 --exercises ${names}`)).stdout;
   expect(await sheet('witness,line,view')).toContain(

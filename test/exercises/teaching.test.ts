@@ -29,7 +29,7 @@ function highest(table: readonly (readonly string[])[] = []) {
     );
 }
 
-always('a leader proposes the highest vote, and there is a gap for a no-op', (seed, level) => {
+always('"proposals" expects the highest-ballot values, and a no-op in a gap', (seed, level) => {
   const { table, questions } = exercise('proposals', seed, level);
   const answers = highest(table).map(
     (it, i, all) => it ?? (all.slice(i).some(Boolean) ? 'no-op' : 'nothing'),
@@ -38,7 +38,7 @@ always('a leader proposes the highest vote, and there is a gap for a no-op', (se
   expect(answers).toContain('no-op');
 });
 
-always('only the highest vote may be chosen, and both answers occur', (seed, level) => {
+always('"chosen" expects yes only for highest-ballot values, and no for others', (seed, level) => {
   const { table, questions } = exercise('chosen', seed, level);
   const answers = highest(table).map((it, i) =>
     questions[i]!.text.endsWith(` ${it}:`) ? 'yes' : 'no',
@@ -47,7 +47,7 @@ always('only the highest vote may be chosen, and both answers occur', (seed, lev
   expect(new Set(answers).size).toBe(2);
 });
 
-always('dominoes fall, but not all the way', (seed, level) => {
+always('a domino exercise has cascading rollbacks, but not to the very start', (seed, level) => {
   const { steps, losses, line } = recover(dominoRun(new Random(seed), level));
   expect(steps.length).toBeGreaterThan(new Set(steps.map((it) => it.process)).size);
   expect(losses.reduce((sum, it) => sum + it.checkpoints, 0)).toBeGreaterThanOrEqual(
@@ -57,7 +57,7 @@ always('dominoes fall, but not all the way', (seed, level) => {
 });
 
 always(
-  'the useless checkpoints are those in no consistent set, as the task says',
+  'the "useless" exercise expects exactly the checkpoints that are in no consistent cut',
   (seed, level) => {
     const { given, questions } = exercise('useless', seed, level);
     const logs = given.split(';').map((log) => log.split('checkpoint'));
@@ -91,7 +91,7 @@ function told(execution: Execution, from: number, to: number, round: number): st
   return `${execution.inputs[from]}(${heard})`;
 }
 
-always('too-big takes every sender whose message differs, and no other', (seed) => {
+always('the "too-big" exercise expects exactly the senders whose messages differ', (seed) => {
   const { given, questions } = exercise('too-big', seed, 'hard');
   const [a, b] = given.split(' ~ ').map((it) => x(it)) as [Execution, Execution];
   const reasons = a.inputs.map((input, p) => {
@@ -104,7 +104,7 @@ always('too-big takes every sender whose message differs, and no other', (seed) 
   expect(questions.map((it) => it.answers)).toEqual(reasons);
 });
 
-test.each(EXERCISE_NAMES)('easy and hard differ for %s', (name) => {
+test.each(EXERCISE_NAMES)('the easy and hard versions of exercise %s differ', (name) => {
   const [easy, , hard] = DIFFICULTIES.map((level) => {
     const { given, task, questions } = exercise(name, 1, level);
     return [given, task, questions.length];

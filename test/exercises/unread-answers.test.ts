@@ -19,7 +19,7 @@ const anyPacking = fc.constantFrom<(one: string, two: string) => FileTree>(
 );
 
 law([knownSpelling, anyPacking], { numRuns: 80 })(
-  'in a known spelling, a correct answer earns its points and a wrong one gets 0',
+  'in any supported notation, a correct answer earns its points and a wrong one gets 0',
   async (spelling, pack) => {
     const two = spelled(TWO, spelling);
     const [right, wrong] = [ONE, WRONG].map((it) => pack(spelled(it, spelling), two));
@@ -35,14 +35,14 @@ const anySpellings = fc.array(fc.oneof(fc.constant(plain), knownSpelling, unknow
 });
 
 law([anySpellings, anySpellings, anyPacking], { numRuns: 200 })(
-  'a correct answer never gets 0, however its lines are spelled',
+  'a correct answer never gets 0, even in an unsupported notation',
   async (first, second, pack) => {
     const files = pack(spelled(ONE, ...first), spelled(TWO, ...second));
     expect((await graded(files)).points['ada'], JSON.stringify(files)).not.toContain(0);
   },
 );
 
-test('students with skipped lines are listed, and do not have equal wrong answers', async () => {
+test('answers with unreadable lines need review, and are not listed as identical', async () => {
   const text = `${TWO}\n${ONE.replaceAll('~', 'then ~')}`;
   const { points, stdout } = await graded({ 'in/ada/all.txt': text, 'in/bob/all.txt': text });
   expect(points).toEqual({ ada: [null, 1], bob: [null, 1] });
@@ -50,7 +50,7 @@ test('students with skipped lines are listed, and do not have equal wrong answer
   expect(stdout).not.toContain('Identical wrong answers');
 });
 
-test('wrong answers are equal if their links are, whatever their spelling', async () => {
+test('wrong answers with the same links count as identical, in any notation', async () => {
   const latex = (text: string): string => text.replace(/~p(\d)/g, '\\sim_{p_$1}');
   const { stdout } = await graded({
     'in/ada/answer1.chain': latex(WRONG),
@@ -79,12 +79,12 @@ test.each<[string, FileTree, (number | null)[]]>([
   ['the chain above the form', { 'answer1.chain': bare(ONE) + FORM }, [null, null]],
   ['a witness next to the ?', { 'answer1.chain': FORM.replace(/\?.*/g, '$& # p2') }, [null, 0]],
   ['the form and a text', { 'answer1.chain': FORM, 'mine.txt': 'p2, p1, p0' }, [null, null]],
-])('a student submits %s', async (_, files, ada) => {
+])('a submission with %s needs manual review where it is ambiguous', async (_, files, ada) => {
   const paths = Object.entries(files).map(([name, text]) => [`in/ada/${name}`, text]);
   expect((await graded(Object.fromEntries(paths))).points).toEqual({ ada });
 });
 
-test('a short answer that wraps onto the next line stays open', async () => {
+test('a short answer that wraps onto the next line needs manual review', async () => {
   const sheet = '-n 4 -f 1 --exercises view --difficulty easy';
   const { stdout } = await graded({}, `worksheet --seed 7 ${sheet} --solution --format form`);
   const form = stdout.replace(/ *#.*/g, '');
@@ -109,7 +109,7 @@ test.each([
   ['16 MiB of text', 5, 'x'.repeat(4_000_000)],
   ['16 MiB of text', 3, MANY_ANSWERS + 'x'.repeat(60_000)],
   ['1,000 files', 1000, 'x'],
-])('more than %s leave a student open, here in %i more files', async (limit, length, text) => {
+])('a submission of more than %s needs review (%i extra files)', async (limit, length, text) => {
   const files = Object.fromEntries(Array.from({ length }, (_, i) => [`in/ada/${i}.txt`, text]));
   const answers = { 'in/ada/answer1.chain': ONE, 'in/bob/answer1.chain': ONE };
   const { points, stdout } = await graded({ ...files, ...answers });

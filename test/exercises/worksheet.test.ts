@@ -37,7 +37,7 @@ law([anySheet])('the checker accepts every solution', ({ model, exercises }) => 
 });
 
 law([anySheet])(
-  'in the wrong chain exactly one link does not hold, and the answer names this link',
+  'the "mistake" exercise has exactly one invalid link, and the solution names that link',
   ({ model, exercises }) => {
     const { chain, answer } = exercises[2]!;
     const { form } = chain!;
@@ -64,7 +64,7 @@ law([anySheet])(
   },
 );
 
-law([anySheet])('neither form nor picture gives an answer away', ({ exercises }) => {
+law([anySheet])('neither the form nor the diagram reveals an answer', ({ exercises }) => {
   for (const [i, { picture, chain }] of exercises.entries()) {
     if (i === 2) continue;
     expect(chain!.form).not.toMatch(/~p\d/);
@@ -86,7 +86,7 @@ const FILES = {
 `,
 };
 
-test('a sheet of the first edition is graded as it was, without its short answers', async () => {
+test('an edition-1 worksheet is graded as before, without its short answers', async () => {
   const { points, stdout } = await graded(FILES, `grade 11 in ${OPTIONS}`);
   expect(points).toEqual({ ada: [0, 0, 0, 0, 0, 1] });
   expect(stdout).toContain('Not graded: answer1, answer2');
@@ -95,7 +95,7 @@ test('a sheet of the first edition is graded as it was, without its short answer
   });
 });
 
-test('its solution can be printed again, and a note says how', async () => {
+test('--edition 1 reprints a first-edition solution, and a note suggests it', async () => {
   const line = `worksheet --seed 11 ${OPTIONS} --count 5 --solution`;
   expect((await graded({}, line)).stderr).toContain('add --edition 1');
   expect((await graded({}, `${line} --edition 1`)).stdout).toContain(
@@ -103,7 +103,7 @@ test('its solution can be printed again, and a note says how', async () => {
   );
 });
 
-test('the sheets of a class stay as they are, until there is a new edition', async () => {
+test('the worksheets for a fixed seed do not change within an edition', async () => {
   const { stdout } = await graded(
     {},
     `worksheet --seed 11 ${OPTIONS} --variants 3 --solution --format form`,

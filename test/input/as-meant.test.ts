@@ -18,22 +18,22 @@ const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 
 /** What editors, mail programs and people make of a text; no place in it moves. */
 const CHANGES: Readonly<Record<string, (text: string) => string | Buffer>> = {
-  'with the line ends of Windows': (text) => text.replaceAll('\n', '\r\n'),
+  'with Windows line endings': (text) => text.replaceAll('\n', '\r\n'),
   'with a byte-order mark': (text) => `\ufeff${text}`,
   'in UTF-16': (text) => utf16(`\ufeff${text}`),
-  'in UTF-16, without a mark': utf16,
+  'in UTF-16 without a byte-order mark': utf16,
   'in UTF-16, big-endian': (text) => utf16(`\ufeff${text}`).swap16(),
   'in Windows-1252': windows,
   'in Windows-1252, with a dash': (text) =>
     Buffer.from([...windows(text.replaceAll('-p', '\x96p'))]),
   'with typographic dashes': (text) => text.replaceAll('-p', '–p'),
   'with minus signs': (text) => text.replaceAll('-p', '−p'),
-  'with operators for tildes': (text) => text.replaceAll('~', '∼'),
-  'with full-width signs': (text) => text.replaceAll('~', '～').replaceAll('@', '＠'),
-  'with blanks that do not break': (text) => text.replaceAll(' ', '\u00a0'),
+  'with ∼ for ~': (text) => text.replaceAll('~', '∼'),
+  'with full-width symbols': (text) => text.replaceAll('~', '～').replaceAll('@', '＠'),
+  'with non-breaking spaces': (text) => text.replaceAll(' ', '\u00a0'),
   'with capitals': (text) => text.replaceAll(/p(?=\d)/g, 'P').replace('n=4 f=1', 'N=4 F=1'),
-  'with full-width blanks': (text) => text.replaceAll(' ', '\u3000'),
-  'with blanks and commas in its model': (text) =>
+  'with full-width spaces': (text) => text.replaceAll(' ', '\u3000'),
+  'with spaces and commas in its model': (text) =>
     text.replace(/n ?= ?4 f=1 /i, 'n = 4, f = 1, ').replace('rounds=1', 'rounds = 1'),
   'with capitals in its first line': (text) => text.replace('sameview/chain', 'Sameview/Chain'),
 };
@@ -46,7 +46,7 @@ async function check(stdin: string | Uint8Array, options = ''): ReturnType<typeo
 
 const { exit: EXIT, stdout: VERDICT } = await check(CHAIN);
 
-test('the chain is read, and its last link is wrong', () => {
+test('the plain sample chain parses, and is rejected at its last link', () => {
   expect([EXIT, VERDICT.split('\n')[0]]).toEqual([
     1,
     expect.stringContaining('<stdin>:7:2: link.'),
@@ -70,9 +70,9 @@ test.each(Object.keys(CHANGES).slice(2))('--strict rejects a chain %s', async (n
 });
 
 test.each([
-  ['in a frame', `\`\`\`text\n${CHAIN}\`\`\`\n`],
+  ['in a code fence', `\`\`\`text\n${CHAIN}\`\`\`\n`],
   ['below a title', `Sheet 3, exercise 1\nAda, 1234567\n\n${CHAIN}`],
-  ['in a quoted mail', CHAIN.replaceAll(/^/gm, '> ')],
+  ['in a quoted email', CHAIN.replaceAll(/^/gm, '> ')],
   ['with colours', CHAIN.replaceAll(/^.+$/gm, '\x1b[32m$&\x1b[0m')],
   ['with quotation marks', CHAIN.replace('1000 p0@1\n', '“1000 p0@1”\n')],
   ['with its model in the first line', CHAIN.replace('1\nn=4', '1 n=4')],
@@ -87,7 +87,7 @@ function placeless(text: string): string {
   return text.replaceAll(/<stdin>:\d+:\d+/g, '');
 }
 
-test('where the model is asked for, a chain may lack it', async () => {
+test('a chain may omit its model if -n, -f and -r are given', async () => {
   const stdin = CHAIN.split('\n').slice(3).join('\n');
   expect((await sameview('check - -n 4 -f 1 -r 1', { stdin })).exit).toBe(EXIT);
   expect((await check(stdin)).exit).toBe(2);
@@ -123,12 +123,12 @@ test.each([
 const RUN = 'p0: [] a! b!-p1 c? x\np1: a? [] c!\n';
 
 test.each([
-  ['with blanks that do not break', RUN.replaceAll(' ', '\u00a0')],
+  ['with non-breaking spaces', RUN.replaceAll(' ', '\u00a0')],
   ['with a typographic dash', RUN.replace('-p1', '–p1')],
   ['with capitals', RUN.replaceAll('p', 'P')],
-  ['with full-width signs', RUN.replaceAll(':', '：').replaceAll('!', '！')],
-  ['with a sign for times', RUN.replace('x', '×')],
-  ['in a quoted mail', RUN.replaceAll(/^(?=.)/gm, '> ')],
+  ['with full-width symbols', RUN.replaceAll(':', '：').replaceAll('!', '！')],
+  ['with × for x', RUN.replace('x', '×')],
+  ['in a quoted email', RUN.replaceAll(/^(?=.)/gm, '> ')],
 ])('a run %s is parsed leniently, with a note', async (_, stdin) => {
   const meant = await sameview('recover -', { stdin: RUN });
   const { exit, stdout, stderr } = await sameview('recover -', { stdin });
@@ -137,7 +137,7 @@ test.each([
   expect((await sameview('recover - --strict', { stdin })).exit).toBe(2);
 });
 
-test('signs in a name stay as they are, and get no note', async () => {
+test('capital letters in a process name are kept, and get no note', async () => {
   const { stdout, stderr } = await sameview('recover - --format run', { stdin: 'p0 P1: [] x\n' });
   expect([stdout, stderr]).toEqual([expect.stringContaining('p0 P1:'), '']);
 });
@@ -148,7 +148,7 @@ test.each([
   ['a list without a header', 'replicate trace -', '[\n  {}\n]', 'start the trace with a header'],
   ['a log without a header', 'replicate trace -', '{"a":1}\n', '; use --header if it is in'],
   ['plain text as a log', 'replicate trace -', 'started\n', '; use --header if it is in'],
-])('%s is rejected with the real cause', async (_, command, stdin, cause) => {
+])('%s is rejected with a hint at the real cause', async (_, command, stdin, cause) => {
   const stdout = expect.stringContaining(cause);
   expect(await sameview(command, { stdin })).toEqual({ exit: 2, stdout, stderr: '' });
 });
@@ -163,8 +163,8 @@ shop {"shop":1, "bank":1}
 
 test.each([
   ['with colours', LOG.replaceAll(/^.+$/gm, '\x1b[32m$&\x1b[0m')],
-  ['in a quoted mail', LOG.replaceAll(/^(?=.)/gm, '> ')],
-  ['in a frame', `\`\`\`\n${LOG}\`\`\`\n`],
+  ['in a quoted email', LOG.replaceAll(/^(?=.)/gm, '> ')],
+  ['in a code fence', `\`\`\`\n${LOG}\`\`\`\n`],
   ['that is indented', LOG.replaceAll(/^(?=.)/gm, '    ')],
   ['with typographic quotation marks', LOG.replaceAll(/"(\w+)"/g, '“$1”')],
 ])('a log %s is parsed leniently', async (_, stdin) => {
@@ -190,7 +190,7 @@ test('a JSON document may be inside a code fence', async () => {
   expect(strict.exit).toBe(2);
 });
 
-test('an execution on the command line is read in the same way', async () => {
+test('an execution on the command line is also parsed leniently', async () => {
   const [meant, written] = await Promise.all(
     ['000 p0@1-p2', '“000 P0@1–p2”'].map((it) => sameview(['view', it, '-f', '1'])),
   );
@@ -198,7 +198,7 @@ test('an execution on the command line is read in the same way', async () => {
 });
 
 law([fc.shuffledSubarray(Object.keys(CHANGES).slice(7), { minLength: 2 })], { numRuns: 60 })(
-  'combined changes are read like single ones',
+  'a chain with several typographic variations at once gets the same verdict',
   async (names) => {
     const stdin = names.reduce((text, name) => String(CHANGES[name]!(text)), CHAIN);
     expect(await check(stdin)).toMatchObject({ exit: EXIT, stdout: VERDICT });

@@ -11,13 +11,13 @@ function isJson(text: string): boolean {
   }
 }
 
-test('white space is what JSON allows before a value', () => {
+test('isSpace accepts exactly the whitespace characters of JSON', () => {
   for (let byte = 0; byte < 128; byte++)
     expect(isSpace(byte)).toBe(isJson(`${String.fromCharCode(byte)}1`));
 });
 
 law([fc.string({ unit: fc.constantFrom(' ', '\t', '\n', '\r', 'a'), maxLength: 4 })])(
-  'a text is blank if nothing is left when its blanks are removed',
+  'isBlank is true exactly for text that contains only whitespace',
   (text) => {
     expect(isBlank(Buffer.from(text))).toBe(text.trim() === '');
   },

@@ -98,7 +98,7 @@ const ROWS: readonly Refusal<string>[] = [
 
 refusals('a document is refused for', ROWS, judge);
 
-test('a document that follows its schema is its value, with places', () => {
+test('a valid document yields its value and the location of each part', () => {
   const result = read(Buffer.from(`${HEAD},"list":[[1]]}`));
   if (result.kind === 'invalid') throw new Error(result.diagnostic.message);
   expect(result.value).toEqual({ format: 'sameview/chain', version: 1, list: [[1]] });
@@ -112,17 +112,17 @@ test.each([
     '{"format":"sameview/run","version":2}',
     'use version 1, or upgrade sameview',
   ],
-])('a hint says %s', (_, text, hint) => {
+])('the hint for an invalid document says %s', (_, text, hint) => {
   const readRun = documentReader('run', { type: 'object' });
   expect(readRun(Buffer.from(text))).toMatchObject({ diagnostic: { hint } });
 });
 
-test('a schema that does not say of what type its value is, is a mistake of ours', () => {
+test('a schema without a type throws, because that is a programming error', () => {
   const readRun = documentReader('run', { required: ['events'] });
   expect(() => readRun(Buffer.from('{}'))).toThrow('missing type "object"');
 });
 
-test('a document may have any number of values, and a large one knows places by pointers', () => {
+test('a very large document is accepted, and locates its values by JSON pointer only', () => {
   const numbers = '0,'.repeat(1_200_000);
   const json = read(Buffer.from(`${HEAD},"full":[${numbers}0]}`));
   expect(json.kind === 'value' && json.at(['full', 2])).toEqual({

@@ -8,12 +8,12 @@ const text = fc.string({
   unit: fc.constantFrom('a', 'α', '😀', '\n', '\r\n', '\ufffd', '\ufeff', '"'),
 });
 
-law([text])('UTF-8 is its text', (it) => {
+law([text])('valid UTF-8 decodes to the original text', (it) => {
   expect(decode(Buffer.from(it), at)).toEqual({ kind: 'text', text: it });
 });
 
 law([fc.string({ unit: 'binary-ascii' }).filter((it) => !it.includes('\0'))])(
-  'any character but NUL is text',
+  'every ASCII character except NUL is accepted',
   (it) => {
     expect(decode(Buffer.from(it), at)).toEqual({ kind: 'text', text: it });
   },
@@ -59,7 +59,7 @@ law([text, text])('a NUL byte is reported at its position', (before, behind) => 
   });
 });
 
-test('only the bytes that are handed over count', () => {
+test('decoding a subarray ignores the bytes outside it', () => {
   const bytes = Buffer.from('\0abc\0');
   expect(decode(bytes.subarray(1, 4), at)).toEqual({ kind: 'text', text: 'abc' });
 });

@@ -21,7 +21,7 @@ async function printed(line: string, stdin = ''): Promise<string> {
 }
 
 law([fc.array(link, { maxLength: 3 }), fc.constantFrom('check -', 'check - --all', 'draw -')])(
-  'a chain that counts from 1 gets the same answer, in its own numbers',
+  'a chain numbered from p1 gets the same output, with the processes numbered from p1',
   async (links, line) => {
     const body = `\n000\n${links.join('')}`;
     const expected = up(await printed(line, HEAD + body));
@@ -37,7 +37,7 @@ test.each([
   "view '010 p0@1' -f 1 --failures message-loss",
   "view '010 p0!1' -f 1 --failures message-loss",
   "draw '000 p0@1-p2' --highlight p2",
-])('so does %s', async (line) => {
+])('--first 1 only renumbers the processes in the output of %s', async (line) => {
   expect(await printed(`${up(line)} --first 1`)).toBe(up(await printed(line)));
 });
 
@@ -46,7 +46,7 @@ test.each([
   [' first=1\n000 p1@1-p0', '3:10: format.syntax: expected p1 or higher'],
   [' first=2\n000', '2:18: format.schema: first must be 0 or 1'],
   ['\n000 p1@1-p3', 'to number the processes p1 to p3, add first=1'],
-])('%j is answered with its cause', async (rest, words) => {
+])('the error for %j explains the process numbering', async (rest, words) => {
   expect(await printed('check -', HEAD + rest)).toContain(words);
 });
 
@@ -70,7 +70,7 @@ test('an answer numbers both processes and checkpoints as the worksheet does', (
   expect(choicesIn('p1, p2.2', question, 1)).toEqual(['p0', 'p1.2']);
 });
 
-test('an editor offers witnesses in the numbers of the text', () => {
+test('editor completion suggests witnesses in the file’s process numbering', () => {
   const text = TextDocument.create('a.chain', '', 1, `${HEAD} first=1\n000\n~ 000 p1@1-p2\n`);
   expect(completeWitness(text, { line: 3, character: 1 })).toMatchObject([{ label: 'p3' }]);
 });
@@ -98,7 +98,7 @@ test('a diagnostic quotes the input as typed, even if it looks like a process', 
   expect(await printed('check - --first 1', text)).toContain('failures=p3:');
 });
 
-test('a long execution is numbered before it is truncated', async () => {
+test('a long execution is renumbered before it is truncated', async () => {
   const peers = Array.from({ length: 20 }, (_, i) => `p${i + 21}`);
   const execution = `${'0'.repeat(124)} p1@1-${peers.join()}`;
   const output = await printed(`similar '${execution}' '${execution}' -f 1 --first 1`);

@@ -46,11 +46,11 @@ test.each([
   ['a value that is not the format', '{"format":1,"b":"sameview/run"}', undefined],
   ['other text', 'buy milk\n', undefined],
   ['nothing', '', undefined],
-])('%s tells the format', async (_, text, format) => {
+])('the format is detected, or left unknown, from %s', async (_, text, format) => {
   expect(await formatOf(text)).toBe(format);
 });
 
-test('a format is not looked for in more than the first 64 kB', async () => {
+test('format detection reads only the first 64 kB', async () => {
   const comments = (bytes: number) => `${'#'.repeat(bytes - 1)}\n`;
   expect(await formatOf(`${comments(60_000)}sameview/run 1\n`)).toBe('run 2:1');
   expect(await formatOf(`${comments(70_000)}sameview/run 1\n`)).toBeUndefined();
@@ -66,7 +66,7 @@ const runs = fc.constantFrom(
 );
 
 law([runs, pieces])(
-  'the format and the text are the same in whatever pieces they arrive',
+  'the detected format and the text do not depend on chunk boundaries',
   async (text, lengths) => {
     const bytes = Buffer.from(text);
     function* chunks() {
@@ -108,26 +108,26 @@ class Source {
   }
 }
 
-test('no more is read than it takes to tell the format', async () => {
+test('format detection stops reading as soon as the format is known', async () => {
   const source = new Source(Array.from(' p0:\n p1:\n', (char) => Buffer.from(char)));
   expect((await openInput(source)).format?.name).toBe('run');
   expect(source.asked).toBe(8);
 });
 
-test('no more is read than a format may need', async () => {
+test('format detection gives up on an unknown format after 64 kB', async () => {
   const source = new Source(Array.from({ length: 4 }, () => Buffer.alloc(1 << 16, 'a')));
   expect((await openInput(source)).format).toBeUndefined();
   expect(source.asked).toBe(1);
 });
 
-test('JSON is JSON behind whatever many blanks', async () => {
+test('JSON is detected after any amount of leading whitespace', async () => {
   const blanks = Buffer.alloc(1 << 16, ' ');
   expect((await openInput([blanks, Buffer.from('{}')])).isJson).toBe(true);
 });
 
 test.each([
-  ['the one order', [0xff, 0xfe, 0x61, 0x00]],
-  ['the other order', [0xfe, 0xff, 0x00, 0x61]],
+  ['little-endian byte order', [0xff, 0xfe, 0x61, 0x00]],
+  ['big-endian byte order', [0xfe, 0xff, 0x00, 0x61]],
 ])('UTF-16 in %s is rejected by strict parsing', async (_, bytes) => {
   const input = await openInput([Uint8Array.from(bytes)], new Reading(true));
   expect(input).toMatchObject({
@@ -137,7 +137,7 @@ test.each([
   });
 });
 
-test('a text that only begins with a byte of a mark stays whole', async () => {
+test('text that starts with only the first byte of a byte-order mark is kept intact', async () => {
   for (const bytes of [Buffer.from('Ａ'), Buffer.from('ÿa', 'latin1')]) {
     const { head, fault } = await openInput([bytes]);
     expect(fault).toBeUndefined();
@@ -145,13 +145,13 @@ test('a text that only begins with a byte of a mark stays whole', async () => {
   }
 });
 
-test('an input that is closed closes what it reads from', async () => {
+test('closing an input closes its source stream', async () => {
   const source = new Source([Buffer.from('p0:\n'), Buffer.from('p1:\n')]);
   await (await openInput(source)).close();
   expect(source.isOpen).toBe(false);
 });
 
-test('an input that is read no further closes what it reads from', async () => {
+test('breaking out of a loop over an input closes its source stream', async () => {
   const source = new Source([Buffer.from('p0:\n'), Buffer.from('p1:\n')]);
   for await (const _ of await openInput(source)) break;
   expect(source.isOpen).toBe(false);

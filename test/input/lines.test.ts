@@ -34,7 +34,7 @@ law([chunks, fc.nat(9)])(
 );
 
 law([chunks, fc.infiniteStream(fc.boolean())])(
-  'the lines are the same where the ends of some are known',
+  'the lines are the same when the caller supplies some line ends in advance',
   (all, knows) => {
     const [lines, known]: [[number, string][], boolean[]] = [[], []];
     let isKnown = false;
@@ -58,7 +58,7 @@ law([chunks, fc.infiniteStream(fc.boolean())])(
   },
 );
 
-law([chunks])('nothing is read after the line that stops', (all) => {
+law([chunks])('no more lines are read once the callback returns a result', (all) => {
   const texts = linesOf(all);
   const index = texts.indexOf('a');
   const { lines, result } = cut(all, { stop: 'a' });
@@ -74,7 +74,7 @@ const pieces = (length: number) => [
   ),
 ];
 
-slowTest('the longest line is equally long in whatever chunks it arrives', () => {
+slowTest('the line length limit does not depend on chunk boundaries', () => {
   const end = Buffer.from('\n');
   for (const longest of pieces(LONGEST)) {
     const whole = [Buffer.from('x\n'), ...longest, end];

@@ -76,7 +76,7 @@ function positionIn(text: string, offset: number) {
 }
 
 law([fc.jsonValue(), fc.infiniteStream(blanks)], { numRuns: 1000 })(
-  'every part of a value knows where it stands, by position and by pointer',
+  'every part of a JSON value has the right line, column and JSON pointer',
   (value, stream) => {
     const { text, places } = new Printer(value, () => stream.next().value!);
     const json = located(text, '/root');
@@ -111,8 +111,8 @@ law(
     numRuns: 5000,
   },
 )(
-  'what JSON.parse accepts is accepted, with the same value, save keys that come twice; ' +
-    'nothing else is',
+  'the parser accepts exactly the texts that JSON.parse accepts, with the same value, ' +
+    'except for duplicate keys',
   (value, stream, changes) => {
     const text = changes.reduce(
       (all, [at, removed, added]) => {
@@ -128,7 +128,7 @@ law(
   },
 );
 
-describe('a broken text is shown where it is broken', () => {
+describe('invalid JSON is reported at the position of the error', () => {
   test.each([
     ['', '1:1', 'unexpected end of input'],
     ['[1,\n', '1:4', 'unexpected end of input'],
@@ -167,7 +167,7 @@ describe('a broken text is shown where it is broken', () => {
     expect(wrong(text)).toBe(`format.syntax ${at} invalid JSON: ${words}`);
   });
 
-  test('a key that comes twice is shown where it comes again, however it is spelled', () => {
+  test('a duplicate key is reported at its second occurrence, even if it is escaped', () => {
     expect(wrong('{"a":1,\n "\\u0061":2}')).toBe('format.duplicate-key 2:2 duplicate key "a"');
     expect(wrong('[0,{"x":[{"b":1,"c":2,"b":1}]}]')).toBe(
       'format.duplicate-key 1:23 duplicate key "b"',
@@ -175,7 +175,7 @@ describe('a broken text is shown where it is broken', () => {
     expect(located('[{"a":1},{"a":2}]').value).toEqual([{ a: 1 }, { a: 2 }]);
   });
 
-  test('64 levels are read, one more is too deep; brackets in strings are none', () => {
+  test('nesting is limited to 64 levels, and brackets in strings do not count', () => {
     const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth);
     expect(located(nested(64)).kind).toBe('value');
     expect(located(`["${nested(70)}\\"${nested(70)}"]`).kind).toBe('value');
@@ -187,8 +187,8 @@ describe('a broken text is shown where it is broken', () => {
   });
 });
 
-describe('a place', () => {
-  test('is that of the last part on the way that there is', () => {
+describe('the location of a JSON value', () => {
+  test('falls back to the nearest existing parent if the path does not exist', () => {
     const json = located('{"inputs":"000",\n"crashes":[{"round":1}]}');
     expect(json.at(['inputs', 2])).toEqual({ line: 1, column: 11, pointer: '/inputs' });
     expect(json.at(['crashes', 0, 'process'])).toEqual({
@@ -201,7 +201,7 @@ describe('a place', () => {
     expect(json.at(['__proto__'])).toEqual({ line: 1, column: 1, pointer: '' });
   });
 
-  test('escapes what a pointer cannot hold', () => {
+  test('escapes / and ~ in its JSON pointer', () => {
     const json = located('{"a/b":{"~1":{"":[7]}}}', '/executions/3');
     expect(json.at(['a/b', '~1', '', 0])).toEqual({
       line: 1,
@@ -221,7 +221,7 @@ describe('a place', () => {
     });
   });
 
-  test('is found in a value that begins somewhere in a line', () => {
+  test('is correct if the JSON starts in the middle of a line', () => {
     const json = locateJson(Buffer.from('[1,\n 2]'), { line: 7, column: 5 });
     if (json.kind === 'invalid') throw new Error(json.diagnostic.message);
     expect(json.at([0])).toEqual({ line: 7, column: 6, pointer: '/0' });

@@ -27,7 +27,7 @@ const damaged = fc
     ),
   );
 
-law([damaged], { numRuns: 3000 })('a value is the one that the careful parser finds', (text) => {
+law([damaged], { numRuns: 3000 })('the fast parser agrees with the full parser', (text) => {
   const value = quickly(text);
   if (value !== undefined) expect(value).toEqual(located(text));
 });
@@ -44,30 +44,30 @@ const json: fc.Arbitrary<string> = fc.letrec<{ value: string }>((tie) => ({
   ),
 })).value;
 
-law([json], { numRuns: 2000 })('a key that is given twice is noticed, and nothing else', (text) => {
+law([json], { numRuns: 2000 })('the fast parser gives up only on duplicate keys', (text) => {
   expect(quickly(text)).toEqual(located(text));
 });
 
 test.each([
   ['a key is given twice', '{"a":1,"a":1}'],
   ['a key is given twice in two spellings', '{"a":1,"\\u0061":1}'],
-  ['a key is given twice further in', '{"a":[{"b":1,"b":2}]}'],
+  ['a nested key is given twice', '{"a":[{"b":1,"b":2}]}'],
   ['it is cut off', '{'],
   ['it is empty', ''],
   ['it starts with a byte-order mark', '\ufeff{}'],
   ['it is longer than the limit', `${' '.repeat(LIMIT)}1`],
-])('there is no value where %s', (_, text) => {
+])('the fast parser returns undefined for a text if %s', (_, text) => {
   expect(quickly(text)).toBeUndefined();
 });
 
-test('a text that is as long as the limit has a value', () => {
+test('the fast parser accepts a text exactly at the length limit', () => {
   expect(quickly('1'.padStart(LIMIT))).toBe(1);
 });
 
-test('there is no value where the bytes are not UTF-8', () => {
+test('the fast parser returns undefined for invalid UTF-8', () => {
   expect(parseQuickly(Buffer.from('22ff22', 'hex'), LIMIT)).toBeUndefined();
 });
 
-test('any depth of nesting has room on the stack', () => {
+test('deep nesting does not overflow the stack', () => {
   expect(quickly('['.repeat(30_000) + ']'.repeat(30_000))).toBeInstanceOf(Array);
 });

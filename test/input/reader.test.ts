@@ -36,18 +36,18 @@ refusals('an input is refused for', ROWS, async (text) => {
   return typeof result === 'object' ? found(result.diagnostic) : undefined;
 });
 
-test('an input may be as long as its reader reads', async () => {
+test('an input exactly at the reader’s size limit is accepted', async () => {
   expect(await whole('p0: [] a\n')).toBe('p0: [] a\n');
 });
 
-test('an input is read to its end, or up to where its reader has a result', async () => {
+test('an input is read to its end, or until the reader returns a result', async () => {
   const chunks = (...texts: readonly string[]) => texts.map((text) => Buffer.from(text));
   const reader = () => new Chunks();
   expect(await read(chunks('p0:\n', 'a\n', 'b\n'), reader)).toBe('p0:,a,b and no more');
   expect(await read(chunks('p0:\n', 'stop', 'b\n'), reader)).toBe('p0:,stop');
 });
 
-slowTest('what cannot be read is closed', async () => {
+slowTest('an endless input is closed when it exceeds the size limit', async () => {
   let isOpen = true;
   async function* source() {
     try {

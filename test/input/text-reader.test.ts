@@ -100,7 +100,7 @@ const ROWS: readonly Refusal<string | Buffer>[] = [
 
 refusals('a text is refused for', ROWS, judge);
 
-test('a text is its model and its lines, with comments apart and no empty lines', () => {
+test('a text is parsed into its model and its non-empty lines, with comments split off', () => {
   const text = '# mine\nsameview/chain \t 1 # first\n\n  f=1 kind=a n=30\n \n  000  # a\nb#\n\n';
   const { model, lines, end } = told(text);
   expect(['n', 'f', 'kind', 'speed'].map((key) => model?.word(key))).toEqual([
@@ -121,11 +121,11 @@ test('a text is its model and its lines, with comments apart and no empty lines'
   expect(end).toEqual({ line: 7, column: 3 });
 });
 
-test('the version says how the model is written', () => {
+test('the format version determines which model keys are required', () => {
   expect(told('sameview/chain 2\nn=3\n').model?.number('n')).toBe(3);
 });
 
-test('a format without a model goes on with its lines', () => {
+test('in a format without a model line, the content starts right after the header', () => {
   const { model, lines } = told('sameview/run 1\nn=3\n', { format: 'run' });
   expect([model, lines[0]?.text]).toEqual([undefined, 'n=3']);
 });
@@ -133,8 +133,8 @@ test('a format without a model goes on with its lines', () => {
 test.each([
   ['is there', '  kind=a n=3 f=1\na=b\n', 3, ['a=b']],
   ['is left out', '  a b=1\nn=3 f=1\n', undefined, ['  a b=1', 'n=3 f=1']],
-  ['is left out, as all else', '', undefined, []],
-])('where the model may be missing, it %s', (_, text, n, lines) => {
+  ['is missing because the text is empty', '', undefined, []],
+])('a text is parsed if its optional model line %s', (_, text, n, lines) => {
   const result = told(FIRST + text, { modelLine: () => ({ ...MODEL, mayBeMissing: true }) });
   expect([result.model?.number('n'), result.lines.map((line) => line.text)]).toEqual([n, lines]);
 });
@@ -142,8 +142,8 @@ test.each([
 test.each([
   ['is there', ' sameview/run 1\na\n', ['a']],
   ['is left out', 'a sameview/run 1\nb\n', ['a sameview/run 1', 'b']],
-  ['is left out, as all else', '', []],
-])('where the first line may be missing, it %s', (_, text, lines) => {
+  ['is missing because the text is empty', '', []],
+])('a text is parsed if its optional header line %s', (_, text, lines) => {
   const result = told(text, { format: 'run', isFirstLineOptional: true });
   expect(result.lines.map((line) => line.text)).toEqual(lines);
 });

@@ -10,7 +10,7 @@ import { testIo } from '../io.js';
 const { found: bundled } = await findScenarios(contextOf(await shellHost(testIo())), []);
 
 test.each(bundled.map((found) => [found.name, found.scenario.title, found] as const))(
-  '%s: %s',
+  'the bundled scenario %s passes: %s',
   async (_name, _title, { folder, scenario }) => {
     const result = await pipeline(commandsOf(scenario.run), folder);
     expect(differences(result, scenario.expect)).toEqual([]);

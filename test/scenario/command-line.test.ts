@@ -8,7 +8,7 @@ test('a command line is split as in a shell', () => {
   ]);
 });
 
-test('a quote within a word belongs to it', () => {
+test('a quoted part inside a word stays part of that word', () => {
   expect(commandsOf(`check --from='000 p0@1' a"b c"d`)).toEqual([
     ['check', '--from=000 p0@1', 'ab cd'],
   ]);

@@ -24,12 +24,12 @@ test.each([
   [{ stdout: '{"a":{}}' }, { json: { a: { b: 1 } } }, '/a/b is missing, expected 1'],
   [{ stdout: '{"a":[1,2]}' }, { json: { a: [1] } }, '/a/1 is 2, expected missing'],
   [{ stdout: '{"a":[]}' }, { json: { a: {} } }, '/a is [], expected {}'],
-])('of %j, with %j expected: %s', (result, expected, difference) => {
+])('the result %j with the expectation %j is reported as: %s', (result, expected, difference) => {
   const all = differences(found(result), { exit: 0, ...expected });
   expect(all.map((it) => it.message)).toEqual([difference]);
 });
 
-test('only differences in standard output require it to be shown', () => {
+test('a scenario’s output is shown only for differences in standard output', () => {
   const expected = { exit: 1, stdout: ['a'], stderr: ['b'], json: 1 };
   const all = differences(found({}), expected);
   expect(all.filter((it) => it.needsOutput).map((it) => it.message)).toEqual([

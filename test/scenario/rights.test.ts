@@ -11,7 +11,7 @@ test.each([
   ['D:\\course\\a\\b.svg', false],
   ['\\\\server\\share\\b.svg', false],
   ['\\\\.\\pipe\\b', false],
-])('on Windows, whether %s is inside C:\\course\\a', (path, isInside) => {
+])('on Windows, isWithin tells whether %s is inside C:\\course\\a', (path, isInside) => {
   expect(isWithin('C:\\course\\a', path, win32)).toBe(isInside);
 });
 
@@ -19,6 +19,6 @@ test.each([
   ['/course/a/b', true],
   ['/course/a/../b', false],
   ['/course/ab', false],
-])('on Unix, whether %s is inside /course/a', (path, isInside) => {
+])('on Unix, isWithin tells whether %s is inside /course/a', (path, isInside) => {
   expect(isWithin('/course/a', path, posix)).toBe(isInside);
 });

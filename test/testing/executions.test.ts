@@ -24,7 +24,7 @@ law([aModel.chain((model) => fc.tuple(fc.constant(model), executions(model)))])(
   },
 );
 
-test('an execution shrinks to what is needed', () => {
+test('a generated execution shrinks to a minimal counterexample', () => {
   const crashesInRound2 = ({ crashes }: Execution) => crashes.some(({ round }) => round >= 2);
   const result = fc.check(
     fc.property(executions({ n: 4, f: 2, rounds: 3 }), (it) => !crashesInRound2(it)),
@@ -35,7 +35,7 @@ test('an execution shrinks to what is needed', () => {
   ]);
 });
 
-slowTest('without fast-check, expectCorrect works, and executions says what it needs', () => {
+slowTest('without fast-check, expectCorrect works and executions() says to install it', () => {
   const folder = mkdtempSync(join(tmpdir(), 'sameview-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const part of ['package.json', 'bin', 'dist/testing', 'dist/shared', 'dist/isolation'])

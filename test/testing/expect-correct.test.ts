@@ -4,7 +4,7 @@ import { floodset } from '../../src/refute/bundled/floodset.js';
 import { always, expectCorrect, NotCorrect, sometimes } from '../../src/testing/index.js';
 import { shellOf, shellWord } from '../../src/text/shell.js';
 
-test('an algorithm that is correct passes, also from its file', async () => {
+test('a correct algorithm passes, whether given as an object or as a file URL', async () => {
   await expectCorrect(floodset, { n: 4, f: 2 });
   const url = new URL('../refute/literature/ring.cjs', import.meta.url);
   await expectCorrect(url, { n: 3, f: 0 });
@@ -47,7 +47,7 @@ test('the error contains an execution that reproduces the failure', async () => 
   await expectCorrect(floodset, { ...asked, execution: '011' });
 });
 
-test('a search that proves nothing passes only if that was asked for', async () => {
+test('an inconclusive search passes only with acceptUnproven or the random method', async () => {
   const asked = { n: 3, f: 1, limit: 5 };
   await expect(expectCorrect(floodset, asked)).rejects.toThrow(
     'as far as the search got (5 states)',
@@ -60,7 +60,7 @@ test('a search that proves nothing passes only if that was asked for', async () 
   ).rejects.toThrow(/seed 7.*reaches "never"/s);
 });
 
-test('the checks of a test also hold for an algorithm that is named', async () => {
+test('custom checks also apply to a bundled algorithm given by name', async () => {
   const checks = [always(({ round }) => round < 2)];
   await expect(expectCorrect('floodset', { n: 3, f: 1, checks })).rejects.toThrow('after round 2');
 });
@@ -72,7 +72,7 @@ test.each([eig, 'eig'])('a timer can end an endless search (%#)', async (algorit
   ).rejects.toThrow('aborted');
 });
 
-test('a loop in an object is stopped', async () => {
+test('an infinite loop in an algorithm passed as an object times out', async () => {
   const decide = () => {
     for (;;);
   };

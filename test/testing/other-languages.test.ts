@@ -68,7 +68,7 @@ describe.skipIf(process.platform !== 'linux')('no process is left behind', () =>
 
   const expectEnd = (pid: number) => expect.poll(() => isRunning(pid), PATIENT).toBe(false);
 
-  test('when a script that refutes Python in its own thread ends', async (context) => {
+  test('after a script that tests a Python algorithm exits', async (context) => {
     tool('Python', context);
     write('mine.py', `${PYTHON}\nimport os\nopen("pid", "w").write(str(os.getpid()))`);
     const child = node(loading('mine.py'));

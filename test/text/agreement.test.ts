@@ -24,13 +24,13 @@ test.each([
     'p1 and p2 sees',
     'p1–p3: correct in both, and sees',
   ],
-])('a wrong number is found: %s', (...texts) => {
+])('the grammar check finds singular/plural mismatches such as "%s"', (...texts) => {
   for (const text of texts) expect(disagreements(text)).toHaveLength(1);
 });
 
 describe('verbs and nouns agree with their number', () => {
   law([pairs(smallVariant), fc.nat(4)], { numRuns: 1000 })(
-    'in what is said of two executions',
+    'in sentences that compare two executions',
     ({ model, a, b }, asked) => {
       const comparison = compare(model, a, b);
       const reason = linkReason(comparison);
@@ -46,7 +46,7 @@ describe('verbs and nouns agree with their number', () => {
     },
   );
 
-  test('in what is said of a model', () => {
+  test('in sentences about a model', () => {
     const sentences = smallModels().flatMap((model) => {
       const refusal = notProvable(model);
       const fault = { code: 'execution.inputs-length', path: [], found: model.f } as const;
@@ -59,7 +59,7 @@ describe('verbs and nouns agree with their number', () => {
     expect(sentences.flatMap(disagreements)).toEqual([]);
   });
 
-  test('in what commands print in the documentation, in scenarios, and in refusals', async () => {
+  test('in command output in the docs, the scenarios and the error snapshots', async () => {
     const files = await Promise.all(
       ['docs', 'scenarios', 'test'].map(async (folder) =>
         (await readdir(folder, { recursive: true })).map((name) => `${folder}/${name}`),

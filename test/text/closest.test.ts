@@ -8,7 +8,7 @@ test.each([
   ['floodset', 'floodset'],
   ['paxos', undefined],
   ['', undefined],
-])('who writes %s means %s', (meant, word) => {
+])('the suggestion for "%s" is %s', (meant, word) => {
   expect(closest(meant, ['floodset', 'eig', 'early-floodset'])).toBe(word);
 });
 

@@ -16,7 +16,7 @@ function defused(cell: string): string {
 }
 
 law([fc.array(unicodeText(), { minLength: 2 })], { examples: [[['', ';+']]] })(
-  'a reader of CSV finds the cells again, and a terminal neither a formula nor a command',
+  'CSV cells parse back correctly, with formulas and control characters neutralised',
   (cells) => {
     const row = csvRow(cells);
     const [found] = parse(row, { relax_column_count: true });
@@ -25,6 +25,6 @@ law([fc.array(unicodeText(), { minLength: 2 })], { examples: [[['', ';+']]] })(
   },
 );
 
-test('numbers stay numbers', () => {
+test('numbers in a CSV row are not escaped, even negative ones', () => {
   expect(csvRow([-1, 2.5])).toBe('-1,2.5\n');
 });

@@ -84,17 +84,17 @@ function documentOf(words: readonly string[], env: RealShell['env'] = {}) {
   return document;
 }
 
-describe.for(REAL_SHELLS)('$name', (shell) => {
+describe.for(REAL_SHELLS)('the shell $name', (shell) => {
   const { env, quoting } = shell;
 
-  test('reads every quoted text back', (context) => {
+  test('parses every quoted word back to the original text', (context) => {
     const texts = TEXTS.filter((text) => !isBeyond(shell, text));
     const line = ['sameview', ...texts.map((text) => shellWord(text, quoting))].join(' ');
     expect(line).not.toMatch(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u);
     expect(callsIn(shell, [line], context)).toEqual([texts]);
   });
 
-  test('reads the examples in the help as they are meant', async (context) => {
+  test('splits the help examples into the intended arguments', async (context) => {
     const meant = (await examplesFor({})).flatMap(commandsOf);
     expect(meant).toContainEqual(expect.arrayContaining(['recovery,paxos']));
     expect(callsIn(shell, await examplesFor(env), context)).toEqual(meant);
@@ -114,7 +114,7 @@ describe.for(REAL_SHELLS)('$name', (shell) => {
     );
   });
 
-  test('reads the commands in hints and in starter files', async (context) => {
+  test('splits the commands in hints and starter files correctly', async (context) => {
     const run = write('a\trun', 'sameview/run 1\n');
     const [python, java] = [join(folder, 'mine.py'), join(folder, 'Mine.java')];
     await sameview(['new', 'python', '-o', python, '--force'], { env });
@@ -136,7 +136,7 @@ describe.for(REAL_SHELLS)('$name', (shell) => {
     ]);
   });
 
-  test('passes an unquoted list in a form that is accepted', async (context) => {
+  test('passes an unquoted comma list in a form that sameview accepts', async (context) => {
     const line = 'worksheet --exercises recovery,paxos --seed 1 --salt s';
     const [words] = callsIn(shell, [`sameview ${line}`], context);
     expect(words).toContain(shell.hasShim ? 'recovery paxos' : 'recovery,paxos');

@@ -36,7 +36,7 @@ test.each([
   [{ ...WINDOWS, PSModulePath: SYSTEM_MODULES }, 'cmd'],
   [{ ...WINDOWS, PSModulePath: MODULES_OF_5 }, 'windows-powershell'],
   [{ ...WINDOWS, PSModulePath: `${MODULES_OF_7};${MODULES_OF_5}` }, 'powershell'],
-])('the environment %j belongs to %s', (env, shell) => {
+])('the environment %j is detected as the shell %s', (env, shell) => {
   expect(shellOf(env)).toBe(shell);
 });
 

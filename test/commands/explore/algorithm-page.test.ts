@@ -54,7 +54,7 @@ test.each([
   ['mine.py', { n: 4 }, undefined],
   ['mine.py', { n: 2 }, undefined],
   ['dolev-strong', { n: 3, signatures: true }, undefined],
-])('for %s with f=1 and %j, the remark on n is: %s', (reference, size, words) => {
+])('for %s with f=1 and %j, the too-few-processes warning is: %s', (reference, size, words) => {
   const model = { f: 1, rounds: 2, ...failureFields('byzantine'), ...size };
   const remark = tooFewProcesses(reference, model, {});
   expect(remark).toEqual(words && expect.stringContaining(words));

@@ -21,7 +21,7 @@ test.each([
   ['colour', bytesOf('é\n\x1b[32mP1 – x\x1b[0m')],
   ['UTF-16', Buffer.from('\ufeffé\nP1 – x', 'utf16le')],
   ['Windows-1252', Buffer.from('é\nP1 \x96 x', 'latin1')],
-])('quotes a file in %s as it was typed', async (_, bytes) => {
+])('an error excerpt shows the lines of a file with %s as typed', async (_, bytes) => {
   const lines = await Promise.all([1, 2, 3].map((line) => lineOf(holding(bytes), line)));
   expect(lines).toEqual(['é', 'P1 – x', undefined]);
 });
@@ -42,7 +42,7 @@ test('keeps only whole lines from the beginning of a long stream', async () => {
 
 const CHAIN = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p2 000 p0@1-p2 # why?\n';
 
-test('quotes standard input, but not in a machine-readable report', async () => {
+test('errors quote the source line from stdin, but not in machine-readable reports', async () => {
   const { stdout } = await sameview(['check', '-'], { stdin: CHAIN });
   expect(stdout).toContain('\n\n  3 │ 000\n  4 │ ~p2 000 p0@1-p2 # why?\n    │  ^^\n');
   for (const reporter of ['json', 'sarif', 'junit'])
@@ -51,7 +51,7 @@ test('quotes standard input, but not in a machine-readable report', async () => 
     ).not.toMatch('│');
 });
 
-test('quotes an argument', async () => {
+test('an error in a command-line argument quotes that argument', async () => {
   const { stderr } = await sameview(['similar', '000', '000 p7@1', '-f', '1']);
   expect(stderr).toContain('\n\n  1 │ 000 p7@1\n    │     ^');
 });

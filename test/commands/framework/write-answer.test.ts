@@ -18,7 +18,7 @@ function target() {
 /** Lets everything happen that is not waiting for a piece to go out. */
 const meanwhile = () => new Promise((resolve) => setImmediate(resolve));
 
-test('the next piece can be produced during a write, but is written after it', async () => {
+test('the next chunk can be produced during a write, but is written after it', async () => {
   const { pieces, write } = target();
   const out = new BufferedWriter({ write });
   await out.write('a');
@@ -30,7 +30,7 @@ test('the next piece can be produced during a write, but is written after it', a
   expect(pieces.map(({ text }) => text)).toEqual(['a', 'b']);
 });
 
-test('end waits for the last write', async () => {
+test('end() waits for the last write to finish', async () => {
   const { pieces, write } = target();
   const out = new BufferedWriter({ write });
   await out.write('a');

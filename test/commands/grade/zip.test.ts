@@ -12,12 +12,12 @@ const anyLevel = fc.constantFrom(0, 6, 9);
 const unpacked = (archive: Uint8Array) =>
   zipEntries(Buffer.from(archive)).map((it) => [it.name, new Uint8Array(it.unpack())] as const);
 
-law([anyFiles, anyLevel])('a zip archive gives back what was put into it', (files, level) => {
+law([anyFiles, anyLevel])('unpacking a zip archive returns the original files', (files, level) => {
   expect(Object.fromEntries(unpacked(zipSync(files, { level })))).toEqual(files);
 });
 
 law([anyFiles, fc.nat(), fc.nat(255)])(
-  'a damaged archive gives an error, if any',
+  'a damaged archive either unpacks or throws a proper Error',
   (files, at, to) => {
     const archive = zipSync({ a: new Uint8Array(9), ...files });
     archive[at % archive.length] = to;
@@ -45,7 +45,7 @@ law([fc.uint8Array({ minLength: 1, maxLength: 300 }), anyLevel, fc.nat(), fc.nat
   },
 );
 
-test('an archive may tell its sizes and places in 64 bits', () => {
+test('a ZIP64 archive with 64-bit sizes and offsets is unpacked', () => {
   const archive = longArchive('a.chain', Buffer.from('hello'));
   expect(unpacked(archive)).toEqual([['a.chain', new Uint8Array(Buffer.from('hello'))]]);
 });
@@ -57,13 +57,13 @@ test.each([
   ['Jo\xc6o', 'João'],
   ['J\xe4ger', 'Jäger'],
   ['S\xe1nchez', 'Sánchez'],
-])('a name in a code page of Windows is read: %j is %s', (bytes, name) => {
+])('a file name in a Windows code page is decoded: %j is %s', (bytes, name) => {
   const place = '%'.repeat(bytes.length);
   const archive = Buffer.from(zipSync({ [place]: new Uint8Array() })).toString('latin1');
   expect(unpacked(Buffer.from(archive.replaceAll(place, bytes), 'latin1'))[0]![0]).toBe(name);
 });
 
-test('a second name in Unicode counts', () => {
+test('the Unicode Path extra field overrides an entry’s file name', () => {
   const extra = { 28789: Buffer.from('\x01....王') };
   expect(unpacked(zipSync({ _: [new Uint8Array(), { extra }] }))[0]![0]).toBe('王');
 });

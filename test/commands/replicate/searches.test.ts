@@ -17,7 +17,7 @@ test.each([
   ['schedules --count 200 --break skip-phase-1', 1, /^violated with seed \d+: agreement/],
   ['simulate --trials 2 --horizon 30', 0, 'from 0 to 30 delays'],
   ['simulate --trials 2 --format svg', 0, 'message delays'],
-])('replicate %s: exit %i, %s', async (line, code, said) => {
+])('replicate %s exits with %i and prints %s', async (line, code, said) => {
   const { exit, stdout } = await sameview(`replicate ${line}`);
   expect(exit).toBe(code);
   expect(stdout).toMatch(said);
@@ -27,7 +27,7 @@ test.each([
   ['duel', { prefix: { length: 11 }, loop: { length: 14 }, shift: 2 }],
   ['duel --limit 24', { outcome: { kind: 'limit' }, actions: 24 }],
   ['simulate --trials 2', { results: { length: 3 } }],
-])('replicate %s --format json', async (line, data) => {
+])('replicate %s --format json prints the result as JSON', async (line, data) => {
   const { stdout } = await sameview(`replicate ${line} --format json`);
   expect(JSON.parse(stdout)).toMatchObject(data);
 });
@@ -44,7 +44,7 @@ test.each([
   ['live --limit 10', 3, 'title=replication\\.incomplete::'],
   ['schedules --count 5', 0, 'title=safe::5 random schedules are safe'],
   ['schedules --break small-quorums', 1, 'title=replication\\.unsafe::.*, with seed \\d+'],
-])('replicate %s --reporter github: exit %i, %s', async (line, code, said) => {
+])('replicate %s --reporter github exits with %i and prints %s', async (line, code, said) => {
   const { exit, stdout } = await sameview(`replicate ${line} --reporter github`);
   expect(exit).toBe(code);
   expect(stdout).toMatch(new RegExp(`^::(notice|error) file=Multi-Paxos,${said}[^\\n]*\\n$`));

@@ -10,8 +10,8 @@ const CRASH = join(ROOT, 'scenarios/replicate-crash/crash.json');
 
 const folder = emptyFolder();
 
-describe('replicate tells a story', () => {
-  test('as tables of slots: an overlay for each, or one of them', async () => {
+describe('replicate shows a scripted Multi-Paxos execution', () => {
+  test('as slot tables, one per Beamer overlay or a single one with --table', async () => {
     const slots = (options: string) => sameview(`replicate '${SLIDES}' --slots ${options}`);
     expect(new Set((await slots('--format beamer')).stdout.match(/\\only<\d+/g)).size).toBe(5);
     expect((await slots('--table 4 --process-names λ,q,r')).stdout).toMatch(/^ {2}λ .*no-op/m);
@@ -29,7 +29,7 @@ describe('replicate tells a story', () => {
     expect(stdout).toContain('"prepare 1" from p0 to p2 is lost\n');
   });
 
-  test('for programs: what was before, what happened, and what is after it', async () => {
+  test('as JSON, with the initial state, the events and the final state', async () => {
     const { stdout } = await sameview(`replicate '${SLIDES}' --format json`);
     const { verdict, before, happened, after } = JSON.parse(stdout);
     expect([verdict, before.length, happened[0].action]).toEqual([
@@ -44,7 +44,7 @@ describe('replicate tells a story', () => {
     });
   });
 
-  test.each(['svg', 'tex'])('as a picture: %s', async (ending) => {
+  test.each(['svg', 'tex'])('as a diagram in a .%s file', async (ending) => {
     const out = join(folder, `story.${ending}`);
     expect(await sameview(['replicate', SLIDES, '-o', out])).toMatchObject({ exit: 0, stdout: '' });
     expect(readFileSync(out, 'utf8')).toContain('slot 16: d2');

@@ -31,7 +31,7 @@ describe('replicate trace', () => {
     [HEADER.replace('"servers"', '"quorum":1,"servers"'), 1, 'rejected: no events were checked.\n'],
     [NONE, 2, 'not a trace: no events were checked.\n'],
   ])(
-    'reads standard input, and says in the exit code what came of it (%#)',
+    'reads a trace from standard input, and gives the verdict in the exit code (case %#)',
     async (stdin, exit, words) => {
       expect(await sameview('replicate trace -', { stdin })).toMatchObject({
         exit,
@@ -41,7 +41,7 @@ describe('replicate trace', () => {
     },
   );
 
-  test('says who has executed how far', async () => {
+  test('reports which servers have executed up to which slot', async () => {
     const log = join(ROOT, 'scenarios/trace-new-leader/log.ndjson');
     const { stdout } = await sameview(['replicate', 'trace', log]);
     expect(stdout.split('\n')[1]).toBe('16 slots have a chosen value; λ executes through slot 16.');
@@ -52,7 +52,7 @@ describe('replicate trace', () => {
     );
   });
 
-  test.each(['--format text', '-o log.svg'])('draws no log without events: %s', async (option) => {
+  test.each(['--format text', '-o log.svg'])('%s rejects an empty trace', async (option) => {
     expect(await sameview(`replicate trace - ${option}`, { stdin: HEADER })).toMatchObject({
       exit: 3,
       stdout: '',
@@ -60,12 +60,12 @@ describe('replicate trace', () => {
     });
   });
 
-  test('gives programs the numbers', async () => {
+  test('the JSON report has the verdict and the numbers of events and ballots', async () => {
     const { stdout } = await sameview('replicate trace - --reporter json', { stdin: BAD });
     expect(JSON.parse(stdout)).toMatchObject({ verdict: 'rejected', events: 1, ballots: 1 });
   });
 
-  test('takes what a random schedule writes', async () => {
+  test('accepts the trace that "replicate schedules" writes', async () => {
     const { stdout: stdin } = await sameview(
       'replicate schedules --count 20 --servers 5 --format trace',
     );
@@ -75,7 +75,7 @@ describe('replicate trace', () => {
     });
   });
 
-  test('stops at Ctrl-C, in the middle of a log that does not end', async () => {
+  test('stops at Ctrl-C while reading an endless log', async () => {
     const abort = new AbortController();
     const stdin = (async function* (): AsyncGenerator<Uint8Array> {
       yield Buffer.from(GOOD);
@@ -108,7 +108,7 @@ describe('a Raft log in text format', () => {
   const start = '^(?<server>p.),(?<event>[a-z]+),(?<term>1)';
   const command = `replicate trace - --parser ${start}$ --parser ${start},(?<index>.*)`;
 
-  test('is drawn around the broken rule, however long it is', async () => {
+  test('is drawn only around the violation if the log is long', async () => {
     const { exit, stdout } = await sameview(`${command} --slots --width 400`, { stdin });
     expect(exit).toBe(1);
     expect(stdout).toMatch(

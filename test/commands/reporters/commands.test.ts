@@ -65,7 +65,7 @@ const COMMANDS: readonly (readonly [line: string, codes: readonly string[]])[] =
   ['recover nowhere.run', ['file.unreadable']],
 ];
 
-test.each(COMMANDS)('%s tells other tools the codes %j', async (line, codes) => {
+test.each(COMMANDS)('SARIF, JUnit and GitHub reports of %s have codes %j', async (line, codes) => {
   const sarif = await sameview(`${line} --reporter sarif`);
   const log = JSON.parse(sarif.stdout);
   expect(isSarif(log), JSON.stringify(isSarif.errors)).toBe(true);

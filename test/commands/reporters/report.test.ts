@@ -24,7 +24,7 @@ const REPORT: Report = {
   ],
 };
 
-test('a program reads the data', () => {
+test('the JSON reporter prints the report’s data, with bigints as strings', () => {
   expect(JSON.parse(formatReport(REPORT, 'json'))).toEqual({ links: '15' });
 });
 
@@ -51,7 +51,7 @@ test('GitHub shows each finding on one line, with its location', () => {
   expect(rest).toEqual(['']);
 });
 
-test('GitHub shows ten errors and ten notices, and the last ones say how many there are', () => {
+test('beyond GitHub’s limit of ten errors or notices, the tenth one gives the total', () => {
   const [notice, error] = REPORT.findings;
   const findings = Array.from({ length: 12 }, () => [{ ...notice! }, { ...error! }]).flat();
   const lines = formatReport({ ...REPORT, findings }, 'github')

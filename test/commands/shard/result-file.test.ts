@@ -33,7 +33,7 @@ async function check(line: string): Promise<number> {
   return exit;
 }
 
-test('of two checks that write the same result at once, one is refused', async () => {
+test('if two checks write the same result file at once, exactly one of them fails', async () => {
   const shards = ['1/2', '2/2'];
   const checks = await Promise.all(shards.map(startReading));
   const ended = checks.map((it) => once(it, 'exit'));
@@ -43,7 +43,7 @@ test('of two checks that write the same result at once, one is refused', async (
   expect(shardIn('same.json')).toBe(shards[exits.indexOf(0)]);
 });
 
-test('a check stops when another one takes its result file', async () => {
+test('a check stops when another check takes over its result file with --force', async () => {
   const long = start('-n 9 -f 7 --checkpoint 0 --result taken.json');
   const ended = once(long, 'exit');
   await vi.waitFor(() => shardIn('taken.json'), { timeout: 50_000 });
@@ -52,7 +52,7 @@ test('a check stops when another one takes its result file', async () => {
   expect(shardIn('taken.json')).toBe('1/2');
 });
 
-test('a check replaces the result of one before it', async () => {
+test('a check overwrites the result file of an earlier, finished check', async () => {
   for (const shard of ['1/2', '2/2']) {
     expect(await check(`-n 3 -f 1 --shard ${shard} --result next.json`)).toBe(0);
     expect(shardIn('next.json')).toBe(shard);
