@@ -6,7 +6,7 @@ import { x } from '../notation.js';
 import { anyRun } from './any-run.js';
 import { runIn } from './format/run-in.js';
 
-test('the past of a receipt has everything up to its send, and nothing later', () => {
+test('the causal past of a receive includes the sender’s events up to the send only', () => {
   const run = unfold(x('000 p0@1:p1'), 1);
   const [sendsToP1, all, sendsToP0AndP1] = [2, run.events[1]!.length, 3];
   expect(causalPast(run, 1)).toEqual([sendsToP1, all, sendsToP0AndP1]);
@@ -50,7 +50,7 @@ law([anyRun])(
   },
 );
 
-law([anyRun])('columns grow along every process and every message', (run) => {
+law([anyRun])('diagram columns increase along every process and every message', (run) => {
   const table = columns(run);
   const sent = new Map<number, number>();
   for (const [p, log] of run.events.entries())
@@ -64,7 +64,7 @@ law([anyRun])('columns grow along every process and every message', (run) => {
   }
 });
 
-test('a message that is received before it is sent leaves no linear extension', async () => {
+test('linearExtension throws if a message is received before it is sent', async () => {
   const run = await runIn('p0: a! b?\np1: b! a?');
   const events = run.events.map((log) => log.toReversed());
   expect(() => linearExtension({ ...run, events })).toThrow('received before it is sent');

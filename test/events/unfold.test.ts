@@ -44,7 +44,7 @@ test('a process that crashes loses some messages, and receives and computes noth
   );
 });
 
-test('a process that omits messages goes on; the messages are lost by its omission', () => {
+test('a process that omits messages keeps running, and the messages are marked omitted', () => {
   const run = unfold(x('010 p0!1-p2 p2?1-p1'), 1);
   expect(story(run, 0)).toBe(
     'init 0 · send →p1 · send →p2 in vain · receive ←p1 · receive ←p2 · compute 1',
@@ -62,7 +62,7 @@ test('a process that omits messages goes on; the messages are lost by its omissi
   ]);
 });
 
-test('a message that both ends omit is omitted by its sender', () => {
+test('a message that both sender and receiver omit counts as a send omission', () => {
   const omitted = (text: string) => unfold(x(text), 1).messages.map((message) => message.omitted);
   expect(omitted('00 p0!1 p1?1')).toEqual(['send', undefined]);
   expect(omitted('00 p0@1 p0!1 p1?1')).toEqual([undefined, undefined]);

@@ -23,7 +23,7 @@ law([
   smallVariant.chain((model) =>
     anExecution(model).map((execution) => unfold(execution, model.rounds)),
   ),
-])('every view of a run is the same as itself', (run) => {
+])('every process has the same view in a run and in a copy of that run', (run) => {
   for (const p of run.events.keys()) expect(sameView(run, structuredClone(run), p)).toBe(true);
 });
 
@@ -32,7 +32,7 @@ test('a view has no sends, checkpoints or crashes', async () => {
   expect(view(run, 0).map(({ kind }) => kind)).toEqual(['init', 'receive', 'compute', 'decide']);
 });
 
-test('a process that is not in the run has seen nothing', () => {
+test('the view of a process that is not in the run is empty', () => {
   expect(view(unfold(x('00'), 1), 2)).toEqual([]);
 });
 
@@ -54,12 +54,12 @@ test.each([
   ['(0) a!', '(1) a!', false],
   ['(0) a!', '(0) a!', true],
   ['.@1 a!', '.@2 a!', false],
-])('senders that do "%s" and "%s" tell the same: %s', async (one, other, isSame) => {
+])('senders doing "%s" and "%s" give the receiver equal views: %s', async (one, other, isSame) => {
   const telling = (events: string) => runIn(`p0: =0 ${events}\np1: =0 a?`);
   expect(sameView(await telling(one), await telling(other), 1)).toBe(isSame);
 });
 
-test('equal messages in another order make another view', async () => {
+test('receiving the same messages in a different order gives a different view', async () => {
   const inOrder = (events: string) => runIn(`p0: =0 a!\np1: =0 b!\np2: =0 ${events}`);
   expect(sameView(await inOrder('a? b?'), await inOrder('a? b?'), 2)).toBe(true);
   expect(sameView(await inOrder('a? b?'), await inOrder('b? a?'), 2)).toBe(false);

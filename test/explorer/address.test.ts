@@ -3,17 +3,17 @@ import { describe, expect, test } from 'vitest';
 import { formatAddress, modeOf, parseAddress } from '../../src/explorer/address.js';
 import { law } from '../law.js';
 
-describe('the address of the page', () => {
+describe('the page’s URL', () => {
   law([
     fc.bigInt({ min: 0n, max: 10n ** 200n }),
     fc.option(fc.nat(999), { nil: undefined }),
     fc.constantFrom(undefined, 'process', 'graph', 'counterexample'),
-  ])('is read as it was written', (link, process, tab) => {
+  ])('round-trips its link, process and tab', (link, process, tab) => {
     const address = { link, process, tab };
     expect(parseAddress(formatAddress(address))).toEqual(address);
   });
 
-  law([fc.string()])('asks for nothing if it makes no sense', (text) => {
+  law([fc.string()])('yields only well-formed fields, even from arbitrary text', (text) => {
     const { link, process, tab } = parseAddress(`#${text}`);
     expect([link ?? 0n, process ?? 0, tab ?? 'graph']).toEqual([
       expect.any(BigInt),
@@ -28,7 +28,7 @@ describe('the address of the page', () => {
     ['#proof', 'proof'],
     ['#link=7&lesson=view', 'proof'],
     ['#nonsense', 'proof'],
-  ])('"%s" leads to the mode %s', (hash, mode) => {
+  ])('"%s" selects the mode %s', (hash, mode) => {
     expect(modeOf(hash, ['lesson', 'proof'], 'lesson')).toBe(mode);
     expect(modeOf(hash, ['lesson', 'proof'], 'proof')).toBe(hash === '' ? 'proof' : mode);
   });
@@ -37,7 +37,7 @@ describe('the address of the page', () => {
     ['#link=7&process=p3&tab=process', { link: 7n, process: 3, tab: 'process' }],
     ['#link=-7&process=3&tab=%3Cimg%3E', { link: undefined, process: undefined, tab: undefined }],
     ['', { link: undefined, process: undefined, tab: undefined }],
-  ])('%s is read field by field', (hash, expected) => {
+  ])('%s is parsed field by field, ignoring invalid fields', (hash, expected) => {
     expect(parseAddress(hash)).toEqual(expected);
   });
 });

@@ -3,21 +3,21 @@ import { checkChain, checkSteps } from '../../src/explorer/chain-check.js';
 import { stepsFrom } from '../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 
-describe('the check on the page', () => {
-  test('looks at every link of a short chain, and says how far it is', () => {
+describe('the in-browser chain check', () => {
+  test('checks every link of a short chain and reports its progress', () => {
     const answers = [...checkChain(textbook({ n: 6, f: 3, rounds: 3 }))];
     const done = { of: '4506', isWhole: true, isDone: true, fault: undefined };
     expect(answers.at(-1)).toEqual({ checked: 4506, ...done });
     expect(answers.map(({ checked }) => checked)).toEqual([1999, 3999, 4506]);
   });
 
-  test('looks at samples all along a long chain', () => {
+  test('checks samples spread across a long chain', () => {
     const answers = [...checkChain(textbook({ n: 20, f: 18, rounds: 18 }))];
     const done = { isWhole: false, isDone: true, fault: undefined };
     expect(answers.at(-1)).toMatchObject({ checked: 10_000, ...done });
   });
 
-  test('stops at the link that does not hold', () => {
+  test('stops at the first invalid link', () => {
     const chain = textbook({ n: 4, f: 1, rounds: 1 });
     const steps = [...stepsFrom(chain)].map((step, i) =>
       i === 9 ? { ...step, witness: 1 } : step,
@@ -27,7 +27,7 @@ describe('the check on the page', () => {
     ]);
   });
 
-  test('stops at a sample with a link that does not hold', () => {
+  test('stops at the first sample that contains an invalid link', () => {
     const chain = textbook({ n: 20, f: 18, rounds: 18 });
     const { start } = chain;
     const lying = {

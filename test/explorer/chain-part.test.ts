@@ -5,11 +5,11 @@ import { length } from '../../src/lower-bound/chain/derivation.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { law } from '../law.js';
 
-describe('the lemmas around a link', () => {
+describe('the lemmas that contain a link', () => {
   const { derivation } = textbook({ n: 5, f: 3, rounds: 3 });
   const root = new ChainPart(derivation);
   law([fc.bigInt({ min: 1n, max: length(derivation) })])(
-    'lead from the whole chain down to this link, each as long as its parts',
+    'form a path from the whole chain to the link, and each is as long as its parts together',
     (link) => {
       const path = root.pathTo(link);
       expect(path.at(-1)).toMatchObject({ first: link, length: 1n });
@@ -21,7 +21,7 @@ describe('the lemmas around a link', () => {
     },
   );
 
-  test('are few, even where the chain has 192 digits', () => {
+  test('number fewer than 300, even if the chain’s length has 192 digits', () => {
     const long = textbook({ n: 100, f: 98, rounds: 98 }).derivation;
     const levels = new ChainPart(long).pathTo(length(long) / 3n);
     expect(levels.length).toBeLessThan(300);

@@ -6,14 +6,14 @@ function subjectOf(executions: string): ReturnType<typeof givenChainSubject> {
   return givenChainSubject([Buffer.from(text)], 'a.chain');
 }
 
-test('the page gets the reason for an invalid link without the name of the link', async () => {
+test('the page gets the reason for an invalid link separately from the full message', async () => {
   const reason = 'the witness p0 is faulty in the second execution';
   expect(await subjectOf('000\n~p1 000 p1@1-p3')).toMatchObject({
     subject: { verdict: { link: 1, reason, message: `link 1, 000 ~ 000 p0@1-p2: ${reason}` } },
   });
 });
 
-test('first=1 applies to an error without a page, but not to the page', async () => {
+test('1-based process numbers apply to command-line errors, but not to the page', async () => {
   expect(await subjectOf('000\n~p2 000 p1@1-p1')).toMatchObject({
     subject: { verdict: { message: expect.stringContaining('p0 does not send') } },
   });

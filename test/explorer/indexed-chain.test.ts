@@ -6,7 +6,7 @@ import { textbook } from '../../src/lower-bound/chain/textbook.js';
 const chain = textbook({ n: 4, f: 2, rounds: 2 });
 const MILESTONES = [0n, 37n, 74n, 111n, 148n].map((index, i) => ({ index, name: `α^${i}` }));
 
-test('a generated chain gives its executions in any order', () => {
+test('a generated chain’s executions can be accessed in any order', () => {
   const { at, milestones } = indexChain(chain);
   for (const index of [0n, 1n, 2n, 148n, 147n, 2n, 3n, 74n, 0n]) {
     const walk = new Walk(chain, index);
@@ -15,7 +15,7 @@ test('a generated chain gives its executions in any order', () => {
   expect(milestones).toEqual(MILESTONES);
 });
 
-test('executions that the user wrote keep their numbers, and α^i its name', () => {
+test('a user’s executions keep their indices, and each α^i is recognised by name', () => {
   const steps = [...stepsFrom(chain)];
   const { at, first, last, milestones } = indexSteps(chain.model, 1000n, steps);
   expect([first, last]).toEqual([1000n, 1148n]);

@@ -13,7 +13,7 @@ const outline = new ChainPart(chain.derivation);
 
 describe('the outline', () => {
   law([fc.bigInt({ min: 1n, max: length(chain.derivation) })])(
-    'is opened along the way to the current link, and nowhere else',
+    'is expanded along the path to the current link, and nowhere else',
     (link) => {
       const lines = treeLines(outline, link, NOTHING).filter((line) => line.kind === 'part');
       const way = lines.filter((line) => line.current !== undefined);
@@ -24,7 +24,7 @@ describe('the outline', () => {
   );
 
   law([fc.bigInt({ min: 1n, max: length(chain.derivation) })])(
-    'numbers the first link of each part as a walk does',
+    'gives each part the same first link number as a walk along the chain',
     (link) => {
       for (const line of treeLines(outline, link, NOTHING)) {
         if (line.kind !== 'part' || line.level === 1) continue;
@@ -35,7 +35,7 @@ describe('the outline', () => {
     },
   );
 
-  test('opens and closes what the reader says, and lists all of many parts when asked', () => {
+  test('expands and collapses parts on request, and can list all parts of a long lemma', () => {
     const lines = (more: object) => treeLines(outline, 1n, { ...NOTHING, ...more });
     expect(lines({ closed: new Set(['']) })).toHaveLength(1);
     expect(lines({ opened: new Set(['4']) }).length).toBe(
@@ -52,7 +52,7 @@ describe('the outline', () => {
     ).toHaveLength(12);
   });
 
-  test('leaves out the middle of a very deep way, and counts it', () => {
+  test('hides the middle of a very deep path and says how many levels are hidden', () => {
     const deep = new ChainPart(textbook({ n: 100, f: 98, rounds: 98 }).derivation);
     const link = 10n ** 180n;
     const lines = treeLines(deep, link, NOTHING);

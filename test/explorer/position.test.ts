@@ -8,16 +8,16 @@ import {
 } from '../../src/explorer/position.js';
 import { law } from '../law.js';
 
-describe('the number of a position', () => {
+describe('the label of a position in the chain', () => {
   law([fc.bigInt({ min: 1n, max: 10n ** 300n })])(
-    'is short, and not that of its neighbour',
+    'is short and differs from the label of the previous position',
     (position) => {
       expect(positionWords(position).length).toBeLessThan(42);
       expect(positionWords(position)).not.toBe(positionWords(position - 1n));
     },
   );
 
-  test('of a long one is its first and last digits', () => {
+  test('shows only the first and last digits of a very long number', () => {
     expect(positionWords(1234567n)).toBe('1,234,567');
     expect(positionWords(10n ** 190n + 12n)).toBe('100000…000012');
   });
@@ -44,13 +44,13 @@ describe('a position that the user types', () => {
     ['101%', undefined],
     ['α^9', undefined],
     [String(last + 1n), undefined],
-  ])('%s', (text, expected) => {
+  ])('"%s" is parsed as a link index, or rejected if invalid', (text, expected) => {
     expect(parsePosition(text, { first: 0n, last }, milestones)).toBe(expected);
   });
 });
 
 law([fc.bigInt({ min: 1n, max: 10n ** 200n }), fc.double({ min: 0, max: 1, noNaN: true })])(
-  'the position at a share of the range has this share before it',
+  'converting a fraction of the range to a position and back gives the same fraction',
   (last, share) => {
     const range = { first: 1n, last };
     const position = positionAt(share, range);

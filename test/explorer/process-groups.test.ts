@@ -14,7 +14,7 @@ test('the witnesses come first, then those that see a difference, then the fault
   ]);
 });
 
-test('the faulty processes are grouped by what they do wrong, and in which execution', () => {
+test('faulty processes are grouped by how they fail and in which execution', () => {
   const comparison = compare(
     general,
     x('0000 p0@1 p1!1 p2?1-p0'),

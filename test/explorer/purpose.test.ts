@@ -17,7 +17,7 @@ test.each([
   expect(purposeOf(lemmas, link)).toBe(words);
 });
 
-test('with three rounds, what a purpose announces happens in the link that it names', () => {
+test('with three rounds, the event that a link’s purpose announces occurs where it says', () => {
   const chain = textbook({ n: 5, f: 3, rounds: 3 });
   const events = { misses: 'misses', regains: 'now receives', 'gets input': 'now has input' };
   const announced = Array.from({ length: 361 }, (_, i) =>
@@ -34,7 +34,7 @@ test('with three rounds, what a purpose announces happens in the link that it na
   }
 });
 
-test('the recursion names each process once, from the outside in', () => {
+test('the recursion path names each process once, outermost lemma first', () => {
   expect(recursionAt(lemmas, 1n)).toEqual(['silence p0']);
   expect(recursionAt(lemmas, 4n)).toEqual(['silence p0', 'silence p3']);
   expect(recursionAt(lemmas, 7n)).toEqual(['silence p0', 'restore p3']);

@@ -53,7 +53,7 @@ const aMutant = fc
     ),
   }));
 
-test('the checker from Coq says of changed chains what the kernel says', (context) => {
+test('the checker extracted from Coq agrees with the kernel on mutated chains', (context) => {
   const judge = formal('judge', context);
   const batches = IN_CI ? 100 : 5;
   let good = 0;
@@ -67,7 +67,7 @@ test('the checker from Coq says of changed chains what the kernel says', (contex
   expect(good).toBeLessThan(950 * batches);
 }, 600_000);
 
-test('it says the same of every bundled chain that it can read', async (context) => {
+test('the Coq checker agrees with the kernel on every supported bundled chain', async (context) => {
   const judge = formal('judge', context);
   const files = readdirSync(SCENARIOS, { recursive: true, encoding: 'utf8' })
     .filter((file) => /\.(chain|json|ndjson)$/.test(file))
@@ -82,7 +82,7 @@ test('it says the same of every bundled chain that it can read', async (context)
   expect(judged(judge, chains)).toEqual(accepted(chains));
 });
 
-test('it says the same of changed chains of message loss', (context) => {
+test('the Coq checker agrees with the kernel on mutated message-loss chains', (context) => {
   const judge = formal('judge', context);
   const mutants = lossMutants(IN_CI ? 20_000 : 2000);
   const expected = accepted(mutants);

@@ -33,7 +33,7 @@ test.for([
   expect(status).toBe(0);
 });
 
-test('Coq refuses a chain with a wrong witness', async (context) => {
+test('Coq rejects a chain with a wrong witness', async (context) => {
   const proofs = dirname(formal('Checker.vo', context));
   const { stdout } = await sameview('generate -n 3 -f 1 --format coq');
   const wrong = stdout.replace('(Some 1,', '(Some 0,');
@@ -41,7 +41,7 @@ test('Coq refuses a chain with a wrong witness', async (context) => {
 });
 
 test.each(['--from 3', '--count 3', '--shard 1/2', '--values 3', '--failures one-per-round'])(
-  'there is no theorem for a part of a chain, or another model: %s',
+  'generate --format coq rejects a partial chain or an unsupported model: %s',
   async (option) => {
     const { exit, stderr } = await sameview(`generate -n 4 -f 2 --format coq ${option}`);
     expect(exit).toBe(EXIT.invalid);

@@ -9,7 +9,7 @@ const CASES = 2000;
 
 const empty = sharedFolder();
 
-test('no mutated input brings the program to a stack trace, to a halt or to raw text', async () => {
+test('no mutated input causes a stack trace, a hang or unescaped control characters', async () => {
   const faults: string[] = [];
   for (const i of seeds(CASES)) {
     const fault = await faultOf(caseOf(i), empty);

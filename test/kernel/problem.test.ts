@@ -113,7 +113,7 @@ law([models, problems, mutations], { numRuns: 200 })(
   },
 );
 
-law([models])('the kernel forces exactly the values that refute requires', (model) => {
+law([models])('the kernel and refute agree on which decision validity forces', (model) => {
   const oneRound = { ...model, rounds: 1 };
   for (const execution of adversaryOf(oneRound).all!.list())
     expect(forcedValue(oneRound, execution)).toBe(spelledOut(oneRound, execution).forced);

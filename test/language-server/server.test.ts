@@ -43,7 +43,7 @@ function packedServer(): RunningServer {
 slowTest.each([
   ['the command lsp', () => startServer(PROGRAM, 'lsp', '--stdio')],
   ['the extension for VS Code', packedServer],
-])('%s answers an editor as recorded', async (_, start) => {
+])('%s gives the recorded responses in an editor session', async (_, start) => {
   const editor = await Editor.open('answer.chain', start());
   await editor.write(`${HEAD}~p2 000 p0@1-p2\n`);
   await editor.askAt('hover', 4, 1);
@@ -64,7 +64,7 @@ test.each([
     ['initialize', 'shutdown', 'textDocument/hover', 'shutdown', 'initialize', 'unknown'],
     [undefined, undefined, -32600, -32600, -32600, -32600],
   ],
-])('refuses what comes %s', async (_, methods, codes) => {
+])('rejects requests that arrive %s', async (_, methods, codes) => {
   const [input, output] = [new PassThrough(), new PassThrough()];
   const isOver = serve(input, output);
   const editor = createMessageConnection(output, input);
@@ -84,7 +84,7 @@ slowTest.concurrent.each([
     'its command line names',
     (id: number) => ({ words: [`--clientProcessId=${id}`], processId: null }),
   ],
-])('ends when the editor has ended that %s, with its input still open', async (_, startFor) => {
+])('exits when the editor process that %s dies, even if stdin is open', async (_, startFor) => {
   const editor = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
   const { words, processId } = startFor(editor.pid!);
   const server = startServer(PROGRAM, 'lsp', '--stdio', ...words);
@@ -96,13 +96,13 @@ slowTest.concurrent.each([
   connection.dispose();
 });
 
-test.concurrent('ends with its input', async () => {
+test.concurrent('exits when its standard input is closed', async () => {
   const server = startServer(PROGRAM, 'lsp');
   server.input.end();
   expect(await server.isOver).toBe(false);
 });
 
-test('every link of a chain is right after its repair, whatever witness it named', async () => {
+test('applying the quick fixes for wrong witnesses makes every link valid', async () => {
   const { stdout: chain } = await sameview('generate -n 4 -f 2 --count 40 --no-names');
   const editor = await Editor.open('answer.chain');
   const wrong = chain.replace(/~p\d/g, '~p0').split('\n');
@@ -119,7 +119,7 @@ test('every link of a chain is right after its repair, whatever witness it named
   await editor.close();
 });
 
-test('offers all correct processes as witness before the execution is written', async () => {
+test('completion offers all correct processes as witnesses on an unfinished line', async () => {
   const editor = await Editor.open('answer.chain');
   await editor.write(`${HEAD}~p1 000 p0@1-p2\n~`);
   const items = await editor.askAt<CompletionItem[]>('completion', 5, 1);
@@ -138,14 +138,14 @@ test.each([
   ['answer.txt', WINDOWS.replace('f=1', 'f=0'), 'window.too-small'],
   ['answer.windows', `${WINDOWS}p0`, 'format.syntax'],
   ['answer.run', 'p0: a!\np1: a? b?\n', 'run.received-unsent'],
-])('finds out about %s with the text %j: %s', async (name, text, code) => {
+])('the diagnostic for %s with the text %j is %s', async (name, text, code) => {
   const editor = await Editor.open(name);
   const [first] = await editor.write(text);
   expect(first?.code).toBe(code);
   await editor.close();
 });
 
-test('answers while it checks a large proof, and stops when the text changes', async () => {
+test('responds while checking a large proof, and cancels the check on an edit', async () => {
   const editor = await Editor.open('answer.proof');
   const proof = textbookProof({ n: 300, f: 298, rounds: 298 });
   let isChecked = false;
@@ -165,7 +165,7 @@ test.each([
   ['cr.proof', TEXTBOOK.replaceAll('\n', '\r'), 12, 8, /to: p is silent/],
   ['a.windows', WINDOWS, 9, 6, /^p0=1 hears p1=1 p2=0\nIn this window, p1 is Byzantine/],
   ['b.windows', WINDOWS, 3, 12, /^p0=1 hears p1=1 p2=0\n`/],
-])('explains in %s the word that is pointed at', async (name, text, line, at, words) => {
+])('hovering over a word in %s explains it', async (name, text, line, at, words) => {
   const editor = await Editor.open(name);
   expect(await editor.write(text)).toEqual([]);
   const { contents } = await editor.askAt<{ contents: { value: string } }>('hover', line, at);

@@ -55,25 +55,25 @@ function parsed(text: string, first = 0) {
   return { ...rest, omissions: omissions.map((it) => ({ ...it, peers: it.peers.toSorted() })) };
 }
 
-law([data], { numRuns: 2000 })('a message is read back from its text', (message) => {
+law([data], { numRuns: 2000 })('a message round-trips through its text form', (message) => {
   expect(readData(writeData(message))).toEqual(message);
 });
 
-law([data], { numRuns: 500 })('message text has nothing that a Windows shell changes', (it) => {
+law([data], { numRuns: 500 })('message text has no characters special to Windows shells', (it) => {
   expect(writeData(it)).not.toMatch(/["%“”„\p{C}]/u);
 });
 
-law([anExecution, fc.nat(1)], { numRuns: 400 })('forgeries are read back', (execution, first) => {
+law([anExecution, fc.nat(1)], { numRuns: 400 })('forgeries round-trip', (execution, first) => {
   expect(parsed(formatNumbered(execution, first), first)).toEqual(execution);
 });
 
-test('one round may be written in several parts', () => {
+test('a process’s forged messages for one round may be written in several parts', () => {
   expect(parsed('000 p0* p0*1:p2=1 p1*2=0 p0*1:p1=nothing')).toEqual(
     parsed('000 p0*1:p1=nothing, p2=1 p1*2=0'),
   );
 });
 
-law([noise], { numRuns: 4000 })('any text is a message or a syntax error', (text) => {
+law([noise], { numRuns: 4000 })('any text parses as a message or throws a SyntaxError', (text) => {
   let message: unknown;
   try {
     message = readData(text);
@@ -84,7 +84,7 @@ law([noise], { numRuns: 4000 })('any text is a message or a syntax error', (text
 });
 
 law([fc.constantFrom('', 'p0*', 'p0*1=', 'p0*1:p1='), noise], { numRuns: 4000 })(
-  'any text is an execution or has an error within it',
+  'any text parses as a Byzantine execution or gives an error at a column within the text',
   (start, rest) => {
     const text = `000 ${start}${rest}`;
     const notation = parseByzantineExecution(text);
@@ -102,7 +102,7 @@ law([anExecution])('the recorder keeps forged messages', (execution) => {
   expect(recorder.execution).toEqual(execution);
 });
 
-test('the recorder names no execution rather than one without its forged messages', () => {
+test('the recorder reports no execution if its forged messages are too long to store', () => {
   const recorder = Recorder.sized(MODEL);
   recorder.begin(parsed(`0000 p0*1=${'x'.repeat(100_000)}`));
   expect(recorder.current).toMatchObject({ execution: undefined });

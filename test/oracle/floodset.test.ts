@@ -25,7 +25,7 @@ test.each([
   [4, 1],
   [4, 2],
 ])(
-  'FloodSet solves consensus among %i processes, %i of which may crash, in one round more',
+  'FloodSet solves consensus among %i processes with up to %i crashes in f+1 rounds',
   (n, f) => {
     expect(broken(n, f, f + 1)).toEqual([]);
   },
@@ -35,7 +35,7 @@ test.each([
   [3, 1],
   [4, 1],
   [4, 2],
-])('FloodSet fails among %i processes, %i of which may crash, in as many rounds', (n, f) => {
+])('FloodSet fails among %i processes with up to %i crashes in only f rounds', (n, f) => {
   expect(broken(n, f, f).length).toBeGreaterThan(0);
 });
 

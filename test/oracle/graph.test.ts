@@ -4,7 +4,7 @@ import { FIGURES, figuresOf } from './graph.js';
 
 /** Brute force takes seconds for the larger ones. */
 test.each(FIGURES.filter(([n, f, rounds]) => IN_CI || n + f + rounds < 8))(
-  'the similarity graph of (%i,%i,%i) has the figures of the theory',
+  'the similarity graph of (%i,%i,%i) has the statistics that the theory predicts',
   (n, f, rounds, figures) => {
     expect(figuresOf({ n, f, rounds })).toMatchObject(figures);
   },
@@ -29,7 +29,7 @@ test.each([
   [3, 3, 2, false],
   [4, 1, 2, false],
 ])(
-  'with (n, f, rounds) = (%i,%i,%i) it is %s that a chain leads from α^0 to α^n',
+  'with (n, f, rounds) = (%i,%i,%i), a chain from α^0 to α^n exists: %s',
   (n, f, rounds, exists) => {
     expect(figuresOf({ n, f, rounds }).shortest !== undefined).toBe(exists);
   },

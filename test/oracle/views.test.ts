@@ -8,7 +8,7 @@ import { isCorrect, Names, nestedView, viewsOf } from './views.js';
 
 const model = { n: 3, f: 2, rounds: 2 };
 
-test('the oracle numbers two views alike exactly if they are the same nested list', () => {
+test('the oracle gives two views the same number exactly if they are equal nested lists', () => {
   const [names, byNumber, byNest] = [
     new Names(),
     new Map<number, string>(),
@@ -28,8 +28,8 @@ test('the oracle numbers two views alike exactly if they are the same nested lis
 });
 
 test(
-  'an algorithm that forgets nothing decides alike exactly where the oracle says that the ' +
-    'views are equal',
+  'a full-information algorithm decides the same value exactly where the oracle says that ' +
+    'the views are equal',
   () => {
     const decisionOf = new Map<number, number>();
     const viewOf = new Map<number, number>();
@@ -52,12 +52,12 @@ test(
   },
 );
 
-test('a view of one round, written out by hand', () => {
+test('the oracle’s one-round views match a worked example', () => {
   expect(nestedView(x('101 p0@1:p2'), 2, 1)).toBe('((p2 1) [p0 (p0 1) p1 (p1 0)])');
   expect(nestedView(x('101 p0@1:p2'), 1, 1)).toBe('((p1 0) [p2 (p2 1)])');
 });
 
-test('who is correct, and who is a witness, by hand on the slides’ first links', () => {
+test('the oracle finds the correct processes and witnesses of the slides’ first links', () => {
   expect([0, 1, 2, 3].map((p) => isCorrect(x('0000 p0@1-p3'), p))).toEqual([
     false,
     true,
@@ -69,7 +69,7 @@ test('who is correct, and who is a witness, by hand on the slides’ first links
   expect(witnessesOf({ n: 4, f: 1, rounds: 1 }, x('0000'), x('1000'))).toEqual([]);
 });
 
-test('there are as many executions as one counts by hand', () => {
+test('the number of enumerated executions matches the counting formula', () => {
   expect(everyExecution({ n: 3, f: 1, rounds: 1 })).toHaveLength(8 * (1 + 3 * 4));
   expect(everyExecution({ n: 3, f: 2, rounds: 2 })).toHaveLength(8 * (1 + 3 * 8 + 3 * 64));
 });

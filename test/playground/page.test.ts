@@ -46,7 +46,7 @@ test('marks a mistake as the user types, and removes the mark when it is correct
   expect(await remarks(visit)).toEqual([]);
 });
 
-test('keeps the last result while it works, but not the last verdict', async () => {
+test('keeps the last output while a command runs, but clears the last verdict', async () => {
   const { page } = await open();
   const shown = await page.getByLabel('Command line').evaluate((line) => {
     (line as HTMLInputElement).value += ' -r 2';
@@ -79,19 +79,19 @@ const LOOPS = `export default {
   decide: (own) => own,
 };`;
 
-test('stops an algorithm that loops, and says in which call', async () => {
+test('stops an algorithm that loops forever and names the function that hung', async () => {
   const line = 'refute ./mine.js -n 3 -f 1 --timeout 1';
   const visit = await open({ line, files: { 'mine.js': LOOPS } });
   expect(await visit.text('.result pre')).toContain('algorithm.time');
   expect(await visit.text('.result pre')).toContain('receive');
 });
 
-test('says where Python is available', async () => {
+test('points to the documentation site when asked to run Python', async () => {
   const visit = await open({ line: 'refute mine.py -n 3 -f 1', files: { 'mine.py': 'pass' } });
   expect(await visit.text('.result pre')).toContain('the playground on the documentation site');
 });
 
-test('refutes an algorithm that is too fast, and draws and explores the failure', async () => {
+test('refutes an algorithm with too few rounds and shows the counterexample', async () => {
   const visit = await open();
   await visit.click('Algorithm');
   await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
@@ -128,7 +128,7 @@ const code = async ({ page }: Visit) =>
 const MINE = LOOPS.replace('receive(own) { for (;;); }', 'receive: (own) => own');
 const mine = (text: string) => ({ line: 'refute ./mine.js -n 3 -f 1', files: { 'mine.js': text } });
 
-test('an example, a link and Reset can all be undone', async () => {
+test('loading an example, opening a shared URL and Reset can all be undone', async () => {
   const visit = await open(mine(MINE));
   const { page } = visit;
   const replacements = [
@@ -205,7 +205,7 @@ test('on a phone, the verdict is in view below a long text', async () => {
 });
 
 test.each([[320, 'light'], [1280, 'dark'], ...largest([1920, 'light'])] as const)(
-  'breaks no rule of axe-core at %i pixels, %s',
+  'has no axe-core accessibility violations at %i pixels in the %s theme',
   async (width, colorScheme) => {
     const visit = await open(undefined, { viewport: { width, height: 800 }, colorScheme });
     expect(await visit.violations()).toEqual([]);

@@ -114,7 +114,7 @@ describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
     expect(new Set(downloads(visit)).size).toBe(downloads(visit).length);
   });
 
-  test('a homework session loses nothing', async () => {
+  test('a student’s code is never lost during a full homework session', async () => {
     const visit = await open({
       line: 'refute mine.py -n 3 -f 1 --timeout 600',
       files: { 'mine.py': '' },

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { withRenamed } from '../../src/playground/session.js';
 import { commandLineFault, commandsOf } from '../../src/scenario/command-line.js';
 
-test('renaming a file changes the words that name it, and no others', () => {
+test('renaming a file updates only the command-line arguments that refer to it', () => {
   const session = { line: "run ./a.py#Mine '011 p0@1' --rules aa.py", files: { 'a.py': 'x' } };
   expect(withRenamed(session, 'a.py', 'king.py')).toEqual({
     line: "run ./king.py#Mine '011 p0@1' --rules aa.py",
@@ -11,7 +11,7 @@ test('renaming a file changes the words that name it, and no others', () => {
   });
 });
 
-test('a file can have any name, and is still one word of the command line', () => {
+test('a file name with special characters stays a single command-line argument', () => {
   const names = fc.string({ unit: fc.constantFrom(...`a. '"|$&(;`), minLength: 1 });
   fc.assert(
     fc.property(names, (name) => {

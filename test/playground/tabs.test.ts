@@ -88,7 +88,7 @@ test.each([
   expect(tabFor({ line, files: file ? { [file]: '' } : {} }).id).toBe(id);
 });
 
-test('the hint about an example survives an edit, but not another algorithm', () => {
+test('an example’s hint survives an edit, but not a switch to another algorithm', () => {
   const { hint, text } = tab('Algorithm', 'votes.ts');
   const algorithm = TABS.find(({ id }) => id === 'algorithm')!;
   const session = (code: string) => ({ line: '', files: { 'votes.ts': code } });

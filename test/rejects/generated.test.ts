@@ -38,7 +38,7 @@ test.each([
   ['a header of 1 GB', '{"format":"', 'a', '1:1'],
   ['a header of 1 GB behind the executions', `${HEADER},"executions":[],"name":"`, 'a', '1:1'],
   ['blanks and nothing else', '', '  \n ', '1:1'],
-])('%s is refused before more than 17 MB were read', async (_, start, filling, at) => {
+])('%s is rejected after reading at most 17 MB', async (_, start, filling, at) => {
   const { asked, stdin } = endless(start, filling, 1024);
   expect(await judged('-', [], stdin)).toMatchObject({
     kind: 'invalid',
@@ -49,7 +49,7 @@ test.each([
   expect(asked.megabytes).toBeLessThanOrEqual(17);
 });
 
-test('commas alone, before any model, are refused at the first', async () => {
+test('an endless stream of commas is rejected at the first comma', async () => {
   const { asked, stdin } = endless('{"executions":[', ',', 1024);
   expect(await judged('-', [], stdin)).toMatchObject({
     kind: 'invalid',
@@ -60,7 +60,7 @@ test('commas alone, before any model, are refused at the first', async () => {
 });
 
 test(
-  'executions that wait for a model are refused before they fill the memory, however small ' +
+  'executions that precede the model are rejected before they exhaust memory, however small ' +
     'they are',
   async () => {
     const { asked, stdin } = endless('{"executions":[0', ',000', 1024);
@@ -72,7 +72,7 @@ test(
   },
 );
 
-test('an execution of too many values is refused before a parser has it in memory', async () => {
+test('an execution with millions of values is rejected before it is parsed', async () => {
   const text = `${HEADER}}\n{"inputs":"000", "crashes":[${'0,'.repeat(2_000_000)}0]}\n`;
   expect(await judged('-', [], text)).toMatchObject({ kind: 'invalid', code: 'format.too-long' });
 });
@@ -82,7 +82,7 @@ test.each([
   ['in a line', `${HEADER}}\n`, '', '2:65'],
   ['in the header', '{"format":', '', '1:74'],
   ['in an execution that is closed', `${HEADER},"executions":[\n`, ']'.repeat(1_000_000), '2:65'],
-])('a million brackets %s are too deep', async (_, start, end, at) => {
+])('a million nested brackets %s are rejected as too deep', async (_, start, end, at) => {
   const text = `${start}${'['.repeat(1_000_000)}${end}`;
   expect(await judged('-', [], text)).toMatchObject({
     kind: 'invalid',
@@ -92,12 +92,12 @@ test.each([
   });
 });
 
-test('a name of 12 MB is just a long name', async () => {
+test('an execution with a 12 MB name is accepted', async () => {
   const text = `${HEADER},"executions":[{"inputs":"000", "name":"${'a'.repeat(12 * MEGABYTE)}"}]}`;
   expect(await judged('-', [], text)).toEqual({ kind: 'accepted', exit: EXIT.holds, links: 0 });
 });
 
-test('a line of a million crashes is judged, not choked on', async () => {
+test('a line with a million crashes is rejected with an ordinary error', async () => {
   expect(await judged('-', [], `${PAGE}\n000${' p0@1'.repeat(1_000_000)}`)).toMatchObject({
     kind: 'rejected',
     exit: EXIT.fails,
@@ -109,7 +109,7 @@ test('a line of a million crashes is judged, not choked on', async () => {
 test.each([
   ['a folder', dirname(fileURLToPath(import.meta.url)), 'it is a folder'],
   ['a file that is not there', 'no-such-file.chain', 'no such file or folder'],
-])('%s is no input: file.unreadable', async (_, path, reason) => {
+])('checking %s fails with file.unreadable', async (_, path, reason) => {
   const io = testIo();
   expect(await run(['check', path], io)).toBe(EXIT.invalid);
   expect(io.written).toEqual({

@@ -13,7 +13,7 @@ const EXITS = { accepted: EXIT.holds, rejected: EXIT.fails, invalid: EXIT.invali
 const refused = CASES.filter((it) => it.kind !== 'accepted');
 
 test.each(refused.map((it) => [it.kind, it.code, it.at, it.title, it] as const))(
-  '%s: %s at %s: %s',
+  'check reports %s with %s at %s for: %s',
   async (kind, code, at, _, it) => {
     expect(await judge(it)).toMatchObject({ kind, exit: EXITS[kind], code, at });
   },
@@ -22,7 +22,7 @@ test.each(refused.map((it) => [it.kind, it.code, it.at, it.title, it] as const))
 const demanding = refused.filter((it) => it.options.length > 0);
 
 test.each(demanding.map((it) => [it.options.join(' '), it.title, it.bytes] as const))(
-  'accepted without %s: %s',
+  'a rejected chain is accepted without the option %s: %s',
   async (_options, _title, bytes) => {
     expect(await judged('-', [], bytes)).toMatchObject({ kind: 'accepted' });
   },
@@ -30,7 +30,7 @@ test.each(demanding.map((it) => [it.options.join(' '), it.title, it.bytes] as co
 
 const accepted = CASES.filter((it) => it.kind === 'accepted');
 
-test.each(accepted.map((it) => [it.title, it] as const))('accepted: %s', async (_, it) => {
+test.each(accepted.map((it) => [it.title, it] as const))('check accepts: %s', async (_, it) => {
   const { kind, links } = it;
   expect(await judge(it)).toEqual({ kind, exit: EXITS[kind], links });
 });
@@ -102,7 +102,7 @@ function formatOf({ bytes }: Case): string {
   return /^\W*\{/.test(text) ? 'ndjson' : 'chain';
 }
 
-test.each(codes)('%s occurs in each format that can have it', (code) => {
+test.each(codes)('the error code %s is tested in every format that can produce it', (code) => {
   const formats = new Set(refused.filter((it) => it.code === code).map(formatOf));
   const possible = code === 'format.too-deep' ? ['json', 'ndjson'] : ['chain', 'json', 'ndjson'];
   expect([...formats].sort()).toEqual(possible);

@@ -15,17 +15,17 @@ const OPTIONS = {
   policies: Object.keys(POLICIES) as PolicyName[],
 };
 
-test('a comparison depends on nothing but its options', () => {
+test('a policy comparison is deterministic for the same options and seed', () => {
   expect(runToEnd(compare(OPTIONS))).toEqual(runToEnd(compare(OPTIONS)));
   expect(runToEnd(compare(OPTIONS))).not.toEqual(runToEnd(compare({ ...OPTIONS, seed: 8 })));
 });
 
-test('a comparison tells how many crashes it has tried', () => {
+test('a policy comparison reports its progress after each simulated crash', () => {
   const options = { ...OPTIONS, messages: 10, crashes: 2 };
   expect([...compare(options)]).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
 });
 
-test('any process may crash at any time, and it is the same under each policy', () => {
+test('crashes cover all processes and times, and are the same under each policy', () => {
   const results = runToEnd(compare({ ...OPTIONS, crashes: 100 }));
   const crashes = results.map(({ outcomes }) => outcomes.map(({ process, of }) => [process, of]));
   for (const others of crashes) expect(others).toEqual(crashes[0]);
@@ -35,7 +35,7 @@ test('any process may crash at any time, and it is the same under each policy', 
   expect(Math.max(...done)).toBeGreaterThan(360);
 });
 
-test('a run that crashes has the events up to that time', () => {
+test('a run that is cut short by a crash keeps exactly the events up to that time', () => {
   const load = workload({ processes: 3, messages: 20, interval: 3, seed: 1 });
   const simulation = simulate(load, 'coordinated');
   const { run, times } = simulation;
@@ -59,7 +59,7 @@ test.each([
     'p0: a? [] c! d! x\np1: [] a! [] c?\np2: []\np3: . [] d?\n',
     { process: 0, domino: false, steps: 3, others: 2, past: 0, lost: 4, of: 7 },
   ],
-])('a crash with %s costs what is undone', async (_, text, cost) => {
+])('the cost of a crash with %s is the work that is undone', async (_, text, cost) => {
   expect(costOf(recover(await runIn(text)), cost.process)).toEqual(cost);
 });
 

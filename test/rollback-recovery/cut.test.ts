@@ -6,7 +6,7 @@ import { combinations, isLeft } from './oracle.js';
 import { aCase } from './runs.js';
 
 law([aCase], { numRuns: 300 })(
-  'a cut is crossed by what is on its left only sent, or only received',
+  'the messages that cross a cut are those only sent, or only received, before the cut',
   ({ run, earlier }) => {
     // Some messages are not sent yet.
     const cutShort = { ...earlier, messages: run.messages };
@@ -29,7 +29,7 @@ law([aCase], { numRuns: 300 })(
 );
 
 law([aCase], { numRuns: 400 })(
-  'a state is not listed a second time because a replay leads to it, too',
+  'a state that replay can also reach is listed only once',
   ({ run, logged }) => {
     for (const states of patternOf(run, logged).states) {
       const kept = states.slice(0, -1).map((state) => state.kept);

@@ -14,7 +14,7 @@ import { workload } from '../../src/rollback-recovery/workload.js';
 import { law } from '../law.js';
 import { aCase, always } from './runs.js';
 
-always('garbage is exactly what no crash now would restore', ({ run }) => {
+always('a checkpoint is garbage exactly if no crash now would restore it', ({ run }) => {
   const thrown = garbage(patternOf(run)).checkpoints.map(
     ({ process, checkpoint }) => `${process}.${checkpoint}`,
   );
@@ -32,8 +32,8 @@ always('garbage is exactly what no crash now would restore', ({ run }) => {
 });
 
 always(
-  'what is garbage once is restored by no later crash, and no logged message that is ' +
-    'garbage is received again',
+  'no later crash restores a garbage checkpoint or replays a logged message that was ' +
+    'classified as garbage',
   (it) => {
     const logged = new Set([...it.logged].filter((m) => m < it.earlier.messages.length));
     const { checkpoints: thrown, messages } = garbage(patternOf(it.earlier, logged), logged);
@@ -99,11 +99,11 @@ function expectReached(run: Run): void {
 }
 
 law([aCase], { numRuns: 1000 })(
-  'a crash undoes the intervals that the last interval of its process reaches',
+  'a crash undoes the checkpoint intervals reachable from the crashed process’s last interval',
   ({ run }) => expectReached(run),
 );
 
-test('the same holds for more processes than a number has bits', () => {
+test('a crash also undoes exactly the reachable intervals with 70 processes', () => {
   const load = workload({ processes: 70, messages: 150, interval: 2, seed: 1 });
   expectReached(simulate(load, 'uncoordinated').run);
 });

@@ -11,7 +11,7 @@ const aGraph = fc
   .map(([nodes, edges]) => ({ nodes, edges: edges.map(([a, b]) => [a % nodes, b % nodes]) }));
 
 law([aGraph], { numRuns: 1000 })(
-  'nodes are in one component exactly if they reach each other; edges lead to no larger number',
+  'strongly connected components are correct and numbered in reverse topological order',
   ({ nodes, edges }) => {
     const graph = buildGraph(nodes, (edge) => {
       for (const [from, to] of edges) edge(from!, to!);

@@ -23,11 +23,11 @@ function ofEveryRecovery(title: string, holds: (it: Case & Recovery, kept: Cut) 
   });
 }
 
-always('what is generated here are runs', ({ run, crashed }) => {
+always('the random generator produces valid runs', ({ run, crashed }) => {
   expect(runFault(withCrashes(run, crashed))).toBeUndefined();
 });
 
-ofEveryRecovery('the line is the latest consistent set of states that can be restored', (it) => {
+ofEveryRecovery('the recovery line is the latest consistent set of restorable states', (it) => {
   const { pattern, line } = recover(it.run);
   const stored = checkpoints(it.run, (p) => !it.crashed.includes(p));
   expect(keptBy(pattern, line)).toEqual(maximum(it.run, stored));
@@ -51,7 +51,7 @@ ofEveryRecovery('a message in transit is lost, replayed or underway', (it, kept)
   expect(inTransit).toEqual(expected);
 });
 
-ofEveryRecovery('a process loses what it did after the line', ({ run, losses }, kept) => {
+ofEveryRecovery('work after the recovery line counts as lost', ({ run, losses }, kept) => {
   const count = (events: readonly Event[], isCounted: (event: Event) => boolean): number =>
     events.filter(isCounted).length;
   const isWork = (event: Event): boolean =>
@@ -77,7 +77,7 @@ test.each([
   ['domino', 'p0: [] a? [] b!\np1: [] a! b? x\n'],
   ['domino', 'p0: =1 [] *m? [] a? [] b!\np1: *m! [] a! b? x\n'],
   ['domino', 'p0: a? [] b!\np1: . [] a! b? x\n'],
-])('a rollback spreads like this: %s', async (extent, text) => {
+])('the extent of the rollback is classified as %s', async (extent, text) => {
   expect(recover(await runIn(text)).extent).toBe(extent);
 });
 
@@ -105,12 +105,12 @@ test('a checkpoint that follows missing events is not an initial checkpoint', as
   expect([await extentFrom(1), await extentFrom(2)]).toEqual(['domino', 'propagated']);
 });
 
-test('to compute and to decide is work that can be lost', async () => {
+test('compute and decide events count as lost work', async () => {
   const { losses } = recover(await runIn('p0: . [] . (1) x'));
   expect(losses).toEqual([{ events: 2, of: 3, checkpoints: 0 }]);
 });
 
-ofEveryRecovery('the more is logged, the less is undone', ({ run, logged }, kept) => {
+ofEveryRecovery('logging more messages never undoes more work', ({ run, logged }, kept) => {
   const { pattern, line } = recover(run, new Set([...logged].filter((m) => m % 2 === 0)));
   expect(keptBy(pattern, line).every((less, p) => less <= kept[p]!)).toBe(true);
 });
@@ -160,7 +160,7 @@ function replayable(
   });
 }
 
-test('the laws are tried on runs with dominoes, useless checkpoints, replays and losses', () => {
+test('the random test runs cover domino effects, useless checkpoints, replays and losses', () => {
   const seen = { domino: 0, useless: 0, replayed: 0, lost: 0, garbage: 0 };
   for (const it of fc.sample(aCase, { numRuns: 1000, seed: 1 })) {
     const run = withCrashes(it.run, it.crashed);
@@ -177,12 +177,12 @@ test('the laws are tried on runs with dominoes, useless checkpoints, replays and
 const propagated = async (text: string) =>
   propagate(patternOf(withCrashes(await runIn(text), [0])));
 
-test('of several orphans a process rejects the one that it received first', async () => {
+test('with several orphan messages, a process rolls back to before the first one', async () => {
   const { line } = await propagated('p0: a! b!\np1: b? [] a?\n');
   expect(line).toEqual([0, 0]);
 });
 
-test('processes that go back for the same reason do so in their order', async () => {
+test('processes that roll back for the same reason do so in process order', async () => {
   const { steps } = await propagated('p0: b! c! a!\np1: a?\np2: b?\np3: c?\n');
   expect(steps.map(({ process }) => process)).toEqual([0, 1, 2, 3]);
 });
@@ -196,7 +196,7 @@ always(
   },
 );
 
-test('going back to before a receipt also undoes what was sent shortly before that', async () => {
+test('rolling back a receive also undoes earlier sends in the same interval', async () => {
   const { pattern, line } = recover(await runIn('p0: a! x\np1: b! a?\np2: b?\n'));
   expect(line).toEqual([0, 0, 0]);
   expect(lineByRollbackGraph(pattern)).toEqual(line);

@@ -40,8 +40,8 @@ function applicationOf({ events, messages }: Run): readonly (readonly Event[])[]
   );
 }
 
-describe.each(NAMES)('%s', (name) => {
-  test('makes runs with ordered channels, and does not change what the application does', () => {
+describe.each(NAMES)('the %s checkpointing policy', (name) => {
+  test('produces runs with FIFO channels and leaves the application’s events unchanged', () => {
     for (const seed of seeds(IN_CI ? 300 : 120)) {
       const load = small(seed);
       const { run, times } = simulate(load, name);
@@ -53,7 +53,7 @@ describe.each(NAMES)('%s', (name) => {
     }
   });
 
-  test('counts its checkpoints, those that no timer asked for, and its control messages', () => {
+  test('counts its checkpoints, forced checkpoints and control messages', () => {
     for (const seed of seeds(50)) {
       const load = small(seed);
       const { run, times, checkpoints, forced, controls } = simulate(load, name);
@@ -72,7 +72,7 @@ describe.each(NAMES)('%s', (name) => {
   });
 });
 
-test('a marker takes one unit of time, if no message before it is late or after it early', () => {
+test('a marker takes one time unit unless FIFO order forces it earlier or later', () => {
   for (const seed of seeds(100)) {
     const simulation = simulate(small(seed), 'coordinated');
     const { messages } = simulation.run;
@@ -119,7 +119,7 @@ test.each(['index-based', 'fixed-dependency', 'coordinated'] as const)(
   },
 );
 
-test('without a policy there are useless checkpoints', () => {
+test('uncoordinated checkpointing produces useless checkpoints', () => {
   const count = (seed: number) =>
     uselessCheckpoints(patternOf(simulate(small(seed), 'uncoordinated').run)).length;
   expect(

@@ -10,7 +10,7 @@ describe.each([2, 20])('a workload of %i processes', (processes) => {
     made().events.flatMap((event) => (event.kind === kind ? [event.subject] : []));
   const all = Array.from({ length: MESSAGES }, (_, m) => m);
 
-  test('has as many messages as it should, and each is sent and received', () => {
+  test('has the requested number of messages, each of which is sent and received', () => {
     expect(made().messages).toHaveLength(MESSAGES);
     expect(subjects('send')).toEqual(all);
     expect(subjects('receive').toSorted((a, b) => a - b)).toEqual(all);
@@ -31,7 +31,7 @@ describe.each([2, 20])('a workload of %i processes', (processes) => {
   });
 });
 
-test('a message takes about as long as its receiver needs for one event', () => {
+test('the mean message delay is about the mean time between a process’s events', () => {
   const { messages, events } = workload({ processes: 20, messages: 4000, interval: 5, seed: 1 });
   let total = 0;
   for (const { kind, time, subject } of events)

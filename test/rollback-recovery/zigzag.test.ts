@@ -14,7 +14,7 @@ import { aCase, always } from './runs.js';
 const aSmallRun = aCase.map(({ run }) => run).filter((run) => received(run).length < 7);
 
 law([aSmallRun], { numRuns: 500 })(
-  'the zigzag paths are those of the definition, each once and the shortest first',
+  'the zigzag paths found match the definition, without duplicates and shortest first',
   (run) => {
     for (const from of checkpointsOf(run))
       for (const to of checkpointsOf(run)) {
@@ -28,7 +28,7 @@ law([aSmallRun], { numRuns: 500 })(
   },
 );
 
-law([aSmallRun], { numRuns: 200 })('a limit leaves out the longest paths, and says so', (run) => {
+law([aSmallRun], { numRuns: 200 })('a limit drops the longest paths and reports that', (run) => {
   const [from, to] = [checkpointsOf(run)[0]!, checkpointsOf(run).at(-1)!];
   const all = [...zigzagPaths(patternOf(run), from, to)];
   for (const limit of [0, 1, all.length, all.length + 1]) {
@@ -61,12 +61,12 @@ law([aCase], { numRuns: 400 })(
 const from = { process: 0, checkpoint: 0 };
 const to = { process: 1, checkpoint: 1 };
 
-test('messages that lead nowhere do not hide one behind them', async () => {
+test('dead-end messages do not stop the search from finding a later zigzag path', async () => {
   const pattern = patternOf(await runIn('p0: a! b! c!\np1: c? []\np2: a? b?\n'));
   expect([...zigzagPaths(pattern, from, to)]).toEqual([[2]]);
 });
 
-test('a long search tells how many messages it has tried, apart from the paths', async () => {
+test('a long zigzag search reports how many messages it has tried as progress', async () => {
   const run = await runIn('p0: a! b! c! d! e? f? g? h?\np1: e! f! g! h! a? b? c? d? []\n');
   const paths = [...zigzagPaths(patternOf(run), from, to)];
   expect(paths.every(Array.isArray)).toBe(true);
@@ -76,7 +76,7 @@ test('a long search tells how many messages it has tried, apart from the paths',
   expect(tried).toEqual(tried.map((_, i) => (i + 1) * 4096));
 });
 
-test('few of many messages are tried to find a few paths', async () => {
+test('finding a few zigzag paths examines only a few of a large run’s messages', async () => {
   const each = (log: (i: number) => string) => Array.from({ length: 500 }, (_, i) => log(i));
   const run = await runIn(
     `p0: ${each((i) => `a${i}? [] b${i}!`).join(' ')}\n` +

@@ -11,11 +11,11 @@ test.each([
   [`${TIME} stdout F got it`, undefined],
   ['[pod/shop-7c/app] got it', 'shop-7c'],
   [`{"log":"got it\\r\\n","stream":"stdout","time":"${TIME}"}`, undefined],
-])('%j is what the program wrote, at its place', (line, source) => {
+])('%j is stripped to the program’s own output, with its offset', (line, source) => {
   expect(cleanLine(line)).toEqual({ text: 'got it', source, offset: line.indexOf('got') });
 });
 
 test.each(['a|b', 'a || b', '[bank] hi', '{"log":"x"}', '{"log":"x', '2024-03-28T10:00:00Z a', ''])(
-  '%j stays as it is',
+  'the line %j has no container prefix and is left unchanged',
   (line) => expect(cleanLine(line)).toEqual({ text: line, source: undefined, offset: 0 }),
 );

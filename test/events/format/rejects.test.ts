@@ -272,7 +272,7 @@ const WITH_OPTIONS: readonly Refusal<readonly [log: string, options: LogOptions]
 
 refusals('with options', WITH_OPTIONS, ([log, options]) => reading(options)(log));
 
-test('every code that a run or a log can have occurs here', () => {
+test('every run.* and log.* error code has a test case', () => {
   const codes = [...AS_TEXT, ...AS_JSON, ...LOGGED, ...WITH_OPTIONS].map(([, , code]) => code);
   expect(codesWithoutRow(/^(run|log)\./, codes)).toEqual([]);
 });

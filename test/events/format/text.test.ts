@@ -13,8 +13,8 @@ async function rewritten(text: string): Promise<string> {
   return formatRun(result.run, result.names);
 }
 
-describe('a run as text', () => {
-  test('the example of the notation', async () => {
+describe('the text format for runs', () => {
+  test('parses an example with checkpoints, sends, receives and a crash', async () => {
     expect(await runIn('p0: [] a! b? [] c! x\np1: a? b! c?  # received in time\n')).toStrictEqual({
       events: [
         [
@@ -45,11 +45,11 @@ describe('a run as text', () => {
     'p0 bank: [] a!\np1 10.0.0.1:8080: a?\np2: .\np3 idle:',
     'p0: x!\np1: x? x',
     'p0: α₁! a-b.c!\np1: a-b.c? α₁?',
-  ])('what can be written is written as it was read: %s', async (text) => {
+  ])('a run round-trips unchanged: %s', async (text) => {
     expect(await rewritten(text)).toBe(`sameview/run 1\n${text}\n`);
   });
 
-  test('lines come in any order, and the header, comments and blanks mean nothing', async () => {
+  test('lines may be in any order; the header, comments and whitespace are ignored', async () => {
     expect(
       await rewritten('\ufeff# a run\r\n sameview/run 1\n\n\tp1 :\ta?\r\n  p0:   a!   \n'),
     ).toBe('sameview/run 1\np0: a!\np1: a?\n');
@@ -64,16 +64,16 @@ describe('a run as text', () => {
     expect(await rewritten(text)).toBe(`sameview/run 1\n${written}\n`);
   });
 
-  test('each event has a place', async () => {
+  test('each event records its line and column', async () => {
     const result = await readIn('p0: a!\n  p1:  [] a?\n');
     expect(result.placeOf?.({ process: 1, index: 1 })).toEqual({ line: 2, column: 11 });
   });
 
-  test('names cannot control a terminal', async () => {
+  test('control characters in names are replaced with visible symbols', async () => {
     expect(await rewritten('p0 a\u0007b: [c\u0007d]')).toBe('sameview/run 1\np0 a␇b: [c␇d]\n');
   });
 
-  test('names of processes keep what the notation allows', async () => {
+  test('characters that the notation does not allow in process names are replaced', async () => {
     const events = Array.from({ length: 5 }, () => []);
     const names = [' a:b c ', 'a#b', 'c:', '', 'p4'];
     expect(formatRun({ events, messages: [] }, names)).toBe(
@@ -81,7 +81,7 @@ describe('a run as text', () => {
     );
   });
 
-  test('a message of the protocol keeps its star, and only such a message has one', () => {
+  test('control messages, and only those, are written with a star', () => {
     const message = { from: 0, to: 1, lost: false };
     const messages = [
       { ...message, label: '*a' },
@@ -95,7 +95,7 @@ describe('a run as text', () => {
     );
   });
 
-  test('names that the notation has not, or that are not unique, are replaced', async () => {
+  test('invalid or duplicate message names are replaced', async () => {
     const message = { from: 0, to: 1, lost: false };
     const messages = [
       { ...message, label: 'a b' },
@@ -116,7 +116,7 @@ describe('a run as text', () => {
   });
 });
 
-test('in JSON, names may be left out', async () => {
+test('in JSON, process names are optional', async () => {
   const run = await runIn('p0: a!\np1: a?');
   expect(await readRun([Buffer.from(runToJson(run))])).toEqual({
     kind: 'run',
@@ -146,7 +146,7 @@ law([aCase])('a run is the same with names instead of process numbers', async ({
 
 law([fc.string({ unit: 'grapheme', maxLength: 60 }), fc.constantFrom('p0: ', 'p0: a! ', '')], {
   numRuns: 1000,
-})('any text gets a run or a diagnostic with a place in it', async (text, head) => {
+})('any text gives a valid run or a diagnostic positioned in the text', async (text, head) => {
   const result = await readRun([Buffer.from(head + text)]);
   if (result.kind === 'run') expect(runFault(result.run)).toBeUndefined();
   else expect(result.diagnostic.at!.line).toBeLessThanOrEqual((head + text).split('\n').length);

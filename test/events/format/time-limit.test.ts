@@ -39,11 +39,11 @@ test.each<[string, string, LogOptions, string]>([
   ['the one for crashes', LOG, { crash: slow }, '2:3'],
   ['in a few spans', spans(3, LONG), { checkpoint: slow }, '2:1'],
   ['in many spans', spans(600, LONG), { checkpoint: slow }, '2:1'],
-])('an expression that backtracks is stopped: %s', async (_, log, options, at) => {
+])('a regular expression that backtracks is timed out: %s', async (_, log, options, at) => {
   expect(await told(log, options)).toContain(`${at} log.expression: a regular expression timed`);
 });
 
-test('the limit starts again between events, and each is searched once', () => {
+test('the time limit restarts between events, and each event is searched once', () => {
   vi.restoreAllMocks();
   const searched: number[] = [];
   vi.spyOn(Date, 'now').mockImplementation(() => 60 * searched.length);
@@ -59,7 +59,7 @@ test('no checkpoint is lost between two batches of spans', async () => {
   );
 });
 
-test('no event is lost between two slices of a search', async () => {
+test('no event is lost between two batches of a regular expression search', async () => {
   const log = Array.from({ length: 4100 }, (_, i) => `a {"a":${i + 1}} x`).join('\n');
   vi.restoreAllMocks();
   expect(await told(log, { parser })).toContain('(4100 events)');

@@ -5,7 +5,7 @@ import { PackedExecution } from '../../../src/kernel/model/packed-execution.js';
 import { FAILURES } from '../../../src/lower-bound/failures/failure-kinds.js';
 
 test.each(FAILURES)(
-  'with %s, a click loses a message, a link repeats it, a click undoes it',
+  'with %s, a click drops a message, the URL preserves that, and a second click restores it',
   (failures) => {
     const model = { n: 3, f: 1, rounds: 2, failures };
     const [run, slot] = [

@@ -23,7 +23,7 @@ const run = (text: string) => readRun(text, MODEL) as Execution;
 test.each([
   ['0', ['1', 'nothing', undefined]],
   [undefined, ['0', '1', undefined]],
-])('clicks on the honest message %s go through all others and back', (honest, expected) => {
+])('clicking the honest message %s cycles through all alternatives', (honest, expected) => {
   let choice: string | undefined;
   expect(expected.map(() => (choice = nextChoice(choice, honest, ['0', '1'])))).toEqual(expected);
 });
@@ -38,13 +38,13 @@ test('a process stays Byzantine without forgeries, until it is made correct', ()
   expect(withByzantineToggled(run('0011 p0*1=0 p0*2=1'), 0, MODEL)).toEqual(run('0011'));
 });
 
-test('a crash becomes withheld messages', () => {
+test('in the Byzantine model, a crash is converted into withheld messages', () => {
   const execution = withOnlyForgeries(run('0011 p0@1:p1'), MODEL);
   expect(formatExecution(execution)).toBe('0011 p0*1:p2,p3=nothing p0*2=nothing');
 });
 
 law([fc.oneof(fc.jsonValue(), fc.string({ unit: 'binary' }), fc.constant('a&round=2 +%20#'))])(
-  'a URL keeps any forged message',
+  'any forged message round-trips through the URL',
   (message) => {
     const slot = { from: 0, to: 1, round: 2 };
     const execution = withChoice(run('0011'), slot, writeData(message), MODEL);
@@ -63,7 +63,7 @@ test('the page offers sent and declared messages, and knows the honest ones', ()
 const CLEAN = { n: 4, f: 4, rounds: 2, ...failureFields('clean-crash') };
 
 law([fc.array(fc.tuple(fc.nat(3), fc.nat(2), fc.nat(2)))])(
-  'clicks keep every crash clean',
+  'in the clean-crash model, clicking messages never produces an unclean crash',
   (clicks) => {
     let execution = readRun('0011 p0@1:p2,p3 p1@1', CLEAN) as Execution;
     for (const [from, skip, round] of clicks) {
@@ -77,6 +77,6 @@ law([fc.array(fc.tuple(fc.nat(3), fc.nat(2), fc.nat(2)))])(
   },
 );
 
-test('a typed crash must be clean', () => {
+test('in the clean-crash model, a typed execution with an unclean crash is rejected', () => {
   expect(readRun('0011 p0@1:p1', CLEAN)).toContain('not clean');
 });

@@ -60,7 +60,7 @@ test('with clean crashes, one round ends bivalence', () => {
   expect(valences).toEqual({ along: [[0, 1], [1]], longest: 0 });
 });
 
-test('a search from here keeps the forgeries so far', () => {
+test('a search from the current round keeps the messages forged so far', () => {
   const model = { n: 4, f: 1, rounds: 2, ...failureFields('byzantine') };
   const { place } = runToEnd(QUESTIONS.fromHere(...asking('floodmin', model, '1111 p0*1=1', 1)));
   expect(place?.execution.omissions).toMatchObject([
@@ -69,7 +69,7 @@ test('a search from here keeps the forgeries so far', () => {
   ]);
 });
 
-test.each(['fromHere', 'anywhere'] as const)('%s names the messages that it tried', (search) => {
+test.each(['fromHere', 'anywhere'] as const)('%s says which messages it tried', (search) => {
   const model = { n: 5, f: 1, rounds: 4, ...failureFields('byzantine') };
   const { words } = runToEnd(QUESTIONS[search](...asking('phase-king', model, '00111 p0*', 1)));
   expect(words).toMatch(/^(No execution|Proven).*A message is well-formed if/);
@@ -82,7 +82,7 @@ describe('with signatures', () => {
     return [algorithm, { ...subject, demands: { validity: 'sender' } }, place];
   };
 
-  test('a run with an impossible forgery says so', () => {
+  test('an execution that forges a correct process’s signature is reported as impossible', () => {
     const shown = runToEnd(
       QUESTIONS.run(...signed('dolev-strong', '111 p1*2=[{signer:0,value:0}]')),
     );

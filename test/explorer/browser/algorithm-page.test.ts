@@ -6,7 +6,7 @@ import { sharedChromium, type Visit } from './chromium.js';
 const chromium = sharedChromium();
 const folder = sharedFolder();
 
-test('a reader changes a run of a module, finds a failure, and passes it on', async () => {
+test('a reader edits an execution of a custom algorithm and shares the violation', async () => {
   const name = '</script><!--<script><b>ring';
   writeFileSync(
     `${folder}/mine.ts`,
@@ -70,7 +70,7 @@ test('a reader plays a Byzantine process with the mouse, the keyboard and the me
   expect(await again.text('.outcome')).toBe(await visit.text('.outcome'));
 });
 
-test('the valence follows the round and the crashes, and a phone shows the decisions', async () => {
+test('the valence updates with the round and crashes, and decisions fit on a phone', async () => {
   const line = 'explore --algorithm floodset -n 4 -f 2 --run 0111';
   const visit = await chromium.visit(await chromium.write(line));
   await visit.sees('The initial configuration is bivalent');

@@ -35,7 +35,7 @@ describe('the page of a generated chain', () => {
     expect(await visit.text('.top')).toContain('short chain');
   });
 
-  test('says what can fail, and checks the chain in this model', async () => {
+  test('names the failure model in its heading and checks the chain in that model', async () => {
     const visit = await chromium.explore('-n 4 -f 2 --failures one-per-round');
     expect(await visit.text('h1')).toBe(
       'No algorithm solves consensus in 2 rounds with n=4 processes and up to 2 crashes ' +
@@ -44,7 +44,7 @@ describe('the page of a generated chain', () => {
     await visit.sees('All 148 links were just checked in your browser.');
   });
 
-  test('can be used with the keys alone', async () => {
+  test('can be used with the keyboard alone', async () => {
     const visit = await chromium.explore('-n 4 -f 2');
     const { page } = visit;
     await visit.press('ArrowRight', 'ArrowRight', 'ArrowLeft');
@@ -68,7 +68,7 @@ describe('the page of a generated chain', () => {
     expect(await visit.text('.process-view h3')).toMatch(/^p\d’s view/);
   });
 
-  test('goes back to the place before a jump, but not through every step', async () => {
+  test('the Back button returns to the link before a jump, skipping single steps', async () => {
     const visit = await chromium.explore('-n 3 -f 1');
     await visit.press('ArrowRight', 'ArrowRight', 'End', 'ArrowLeft');
     expect(await visit.title()).toBe('Link 14');
@@ -145,7 +145,7 @@ describe('the page of a generated chain', () => {
     expect(await widest('.changed')).toBeGreaterThanOrEqual(3 * (await widest(':not(.changed)')));
   });
 
-  test('keeps the lines of the outline that a step does not change', async () => {
+  test('does not re-render outline lines that a step leaves unchanged', async () => {
     const visit = await chromium.explore('-n 4 -f 2 #link=40');
     const { page } = visit;
     const current = page.locator('.line[aria-current]');
@@ -157,7 +157,7 @@ describe('the page of a generated chain', () => {
     expect(await current.count()).toBe(1);
   });
 
-  test('plays, and stops at the end', async () => {
+  test('plays the chain automatically and stops at the last link', async () => {
     const visit = await chromium.explore('-n 3 -f 1');
     await visit.page.getByLabel('Speed').selectOption('25/s');
     await visit.page.locator('body').focus();
@@ -166,7 +166,7 @@ describe('the page of a generated chain', () => {
     await visit.page.getByRole('button', { name: 'Play', exact: true }).waitFor();
   });
 
-  test('opens at the place that its address names', async () => {
+  test('opens at the link, process and tab given in the URL', async () => {
     const address = await chromium.write('explore -n 4 -f 2');
     const visit = await chromium.open(`${address}#link=77&process=p3&tab=process`);
     expect(await visit.title()).toBe('Link 77');
@@ -182,7 +182,7 @@ describe('the page of a generated chain', () => {
     expect(await nonsense.title()).toBe('Link 148');
   });
 
-  test('opens and closes the lemmas', async () => {
+  test('expands and collapses lemmas in the outline', async () => {
     const visit = await chromium.explore('-n 4 -f 2');
     const items = visit.page.getByRole('treeitem');
     const before = await items.count();
@@ -195,7 +195,7 @@ describe('the page of a generated chain', () => {
     expect(await visit.title()).toBe('Link 93');
   });
 
-  test('is light or dark like the system, or as its reader chooses', async () => {
+  test('follows the system’s light or dark theme unless the reader chooses one', async () => {
     const address = await chromium.write('explore -n 3 -f 1');
     const paper = () => getComputedStyle(document.body).backgroundColor;
     const visit = await chromium.open(address, { colorScheme: 'dark' });
@@ -209,7 +209,7 @@ describe('the page of a generated chain', () => {
     expect(await visit.page.evaluate(paper)).toBe('rgb(255, 255, 255)');
   });
 
-  test('saves its picture in each format', async () => {
+  test('saves the diagram as SVG, TikZ and PNG', async () => {
     const visit = await chromium.explore('-n 4 -f 1');
     for (const [format, name, start] of [
       ['SVG', 'link-1.svg', /^<svg xmlns=/],
@@ -222,7 +222,7 @@ describe('the page of a generated chain', () => {
       });
   });
 
-  test('folds a pane away, and jumps by its menu', async () => {
+  test('collapses the outline pane and navigates with the "Jump to" menu', async () => {
     const visit = await chromium.explore('-n 3 -f 1');
     await visit.click('Outline');
     expect(await visit.page.getByRole('tree').count()).toBe(0);
@@ -232,7 +232,7 @@ describe('the page of a generated chain', () => {
   });
 
   test.each([360, 1280])(
-    'fits into a window of %d pixels, and axe-core finds no fault',
+    'fits in a window %d pixels wide and has no axe-core accessibility violations',
     async (width) => {
       const address = await chromium.write('explore -n 4 -f 2');
       for (const [hash, colorScheme] of [
@@ -269,7 +269,7 @@ describe('the page of a hundred processes', () => {
   const chain = textbook({ n: 100, f: 98, rounds: 98 });
   const middle = length(chain.derivation) / 2n + 12345n;
 
-  test('goes to the middle at once, and says what it does not draw', async () => {
+  test('jumps straight to the middle of the chain and says what it does not draw', async () => {
     const visit = await chromium.explore('-n 100 -f 98');
     const { page } = visit;
     await visit.jumpTo(String(middle));
@@ -305,7 +305,7 @@ describe('the page of a chain that the user wrote', () => {
   const links = '~p0 0000 p1@2-p3\n~p0 0000 p1@2:p0\n~p3 0000 p1@2\n~p3 0000 p1@1-p2\n';
   const bad = `sameview/chain 1\nn=4 f=2 rounds=2\n\n0000\n${links}`;
 
-  test('opens at the link that does not hold, with the diagnostic', async () => {
+  test('opens at the invalid link and shows the diagnostic', async () => {
     const visit = await chromium.explore('-', { stdin: bad });
     expect(await visit.title()).toBe('Link 4');
     expect(await visit.text('.verdict')).toMatch(
@@ -330,7 +330,7 @@ describe('the page of a chain that the user wrote', () => {
     expect(await visit.title()).toBe('Link 4');
   });
 
-  test('shows which process omits a message, and other values', async () => {
+  test('shows omission failures and non-binary inputs', async () => {
     const model = 'n=4 f=2 rounds=2 failures=general-omission values=3';
     const stdin =
       `sameview/chain 2\n${model}\n\n0120\n~p1 0120 p0!2-p3\n~p1 0120 p3?2-p0\n~p2 0120 ` +

@@ -22,7 +22,7 @@ test.each([
   ['floodset -n 4 -f 2 -r 2', 'Round 2 of 2', 'p3’s round-1 message to p0'],
   ['phase-king -n 4 -f 1 --failures byzantine', 'Round 4 of 4', 'p1’s round-4 message to p3'],
   [`dolev-strong ${SIGNED} -r 2`, 'Round 2 of 2', 'p1’s round-2 message to p3'],
-])('the page of %s opens on the violation, which a phone shows', async (options, round, cause) => {
+])('the page of %s opens with the violation visible on a phone', async (options, round, cause) => {
   const visit = await open(`--algorithm ${options}`);
   expect(await visit.text('h2')).toBe(round);
   const words = await visit.page.locator('.board [role=img]').getAttribute('aria-label');
@@ -59,7 +59,7 @@ test('a URL keeps its round, also if that is the initial state', async () => {
   expect(await visit.text('h2')).toBe('Initial state');
 });
 
-test('a page first says that n is too small for the algorithm', async () => {
+test('the page starts with a warning if n is too small for the algorithm', async () => {
   const visit = await open('--algorithm phase-king -n 4 -f 1 --failures byzantine');
   expect(await visit.text('main > *')).toBe(
     'n=4 is too small for f=1: phase king requires n > 4f.',
@@ -71,7 +71,7 @@ test.each([
   ['phase-king -n 5 -f 2 --failures byzantine', '01011 p1*1:p0=0,p4=nothing'],
   [`dolev-strong ${SIGNED}`, '1000 p0*1:p2=nothing,p3=nothing p1*2:p3=nothing'],
   ['eig-majority -n 4 -f 1 --failures byzantine', '0011 p0*2:p3=[1,1,1]'],
-])('on a phone, labels and handles of %s cover nothing in %s', async (options, run) => {
+])('on a phone, labels and handles of %s overlap nothing in %s', async (options, run) => {
   const visit = await open(['--algorithm', ...options.split(' '), '--run', run]);
   await visit.page.locator('.board .bead, .board text.label').first().waitFor();
   expect(await coverings(visit)).toEqual([]);

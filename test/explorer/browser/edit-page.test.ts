@@ -15,7 +15,7 @@ async function edit(address: string, options: BrowserContextOptions = {}): Promi
 const verdict = ({ page }: Visit, words: string) =>
   page.locator('.edited .verdict', { hasText: words }).waitFor();
 
-test('a chain is edited into a rejection and back', async () => {
+test('an edit that breaks a link is rejected, and reverting it is accepted again', async () => {
   const visit = await edit(`${await chromium.write('explore -n 4 -f 1')}#edit`);
   const { page } = visit;
   await verdict(visit, 'accepted');
@@ -37,7 +37,7 @@ test('the editor opens at the link where the reader was', async () => {
   expect(await visit.text('.cm-activeLine')).toMatch(/^~p1 1000 p0@1 /);
 });
 
-test('the tab has the title of the proof again when the editor is left', async () => {
+test('leaving the editor restores the browser tab’s title', async () => {
   const visit = await chromium.explore('-n 3 -f 1 #link=2');
   const title = await visit.page.title();
   await visit.click('Edit', 'link');
@@ -46,7 +46,7 @@ test('the tab has the title of the proof again when the editor is left', async (
   await expect.poll(() => visit.page.title()).toBe(title);
 });
 
-test('the address holds the text, also one that is not a chain', async () => {
+test('the URL stores the editor’s text, even if it is not a valid chain', async () => {
   const visit = await edit(`${await chromium.write('explore -n 3 -f 1')}#edit`);
   const { page } = visit;
   await page.locator('.cm-line').first().click();
@@ -57,7 +57,7 @@ test('the address holds the text, also one that is not a chain', async () => {
   expect(await copy.text('.cm-line')).toBe('sameview/chain 1x');
 });
 
-test('on a phone the text leaves room for the verdict and the picture', async () => {
+test('on a phone, the editor leaves room for the verdict and the diagram', async () => {
   const address = `${await chromium.write('explore -n 4 -f 2')}#edit`;
   const visit = await edit(address, { viewport: { width: 390, height: 844 } });
   const top = (selector: string) =>

@@ -9,7 +9,7 @@ const chromium = sharedChromium();
 const lesson = async (hash = '#lesson'): Promise<string> =>
   (await chromium.write('explore -n 4 -f 2')) + hash;
 
-test('a trick that is tapped on a phone survives a reload, and is saved and shared', async () => {
+test('a solution entered on a phone survives a reload and can be saved and shared', async () => {
   const phone = { viewport: { width: 390, height: 780 }, hasTouch: true };
   const visit = await chromium.visit(await lesson('#lesson=trick'), phone);
   const { page } = visit;
@@ -119,7 +119,7 @@ test('the keyboard alone plays a scene, and the focus is never lost', async () =
   expect(await visit.text('h1:focus')).toMatch(/^4\. /);
 });
 
-test('a remote control plays the lesson while it is presented', async () => {
+test('a presentation remote’s PageDown key advances the lesson in presenter mode', async () => {
   const visit = await chromium.visit(await lesson('#lesson=validity&present'));
   expect(await visit.page.getByRole('navigation').count()).toBe(0);
   await visit.press('PageDown', 'PageDown', 'PageDown', 'PageDown', 'PageDown');
@@ -129,7 +129,7 @@ test('a remote control plays the lesson while it is presented', async () => {
   expect(await visit.title()).toBe('Link 1');
 });
 
-test('the addresses of the tour and the exercises lead to their successors', async () => {
+test('old URLs of the tour and the exercises redirect to their replacements', async () => {
   const address = await chromium.write('explore --algorithm floodset -n 4 -f 2 -r 2');
   const visit = await chromium.visit(address);
   for (const [hash, words] of [
@@ -148,7 +148,7 @@ test.each([
   ['light', 1280],
   ['dark', 320],
 ] as const)(
-  'axe-core finds no fault in any scene, in %s colours and %d pixels',
+  'axe-core finds no accessibility violation in any scene, in the %s theme at %d pixels',
   async (colorScheme, width) => {
     const viewport = { width, height: 760 };
     const visit = await chromium.visit(await lesson(), {
@@ -174,7 +174,7 @@ test.each([
   },
 );
 
-test('the chosen colours stay on the way to the proof', async () => {
+test('the chosen theme is kept when going from the lesson to the proof', async () => {
   const visit = await chromium.visit(await lesson());
   await visit.click('Colours');
   await visit.click('Full proof', 'link');
@@ -184,7 +184,7 @@ test('the chosen colours stay on the way to the proof', async () => {
   expect(await visit.count('[title="Colours: Dark"]')).toBe(2);
 });
 
-test('a proof that is playing does not change the address of the lesson', async () => {
+test('a proof that is still playing does not change the URL of the lesson', async () => {
   const visit = await chromium.explore('-n 4 -f 2');
   await visit.page.clock.install();
   await visit.press('Space');

@@ -4,7 +4,7 @@ import { sharedChromium } from './chromium.js';
 const chromium = sharedChromium();
 
 describe('the page of a run', () => {
-  test('shows a recovery domino by domino', async () => {
+  test('shows a domino effect one rollback at a time', async () => {
     const visit = await chromium.explore('scenarios/recover-domino/domino.run');
     expect(await visit.title()).toBe('What happened');
     await visit.press('End');
@@ -21,7 +21,7 @@ describe('the page of a run', () => {
     expect(await visit.title()).toMatch(/because it crashed$/);
   });
 
-  test('moves the recovery line, but not for a reader who wants no motion', async () => {
+  test('animates the recovery line unless the reader prefers reduced motion', async () => {
     const run = 'scenarios/recover-domino/domino.run';
     const address = `${await chromium.write(['explore', run])}#link=4`;
     const lines = async (reducedMotion: 'reduce' | 'no-preference'): Promise<readonly string[]> => {
@@ -49,7 +49,7 @@ describe('the page of a run', () => {
     expect((await lines('no-preference')).length).toBeGreaterThan(2);
   });
 
-  test('shows a story of replication step by step, while a grid of slots fills', async () => {
+  test('steps through a replication scenario and fills in the grid of log slots', async () => {
     const visit = await chromium.explore('scenarios/replicate-slides/slides.json');
     expect(await visit.title()).toBe('Before');
     await visit.press('ArrowRight');
@@ -61,7 +61,7 @@ describe('the page of a run', () => {
   });
 });
 
-test('the reader walks from window to window, also on a phone', async () => {
+test('the reader can step through the Byzantine proof’s windows, even on a phone', async () => {
   const address = await chromium.write('explore -n 3 -f 1 --failures lying');
   const visit = await chromium.open(address, { viewport: { width: 360, height: 740 } });
   const lit = async () => (await visit.page.locator('text.process.lit').allTextContents()).join();

@@ -3,8 +3,8 @@ import { sharedChromium } from './chromium.js';
 
 const chromium = sharedChromium();
 
-describe('the tabs about a link', () => {
-  test('show who knows of a difference, the views as trees, and the length in parts', async () => {
+describe('the detail tabs of a link', () => {
+  test('show who notices the change, the views as trees, and the length breakdown', async () => {
     const address = await chromium.write('explore -n 4 -f 2');
     const visit = await chromium.open(`${address}#link=6&tab=who-knows`);
     const { page } = visit;
@@ -26,8 +26,8 @@ describe('the tabs about a link', () => {
   });
 });
 
-describe('the proof in motion', () => {
-  test('moves one picture from link to link, to the end where the decision is wrong', async () => {
+describe('the proof animation', () => {
+  test('animates one diagram from link to link, up to the final wrong decision', async () => {
     const address = `${await chromium.write('explore -n 4 -f 2')}#link=147&tab=motion`;
     const visit = await chromium.open(address);
     const { page } = visit;
@@ -49,7 +49,7 @@ describe('the proof in motion', () => {
   });
 });
 
-test('the saved picture is that of the open tab', async () => {
+test('saving the diagram exports the one in the open tab', async () => {
   const visit = await chromium.explore('-n 4 -f 2 #link=6');
   for (const [name, words] of [
     ['Animation', '2 of 2 crashes'],
@@ -61,7 +61,7 @@ test('the saved picture is that of the open tab', async () => {
 });
 
 describe('the glossary', () => {
-  test('opens by a key, and at a word that is explained where it stands', async () => {
+  test('opens with a keyboard shortcut, or when a term in the text is clicked', async () => {
     const visit = await chromium.visit(`${await chromium.write('explore -n 3 -f 1')}#link=1`);
     const { page } = visit;
     await visit.press('g');

@@ -92,9 +92,9 @@ function played(puzzle: Puzzle, actions: string): Play {
   return new LessonProgress(`${puzzle.name}=${actions}`).play(puzzle);
 }
 
-describe('whatever the reader touches', () => {
+describe('for any sequence of taps in the lesson', () => {
   law([touches], { numRuns: IN_CI ? 200 : 60 })(
-    'the hints lead to the goal, and each sentence is true of its picture',
+    'the hints lead to the goal, and each sentence correctly describes its diagram',
     (picks) => {
       const progress = new LessonProgress();
       for (const puzzle of PUZZLES) {
@@ -116,7 +116,7 @@ describe('whatever the reader touches', () => {
   );
 
   law([touches], { numRuns: IN_CI ? 60 : 20 })(
-    'check accepts the chains that come of it',
+    'the check command accepts the resulting chains',
     async (picks) => {
       const progress = new LessonProgress();
       for (const puzzle of [witness, firstValue, trick]) stumble(progress, puzzle, picks);
@@ -143,7 +143,7 @@ describe('whatever the reader touches', () => {
   );
 });
 
-test('the sentences about a chain of three rounds are true of their pictures', () => {
+test('the sentences about a three-round chain correctly describe their diagrams', () => {
   const visit = (level: ProofLevel): void => {
     expectTrueOf(level.pair(), level.words());
     level.parts.forEach(visit);
@@ -241,7 +241,7 @@ test('a chain ends with its first and last executions side by side', () => {
   expect([ends, between, after.wrong?.demanded]).toEqual([['000', '111'], { links: 15 }, '1']);
 });
 
-test('every earlier scene name and number opens the scene with that content', () => {
+test('every scene name and number from older versions opens the matching scene', () => {
   const released =
     'validity noticed witness first-value contradiction second-round trick shortcut chain ' +
     'third-round break enough generals end';
@@ -267,34 +267,34 @@ test('progress that the 14-scene lesson stored still solves every scene', () => 
   ]);
 });
 
-test('a scene goes on with the message that the reader took away in the one before', () => {
+test('a scene starts with the message that the reader dropped in the previous scene', () => {
   expect(formatExecution(new LessonProgress('witness=011-d2').play(firstValue).run)).toBe(
     '010 p0@1-p1',
   );
 });
 
-test('only the attempt to stop the process that tells ends the scene of the second round', () => {
+test('the second-round scene ends only when the reader tries to stop the relaying process', () => {
   expect(played(secondRound, '021-122').isDone).toBe(false);
   expect(played(secondRound, '021-212').isDone).toBe(true);
 });
 
-test('against three rounds, the hint goes on from the way that the reader chose', () => {
+test('in the three-round scene, the hint continues from the reader’s own moves', () => {
   const play = played(enough, '011-021-312');
   expect(play.words).toContain('p2 reveals it in round 3');
   expect(handleName(enough.hint(play))).toBe('213');
 });
 
-test('undoing back to the start marks the goal again, as its sentence says', () => {
+test('undoing back to the start restores the original task and hint', () => {
   const play = played(trick, '122-031-undo-undo');
   expect([play.words, handleName(trick.hint(play))]).toEqual([trick.task, '031']);
 });
 
-test('a touch after a step that everybody notices takes that step back, and counts', () => {
+test('after a move that every process notices, the next tap replaces that move', () => {
   expect(played(trick, '031-322').moves.map(handleName)).toEqual(['322']);
   expect(played(trick, '031-031').run).toEqual(trick.start);
 });
 
-test.each(PUZZLES)('on a phone the handles of $name are a finger apart', (puzzle) => {
+test.each(PUZZLES)('on a phone, $name’s tap targets are over 40 pixels apart', (puzzle) => {
   const game = new LessonProgress().game(puzzle);
   // The minimum sizes in lesson-pair.css.
   const { n, rounds } = puzzle.model;

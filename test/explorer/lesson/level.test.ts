@@ -48,7 +48,7 @@ test('opening every ≈ gives exactly the links of the chain, under the names in
   }
 });
 
-test('a message takes a sub-proof only if changing it directly leaves no witness', () => {
+test('dropping a message needs a sub-proof only if dropping it directly leaves no witness', () => {
   const messages = within(whole.deeper).filter((it) => 'to' in it.claim && !it.isLink);
   expect(messages.length).toBeGreaterThan(0);
   for (const { first, last, parts } of messages) {

@@ -17,7 +17,7 @@ describe('a decision that is forced along the chain', () => {
     ['1', 'first', '0'],
     ['1', undefined, undefined],
     ['1', 'last', undefined],
-  ] as const)('%s at the end %s: %s', (choice, end, demanded) => {
+  ] as const)('deciding %s at the end "%s" conflicts with: %s', (choice, end, demanded) => {
     const { decisions, wrong } = forcedDecisions(choice, ZEROS, end);
     expect(decisions).toEqual([choice, choice, choice]);
     expect(wrong?.demanded).toBe(demanded);
@@ -42,13 +42,13 @@ describe('the decisions of an algorithm', () => {
     counterexample: { execution: '000', decisions: [], violation: '' },
   };
 
-  test('are those of the sample, or unknown', () => {
+  test('come from the sampled executions, and are unknown elsewhere', () => {
     expect(algorithmDecisions(algorithm, ZEROS, 1n, 0)).toEqual({ decisions: ['0', '0', '0'] });
     expect(algorithmDecisions(algorithm, ZEROS, 2n, 0)).toEqual({ decisions: ['?', '?', '?'] });
     expect(algorithmDecisions(algorithm, ZEROS, 3n, 0)).toEqual({ decisions: ['?', '?', '?'] });
   });
 
-  test('are wrong at the tipping point where a correct process decides otherwise', () => {
+  test('are marked wrong at the tipping point if a correct process disagrees', () => {
     const { decisions, wrong } = algorithmDecisions(algorithm, ZEROS, 4n, 0);
     expect(decisions).toEqual(['0', '1', '0']);
     expect(wrong?.processes).toEqual([1]);
@@ -83,6 +83,6 @@ test.each([
     `${SAME}, so it decides 0 in both. But p3 does not decide in one, which violates termination.`,
   ],
   ['-0-0', '-0-0', `${SAME}, but it never decides, which violates termination.`],
-])('if the processes decide %s and then %s: %s', (before, after, expected) => {
+])('decisions %s and then %s give the conclusion: %s', (before, after, expected) => {
   expect(conclusionOf(before, after)).toBe(expected);
 });

@@ -21,7 +21,7 @@ import { isUp, nestedView } from '../../oracle/views.js';
 
 describe('the spread of a difference', () => {
   law([pairs(smallVariant), fc.nat(4)])(
-    'marks the messages and lines whose process has another view, and no others',
+    'marks exactly the messages and timelines whose process has a different view',
     ({ model, a, b }, asked) => {
       const round = asked % (model.rounds + 1);
       const comparison = compare(model, a, b);
@@ -41,7 +41,7 @@ describe('the spread of a difference', () => {
   );
 
   law([pairs(smallVariant), fc.nat(4)])(
-    'is said to be over only where no other process notices it later',
+    'is described as finished only if no other process notices the difference later',
     ({ model, a, b }, asked) => {
       const round = asked % (model.rounds + 1);
       const words = spreadWords(compare(model, a, b), round);
@@ -50,7 +50,7 @@ describe('the spread of a difference', () => {
     },
   );
 
-  test('is hidden only from a witness', () => {
+  test('is described as hidden only if the link has a witness', () => {
     const model = { n: 4, f: 1, rounds: 2 };
     const link = compare(model, x('0000'), x('0000 p0@2-p3'));
     expect(hidingWords(link)).toBe('In this link, the change stays hidden from p1');
@@ -63,7 +63,7 @@ describe('the spread of a difference', () => {
     expect(leakOf(leaking)).toBeUndefined();
   });
 
-  test('is told in words: which processes notice it, how, and which are silent then', () => {
+  test('is described in words: which processes notice it, how, and which are silent', () => {
     const model = { n: 4, f: 2, rounds: 2 };
     const hidden = compare(model, x('0000 p0@2 p3@2'), x('0000 p0@1-p3 p3@2'));
     expect(spreadWords(hidden, 0)).toBe('At the start, no process can distinguish the executions.');
@@ -78,12 +78,12 @@ describe('the spread of a difference', () => {
   });
 });
 
-describe('a link without what hides its change', () => {
+describe('removing what hides a link’s change', () => {
   test.each([
     { n: 3, f: 1, rounds: 1 },
     { n: 4, f: 2, rounds: 2 },
     { n: 5, f: 2, rounds: 2 },
-  ])('is not a link any more, for every link of the chain of %o', (model) => {
+  ])('leaves no witness, for every link of the chain of %o', (model) => {
     for (const [a, b] of linksOf(model)) {
       const leak = leakOf(compare(model, a, b))!;
       const { model: changed, first, second } = leak.comparison;
@@ -91,7 +91,7 @@ describe('a link without what hides its change', () => {
     }
   });
 
-  test('needs one more round if the last one changes, and otherwise no silent process', () => {
+  test('adds a round if only the last round changes, and otherwise undoes the silencing', () => {
     const model = { n: 4, f: 2, rounds: 2 };
     for (const [a, b] of linksOf(model)) {
       const [before, after] = [a, b].map(({ inputs, crashes }) =>

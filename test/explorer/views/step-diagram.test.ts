@@ -25,7 +25,7 @@ describe('the domino effect step by step', async () => {
   const { subject } = page;
   const { steps, run } = subject;
 
-  test('marks each orphan before its receiver goes back because of it', () => {
+  test('marks each orphan message before its receiver rolls back because of it', () => {
     const falls = steps.flatMap(({ kept }, i) => (isFall(steps[i - 1]?.kept, kept) ? [i] : []));
     expect(falls.length).toBe(10);
     for (const fall of falls.slice(1)) {
@@ -40,7 +40,7 @@ describe('the domino effect step by step', async () => {
     }
   });
 
-  test('moves the recovery line only back, from where it was to where it will be', () => {
+  test('animates the recovery line only backwards, from its old to its new position', () => {
     const [from, to] = [stepDiagram(subject, 2), stepDiagram(subject, 3)];
     const columns = [0, 0.25, 0.5, 0.75, 1].map((share) =>
       sweepingLine(from, to, share).map((spot) => (typeof spot === 'string' ? spot : spot.column)),
@@ -79,7 +79,7 @@ async function pageOf(requests: number) {
 }
 
 law([fc.integer({ min: 1, max: 20 }), fc.nat(), fc.nat()], { numRuns: 100 })(
-  'a part of a run has all events between two steps, and its messages as a whole',
+  'an excerpt of a run has all events between two steps and both ends of each message',
   async (requests, one, other) => {
     const { run, steps } = await pageOf(requests);
     expect(steps.length).toBeGreaterThan(2 * requests);

@@ -7,9 +7,9 @@ import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { pairs, smallVariant } from '../../arbitraries.js';
 import { law } from '../../law.js';
 
-describe('what a process sees in both executions', () => {
+describe('the table of a process’s views in both executions', () => {
   law([pairs(smallVariant), fc.nat(5)])(
-    'is every round once, equal exactly as long as its views are by the slides’ definition',
+    'covers every round once and marks rounds equal exactly while the views are equal',
     ({ model, a, b }, p) => {
       const process = p % model.n;
       const comparison = compare(model, a, b);
@@ -29,7 +29,7 @@ describe('what a process sees in both executions', () => {
   );
 
   law([pairs(smallVariant), fc.nat(5)])(
-    'parts where a sender is heard in only one execution, or tells something else',
+    'diverges where a sender is heard in only one execution or sends a different message',
     ({ model, a, b }, p) => {
       const comparison = compare(model, a, b);
       for (const { status, heard, dead } of viewRows(comparison, p % model.n, model.rounds)) {

@@ -19,7 +19,7 @@ describe('the views of a process as trees', () => {
   );
 
   law([pairs(smallVariant), fc.nat(5), fc.integer({ min: 1, max: 40 })])(
-    'have no more leaves than there is room for, and show a difference unless it is folded',
+    'stay within the leaf limit, and show any difference that is not collapsed',
     ({ model, a, b }, seed, room) => {
       const process = seed % model.n;
       fc.pre(isCorrect(a, process) && isCorrect(b, process));

@@ -7,8 +7,8 @@ import { heard } from '../../../src/kernel/model/view.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { x } from '../../notation.js';
 
-describe('a program that calls the kernel wrongly is not told that something holds', () => {
-  test('inputs that change after they were pushed do not change what the chain leads to', () => {
+describe('misusing the kernel’s API never produces a false verdict', () => {
+  test('mutating the inputs after push() does not change the verdict', () => {
     const inputs: Value[] = [0, 0, 0];
     const checker = new Checker({ n: 3, f: 1, rounds: 1 });
     checker.push(x('000'));
@@ -17,7 +17,7 @@ describe('a program that calls the kernel wrongly is not told that something hol
     expect(checker.verdict()).toMatchObject({ kind: 'accepted', claim: 'similar' });
   });
 
-  test('inputs that change between two executions are not taken for new ones', () => {
+  test('mutating a shared inputs array between pushes does not change the chain’s end', () => {
     const inputs: Value[] = [0, 0];
     const checker = new Checker({ n: 2, f: 0, rounds: 0 });
     for (let i = 0; i < 2; i++) checker.push({ inputs, crashes: [] });
@@ -26,7 +26,7 @@ describe('a program that calls the kernel wrongly is not told that something hol
     expect(checker.verdict()).toMatchObject({ claim: 'similar', end: { inputs: [0, 0] } });
   });
 
-  test('the ends that a verdict names are those that were checked', () => {
+  test('the verdict reports the first and last executions as checked, even if mutated', () => {
     const [reaches, peers] = [[1], [2]];
     const end = {
       inputs: [0, 1, 0, 0],
@@ -44,7 +44,7 @@ describe('a program that calls the kernel wrongly is not told that something hol
     expect(checker.verdict()).toMatchObject({ kind: 'accepted', start: checked, end: checked });
   });
 
-  test('a crash that a caller changes between two pushes is compared as it was read', () => {
+  test('mutating a crash between two pushes does not hide the change from the checker', () => {
     const checker = new Checker({ n: 2, f: 1, rounds: 1 });
     const crash = { process: 0, round: 1, reaches: [1] };
     expect(checker.push({ inputs: [0, 0], crashes: [crash] })).toBeUndefined();
@@ -52,7 +52,7 @@ describe('a program that calls the kernel wrongly is not told that something hol
     expect(checker.push({ inputs: [0, 0], crashes: [crash] })?.fault.code).toBe('link.no-witness');
   });
 
-  test('a crash that a caller moves into a round that is taken is refused as it was read', () => {
+  test('with one crash per round, mutating a pushed crash cannot hide a second crash', () => {
     const checker = new Checker({ n: 4, f: 2, rounds: 2, failures: 'one-per-round' });
     const crash = { process: 0, round: 1, reaches: [] };
     const crashes = [crash];
@@ -65,7 +65,7 @@ describe('a program that calls the kernel wrongly is not told that something hol
     );
   });
 
-  test('a model that changes afterwards does not change what was judged', () => {
+  test('mutating the model after creating the checker does not change the verdict', () => {
     const model = { n: 4, f: 3, rounds: 1 };
     const checker = new Checker(model);
     model.f = 1;
@@ -73,7 +73,7 @@ describe('a program that calls the kernel wrongly is not told that something hol
     expect(checker.verdict()).toMatchObject({ kind: 'accepted', model: { f: 3 } });
   });
 
-  test('an execution that made the checker throw leaves no trace in those after it', () => {
+  test('an execution that made the checker throw does not affect later executions', () => {
     const model = { n: 4, f: 1, rounds: 2 };
     const [reaching, silent] = [x('0000 p0@1-'), x('0000 p0@1')];
     const checker = new Checker(model);
@@ -88,12 +88,12 @@ describe('a program that calls the kernel wrongly is not told that something hol
     expect(checker.push(silent)).toMatchObject({ fault: { code: 'link.no-witness' } });
   });
 
-  test('failures that are no name, but read like one, are no failures of a model', () => {
+  test('a failure model given as an array instead of a string throws a RangeError', () => {
     const failures = ['one-per-round'] as unknown as 'one-per-round';
     expect(() => new Checker({ n: 3, f: 2, rounds: 1, failures })).toThrow(RangeError);
   });
 
-  test('a set of processes that is not an array is not taken for an empty one', () => {
+  test('a set of processes that is not an array throws instead of counting as empty', () => {
     const peers = new Set([1]) as unknown as number[];
     const model = { n: 3, f: 1, rounds: 1, failures: 'send-omission' } as const;
     for (const failing of [
@@ -108,7 +108,7 @@ describe('a program that calls the kernel wrongly is not told that something hol
     }
   });
 
-  test('a crash that made the checker throw leaves no process faulty', () => {
+  test('a malformed crash that made the checker throw does not mark its process faulty', () => {
     const checker = new Checker({ n: 3, f: 1, rounds: 1 });
     const broken = {
       inputs: [0, 0, 0],
@@ -119,7 +119,7 @@ describe('a program that calls the kernel wrongly is not told that something hol
     expect(checker.push(x('000'), 0)).toBeUndefined();
   });
 
-  test('a claim that there is none of is an error', () => {
+  test('an unknown claim throws a RangeError', () => {
     expect(() => new Checker({ n: 3, f: 1, rounds: 1 }, 'bonud' as Claim)).toThrow(
       new RangeError('not a claim: bonud'),
     );
@@ -130,14 +130,14 @@ describe('a program that calls the kernel wrongly is not told that something hol
     { n: 3, f: 4, rounds: 1 },
     { n: 3, f: 1, rounds: 3e9 },
     { n: 2.5, f: 1, rounds: 1 },
-  ])('no model, %j: nothing is compared, checked or seen in it', (model) => {
+  ])('similarity, heard and Checker throw on the invalid model %j', (model) => {
     const execution = x('000');
     expect(() => similarity(model, execution, execution)).toThrow(RangeError);
     expect(() => heard(model, execution, 0)).toThrow(RangeError);
     expect(() => new Checker(model)).toThrow(RangeError);
   });
 
-  test('a process that there is none of sees nothing', () => {
+  test('asking for the view of a process outside the model throws a RangeError', () => {
     expect(() => heard({ n: 3, f: 1, rounds: 1 }, x('000'), 3)).toThrow(
       new RangeError('not a process of the model: p3'),
     );
@@ -149,6 +149,6 @@ test.each([
   { n: 4, f: 1, rounds: 2 },
   { n: 1, f: 0, rounds: 0 },
   { n: 0, f: 0, rounds: 0 },
-])('there is no textbook chain in %j', (model) => {
+])('textbook() throws for the model %j, which has no chain', (model) => {
   expect(() => textbook(model)).toThrow(RangeError);
 });

@@ -25,12 +25,12 @@ const VALID: readonly (readonly [Model, readonly Step[]])[] = [
   { n: 4, f: 2, rounds: 2 },
 ].map((model) => [model, [...stepsFrom(textbook(model))]] as const);
 
-describe.each(CLAIMS)('with claim %s', (claim) => {
+describe.each(CLAIMS)('the checker, with the claim %s,', (claim) => {
   law([fc.constantFrom(...VALID), fc.array(aMutation, { minLength: 1, maxLength: 2 })], {
     numRuns: 1500,
   })(
-    'a valid chain in which a thing or two are changed is judged as by the definitions, ' +
-      'at the same place',
+    'agrees with the reference checker, including the error position, on a valid chain ' +
+      'with one or two mutations',
     ([model, steps], mutations) => {
       const mutant = mutations.reduce(
         (chain, mutation) => (chain.length === 0 ? chain : mutate(model, chain, mutation)),
@@ -43,7 +43,7 @@ describe.each(CLAIMS)('with claim %s', (claim) => {
   );
 
   law([fc.oneof(randomWalks(smallVariant), randomWalks(anyVariant))], { numRuns: 400 })(
-    'random executions, each a change from the one before, are judged as by the definitions',
+    'agrees with the reference checker on random chains that make one change per link',
     ({ model, steps }) => {
       expect(check(model, steps, claim)).toSatisfy((verdict) =>
         isTrue(verdict, judge(model, steps, claim)),
@@ -59,8 +59,8 @@ const someWalk = fc.oneof(
 );
 
 law([someWalk, fc.array(aMutation, { maxLength: 1 })], { numRuns: 400 })(
-  'what a checker has seen before makes no difference: it says of each link what a fresh ' +
-    'one says of a copy',
+  'the checker’s result for each link does not depend on earlier links: it matches a fresh ' +
+    'checker’s result on a copy of that link',
   ({ model, steps }, mutations) => {
     const walk = mutations.reduce((chain, mutation) => mutate(model, chain, mutation), steps);
     fc.pre(walk.length > 1 && walk[0]?.witness === undefined);
@@ -99,7 +99,7 @@ test.each(VALID)(
 
 const model = { n: 3, f: 1, rounds: 1 };
 
-test('a chain whose ends are not α^0 and α^n claims their similarity unless told otherwise', () => {
+test('by default, a chain that does not go from α^0 to α^n claims only similarity', () => {
   const [start, end] = [x('000'), x('000 p0@1-p2')];
   expect(check(model, [link('000'), link('000 p0@1-p2')])).toEqual({
     kind: 'accepted',
@@ -111,7 +111,7 @@ test('a chain whose ends are not α^0 and α^n claims their similarity unless to
   });
 });
 
-test('a chain that has only its start does not end elsewhere, and nothing is before it', () => {
+test('a one-execution chain that claims the bound is rejected with claim.end', () => {
   expect(check(model, [link('000')], 'bound')).toEqual({
     kind: 'rejected',
     fault: { code: 'claim.end', path: [] },
@@ -121,7 +121,7 @@ test('a chain that has only its start does not end elsewhere, and nothing is bef
   });
 });
 
-test('the chain of one execution has no link, and its end is its start', () => {
+test('a one-execution chain is accepted with zero links and the same start and end', () => {
   const start = x('010');
   expect(check(model, [link('010')])).toEqual({
     kind: 'accepted',
@@ -133,7 +133,7 @@ test('the chain of one execution has no link, and its end is its start', () => {
   });
 });
 
-test('the first rejection is final, with the two executions of the link that fails', () => {
+test('the first rejection is final and reports both executions of the invalid link', () => {
   const checker = new Checker(model);
   const [before, execution] = [x('000'), x('111')];
   checker.push(before);
@@ -151,7 +151,7 @@ test('the first rejection is final, with the two executions of the link that fai
   expect(checker.count).toBe(1);
 });
 
-test('to ask for the verdict changes nothing: what is pushed afterwards counts', () => {
+test('calling verdict() has no side effects, so more executions can be pushed', () => {
   const checker = new Checker(model, 'bound');
   expect(checker.verdict()).toMatchObject({ kind: 'rejected', fault: { code: 'chain.empty' } });
   for (const { execution, witness } of stepsFrom(textbook(model))) {
@@ -161,7 +161,7 @@ test('to ask for the verdict changes nothing: what is pushed afterwards counts',
   expect(checker.verdict()).toMatchObject({ kind: 'accepted', claim: 'bound', links: 15 });
 });
 
-test('a crash that is the same object as before is still checked for a second crash', () => {
+test('a process that crashes twice is rejected even if the crash object is reused', () => {
   const crash = { process: 0, round: 1, reaches: [1] };
   const steps = [[crash], [crash], [crash, crash]].map((crashes) => ({
     execution: { inputs: x('000').inputs, crashes },
@@ -174,7 +174,7 @@ test('a crash that is the same object as before is still checked for a second cr
   });
 });
 
-test('a process that crashed in an execution before is correct again where it does not', () => {
+test('a process that crashed in an earlier execution can be a witness in a later link', () => {
   expect(
     check({ n: 3, f: 1, rounds: 1 }, [
       link('000'),
@@ -185,7 +185,7 @@ test('a process that crashed in an execution before is correct again where it do
   ).toMatchObject({ links: 3 });
 });
 
-test('a checker is for a model: it refuses what is none', () => {
+test('the Checker constructor throws on an invalid model', () => {
   expect(() => new Checker({ n: 0, f: 0, rounds: 0 })).toThrow(/model\.processes = 0/);
 });
 

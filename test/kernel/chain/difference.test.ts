@@ -20,14 +20,14 @@ function lowestWitness(model: Model, a: Execution, b: Execution): number | undef
 }
 
 law([pairs(anyVariant)], { numRuns: 500 })(
-  'the witness that is found is the lowest-numbered one of the definition',
+  'the checker finds the lowest-numbered witness that the definition of similarity allows',
   ({ model, a, b }) => {
     expect(lowestWitness(model, a, b)).toBe(witnessesOf(model, a, b)[0]);
   },
 );
 
 test.each([1, 30, 31, 32, 33, 62, 63, 64, 98])(
-  'of 100 processes, those up to p%i miss a message: the next one is the witness',
+  'with 100 processes, if p1 to p%i miss a message, the next process is the witness',
   (last) => {
     const missing = Array.from({ length: last }, (_, i) => `p${i + 1}`).join();
     const zeros = '0'.repeat(100);

@@ -32,8 +32,8 @@ test('the slides’ first link: p0 is faulty, p3 misses a message, p1 and p2 are
 });
 
 test(
-  'a process that is faulty in only one of two executions is no witness, though it saw the ' +
-    'same until it crashed',
+  'a process that is faulty in only one of two executions is not a witness, even if its ' +
+    'views are equal until it crashes',
   () => {
     expect(compare(1, 1, '000', '000 p0@1-').witnesses).toEqual([1, 2]);
     expect(compare(1, 1, '000 p0@1-', '000').witnesses).toEqual([1, 2]);
@@ -48,7 +48,7 @@ test(
   },
 );
 
-test('views differ even if only a message of round 1 that was passed on differs', () => {
+test('views differ when a difference in round 1 is only relayed by other processes', () => {
   // In both, every process hears the same senders in rounds 2 and 3. Only p3 can have heard p0 in
   // round 1; it tells p1, which tells p2.
   const { standings, witnesses } = compare(2, 3, '0000 p0@1:p3 p3@2:p1', '0000 p0@1 p3@2:p1');
@@ -61,18 +61,18 @@ test('views differ even if only a message of round 1 that was passed on differs'
   ]);
 });
 
-test('a difference stays hidden if the only process that knows it falls silent in time', () => {
+test('a difference stays hidden if the only process that knows it crashes in time', () => {
   expect(compare(2, 3, '0000 p0@1:p3 p3@2', '0000 p0@1 p3@2').witnesses).toEqual([1, 2]);
 });
 
-test('a different input is seen by its process, and by every process that it reaches', () => {
+test('a changed input is noticed by its own process and by every process that hears it', () => {
   const { standings, witnesses } = compare(1, 1, '000 p0@1:p1', '100 p0@1:p1');
   expect(witnesses).toEqual([2]);
   expect(standings[0]?.difference).toEqual({ round: 0, cause: { kind: 'input' } });
   expect(standings[1]?.difference).toEqual({ round: 1, cause: { kind: 'told', sender: 0 } });
 });
 
-test('a process that is not heard is not named as the one that tells of a difference', () => {
+test('a difference is never attributed to a sender whose message did not arrive', () => {
   const { standings } = compare(1, 1, '000 p0@1', '101 p0@1');
   expect(standings.map(({ difference }) => difference)).toEqual([
     { round: 0, cause: { kind: 'input' } },
@@ -81,12 +81,12 @@ test('a process that is not heard is not named as the one that tells of a differ
   ]);
 });
 
-test('a crash that reaches all is a crash in the next round that reaches none', () => {
+test('a crash that reaches everyone is similar to a silent crash in the next round', () => {
   expect(compare(1, 2, '000 p0@1-', '000 p0@2').witnesses).toEqual([1, 2]);
   expect(compare(1, 2, '000 p0@1', '000 p0@2').witnesses).toEqual([]);
 });
 
-test('no process sees whether a message reaches a process that has crashed by then', () => {
+test('no process can tell whether a message reached an already crashed process', () => {
   expect(compare(2, 1, '0000 p0@1:p1 p1@1', '0000 p0@1 p1@1').witnesses).toEqual([2, 3]);
   expect(compare(2, 2, '0000 p0@2:p1 p1@1', '0000 p0@2 p1@1').witnesses).toEqual([2, 3]);
   expect(compare(2, 2, '0000 p0@1:p1 p1@2', '0000 p0@1 p1@2').witnesses).toEqual([2, 3]);
@@ -94,14 +94,14 @@ test('no process sees whether a message reaches a process that has crashed by th
 });
 
 test(
-  'equal executions are similar to every correct process, however their crashes are ' +
-    'written down',
+  'equal executions are indistinguishable to every correct process, in whatever order their ' +
+    'crashes are written',
   () => {
     expect(compare(2, 2, '0101 p0@1:p1,p2 p3@2', '0101 p3@2 p0@1:p2,p1').witnesses).toEqual([1, 2]);
   },
 );
 
-test('a process alone sees its own input, and nothing else', () => {
+test('with n=1, the view consists only of the process’s own input', () => {
   expect(compare(1, 1, '0', '0').witnesses).toEqual([0]);
   expect(compare(1, 1, '0', '1').witnesses).toEqual([]);
   expect(compare(1, 1, '0 p0@1', '1 p0@1').witnesses).toEqual([]);
@@ -111,12 +111,12 @@ test('with no rounds every process is a witness if its own input is the same', (
   expect(compare(0, 0, '0011', '0101').witnesses).toEqual([0, 3]);
 });
 
-test('without a process that is correct in both there is no witness', () => {
+test('there is no witness if no process is correct in both executions', () => {
   expect(compare(2, 1, '00 p0@1 p1@1', '00 p0@1 p1@1').witnesses).toEqual([]);
   expect(compare(2, 1, '00 p0@1', '00 p1@1').witnesses).toEqual([]);
 });
 
-test.each([31, 32, 33, 64, 65, 100])('with n = %i the last process is seen like any other', (n) => {
+test.each([31, 32, 33, 64, 65, 100])('with n = %i the last process is compared correctly', (n) => {
   const [zeros, last] = ['0'.repeat(n), n - 1];
   const others = Array.from({ length: n - 1 }, (_, p) => p);
   expect(compare(1, 1, zeros, `${zeros} p0@1-p${last}`).witnesses).toEqual(others.slice(1));
@@ -134,7 +134,7 @@ test.each([31, 32, 33, 64, 65, 100])('with n = %i the last process is seen like 
   expect(compare(1, 2, `${zeros} p0@1:p${last}`, `${zeros} p0@1`).witnesses).toEqual([]);
 });
 
-test('what is no execution is compared with nothing, and the first one is looked at first', () => {
+test('similarity reports an invalid execution, checking the first one first', () => {
   const model = { n: 2, f: 1, rounds: 1 };
   const fault = { code: 'execution.inputs-length', path: ['inputs'], found: 3 };
   expect(similarity(model, x('000'), x('00'))).toEqual({ kind: 'invalid', side: 'first', fault });

@@ -6,7 +6,7 @@ import { check } from './judged.js';
 
 const MODEL = { n: 3, f: 2, rounds: 2 };
 
-describe('of a chain of 3 processes, 2 failures and 2 rounds is rejected', () => {
+describe('with n=3, f=2 and 2 rounds, the checker rejects this faulty chain:', () => {
   test.each<
     [
       title: string,
@@ -55,7 +55,7 @@ test.each<[Fault['code'], string, string, number?]>([
   ['link.witness-faulty', '000', '000 p0@2-', 0],
   ['link.view-differs', '000', '000 p0@2-p2', 2],
   ['link.no-witness', '000', '111'],
-])('%s comes with its reason: the standings of all processes', (code, before, after, witness) => {
+])('%s reports the status of every process', (code, before, after, witness) => {
   const steps = [
     { execution: x(before), witness: undefined },
     { execution: x(after), witness },

@@ -48,14 +48,14 @@ law([anyVariant.chain((model) => anExecution(model).map((a) => ({ model, a })))]
 );
 
 law([strangers(anyVariant)], { numRuns: 300 })(
-  'the witnesses are those of the definition',
+  'on random pairs of executions, the witnesses match the definition of similarity',
   ({ model, a, b }) => {
     expect(witnesses(model, a, b)).toEqual(witnessesOf(model, a, b));
   },
 );
 
 law([neighbours(anyVariant)], { numRuns: 2000 })(
-  'the witnesses are those of the definition where executions nearly agree',
+  'on nearly equal executions, the witnesses match the definition of similarity',
   (pair) => {
     expect(witnesses(pair.model, pair.a, pair.b)).toEqual(witnessesOf(pair.model, pair.a, pair.b));
   },
@@ -74,8 +74,8 @@ law([pairs(smallVariant)], { numRuns: 1000 })(
 );
 
 test(
-  'among all pairs of executions of (3,1,1), and of (2,2,2), the witnesses are those of ' +
-    'the definition',
+  'for all pairs of executions of (3,1,1) and (2,2,2), the witnesses match the definition ' +
+    'of similarity',
   () => {
     for (const model of [
       { n: 3, f: 1, rounds: 1 },
@@ -97,7 +97,7 @@ test(
 const RANGES = [1, 2, 5, 2 ** 53];
 
 law([pairs(smallVariant), fc.nat()], { numRuns: 500 })(
-  'a witness decides alike in both executions, whatever deterministic algorithm runs',
+  'a witness decides the same value in both executions under any deterministic algorithm',
   (pair, seed) => {
     const seen = witnesses(pair.model, pair.a, pair.b);
     for (const range of RANGES)
@@ -106,8 +106,8 @@ law([pairs(smallVariant), fc.nat()], { numRuns: 500 })(
 );
 
 law([pairs(smallVariant), fc.nat()], { numRuns: 500 })(
-  'a process that is correct in both and no witness decides otherwise under an algorithm ' +
-    'that forgets nothing',
+  'under a full-information algorithm, a correct process decides the same value in both ' +
+    'executions exactly if it is a witness',
   (pair, seed) => {
     const correct = allProcesses(pair.model).filter(
       (p) => isCorrect(pair.a, p) && isCorrect(pair.b, p),
@@ -125,7 +125,7 @@ function decidesAlike({ model, a, b }: Pair, p: number, seed: number, range: num
 }
 
 law([pairs(anyVariant)], { numRuns: 1000 })(
-  'the difference of a process is in the first round in which its views differ',
+  'the reported difference is the first round in which a process’s two views differ',
   ({ model, a, b }) => {
     expect(standings(model, a, b).map(({ difference }) => difference?.round)).toEqual(
       firstDifferences(model, a, b),
@@ -134,8 +134,8 @@ law([pairs(anyVariant)], { numRuns: 1000 })(
 );
 
 law([pairs(anyVariant)], { numRuns: 1000 })(
-  'a process is faulty on the side on which it crashes or omits, and a witness if it is ' +
-    'never faulty and sees no difference',
+  'a process is marked faulty in each execution in which it crashes or omits, and is a ' +
+    'witness if it is correct in both and sees no difference',
   (pair) => {
     const { model, a, b } = pair;
     for (const { process, faulty, difference, witness } of standings(model, a, b)) {
@@ -147,7 +147,7 @@ law([pairs(anyVariant)], { numRuns: 1000 })(
 );
 
 law([pairs(anyVariant)], { numRuns: 1000 })(
-  'the cause of a parting is true, and a missing message is named before one that tells otherwise',
+  'the reported cause of a view difference is real, and a missing message takes priority',
   (pair) => {
     const all = standings(pair.model, pair.a, pair.b);
     const views = viewsOfBoth(pair.model, pair.a, pair.b);

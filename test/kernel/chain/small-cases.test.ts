@@ -31,7 +31,7 @@ test.each([
   { n: 2, f: 2, rounds: 2, failures: 'one-per-round' },
   { n: 3, f: 1, rounds: 1, values: 3 },
 ] as const)(
-  'among all pairs of executions of %o the lowest-numbered witness is that of the definition',
+  'for all pairs of executions of %o, the lowest-numbered witness matches the definition',
   (model) => {
     const all = seenIn(model);
     const difference = new Difference(model);

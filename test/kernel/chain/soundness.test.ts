@@ -38,7 +38,7 @@ test.each([
   [3, 1, 2],
   [3, 2, 2],
 ])(
-  'with (n, f, rounds) = (%i,%i,%i), more rounds than min(f, n−2), no chain whatever is ' +
+  'with (n, f, rounds) = (%i,%i,%i), where rounds > min(f, n−2), no chain at all is ' +
     'accepted as a proof of the bound',
   (n, f, rounds) => {
     expect(isBoundAcceptable({ n, f, rounds })).toBe(false);
@@ -46,7 +46,7 @@ test.each([
 );
 
 test.each(['one-per-round', 'send-omission', 'receive-omission', 'general-omission'] as const)(
-  'with %s no more is accepted, and no less: none for (2,1,1), some for (2,1,0)',
+  'with %s, the bound is provable for (n, f, rounds) = (2,1,0) but not for (2,1,1)',
   (failures) => {
     expect(isBoundAcceptable({ n: 2, f: 1, rounds: 1, failures })).toBe(false);
     expect(isBoundAcceptable({ n: 2, f: 1, rounds: 1, failures, values: 3 })).toBe(false);
@@ -55,7 +55,7 @@ test.each(['one-per-round', 'send-omission', 'receive-omission', 'general-omissi
 );
 
 test.each(['one-per-round', 'send-omission', 'receive-omission'] as const)(
-  'with %s some chain is for (3,1,1)',
+  'with %s, some chain proves the bound for (n, f, rounds) = (3,1,1)',
   (failures) => {
     expect(isBoundAcceptable({ n: 3, f: 1, rounds: 1, failures })).toBe(true);
   },
@@ -67,7 +67,7 @@ test.each([
   [3, 2, 1],
   [4, 1, 1],
 ])(
-  'with (n, f, rounds) = (%i,%i,%i), no more rounds than min(f, n−2), some chain is',
+  'with (n, f, rounds) = (%i,%i,%i), where rounds ≤ min(f, n−2), some chain proves the bound',
   (n, f, rounds) => {
     expect(isBoundAcceptable({ n, f, rounds })).toBe(true);
   },

@@ -43,12 +43,12 @@ test.each([
   expect(fault ? `${fault.code} ${fault.at?.line}:${fault.at?.column}` : 'accepted').toBe(expected);
 });
 
-test('a window without doubles proves nothing, even if f = n', () => {
+test('an empty window is rejected as too small, even if f = n', () => {
   const proof = { n: 1, f: 1, doubles: [], windows: [[]] };
   expect(windowProofFault(proof)?.code).toBe('window.too-small');
 });
 
-test.each([-1, 0.5])('%d is not the index of a double', (index) => {
+test.each([-1, 0.5])('a window with the invalid process copy %d is rejected', (index) => {
   const proof = { ...lyingProof({ n: 2, f: 1 })!, windows: [[index]] };
   expect(windowProofFault(proof)?.code).toBe('window.unknown');
 });
@@ -67,7 +67,7 @@ test.each(['hexagon', 'short'] as const)('the %s proof holds exactly for n ≤ 3
     }
 });
 
-test('the kernel and a replay of the windows agree on mutants', () => {
+test('the kernel and a naive replay of the windows agree on mutated Byzantine proofs', () => {
   const random = new Random(Number(process.env['SEED'] ?? 1));
   const verdicts = new Set<string | undefined>();
   for (let i = 0; i < (IN_CI ? 100_000 : 5000); i++) {

@@ -9,8 +9,8 @@ import { isUp, sendersTo } from '../../oracle/views.js';
 law([anyVariant.chain((model) => anExecution(model).map((execution) => ({ model, execution })))], {
   numRuns: 300,
 })(
-  'a process hears those whose messages the definition delivers to it, and none from its ' +
-    'crash on',
+  'a process hears exactly the senders whose messages are delivered to it, and no sender ' +
+    'after it crashes',
   ({ model, execution }) => {
     for (const p of allProcesses(model)) {
       const rounds = Array.from({ length: model.rounds }, (_, i) => i + 1);
@@ -22,7 +22,7 @@ law([anyVariant.chain((model) => anExecution(model).map((execution) => ({ model,
   },
 );
 
-test('which processes p1 hears, round by round, by hand', () => {
+test('heard() lists the senders that p1 hears in each round of a worked example', () => {
   expect(heard({ n: 4, f: 2, rounds: 3 }, x('0000 p0@2-p1 p3@3'), 1)).toEqual([
     [0, 2, 3],
     [2, 3],
@@ -35,7 +35,7 @@ test('which processes p1 hears, round by round, by hand', () => {
   ]);
 });
 
-test('what is no execution has no views', () => {
+test('heard() throws on an invalid execution', () => {
   expect(() => heard({ n: 2, f: 0, rounds: 1 }, x('00 p0@1'), 1)).toThrow(
     'execution.too-many-crashes',
   );

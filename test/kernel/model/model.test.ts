@@ -6,14 +6,14 @@ import {
   modelFault,
 } from '../../../src/kernel/model/model.js';
 
-describe('a model is refused', () => {
+describe('model validation', () => {
   test.each([
     ['n', 'model.processes', [0, 2.5, 1001, Number.NaN]],
     ['f', 'model.faulty', [-1, 4]],
     ['rounds', 'model.rounds', [-1, 1001, 1 / 0]],
     ['values', 'model.values', [1, 11]],
     ['failures', 'model.failures', ['byzantine']],
-  ])('for its %s with %s: %o', (key, code, values) => {
+  ])('rejects an invalid %s with %s: %o', (key, code, values) => {
     for (const found of values)
       expect(modelFault({ n: 3, f: 0, rounds: 0, [key]: found })).toEqual({
         code,
@@ -26,7 +26,7 @@ describe('a model is refused', () => {
     { n: 1, f: 0, rounds: 0 },
     { n: 1, f: 1, rounds: 1 },
     { n: MAX_PROCESSES, f: MAX_PROCESSES, rounds: MAX_ROUNDS },
-  ])('but not $n processes, $f failures and $rounds rounds', (model) => {
+  ])('accepts $n processes, $f failures and $rounds rounds', (model) => {
     expect(modelFault(model)).toBeUndefined();
   });
 });

@@ -11,7 +11,7 @@ import { isCorrect, isDelivered, isUp } from '../../oracle/views.js';
 
 const MODEL = { n: 3, f: 2, rounds: 2 };
 
-describe('an execution of 3 processes, 2 failures and 2 rounds is refused', () => {
+describe('with n=3, f=2 and 2 rounds, an invalid execution is rejected', () => {
   const crash = (change: Partial<Execution['crashes'][number]>): Execution => ({
     inputs: [0, 0, 0],
     crashes: [{ process: 1, round: 1, reaches: [], ...change }],
@@ -41,7 +41,7 @@ describe('an execution of 3 processes, 2 failures and 2 rounds is refused', () =
     expect(faultsOf(MODEL, execution)).toEqual([`${fault.code} ${fault.path.join('/')}`]);
   });
 
-  test('also where it comes later, after its crashes were read in another execution', () => {
+  test('even if some of its crashes were already loaded in earlier executions', () => {
     const pattern = new PackedExecution(MODEL);
     expect(pattern.load(x('000 p0@2-'))).toBeUndefined();
     expect(pattern.load(x('000 p0@2- p1@2-'))).toBeUndefined();
@@ -57,7 +57,7 @@ test('with no rounds no process can crash', () => {
   });
 });
 
-test('where only one process may crash in each round, a second one may not', () => {
+test('the one-per-round model rejects a second crash in the same round', () => {
   const execution = new PackedExecution({ ...MODEL, failures: 'one-per-round' });
   expect(execution.load(x('000 p0@1 p1@2'))).toBeUndefined();
   expect(execution.load(x('000 p0@1 p1@1'))).toEqual({
@@ -68,14 +68,14 @@ test('where only one process may crash in each round, a second one may not', () 
   });
 });
 
-test('α^0 has no omission, whether the list of them is empty or left out', () => {
+test('an execution is α^0 only if its list of omissions is empty or absent', () => {
   const start = x('000');
   expect(isUnanimous(start, 0)).toBe(true);
   expect(isUnanimous({ ...start, omissions: [] }, 0)).toBe(true);
   expect(isUnanimous(x('000 p1!1-'), 0)).toBe(false);
 });
 
-test('a process omits only what the failures of the model allow', () => {
+test('a kind of omission that the failure model does not allow is rejected', () => {
   const execution = new PackedExecution({ ...MODEL, failures: 'send-omission' });
   expect(execution.load(x('000 p0?1-p1'))).toEqual({
     code: 'execution.omission-kind',
@@ -94,7 +94,7 @@ test('a process that omits counts as faulty, like one that crashes', () => {
   });
 });
 
-test('what is said twice is found whatever was loaded before', () => {
+test('a duplicate omission is rejected regardless of the previously loaded execution', () => {
   const pattern = new PackedExecution({ n: 3, f: 2, rounds: 1, failures: 'send-omission' });
   expect(pattern.load(x('000 p1!1-p0'))).toBeUndefined();
   expect(pattern.load(x('000 p0!1-p1 p0!1-p2'))).toMatchObject({
@@ -103,7 +103,7 @@ test('what is said twice is found whatever was loaded before', () => {
   });
 });
 
-test('omissions are over with the execution that has them', () => {
+test('loading a new execution clears the omissions of the previous one', () => {
   const pattern = new PackedExecution({ n: 3, f: 1, rounds: 1, failures: 'send-omission' });
   expect(pattern.load(x('000 p1!1-p0'))).toBeUndefined();
   expect(pattern.hears(0, 1, 1)).toBe(false);
@@ -112,7 +112,7 @@ test('omissions are over with the execution that has them', () => {
   expect(pattern.isFaulty(1)).toBe(false);
 });
 
-test('a process alone may omit to receive in one round, and to send in the next', () => {
+test('with n=1, a process may omit to receive in one round and to send in the next', () => {
   const pattern = new PackedExecution({ n: 1, f: 1, rounds: 2, failures: 'general-omission' });
   const omissions = [
     { process: 0, round: 1, kind: 'receive', peers: [] },
@@ -121,7 +121,7 @@ test('a process alone may omit to receive in one round, and to send in the next'
   expect(pattern.load({ inputs: [0], crashes: [], omissions })).toBeUndefined();
 });
 
-test('a copy says which processes each crash reaches, even if there are many', () => {
+test('copy() preserves the receivers of each crash with more than 32 processes', () => {
   const execution = x(`${'01'.repeat(20)} p1@1:p0,p39 p35@2:p3,p34`);
   const pattern = new PackedExecution({ n: 40, f: 2, rounds: 2 });
   expect(pattern.load(execution)).toBeUndefined();
@@ -136,7 +136,7 @@ const several = pairs(anyVariant).chain(({ model, a, b }) =>
 );
 
 law([several], { numRuns: 300 })(
-  'a pattern is the execution that was loaded last, whatever was loaded before',
+  'a packed execution reflects only the execution that was loaded last',
   ({ model, executions }) => {
     const pattern = new PackedExecution(model);
     const [processes, rounds] = [

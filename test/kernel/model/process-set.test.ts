@@ -7,7 +7,7 @@ const N = 70;
 const someChange = fc.record({ isInsert: fc.boolean(), p: fc.nat(N - 1) });
 
 law([fc.array(someChange, { maxLength: 100 })])(
-  'a process set holds what a set of numbers holds after the same changes',
+  'a process set matches a built-in Set after the same insertions and removals',
   (changes) => {
     const [set, oracle] = [emptySet(N), new Set<number>()];
     for (const { isInsert, p } of changes) {

@@ -89,7 +89,7 @@ function gist(verdict: ProofVerdict): readonly unknown[] {
 }
 
 law([aMutantOf(written), fc.constantFrom(...MODELS)], { numRuns: 4000 })(
-  'the verdict is the same if every case is checked in each round',
+  'checking a lemma once for all rounds gives the same verdict as checking each round',
   (proof, model) => {
     const [one, each] = [resolvedOf(proof), resolvedOf(withRounds(proof))];
     fc.pre(one !== undefined && each !== undefined);
@@ -109,7 +109,7 @@ const silence = await proofOf(
 );
 
 law([aMutantOf([silence.written])], { numRuns: 40 })(
-  'the verdict is right for a chain that is written out over four rounds',
+  'the verdict on a mutated four-round proof matches the verdict on its expanded chain',
   (proof) => {
     const [resolved, model] = [resolvedOf(proof), { n: 6, f: 4, rounds: 4 }];
     fc.pre(resolved !== undefined);
@@ -122,7 +122,7 @@ law([aMutantOf([silence.written])], { numRuns: 40 })(
   },
 );
 
-test('twice as many processes are about four times the steps, not eight', () => {
+test('checking cost is quadratic: doubling n takes about four times as many steps', () => {
   const steps = [20, 40].map((n) => {
     const verdict = check(silence.proof, { n, f: n - 2, rounds: n - 2 });
     return verdict.kind === 'accepted' ? verdict.steps : Number.NaN;

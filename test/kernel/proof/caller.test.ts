@@ -10,8 +10,8 @@ const MODEL = { n: 4, f: 2, rounds: 2 };
 const { proof } = await proofOf(textbookProof(MODEL));
 
 describe(
-  'a program that calls the checker with what no reader gives is not told that something ' +
-    'is proven',
+  'calling the proof checker with input that no parser would produce never gives a false ' +
+    'verdict',
   () => {
     test('a rejection is final: a caller that asks again gets the same answer', () => {
       const checker = new ProofChecker(proof, { n: 4, f: 3, rounds: 3 });
@@ -21,7 +21,7 @@ describe(
       expect(checker.advance()).toBe(verdict);
     });
 
-    test('a proof that needs more steps than the caller allows gets no answer', () => {
+    test('a proof that exceeds the caller’s step limit gets the verdict too-long', () => {
       const kindWith = (most: number): string => {
         const checker = new ProofChecker(proof, MODEL, undefined, most);
         let verdict = checker.advance();
@@ -38,11 +38,11 @@ describe(
       );
     });
 
-    test('what is claimed is one of the claims', () => {
+    test('an unknown claim throws a RangeError', () => {
       expect(() => new ProofChecker(proof, MODEL, 'Bound' as Claim)).toThrow(RangeError);
     });
 
-    test('a lemma names no failing process twice: another one could fail unnoticed', () => {
+    test('a lemma whose start or end lists the same failing process twice throws', () => {
       const silent = silentFrom(0);
       const error = new RangeError('the end of a lemma says twice how a process fails');
       expect(() => check(proofWith({ from: [silent, silent] }), MODEL)).toThrow(error);
@@ -50,8 +50,8 @@ describe(
     });
 
     test(
-      'a lemma speaks of failures of its parameters, which alone mean the same wherever it ' +
-        'is used',
+      'a lemma whose start or end names a process that is not one of its parameters throws ' +
+        'a RangeError',
       () => {
         expect(() => check(proofWith({ to: [silentFrom(1)] }), MODEL)).toThrow(
           new RangeError('the end of a lemma names a process that is not a parameter'),
@@ -62,7 +62,7 @@ describe(
       },
     );
 
-    test('a loop gives a name only to processes that have none', () => {
+    test('a loop over processes that are already bound to a name throws', () => {
       const of = { kind: 'named', processes: [0] } as const;
       const loop = { kind: 'for', name: 'q', of, first: 'lowest', body: [] } as const;
       const theorem = [{ kind: 'let', name: 'p', end: 'lowest', body: [loop] }] as const;
@@ -71,7 +71,7 @@ describe(
       );
     });
 
-    test('no part of a proof can change after another part was checked against it', () => {
+    test('the proof is frozen, so it cannot be mutated while it is being checked', () => {
       const { proof } = structuredClone({ proof: proofWith({}) });
       const checker = new ProofChecker(proof, MODEL);
       checker.advance();
@@ -79,7 +79,7 @@ describe(
       expect(() => Object.assign(proof.theorem[0]!, { kind: 'undo' })).toThrow(TypeError);
     });
 
-    test('a case in which the checker threw does not count as one that holds', () => {
+    test('a lemma case that made the checker throw is not recorded as proven', () => {
       const [lemma] = proof.lemmas;
       const broken = {
         lemmas: [

@@ -55,7 +55,7 @@ function packed(model: Model, execution: Execution): Execution {
 
 const verdictOf = (kind: string): string => (kind === 'accepted' ? 'chain' : 'broken');
 
-test('an accepted proof tells how long the chain of each case is', async () => {
+test('an accepted proof reports the number of links in each lemma case', async () => {
   const model = { n: 4, f: 2, rounds: 2 };
   const verdict = check((await proofOf(textbookProof(model))).proof, model);
   if (verdict.kind !== 'accepted') throw new Error(verdict.kind);
@@ -74,7 +74,7 @@ test('an accepted proof tells how long the chain of each case is', async () => {
   ]);
 });
 
-describe.each(proofs)('$name', ({ name, read }) => {
+describe.each(proofs)('the bundled proof $name', ({ name, read }) => {
   test('is accepted exactly where the bound holds', () => {
     for (let n = 1; n <= 6; n++)
       for (let f = 0; f <= n; f++)
@@ -87,7 +87,7 @@ describe.each(proofs)('$name', ({ name, read }) => {
         }
   });
 
-  test('is no longer than the textbook chain', () => {
+  test('expands to a chain that is no longer than the textbook chain', () => {
     for (const model of provable(9)) {
       const verdict = check(read.proof, model);
       const limit = length(textbook(model).derivation);
@@ -97,7 +97,7 @@ describe.each(proofs)('$name', ({ name, read }) => {
     }
   });
 
-  test('for n=100, f=98 stands for a chain that is too long to walk', () => {
+  test('is accepted for n=100, f=98, where the chain length has over 190 digits', () => {
     const verdict = check(read.proof, { n: 100, f: 98, rounds: 98 }, 'bound');
     if (verdict.kind !== 'accepted') throw new Error(verdict.kind);
     expect(String(verdict.links)).toHaveLength(name === 'shorter.proof' ? 191 : 192);
@@ -105,7 +105,7 @@ describe.each(proofs)('$name', ({ name, read }) => {
 });
 
 describe(
-  'accepted if and only if the chain is one when every lemma is written out, link by link ' +
+  'a proof is accepted if and only if expanding all its lemmas gives a chain that is valid ' +
     'by the definition of a view',
   () => {
     slowTest.each(MODELS)(
@@ -128,7 +128,7 @@ describe(
     );
 
     law([aMutant, fc.constantFrom(...MODELS)], { numRuns: 300 })(
-      'for proofs with several slips',
+      'for proofs with several random mistakes',
       (proof, model) => {
         agree(proof, model);
       },
@@ -289,7 +289,7 @@ const DEAD = page(
   '  hush(p) from round rounds',
 );
 
-describe('lemmas that speak of more than silence', () => {
+describe('a proof is accepted when its lemmas describe failures other than total silence:', () => {
   test.each([
     ['a lemma that starts where one is silent and ends where it is not', SPEAK],
     ['a lemma that names the processes reached', REACH],
@@ -309,7 +309,7 @@ describe('lemmas that speak of more than silence', () => {
   });
 });
 
-test('to those who are silent no message is sent that a lemma speaks of', async () => {
+test('a lemma cannot require that a message reaches an already silent process', async () => {
   const { written, proof } = await proofOf(DEAD);
   for (const rounds of [1, 2]) {
     const model = { n: 5, f: 3, rounds };
@@ -318,7 +318,7 @@ test('to those who are silent no message is sent that a lemma speaks of', async 
   }
 });
 
-test('a proof that leaves a failure behind leads to an execution with that failure', async () => {
+test('a proof that does not undo a failure ends in an execution with that failure', async () => {
   const { proof } = await proofOf(
     'sameview/proof 1\ntheorem:\n  let a be the lowest other\n  let b be the highest other\n' +
       '  remove a→b in round 2\n',
@@ -343,7 +343,7 @@ test('a proof of the bound ends with all inputs 1 and no failures', async () => 
   expect(check(failing.proof, model, 'bound')).toMatchObject({ fault: { code: 'claim.end' } });
 });
 
-test('a lemma that does not hold is not taken for another one with more processes', async () => {
+test('a cached result for one lemma is not reused for a different, invalid lemma', async () => {
   const { proof } = await proofOf(
     page(
       'lemma idle(p) from round k:',
@@ -366,7 +366,7 @@ test('a lemma that does not hold is not taken for another one with more processe
   expect(check(proof, { n: 4, f: 2, rounds: 1 })).toMatchObject({ fault: { code: 'proof.end' } });
 });
 
-test('a statement that looks at many processes counts for more than one step', async () => {
+test('a statement costs one extra step of the step limit per 64 processes', async () => {
   const { proof } = await proofOf('sameview/proof 1\ntheorem:\n  let a be the lowest other\n');
   const stepsWith = (n: number): number => {
     const checker = new ProofChecker(proof, { n, f: 0, rounds: 0 });
@@ -376,7 +376,7 @@ test('a statement that looks at many processes counts for more than one step', a
   expect([1, 63, 64, 128].map(stepsWith)).toEqual([1, 1, 2, 3]);
 });
 
-test('a lemma counts for more than one step if it speaks of many processes', async () => {
+test('a lemma with many process parameters costs more than one step of the limit', async () => {
   const names = ['a', 'b', 'c', 'd', 'e', 'g'];
   const { proof } = await proofOf(
     page(
@@ -396,7 +396,7 @@ test('a lemma counts for more than one step if it speaks of many processes', asy
 test.each([
   ['lowest', 0],
   ['highest', 3],
-])('a loop begins with the %s of the others if it says so', async (first, p) => {
+])('a loop marked "%s first" starts with that process', async (first, p) => {
   const { proof } = await proofOf(
     `sameview/proof 1\ntheorem:\n  for each other p, ${first} first:\n    p proposes 0\n`,
   );
@@ -405,7 +405,7 @@ test.each([
   });
 });
 
-test('a loop that is undone begins with its last process', async () => {
+test('undoing a loop visits its processes in reverse order', async () => {
   const { proof } = await proofOf(
     'sameview/proof 1\ntheorem:\n  undo:\n    for each other p, lowest first:\n' +
       '      p proposes 1\n',
@@ -422,15 +422,15 @@ test.each([
   ['≤', [true, true, false]],
   ['>', [false, false, true]],
   ['≥', [false, true, true]],
-] as const)('1, 2 and 3 %s 2: %j', (relation, answers) => {
+] as const)('comparing 1, 2 and 3 with "%s 2" gives %j', (relation, answers) => {
   expect([1, 2, 3].map((left) => holds(left, relation, 2))).toEqual(answers);
 });
 
-test('the value of a sum is its constant with some numbers added and others subtracted', () => {
+test('a sum evaluates to its constant plus and minus the referenced variables', () => {
   expect(evaluate({ constant: 1, plus: [0, 2], minus: [1] }, [10, 4, 3])).toBe(10);
 });
 
-describe('what no file can hold is the mistake of the caller', () => {
+describe('the checker throws on a malformed proof that no parser would produce:', () => {
   const lemma = {
     name: 'idle',
     processes: ['p', 'q'],
@@ -453,7 +453,7 @@ describe('what no file can hold is the mistake of the caller', () => {
   const run = (statement: Proof<number>['theorem'][number]) =>
     check({ lemmas: [lemma], theorem: [named(statement)] }, { n: 3, f: 1, rounds: 1 });
 
-  test('one process for two parameters, too few of them, an unknown lemma or process', () => {
+  test('a repeated argument, a wrong argument count, or an unknown lemma or process', () => {
     expect(run(use([0, 1])).kind).toBe('accepted');
     for (const [statement, message] of [
       [use([0, 0]), 'the same process for two parameters'],
@@ -465,7 +465,7 @@ describe('what no file can hold is the mistake of the caller', () => {
       expect(() => run(statement)).toThrow(new RangeError(message));
   });
 
-  test('a lemma that flips an input, and a model that is none', () => {
+  test('a lemma that flips an input, or an invalid model', () => {
     const flip = { kind: 'propose', process: 0, value: 1, witness: undefined } as const;
     const theorem = [named(use([0, 1]))];
     expect(() =>

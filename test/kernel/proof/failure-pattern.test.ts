@@ -14,7 +14,7 @@ function patternOf(n: number, rounds: number): FailurePattern {
   return pattern;
 }
 
-test('a difference that one process hears from a crashing one is passed on to all', () => {
+test('a difference that one process hears from a crashing process spreads to everyone', () => {
   const pattern = patternOf(4, 2);
   pattern.set({ process: 0, until: 1, reached: setOf(4, [1]) });
   const differ = setOf(4, [0]);
@@ -22,7 +22,7 @@ test('a difference that one process hears from a crashing one is passed on to al
   expect([0, 1, 2, 3].filter((p) => has(differ, p))).toEqual([0, 1, 2, 3]);
 });
 
-test('with more than 32 processes, reaching the first ones is not reaching all', () => {
+test('with n > 32, a crash that reaches the first 32 processes does not reach everyone', () => {
   const pattern = patternOf(40, 1);
   pattern.set({ process: 0, until: 1, reached: undefined });
   const first = Array.from({ length: 31 }, (_, i) => i + 1);
@@ -32,13 +32,13 @@ test('with more than 32 processes, reaching the first ones is not reaching all',
   expect(pattern.is({ process: 0, until: 1, reached: setOf(40, [...first, 39]) })).toBe(false);
 });
 
-test('no message from a process to itself is missing', () => {
+test('restoring a message from a process to itself fails with proof.not-missing', () => {
   const pattern = patternOf(3, 1);
   pattern.set({ process: 0, until: 1, reached: undefined });
   expect(pattern.restore(0, [0], 1)).toEqual({ code: 'proof.not-missing', processes: [0, 0] });
 });
 
-test('a process that crashes can miss messages of that round, and none of a later one', () => {
+test('messages to a crashed process can be changed in its crash round, but not later', () => {
   const pattern = patternOf(4, 3);
   pattern.set({ process: 1, until: 2, reached: undefined });
   const crashed = { code: 'proof.crashed', processes: [1] };

@@ -38,7 +38,7 @@ const FAULTS: readonly (readonly [
   ['let c be the lowest other', size(2, 1, 1), 'proof.too-few', [], undefined],
 ];
 
-test.each(FAULTS)('%s in %j: %s, with processes %j and number %j', async (...row) => {
+test.each(FAULTS)('"%s" in %j fails with %s, processes %j and number %j', async (...row) => {
   const [statement, model, code, processes, found] = row;
   const { proof } = await proofOf(`sameview/proof 1
 lemma hush(p) from round k:
@@ -65,7 +65,7 @@ theorem:
   expect(check(proof, model)).toMatchObject({ fault: { code, processes, found } });
 });
 
-test('a fault in the theorem is told with the processes that have a name there', async () => {
+test('an error in the theorem reports the processes bound to names at that point', async () => {
   const { proof } = await proofOf(
     'sameview/proof 1\ntheorem:\n  let a be the highest other\n' +
       '  for each other b, lowest first:\n    a proposes 0\n',

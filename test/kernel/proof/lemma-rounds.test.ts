@@ -102,7 +102,7 @@ test.each(LEMMAS)('a lemma that %s holds in round %i, and not in %i', async (...
   expect(await kindWith(wrong, right)).toBe('rejected');
 });
 
-test('a lemma that uses an unknown one is a mistake of the caller', async () => {
+test('a lemma that calls an unknown lemma throws a RangeError', async () => {
   const { proof } = await proofOf(
     'sameview/proof 1\nlemma a(p) from round k:\n  from: nobody fails\n  to: nobody fails\n' +
       '  a(p) from round k+1\ntheorem:\n  let p be the lowest other\n  a(p) from round 1\n',

@@ -288,14 +288,14 @@ const REJECTED: Slips = {
   ],
 };
 
-test('without a slip the page is accepted', async () => {
+test('the unmodified example proof is accepted', async () => {
   expect(await judged('-', [], PAGE)).toMatchObject({ kind: 'accepted', links: 148 });
 });
 
 slips('no proof', PAGE, 'invalid', INVALID);
 slips('rejected', PAGE, 'rejected', REJECTED);
 
-test('every code of proofs has its case', () => {
+test('every proof.* error code has a test case', () => {
   const codes = Object.keys({ ...INVALID, ...REJECTED });
   const elsewhere = ['proof.after-let', 'proof.no-model', 'proof.too-large'];
   expect([...codesWithoutRow(/^proof\./, codes)].sort()).toEqual(elsewhere);
@@ -325,7 +325,7 @@ const IN_JSON: ByCode<readonly [part: string, instead: string, pointer: string]>
   'proof.not-missing': [['"kind":"remove"', '"kind":"restore"', '/lemmas/0/body/0/then/1/body/1']],
 };
 
-test.each(rowsOf(IN_JSON))('in JSON: %s for %j', async (code, [part, instead, pointer]) => {
+test.each(rowsOf(IN_JSON))('JSON proof error %s for %j', async (code, [part, instead, pointer]) => {
   const { written, model } = await proofOf(PAGE);
   const page = JSON.stringify(JSON.parse(writeProofJson(written, model)));
   expect(page).toContain(part);
@@ -346,7 +346,7 @@ test.each([
   ]);
 });
 
-slowTest('the check gives up on a case of five million steps', async () => {
+slowTest('the checker stops with proof.too-large if a case takes five million steps', async () => {
   const page =
     'sameview/proof 1\ntheorem:\n  for each other a, lowest first:\n    for each other ' +
     `b, lowest first:\n${'      if 1 = 1:\n        do nothing\n'.repeat(5)}`;

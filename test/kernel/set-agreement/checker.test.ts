@@ -18,8 +18,8 @@ test.each([
   [4, 1],
   [4, 2],
 ])(
-  'the textbook chain for n=%i in %i rounds is accepted with k=1, each link as its ' +
-    'witness with the next one',
+  'the textbook chain for n=%i in %i rounds is accepted as a proof for k=1 when each pair ' +
+    'of consecutive witnesses forms a simplex',
   (n, rounds) => {
     const model: SetAgreementModel = { n, f: rounds, rounds, agreement: 1 };
     expect(verdictOn(model, fromChain(model))).toMatchObject({ kind: 'accepted' });
@@ -47,7 +47,7 @@ function fromChain(model: SetAgreementModel): readonly Simplex[] {
 
 const GENERATED = simplicesOf(TWO);
 
-test('a simplex that is there twice is as good as none, and three times as good as once', () => {
+test('simplices count modulo 2, so a duplicate cancels out and a third copy restores it', () => {
   const verdicts = GENERATED.map((it, i) => [
     verdictOn(TWO, GENERATED.toSpliced(i, 1)).kind,
     verdictOn(TWO, [...GENERATED, it]).kind,
@@ -68,7 +68,7 @@ test('the order in which a simplex names its processes does not matter', () => {
   expect(verdictOn(TWO, turned)).toEqual(verdictOn(TWO, GENERATED));
 });
 
-test('two processes that do not speak cannot agree: one simplex says so', () => {
+test('one simplex proves that two processes cannot agree in zero rounds', () => {
   const model: SetAgreementModel = { n: 2, f: 0, rounds: 0, agreement: 1 };
   const checker = new SimplicesChecker(model);
   expect(checker.size).toBe(0);
@@ -79,7 +79,7 @@ test('two processes that do not speak cannot agree: one simplex says so', () => 
   expect(checker.verdict()).toEqual(accepted);
 });
 
-test('an execution may have a million messages, and not one round more', () => {
+test('a model with more than a million messages per execution is rejected', () => {
   const model: SetAgreementModel = { n: 100, f: 2, rounds: 100, agreement: 2 };
   expect(setAgreementModelFault(model)).toBeUndefined();
   expect(setAgreementModelFault({ ...model, rounds: 101 })).toEqual({
@@ -89,7 +89,7 @@ test('an execution may have a million messages, and not one round more', () => {
   });
 });
 
-test('faces are told apart by all of their views, whatever numbers these have', () => {
+test('faces are not confused when their view numbers concatenate to the same digits', () => {
   const model: SetAgreementModel = { n: 113, f: 0, rounds: 0, agreement: 2 };
   const inputs = Array.from({ length: 113 }, (_, p) => (p === 112 ? 1 : p === 12 ? 2 : 0));
   const execution = { inputs, crashes: [] };
@@ -103,7 +103,7 @@ test('faces are told apart by all of their views, whatever numbers these have', 
 const LINE: Simplex = { execution: { inputs: [0, 1, 2], crashes: [] }, processes: [0, 1, 2] };
 const NONE: SetAgreementModel = { n: 3, f: 1, rounds: 0, agreement: 2 };
 
-describe('what is wrong is said by its code', () => {
+describe('invalid input to the set agreement checker', () => {
   test.each([
     [[0, 1], '012', { code: 'simplices.process-count', path: ['processes'], found: 2 }],
     [[0, 1, 2, 0], '012', { code: 'simplices.process-count', found: 4 }],
@@ -111,7 +111,7 @@ describe('what is wrong is said by its code', () => {
     [[0, 3, 2], '012', { code: 'simplices.process-range', path: ['processes', 1], found: 3 }],
     [[0, Number.NaN, 2], '012', { code: 'simplices.process-range', path: ['processes', 1] }],
     [[0, 1, 2], '013', { code: 'execution.input-value', path: ['inputs', 2] }],
-  ])('the processes %o in %s', (processes, inputs, fault) => {
+  ])('a simplex with processes %o and inputs %s is rejected', (processes, inputs, fault) => {
     const simplex = { execution: x(inputs), processes };
     const checker = new SimplicesChecker(NONE);
     checker.push(LINE);
@@ -130,7 +130,7 @@ describe('what is wrong is said by its code', () => {
     ]).toEqual([first, first, first]);
   });
 
-  test('a faulty process', () => {
+  test('a simplex that contains a faulty process is rejected', () => {
     const execution = { inputs: [0, 1, 2], crashes: [{ process: 1, round: 1, reaches: [0, 2] }] };
     const checker = new SimplicesChecker({ ...NONE, rounds: 1 });
     expect(checker.push({ execution, processes: [2, 1, 0] })).toMatchObject({
@@ -138,7 +138,7 @@ describe('what is wrong is said by its code', () => {
     });
   });
 
-  test('nothing at all', () => {
+  test('an empty list of simplices is rejected', () => {
     expect(verdictOn(NONE, [])).toEqual({
       kind: 'rejected',
       fault: { code: 'simplices.empty' },
@@ -146,7 +146,7 @@ describe('what is wrong is said by its code', () => {
     });
   });
 
-  test('views that know all values, and no second simplex that has them', () => {
+  test('an interior face that belongs to only one simplex is rejected as open', () => {
     const full: Simplex = { execution: { inputs: [0, 1, 2], crashes: [] }, processes: [0, 1, 2] };
     expect(verdictOn({ ...NONE, rounds: 1 }, [full])).toMatchObject({
       index: 0,
@@ -158,7 +158,7 @@ describe('what is wrong is said by its code', () => {
     });
   });
 
-  test('simplices that never come near 0, or as often as not', () => {
+  test('an even number of boundary views that know only the value 0 is rejected', () => {
     const ones: Simplex = { ...LINE, execution: { inputs: [1, 1, 2], crashes: [] } };
     expect(verdictOn(NONE, [ones])).toEqual({
       kind: 'rejected',
@@ -172,7 +172,7 @@ describe('what is wrong is said by its code', () => {
     });
   });
 
-  test('a model that its caller changes later stays what it was', () => {
+  test('mutating the model after creating the checker does not change the verdict', () => {
     const model: { -readonly [Key in keyof SetAgreementModel]: SetAgreementModel[Key] } = {
       ...NONE,
     };
@@ -182,7 +182,7 @@ describe('what is wrong is said by its code', () => {
     expect(checker.verdict()).toMatchObject({ kind: 'accepted', model: NONE });
   });
 
-  test('a model that is none throws: setAgreementModelFault tells it before', () => {
+  test('the constructor throws a RangeError on an invalid model', () => {
     expect(() => new SimplicesChecker({ ...NONE, agreement: 0 })).toThrow(
       new RangeError('not a model: simplices.agreement = 0'),
     );

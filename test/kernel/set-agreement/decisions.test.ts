@@ -39,19 +39,19 @@ const SMALL: readonly SetAgreementModel[] = [
 ];
 
 test.for(SMALL.map((model) => [nameOf(model), model] as const))(
-  'no way to decide exists for what is generated, says a SAT solver: %s',
+  'a SAT solver confirms that the generated simplices admit no valid decisions: %s',
   ([, model], context) => {
     expect(solved(tool('CaDiCaL', context), simplicesOf(model), model)).toBe(UNSATISFIABLE);
   },
 );
 
-test('without one of its simplices a way exists', (context) => {
+test('removing any one simplex from the proof makes valid decisions possible', (context) => {
   const cadical = tool('CaDiCaL', context);
   const ways = tried([...PROOF.keys()]).map((i) => solved(cadical, PROOF.toSpliced(i, 1), TWO));
   expect(new Set(ways)).toEqual(new Set([SATISFIABLE]));
 });
 
-test('a solver says the same as trying all ways does', (context) => {
+test('the SAT solver agrees with brute force on whether valid decisions exist', (context) => {
   const cadical = tool('CaDiCaL', context);
   const model: SetAgreementModel = { n: 3, f: 1, rounds: 1, agreement: 1 };
   const check = (changed: readonly Simplex[]) => {
@@ -65,7 +65,7 @@ test('a solver says the same as trying all ways does', (context) => {
   fc.assert(fc.property(tampered(simplicesOf(model), model), check), { numRuns: IN_CI ? 60 : 15 });
 });
 
-test('a SAT solver finds no way to decide for anything accepted after changes', (context) => {
+test('a SAT solver finds no valid decisions for any mutated proof that is accepted', (context) => {
   const cadical = tool('CaDiCaL', context);
   const check = (simplices: readonly Simplex[]) => {
     if (verdictOn(TWO, simplices).kind === 'accepted')
@@ -103,14 +103,14 @@ function tornApart(
 }
 
 law([fc.constantFrom(...PROOFS), fc.infiniteStream(fc.nat(9))], { numRuns: 100 })(
-  'however the views decide, an odd number of simplices decide all values',
+  'Sperner’s lemma holds: an odd number of simplices always decide all k+1 values',
   ({ model, simplices }, draws) => {
     expect(tornApart(simplices, model, draws) % 2).toBe(1);
   },
 );
 
 for (const model of largest({ n: 7, f: 4, rounds: 2, agreement: 2 }))
-  law([fc.infiniteStream(fc.nat(9))], { numRuns: 3 })('so it is over two rounds', (draws) => {
+  law([fc.infiniteStream(fc.nat(9))], { numRuns: 3 })('Sperner holds for two rounds', (draws) => {
     expect(tornApart(simplicesOf(model), model, draws) % 2).toBe(1);
   });
 
@@ -119,8 +119,8 @@ const PROOF_AND_CHANGED = fc
   .chain(({ model, simplices }) => fc.tuple(fc.constant(model), tampered(simplices, model)));
 
 law([PROOF_AND_CHANGED, fc.infiniteStream(fc.nat(9))], { numRuns: 400 })(
-  'whatever is accepted after changes, an odd number of simplices decide all values in ' +
-    'it, however the views decide',
+  'in every mutated proof that is accepted, an odd number of simplices decide all k+1 ' +
+    'values, however the views decide',
   ([model, simplices], draws) => {
     if (verdictOn(model, simplices).kind === 'accepted')
       expect(tornApart(simplices, model, draws) % 2).toBe(1);
@@ -135,7 +135,7 @@ law(
   ],
   { numRuns: 100 },
 )(
-  'neither the order of the simplices nor that of their processes counts',
+  'the verdict does not depend on the order of the simplices or of their processes',
   ([simplices, others]) => {
     expect(verdictOn(TWO, others).kind).toBe(verdictOn(TWO, simplices).kind);
   },

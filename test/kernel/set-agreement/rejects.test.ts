@@ -114,7 +114,7 @@ const REJECTED: Slips = {
   ],
 };
 
-test('without a slip the page is accepted', async () => {
+test('the unmodified example file of simplices is accepted', async () => {
   expect(await judged('-', [], PAGE)).toMatchObject({ kind: 'accepted', exit: 0 });
   expect(await judged('-', [], `# by hand\n\n${PAGE.replaceAll('\n', ' \r\n')}`)).toMatchObject({
     kind: 'accepted',
@@ -128,7 +128,7 @@ test('without a slip the page is accepted', async () => {
 slips('not simplices', PAGE, 'invalid', INVALID);
 slips('rejected', PAGE, 'rejected', REJECTED);
 
-test('every code of k-set agreement has its case', () => {
+test('every simplices.* error code has a test case', () => {
   const codes = Object.keys({ ...INVALID, ...REJECTED });
   expect(codesWithoutRow(/^simplices\./, codes)).toEqual(['simplices.too-large']);
 });
@@ -148,7 +148,7 @@ test.each<[what: string, code: Code, stdin: string]>([
   });
 });
 
-test('in JSON there are no simplices, and it is said how to write them', async () => {
+test('simplices in JSON are rejected with a hint to use the text format', async () => {
   const { exit, stdout } = await sameview('check -', { stdin: '{"format":"sameview/simplices"}' });
   expect({ exit, stdout }).toEqual({
     exit: 2,
@@ -168,7 +168,7 @@ test.each<[options: string, told: string]>([
   ['--failures crash', '--failures'],
   ['--strategy short', '--strategy'],
   ['--resume', '--resume'],
-])('check with %s is for other files, and says so', async (options, told) => {
+])('check with %s is a usage error for a file of simplices', async (options, told) => {
   const { exit, stdout, stderr } = await sameview(`check - ${options}`, { stdin: PAGE });
   expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
   expect(stderr).toMatch(/^sameview: usage: /);
@@ -197,13 +197,13 @@ test.each<[options: string, exit: number, told: string]>([
   ['-n 5 -f 2 -r 2 --agreement 2', 2, 'bound.not-provable'],
   ['-n 2 -f 0 --agreement 2', 2, 'bound.not-provable'],
   ['-n 40 -f 20 --agreement 2', 3, 'simplices.too-large'],
-])('generate %s', async (options, exit, told) => {
+])('generate %s fails with an explanation', async (options, exit, told) => {
   const result = await sameview(`generate ${options}`);
   expect(result).toMatchObject({ exit, stdout: '' });
   expect(result.stderr).toContain(told);
 });
 
-test('with --agreement 1 a chain is written', async () => {
+test('generate --agreement 1 writes the ordinary consensus chain', async () => {
   expect(await sameview('generate -n 3 -f 1 --agreement 1')).toEqual(
     await sameview('generate -n 3 -f 1'),
   );

@@ -22,8 +22,8 @@ function numbered(model: Model, executions: readonly Execution[]) {
 }
 
 law([pairs(smallVariant)], { numRuns: 1000 })(
-  'a process that is correct in two executions has the same number in both exactly if it ' +
-    'cannot tell them apart',
+  'a process that is correct in two executions has the same view number in both exactly if ' +
+    'it cannot distinguish them',
   ({ model, a, b }) => {
     const compared = similarity(model, a, b);
     const { numbers } = numbered(model, [a, b]);
@@ -35,7 +35,7 @@ law([pairs(smallVariant)], { numRuns: 1000 })(
 );
 
 law([pairs(smallVariant)], { numRuns: 500 })(
-  'a view is that of its process and knows of whatever came to it, and a crashed one has none',
+  'a view records its process and the inputs it has heard of; a crashed process has no view',
   ({ model, a, b }) => {
     const { views, numbers } = numbered(model, [a, b]);
     for (const [i, execution] of [a, b].entries()) {
@@ -53,7 +53,7 @@ law([pairs(smallVariant)], { numRuns: 500 })(
   },
 );
 
-test('an execution adds no view to itself, and no two processes have the same', () => {
+test('a repeated execution adds no new views, and no two processes share a view', () => {
   const execution: Execution = {
     inputs: [0, 0, 0],
     crashes: [{ process: 2, round: 2, reaches: [0] }],

@@ -17,7 +17,7 @@ function wrongAt(model: Parameters<typeof judge>[0], steps: readonly Step[]): re
 }
 
 law([randomWalks(smallModel)])(
-  'the faults of a chain are those of its links, each judged for itself',
+  'the errors reported for a chain are exactly those of its links checked one by one',
   async ({ model, steps }) => {
     const judgement = await judgeChain([written('chain', { model, steps })], {}, true);
     const wrong = wrongAt(model, steps);
@@ -29,7 +29,7 @@ law([randomWalks(smallModel)])(
 );
 
 law([randomWalks(smallModel)])(
-  'the first fault is the same, whether it goes on or not',
+  'the first error is the same whether or not checking continues after errors',
   async ({ model, steps }) => {
     const bytes = written('ndjson', { model, steps });
     const [first, all] = [await judgeChain([bytes], {}), await judgeChain([bytes], {}, true)];
@@ -38,7 +38,7 @@ law([randomWalks(smallModel)])(
   },
 );
 
-test('a claim is held against the ends, also behind a fault', async () => {
+test('the claim is still checked against the chain’s ends after an invalid link', async () => {
   const chain = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p2 000 p0@1-p2\n';
   const judgement = await judgeChain([Buffer.from(chain)], { claim: 'bound' }, true);
   const codes =
@@ -89,7 +89,7 @@ test('JSON is read past an invalid execution, but not past a malformed one', asy
   });
 });
 
-test('executions that stand before their model are read like all others', async () => {
+test('executions that precede the model in a JSON document are still validated', async () => {
   const head = '"format":"sameview/chain","model":{"n":3,"f":1,"rounds":1},"version":1';
   const text = `{"executions":[{"inputs":"000"},{"inputs":0},{"inputs":1}],${head}}`;
   expect((await faultsOf(text)).faults).toEqual([
@@ -97,7 +97,7 @@ test('executions that stand before their model are read like all others', async 
   ]);
 });
 
-test('an execution with many blanks in it is read like all others', async () => {
+test('a JSON execution padded with 64 KB of whitespace is checked normally', async () => {
   const head = '{"format":"sameview/chain","version":1,"model":{"n":3,"f":1,"rounds":1}';
   const blanks = ' '.repeat(1 << 16);
   const executions = `{"inputs":"000"${blanks}},\n{"inputs":"111","witness":1${blanks}}`;

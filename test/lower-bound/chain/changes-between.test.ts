@@ -7,8 +7,8 @@ import { x } from '../../notation.js';
 import { provable } from './sizes.js';
 
 test.each(provable(4).filter(({ rounds }) => rounds > 0))(
-  'with $n processes and $rounds rounds, a chain that is spelled out is the same chain, ' +
-    'from wherever it is read',
+  'with $n processes and $rounds rounds, a chain rebuilt from its steps equals the ' +
+    'original, by iteration and by index',
   (model) => {
     for (const strategy of Object.values(STRATEGIES)) {
       const steps = [...stepsFrom(strategy(model))];
@@ -20,7 +20,7 @@ test.each(provable(4).filter(({ rounds }) => rounds > 0))(
   },
 );
 
-test('omissions and values are spelled out, forwards and backwards', () => {
+test('a chain built from steps with omissions and three values walks in both directions', () => {
   const model = { n: 3, f: 1, rounds: 2, failures: 'general-omission', values: 3 } as const;
   const written = ['000', '000 p0!2-p1', '000 p0!2 p0?1-p1', '200 p0@2', '100 p0@2 p0!1-p2', '100'];
   const steps = written.map((execution, i) => ({
@@ -38,7 +38,7 @@ test('omissions and values are spelled out, forwards and backwards', () => {
   expect(executions).toEqual(steps.map(({ execution }) => execution).reverse());
 });
 
-test('a chain that is spelled out has a link, and each of its links a witness', () => {
+test('chainFromSteps requires at least one link and a witness for every link', () => {
   const model = { n: 3, f: 1, rounds: 1 };
   const [one, other] = [x('000'), x('000 p0@1-p2')].map((execution) => ({
     execution,

@@ -32,7 +32,7 @@ const trees = [
 ];
 
 describe.each(tried(trees))(
-  'in the whole $strategy tree of $n processes, $f failures and $rounds rounds',
+  'in the $strategy derivation tree for $n processes, $f failures and $rounds rounds',
   ({ strategy, ...model }) => {
     const { derivation } = STRATEGIES[strategy](model);
     const start: State = {
@@ -41,8 +41,8 @@ describe.each(tried(trees))(
     };
 
     test(
-      'every lemma changes what it says, no more and no less, and every change finds what ' +
-        'it takes away',
+      'every lemma makes exactly the changes that it declares, and every change starts from ' +
+        'the state that it expects',
       () => {
         const faults: string[] = [];
         walked(derivation, start, faults);
@@ -50,7 +50,7 @@ describe.each(tried(trees))(
       },
     );
 
-    test('every lemma is as long as its parts together', () => {
+    test('every lemma’s length is the sum of the lengths of its parts', () => {
       const wrong = nodes(derivation).filter(
         (node) =>
           length(node) !== sum(children(node).map(length)) + (node.kind === 'link' ? 1n : 0n),
@@ -58,14 +58,14 @@ describe.each(tried(trees))(
       expect(wrong).toEqual([]);
     });
 
-    test('the links of a part are known before the part is made', () => {
+    test('each part’s length is known without constructing the part', () => {
       const wrong = nodes(derivation).filter((node) =>
         children(node).some((part, i) => linksOf(partsOf(node), i) !== length(part)),
       );
       expect(wrong).toEqual([]);
     });
 
-    test('a lemma that knows what holds before its parts says what they do', () => {
+    test('a lemma’s until(i) equals the net effect of its first i parts', () => {
       const wrong = nodes(derivation).flatMap((node) => {
         if (node.kind !== 'lemma' || node.until === undefined) return [];
         const parts = children(node);
@@ -77,7 +77,7 @@ describe.each(tried(trees))(
       expect(wrong).toEqual([]);
     });
 
-    test('to reverse twice changes nothing', () => {
+    test('reversing a derivation twice gives the original', () => {
       for (const node of nodes(derivation))
         if (JSON.stringify(reverse(reverse(node)), inFull) !== JSON.stringify(node, inFull))
           throw node;
@@ -150,7 +150,7 @@ test.each(provable(5))(
   },
 );
 
-test('what a link changes of omissions is told by the messages that are lost or back', () => {
+test('the title of a link that changes omissions names the lost and restored messages', () => {
   const [from, to] = [x('0000 p0!1-p3'), x('0000 p0!1-p2 p3?2-p1,p2')].map(
     ({ omissions = [] }) => omissions,
   );
@@ -175,7 +175,7 @@ test('what a link changes of omissions is told by the messages that are lost or 
   );
 });
 
-test('a reversal is reached anywhere, like a lemma', () => {
+test('a reversed chain supports random access to every execution', () => {
   const chain = textbook({ n: 4, f: 2, rounds: 2 });
   const back = backwards(chain);
   for (let i = 0n; i <= 148n; i++)
@@ -190,7 +190,7 @@ function backwards(chain: Chain): Chain {
   return { ...chain, start, derivation: reverse(chain.derivation) as Reversal };
 }
 
-test('a reversal takes the last of several changes back first', () => {
+test('reversing a lemma undoes its changes in reverse order', () => {
   const all: Crash = { process: 0, round: 1, reaches: [1, 2] };
   const less: Crash = { process: 0, round: 1, reaches: [1] };
   const crash: Change = {
@@ -216,7 +216,7 @@ test('a reversal takes the last of several changes back first', () => {
   expect(faults).toEqual([]);
 });
 
-test('a change of crash names the receiver whose message it takes away or gives back', () => {
+test('a change to a crash names the receiver whose message is removed or restored', () => {
   for (const node of nodes(textbook({ n: 5, f: 3, rounds: 3 }).derivation)) {
     const change = node.kind === 'link' ? node.changes[0] : undefined;
     if (change?.kind !== 'crash') continue;
@@ -236,7 +236,7 @@ function reachedIn(crash: Crash | undefined, round: number): (q: number) => bool
     (round === crash.round && crash.reaches.includes(q));
 }
 
-test('a derivation is titled by its lemma, or by what its one link changes', () => {
+test('a derivation’s title is its lemma’s name, or the change that its only link makes', () => {
   const [turn] = children(textbook({ n: 4, f: 2, rounds: 2 }).derivation);
   const [silence, flip, undo] = children(turn!);
   expect([turn, silence, flip, undo].map((it) => title(it!))).toEqual([

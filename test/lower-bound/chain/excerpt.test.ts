@@ -19,7 +19,7 @@ const range = fc
 const stepsOf = ({ steps }: Excerpt) =>
   steps.map(({ index, execution, witness }, i) => [index, execution, i === 0 ? 0 : witness]);
 
-law([range])('an excerpt is that part of the whole chain', ([from, to]) => {
+law([range])('an excerpt equals the same slice of the whole chain', ([from, to]) => {
   const { steps } = excerpt(CHAIN, BigInt(from), BigInt(to));
   const part = { ...WHOLE, steps: WHOLE.steps.slice(from, to + 1) };
   expect(stepsOf({ ...WHOLE, steps })).toEqual(stepsOf(part));
@@ -28,7 +28,7 @@ law([range])('an excerpt is that part of the whole chain', ([from, to]) => {
 
 const FILE = written('chain', WHOLE);
 
-law([range])('a file gives the same excerpt as its chain', async ([from, to]) => {
+law([range])('an excerpt read from a file matches the generated one', async ([from, to]) => {
   const read = await readExcerpt([FILE], BigInt(from), BigInt(to), 1000);
   if (read.kind !== 'excerpt') throw new Error(read.kind);
   expect(stepsOf(read.excerpt)).toEqual(stepsOf(excerpt(CHAIN, BigInt(from), BigInt(to))));

@@ -4,7 +4,7 @@ import { type Chain, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { provable } from './sizes.js';
 
-test('the chain of the slides for n = 3, name by name', () => {
+test('for n = 3, the executions have the same names as on the slides', () => {
   const turn = (i: number) => [`α_1^${i}`, `α_2^${i}`, `β_2^${i}`, `β_1^${i}`, `α^${i + 1}`];
   expect(named({ n: 3, rounds: 1 }).map(({ name }) => name)).toEqual([
     'α^0',
@@ -17,7 +17,7 @@ test('the chain of the slides for n = 3, name by name', () => {
 describe.each([3, 4, 5, 6, 7])('in one round among %i processes', (n) => {
   const all = named({ n, rounds: 1 });
 
-  test('every execution is what its name means on the slides', () => {
+  test('each execution matches the slides’ definition of its name', () => {
     for (const { name, execution } of all)
       expect({ name, execution }).toEqual({ name, execution: meant(n, name) });
   });
@@ -42,11 +42,11 @@ function meant(n: number, name: string): Execution {
 describe.each(provable(5))('with $n processes and $rounds rounds', ({ n, rounds }) => {
   const all = named({ n, rounds });
 
-  test('no two executions have one name', () => {
+  test('no two executions have the same name', () => {
     expect(new Set(all.map(({ name }) => name)).size).toBe(all.length);
   });
 
-  test('exactly the executions that are α^i for some i are called that', () => {
+  test('exactly the failure-free executions are named α^i', () => {
     for (const { name, execution } of all) {
       const ones = execution.inputs.filter((input) => input === 1).length;
       expect(name === `α^${ones}`).toBe(execution.crashes.length === 0);
@@ -62,7 +62,7 @@ describe.each(provable(5))('with $n processes and $rounds rounds', ({ n, rounds 
   });
 });
 
-test('with more than one round a name is the way through the lemmas', () => {
+test('with more than one round, an execution’s name is its path through the lemmas', () => {
   const names = named({ n: 4, rounds: 2 }).map(({ name }) => name);
   expect(names.slice(0, 5)).toEqual([
     'α^0',

@@ -17,7 +17,7 @@ law([executions], { numRuns: 500 })(
 );
 
 law([executions], { numRuns: 300 })(
-  'one execution has one notation, in whatever order its crashes and its receivers come',
+  'an execution’s notation does not depend on the order of its crashes and receivers',
   (execution) => {
     const turned = {
       inputs: execution.inputs,
@@ -30,7 +30,7 @@ law([executions], { numRuns: 300 })(
 );
 
 law([executions], { numRuns: 300 })(
-  'the processes a crash reaches are printed in the shorter way, as all but these on a tie',
+  'a crash lists either the reached or the missed processes, whichever is shorter',
   ({ inputs, crashes }) => {
     for (const crash of crashes) {
       const [, sign, list] = /^p\d+@\d+(.?)(.*)$/.exec(
@@ -54,7 +54,7 @@ law([executions], { numRuns: 300 })(
 );
 
 law([executions, fc.constantFrom(' ', '  ', '\t', ' \t '), fc.constantFrom('', ' ', '\t\t')])(
-  'blanks between crashes and at the end mean nothing',
+  'extra whitespace between crashes and at the end is ignored',
   (execution, gap, end) => {
     expect(x(formatExecution(execution).replaceAll(' ', gap) + end)).toEqual(inOrder(execution));
   },
@@ -84,7 +84,7 @@ test.each<[string, string]>([
   expect(formatExecution(x(written))).toBe(printed);
 });
 
-test('an omission names those whom the process does not reach, or does not hear', () => {
+test('an omission is parsed into the processes that are not reached or not heard', () => {
   expect(x('0201 p0!1:p1 p3?2-p0 p2@1')).toEqual({
     inputs: [0, 2, 0, 1],
     crashes: [{ process: 2, round: 1, reaches: [] }],
@@ -95,7 +95,7 @@ test('an omission names those whom the process does not reach, or does not hear'
   });
 });
 
-describe('what is no notation is refused at the column where it ceases to be one', () => {
+describe('a syntax error is reported at the first invalid column', () => {
   test.each<[text: string, column: number, expected: string]>([
     ['', 1, 'the inputs'],
     [' 000', 1, 'the inputs'],
@@ -145,7 +145,7 @@ describe('what is no notation is refused at the column where it ceases to be one
   });
 });
 
-describe('what a notation says that cannot be meant is refused where it stands', () => {
+describe('an impossible list of processes is reported at the offending column', () => {
   test.each<[text: string, column: number, code: string]>([
     ['000 p0!1:p1,p3', 13, 'execution.process-range'],
     ['000 p0!1:p1,p1', 13, 'execution.reached-twice'],
@@ -165,8 +165,8 @@ describe('what a notation says that cannot be meant is refused where it stands',
 });
 
 describe(
-  'what the kernel finds wrong is at the column where it is written, with 3 processes, 1 ' +
-    'general omission failure and 2 rounds',
+  'with n=3, f=1, 2 rounds and general omission, a kernel error is reported at the column ' +
+    'of the offending text',
   () => {
     test.each<[text: string, column: number, code: string]>([
       ['00', 1, 'execution.inputs-length'],
@@ -200,8 +200,8 @@ describe(
 );
 
 test(
-  'what is said of the whole execution, or of something that is not written in it, is ' +
-    'where it begins',
+  'an error about the whole execution, or about a part that is not written, is reported at ' +
+    'the execution’s first column',
   () => {
     const notation = parseExecution('000 p0@1:p1', 7);
     const places = [[], ['inputs'], ['witness'], ['crashes', 1], ['omissions', 0]].map(

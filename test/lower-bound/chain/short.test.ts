@@ -25,7 +25,7 @@ test.each(sizes(8))(
 );
 
 test.each(sizes(9).filter(({ n, f, rounds }) => f < n && rounds > 0))(
-  'one failure more than $f makes no chain of $n processes and $rounds rounds longer',
+  'raising f from $f by one never lengthens the chain for $n processes and $rounds rounds',
   ({ n, f, rounds }) => {
     expect(lengthOf(n, f + 1, rounds)).toBeLessThanOrEqual(lengthOf(n, f, rounds));
   },
@@ -38,7 +38,7 @@ test.each([
   [3, 1, 4, [6n, 6n, 6n, 7n]],
   [4, 1, 5, [6n, 6n]],
   [2, 2, 5, [63n, 99n]],
-])('no chain for f=%i in %i rounds is shorter, from n=%i on', (f, rounds, n, lengths) => {
+])('the chain for f=%i and %i rounds is optimal from n=%i on', (f, rounds, n, lengths) => {
   expect(lengths.map((_, i) => lengthOf(n + i, f, rounds))).toEqual(lengths);
 });
 
@@ -57,8 +57,8 @@ test.each([
 );
 
 test.each(sizes(9).filter(({ f, rounds }) => rounds > 0 && f > 0))(
-  'for $n processes, $f failures and $rounds rounds the sizes of the groups fit, and the ' +
-    'length is that of the formula',
+  'for $n processes, $f failures and $rounds rounds, the group sizes are valid and the ' +
+    'chain length matches the formula',
   ({ n, f, rounds }) => {
     const { sizes: groups, length: links } = bestSplit(n, f, rounds);
     const silent = groups.reduce((sum, size) => sum + size, 0);
@@ -99,12 +99,12 @@ describe('for n = 100 and f = 98', () => {
   });
 
   law([fc.bigInt(1n, links)], { numRuns: 2, examples: [[1n], [links]] })(
-    'links are true wherever one looks',
+    'links at random positions are valid',
     (i) => expectLinksFrom(chain, i - 1n, 1),
   );
 });
 
-test('executions are named by the way through the lemmas', () => {
+test('an execution’s name is its path through the lemmas', () => {
   const names = Array.from(
     { length: 64 },
     (_, i) => new Walk(short({ n: 5, f: 2, rounds: 2 }), BigInt(i)).name,
@@ -118,11 +118,11 @@ test('executions are named by the way through the lemmas', () => {
   expect(names.at(-1)).toBe('α^n');
 });
 
-test('where there is no chain, none is made', () => {
+test('short() throws for a model that has no chain', () => {
   expect(() => short({ n: 3, f: 2, rounds: 2 })).toThrow(RangeError);
 });
 
-test('the table in the docs has the lengths of both chains, none shorter than the shortest', () => {
+test('the docs table gives the correct chain lengths, none below the known minimum', () => {
   const page = readFileSync(new URL('../../../docs/explanation/short.md', import.meta.url), 'utf8');
   const rows = [
     ...page.matchAll(

@@ -24,7 +24,7 @@ const CHAINS = [
 describe.each(CHAINS)('the %s chain', (name, upTo, whole) => {
   const chainOf = STRATEGIES[name];
 
-  test.each(whole)('proves the bound, and is as long as it says: %j', (model) => {
+  test.each(whole)('proves the bound and has its declared length: %j', (model) => {
     const chain = chainOf(model);
     const [start, end] = [x('0'.repeat(model.n)), x('1'.repeat(model.n))];
     const links = Number(length(chain.derivation));
@@ -46,7 +46,7 @@ describe.each(CHAINS)('the %s chain', (name, upTo, whole) => {
     expect(spelled.filter((execution, i) => execution === spelled[i - 1])).toEqual([]);
   });
 
-  test.each(tried(upTo(5)))('has at(i) as the i-th step of its walk: %j', (model) => {
+  test.each(tried(upTo(5)))('gives the same steps by index as by iteration: %j', (model) => {
     const chain = chainOf(model);
     const steps = [...stepsFrom(chain)];
     expect(steps.map((_, i) => at(chain, BigInt(i)))).toEqual(steps);

@@ -12,7 +12,7 @@ import { largest, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { provable } from './sizes.js';
 
-test('more failures than rounds make no other chain', () => {
+test('raising f above the number of rounds does not change the chain', () => {
   const texts = (model: Model) => JSON.stringify([...stepsFrom(textbook(model))]);
   expect(texts({ n: 4, f: 4, rounds: 2 })).toBe(texts({ n: 4, f: 2, rounds: 2 }));
 });
@@ -37,7 +37,7 @@ test.each(LENGTHS)('the chain of %i processes and %i rounds has %i links', (n, r
 });
 
 test.each(provable(9))(
-  'the length for $n processes and $rounds rounds is that of the formula',
+  'the chain length for $n processes and $rounds rounds matches the formula',
   ({ n, rounds }) => {
     expect(lengthOf(n, rounds)).toBe(
       rounds === 0 ? BigInt(n) : BigInt(n) * (2n * formula(n, rounds, 1, 0) + 1n),
@@ -71,7 +71,7 @@ test('for n = 100 and f = 98 the length has 192 digits, or 637 bits, and the end
 law([fc.bigInt(0n, wideLength - 4n)], {
   numRuns: 20,
   examples: [[0n], [123456789012345678901234567890n], [wideLength - 4n]],
-})('for n = 100 and f = 98 the links are true wherever one looks', (from) => {
+})('for n = 100 and f = 98, links at random positions are valid', (from) => {
   expectLinksFrom(wideChain, from, 4);
 });
 
@@ -84,7 +84,7 @@ test.each([
   ['0000 p0@1 p1@1', '0000 p0@1 p1@1'],
   ['0000 p0@2', '0000 p0@2'],
   ['0000 p0@1 p1@2', '0000 p0@1 p1@2'],
-])('%s is written as %s', (written, told) => {
+])('with one crash per round, %s is rewritten as %s', (written, told) => {
   expect(formatExecution(onePerRound(x(written)))).toBe(told);
 });
 
@@ -98,7 +98,7 @@ const SIZES = [
 ] as const;
 
 describe.each(SIZES)('the textbook chain for n=%i, f=%i, %i rounds', (n, f, rounds) => {
-  test('is a chain of the model in which no two processes crash in the same round', () => {
+  test('is valid in the model in which no two processes crash in the same round', () => {
     const model = { n, f, rounds, failures: 'one-per-round' } as const;
     const chain = textbook(model);
     expect(check(model, stepsFrom(chain), 'bound')).toMatchObject({
@@ -108,7 +108,7 @@ describe.each(SIZES)('the textbook chain for n=%i, f=%i, %i rounds', (n, f, roun
     });
   });
 
-  test('looks to every correct process like the one with several crashes a round', () => {
+  test('gives correct processes the same views with one crash per round as with several', () => {
     const model = { n, f, rounds };
     const [plain, told] = [
       new Walk(textbook(model)),
@@ -123,7 +123,7 @@ describe.each(SIZES)('the textbook chain for n=%i, f=%i, %i rounds', (n, f, roun
   });
 });
 
-test('far along a chain too long to walk, every execution is one of the model', () => {
+test('with one crash per round, sampled links of the chain for n=30, f=28 are valid', () => {
   const model = { n: 30, f: 28, rounds: 28, failures: 'one-per-round' } as const;
   const chain = textbook(model);
   for (let part = 1n; part < 40n; part++) {

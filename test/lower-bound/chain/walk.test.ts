@@ -9,7 +9,7 @@ import { provable } from './sizes.js';
 const long = textbook({ n: 7, f: 5, rounds: 5 });
 
 law([fc.bigInt(0n, length(long.derivation) - 50n)], { numRuns: 100 })(
-  'a walk that begins anywhere goes on like any other that comes by',
+  'a walk started at any index matches a walk that reaches that index step by step',
   (i) => {
     const walk = new Walk(long, i);
     for (let j = i; j < i + 50n; j++) {
@@ -22,7 +22,7 @@ law([fc.bigInt(0n, length(long.derivation) - 50n)], { numRuns: 100 })(
 );
 
 test.each(provable(4))(
-  'with $n processes and $rounds rounds, the iteration from any execution is the rest of the whole',
+  'with $n processes and $rounds rounds, iterating from any index gives the rest of the chain',
   (model) => {
     const chain = textbook(model);
     const names = [...namesFrom(chain, 0n)];
@@ -34,7 +34,7 @@ test.each(provable(4))(
   },
 );
 
-test('a walk stays at the end of the chain', () => {
+test('next() at the end of the chain returns undefined and does not move the walk', () => {
   const walk = new Walk(textbook({ n: 3, f: 1, rounds: 1 }), 15n);
   const { current, name } = walk;
   expect([walk.next(), walk.next()]).toEqual([undefined, undefined]);
@@ -42,7 +42,7 @@ test('a walk stays at the end of the chain', () => {
   expect(walk.name).toBe(name);
 });
 
-test('executions share what did not change', () => {
+test('consecutive executions share their unchanged inputs and crash objects', () => {
   const walk = new Walk(textbook({ n: 4, f: 2, rounds: 2 }), 20n);
   const before = walk.current.execution;
   const after = walk.next()!.execution;
@@ -52,7 +52,7 @@ test('executions share what did not change', () => {
   ).toBeGreaterThanOrEqual(before.crashes.length - 1);
 });
 
-test('there is nothing before the start and nothing after the end', () => {
+test('an index before the start or after the end of the chain throws', () => {
   const chain = textbook({ n: 3, f: 1, rounds: 1 });
   expect(() => at(chain, -1n)).toThrow(RangeError);
   expect(() => at(chain, 16n)).toThrow('execution 16 of a chain of 15 links');

@@ -32,7 +32,7 @@ const CASES = PROCESS_FAILURES.flatMap((failures) =>
   SIZES.map((size) => ({ failures, size })),
 ).filter(({ failures, size }) => failures !== 'general-omission' || String(size) !== '2,2,2');
 
-describe.each(CASES)('the kernel and the table: $failures, (n, f, rounds) = $size', (its) => {
+describe.each(CASES)('kernel and failure table for $failures, (n, f, rounds) = $size', (its) => {
   const { failures, size } = its;
   const [n, f, rounds] = size;
   const model: Model = { n, f, rounds, failures };
@@ -50,7 +50,7 @@ describe.each(CASES)('the kernel and the table: $failures, (n, f, rounds) = $siz
     expect(PATTERNS.get(size)!.filter((it) => isAllowed(it) !== byKernel.has(it))).toEqual([]);
   });
 
-  test('let correct processes see the same, whichever way the rounds go', () => {
+  test('give the correct processes the same set of possible views', () => {
     const made = histories(model).map((history) =>
       kind.execution({ inputs: new Array(n).fill(0), rounds: history }),
     );
@@ -86,7 +86,7 @@ function correctViews(execution: Execution, packed: PackedExecution): string {
   return views.map((view, p) => (packed.isFaulty(p) ? '-' : view)).join();
 }
 
-test.each([undefined, { n: 3 }])('a second crash in a round has words with the model %j', (it) => {
+test.each([undefined, { n: 3 }])('a second crash in one round is explained in %j', (it) => {
   const fault = { code: 'execution.crash-round-taken', path: [], process: 1, round: 1 } as const;
   expect(explainExecutionFault(fault, it).message).toContain('at most one process crashes');
 });

@@ -33,13 +33,13 @@ const CASES = SHORTEST.flatMap(([n, f, lengths]) =>
 ).filter(({ model }) => IN_CI || estimate(model, false).states < 25_000);
 
 describe.each(CASES)('message loss with n=$n, f=$f, rounds=$rounds', ({ model, links }) => {
-  test('the graph and a naive search find the same figures, and the known length', () => {
+  test('the graph and a naive search give the same statistics and the known chain length', () => {
     const naive = searchLosses(model);
     expect(naive.shortest).toBe(links);
     expect(runToEnd(survey(model, { eccentricity: true }))).toMatchObject(naive);
   }, 600_000);
 
-  test('there is a chain where the table says so, and both checkers accept the shortest', () => {
+  test('a chain exists exactly where predicted, and both checkers accept the shortest', () => {
     expect(notProvable(model) === undefined).toBe(links !== undefined);
     if (links === undefined) return;
     const steps = runToEnd(shortest(model))!;
@@ -48,14 +48,14 @@ describe.each(CASES)('message loss with n=$n, f=$f, rounds=$rounds', ({ model, l
   });
 });
 
-test('a graph that is too large is refused before any work', () => {
+test('a graph that is too large is rejected before the search starts', () => {
   const search = (limit: number) => survey(lossy(3, 1, 2), { limit });
   const states = 8 + 8 * 7 + 8 * 7 * 7;
   expect(runToEnd(search(states)).components).toBe(8n);
   expect(() => search(states - 1).next()).toThrow(LimitReached);
 });
 
-test('a shortest chain that is too long to keep is refused', () => {
+test('a shortest chain that exceeds the size limit throws LimitReached', () => {
   expect(() => runToEnd(shortest(lossy(2, 1, 4), { limit: 1000 }))).toThrow(LimitReached);
 });
 
@@ -75,7 +75,7 @@ test.each([
   [3, 3],
   [4, 2],
   [6, 2],
-])('the chain for n=%i in %i rounds holds, and a jump ends where a walk does', (n, rounds) => {
+])('the chain for n=%i in %i rounds is valid, and indexing matches iteration', (n, rounds) => {
   const chain = textbook(lossy(n, n - 1, rounds));
   const steps = [...stepsFrom(chain)];
   expect(check(chain.model, steps)).toMatchObject({
@@ -87,7 +87,7 @@ test.each([
 });
 
 law([fc.constantFrom(2, 3, 6, 33), fc.bigInt(0n, 10n ** 80n)])(
-  'any link of 40 rounds holds',
+  'randomly chosen links of a 40-round chain are valid',
   (n, place) => {
     const chain = textbook(lossy(n, n - 1, 40));
     const i = place % length(chain.derivation);
@@ -96,7 +96,7 @@ law([fc.constantFrom(2, 3, 6, 33), fc.bigInt(0n, 10n ** 80n)])(
   },
 );
 
-test('the kernel says of changed chains what a naive checker says', () => {
+test('the kernel agrees with a naive checker on mutated chains', () => {
   const seen = new Set<string>();
   for (const { model, steps } of lossMutants(IN_CI ? 100_000 : 2000)) {
     const verdict = check(model, steps);
@@ -109,7 +109,7 @@ test('the kernel says of changed chains what a naive checker says', () => {
     expect(seen).toContain(it);
 }, 600_000);
 
-test('the table keeps the first f lost messages of each round', () => {
+test('restricting an execution to the model keeps the first f lost messages per round', () => {
   const model = lossy(3, 3, 2);
   expect(failuresOf(model).allowed(x('000 p0/1 p1/1 p2/1 p0/2'), model)).toEqual(
     x('000 p0/1 p1/1-p0 p0/2'),
@@ -122,7 +122,7 @@ test.each([
   "view '01 p0/1' -f 1",
   "similar '00 p0/1' '00 p1/1' -f 1",
   ...['text', 'svg', 'mermaid'].map((it) => `draw -n 3 -f 2 --link 3 --format ${it}`),
-])('%s blames no process', async (line) => {
+])('the output of %s calls no process faulty', async (line) => {
   const { stdout, stderr } = await sameview(`${line} --failures message-loss`);
   expect(stderr).toBe('');
   expect(stdout).not.toMatch(/faulty|omits|p\d (fails|crashes)|undefined/);
@@ -140,11 +140,11 @@ test.each([
   expect(stderr).toContain(words);
 });
 
-test('draw finds the model of lost messages by itself', async () => {
+test('draw infers the message-loss model from the execution’s notation', async () => {
   expect((await sameview("draw '000 p0/2 p1/2'")).stdout).toMatch(/round 2.*ø lost/s);
 });
 
-test('an execution is named by its turn, and by what its link changes', () => {
+test('an execution is named after its α^i or β^i phase and the change its link makes', () => {
   expect([0n, 4n, 5n, 6n, 9n].map((i) => new Walk(textbook(lossy(2, 1, 2)), i).name)).toEqual([
     'α^0',
     'α^0 · lose p0→p1 in round 2',
@@ -154,7 +154,7 @@ test('an execution is named by its turn, and by what its link changes', () => {
   ]);
 });
 
-test('an editor is told that the sender of a lost message is the witness', async () => {
+test('the language server suggests the sender of a lost message as the witness', async () => {
   const editor = await Editor.open('a.chain');
   await editor.write('sameview/chain 2\nn=2 f=1 rounds=1 failures=message-loss\n00\n~p1 00 p0/1\n');
   await editor.askAt('hover', 3, 8);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { executionSummary } from '../../../src/lower-bound/link/execution-summary.js';
 import { x } from '../../notation.js';
 
-test('a short execution is summed up by its notation', () => {
+test('a short execution is summarised by its notation', () => {
   expect(executionSummary(x('0011 p0@1'))).toBe('0011 p0@1');
 });
 
@@ -16,6 +16,6 @@ test.each([
     `02${'1'.repeat(98)} p3@1 p3!1 p4?1-p0`,
     'input 2 for p1, input 1 for p2–p99, 0 for the others; 2 of 100 are faulty',
   ],
-])('a long execution is summed up in words: %#', (notation, summary) => {
+])('a long execution is summarised in words: %#', (notation, summary) => {
   expect(executionSummary(x(notation))).toBe(summary);
 });

@@ -8,9 +8,9 @@ import { law } from '../../law.js';
 import { allProcesses, firstDifferences } from '../../oracle/similar.js';
 import { isDelivered, isOmitted, isUp } from '../../oracle/views.js';
 
-describe('what is said of two executions is true of their views', () => {
+describe('the explanation of a link agrees with the views', () => {
   law([pairs(smallVariant)], { numRuns: 500 })(
-    'each process that sees a difference notices it itself or is told, when its views part',
+    'each process that sees a difference is listed once, with the round and how it learns of it',
     ({ model, a, b }) => {
       const { informed, news } = linkReason(compare(model, a, b));
       const since = new Map([
@@ -30,7 +30,7 @@ describe('what is said of two executions is true of their views', () => {
   );
 
   law([pairs(smallVariant)], { numRuns: 500 })(
-    'no process hears one that is said to be silent, for the reason that is given',
+    'a process described as silent is heard by no process, for the stated reason',
     (pair) => {
       const { informed } = linkReason(compare(pair.model, pair.a, pair.b));
       for (const it of informed) if (it.silence !== undefined) expectSilence(it, pair);

@@ -9,7 +9,7 @@ import { x } from '../../notation.js';
 const words = (first: string, second: string, rounds = 3) =>
   changeSentences(linkReason(compare({ n: 4, f: 4, rounds }, x(first), x(second)))).join(' ');
 
-describe('what is different in the second execution', () => {
+describe('the sentence that describes the change between two executions', () => {
   test.each([
     ['0000', '1000', 'p0 has input 1 instead of 0.'],
     ['0000', '0000 p0@3-p3', 'p0’s round-3 message to p3 is lost.'],
@@ -57,7 +57,7 @@ describe('what is different in the second execution', () => {
     );
   });
 
-  test('of many changes only the first ones are left, with the number of the others', () => {
+  test('a long list of changes is truncated and says how many more there are', () => {
     const omissions = ['p0', 'p1', 'p2'].flatMap((p) =>
       [1, 2, 3].flatMap((round) => [`${p}!${round}`, `${p}?${round}`]),
     );
@@ -88,7 +88,7 @@ describe('what is different in the second execution', () => {
 const ONE_CHANGE =
   /^(No.*|p\d(’s round-\d message to p\d (is lost|gets through again)| has input 1 .* 0))\.$/;
 
-describe('which processes notice it, and why no other does', () => {
+describe('the sentence that says which processes notice a change, and why others do not', () => {
   test.each([
     ['0000', '0000 p0@3-p3', 'Only p3 notices it, but no round is left to pass it on.'],
     [

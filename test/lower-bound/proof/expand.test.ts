@@ -40,7 +40,7 @@ const MODELS: readonly Model[] = [
 ];
 
 test.each(MODELS)(
-  'whatever proof is accepted, the kernel accepts its chain link by link: n=$n f=$f rounds=$rounds',
+  'the kernel accepts the expanded chain of every accepted proof: n=$n f=$f rounds=$rounds',
   (model) => {
     let count = 0;
     for (const { proof, resolved } of accepted) {
@@ -61,7 +61,7 @@ test.each(MODELS)(
   },
 );
 
-test('a lemma for any stretch of a chain leaves the chain as it is', () => {
+test('extracting any range of a chain into a lemma leaves the expanded chain unchanged', () => {
   const model = { n: 5, f: 3, rounds: 2 };
   const chain = [...stepsFrom(chainOf(silentReceiver.proof, model))];
   // The second half undoes the first one. It cannot be written message by message.
@@ -86,8 +86,8 @@ test('a lemma for any stretch of a chain leaves the chain as it is', () => {
   );
 });
 
-describe.each(proofs)('$name', ({ read }) => {
-  test('stands for a chain of the bound, as long as the checker says', () => {
+describe.each(proofs)('the bundled proof $name', ({ read }) => {
+  test('expands to a chain that proves the bound and has the reported length', () => {
     for (const model of provable(5)) {
       const verdict = check(read.proof, model);
       const walked = checkChain(model, stepsFrom(chainOf(read.proof, model)), 'bound');
@@ -97,13 +97,13 @@ describe.each(proofs)('$name', ({ read }) => {
     }
   });
 
-  test('at any place is what the walk comes to', () => {
+  test('gives the same steps by index as by iteration', () => {
     const chain = chainOf(read.proof, { n: 4, f: 2, rounds: 2 });
     let i = 0n;
     for (const step of stepsFrom(chain)) expect(at(chain, i++)).toEqual(step);
   });
 
-  test('is reached anywhere for n=30, f=28', () => {
+  test('has valid links at random positions for n=30, f=28', () => {
     const model = { n: 30, f: 28, rounds: 28 };
     const chain = chainOf(read.proof, model);
     fc.assert(
@@ -116,8 +116,8 @@ describe.each(proofs)('$name', ({ read }) => {
 });
 
 test(
-  "the textbook's proof stands for the textbook chain, execution by execution and witness " +
-    'by witness',
+  'the textbook proof expands to the textbook chain, with the same executions and the same ' +
+    'witnesses',
   () => {
     const { read } = proofs.find(({ name }) => name === 'textbook')!;
     for (const model of provable(5)) {
@@ -131,7 +131,7 @@ test(
   },
 );
 
-test('an execution is named by the way through the lemmas', () => {
+test('an execution’s name is its path through the lemmas', () => {
   const { read } = proofs.find(({ name }) => name === 'textbook')!;
   const walk = new Walk(chainOf(read.proof, { n: 4, f: 2, rounds: 2 }));
   const names = Array.from({ length: 8 }, () => {

@@ -20,7 +20,7 @@ function unfit(rounds: number, one: Execution, other: Execution): readonly numbe
   );
 }
 
-test.each(MODELS)('a staircase has as few steps as the chain of %j allows', (model) => {
+test.each(MODELS)('coarsening the chain of %j gives the fewest possible steps', (model) => {
   const chain = textbook(model);
   const executions = [...stepsFrom(chain)].map(({ execution }) => execution);
   for (let most = model.f + 1; most < model.n; most++) {

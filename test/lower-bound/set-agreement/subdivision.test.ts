@@ -5,7 +5,7 @@ import { hasNoDecision } from '../../kernel/set-agreement/no-decision.js';
 import { simplicesOf, verdictOn } from '../../kernel/set-agreement/simplices.js';
 import { slowTest } from '../../law.js';
 
-describe('what is generated is accepted', () => {
+describe('the kernel accepts the generated simplices', () => {
   slowTest.each<[number, number, number, number]>([
     [3, 0, 0, 2],
     [5, 1, 0, 4],
@@ -28,7 +28,7 @@ describe('what is generated is accepted', () => {
     });
   });
 
-  test('with omissions, too, as those who omit may crash', () => {
+  test('with general omission failures, which include crashes', () => {
     const model: SetAgreementModel = {
       n: 5,
       f: 2,
@@ -40,7 +40,7 @@ describe('what is generated is accepted', () => {
   });
 });
 
-test('no decision exists for what is accepted, as trying all of them shows', () => {
+test('brute force confirms that the generated simplices admit no valid decisions', () => {
   for (const model of [
     { n: 3, f: 0, rounds: 0, agreement: 2 },
     { n: 3, f: 1, rounds: 1, agreement: 1 },

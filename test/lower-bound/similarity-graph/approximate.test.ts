@@ -44,7 +44,7 @@ test.each<Model>([
   { n: 3, f: 2, rounds: 1, failures: 'general-omission' },
   { n: 3, f: 2, rounds: 1, failures: 'message-loss' },
   { n: 2, f: 2, rounds: 2, failures: 'message-loss' },
-])('the shortest chain between unanimous executions is the naive one: %j', (model) => {
+])('the shortest chain between unanimous executions matches a naive search: %j', (model) => {
   const links = naiveLinks(model);
   for (const options of [{}, { isRenamed: false, eccentricity: true }])
     expect(runToEnd(survey(model, options)).shortestUnanimous).toBe(links);

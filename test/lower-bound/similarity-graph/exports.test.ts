@@ -22,8 +22,8 @@ const small = { n: 3, f: 1, rounds: 1 };
 const graph = runToEnd(similarityGraph(small));
 const drawn = runToEnd(outline(graph, { isRenamed: true }));
 
-describe('an outline', () => {
-  test('without renaming has a node per facet, and an edge where the oracle sees a witness', () => {
+describe('the exported graph', () => {
+  test('without renaming has a node per facet and an edge wherever there is a witness', () => {
     const { nodes, edges } = runToEnd(outline(graph, { isRenamed: false }));
     const executions = nodes.map(({ execution }) => x(execution));
     const expected = executions.flatMap((a, from) =>
@@ -35,7 +35,7 @@ describe('an outline', () => {
     expect(edges).toEqual(expected);
   });
 
-  test('up to renaming stands for every facet, and has the distances of the facets', () => {
+  test('up to renaming represents every facet and preserves the distances', () => {
     const { nodes, edges, chain } = drawn;
     expect(nodes).toHaveLength(21);
     expect(nodes.reduce((sum, { facets }) => sum + facets, 0)).toBe(92);
@@ -44,7 +44,7 @@ describe('an outline', () => {
       expect(Math.abs(nodes[from]!.distance! - nodes[to]!.distance!)).toBeLessThan(2);
   });
 
-  test('may be of the component of α^0 alone', () => {
+  test('can be restricted to the component of α^0', () => {
     const apart = runToEnd(similarityGraph({ n: 3, f: 2, rounds: 2 }));
     const [whole, own] = [false, true].map((isOwnOnly) =>
       runToEnd(outline(apart, { isRenamed: false, isOwnOnly })),
@@ -54,7 +54,7 @@ describe('an outline', () => {
     expect(whole!.chain).toEqual([]);
   });
 
-  test('gives up where there are more edges than allowed', () => {
+  test('throws LimitReached if there are too many edges', () => {
     expect(() => runToEnd(outline(graph, { isRenamed: false, limit: 10 }))).toThrow(LimitReached);
   });
 });
@@ -91,7 +91,7 @@ test('CSV has a line per node, and both ends of every edge', () => {
   );
 });
 
-describe('the rule that the components give', () => {
+describe('the decision rule derived from the graph’s components', () => {
   const folder = sharedFolder();
 
   const APART = [

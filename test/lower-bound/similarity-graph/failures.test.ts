@@ -71,16 +71,16 @@ const NAMED = MODELS.map((model) => [nameOf(model), model] as const);
 describe.each(tried(NAMED))('the similarity graph of %s', (_, model) => {
   const figures = failingFigures(model);
 
-  test('that lists every facet has the figures that brute force finds', () => {
+  test('has the same statistics as a brute-force search when every facet is listed', () => {
     expect(plain(listed(model))).toEqual(figures);
   });
 
-  test('is surveyed with the same figures', () => {
+  test('has the same statistics when computed by survey()', () => {
     const found = runToEnd(survey(model, { eccentricity: true }));
     expect(plain(found)).toEqual(figures);
   });
 
-  test('connects the ends exactly where the theorem holds', () => {
+  test('connects α^0 and α^n exactly where the lower bound holds', () => {
     const isProvable = model.rounds === 0 || notProvable(model) === undefined;
     expect(figures.shortest !== undefined).toBe(isProvable && model.n > 1);
   });
@@ -92,13 +92,13 @@ test('pseudospheres and the list of facets agree on two rounds of general omissi
 });
 
 test.each(tried(NAMED.filter(([, { n, values }]) => n < 4 && values === 2)))(
-  'no chain is shorter where every two executions of %s are compared',
+  'the shortest chain length for %s matches a pairwise comparison of all executions',
   (_, model) => {
     expect(runToEnd(survey(model)).shortest).toBe(shortestAmongFacets(model));
   },
 );
 
-describe.each(tried(PROCESS_FAILURES))('a shortest chain despite %s', (failures) => {
+describe.each(tried(PROCESS_FAILURES))('a shortest chain with %s failures', (failures) => {
   test.each([
     [3, 1, 0, 2, 2],
     [3, 1, 1, 2, 8],
@@ -107,7 +107,7 @@ describe.each(tried(PROCESS_FAILURES))('a shortest chain despite %s', (failures)
     [4, 1, 1, 3, 9],
     [4, 2, 2, 3, LENGTHS_OF_4_2_2[failures]],
   ])(
-    'of (%i,%i,%i) with %i values is accepted, and has no needless execution or failure',
+    'for (%i,%i,%i) with %i values is accepted and has no redundant execution or failure',
     (n, f, rounds, values, length) => {
       const model: Model = { n, f, rounds, failures, values };
       const chain = runToEnd(shortest(model))!;
@@ -127,7 +127,7 @@ describe.each(
 )('an execution of %s', (_, model) => {
   const graph = runToEnd(similarityGraph(model));
 
-  test('that stands for a facet is accepted by the kernel, and has that facet', () => {
+  test('that represents a facet is accepted by the kernel and maps back to that facet', () => {
     const pattern = new PackedExecution(model);
     for (let facet = 0; facet < graph.facetCount; facet++) {
       const execution = executionWith(graph, facet);
@@ -149,7 +149,7 @@ describe.each(
   });
 });
 
-describe('the rule that the components give', () => {
+describe('the decision rule derived from the graph’s components', () => {
   const folder = sharedFolder();
 
   const solvable = NAMED.filter(([, model]) => model.n > 1 && notProvable(model) !== undefined);
@@ -178,8 +178,8 @@ describe('the rule that the components give', () => {
 });
 
 test(
-  'a process that omitted to receive also crashes in the end only if another one misses its ' +
-    'message',
+  'a process with a receive omission is also given a crash only if another process misses ' +
+    'its message',
   () => {
     const { execution } = failuresOf({ n: 3, f: 1, rounds: 2, failures: 'receive-omission' });
     const deaf = { faulty: 0b001, heard: [0b001, 0b111, 0b111] };
@@ -190,7 +190,7 @@ test(
   },
 );
 
-test('a shortest chain takes no more memory where there are more values', () => {
+test('finding a shortest chain needs no more memory with more input values', () => {
   for (const failures of PROCESS_FAILURES) {
     const model = { n: 4, f: 2, rounds: 1, failures };
     const [few, many] = [2, 10].map((values) =>
@@ -200,7 +200,7 @@ test('a shortest chain takes no more memory where there are more values', () => 
   }
 });
 
-test('more states than are allowed are given up, and far too many before any work', () => {
+test('a survey stops at the state limit, and does not start if far above the limit', () => {
   const model = { n: 4, f: 2, rounds: 2, failures: 'general-omission' } as const;
   for (const limit of [10, 60_000, 100_000])
     expect(() => runToEnd(survey(model, { limit }))).toThrow(LimitReached);

@@ -12,13 +12,13 @@ test.each([
   { n: 4, f: 2, rounds: 2 },
   { n: 5, f: 2, rounds: 2 },
   { n: 4, f: 3, rounds: 3 },
-])('pseudospheres and states up to renaming give the same figures for crashes: %j', (model) => {
+])('pseudospheres and states up to renaming give the same statistics for crashes: %j', (model) => {
   const { kept: _, ...figures } = runToEnd(surveyPseudospheres(model, true, 1e6));
   expect(runToEnd(survey(model, { eccentricity: true }))).toMatchObject(figures);
 });
 
 test.each(PROCESS_FAILURES.filter((it) => it !== 'crash'))(
-  'the estimate for %s is never too low, and at most a fifth too high',
+  'the estimated state count for %s is never too low, and at most 20 percent too high',
   (failures) => {
     const model = { n: 4, f: 2, rounds: 2, failures };
     const { states } = runToEnd(survey(model)).kept;
@@ -27,7 +27,7 @@ test.each(PROCESS_FAILURES.filter((it) => it !== 'crash'))(
   },
 );
 
-test('a union may have more facets than 32 bits can count', () => {
+test('a union of pseudospheres may have more facets than fit in 32 bits', () => {
   // With a single value there is one vector of inputs, not 4,096.
   const model = { n: 12, f: 4, rounds: 1, failures: 'send-omission', values: 1 } as const;
   const found = runToEnd(pseudospheresOf(model, 1e6));

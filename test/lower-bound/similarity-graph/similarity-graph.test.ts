@@ -32,7 +32,7 @@ describe.each(MODELS)(
     const graph = runToEnd(similarityGraph(model));
     const distances = distancesFrom(graph, graph.zero);
 
-    test('has the figures that brute force finds', () => {
+    test('has the same statistics as a brute-force search', () => {
       expect(plain(listed(model))).toMatchObject(figuresOf(model));
     });
 

@@ -51,8 +51,8 @@ const folder = sharedFolder();
 const formulaOf = (model: Model): string => [...dimacs(runToEnd(similarityGraph(model)))].join('');
 
 test.for(MODELS.map((model) => [modelText(model), model] as const))(
-  'the formula for %s is unsatisfiable exactly if a chain connects the ends, and the ' +
-    'proof of that holds',
+  'the formula for %s is unsatisfiable exactly if a chain connects α^0 and α^n, and the ' +
+    'solver’s DRAT proof is valid',
   ([name, model], context) => {
     const [cadical, minisat] = [tool('CaDiCaL', context), tool('MiniSat', context)];
     const formula = formulaOf(model);
@@ -66,7 +66,7 @@ test.for(MODELS.map((model) => [modelText(model), model] as const))(
   },
 );
 
-test('the comments say whose view each variable is', () => {
+test('the DIMACS comments say which process’s view each variable represents', () => {
   const lines = formulaOf({ n: 3, f: 1, rounds: 1 }).split('\n');
   const variables = lines.flatMap((line) => /^c (\d+) is p\d in [01]{3}/.exec(line)?.[1] ?? []);
   expect(variables).toEqual(Array.from({ length: 48 }, (_, v) => String(v + 1)));
@@ -98,7 +98,7 @@ test('a solver finds an algorithm where there is one, also for three values', (c
   expect(decided).toEqual(Array.from({ length: 24 }, (_, view) => view));
 });
 
-test('the oracle sees through a proof that is none', () => {
+test('the reference DRAT checker rejects an invalid unsatisfiability proof', () => {
   const formula = parseDimacs('c a circle\np cnf 2 3\n1 2 0\n-1 2 0\n-2 1 0\n');
   expect(isRefutedBy(formula, '2 0\n0\n')).toBe(false);
   expect(isRefutedBy(formula, '2 0\n')).toBe(false);

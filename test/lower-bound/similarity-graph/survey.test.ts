@@ -26,13 +26,13 @@ describe.each([true, false])('with executions taken up to renaming: %s,', (isRen
   const options = { isRenamed };
 
   test.each(FIGURES)(
-    '(n, f, rounds) = (%i,%i,%i) has the figures of the theory',
+    '(n, f, rounds) = (%i,%i,%i) has the statistics that the theory predicts',
     (n, f, rounds, figures) => {
       expect(plain(runToEnd(survey({ n, f, rounds }, options)))).toMatchObject(figures);
     },
   );
 
-  test('the figures are those of the graph that lists every facet', () => {
+  test('the statistics match those of the graph that lists every facet', () => {
     for (const model of sizes(4, 3))
       expect(runToEnd(survey(model, { ...options, eccentricity: true }))).toMatchObject({
         model,
@@ -54,7 +54,7 @@ describe.each([true, false])('with executions taken up to renaming: %s,', (isRen
   ] as const;
 
   test.each(CHAINS)(
-    'a shortest chain of (%i,%i,%i) is accepted, and not once any execution is taken out of it',
+    'a shortest chain for (%i,%i,%i) is accepted, but rejected if any execution is removed',
     (n, f, rounds) => {
       const model = { n, f, rounds };
       const chain = runToEnd(shortest(model, options))!;
@@ -70,7 +70,7 @@ describe.each([true, false])('with executions taken up to renaming: %s,', (isRen
     });
   });
 
-  test('more states than are allowed are given up', () => {
+  test('exceeding the state limit throws LimitReached', () => {
     expect(() => runToEnd(survey({ n: 4, f: 2, rounds: 2 }, { ...options, limit: 10 }))).toThrow(
       LimitReached,
     );
@@ -80,7 +80,7 @@ describe.each([true, false])('with executions taken up to renaming: %s,', (isRen
   });
 });
 
-test('with and without renaming the figures are the same', () => {
+test('the graph statistics are the same with and without renaming', () => {
   for (const model of [
     { n: 5, f: 3, rounds: 3 },
     { n: 6, f: 2, rounds: 1 },
@@ -93,7 +93,7 @@ test('with and without renaming the figures are the same', () => {
   }
 });
 
-test('no chain is shorter, where every execution is compared with every other one', () => {
+test('the shortest chain length matches a pairwise comparison of all executions', () => {
   for (const [n, f, rounds] of [
     [2, 0, 0],
     [2, 1, 1],
@@ -107,7 +107,7 @@ test('no chain is shorter, where every execution is compared with every other on
   }
 });
 
-test('the executions are those that say nothing twice', () => {
+test('the execution count equals the number of executions in canonical form', () => {
   for (const model of sizes(3, 2)) {
     const canonical = everyExecution(model).filter((execution) =>
       isCanonical(execution, model.rounds),
@@ -119,13 +119,13 @@ test('the executions are those that say nothing twice', () => {
   }
 });
 
-test('brute force finds the same figures', () => {
+test('the graph statistics match a brute-force search', () => {
   for (const model of [{ n: 3, f: 3, rounds: 3 }, ...largest({ n: 4, f: 3, rounds: 2 })]) {
     expect(plain(runToEnd(survey(model)))).toMatchObject(figuresOf(model));
   }
 });
 
-test('many processes can be renamed in one round, not in more', () => {
+test('for 20 processes, symmetry reduction is available for one round but not for two', () => {
   expect([
     canBeRenamed({ n: 20, f: 1, rounds: 1 }),
     canBeRenamed({ n: 20, f: 1, rounds: 2 }),
@@ -133,7 +133,7 @@ test('many processes can be renamed in one round, not in more', () => {
   expect(runToEnd(survey({ n: 20, f: 1, rounds: 1 })).shortest).toBe(41);
 });
 
-test('the estimate is about right', () => {
+test('the estimated number of states is within a small factor of the actual number', () => {
   for (const [n, f, rounds, isRenamed] of [
     [5, 3, 3, false],
     [5, 3, 3, true],

@@ -28,7 +28,7 @@ const others = rowsIn('shortest-failures.csv');
 test.each([
   ['crashes', rows.map((row) => ['crash', ...row]), 0.5, 50],
   ['other failures', others, 0.7, 40],
-])('the quick rows of the table for %s come out the same today', (_, table, seconds, least) => {
+])('recomputing the fast table rows for %s gives the stored data', (_, table, seconds, least) => {
   const quick = table.filter((row) => Number(row[9]) <= seconds);
   expect(quick.length).toBeGreaterThan(least);
   for (const row of tried(quick)) {
@@ -46,7 +46,7 @@ test.each([
   }
 });
 
-test('the page shows the table of the data, up to six processes', () => {
+test('the table in graph.md matches the stored data for up to six processes', () => {
   const grouped = (number: string | undefined): string => BigInt(number ?? '').toLocaleString('en');
   const expected = rows
     .filter(([n, , rounds]) => Number(n) <= 6 && Number(rounds) > 1)
@@ -61,7 +61,7 @@ test('the page shows the table of the data, up to six processes', () => {
   ).toEqual(expected);
 });
 
-test('the page shows the lengths of one round', () => {
+test('graph.md shows the stored shortest chain lengths for one round', () => {
   for (let n = 3; n <= 9; n++) {
     const lengths = rows
       .filter((row) => row[2] === '1' && row[0] === String(n))
@@ -72,8 +72,8 @@ test('the page shows the lengths of one round', () => {
 });
 
 test(
-  'the page shows the lengths for all failures side by side; with one crash per round more ' +
-    'faulty processes than rounds change nothing',
+  'graph.md shows the chain lengths for all failure models; with one crash per round, ' +
+    'raising f above the number of rounds changes nothing',
   () => {
     const lengths = new Map([
       ...rows.map(
@@ -109,8 +109,8 @@ test(
 );
 
 test(
-  'in one round all failures make the graph of crashes, and one crash per round that of a ' +
-    'single one',
+  'in one round, the table has the same statistics for every other failure model as for ' +
+    'crashes',
   () => {
     const crashes = new Map(
       rows.map(([n, f, rounds, ...rest]) => [[n, f, rounds].join(), rest.slice(0, 5)]),

@@ -11,7 +11,7 @@ test.each(['-n 3', '-n3', '--processes 3', '--processes=3'])('reads and replaces
   expect(withOption(words, N, undefined).join(' ')).toBe('solve -f 1');
 });
 
-test('adds and removes a switch without touching the next word', () => {
+test('adds and removes a boolean flag without changing the next argument', () => {
   expect(withOption(['solve'], UNIFORM, 'on')).toEqual(['solve', '--uniform']);
   expect(withOption(['solve', '--uniform', '-n3'], UNIFORM, undefined)).toEqual(['solve', '-n3']);
 });

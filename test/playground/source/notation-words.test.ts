@@ -19,6 +19,6 @@ test.each([
   ['a.chain', 'sameview/chain 1', 15, undefined],
   ['a.run', 'p0: a? []', 4, 'The process receives the message a.'],
   ['a.log', 'x', 0, undefined],
-])('in %s, "%s" at column %d means: %s', (file, line, column, words) => {
+])('in %s, the tooltip for "%s" at column %d is: %s', (file, line, column, words) => {
   expect(notationWords(file, line, column)).toBe(words);
 });

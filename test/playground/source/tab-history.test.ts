@@ -58,7 +58,7 @@ test('keystrokes without a pause are undone together, but never with a loaded ex
   }
 });
 
-test('what a second window wrote can be reached by undoing', () => {
+test('text saved by a second browser window can be recovered with undo', () => {
   const store = memory();
   const [first, second] = [opened(store), opened(store)];
   first.change(session('homework'));
@@ -68,7 +68,7 @@ test('what a second window wrote can be reached by undoing', () => {
   expect(later.current).toEqual(session('homework'));
 });
 
-test('a long history is cut in storage, but the latest steps are kept', () => {
+test('a long history is truncated in storage, keeping the latest steps', () => {
   const store = memory();
   const history = opened(store);
   const version = (i: number) => session(`${i}`.padEnd(50_000));

@@ -55,7 +55,7 @@ const written = (log: readonly LoggedEvent[]): string =>
   log.map(({ host, text, clock }) => `${host} ${JSON.stringify(clock)}\n${text}\n`).join('');
 
 law([aCase, fc.array(fc.boolean(), { minLength: 22, maxLength: 22 })], { numRuns: 500 })(
-  'the log of a run has its recovery line, whether or not it is complete',
+  'the log of a run gives the same recovery line as the run, even if the log is incomplete',
   async ({ run, crashed }, keeps) => {
     const log = logOf(run);
     fc.pre(log.length > 0);

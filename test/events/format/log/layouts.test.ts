@@ -12,7 +12,7 @@ test('every known layout has a sample', () => {
   expect(LAYOUTS.filter(({ title }) => !layouts.has(title))).toEqual([]);
 });
 
-test.each(SAMPLES)('$name: tells the run, the layout and the checkpoints', async (sample) => {
+test.each(SAMPLES)('$name: the run, layout and checkpoints are detected', async (sample) => {
   const { layout, checkpoints = '"checkpoint written to disk"', log } = sample;
   const result = await readIn(log, {});
   expect(formatRun(result.run)).toBe('sameview/run 1\np0: . [] m2! m1?\np1: m2? [] m1!\n');
@@ -33,12 +33,12 @@ describe('the layout of a log', () => {
     ['== shop ==\na {"a":1}\nwent\na {"a":2}\ncame', HOST_FIRST, 'line 1 "== shop =="'],
     ['hello\na {"a":1}\nwent\nb {"a":1,"b":1}\nreceived it', HOST_FIRST, 'line 1 "hello"'],
     ['hello\na {"a":1}\nInitialization Complete', HOST_FIRST, 'based on its wording'],
-  ])('is found with a line more or less: %j', async (log, layout, note) => {
+  ])('is detected despite an extra or a missing line: %j', async (log, layout, note) => {
     const notes = expect.arrayContaining([layout, note].map((it) => expect.stringContaining(it)));
     expect(await read(log)).toMatchObject({ notes });
   });
 
-  test('is found in a log that begins with much noise', async () => {
+  test('is detected in a log that begins with many unrelated lines', async () => {
     const result = await read(
       `${`${'noise'.repeat(20)}\n`.repeat(1500)}a {"a":1} x\na {"a":2} x\n`,
     );
@@ -47,7 +47,7 @@ describe('the layout of a log', () => {
     });
   });
 
-  test('is found in a log of any length, also if its middle is noise', async () => {
+  test('is detected in a long log with many unrelated lines in the middle', async () => {
     const events = (from: number) =>
       Array.from({ length: 600 }, (_, i) => `a {"a":${from + i}}\n${'x'.repeat(99)}\n`).join('');
     const result = await read(`${events(1)}${'noise\n'.repeat(5000)}${events(601)}`);
@@ -63,14 +63,14 @@ describe('the layout of a log', () => {
   });
 });
 
-test('the second line of an upload to ShiViz can give executions their names', async () => {
+test('the delimiter on the second line of a ShiViz file can name the executions', async () => {
   const head = '(?<host>.) (?<clock>{.*}) (?<event>.*)\n== (?<trace>.*)';
   const log = `${head}\n== one\na {"a":1} x\n== two\nb {"b":1} y`;
   expect(await told(log, {})).toContain('1:1 log.execution');
   expect(await told(log, { execution: 'two' })).toContain('p0 b: .\n');
 });
 
-test('a checkpoint is an event with this word, not with a longer one', async () => {
+test('only the whole word "checkpoint" marks an event as a checkpoint', async () => {
   const texts = ['Checkpoint 3', 'checkpointed', 'checkpointer=on', 'checkpoint-interval 5'];
   const log = texts.map((text, i) => `${text}\na {"a":${i + 1}}\n`).join('');
   const result = await readRun([Buffer.from(log)], {});
@@ -111,7 +111,7 @@ const PREFIXES = ['', 'H-1  | ', '\u001b[36mH_1 |\u001b[0m 2024-03-28T10:00:00.1
 const any = (texts: readonly string[]) => fc.constantFrom(...texts);
 
 law([any(CLOCKS), any(TIMES), any(ORDERS), any(PREFIXES)], { numRuns: IN_CI ? 400 : 160 })(
-  'a log tells the same run, however its clocks and lines are printed',
+  'a log parses to the same run however its clocks and lines are formatted',
   async (clock, time, layout, prefix) => {
     const lines = EVENTS.map(([H, a, b, E]) => {
       const parts = { H, E, t: time, C: clock.replace('A', `${a}`).replace('B', `${b}`) };
@@ -127,25 +127,25 @@ test.each([
   JSON.stringify(OBJECTS),
   JSON.stringify(OBJECTS, null, 2),
   OBJECTS.map((it) => JSON.stringify(it, null, '\t')).join('\n'),
-])('events in JSON may stand in a list or on several lines (%#)', async (log) => {
+])('JSON events may be in an array or span several lines (%#)', async (log) => {
   expect(await told(log, {})).toContain(RUN);
   expect(await told(log, {})).not.toContain('ignored');
 });
 
-test('the lines of containers may be mixed, and keep their places', async () => {
+test('interleaved container logs are parsed, and errors keep their positions', async () => {
   const log = 'a-1 | sent\nb-1 | checkpoint\na-1 | a {"a":1}\nup\nb-1 | b {"a":1,"b":1}';
   expect(await told(log, {})).toMatch(/p1 b: m1\? \[\]\n.*line 4 "up"/s);
   expect(await told(log.replace('"a":1}', '"a":2}'), {})).toMatch(/^3:9 log.clock-gap/);
 });
 
-test('a text before a bar is kept where the log can be read with it', async () => {
+test('text before a "|" is not stripped as a prefix if the log parses with it', async () => {
   expect(await told('checkpoint | a {"a":1}\nstop | a {"a":2}', {})).toContain('p0 a: [] .');
 });
 
 const SPACES = [...'\u00a0\u1680\u2000\u2003\u2006\u200a\u202f\u205f\u3000', ' \u200b', '\u2060 '];
 
 law([fc.constantFrom(...SAMPLES), fc.infiniteStream(any([' ', ...SPACES]))])(
-  'a log tells the same run with any kind of space',
+  'a log parses to the same run with any kind of Unicode space',
   async ({ log }, spaces) => {
     const pasted = log.replaceAll(' ', () => spaces.next().value);
     expect(await told(pasted, {})).toBe(await told(log, {}));

@@ -30,7 +30,7 @@ const ofEveryHost = fc
   .filter((events) => new Set(events.map(([host]) => host)).size === 3);
 
 law([ofEveryHost, NAMES, fc.boolean()])(
-  'the number in a host name gives its position, even if events are missing',
+  'the number in a host name gives its vector clock index, even if events are missing',
   async (events, names, isIncomplete) => {
     const [positional, named] = logsOf(events, names);
     expect(await told(positional, { isIncomplete })).toBe(await told(named, { isIncomplete }));
@@ -38,18 +38,18 @@ law([ofEveryHost, NAMES, fc.boolean()])(
 );
 
 law([NAMES.chain((names) => fc.shuffledSubarray([...names], { minLength: 3 }))])(
-  'a complete log overrules the numbers in host names',
+  'in a complete log, clock indices are inferred from the clocks, not from the host names',
   async (names) => {
     const [positional, named] = logsOf(EVENTS, names);
     expect(await told(positional, {})).toBe(await told(named, {}));
   },
 );
 
-test('a host without events is named like the others', async () => {
+test('a host without events gets a name in the same pattern as the other hosts', async () => {
   expect(await told('P0 [1, 4] got it', {})).toContain('P0 has seen event 4 of P1');
 });
 
-test('hosts that could be numbered from 0 or from 1 are not guessed', async () => {
+test('it is an error if the hosts could be numbered from either 0 or 1', async () => {
   const error = await told('1 [2, 3, 0] x\n2 [2, 4, 5] x', { isIncomplete: true });
   expect(error).toContain('cannot determine which clock entry belongs to 1 or 2');
 });

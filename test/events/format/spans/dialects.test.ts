@@ -37,7 +37,7 @@ describe.each([
   });
 
   test.each(['DEADLINE_EXCEEDED', 'canceled', 'UNAVAILABLE', '4'])(
-    '%s has none',
+    '%s has no response',
     async (status) => {
       expect(await read(failing(status))).toBe('p0 web: m1!\np1 db: m1?\n');
     },

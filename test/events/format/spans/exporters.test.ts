@@ -96,13 +96,13 @@ const WRITERS: Readonly<Record<string, (it: Sample) => object>> = {
   }),
 };
 
-describe.each(Object.entries(WRITERS))('spans of %s', (exporter, write) => {
+describe.each(Object.entries(WRITERS))('spans exported by %s', (exporter, write) => {
   const values = SPANS.map(write);
   const printed = values.map((it) =>
     exporter === 'Node' ? inspect(it, { depth: 3, colors: true }) : JSON.stringify(it, null, 2),
   );
 
-  test('tell the same run as lines, as a list, and indented', async () => {
+  test('parse to the same run as JSON lines, as an array and pretty-printed', async () => {
     for (const parts of [
       values.map((it) => JSON.stringify(it)),
       [JSON.stringify(values)],
@@ -114,14 +114,14 @@ describe.each(Object.entries(WRITERS))('spans of %s', (exporter, write) => {
     }
   });
 
-  test('are found among other output, up to a crash', async () => {
+  test('are found among other log output, even if the last span is truncated', async () => {
     const log = ['[INFO] up', '{"level":"info"}', ...printed, printed[0]!.slice(0, 30)].join('\n');
     const last = printed.join('\n').split('\n').length + 3;
     expect(await told(log)).toContain(RUN);
     expect(await told(log)).toMatch(new RegExp(`line 1 .*line 2 .*line ${last} \\(cut off\\)`));
   });
 
-  test('are found in the mixed lines of containers', async () => {
+  test('are found in interleaved container logs', async () => {
     const logs = [printed.slice(0, 3).join('\n'), `${'\n'.repeat(999)}${printed[3]}`];
     const [first, second] = logs.map((it) => it.split('\n'));
     const mixed = second!.slice(-first!.length).map((it, i) => `a-1 | ${first![i]}\nb-1 | ${it}`);
@@ -139,32 +139,32 @@ describe.each(Object.entries(WRITERS))('spans of %s', (exporter, write) => {
     '\n{',
     '"',
   );
-  law([fc.nat(), damage], { numRuns: 120 })('may be damaged anywhere', async (place, piece) => {
+  law([fc.nat(), damage], { numRuns: 120 })('never crash the reader', async (place, piece) => {
     const tokens = printed.join('\n').split(/("[^"]*"|\d+|[{}[\]])/);
     const answer = await told(tokens.with(place % tokens.length, piece).join(''));
     expect(answer).toMatch(/^sameview\/run|^\d+:\d+ /);
   });
 });
 
-law([fc.string({ maxLength: 60 }), fc.integer()])('what Node prints is read back', (text, n) => {
+law([fc.string({ maxLength: 60 }), fc.integer()])('Node’s inspect output is parsed', (text, n) => {
   const value = { a: text, 'b.c': [n, true, null] };
   expect(JSON.parse(printedAsJson(inspect(value)))).toEqual(value);
 });
 
-test('a line that is cut off takes no other one with it', async () => {
+test('a truncated line does not swallow the line after it', async () => {
   const lines = SPANS.map((it) => JSON.stringify(zipkin(it)));
   expect(await told(lines.toSpliced(1, 0, '{"traceId":"f').join('\n'))).toContain(RUN);
   expect(await told(lines.toSpliced(1, 0, '{"traceId":').join('\n'))).toContain('format.syntax');
 });
 
-test.each([0, 2])('a key that is given twice is refused, with an indent of %i', async (indent) => {
+test.each([0, 2])('a duplicate key is rejected, with an indent of %i', async (indent) => {
   const span = JSON.stringify({ ...zipkin(SPANS[0]!), name: '\\":' }, null, indent);
   expect(await told(`${span}\n${span.replace('"kind"', '"id"')}`)).toMatch(
     indent ? /^16:3 format.duplicate-key/ : /^2:27 format.duplicate-key/,
   );
 });
 
-test('a call of Zipkin without a duration has no answer', async () => {
+test('a Zipkin call without a duration has no response message', async () => {
   const [call, work] = SPANS.map(zipkin);
   const spans = [{ ...call, duration: null }, work, { ...call, timestamp: null }];
   expect(await told(JSON.stringify(spans))).toMatch(/web: m1!\n.*1 span without timestamps/s);
@@ -174,7 +174,7 @@ test.each([
   ['{"traceEvents":[]}', 'Chrome or Perfetto'],
   ['[{"traceId":"1","id":"1","binaryAnnotations":[]}]', 'Zipkin v1'],
   ['{"hello":1}', 'another tool'],
-])('%s is answered with a guess', async (json, tool) => {
+])('the error for %s names the tool that probably wrote it', async (json, tool) => {
   expect(await told(json)).toContain(`a trace from ${tool}`);
 });
 

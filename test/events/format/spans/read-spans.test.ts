@@ -29,14 +29,14 @@ const STORY = {
 };
 
 test.each(['opentelemetry.json', 'collector.jsonl', 'jaeger.json'])(
-  '%s tells requests and responses as messages',
+  'the requests and responses in %s are read as messages',
   async (file) => {
     expect(await answer(readFileSync(FILES + file))).toEqual(STORY);
   },
 );
 
 law([fc.constantFrom('opentelemetry.json', 'collector.jsonl'), fc.integer({ min: 1, max: 5000 })])(
-  'an export may arrive in pieces of any size',
+  'a trace export can be read in chunks of any size',
   async (file, size) => {
     const bytes = readFileSync(FILES + file);
     const pieces = Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) =>
@@ -133,7 +133,7 @@ const traces = fc.array(
   { minLength: 2, maxLength: 5 },
 );
 
-law([traces])('the ids of a trace may occur in others', async (traces) => {
+law([traces])('span ids may be reused in different traces', async (traces) => {
   const exported = (idOf: (trace: number, id: string) => string) =>
     trace(...traces.flatMap((ids, t) => callsOf(t, ids, (id) => idOf(t, id))));
   const reused = await answer(exported((_, id) => id));
@@ -177,7 +177,7 @@ function isEmpty(field: unknown): boolean {
 }
 
 law([fc.infiniteStream(fc.boolean())])(
-  'an export means the same in every spelling that OpenTelemetry allows',
+  'an export parses to the same run in every encoding that OpenTelemetry allows',
   async (choices) => {
     const json = JSON.parse(readFileSync(`${FILES}opentelemetry.json`, 'utf8'));
     const text = JSON.stringify(respelled(json, () => choices.next().value));
@@ -354,7 +354,7 @@ refusals('in an export', WRONG, async (text) => {
   return result.kind === 'run' ? undefined : found(result.diagnostic);
 });
 
-test('more spans than fit into memory are refused, where they begin to be too many', () => {
+test('exceeding the span limit is reported at the first span over the limit', () => {
   const reader = new SpansReader(undefined, 2);
   const line = Buffer.from(`${otlp(otlpSpan('1', {}))}\n`);
   expect([reader.write(line), reader.write(line)]).toEqual([undefined, undefined]);
@@ -405,7 +405,7 @@ const FULL = {
   },
 };
 
-test.each(Object.entries(FULL))('no part may be of another type: %s', async (_, full) => {
+test.each(Object.entries(FULL))('a wrongly typed field is rejected: %s', async (_, full) => {
   expect(await readRun([Buffer.from(JSON.stringify(full))])).toMatchObject({ kind: 'run' });
   const [[key, [first, second]]] = Object.entries(full) as [[string, [object, object]]];
   for (const [slip, pointer] of slipsIn(second, `/${key}/1`)) {
@@ -426,7 +426,7 @@ function* slipsIn(part: object, pointer: string): Generator<readonly [slip: obje
   }
 }
 
-test('every code that only exports have occurs here', () => {
+test('every spans.* error code has a test case', () => {
   expect(
     codesWithoutRow(/^spans\./, ['spans.too-large', ...WRONG.map(([, , code]) => code)]),
   ).toEqual([]);

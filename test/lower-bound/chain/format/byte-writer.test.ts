@@ -30,7 +30,7 @@ const piece: fc.Arbitrary<Piece> = fc.oneof(
 );
 
 law([fc.array(piece, { maxLength: 40 })], { numRuns: 500 })(
-  'what is taken is what was written, piece by piece, and is still there when the next is taken',
+  'take() returns exactly the bytes written, and the next take() does not overwrite them',
   (pieces) => {
     const draft = new ByteWriter();
     let expected = Buffer.alloc(0);
@@ -69,7 +69,7 @@ function write(draft: ByteWriter, it: Exclude<Piece, { kind: 'take' }>, before: 
   return Buffer.from(it.kind === 'number' ? String(it.value) : it.text);
 }
 
-test('a number is spelled as JSON spells it', () => {
+test('numbers are written as JSON.stringify writes them', () => {
   for (const value of [0, 9, 10, 42, 99, 100, 1000, -1, 0.5]) {
     const draft = new ByteWriter();
     draft.number(value);
@@ -77,7 +77,7 @@ test('a number is spelled as JSON spells it', () => {
   }
 });
 
-test('a character takes as many bytes as in UTF-8', () => {
+test('text is encoded as UTF-8', () => {
   const text = '\u007f\u0080\u07ff\u0800\uffff😀';
   for (const character of [...text, text]) {
     const draft = new ByteWriter();

@@ -33,7 +33,7 @@ function* singly(bytes: Buffer): Generator<Buffer> {
 law([files, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 6 })], {
   numRuns: 1000,
 })(
-  'however a file is cut into chunks, it reads the same and is judged at the same place',
+  'a file gives the same result and error position however it is split into chunks',
   async (bytes, shares) => {
     const chunks = cutAt(bytes, shares);
     expect(await read(chunks)).toEqual(await read([bytes]));
@@ -41,11 +41,11 @@ law([files, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 6 
   },
 );
 
-law([files], { numRuns: 300 })('a file that comes byte by byte reads the same', async (bytes) => {
+law([files], { numRuns: 300 })('reading a file byte by byte changes nothing', async (bytes) => {
   expect(await read(singly(bytes))).toEqual(await read([bytes]));
 });
 
-test('every case of the negative suite reads the same byte by byte', async () => {
+test('every invalid test file gives the same result when read byte by byte', async () => {
   for (const { title, bytes } of tried(CASES)) {
     expect({ title, ...(await read(singly(bytes))) }).toEqual({ title, ...(await read([bytes])) });
     expect({ title, ...(await readStrictly(singly(bytes))) }).toEqual({
@@ -55,7 +55,7 @@ test('every case of the negative suite reads the same byte by byte', async () =>
   }
 });
 
-test('a reader may use its chunk again when the next is asked for', async () => {
+test('the input source may reuse its buffer once the next chunk is requested', async () => {
   for (const { title, bytes } of tried(CASES)) {
     const buffer = Buffer.alloc(7);
     const reused = function* (): Generator<Buffer> {
@@ -68,7 +68,7 @@ test('a reader may use its chunk again when the next is asked for', async () => 
   }
 });
 
-test('a reader is given the same buffer again, with other bytes, and reads those', () => {
+test('the JSON reader reads the new contents when a buffer is reused', () => {
   const [steps, buffer] = [[] as unknown[], Buffer.alloc(88)];
   const reader = new JsonReader({
     model: () => undefined,

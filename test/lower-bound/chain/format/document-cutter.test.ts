@@ -46,7 +46,7 @@ refusals('a document with a chain is refused for', ROWS, async (text) => {
   return result.kind === 'invalid' ? found(result.diagnostic) : undefined;
 });
 
-test('a document is cut only where its lists end, whatever stands in names', async () => {
+test('brackets and quotes inside names do not affect where a document is split', async () => {
   const names = ['a"]}', '[{', '\\', '\\"', ',"executions":['];
   const executions = names.map((name) => ({ inputs: '000', crashes: [], name }));
   const text = `${HEAD},"${ESCAPED}":${JSON.stringify(executions)}}`;

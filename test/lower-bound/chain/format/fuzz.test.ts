@@ -34,7 +34,7 @@ const files = fc.oneof(
 );
 
 law([files], { numRuns: 4000 })(
-  'any bytes end in an answer, at a place inside the file, with a pointer that leads somewhere',
+  'arbitrary bytes give a result whose position is in the file and whose JSON pointer resolves',
   async (bytes) => {
     for (const result of [(await read([bytes])).result, await readStrictly([bytes])]) {
       const at = result.kind === 'invalid' ? result.diagnostic.at : result.at;
@@ -63,18 +63,18 @@ function possibleValues(bytes: Buffer, line: number, pointer: string): readonly 
     .filter((it) => it !== undefined);
 }
 
-describe('against a reader that parses everything at once', () => {
+describe('compared with a non-streaming reference parser', () => {
   const chains = randomWalks(smallModel);
 
   law([damaged(chains.map((it) => written('json', it)))], { numRuns: 3000 })(
-    'a document is read if and only if it is one',
+    'a damaged JSON document is accepted if and only if it is still a valid chain document',
     async (bytes) => {
       agree(await read([bytes]), documentIn(bytes));
     },
   );
 
   law([damaged(chains.map((it) => written('ndjson', it)))], { numRuns: 3000 })(
-    'lines are read if and only if they are a header and executions',
+    'damaged NDJSON is accepted if and only if it is still a header followed by executions',
     async (bytes) => {
       agree(await read([bytes]), linesIn(bytes));
     },

@@ -18,7 +18,7 @@ async function judged(text: string, chunkSize: number): Promise<unknown> {
 }
 
 law([knownSpelling, fc.nat(3), fc.nat(3), fc.integer({ min: 1, max: 400 })], { numRuns: 400 })(
-  'a chain gets the verdict of its plain spelling, whichever witness it names',
+  'a chain pasted with markup gets the same verdict as in plain notation, for any witness',
   async (spelling, line, witness, chunkSize) => {
     const links = LINKS.with(line, LINKS[line]!.replace(/~p\d/, `~p${witness}`));
     const plain = `${HEADER}${links.join('\n')}\n`;
@@ -27,7 +27,7 @@ law([knownSpelling, fc.nat(3), fc.nat(3), fc.integer({ min: 1, max: 400 })], { n
   },
 );
 
-law([knownSpelling])('--strict accepts only the plain spelling', async (spelling) => {
+law([knownSpelling])('--strict accepts only plain notation, without markup', async (spelling) => {
   const stdin = spelled(CHAIN, spelling);
   const { exit } = await sameview('check - --strict', { stdin });
   expect(exit === 0, stdin).toBe(stdin === CHAIN);

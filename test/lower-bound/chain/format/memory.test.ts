@@ -68,7 +68,7 @@ const CHAINS = [
 ] as const;
 
 test.each(tried(CHAINS))(
-  '%s: %i executions %s need no more memory than the first few',
+  '%s: memory use stays constant while reading %i executions %s',
   async (format, executions, _, spoil) => {
     const checker = new Checker(MODEL);
     const used: number[] = [];

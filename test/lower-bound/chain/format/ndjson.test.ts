@@ -34,8 +34,8 @@ const files = fc
   });
 
 law([files], { numRuns: 4000 })(
-  'lines are read up to the first that is no JSON or not what the schema says, and as ' +
-    'JSON and the schema understand them, however they arrive',
+  'NDJSON is read up to the first line that is invalid JSON or violates the schema, and ' +
+    'matches a reference parser however it is split into chunks',
   async ({ file, header, ends }) => {
     const { steps, isWhole } = understood(file.subarray(header));
     const chunks = [...ends, file.length].map((end, i) =>

@@ -35,27 +35,27 @@ test('an excerpt has the executions of its range, with their numbers and witness
   });
 });
 
-test('an excerpt without an end goes on up to the last execution', async () => {
+test('an excerpt without an end index extends to the last execution', async () => {
   const result = await read(FILE, 2n);
   if (result.kind !== 'excerpt') throw new Error(result.kind);
   expect(result.excerpt.steps.map(({ index }) => index)).toEqual([2n, 3n]);
 });
 
-test('what stands behind an excerpt is not read', async () => {
+test('the file is not read past the end of the excerpt', async () => {
   expect((await read(`${FILE}nonsense\n`, 1n, 3n)).kind).toBe('excerpt');
   expect((await read(`${FILE}nonsense\n`, 1n)).kind).toBe('invalid');
   expect((await read(`${FILE}nonsense\n`, 1n, 9n, 2)).kind).toBe('too-long');
   expect((await read(`${FILE}nonsense\n`, 1n, undefined, 2)).kind).toBe('too-long');
 });
 
-test('an excerpt may have as many executions as allowed, and no more', async () => {
+test('an excerpt with more than the maximum number of executions is too long', async () => {
   expect((await read(FILE, 1n, 3n, 3)).kind).toBe('excerpt');
   expect((await read(FILE, 1n, undefined, 3)).kind).toBe('excerpt');
   expect((await read(FILE, 1n, 3n, 2)).kind).toBe('too-long');
   expect((await read(FILE, 1n, undefined, 2)).kind).toBe('too-long');
 });
 
-test('a range that goes on behind the chain is told its last execution', async () => {
+test('a range past the end of the chain reports the index of the last execution', async () => {
   expect(await read(FILE, 0n, 4n)).toEqual({ kind: 'beyond-end', last: 3n });
   expect(await read(FILE, 7n, 8n)).toEqual({ kind: 'beyond-end', last: 3n });
 });

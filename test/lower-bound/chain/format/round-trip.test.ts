@@ -16,9 +16,9 @@ const chains = randomWalks(anyVariant);
 const names = fc.array(aName, { maxLength: 9 });
 const ajv = new Ajv2020({ strict: true });
 
-describe.each(FORMATS)('%s', (format) => {
+describe.each(FORMATS)('the %s format', (format) => {
   law([chains, names], { numRuns: 200 })(
-    'what is written reads back as the same chain, whatever the names',
+    'a written chain reads back unchanged, whatever its executions are named',
     async (chain, named) => {
       const { result, model, steps } = await read([written(format, chain, named)]);
       expect(result.kind).toBe('complete');
@@ -32,7 +32,7 @@ describe.each(FORMATS)('%s', (format) => {
   );
 
   law([chains, fc.shuffledSubarray([...FORMATS], { minLength: 3 })], { numRuns: 100 })(
-    'a chain comes back from a way through all formats as the same bytes',
+    'converting a chain through all formats and back gives the same bytes',
     async (chain, way) => {
       const tidy = {
         model: chain.model,
@@ -49,7 +49,7 @@ describe.each(FORMATS)('%s', (format) => {
 });
 
 law([chains, names], { numRuns: 100 })(
-  'a JSON document is what its schema says, and its fields are the values',
+  'a written JSON document matches the schema and contains the chain’s model and executions',
   (chain, named) => {
     const document = JSON.parse(written('json', chain, named).toString());
     expect(ajv.validate(chainSchema, document)).toBe(true);
@@ -61,7 +61,7 @@ law([chains, names], { numRuns: 100 })(
 );
 
 law([chains, names], { numRuns: 100 })(
-  'NDJSON is a header and one execution per line, each as its schema says',
+  'NDJSON output is a header and one execution per line, each matching its schema',
   (chain, named) => {
     const lines = written('ndjson', chain, named).toString().split('\n');
     expect(lines.pop()).toBe('');

@@ -55,7 +55,7 @@ function scanned(scanner: ExecutionScanner, bytes: Uint8Array, start = 0, end = 
 }
 
 law([fc.oneof(line, damaged(line), odd)], { numRuns: 10_000 })(
-  'what the scanner accepts is what a JSON parser and the schema make of it',
+  'the fast scanner agrees with JSON.parse and the schema on every line that it accepts',
   (bytes) => {
     const quick = scanned(new ExecutionScanner(), bytes);
     if (quick !== undefined) expect(quick).toEqual(parsed(bytes));
@@ -73,8 +73,8 @@ law([randomWalks(anyModel)], { numRuns: 200 })(
 );
 
 test(
-  'a line that differs from one before in a single byte is read as by a new scanner, ' +
-    'whichever byte it is',
+  'a line that differs from the previous line in any single byte gives the same result ' +
+    'as in a fresh scanner',
   () => {
     const [first, second] = ['[1,2]', '[12]'].map((reaches) =>
       Buffer.from(
@@ -113,12 +113,12 @@ test.each([
   '{"inputs":"00","name":x"}',
   '{"inputs":"00","name":"x}',
   '{"inputs":"00",}',
-])('the scanner does not say where %s ends, whatever stands before it', (line) => {
+])('the scanner declines the malformed line %s, whatever bytes precede it', (line) => {
   for (const before of ['', '0}', '0]}', '0}]}', '0,"reaches":[]}]}'])
     expect(new ExecutionScanner().scan(Buffer.from(before + line), before.length)).toBe(-1);
 });
 
-test('the scanner accepts no name that a JSON parser refuses', () => {
+test('the scanner accepts no execution name that a JSON parser rejects', () => {
   for (let first = 0; first < 256; first++)
     for (const second of [0x09, 0x22, 0x61, 0x7f, 0x80, 0xbf, 0xc0]) {
       const name = Buffer.of(first, second);
@@ -146,7 +146,7 @@ const neighbours = fc
   );
 
 law([neighbours], { numRuns: 3000 })(
-  'what the scanner remembers of the lines before changes no answer',
+  'the scanner’s cache of earlier lines never changes its result',
   (all) => {
     const [buffer, scanner] = [
       Buffer.concat(all.flatMap((bytes) => [bytes, Buffer.from('\n')])),
@@ -165,8 +165,8 @@ law([neighbours], { numRuns: 3000 })(
 law([fc.array(fc.oneof(line, damaged(line)), { minLength: 2, maxLength: 6 }), fc.boolean()], {
   numRuns: 1000,
 })(
-  'lines in other bytes, or in the same ones after they changed and it was told to ' +
-    'forget, are read as by a new scanner',
+  'after forget(), lines in a new or overwritten buffer give the same results as in a ' +
+    'fresh scanner',
   (all, isSame) => {
     const [scanner, room] = [
       new ExecutionScanner(),
@@ -191,7 +191,7 @@ law(
   {
     numRuns: 1000,
   },
-)('what stands around the line in the buffer changes no answer', (bytes, before, after) => {
+)('bytes around a line in the buffer do not affect the result', (bytes, before, after) => {
   const buffer = Buffer.concat([before, bytes, after]);
   const inside = scanned(
     new ExecutionScanner(),
@@ -203,8 +203,8 @@ law(
 });
 
 law([randomWalks(smallModel), fc.constantFrom('json', 'ndjson')], { numRuns: 300 })(
-  'a reader that is kept from scanning, by a name that needs escapes, comes to the same ' +
-    'answers at the same places',
+  'the reader gives the same results and positions when an escaped name forces it to ' +
+    'bypass the fast scanner',
   async (chain, format) => {
     const [plain, defeated] = ['plain', '\n'].map((name) =>
       written(

@@ -20,7 +20,7 @@ function documentOf(it: Case): unknown {
   }
 }
 
-test('the schema refuses a document if and only if the reader does so for a field', () => {
+test('the JSON schema rejects exactly the documents that the reader rejects for a field', () => {
   const isChain = new Ajv2020({ strict: true }).compile(chainSchema);
   const documents = CASES.flatMap((it) => {
     const document = documentOf(it);

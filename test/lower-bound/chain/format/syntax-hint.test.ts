@@ -73,7 +73,7 @@ const SLIPS: readonly (readonly [line: string, column: number, message: string])
   ['000 p0@1-p2', 1, 'expected "~" before "000 p0@1-p2"'],
 ];
 
-test.each(SLIPS)('%s is named at column %i', async (line, column, message) => {
+test.each(SLIPS)('the error in %s is reported at column %i', async (line, column, message) => {
   const stdin = `sameview/chain 1\nn=3 f=1 rounds=1\n000\n${line}\n`;
   const { exit, stdout } = await sameview('check - --strict', { stdin });
   expect([exit, stdout.split('\n')[0]]).toEqual([
@@ -89,7 +89,7 @@ test.each([
     10,
     'arrows are not supported; write p0@1:p2 to reach only p2, or p0@1-p2 to reach all but p2',
   ],
-])('on the command line, too: %s', async (execution, column, message) => {
+])('a command-line argument gets the same error: %s', async (execution, column, message) => {
   const { exit, stderr } = await sameview(['view', execution, '-f', '1']);
   expect([exit, stderr.split('\n')[0]]).toEqual([
     2,
@@ -97,7 +97,7 @@ test.each([
   ]);
 });
 
-test('too few inputs are blamed, not the process without one', async () => {
+test('too few inputs are reported as such, not as a reference to an unknown process', async () => {
   const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 00 p0@1-p2\n';
   const { stdout } = await sameview('check - --strict', { stdin });
   expect(stdout).toContain(
@@ -106,7 +106,7 @@ test('too few inputs are blamed, not the process without one', async () => {
   );
 });
 
-test('a blank that is not one is named in the first line, where it cannot be seen', async () => {
+test('a non-breaking space in the first line is named in the error message', async () => {
   const { stdout } = await sameview('check - --strict', { stdin: 'sameview/chain\u00a01\n' });
   expect(stdout).toContain('<stdin>:1:15: format.syntax: found a non-breaking space (U+00A0)');
 });
@@ -152,12 +152,12 @@ function hintFor(text: string, line = text): string | undefined {
   return unexpected(notation.fault, line, { line: 1, column }, 'no idea').hint;
 }
 
-describe('what to write instead of an execution that cannot be read', () => {
+describe('the correction hint for an execution with a syntax error', () => {
   const models = fc.integer({ min: 2, max: 6 }).map((n) => {
     return { n, f: n, rounds: 3, failures: 'general-omission' } as const;
   });
   for (const [habit, write] of Object.entries(HABITS))
-    law([models.chain(anExecution)])(`is the execution that was meant, with ${habit}`, (meant) => {
+    law([models.chain(anExecution)])(`is right or absent if written with ${habit}`, (meant) => {
       const right = formatExecution(meant);
       expect([undefined, `write "${right}"`]).toContain(hintFor(write(right)));
     });
@@ -170,28 +170,28 @@ describe('what to write instead of an execution that cannot be read', () => {
     ['000 p0@1-p1p2', '000 p0@1-p1,p2'],
     ['000 p0@1-p1/p2', '000 p0@1-p1,p2'],
     ['[0 0 0] p0@1', '000 p0@1'],
-  ])('%s: %s', (written, meant) => {
+  ])('turns %s into %s', (written, meant) => {
     expect(hintFor(written)).toBe(`write "${meant}"`);
   });
 
   test.each([
     ['1 000 0@1-2', '~1 000 0@1-2', '~p1 000 p0@1-p2'],
     [': 000 p0@1', '~p1: 000 p0@1', '~p1 000 p0@1'],
-  ])('in a line of a chain with its witness: %s', (execution, line, meant) => {
+  ])('keeps the witness in a line of a chain: %s', (execution, line, meant) => {
     expect(hintFor(execution, line)).toBe(`write "${meant}"`);
   });
 
   test.each(['p0@1-p2', '000 p0', '000 crash', '000 p0@1-p2 p1'])(
-    'is left to the writer where it can only be guessed: %s',
+    'is omitted if the intended execution is ambiguous: %s',
     (text) => expect(hintFor(text)).toBe('no idea'),
   );
 
-  test.each(Object.values(OMISSION_SIGNS))('is found with the sign %s', (sign) => {
+  test.each(Object.values(OMISSION_SIGNS))('also works for the failure operator %s', (sign) => {
     expect(hintFor(`000 p0 ${sign} 1 - 1`)).toBe(`write "000 p0${sign}1-p1"`);
     expect(hintFor(`000 p0${sign}1-p1, p1${sign}1`)).toBe(`write "000 p0${sign}1-p1 p1${sign}1"`);
   });
 
-  test('is not looked for in a very long line', () => {
+  test('is skipped for a very long line', () => {
     expect(hintFor(`000 p0 @1${' '.repeat(1e6)}x`)).toBe('no idea');
   });
 });

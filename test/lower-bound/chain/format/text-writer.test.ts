@@ -22,7 +22,7 @@ function linesOf(executions: readonly Execution[]): string[] {
 }
 
 law([randomWalks(anyVariant), fc.boolean()], { numRuns: 400 })(
-  'the writer spells executions like formatExecution',
+  'the text writer formats executions exactly like formatExecution',
   ({ steps }, isSorted) => {
     const executions = steps.map(({ execution }) => (isSorted ? inOrder(execution) : execution));
     expect(linesOf(executions)).toEqual(executions.map((it) => formatExecution(it)));
@@ -32,7 +32,7 @@ law([randomWalks(anyVariant), fc.boolean()], { numRuns: 400 })(
 const anyPeers = fc.array(fc.integer({ min: -1, max: 130 }), { maxLength: 140, size: 'max' });
 
 law([fc.integer({ min: 1, max: 130 }), fc.nat(130), anyPeers], { numRuns: 400 })(
-  'it also does for many processes, for invalid crashes, and for a crash shared across sizes',
+  'the writer matches formatExecution for large n, invalid crashes and reused crash objects',
   (n, process, peers) => {
     const inRange = [...new Set(peers)].filter((q) => q >= 0 && q < n && q !== process);
     const executions = [peers, inRange].flatMap((reaches) => {

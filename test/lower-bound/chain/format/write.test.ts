@@ -36,14 +36,14 @@ wordsStay('a chain for Coq', [
 ]);
 
 test.each<Partial<Model>>([{ failures: 'one-per-round' }, { values: 3 }])(
-  'there is no chain for Coq in a model that it does not know: %j',
+  'the Coq writer throws on an unsupported model: %j',
   (different) => {
     const writer = chainWriter('coq');
     expect(() => writer.begin({ ...SMALL, ...different })).toThrow('not a model');
   },
 );
 
-test('names are comments in a text, and cannot end their line', () => {
+test('the text format writes names as comments and replaces newlines in them', () => {
   const lines = ['000', '000 p0@1-p2', '000 p0@1:p2 p1@1:p0'];
   const steps = lines.map((line) => ({ execution: x(line), witness: undefined }));
   const names = ['α^0', undefined, 'a\nb'];
@@ -65,7 +65,7 @@ test('an empty list of omissions is left out of JSON', () => {
   expect(line).toBe('{"inputs":"000"}');
 });
 
-test.each([...FORMATS, 'coq' as const])('%s: a writer knows how much it has written', (format) => {
+test.each([...FORMATS, 'coq' as const])('%s: length counts the buffered bytes', (format) => {
   const writer = chainWriter(format);
   writer.begin(SMALL);
   const { length } = writer;

@@ -82,7 +82,7 @@ law(
     fc.noBias(fc.integer({ min: 40, max: 2500 })),
   ],
   { numRuns: 600 },
-)('a split check reports what an unsplit one does', async (bytes, demands, all, blockSize) => {
+)('a parallel check matches a sequential one', async (bytes, demands, all, blockSize) => {
   const [one, other] = [await openInput(chunksOf(bytes)), await openInput(chunksOf(bytes))];
   const split = await judgeInBlocks(one, demands, all, localPool(), blockSize);
   expect(report(split, demands)).toEqual(report(await judgeChain(other, demands, all), demands));
@@ -90,7 +90,7 @@ law(
 });
 
 test.each(FILES.map((text, i) => [i, text] as const))(
-  'the pool checks most links of file %i',
+  'the worker pool checks most of the links of sample file %i',
   async (_, text) => {
     const pool = localPool();
     const input = await openInput(chunksOf(Buffer.from(text)));
@@ -103,7 +103,7 @@ test.each(FILES.map((text, i) => [i, text] as const))(
   },
 );
 
-test('the reader does not read the lines that the pool has accepted', async () => {
+test('the main thread does not reread lines that the worker pool has accepted', async () => {
   const pool = localPool();
   const run = pool.run;
   // Spoils a line in the middle of each block after the block was checked.
@@ -116,7 +116,7 @@ test('the reader does not read the lines that the pool has accepted', async () =
   expect((await judgeInBlocks(input, {}, false, pool, 3000)).kind).toBe('accepted');
 });
 
-test('it stops reading soon after the first error, however long the input is', async () => {
+test('reading stops soon after the first error, however long the input is', async () => {
   let chunks = 0;
   function* endless() {
     yield Buffer.from('sameview/chain 1\nn=3 f=1 rounds=1\n000\n');

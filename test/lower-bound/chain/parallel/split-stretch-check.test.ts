@@ -12,7 +12,7 @@ const chain = textbook(model);
 const WHOLE: StretchTask = { kind: 'stretch', strategy: 'textbook', model, from: 0n, to: 148n };
 
 law([fc.bigInt(0n, 70n), fc.bigInt(80n, 148n), fc.nat(9), fc.integer({ min: 1, max: 60 })])(
-  'after each task, a split check knows what an unsplit one knows at that link',
+  'after each task, a parallel check has the same state as a sequential check at that link',
   async (from, to, first, size) => {
     const plain = new StretchCheck(chain, { from, to });
     plain.advance(first);
@@ -38,11 +38,11 @@ async function advanceTwice(change: object) {
   return (await split.advance()) ?? split.advance();
 }
 
-test('a rejection is numbered from the start of the whole stretch', async () => {
+test('a rejected link is numbered from the start of the whole range, not its task', async () => {
   expect(await advanceTwice({ kind: 'rejected', index: 3 })).toMatchObject({ index: 13 });
 });
 
-test('stretches that do not meet are never joined', async () => {
+test('joining two ranges throws if the second does not start where the first ends', async () => {
   const start = { inputs: [1, 1, 1, 1], crashes: [] };
   await expect(advanceTwice({ start })).rejects.toThrow('does not begin where');
 });

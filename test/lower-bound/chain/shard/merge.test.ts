@@ -31,7 +31,7 @@ const cuts = fc.record({
 });
 
 law([cuts, fc.infiniteStream(fc.nat())])(
-  'the results of all shards, in any order, prove what the whole chain does, with as many links',
+  'merging all shard results in any order gives the whole chain’s verdict and link count',
   async ({ model, of, isGenerated }, order) => {
     const texts = resultsOf(model, of, isGenerated).map((result) => ({
       text: formatResult(result),
@@ -83,7 +83,7 @@ law([
   fc.constantFrom(...provable(5).filter(({ n, f }) => f > 0 && f < n)),
   fc.integer({ min: 2, max: 5 }),
   fc.nat(),
-])('a complete set is refused after any of these changes to one result', (model, of, which) => {
+])('merging fails if one result is missing, duplicated or tampered with', (model, of, which) => {
   const results = resultsOf(model, of);
   const [texts, i] = [results.map(formatResult), which % of];
   expect(isAccepted(texts)).toBe(true);
@@ -98,7 +98,7 @@ law([
 law([fc.constantFrom(...provable(4)), fc.nat(), fc.integer({ min: 32, max: 126 })], {
   numRuns: 300,
 })(
-  'a result in which one character is another one is refused, or means the same',
+  'a shard result with one character changed is rejected, or its meaning is unchanged',
   async (model, where, code) => {
     const [result] = resultsOf(model, 1);
     const text = formatResult(result!);
@@ -111,7 +111,7 @@ law([fc.constantFrom(...provable(4)), fc.nat(), fc.integer({ min: 32, max: 126 }
 );
 
 law([fc.constantFrom(...provable(4)), fc.nat()])(
-  'a result that was cut off is refused',
+  'a truncated shard result is rejected',
   async (model, where) => {
     const text = formatResult(resultsOf(model, 1)[0]!).trimEnd();
     const cut = Buffer.from(text.slice(0, where % text.length));
@@ -119,7 +119,7 @@ law([fc.constantFrom(...provable(4)), fc.nat()])(
   },
 );
 
-test('shards are merged even if they have more links than fit into memory or time', async () => {
+test('merging adds up link counts exactly, even with 200 digits', async () => {
   const [first, second] = resultsOf({ n: 3, f: 1, rounds: 1 }, 2, false).map((result, i) =>
     forged(result, { shard: `${i + 1}/2`, links: `${10n ** 200n + BigInt(i)}` }),
   );
@@ -129,7 +129,7 @@ test('shards are merged even if they have more links than fit into memory or tim
   });
 });
 
-test('of shards without end, those that are missing are known as ranges', async () => {
+test('missing shards are reported as ranges, even out of 10^180 shards', async () => {
   const of = 10n ** 180n;
   const shard = forged(resultsOf({ n: 3, f: 1, rounds: 1 }, 1, false)[0]!, { shard: `7/${of}` });
   expect(merge(await filed([shard]))).toMatchObject({

@@ -98,7 +98,7 @@ refusals('a result is refused because', ALONE, async (text) => {
   return read.kind === 'invalid' ? found(read.diagnostic) : undefined;
 });
 
-slowTest('a result that is far too long is refused before it is parsed', async () => {
+slowTest('an oversized shard result is rejected before it is parsed', async () => {
   const read = await readShardResult([Buffer.alloc(17 * 1024 * 1024, ' ')], TOOL);
   expect(read.kind === 'invalid' && read.diagnostic.code).toBe('format.too-long');
 });
@@ -150,7 +150,7 @@ const TOGETHER: ByCode<readonly [texts: readonly string[], said: RegExp]> = {
   'claim.end': [[[one, two, fromFiles(THIRD, { end: '0111' })], /^rejected 3.json:14:10 #.end /]],
 };
 
-test.each(rowsOf(TOGETHER))('results are not merged: %s (%#)', async (code, [texts, said]) => {
+test.each(rowsOf(TOGETHER))('merging fails with %s (%#)', async (code, [texts, said]) => {
   const merged = merge(await filed(texts), code.startsWith('claim.') ? 'bound' : undefined);
   if (merged.kind === 'accepted') throw new Error('merged');
   const { at, message } = merged.diagnostic;
@@ -158,12 +158,12 @@ test.each(rowsOf(TOGETHER))('results are not merged: %s (%#)', async (code, [tex
   expect(`${merged.kind} ${at ? `${merged.file}:` : ''}${placeOf(at)} ${message}`).toMatch(said);
 });
 
-test('every code of results and of merging is refused here, or with the command line', () => {
+test('every shard.* and merge.* error code has a test case here or in the CLI tests', () => {
   const codes = [...ALONE.map(([, , code]) => code), ...Object.keys(TOGETHER)];
   expect(codesWithoutRow(/^(shard|merge)\./, codes)).toEqual(['shard.version', 'shard.other']);
 });
 
-test('without a claim, what the shards prove is what their ends say', async () => {
+test('without an explicit claim, the merged claim follows from the chain’s ends', async () => {
   expect(merge(await filed([one, two, fromFiles(THIRD, { end: '0111' })]))).toMatchObject({
     kind: 'accepted',
     claim: 'similar',
@@ -175,14 +175,14 @@ test('without a claim, what the shards prove is what their ends say', async () =
   });
 });
 
-test('shards from files and generated shards go together where their ends meet', async () => {
+test('shards from files and generated shards can be merged if their ends match', async () => {
   expect(merge(await filed([one, fromFiles(SECOND), three]))).toMatchObject({
     kind: 'accepted',
     links: 148n,
   });
 });
 
-test('an execution may be written in any way; it is compared as what it is', async () => {
+test('shard ends are compared as executions, regardless of how they are written', async () => {
   expect(three).toContain('"start": "1110 p2@1:p0"');
   expect(merge(await filed([one, two, forged(THIRD, { start: '1110 p2@1-p3,p1' })]))).toMatchObject(
     {

@@ -15,8 +15,8 @@ import { provable } from '../sizes.js';
 const shards = (of: bigint) =>
   Array.from({ length: Number(of) }, (_, i) => ({ index: BigInt(i + 1), of }));
 
-describe('a shard is written i/k', () => {
-  test.each(['1/1', '3/8', '8/8', `1/1${'0'.repeat(180)}`])('%s is one', (text) => {
+describe('the shard notation i/k', () => {
+  test.each(['1/1', '3/8', '8/8', `1/1${'0'.repeat(180)}`])('accepts %s', (text) => {
     expect(formatShard(parseShard(text)!)).toBe(text);
   });
 
@@ -34,14 +34,14 @@ describe('a shard is written i/k', () => {
     'a/b',
     '3/',
     '/8',
-  ])('"%s" is none', (text) => {
+  ])('rejects "%s"', (text) => {
     expect(parseShard(text)).toBeUndefined();
   });
 });
 
 law([fc.bigInt({ min: 0n, max: 10n ** 30n }), fc.bigInt({ min: 1n, max: 50n })])(
-  'the stretches of all shards follow one another from the first execution to the last, ' +
-    'and none is two links longer than another',
+  'the shards’ ranges cover the chain without gaps or overlaps, and their lengths differ ' +
+    'by at most one link',
   (links, of) => {
     const stretches = shards(of).map((shard) => stretchOf(shard, links));
     const lengths = stretches.map(({ from, to }) => to - from);
@@ -60,8 +60,8 @@ const aStretch = fc.constantFrom(...provable(4)).chain((model) => {
 });
 
 law([aStretch, fc.array(fc.integer({ min: 0, max: 60 }), { maxLength: 6 })])(
-  'a check that stops and is gone on with by another, any number of times, knows in the ' +
-    'end what one does that never stopped',
+  'a check that is paused and resumed any number of times ends in the same state as an ' +
+    'uninterrupted check',
   ({ chain, from, to }, pauses) => {
     const once = new StretchCheck(chain, { from, to });
     once.advance(Number(to - from));
@@ -76,7 +76,7 @@ law([aStretch, fc.array(fc.integer({ min: 0, max: 60 }), { maxLength: 6 })])(
   },
 );
 
-test('it says how far it has come, and is partial until its last link', () => {
+test('a range check reports its progress and is partial until its last link', () => {
   const check = new StretchCheck(textbook({ n: 4, f: 2, rounds: 2 }), { from: 10n, to: 30n });
   check.advance(7);
   expect([check.checked, check.left, check.known.kind]).toEqual([7, 13n, 'partial']);
@@ -84,7 +84,7 @@ test('it says how far it has come, and is partial until its last link', () => {
   expect([check.checked, check.left, check.known.kind]).toEqual([20, 0n, 'complete']);
 });
 
-test('a link that does not hold ends it, wherever it stands', () => {
+test('a range check stops at an invalid link and reports its index', () => {
   const chain = withoutWitness(textbook({ n: 3, f: 1, rounds: 1 }));
   const check = new StretchCheck(chain, { from: 0n, to: 3n });
   expect(check.advance(3)).toMatchObject({
@@ -95,7 +95,7 @@ test('a link that does not hold ends it, wherever it stands', () => {
   expect(() => check.known).toThrow('rejected');
 });
 
-test('more than there is cannot be known', () => {
+test('resuming a range check with more checked links than the range has throws', () => {
   const chain = textbook({ n: 3, f: 1, rounds: 1 });
   const known = new StretchCheck(chain, { from: 0n, to: 2n }).known;
   expect(() => new StretchCheck(chain, { from: 0n, to: 2n }, { ...known, links: 3n })).toThrow(

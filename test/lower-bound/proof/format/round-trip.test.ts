@@ -24,7 +24,7 @@ const sane: readonly Proof<string>[] = proofs
   )
   .concat((await proofOf(everything)).written);
 
-test('what is written, as text and as JSON, is read again', async () => {
+test('a proof round-trips through both the text format and JSON', async () => {
   const isProof = new Ajv2020({ strict: true }).compile(proofSchema);
   for (const proof of tried(sane)) {
     const [text, json] = [writeProof(proof, MODEL), writeProofJson(proof, MODEL)];
@@ -34,20 +34,20 @@ test('what is written, as text and as JSON, is read again', async () => {
   }
 });
 
-test('a page is written as it was read: spelling, order and blanks stay as they are', () => {
+test('writing a parsed proof reproduces its original spelling, order and spacing', () => {
   for (const { text, read } of proofs) {
     const plain = text.replace(/^\s*#.*\n/gm, '').replace(/\n\n+/g, '\n');
     expect(writeProof(read.written, read.model).replace(/\n\n+/g, '\n')).toBe(plain);
   }
 });
 
-test('a minus may be the sign of mathematics', async () => {
+test('the Unicode minus sign is accepted in place of a hyphen', async () => {
   const typeset = everything.replaceAll('-', '−');
   expect(typeset).not.toBe(everything);
   expect((await proofOf(typeset)).written).toEqual((await proofOf(everything)).written);
 });
 
-test('signs may be spelled in ASCII, and lines may end as on Windows', async () => {
+test('ASCII operators and Windows line endings are accepted', async () => {
   for (const text of [everything, ...proofs.map((it) => it.text)]) {
     const plain = text
       .replaceAll('→', '->')
@@ -59,14 +59,14 @@ test('signs may be spelled in ASCII, and lines may end as on Windows', async () 
   }
 });
 
-test('every statement has its words', async () => {
+test('every kind of statement round-trips through the text format', async () => {
   expect(writeProof((await proofOf(everything)).written)).toBe(everything);
 });
 
 test.each([
   ['in lemmas and statements', everything],
   ['a list of lemmas', 'sameview/proof 1\ntheorem:\n  do nothing\n'],
-])('in JSON, what says nothing may be left out: %s', async (_, text) => {
+])('in JSON, fields with default values may be omitted: %s', async (_, text) => {
   const { written } = await proofOf(text);
   const short = JSON.stringify(JSON.parse(writeProofJson(written)), (key, value) =>
     isUsual(key, value) ? undefined : value,
@@ -84,7 +84,7 @@ function isUsual(key: string, value: unknown): boolean {
   );
 }
 
-test('in JSON, blanks in a sum mean nothing', async () => {
+test('in JSON, whitespace in a sum is ignored', async () => {
   const { written } = await proofOf(everything);
   const json = writeProofJson(written);
   const spaced = json.replaceAll('"k+1"', String.raw`" k +\t1\n"`);
@@ -92,7 +92,7 @@ test('in JSON, blanks in a sum mean nothing', async () => {
   expect((await proofOf(spaced)).written).toEqual(written);
 });
 
-test('in JSON, no part may be of another type, and every record has its own fields', async () => {
+test('in JSON, a value of the wrong type or an unknown field is a schema error', async () => {
   const json = JSON.parse(writeProofJson((await proofOf(everything)).written, MODEL));
   for (const [slip, pointer] of tried([...slipsIn(json)])) {
     const read = await readProof([Buffer.from(JSON.stringify(slip))]);
@@ -116,7 +116,7 @@ function* slipsIn(part: object, pointer = ''): Generator<readonly [slip: object,
   }
 }
 
-describe('any text ends in an answer, at a place inside the file', () => {
+describe('the proof reader never throws', () => {
   const texts = proofs.flatMap(({ read }) => [
     writeProof(read.written, MODEL),
     writeProofJson(read.written, MODEL),
@@ -132,7 +132,7 @@ describe('any text ends in an answer, at a place inside the file', () => {
     .map(([text, edits]) => edits.reduce(change, text));
 
   law([fc.oneof(damaged, fc.string())], { numRuns: 3000 })(
-    'and what is read can be checked',
+    'damaged text gives a diagnostic inside the file, or a proof that can be checked',
     async (text) => {
       const read = await readProof([Buffer.from(text)]);
       if (read.kind === 'invalid') {
@@ -146,12 +146,12 @@ describe('any text ends in an answer, at a place inside the file', () => {
     },
   );
 
-  law([fc.uint8Array({ maxLength: 50 })])('or bytes', async (bytes) => {
+  law([fc.uint8Array({ maxLength: 50 })])('random bytes give a result', async (bytes) => {
     expect(['proof', 'invalid']).toContain((await readProof([bytes])).kind);
   });
 });
 
-test('blocks are not nested without end, in text or in JSON', async () => {
+test('deeply nested blocks are rejected, in text and in JSON', async () => {
   const blocks = Array.from({ length: 300 }, (_, i) => `${'  '.repeat(i + 1)}undo:\n`).join('');
   expect(await readProof([Buffer.from(`sameview/proof 1\ntheorem:\n${blocks}`)])).toMatchObject({
     diagnostic: { code: 'format.too-deep', at: { line: 23 } },
@@ -169,7 +169,7 @@ test('blocks are not nested without end, in text or in JSON', async () => {
   });
 });
 
-test('a name may be any word, also one that means something in JavaScript', async () => {
+test('names such as __proto__ and toString work like any other name', async () => {
   const page = textbookProof(MODEL)
     .replaceAll('silence(', 'toString(')
     .replaceAll(/\bp\b/g, '__proto__')

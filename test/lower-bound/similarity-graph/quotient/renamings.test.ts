@@ -6,7 +6,7 @@ import {
 } from '../../../../src/lower-bound/similarity-graph/quotient/renamings.js';
 import { law } from '../../../law.js';
 
-test('renamings are all permutations in lexicographic order, each known by its place', () => {
+test('renamings are all the permutations, numbered in lexicographic order', () => {
   for (const size of [0, 1, 2, 3, 4, 5]) {
     const renamings = Renamings.of(size);
     const listed = Array.from({ length: renamings.count }, (_, number) => [
@@ -32,7 +32,7 @@ const someRenamings = fc
   );
 
 law([someRenamings], { numRuns: 300 })(
-  'renamings generate as many as come up when they follow each other again and again',
+  'a subgroup’s order equals the size of the closure of its generators under composition',
   (generators) => {
     const subgroup = new Subgroup(generators[0]!.length);
     for (const renaming of generators) subgroup.add(renaming);

@@ -20,7 +20,7 @@ function set(search: QuotientSearch, state: number, position: number, distance: 
   search.distances[search.first[state]! + position] = distance;
 }
 
-test('an execution is as far as the nearest of its views', () => {
+test('an execution’s distance is the minimum distance of its views', () => {
   const search = searched();
   set(search, search.zero, 0, 5);
   expect(runToEnd(search.eccentricity())).toBe(1);
@@ -30,8 +30,8 @@ test('an execution is as far as the nearest of its views', () => {
 });
 
 test(
-  'which processes a survivor hears does not depend on the others, so that the farthest ' +
-    'execution has the farthest view of each',
+  'correct processes hear senders independently, so the farthest execution combines the ' +
+    'farthest view of each process',
   () => {
     const search = searched();
     const { zero, links } = search;
