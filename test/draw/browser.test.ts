@@ -155,7 +155,7 @@ test('an animation plays link by link, or shows its last frame without motion', 
   for (const frame of tried(frames)) expect(await page.evaluate(faults, frame)).toEqual([]);
 });
 
-test('a picture is light, or on request dark or like the screen', async (context) => {
+test('a figure is light by default, and can be dark or follow the system', async (context) => {
   const coloursIn = async (
     colorScheme: 'light' | 'dark',
     theme?: 'auto' | 'dark',

@@ -141,7 +141,7 @@ test('in TeX, text stays text, and only what no usual font has gets a substitute
   expect(tex('漢')).toBe('\\texttt{U+6F22}');
 });
 
-test('a word that contains such letters stays as it is', () => {
+test('a word that merely contains p2 or Greek letters is not typeset as mathematics', () => {
   expect(labelParts('map2 p2p αβγ p2x')).toEqual([{ kind: 'plain', text: 'map2 p2p αβγ p2x' }]);
 });
 

@@ -38,7 +38,7 @@ describe.each([
     expect(refute(algorithm(variant, context), 5).output).toMatch(/^proven: /);
   });
 
-  posixTest.for([3, 4])('is refuted for n=%i, and the command reproduces it', (n, context) => {
+  posixTest.for([3, 4])('is refuted for n=%i, with a command that reproduces it', (n, context) => {
     const found = refute(algorithm(variant, context), n);
     expect(found.output).toMatch(/^refuted: /);
     const again = reproduce(found.output);
@@ -102,7 +102,7 @@ posixTest.for(['py', 'ts'])(
   },
 );
 
-posixTest('a program gets whole messages, and cannot have signatures', (context) => {
+posixTest('an external program’s messages are forged only whole, and never signed', (context) => {
   expect(refute(c('', context), 5).output).toContain('neither mixed nor damaged');
   expect(refute(`${c('', context)} --signatures`, 5).output).toMatch(/algorithm.unsigned.*opaque/);
 });
@@ -113,7 +113,7 @@ posixTest('a message from byzantine_messages can make a correct process raise', 
     expect(output).toMatch(/algorithm\.threw: receive .* round 3 threw ValueError.*=junk/);
 });
 
-posixTest('a "byzantine" line adds a message', (context) => {
+posixTest('a program’s "byzantine" line adds a message for the adversary to send', (context) => {
   const found = refute(c(' trusting', context), 5);
   expect(found.output).toMatch(/^refuted: [\s\S]*\*3[^ ]*='vote 9'/);
   expect(reproduce(found.output).exit).toBe(1);

@@ -70,12 +70,12 @@ function resultsOf(runner: StageRunner, stage: Stage): readonly string[] {
   return [result.kind, runToEnd(runner.run({ kind: 'plain-runs' })).kind];
 }
 
-describe.each(WAYS)('%s', (way, referenceOf, mode, states) => {
+describe.each(WAYS)('FloodSet run as %s', (way, referenceOf, mode, states) => {
   test.for([
     [1, ['violated']],
     [2, ['passed', 'passed']],
   ] as const)(
-    'gets one result from every search, in %i rounds',
+    'gets the same result from every kind of search, with %i rounds',
     async ([rounds, expected], context) => {
       if (way.startsWith('Python')) tool('Python', context);
       const algorithm = await algorithmAt(referenceOf());

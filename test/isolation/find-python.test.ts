@@ -42,11 +42,11 @@ describe.skipIf(process.platform === 'win32')('with shell scripts as interpreter
     expect(start({ python3, python: OLD, py: GOOD })).toEqual({ line: 'good' });
   });
 
-  test('an old interpreter is named if there is no other', () => {
+  test('the error names an outdated interpreter if there is no other', () => {
     expect(start({ python: OLD })).toBe('"python" is Python 3.8, which is too old');
   });
 
-  test('--python never falls back', () => {
+  test('--python never falls back to another interpreter', () => {
     expect(start({ python3: GOOD }, 'pypy')).toBe('cannot start the Python interpreter "pypy"');
   });
 });

@@ -67,7 +67,7 @@ test.each([
   expect(await judged(`./bad.mjs#${name}`, { memory: 64 })).toMatchObject({ fault });
 });
 
-test('one that waits for another process is stopped, and that process, too', async () => {
+test('an algorithm that waits for a child process is stopped, and so is the child', async () => {
   let timeout = 150;
   let printed = '';
   const attempt = async () => {
@@ -84,7 +84,7 @@ test('one that waits for another process is stopped, and that process, too', asy
 });
 
 test.runIf(process.platform === 'linux')(
-  'a process that leaves the group of the algorithm ends with it, too',
+  'a child process that leaves the algorithm’s process group still ends with the algorithm',
   async () => {
     let printed = '';
     const run = { execution: x('01'), f: 1 };
@@ -142,7 +142,7 @@ test('printed output goes to the log callback', async () => {
   expect(printed).toBe('hello from p0\nhello from p1\n');
 });
 
-test('it can be called off', async () => {
+test('an isolated run can be cancelled with an abort signal', async () => {
   const signal = AbortSignal.timeout(100);
   await expect(judged('./stuck.mjs', { signal })).rejects.toMatchObject({ name: 'TimeoutError' });
 });
@@ -208,10 +208,10 @@ test.each([
   expect(wordsOf(structuredClone(result))).toMatch(answer);
 });
 
-test('an answer counts even if the algorithm ends its thread right afterwards', async () => {
+test('a verdict stands even if the algorithm ends its thread right afterwards', async () => {
   expect(await answerTo('./leaves-early.mjs')).toBe('refuted: leaves early');
 });
 
-test('an algorithm may be given all the time that it needs', async () => {
+test('the time limit may be infinite', async () => {
   expect((await judged('./whole.mjs', { timeout: Number.POSITIVE_INFINITY })).kind).toBe('proven');
 });

@@ -25,7 +25,7 @@ test.each([
   [`${pathToFileURL(MODULES)}/number%231.mjs#two`, 'number two'],
   ['./parts.ts', 'parts'],
   [`${MODULES}/required.cjs`, 'required'],
-])('%s is an algorithm called %s', async (reference, name) => {
+])('the reference %s loads the algorithm named %s', async (reference, name) => {
   const loaded = await loadAlgorithm(reference, MODULES);
   expect(loaded.kind === 'loaded' && loaded.algorithm.name).toBe(name);
 });
@@ -43,14 +43,14 @@ test.each([
     'algorithm.shape',
     /^the module does not export an algorithm: it has no function "rounds"$/,
   ],
-])('%s is refused: %s', async (reference, code, reason) => {
+])('loading %s fails with %s', async (reference, code, reason) => {
   const loaded = await loadAlgorithm(reference, MODULES);
   if (loaded.kind === 'loaded') throw new Error('it is loaded');
   expect(loaded.fault.code).toBe(code);
   expect('reason' in loaded.fault && loaded.fault.reason).toMatch(reason);
 });
 
-test('a mistyped name gets a suggestion, and the list', async () => {
+test('a mistyped name gets a suggestion and the list of bundled algorithms', async () => {
   expect(await loadAlgorithm('floodet', MODULES)).toMatchObject({
     fault: {
       reason: 'cannot find an algorithm or package named "floodet"',
@@ -67,7 +67,7 @@ describe('the shape of an algorithm', () => {
     [{ ...floodset, decide: undefined }, 'it has no function "decide"'],
     [{ ...floodset, early: 'yes' }, '"early" is not true or false'],
     [floodset, undefined],
-  ])('%o', (candidate, fault) => {
+  ])('is checked for %o', (candidate, fault) => {
     expect(shapeFault(candidate)).toBe(fault);
   });
 });
@@ -78,9 +78,9 @@ const { send: __, ...four } = parts;
 test.each([
   ['the default export', { default: floodset, other: parts }, 'FloodSet'],
   ['the export "algorithm"', { algorithm: floodset, other: floodset }, 'FloodSet'],
-  ['the only export that is one', { other: floodset, more: 7 }, 'FloodSet'],
+  ['the only exported algorithm', { other: floodset, more: 7 }, 'FloodSet'],
   ['functions exported one by one', parts, 'mine'],
-  ['one without a name', { default: parts }, 'mine'],
+  ['an algorithm without a name', { default: parts }, 'mine'],
   ['one of several in CommonJS', { default: { one: floodset } }, 'FloodSet'],
 ])('%s is taken as the algorithm', (_, module, name) => {
   const choice = chooseAlgorithm(module, undefined, './some/mine.ts');
@@ -125,7 +125,7 @@ beforeAll(() => {
     writeFileSync(join(folder, file), code);
 });
 
-test('CommonJS is strict while an algorithm loads, but not the packages that it uses', async () => {
+test('an algorithm’s CommonJS files load in strict mode, but its packages do not', async () => {
   const load = createRequire(join(folder, 'any.js'));
   const isStrict = (from: string, file: string) =>
     inStrictMode(join(folder, from), async () => load(file));

@@ -38,7 +38,7 @@ function nameOf(answer: TaskResult): string {
   return answer.kind === 'faulty' ? answer.fault.code : answer.kind;
 }
 
-test.each(MISBEHAVING)('no wrong verdict on an algorithm with $name', async (it) => {
+test.each(MISBEHAVING)('a misbehaving algorithm gets no wrong verdict: $name', async (it) => {
   const load = loaderOf(it) as (globals?: object) => Algorithm;
   const model = { n: 3, f: 1, rounds: load().rounds(3, 1) };
   const oracle = inOwnInstances(() => load({})) as Algorithm;
@@ -72,7 +72,7 @@ test.each([
     ['messages told apart by identity', 'mjs'],
     ['private fields', 'cts'],
   ] as const),
-] as const)('nor where it is loaded from a file: %s, as .%s', async (name, ending) => {
+] as const)('a misbehaving file gets the expected verdict: %s, as .%s', async (name, ending) => {
   const it = MISBEHAVING.find((other) => other.name === name) as Misbehaving;
   const reference = `./${name.replaceAll(/\W/g, '-')}.${ending}`;
   await writeFile(join(directory, reference), sourceOf(it, ending));

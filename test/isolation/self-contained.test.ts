@@ -16,7 +16,7 @@ test.each([
     { f: expect.any(Function), C: expect.any(Function) },
   ],
   ['exports.a = "export default"', { a: 'export default' }],
-])('%j keeps its exports and its lines', (source, expected) => {
+])('converting %j to CommonJS keeps its exports and line numbers', (source, expected) => {
   const code = selfContainedAsCommonJs(source)!;
   const module = { exports: {} };
   new Function('module', 'exports', code)(module, module.exports);
@@ -38,7 +38,7 @@ test.each([
 
 const write = writerIn(sharedFolder());
 
-test('TypeScript that imports only types keeps its lines', () => {
+test('TypeScript that imports only types keeps its line numbers', () => {
   const source =
     "import type { A } from 'a';\ninterface B {\n  b: A;\n}\nexport const c: B = 1 as B;";
   expect(selfContainedFile(write('typed.ts', source))!.split('\n')[4]).toMatch(/const c\s*= 1/);

@@ -11,7 +11,7 @@ const LIMITS = { timeout: 2000, memory: 1024 };
 /** Stops some processes for twice the time limit, as Ctrl-Z would. The delay is the input. */
 const suspend = (pids: string) => `kill -STOP ${pids}; sleep 4; kill -CONT ${pids}; sleep 0.2`;
 
-test('time during which a JavaScript algorithm is suspended does not count', async () => {
+test('the time limit excludes time during which a JavaScript algorithm is suspended', async () => {
   const file = write(
     'paused.mjs',
     `import { execSync } from 'node:child_process';
@@ -24,7 +24,7 @@ export default { name: 'own', rounds: () => 1, init: (p, n, f, v) => v,
   expect(result.kind).toBe('replayed');
 });
 
-test('time during which Python is suspended does not count', async (context) => {
+test('the time limit excludes time during which Python is suspended', async (context) => {
   tool('Python', context);
   const file = write(
     'paused.py',

@@ -32,7 +32,7 @@ const summing: Algorithm<number, number> = {
 const SMALL = { n: 3, f: 1 };
 
 test.each(tried(FAILURES))(
-  'with %s, the merged search sees exactly what single runs see',
+  'with %s, checks see the same snapshots in the merged search as in single executions',
   (failures) => {
     const model = { n: 3, f: failures === 'crash' ? 2 : 1, rounds: 2, failures };
     const simulator = new Simulator(summing, model);
@@ -81,7 +81,7 @@ test.each(['exhaustive', 'random'] as const)(
 );
 
 test.each<Algorithm>([floodset, withPrivateFields])(
-  '$name is proven only if every sometimes is reached',
+  '$name is proven only if every "sometimes" check is reached',
   (algorithm) => {
     const lost = sometimes('lost', (it) => it.inputs[2] === 0 && it.decisions.includes(1));
     const split = sometimes('split', (it) => it.decisions.includes(0) && it.decisions.includes(1));
@@ -93,7 +93,7 @@ test.each<Algorithm>([floodset, withPrivateFields])(
   },
 );
 
-test('one coin is enough to reach something, and no coins show that it is never reached', () => {
+test('one coin can satisfy a "sometimes" check, but sampled coins cannot rule it out', () => {
   const checks = [0.25, 0.3].map((coin) => sometimes(`${coin}`, (it) => it.states[0] === coin));
   const algorithm = {
     ...summing,
@@ -140,12 +140,12 @@ test('checks exported next to the algorithm are rejected, not skipped', () => {
 });
 
 test.each<[string, Record<string, unknown>, string]>([
-  ['beside it', { mine: floodset, checks: [never] }, 'reason'],
-  ['beside it, by name', { mine: floodset, checks: { never } }, 'reason'],
-  ['beside it in CommonJS', { default: { mine: floodset, checks: [never] } }, 'reason'],
-  ['that it declines', { mine: { ...floodset, checks: [] }, checks: [never] }, 'algorithm'],
-  ['of another one', { mine: floodset, default: { ...floodset, checks: [never] } }, 'algorithm'],
-])('so it is for an algorithm that is chosen by name: checks %s', (_, module, field) => {
+  ['next to it', { mine: floodset, checks: [never] }, 'reason'],
+  ['next to it, in an object', { mine: floodset, checks: { never } }, 'reason'],
+  ['next to it in CommonJS', { default: { mine: floodset, checks: [never] } }, 'reason'],
+  ['overridden', { mine: { ...floodset, checks: [] }, checks: [never] }, 'algorithm'],
+  ['owned by another', { mine: floodset, default: { ...floodset, checks: [never] } }, 'algorithm'],
+])('for an algorithm chosen by name, only stray checks are rejected: %s', (_, module, field) => {
   expect(chooseAlgorithm(module, 'mine', './a.ts')).toHaveProperty(field);
 });
 

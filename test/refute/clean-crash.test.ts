@@ -75,7 +75,7 @@ law([aModel, fc.array(fc.nat(1), { minLength: 32, maxLength: 32 })], { numRuns: 
 );
 
 law([aModel, aDraw], { numRuns: 100 })(
-  'the verdict under clean crashes is that of the naive simulator',
+  'the verdict under clean crashes matches the naive simulator’s',
   (model, draw) => {
     const { n, f, rounds } = model;
     const disagrees = (execution: Execution) => {
@@ -102,7 +102,7 @@ law([aModel], { numRuns: 30 })('listed and random executions have only clean cra
   if (model.f < model.n) expect(all).toHaveLength(cleanExecutions(model).length);
 });
 
-law([aModel], { numRuns: 20 })('the graph of clean crashes is disconnected', (model) => {
+law([aModel], { numRuns: 20 })('with clean crashes, no chain connects 0…0 to 1…1', (model) => {
   const found = runToEnd(survey(model, { eccentricity: true }));
   expect(plain(found)).toEqual(plain(listed(model)));
   expect(found.shortest).toBeUndefined();

@@ -19,34 +19,34 @@ test.each<[string, Partial<Algorithm<number, number>>]>([
   ['a fifth parameter', { init: unlucky }],
   ['a default value', { init: (p, n, f, input, coin = 0) => unlucky(p, n, f, input, coin) }],
   ['usesCoin', { usesCoin: true, init: (...all) => unlucky(...all) }],
-])('an algorithm is refuted with its coin, and never proven: %s', (_, change) => {
+])('an algorithm that takes a coin through %s can be refuted, but is never proven', (_, change) => {
   expect(judged(change)).toMatchObject({ kind: 'refuted', coin: 0.999999 });
   expect(judged(change, 0)).toMatchObject({ kind: 'not-found', coins: [0] });
 });
 
-test('an algorithm that reads the coin unannounced gets no verdict', () => {
+test('an algorithm that reads the coin without declaring it gets no verdict', () => {
   expect(judged({ init: (...all) => unlucky(...all) })).toMatchObject({
     fault: { error: expect.stringContaining('usesCoin: true') },
   });
 });
 
 test.each<[string, Init]>([
-  ['hands on all arguments', (...all) => floodset.init(...all)],
+  ['forwards all arguments', (...all) => floodset.init(...all)],
   ['keeps a constant in a fifth parameter', (_p, _n, _f, input, one = 1) => one << input],
 ])('an init that %s takes no coin', (_, init) => {
   expect(judged({ init }).kind).toBe('proven');
 });
 
-test('a coin is less than 1', () => {
+test('a coin value of 1 is out of range', () => {
   expect(() => judged({ init: unlucky }, 1)).toThrow(RangeError);
 });
 
-test('a fault comes with its coin', () => {
+test('an error in the algorithm is reported with the coin that caused it', () => {
   const init: Init = (_p, _n, _f, input, coin) => 1 << (coin === 0 ? 7 : input);
   expect(judged({ init })).toMatchObject({ fault: { code: 'algorithm.decision', coin: 0 } });
 });
 
-test('trials fail as often as the coin says, also the first trial of small seeds', () => {
+test('trials fail with the expected probability, even the first trial of small seeds', () => {
   const failures = (trials: number, seed: number) =>
     (replay({ ...floodset, init: unlucky }, x('11'), { f: 0, trials, seed }) as Replayed).trials!
       .failures;
@@ -57,7 +57,7 @@ test('trials fail as often as the coin says, also the first trial of small seeds
   );
 });
 
-test('along the chain, each coin of the best algorithm fails exactly once', () => {
+test('each coin makes random-threshold fail in exactly one execution of the chain', () => {
   const method = { kind: 'proof', trials: 200 } as const;
   const request = { n: 2, f: 1, failures: 'message-loss', validity: 'weak', method } as const;
   const { along, worst } = (refute(randomThreshold, request) as Refuted).trials!;

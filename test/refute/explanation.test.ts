@@ -15,7 +15,7 @@ function refuted(name: string, request: Request) {
   return refutation;
 }
 
-test('a refutation along the chain is explained like the proof', () => {
+test('the explanation of a refutation follows the steps of the lower-bound proof', () => {
   expect(explainRefutation(refuted('floodset', byProof(4, 2, 2)))).toEqual([
     'By validity, the algorithm decides 0 in α^0 (all inputs are 0) and 1 in α^4 (all are 1).',
     'A chain of 148 links connects them, and each link has a witness that cannot distinguish its ' +
@@ -57,7 +57,7 @@ test.each<[string, string, Failures, string]>([
   ],
   ['two-phase-commit', '111 p0@1', 'crash', 'p1 decides nothing because p0 crashed in round 1 and'],
   ['own-value', '100', 'crash', 'No process fails'],
-])('%s in %s has its cause', (name, text, failures, words) => {
+])('the violation of %s in %s is explained by its cause', (name, text, failures, words) => {
   const model = { n: 3, f: 1, rounds: name === 'two-phase-commit' ? 2 : 1, failures };
   const result = replay(bundled.get(name)!, readRun(text, model) as Execution, {
     ...model,

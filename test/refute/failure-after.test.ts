@@ -11,7 +11,7 @@ import { runToEnd } from '../../src/work.js';
 import { IN_CI, tried } from '../law.js';
 import { withPrivateFields, withSets } from './literature/flooding.js';
 
-test.each(tried(FAILURES))('with %s, a failure from here is found if one exists', (failures) => {
+test.each(tried(FAILURES))('with %s, a violating continuation is found if any', (failures) => {
   const isOmission = failures.endsWith('omission');
   const model = { n: isOmission ? 3 : 4, f: isOmission ? 1 : 3, rounds: 2, failures };
   const drawn = randomExecutions(model, 1);

@@ -43,7 +43,7 @@ law([fc.record({ draw: aDraw, run: aRun })], { numRuns: 300 })(
 );
 
 law([fc.record({ draw: aDraw, model: aVariant })], { numRuns: 200 })(
-  'the chain refutes every algorithm in every model, by an execution of the model',
+  'in every failure model, the chain refutes every algorithm with a valid execution',
   ({ draw, model }) => {
     const { n, f, failures } = model;
     const algorithm = drawn(draw);
@@ -63,7 +63,7 @@ law([fc.record({ draw: aDraw, model: aVariant })], { numRuns: 200 })(
 );
 
 describe('executions drawn at random', () => {
-  test.each(PROCESS_FAILURES)('with %s are executions of the model', (failures) => {
+  test.each(PROCESS_FAILURES)('are valid in the failure model %s', (failures) => {
     for (const model of [
       { n: 5, f: 3, rounds: 4, failures },
       { n: 1, f: 1, rounds: 1, failures },
@@ -78,7 +78,7 @@ describe('executions drawn at random', () => {
     }
   });
 
-  test('with omissions have crashes, omissions of each kind, and processes that do both', () => {
+  test('include crashes, both kinds of omission, and processes that omit and crash', () => {
     const executions = randomExecutions({ n: 5, f: 3, rounds: 4, failures: 'general-omission' }, 1);
     const all = Array.from({ length: 300 }, () => formatExecution(executions.next().value));
     for (const pattern of [/@/, /!/, /\?/, /(p\d)@.*\1[!?]/, /^\d+$/, /^[^!?]*@[^!?]*$/])
@@ -153,8 +153,8 @@ function disagree(execution: Execution, rounds: number): boolean {
 }
 
 test.each(['send-omission', 'receive-omission', 'general-omission'] as const)(
-  'a random search finds where FloodSet breaks with %s if it can, and no omission of ' +
-    'what is left can be spared',
+  'a random search refutes FloodSet with %s if possible, and no omission in ' +
+    'the shrunk counterexample is redundant',
   (failures) => {
     const refutation = refute(floodset, { ...random(4, 1, 1, 3000), failures });
     expect(refutation.kind).toBe(failures === 'receive-omission' ? 'not-found' : 'refuted');

@@ -17,7 +17,7 @@ test('a copy of FloodMin keeps its own functions, which get no extra arguments',
   expect(replay(copy, x('012'), { f: 1, agreement: 2 })).toMatchObject({ model: { rounds: 5 } });
 });
 
-test('an execution that names a later round extends the rounds, unless they are given', () => {
+test('an execution that mentions a later round adds rounds, unless their number is set', () => {
   const run = (rounds?: number) =>
     replay(floodmin, x('01222 p0@3'), { f: 3, agreement: 2, rounds });
   expect(run()).toMatchObject({ kind: 'replayed', model: { rounds: 3 }, ownRounds: 2 });

@@ -37,7 +37,7 @@ const KINDS: readonly [string, Partial<Request>, Partial<Request>, string][] = [
 ];
 
 test.each(tried(KINDS))(
-  '%s holds with %j, but not with %j',
+  '%s is proven with the options %j, but refuted after adding %j',
   async (reference, right, wrong, property) => {
     const loaded = await loadAlgorithm(
       reference,

@@ -19,7 +19,7 @@ const aTable = fc.array(fc.nat(2), { minLength: 27, maxLength: 27 });
 const aFailures = fc.constantFrom(...FAILURES, 'clean-crash' as const);
 
 law([aTable, aFailures, fc.boolean(), fc.boolean()], { numRuns: 25 })(
-  'message counts equal the number of messages that send returns, and their maximum',
+  'a run counts the messages that send returns, and a search reports the maximum count',
   (table, failures, isBroadcast, isMerged) => {
     let returned = 0;
     const algorithm: Algorithm<number, number> = {
@@ -56,11 +56,11 @@ law([aTable, aFailures, fc.boolean(), fc.boolean()], { numRuns: 25 })(
   },
 );
 
-test('a crashing process counts until the end of its last round', () => {
+test('a crashing process’s messages are counted up to the end of its last round', () => {
   expect(replay(floodset, x('011 p0@1'), { f: 1 })).toMatchObject({ messages: 6 + 4 });
 });
 
-test('Byzantine processes do not count', () => {
+test('messages from Byzantine processes are not counted', () => {
   const result = replay(floodset, x('011 p0!2'), { f: 1, failures: 'byzantine' });
   expect(result).toMatchObject({ messages: 4 + 4 });
 });

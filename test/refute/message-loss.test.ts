@@ -56,7 +56,7 @@ const aProblem = fc.record({
 });
 
 law([aDraw, aModel, aProblem], { numRuns: 300 })(
-  'the merged search gives the verdict of all executions with lost messages',
+  'with message loss, the merged search gives the same verdict as running every execution',
   (draw, model, problem) => {
     const algorithm = inStyle(draw, model.rounds);
     const merged = exhaust(algorithm, model, problem);
@@ -91,7 +91,7 @@ law(
   ],
   { numRuns: 100 },
 )(
-  'with f ≥ n−1 the chain refutes every algorithm, and what chance finds is a counterexample',
+  'with f ≥ n−1 the chain refutes every algorithm, and random counterexamples are valid',
   (draw, model, validity) => {
     const algorithm = inStyle(draw, model.rounds);
     for (const method of [{ kind: 'proof' }, { kind: 'random', limit: 50 }] as const) {
@@ -105,7 +105,7 @@ law(
 );
 
 test.each(['2 1 1', '2 2 1', ...largest('2 1 2', '2 2 2', '3 2 1')])(
-  'all executions of the model %s are drawn, and no others',
+  'random sampling yields all executions of the model %s, and no others',
   (size) => {
     const model = lossy(size);
     const texts = (all: readonly Execution[]) => new Set(all.map((it) => formatExecution(it)));
@@ -124,7 +124,7 @@ test.each([
   ['4 2 3', 'proven'],
   ['4 3 5', 'refuted'],
   ...largest(['4 3 40', 'refuted']),
-] as const)('flooding needs the rounds that theory says: in the model %s it is %s', (size, kind) =>
+] as const)('as theory predicts, FloodSet with n, f and rounds %s is %s', (size, kind) =>
   expect(refute(floodset, lossy(size)).kind).toBe(kind),
 );
 
@@ -132,7 +132,7 @@ test.each([
   ['commit', 'proven'],
   ['weak', 'proven'],
   ['proposed', 'refuted'],
-] as const)('to abort after a lost message: with the validity %s that is %s', (validity, kind) => {
+] as const)('with validity "%s", aborting after a lost message is %s', (validity, kind) => {
   expect(
     refute(handshake, { ...lossy('2 1 3'), validity, properties: ['validity'] }),
   ).toMatchObject(kind === 'proven' ? { kind, coverage: { kind: 'merged' } } : { kind });

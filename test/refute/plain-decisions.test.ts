@@ -43,7 +43,7 @@ test('the order of fields and the sign of zero do not distinguish decisions', ()
   expect(refute(algorithm, { n: 3, f: 1, rounds: 1, properties }).kind).toBe('proven');
 });
 
-test('a value that is no input violates validity, and is shown and reproduced safely', () => {
+test('a decision that is not an input violates validity, and is escaped and reproducible', () => {
   const algorithm = renamed(
     () => 'sender\u001b faulty',
     () => 1,

@@ -30,7 +30,7 @@ const aRequest: fc.Arbitrary<Request> = fc
   );
 
 law([aRequest, aDraw], { numRuns: 60 })(
-  'without a method, what is refuted is what a search of all executions refutes',
+  'the default method gives the same verdict as the exhaustive search',
   (request, draw) => {
     for (const algorithm of [ownValue, floodset, asModule(drawn(draw), request.rounds!)]) {
       const all = refute(algorithm, { ...request, method: { kind: 'exhaustive' } });
@@ -39,7 +39,7 @@ law([aRequest, aDraw], { numRuns: 60 })(
   },
 );
 
-test('if the proof does not apply, all executions are searched', () => {
+test('if the lower-bound proof does not apply, all executions are searched', () => {
   expect(refute(floodset, { n: 4, f: 2 })).toMatchObject({
     kind: 'proven',
     notByProof:
@@ -63,7 +63,7 @@ test('if the proof does not apply, all executions are searched', () => {
   });
 });
 
-test('two values are never three, so that any valid algorithm solves 2-set agreement', () => {
+test('with only two values, any algorithm with validity solves 2-set agreement', () => {
   const request = { n: 3, f: 1, rounds: 0, agreement: 2, values: 2 };
   expect(refute(ownValue, request)).toMatchObject({
     kind: 'proven',
@@ -81,7 +81,7 @@ test('a counterexample among the spot checks counts if the search ends at its li
   expect(refute(ownValue, { n: 3, f: 1, method }).kind).toBe('refuted');
 });
 
-test.each(largest(32))('with n=%i, all executions are searched in place of that proof', (n) => {
+test.each(largest(32))('with n=%i, a search replaces the oversized proof', (n) => {
   const request = { n, f: 2, rounds: 1, agreement: 2 };
   expect(refute(floodset, request)).toMatchObject({
     kind: 'refuted',
@@ -100,7 +100,7 @@ test.each(['init', 'send', 'receive', 'decide'] as const)(
   },
 );
 
-test('so are async rounds', () => {
+test('an async rounds function is reported as an error in the algorithm', () => {
   const algorithm = { ...floodset, rounds: async () => 2 } as unknown as Algorithm;
   expect(refute(algorithm, { n: 4, f: 2 })).toMatchObject({
     fault: { code: 'algorithm.rounds', found: 'a promise instead of a value' },
@@ -108,7 +108,7 @@ test('so are async rounds', () => {
 });
 
 test.each(['exhaustive', 'random'] as const)(
-  '%s finds the smallest size that is supported',
+  'the %s search finds the smallest failing size that the algorithm supports',
   (kind) => {
     const request = { n: 4, f: 2, method: { kind }, smallest: true };
     expect(refute(waitsForAll, request)).toMatchObject({ smallest: { model: { n: 2, f: 1 } } });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { PLAIN } from '../../src/report/style.js';
 import { columns } from '../../src/report/table.js';
 
-test('columns are as wide as their widest words, whatever marks the words have', () => {
+test('a column is as wide as its widest text, not counting style markup', () => {
   const style = { ...PLAIN, bad: (words: string) => `<b>${words}</b>` };
   const rows = [
     ['p0', { words: 'decides 0', meaning: 'bad' }, 'x'],

@@ -11,7 +11,7 @@ const placed = (obstacles: Partial<Obstacles>): CentredBox => {
   return placeLabels([{ arrow, ...SIZE }], { ...NOTHING, ...obstacles })[0]!;
 };
 
-test('a label stands on the middle of its arrow, if nothing is there', () => {
+test('a label is placed at the middle of its arrow if that spot is free', () => {
   expect(placed({}).at).toEqual({ x: 30, y: 40 });
 });
 
@@ -37,7 +37,7 @@ test('a short arrow has its label beside it, so that it can be seen', () => {
   expect(distance).toBeGreaterThan((SIZE.width + SIZE.height) / Math.SQRT2 / 2);
 });
 
-test('a letter stands at the end of its arrow that is cut', () => {
+test('a continuation letter is placed at the end where its arrow is cut', () => {
   const arrow = { from: { x: 0, y: 80 }, to: { x: 300, y: 20 } };
   const [end, start] = placeLabels(
     [

@@ -34,7 +34,7 @@ const DRAWN_AS = {
   notices: /<path class="sv sign changed"/,
 };
 
-law([pairs(smallVariant)])('a legend has the signs that are drawn, and no others', (pair) => {
+law([pairs(smallVariant)])('a legend lists exactly the symbols that are drawn', (pair) => {
   const diagrams = diagramsOf(pair);
   const panels = diagrams.flatMap((it) => layOut(it, METRICS.full, 300));
   const drawn = elements(panels.flatMap((it) => it.items));

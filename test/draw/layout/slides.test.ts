@@ -55,7 +55,7 @@ test.each(['chain', 'json', 'ndjson'])('the names in a %s file become titles', a
   expect((await sameview('draw - --link 2', { stdin })).stdout).toContain('α_1^0 ~p2 α_2^0');
 });
 
-test('a comment names an execution, with processes as its writer counts them', async () => {
+test('a comment becomes an execution’s title, and its processes are not renumbered', async () => {
   const { stdout } = await sameview(['draw', '000 p1@1 # no p1@9!', '--first', '1']);
   expect(stdout).toMatch(/^ *no p1@9!\n *round 1\np1 /);
 });
@@ -81,11 +81,11 @@ test('a strip shows each execution beside the one before', () => {
   expect(frames(PICTURES.strip)[1]!.cells[0]!.diagram.arrows.some((it) => it.changed)).toBe(false);
 });
 
-test('a rollback shows one domino after the other', () => {
+test('the slides of a rollback show one step of the domino effect each', () => {
   expect(namesIn('rollback')).toEqual(PICTURES.rollback.cells.map((cell) => [cell.name]));
 });
 
-test('an execution in rounds is one step, and a run without rounds grows until all is seen', () => {
+test('a synchronous execution is one slide, and an asynchronous run appears step by step', () => {
   expect(frames(PICTURES.execution).length).toBe(1);
   const seen = frames(PICTURES.domino).map(({ cells }) => {
     const { arrows, marks } = cells[0]!.diagram;

@@ -47,7 +47,7 @@ law([anyRun])(
   },
 );
 
-law([anyRun])('a message that is cut ends where it goes on, under the same letter', (any) => {
+law([anyRun])('a message split across panels has the same letter and row in both', (any) => {
   const whole = diagram(any);
   const middle = Math.ceil(whole.columns.length / 2);
   const ranges = [[0, middle] as const, [middle, whole.columns.length] as const];
@@ -58,7 +58,7 @@ law([anyRun])('a message that is cut ends where it goes on, under the same lette
   expect(new Set(ends.map(([letter]) => letter)).size).toBe(ends.length);
 });
 
-test('what a process sends after a decision begins right of the box of the decision', () => {
+test('a message sent after a decision starts to the right of the decision’s box', () => {
   const geometry = new Geometry(
     diagram({
       events: [
@@ -131,7 +131,7 @@ test('a message that is lost in only one of two executions is marked in both', (
   expect([...changes(first, run('1000 p0@1-p3', 1)).values]).toEqual([0]);
 });
 
-test('a message that another process omits, and the process that omits it, are marked, too', () => {
+test('a change in which message is omitted, or by which process, is marked', () => {
   const [sender, receiver, nothing] = [
     run('0000 p0!1-p3', 1),
     run('0000 p3?1-p0', 1),

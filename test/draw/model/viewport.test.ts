@@ -24,7 +24,7 @@ describe('the part of two executions that is drawn', () => {
     },
   );
 
-  law([pairs(smallVariant)])('is everything in a small model', ({ model, a, b }) => {
+  law([pairs(smallVariant)])('covers all of a small model', ({ model, a, b }) => {
     const { processes, from, to } = viewportOf(compare(model, a, b), defaultZoom(model));
     expect([processes.length, from, to]).toEqual([model.n, 1, model.rounds]);
   });

@@ -29,7 +29,7 @@ test('a long slide show is split into small frames that keep every overlay in or
   }
 });
 
-test.each([figure('x', 6000), figure('x', 1, 17_000)])('TeX gets no huge figure (%#)', (it) => {
+test.each([figure('x', 6000), figure('x', 1, 17_000)])('a huge figure is rejected (%#)', (it) => {
   expect(() => beamer('Log', () => [it])).toThrow(SlidesTooLarge);
 });
 

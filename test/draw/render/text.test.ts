@@ -29,11 +29,11 @@ test('in ASCII every line is as wide as with box drawing characters', () => {
 const SEGMENTER = new Intl.Segmenter();
 const naive = (text: string) => Array.from(SEGMENTER.segment(text), ({ segment }) => segment);
 
-law([unicodeText()])('a text has the same characters as in Unicode', (any) => {
+law([unicodeText()])('graphemes splits text as Intl.Segmenter does', (any) => {
   expect(graphemes(any)).toEqual(naive(any));
 });
 
-test('no character up to U+3000 is joined or split against these rules', () => {
+test('graphemes agrees with Intl.Segmenter on every character up to U+3000', () => {
   const wrong = Array.from({ length: 0x3000 }, (_, code) => String.fromCharCode(code)).filter(
     (char) => {
       const text = `a${char}${char}→`;

@@ -25,7 +25,7 @@ function compiled(source: string, context: TestContext): string {
   return command;
 }
 
-describe('the starters', () => {
+describe('the starter files', () => {
   posixTest.for([
     ['python', 'mine.py', 'Python'],
     ['typescript', 'my algorithm.ts', undefined],
@@ -43,7 +43,7 @@ describe('the starters', () => {
   });
 
   test.for(['FloodSet.java', 'floodset.c'])(
-    '%s merges views once its state line is uncommented',
+    'the search merges views for %s once its "state" line is uncommented',
     async (name, context) => {
       const text = readFileSync(`${ROOT}examples/floodset/${name}`, 'utf8');
       const source = writerIn(folder)(name, text.replace(/\/\/ (.*"state )/, '$1'));
@@ -87,7 +87,7 @@ async function verdictOf(argv: readonly string[]) {
   };
 }
 
-describe.each(['Twins.java', 'twins.c'])('%s agrees with its TypeScript twins', (source) => {
+describe.each(['Twins.java', 'twins.c'])('%s agrees with the TypeScript version', (source) => {
   const cases = [
     ['coordinator', '-f 1', 'proven'],
     ['majority', '-f 1', 'refuted'],

@@ -30,7 +30,7 @@ test.each([
   ['no-line-break', '"endrounds 2"', 'with a line break after it'],
   ['flood-lines', '"send all" twice', '< send all 0'],
   ['flood-line', 'a line of more than', 'end each line'],
-])('a program that breaks the protocol (%s) is told how', async (mistake, reason, detail) => {
+])('a program’s protocol violation (%s) is explained', async (mistake, reason, detail) => {
   const { exit, output } = await refuteProgram(floodset(mistake));
   expect(output).toMatch(new RegExp(`algorithm.protocol: .*${reason}[\\s\\S]*${detail}`));
   expect(output.split('\n').length).toBeLessThan(30);
@@ -51,7 +51,7 @@ test('CRLF, blank lines, a byte order mark and debugging output are allowed', as
   expect(exit).toBe(0);
 });
 
-test.each(['random', 'no-clear'])('a program with %s gets no verdict', async (mistake) => {
+test.each(['random', 'no-clear'])('a program with the bug %s gets no verdict', async (mistake) => {
   const { exit, output } = await refuteProgram(floodset(mistake));
   expect(output).toContain('algorithm.side-effect: the program gave two answers');
   expect(exit).toBe(2);
@@ -63,12 +63,12 @@ test('data that survives a reset is not mistaken for a violation in one executio
   expect(stdout).toMatch(/^holds/);
 });
 
-test('run still notices random numbers', async () => {
+test('the run command detects a program that uses random numbers', async () => {
   const { stderr } = await sameview(['run', '--exec', floodset('random'), '011', '-f1']);
   expect(stderr).toContain('algorithm.side-effect');
 });
 
-posixTest('run sends a number of commands that is linear in the rounds', async () => {
+posixTest('"run" sends a number of protocol commands that is linear in the rounds', async () => {
   const log = join(folder, 'commands.log');
   const command = `tee -a "${log}" | ${floodset('')}`;
   const { stdout } = await sameview(['run', '--exec', command, '01', '-f1', '-r200']);
@@ -85,7 +85,7 @@ posixTest.each([
   expect(exit).toBe(2);
 });
 
-test('a printed state merges views, and the verdict states the assumption', async () => {
+test('printed states let the search merge views, and the verdict says it trusts them', async () => {
   const { output } = await refuteProgram(floodset('state'), '-n 3 -f 1 --why');
   expect(output).toMatch(/^proven: [\s\S]*its printed state is complete/);
   const unmerged = await refuteProgram(floodset(''), '-n 3 -f 1 --why');
@@ -116,7 +116,7 @@ test('valence states its assumption, and rejects an incomplete state', async () 
     expect((await valence(it)).stderr).toContain('the printed state is incomplete');
 });
 
-test('only a program that asks for the problem learns k', async () => {
+test('a program is told k only if its greeting asks for the problem', async () => {
   const roundsOf = async (it: string) => {
     const { output } = await refuteProgram(floodset(it), '-n 2 -f 2 --agreement 2 --json');
     return JSON.parse(output).model.rounds;

@@ -45,7 +45,7 @@ law([fc.array(anyLine, { maxLength: 3 })], { numRuns: 4000 })(
 const optional = fc.option(text, { nil: undefined });
 
 law([optional, fc.array(optional, { minLength: N, maxLength: N }), fc.boolean()])(
-  'each receiver gets its own message unchanged, or else the message to all',
+  'a receiver gets the message addressed to it unchanged, or else the "send all" message',
   (all, own, isReversed) => {
     const lines = [['all', all] as const, ...own.entries()].flatMap(([to, message]) =>
       message === undefined ? [] : [`send ${to} ${message}`],
@@ -86,7 +86,7 @@ test('an undeclared "byzantine" line is rejected', () => {
 
 const awkward = fc.string({ unit: fc.constantFrom(...'[](), \'"\\a', 'nothing') });
 
-law([fc.oneof(text, awkward)])('any line survives as a message in an execution', (line) => {
+law([fc.oneof(text, awkward)])('any line round-trips as a message in an execution', (line) => {
   const written = LINE_TEXT.write(line);
   expect(endOfMessage(`${written},p1=0`, 0)).toBe(written.length);
   expect(written).not.toBe('nothing');

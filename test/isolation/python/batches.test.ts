@@ -48,7 +48,7 @@ test.each([
   ['send', 'os._exit(7)', 'algorithm.exited', 'terminated'],
   ['decide', 'os._exit(7)', 'algorithm.exited', 'terminated'],
 ] as const)(
-  '%s is named if "%s" stops it in the middle of a batch',
+  'the error names %s if "%s" stops that method in the middle of a batch of calls',
   async (method, statement, code, words) => {
     const { exit, stderr } = await refuting(rarely(method, statement), '--timeout 1');
     // The message names no execution, so it was not one of the sampled ones.
@@ -58,7 +58,7 @@ test.each([
 );
 
 test.each(['send', 'receive', 'decide'] as const)(
-  'an exception in %s gets its execution and line',
+  'an exception in %s is reported with its execution and source line',
   async (method) => {
     const { stderr } = await refuting(rarely(method, 'raise KeyError(5)'));
     expect(stderr).toContain(`${WHERE[method]} threw KeyError: 5 in execution`);
@@ -67,7 +67,7 @@ test.each(['send', 'receive', 'decide'] as const)(
 );
 
 test.each(['send', 'receive', 'decide'] as const)(
-  'a global that %s changes is blamed on it',
+  'the error names %s if that method changes a global variable',
   async (method) => {
     const { stderr } = await refuting(rarely(method, 'globals()["rounds"] = None'));
     expect(stderr).toContain(`algorithm.side-effect: ${method} changes the global variable rounds`);

@@ -94,7 +94,7 @@ test('output goes to standard error, so --json stays valid', async () => {
   await expect.poll(isPythonRunning, { timeout: 10_000 }).toBe(false);
 });
 
-test('a message is logged once for each call', () => {
+test('a Python logging call prints its message only once', () => {
   const file = running('import logging; logging.warning("round %d", round)');
   const { stderr } = sameview(`run ${file} 01 -f 0`);
   expect(stderr).toBe('WARNING:root:round 1\n'.repeat(2));
@@ -127,7 +127,7 @@ def show_message(message):
   expect(stdout).toMatch(/p0 +p1: \{0\} +p1: inverse 1 +0 +least 0/);
 });
 
-test('a missing or old interpreter is named', () => {
+test('the error names a missing or outdated interpreter', () => {
   chmodSync(write('old', '#!/bin/sh\necho sameview 3.8\n'), 0o755);
   const using = (python: string) =>
     sameview(`refute algorithms.py#Eig -n 3 -f 1 --python ${python}`).stderr;

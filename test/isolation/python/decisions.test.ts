@@ -23,7 +23,7 @@ test.each([
   ['[0.5, Fraction(1, 3)][v]', 'd * 2 == 1 or type(d) is Fraction'],
   ['(True, [v], {"a": None})', 'd[0] is True and d[1:] in [([v], {"a": None}) for v in (0, 1)]'],
   ['[{0: v, 8: {0, 8}}, {8: {8, 0}, 0: float(v)}][p % 2]', 'd[8] == {0, 8}'],
-])('the decision %s reaches a property, and equal ones agree', async (decision, property) => {
+])('a property sees the decision %s, and equal decisions agree', async (decision, property) => {
   expect(await verdict(deciding(decision, property), MINE)).toBe('proven');
 });
 
@@ -31,7 +31,7 @@ test('a tuple and a list are different decisions', async () => {
   expect(await verdict(deciding('[(v,), [v]][p % 2]', 'True'), MINE)).toBe('refuted');
 });
 
-test('equal decisions with different texts are an error, not a disagreement', async () => {
+test('equal decisions that print differently are an error, not a disagreement', async () => {
   expect(await verdict(deciding('[(1,), (True,)][p % 2]', 'True'), MINE)).toMatch(
     /^algorithm\.shape: .*both \(1,\) and \(True,\)/,
   );
@@ -41,7 +41,7 @@ test('without a custom property, a decision must be an input value', async () =>
   expect(await verdict(deciding('("a", v)', 'True'))).toMatch(/^algorithm\.decision.*\('a', 1\)/);
 });
 
-test('parameters named k and values get the problem, unless they have a default', async () => {
+test('parameters named k and values are filled in, unless they have a default', async () => {
   const code = `
 class Process(FloodSet):
     def __init__(self, p, n, f, value, values, k=7):

@@ -123,7 +123,7 @@ class Process:
   );
 }
 
-test('hidden state leads to the verdict of separate processes, or to an error', async () => {
+test('hidden state gives an error or the same verdict as separate processes would', async () => {
   const verdicts: string[] = [];
   const agrees = async (parts: Parts) => {
     const file = written(parts);

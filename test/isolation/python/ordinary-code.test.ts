@@ -53,7 +53,7 @@ test.each([
   ['always = {"a": lambda it: all(len(it.states[p].seen) == 1 for p in it.correct)}', 'refuted'],
   ['sometimes = {"a": lambda it: None in it.states and 1 in it.decisions}', 'proven'],
   ['sometimes = {"a": lambda it: {0, 1} <= set(it.decisions)}', 'not-found'],
-])('the check %s is %s', async (check, expected) => {
+])('an algorithm with the check %s is %s', async (check, expected) => {
   expect(await verdict(`\nclass Process(FloodSet): pass\n${check}`)).toBe(expected);
 });
 

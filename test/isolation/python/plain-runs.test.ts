@@ -103,7 +103,7 @@ test.each([
     'next(iter(self.seen))',
     /^proven.* under 1 assumption\n.*\n.*with PYTHONHASHSEED=\d it decides/,
   ],
-])('deciding %s among strings gives %s', async (choice, expected) => {
+])('deciding %s on a set of strings gives the verdict %s', async (choice, expected) => {
   const code = `
 WORDS = ["abort", "commit"]
 class Process(FloodSet):
@@ -129,7 +129,7 @@ test.each([
   expect(text).toContain(`This assumes that ${words}`);
 });
 
-test('what only the main block uses is no assumption', async () => {
+test('a module that only the __main__ block uses adds no assumption', async () => {
   const code = `${holding('import os, sys', 'sys.maxsize')}\nif __name__ == "__main__": os.abort()`;
   expect(await refuting(code)).toMatch(UNCONDITIONAL);
 });
@@ -138,7 +138,7 @@ test('a fork does not corrupt the protocol', async () => {
   expect(await refuting(holding('import os', 'os.fork() and 0'))).toMatch(/^proven/);
 });
 
-test.each(['numbers', 'token'])('a helper may be called %s.py', async (name) => {
+test.each(['numbers', 'token'])('a helper module may be named %s.py', async (name) => {
   write(`${name}/${name}.py`, 'least = min');
   const file = write(
     `${name}/mine.py`,
@@ -162,7 +162,7 @@ test.each([
   ['a global', 'mine = []', 'mine.append(value)', 'mine[-1]'],
   ["a helper's variable", 'import algorithms', 'algorithms.v = value', 'algorithms.v'],
   ["a library's data", 'import os', 'os.environ["V"] = str(value)', 'int(os.environ["V"])'],
-])('run gives each process its own copy of %s', async (_, declarations, store, read) => {
+])('"run" gives each process its own copy of %s', async (_, declarations, store, read) => {
   const code = `
 ${declarations}
 class Process(FloodSet):
@@ -174,7 +174,7 @@ class Process(FloodSet):
   expect(await output('run', source(code), '011 -f 1')).toContain('p0 decides 0 and p1 decides 1');
 });
 
-test('run copies an object of the module that the sender has changed', async () => {
+test('"run" delivers a copy of a module-level object that the sender has changed', async () => {
   const code = `
 class Note: seen = None
 NOTE = Note()
@@ -188,7 +188,7 @@ class Process(FloodSet):
   expect(await output('run', source(code), '011 -f 1')).toMatch(/^holds/);
 });
 
-test('run still works if a message cannot travel between interpreters', async () => {
+test('"run" still works if a message cannot be passed between interpreters', async () => {
   const code = `
 import os, re
 class Process(FloodSet):
@@ -209,7 +209,7 @@ test.for([
     '\nlazy import heapq\nclass Process(FloodSet):\n' +
       ' def decide(s): return heapq.nsmallest(1, s.seen)[0]',
   ],
-])('Python 3.15 may use %s', async ([_, code], context) => {
+])('an algorithm on Python 3.15 may use %s', async ([_, code], context) => {
   const options = `-n 3 -f 1 --python ${recentPython(context)}`;
   expect(await refuting(code!, options)).toMatch(UNCONDITIONAL);
 });
@@ -240,7 +240,7 @@ test.each([
     'self.a.pop() == 1',
   ],
 ])(
-  'a rare step that changes %s, which a copy loses, is found',
+  'a rare bug is found even if it depends on %s, which copying a state loses',
   async (_, start, rare, isMarked) => {
     const code = `
 class Process(FloodSet):
@@ -259,7 +259,7 @@ class Process(FloodSet):
   },
 );
 
-test('a value that is random on import is named, unless the check is waived', async () => {
+test('a value that is random on import is reported, unless --assume-stateless is set', async () => {
   const code = (accepts: string) => `
 import os
 KEY = os.urandom(8).hex()

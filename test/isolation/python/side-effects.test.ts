@@ -37,13 +37,13 @@ test.each([
   ['the global variable ids', 'import itertools; ids = itertools.count()', 'next(ids)'],
   ['the global variable network', 'import queue; network = queue.Queue()', 'network.put(1)'],
   ['the global variable box', 'class Box(dict): pass\nbox = Box()', 'box.last = round'],
-])('a change to %s is named', async (place, declarations, statement) => {
+])('a change to %s is reported as a side effect', async (place, declarations, statement) => {
   expect(await verdict(running(declarations, statement), { n: 3, f: 2 })).toContain(
     `algorithm.side-effect: receive changes ${place}, which all processes share`,
   );
 });
 
-test('a clock is named if its value reaches a state', async () => {
+test('reading a clock is reported as a side effect if the value reaches a state', async () => {
   expect(await verdict(running('import time', 'self.at = time.perf_counter_ns()'))).toMatch(
     /^algorithm.side-effect: receive gave different results.*\n.*imports the time module/,
   );

@@ -94,7 +94,7 @@ describe.each(CASES)('$failures with n=$n, f=$f and $rounds rounds', ({ failures
     }
   });
 
-  test('the search reaches its outcomes by valid executions', () => {
+  test('the search reaches each outcome through a valid execution', () => {
     const all = [...searched()];
     for (const wanted of all
       .filter((_, i) => i % Math.ceil(all.length / 8) === 0)
@@ -124,7 +124,7 @@ describe.each(CASES)('$failures with n=$n, f=$f and $rounds rounds', ({ failures
 
 describe.each(ALGORITHM_FAILURES)('%s', (failures) => {
   test.each([0, 1, 2])(
-    'the proofs only refute FloodSet with %i rounds by a valid execution',
+    'if a lower-bound proof refutes FloodSet with %i rounds, the counterexample is valid',
     (rounds) => {
       const model = { n: 4, f: 3, rounds, ...failureFields(failures) };
       const found = refute(floodset, { ...model, failures, method: { kind: 'proof' } });
@@ -134,7 +134,7 @@ describe.each(ALGORITHM_FAILURES)('%s', (failures) => {
     },
   );
 
-  test('a proof says what it assumes, in other words than for any other failure model', () => {
+  test('a proof states caveats that differ from those of every other failure model', () => {
     const caveatsOf = (name: typeof failures) =>
       adversaryOf({ n: 4, f: 1, rounds: 2, ...failureFields(name) }).caveats(false);
     const { proof, search } = caveatsOf(failures);

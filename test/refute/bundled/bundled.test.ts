@@ -40,13 +40,13 @@ const WRONG = [
   ['waits-for-all', '1111 p0@1', 'termination'],
 ] as const;
 
-test.each(WRONG)('%s fails in %s: %s', (name, execution, property) => {
+test.each(WRONG)('%s is refuted by %s, which violates %s', (name, execution, property) => {
   expect(simplest(refute(bundled.get(name)!, exhaustive(4, 2)))).toEqual([execution, property]);
 });
 
 const COMMIT = ['two-phase-commit', 'three-phase-commit'];
 
-test('two-phase commit blocks where its coordinator crashes, three-phase commit does not', () => {
+test('two-phase commit blocks if its coordinator crashes, but three-phase does not', () => {
   const judge = (name: string) =>
     simplest(refute(bundled.get(name)!, { ...exhaustive(4, 2, DEMANDS), validity: 'commit' }));
   expect(COMMIT.map(judge)).toEqual([['1111 p0@1-', 'termination'], ['proven']]);
@@ -81,7 +81,7 @@ test.each([1, 2, 3, 10])('a handshake of %i rounds fails if its last message is 
 });
 
 test.each([0, 1, 2, 3])(
-  'in %i rounds, one of L+1 thresholds fails in every execution',
+  'with %i rounds, exactly one of random-threshold’s thresholds fails in each execution',
   (rounds) => {
     const model = { n: 2, f: 1, rounds, failures: 'message-loss' } as const;
     const algorithm = bundled.get('random-threshold')!;
@@ -171,19 +171,19 @@ test('every bundled algorithm is tested here', () => {
   );
 });
 
-test('early-deciding FloodSet agrees, but not uniformly', () => {
+test('early-deciding FloodSet violates uniform agreement', () => {
   const refutation = refute(bundled.get('early-floodset')!, exhaustive(4, 2, ['uniform']));
   expect(simplest(refutation)).toEqual(['0111 p0@1:p1 p1@2', 'uniform']);
 });
 
 test.each([...RIGHT, 'stale-floodset', 'hasty-floodset', 'silent-decider', 'waits-for-all'])(
-  '%s cut to f rounds is refuted along the chain',
+  '%s is refuted by the lower-bound chain if it runs only f rounds',
   (name) => {
     expect(refute(bundled.get(name)!, byProof(5, 3, 3)).kind).toBe('refuted');
   },
 );
 
-test.each(['own-value', 'majority'])('%s is too fast as it is', (name) => {
+test.each(['own-value', 'majority'])('%s has too few rounds, so the chain refutes it', (name) => {
   expect(refute(bundled.get(name)!, byProof(3, 1)).kind).toBe('refuted');
 });
 

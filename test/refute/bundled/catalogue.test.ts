@@ -10,7 +10,7 @@ test('refute --list has every bundled algorithm once', () => {
   expect(algorithms.map((it) => it.name).sort()).toEqual([...bundled.keys()].sort());
 });
 
-test.each(algorithms)('the listed command for $name ends with $verdict', async (it) => {
+test.each(algorithms)('the listed command for $name gives the verdict $verdict', async (it) => {
   const { stdout } = await sameview(it.command.replace('sameview ', ''));
   const lines = stdout.trimEnd().split('\n');
   expect(lines[0]).toMatch(new RegExp(`^${it.verdict}: `));

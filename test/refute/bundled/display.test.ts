@@ -20,7 +20,7 @@ function shownFor(algorithm: Algorithm, first = 0) {
   return [sends[0]?.message, state];
 }
 
-test.each([...bundled])('%s shows no JavaScript object, and no set as a number', (name, its) => {
+test.each([...bundled])('%s’s trace shows no raw objects or bit masks', (name, its) => {
   const steps = shownTrace(replayed(its).trace).flatMap((it) => it.steps);
   const texts = steps.flatMap(({ state, sends }) => [state, ...sends.map((it) => it.message)]);
   for (const text of texts) {
@@ -37,7 +37,7 @@ test('the data of a trace keeps the actual values next to the readable ones', ()
   });
 });
 
-test('a copy keeps the display only if it keeps init, send and receive', () => {
+test('a copied algorithm keeps its formatting only with the same init, send and receive', () => {
   expect(shownFor({ ...floodset, name: 'copy', rounds: () => 1 })).toEqual(['{0}', '{0, 1}']);
   const init = () => 2;
   expect(shownFor({ ...floodset, init })).toEqual(['2', '2']);
@@ -47,7 +47,7 @@ test('a copy keeps the display only if it keeps init, send and receive', () => {
   expect(shownFor({ ...floodset, receive: () => 2 })).toEqual(['1', '2']);
 });
 
-test("a copy's own showState takes precedence, and is not renumbered", () => {
+test('a copied algorithm’s own showState takes precedence, and is not renumbered', () => {
   expect(shownFor({ ...floodset, showState: () => 'p0' }, 1)).toEqual(['{0}', 'p0']);
 });
 

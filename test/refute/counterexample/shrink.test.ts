@@ -80,7 +80,7 @@ law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 100 })(
   },
 );
 
-test('crashes that nothing depends on are dropped, and inputs are evened out', () => {
+test('shrinking drops irrelevant crashes and makes the inputs as equal as possible', () => {
   const simulator = new Simulator(ownValue, { n: 4, f: 2, rounds: 2 });
   const outcome = simulator.run(x('0101 p0@2:p1'));
   const found = outcome.kind === 'ran' ? counterexample(outcome, CONSENSUS) : undefined;

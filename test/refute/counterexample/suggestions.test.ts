@@ -40,7 +40,7 @@ test.each([
   expect(suggestionsOn(following((p) => ({ [field]: p })))).toEqual(expected);
 });
 
-test('a signature without any other field is pointed out', () => {
+test('a counterexample gets a suggestion if a signature holds only its signer', () => {
   const withProof = (more: object) => following((signer) => ({ proof: { signer, ...more } }));
   expect(suggestionsOn(withProof({}), { signatures: true })).toEqual(['empty-signatures']);
   expect(suggestionsOn(withProof({ round: 2 }), { signatures: true })).toEqual([]);

@@ -25,7 +25,7 @@ const aMessage = around(around(aLeaf));
 const textsOf = (all: readonly unknown[]) => all.map((it) => JSON.stringify(it)).sort();
 
 law([fc.array(aMessage, { minLength: 1, maxLength: 5 }), aMessage, fc.nat()], { numRuns: 400 })(
-  'listing, counting, testing and drawing mixtures agree with a naive oracle',
+  'listing, counting, recognising and sampling mixed messages agree with a naive oracle',
   (messages, other, seed) => {
     const [forms, expected] = [formsOf(messages), textsOf(naiveMixtures(messages))];
     const bounds = { most: 1e6, power: undefined, onBuilt: () => undefined };
@@ -43,7 +43,7 @@ test.each([
   [[[0, null], [1, 1], []], '[0 or 1, 1 or null] or []'],
   [[0, 2, 4, 6, 8, 10, 12], 'one of 7 values from 0 to 12'],
   [[{ 'a\u001b': 0 }], '{a␛: 0}'],
-])('the forms of %j are described as %s', (messages, text) => {
+])('the set of messages %j is summarised as %s', (messages, text) => {
   expect(formsText(formsOf(messages), 3)).toBe(text);
 });
 
@@ -51,11 +51,11 @@ test.each([
   [{ signer: 12, value: { signer: 0, value: 1 } }, '⟨1⟩₀,₁₂'],
   [{ tag: 'x', sig: { round: 2, signer: 1, value: 0 } }, '{tag: x, sig: ⟨round: 2, value: 0⟩₁}'],
   [{ sender: 1 }, undefined],
-])('the signed text of %j is %s', (message, text) => {
+])('the message %j is written in signature notation as %s', (message, text) => {
   expect(signedText(termOf(message))).toBe(text);
 });
 
-test('damage changes numbers, types, fields and lengths, but never a signer', () => {
+test('malformed messages vary numbers, types, fields and lengths, but never the signer', () => {
   const message = { signer: 1, votes: [0] };
   const all = damagedForms(termOf(message), {
     model: { n: 4, f: 1, rounds: 1 },

@@ -15,7 +15,7 @@ test.each([
   ['eig', 'histories', { n: 4, f: 1 }],
   ['phase-king', 'states', { n: 5, f: 1, failures: 'byzantine' }],
 ] as const)(
-  'the histories of %s with %s take every step, and are real paths',
+  'the histories chosen for %s with %s tables cover every transition, and can all occur',
   (name, kind, setting: Setting) => {
     const algorithm = guarded(bundled.get(name)!);
     const model = modelWith(setting, algorithm.rounds(setting.n, setting.f));

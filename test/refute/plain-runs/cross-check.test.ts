@@ -37,7 +37,7 @@ const floodMin = (declarations: string, functions: string) =>
 const posing = (searched: Algorithm, real: Algorithm) =>
   guarded({ ...searched }, () => ({ ...real }));
 
-test('a proof is compared with all of a few executions, and with a sample of many', () => {
+test('a proof is cross-checked on all executions if they are few, or else on a sample', () => {
   expect(refute(floodset, exhaustive(3, 1))).toMatchObject({
     assumptions: [],
     plainRuns: { executions: 152, isAll: true },
@@ -45,7 +45,7 @@ test('a proof is compared with all of a few executions, and with a sample of man
   expect(refute(floodset, exhaustive(6, 3))).toMatchObject({ plainRuns: { isAll: false } });
 });
 
-test('a message that differs voids a proof, even if every decision is the same', () => {
+test('a search is discarded if a plain run’s message differs, even if no decision does', () => {
   const louder = {
     ...floodset,
     send: (seen: number) => seen | 4,
@@ -58,7 +58,7 @@ test('a message that differs voids a proof, even if every decision is the same',
   });
 });
 
-test('if plain runs are too many to search, the result has the difference and is no proof', () => {
+test('if plain runs differ and are too many to search, the result says so and is no proof', () => {
   const louder = {
     ...floodmin,
     send: (v: number) => v + 0.125,
@@ -71,7 +71,7 @@ test('if plain runs are too many to search, the result has the difference and is
   });
 });
 
-test('a proof against Byzantine processes is compared too', () => {
+test('a proof for Byzantine failures is also cross-checked with plain runs', () => {
   const request = { ...exhaustive(5, 1), failures: 'byzantine' } as const;
   expect(refute(posing(phaseKing, phaseKing), request).kind).toBe('proven');
   expect(refute(posing(phaseKing, { ...phaseKing, decide: () => 0 }), request).kind).toBe(
@@ -82,7 +82,7 @@ test('a proof against Byzantine processes is compared too', () => {
 test.each<[string, Partial<Algorithm<number, number>>]>([
   ['a counterexample', { decide: () => 0 }],
   ['an exception', { send: () => JSON.parse('') }],
-])('%s that the plain run does not have is discarded', (_, own) => {
+])('%s that a plain run does not reproduce is discarded', (_, own) => {
   expect(refute(posing({ ...floodset, ...own }, floodset), { n: 3, f: 1 }).kind).toBe('proven');
 });
 
@@ -114,7 +114,7 @@ test.each([
   });
 });
 
-test("a package's variable is an assumption, and each process has its own", async () => {
+test('a package’s variable makes a proof conditional, and is not shared in a run', async () => {
   const parts = { store: 'kept', place: 'package', decision: 'get(s) ? 1 : least' } as const;
   const unused = await loadedFrom(folder, { ...parts, init: 'if (v > 1) set(s, 1)' });
   expect(refute(unused, { n: 3, f: 1 })).toMatchObject({
@@ -126,7 +126,7 @@ test("a package's variable is an assumption, and each process has its own", asyn
   });
 });
 
-test('a function as the state is an assumption, and a bug in its variables is found', async () => {
+test('a closure as state makes a proof conditional, and a bug in it is still found', async () => {
   const source = (isWrong: string) => `
     const start = (input) => {
       const heard = new Set();
@@ -194,7 +194,7 @@ test('an exception in a plain run has the line of the source', async () => {
   });
 });
 
-test('a proof says how many distinct steps a real process has repeated', () => {
+test('a proof reports how many distinct transitions were re-checked in plain runs', () => {
   const stepsOf = (algorithm: Algorithm, n: number, f: number) => {
     const result = refute(algorithm, exhaustive(n, f));
     return result.kind === 'proven' ? result.plainRuns!.steps! : expect.fail(result.kind);
@@ -205,7 +205,7 @@ test('a proof says how many distinct steps a real process has repeated', () => {
   expect(stepsOf(eig, 4, 2)).toEqual(many);
 });
 
-test('a step that differs in a real process voids a proof, however rare it is', () => {
+test('a transition that differs in a plain run voids a proof, however rare it is', () => {
   // Only p4 can hear p0 and p2 alone in round 1, and only if two others crash without reaching it.
   const rare = (wrong: number): Algorithm<{ p: number; least: number }, number> => ({
     name: 'rare',
@@ -237,7 +237,7 @@ test('a slow clock changes no result', () => {
   }
 });
 
-test('a key that is random on loading is named if a result depends on it', async () => {
+test('a value that is random at load time is reported if a result depends on it', async () => {
   const algorithm = await floodMin(
     'const KEY = Math.random();',
     `send: (v) => [v, KEY],

@@ -6,7 +6,7 @@ import { ownValue } from '../../../src/refute/bundled/own-value.js';
 import { refute } from '../../../src/refute/refute.js';
 import { byProof, exhaustive } from '../request.js';
 
-test('an algorithm that keeps whole inboxes can be merged, with omissions, too', () => {
+test('states that store whole inboxes can be merged, even with omissions', () => {
   type State = { readonly own: number; readonly heard: readonly Received<number>[] };
   const keeper: Algorithm<State, number> = {
     name: 'keeps its inboxes',
@@ -22,7 +22,7 @@ test('an algorithm that keeps whole inboxes can be merged, with omissions, too',
   });
 });
 
-test('an algorithm whose states hold less than it knows is tried in each execution', () => {
+test('an algorithm that keeps data outside its states is run on every execution', () => {
   const known = new WeakMap<object, number>();
   const hiding: Algorithm<object, number> = {
     name: 'FloodSet that hides its state',
@@ -48,7 +48,7 @@ test('an algorithm whose states hold less than it knows is tried in each executi
   });
 });
 
-test('an algorithm that may decide unproposed values can beat the bound of the simplices', () => {
+test('the k-set agreement bound does not apply if a decision need not be an input', () => {
   const sure: Algorithm<readonly number[], number> = {
     name: 'decides 0 unless all say the same',
     rounds: () => 1,
@@ -62,7 +62,7 @@ test('an algorithm that may decide unproposed values can beat the bound of the s
   expect(refute(sure, { ...byProof(5, 2), ...problem }).kind).toBe('too-slow');
 });
 
-test('the proof refutes an algorithm for consensus, whatever else it is asked for', () => {
+test('the lower-bound proof checks consensus, whichever properties were requested', () => {
   expect(refute(ownValue, { ...byProof(3, 1), properties: ['uniform'] })).toMatchObject({
     kind: 'refuted',
     problem: { properties: ['agreement', 'validity', 'termination'] },
@@ -126,7 +126,7 @@ test('a message may be a plain object of another realm, as under Jest', () => {
   });
 });
 
-test('a relayed message is a new object, so duplicates cannot be told by identity', () => {
+test('a relayed message is a new object, so duplicates cannot be detected by identity', () => {
   type Vote = { readonly voter: number; readonly value: number };
   type State = { readonly p: number; readonly votes: Set<Vote>; readonly news: readonly Vote[] };
   const counting: Algorithm<State, readonly Vote[]> = {

@@ -112,7 +112,7 @@ describe('with crashes', () => {
       'counterexample: refuted',
     ],
     [
-      'the search starts again without symmetry',
+      'the search restarts without symmetry reduction if that does not apply',
       { symmetric: [UNFIT] },
       'random symmetric states plain-runs summary: proven',
     ],
@@ -133,17 +133,17 @@ describe('with crashes', () => {
       'random symmetric states each plain-runs summary: proven',
     ],
     [
-      'there is no verdict if they cannot be listed either',
+      'there is no verdict if executions can be neither merged nor listed',
       { symmetric: [UNFIT], states: [UNFIT], each: [UNFIT] },
       'random symmetric states each random: faulty',
     ],
     [
-      'the search resumes after a shortcut that does not pay',
+      'the search resumes after an optimisation that does not pay off',
       { symmetric: [UNFIT], states: [{ ...UNFIT, suggests: 'histories' }], histories: [UNFIT] },
       'random symmetric states histories states plain-runs summary: proven',
     ],
     [
-      'pruning starts again if a field is read after all',
+      'dead-field pruning restarts if a pruned field is read',
       {
         symmetric: [UNFIT],
         states: [{ ...UNFIT, suggests: 'pruned' }],
@@ -162,7 +162,7 @@ describe('with crashes', () => {
       'random symmetric plain-runs separate chain each plain-runs: faulty',
     ],
     [
-      'a variable that changes is swapped',
+      'a module variable that changes gets a separate value for each process',
       { random: [changed(true)] },
       'random watched chain each plain-runs summary: proven',
     ],
@@ -178,13 +178,13 @@ describe('with crashes', () => {
     expect(planned(script).line).toBe(`watched chain ${expected}`);
   });
 
-  test('a few executions are run once each, instead of many random ones', () => {
+  test('if there are few executions, each is run once instead of sampling at random', () => {
     expect(planned({ symmetric: [LIMIT] }, {}, { executions: 152n }).line).toBe(
       'watched chain each symmetric random summary: not-found',
     );
   });
 
-  test('a proof needs an execution for each "sometimes"', () => {
+  test('a proof needs an execution that satisfies each "sometimes" check', () => {
     const facts = { sometimes: ['commits'] };
     const drawn = { kind: 'limit' };
     expect(planned({ random: [drawn, VIOLATED] }, {}, facts).verdict.kind).toBe('proven');
@@ -216,22 +216,22 @@ describe('with Byzantine failures', () => {
   const EXAMPLE = { ...VIOLATED, example: 'it violates agreement' };
 
   test.each<[string, Record<string, object[]>, string, string[]]>([
-    ['without edits, mixtures follow whole messages', {}, 'whole mixed', []],
-    ['mixtures that are too many do not affect a proof', { mixed: [LIMIT] }, 'whole mixed', []],
+    ['without edits, mixed messages are tried after whole ones', {}, 'whole mixed', []],
+    ['too many mixed messages do not affect a proof', { mixed: [LIMIT] }, 'whole mixed', []],
     [
-      'edits come before mixtures, and random attacks after them',
+      'edited messages are tried first, then mixed messages, then random attacks',
       { whole: withEdits({ replaced: 9, added: 9 }) },
       'whole replaced added-skipping mixed edited',
       [],
     ],
     [
-      'edits that reach the limit make a proof conditional',
+      'a proof is conditional if the search of edited messages reaches its limit',
       { whole: withEdits({ replaced: 9, added: 9 }), replaced: [LIMIT] },
       'whole replaced mixed edited',
       ['whole-messages'],
     ],
     [
-      'so do edits that were too many to list',
+      'a proof is conditional if there are too many edited messages to list',
       { whole: withEdits({}, { edits: { ...edits, isAll: false } }) },
       'whole mixed',
       ['whole-messages'],
@@ -243,25 +243,25 @@ describe('with Byzantine failures', () => {
       ['vector-length'],
     ],
     [
-      'so does a message that cannot be built',
+      'a proof is conditional if a forged message cannot be built',
       { mixed: [{ ...withEdits({})[0], unbuildable: '[0]' }] },
       'whole mixed',
       ['unbuildable'],
     ],
     [
-      'own messages give a conditional proof if whole ones are out of reach',
+      'if all messages are too many to search, the sender’s own give a conditional proof',
       { whole: [LIMIT] },
       'whole own random edited',
       ['own-messages'],
     ],
     [
-      'an exception that own messages cannot cause is left out',
+      'an exception that the sender’s own messages cannot cause only makes the proof conditional',
       { whole: [THREW] },
       'whole own whole-skipping mixed-skipping',
       ['exception'],
     ],
     [
-      'an exception from an edit is an assumption even if the mixtures are not finished',
+      'an exception from an edited message is an assumption even if the next search is cut short',
       { whole: withEdits({ replaced: 9 }), replaced: [THREW], 'mixed-skipping': [LIMIT] },
       'whole replaced replaced-skipping mixed-skipping edited',
       ['exception'],
@@ -274,19 +274,19 @@ describe('with Byzantine failures', () => {
 
   test.each<[string, Record<string, object[]>, Partial<Request>, string]>([
     [
-      'there is no proof if own messages are out of reach too',
+      'there is no proof if even the sender’s own messages are too many to search',
       { whole: [LIMIT], own: [LIMIT] },
       {},
       'whole own random edited summary: not-found',
     ],
     [
-      'an exception that own messages cause is a fault',
+      'an exception that the sender’s own messages cause is an error in the algorithm',
       { whole: [THREW], own: [THREW] },
       {},
       'whole own fault: faulty',
     ],
     [
-      'a longer vector refutes if malformed messages are asked for',
+      'a longer vector refutes the algorithm if malformed messages are requested',
       { whole: withEdits({ longer: 9 }), longer: [EXAMPLE] },
       { forge: 'malformed' },
       'whole longer counterexample: refuted',
@@ -303,7 +303,7 @@ describe('with Byzantine failures', () => {
     );
   });
 
-  test('the batches of edits grow, and the assumption counts those that passed', () => {
+  test('edited messages are searched in growing batches, and the verdict counts them', () => {
     const whole = withEdits({ replaced: 1000 }, { work: 200_000 });
     const passed = { ...PASSED, work: 300_000 };
     const { verdict } = planned({ whole, replaced: [passed, passed, LIMIT] }, BYZANTINE);

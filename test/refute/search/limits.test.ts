@@ -41,21 +41,21 @@ test('a symmetric search with too many message orders stops before it tries them
   });
 });
 
-test('symmetry is kept however many orders an inbox has', () => {
+test('symmetry reduction still applies when an inbox has very many orderings', () => {
   expect(refute(floodset, exhaustive(15, 1))).toMatchObject({
     kind: 'proven',
     coverage: { isAnonymous: true },
   });
 });
 
-test('the states of a rotating coordinator grow quadratically', () => {
+test('the number of states for the rotating coordinator grows quadratically', () => {
   const found = refute(rotatingCoordinator, exhaustive(30, 28));
   if (found.kind !== 'proven' || found.coverage.kind !== 'merged') throw new Error(found.kind);
   expect(found.coverage.states).toBeLessThan(30 * 30);
   expect(found.coverage.mostMessages).toBe(29 * 29);
 });
 
-slowTest('a bug that needs no failure is found although all failures are out of reach', () => {
+slowTest('a bug in a failure-free execution is found even if the full search is too large', () => {
   const slipping: Algorithm = {
     ...earlyFloodset,
     decide: (state) => ((state as { round: number }).round === 0 ? undefined : 0),
@@ -94,7 +94,7 @@ test.each([
   [4.4, true, 'about 4 times as long, or more'],
   [12_345, false, 'about 10,000 times as long, so this size is out of reach'],
   [undefined, false, 'probably out of reach'],
-])('with %s times the work left, the report says whether to go on', (factor, isFeasible, words) => {
+])('with %s times the work left, the report gives an estimate', (factor, isFeasible, words) => {
   const stop = { round: 2, statesByRound: [3, 1200], seconds: 20, factor };
   const notFound = {
     model: { rounds: 3 },

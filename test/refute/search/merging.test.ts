@@ -110,7 +110,7 @@ law(
     aProblem,
   ],
   { numRuns: 60 },
-)('symmetry reduction loses nothing with more processes', (draw, size, problem) => {
+)('symmetry reduction changes no result for 4 or 5 processes', (draw, size, problem) => {
   const model = size.failures.endsWith('omission') ? { ...size, n: 4, rounds: 1 } : size;
   const algorithm = inStyle(draw, model.rounds);
   const properties = problem.properties.filter((it) => typeof it === 'string');

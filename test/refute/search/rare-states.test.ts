@@ -274,7 +274,7 @@ law(
   ],
   { numRuns: IN_CI ? 1000 : 80 },
 )(
-  'an algorithm that notices a rare state gets the verdict of all its executions',
+  'an algorithm that misbehaves in a rare state gets the same verdict as in a naive enumeration',
   (name, when) => {
     const model = { n: 4, f: 1, rounds: 2 };
     const algorithm = noticing(MARKS[name]!, when);
@@ -290,14 +290,14 @@ law(
 /** p0 hears p3 alone in round 1: two others crash, and do not reach p0. */
 const RARE = { process: 0, round: 1, heard: 1 << 3, seen: 1 };
 
-test.each(Object.keys(MARKS))('the merged search finds %s, or gives up', (name) => {
+test.each(Object.keys(MARKS))('the merged search never misses a bug hidden in %s', (name) => {
   const { kind } = exhaust(noticing(MARKS[name]!, RARE), { n: 4, f: 2, rounds: 3 });
   expect(['violated', 'unfit', 'faulty']).toContain(kind);
 });
 
 // Where it gives up, each execution is run, whatever the mark is.
 test.each(IN_CI ? Object.keys(MARKS) : ['what a proxy answers'])(
-  'one of 16,048 executions is found by %s',
+  'a bug in one of 16,048 executions is found if it depends on %s',
   (name) => {
     expect(refute(noticing(MARKS[name]!, RARE), exhaustive(4, 2)).kind).toBe('refuted');
   },
@@ -314,7 +314,7 @@ law(
   ],
   { numRuns: 12 },
 )(
-  'and so is a state that about 100 of 4,553,632 executions have, all merged',
+  'the merged search finds a bug that occurs in about 100 of 4,553,632 executions',
   (name, order) => {
     // One process proposes 0 and hears only one other: the rest crash at once.
     const [process, other, ...rest] = order as [number, number, ...number[]];
@@ -338,7 +338,7 @@ const SHORTCUTS = Object.keys(MARKS).flatMap((name) => [
   ['pruned', name] as const,
 ]);
 
-test.each(SHORTCUTS)('a search with %s tables does not overlook %s', (kind, name) => {
+test.each(SHORTCUTS)('a search with %s tables finds a bug hidden in %s', (kind, name) => {
   const algorithm = noticing(MARKS[name]!, { process: 0, round: 1, heard: 1 << 2, seen: 1 });
   try {
     expect(searchBy(kind, algorithm, { n: 3, f: 1, rounds: 2 }).kind).not.toBe('passed');
@@ -347,7 +347,7 @@ test.each(SHORTCUTS)('a search with %s tables does not overlook %s', (kind, name
   }
 });
 
-test('printing its inbox reveals the senders to an algorithm', () => {
+test('a bug is found even if the algorithm learns the senders by printing its inbox', () => {
   const reading: Algorithm<{ readonly least: number; readonly isRare: boolean }, number> = {
     name: 'reads a text of its inbox',
     rounds: (_n, f) => f + 1,
@@ -364,7 +364,7 @@ test('printing its inbox reveals the senders to an algorithm', () => {
 
 const ALONE_WITH_P3 = inspect([{ from: 3, message: 1 }]);
 
-test('a list that the states of a module share is a variable of the module', () => {
+test('a module-level list that all states refer to is reported as module state', () => {
   const missed: number[] = [];
   const sharing: Algorithm<{ least: number; readonly missed: number[] }, number> = {
     name: 'a shared list',

@@ -85,7 +85,7 @@ async function finish<T>(work: AsyncWork<T>): Promise<T> {
 }
 
 test.each(tried(QUESTIONS))(
-  '$failures, n=$n, f=$f, $validity, uniform: $uniform has chains of $links links',
+  'for $failures, n=$n, f=$f, $validity, uniform: $uniform, the shortest chains have $links links',
   async ({ failures, n, f, validity, uniform, isSolved, links }) => {
     const at = (rounds: number) => modelOf(failures, n, f, { validity, uniform }, rounds);
     const search = (rounds: number) => runToEnd(searchShortest(at(rounds), DEFAULT_SEARCH_LIMIT));
@@ -123,7 +123,7 @@ const DEADLINES = EARLIEST.flatMap(([n, f, ...deadlines]) =>
 );
 
 test.each(tried(DEADLINES))(
-  'n=$n, f=$f, $validity, uniform: $uniform can decide by $deadline, with one algorithm',
+  'for n=$n, f=$f, $validity, uniform: $uniform, one algorithm meets all the deadlines $deadline',
   async ({ n, f, validity, uniform, deadline }) => {
     const model = modelOf('crash', n, f, { validity, uniform }, f + 1);
     const { rows, together } = await finish(earliestDeadlines(model, DEFAULT_SEARCH_LIMIT));

@@ -41,7 +41,7 @@ const idle: Algorithm<number, number> = {
 };
 
 test.each([[5, 3], [7, 5], [10, 8], ...largest([30, 28])] as const)(
-  'a random search finds what only f crashes in f rounds can show: n=%i, f=%i',
+  'a random search finds a bug that needs f crashes in f rounds: n=%i, f=%i',
   (n, f) => {
     const seeds = Array.from({ length: 10 }, (_, i) => i + 1);
     const verdicts = seeds.map(
@@ -55,7 +55,7 @@ test.each([
   [5, 2, 2, 1],
   [7, 4, 2, 2],
   [7, 3, 3, 1],
-])('and where k-set agreement breaks: n=%i, f=%i, k=%i, %i rounds', (n, f, agreement, rounds) => {
+])('a random search refutes FloodMin: n=%i, f=%i, k=%i, %i rounds', (n, f, agreement, rounds) => {
   const request = { ...random(n, f, 1, 2000), agreement, rounds, shrinkLimit: 0 };
   expect(refute(floodmin, request).kind).toBe('refuted');
 });
@@ -69,7 +69,7 @@ const someExecutions = aProvableModel.chain((model) =>
 );
 
 law([someExecutions], { numRuns: 300 })(
-  'a ledger flags exactly the processes that decide differently on a known view',
+  'DecisionsByView flags exactly the processes that decide differently on the same view',
   ({ model, executions, odd }) => {
     const [ledger, names] = [new DecisionsByView(model), new Names()];
     const seen = new Map<number, number>();
@@ -95,7 +95,7 @@ law([someExecutions], { numRuns: 300 })(
 );
 
 test.each(FAILURES)(
-  'executions with %s are valid, differ, and are as many as counted',
+  'the listed executions with %s are valid and distinct, and match the computed count',
   (failures) => {
     const model = { n: 3, f: failures === 'general-omission' ? 1 : 2, rounds: 2, failures };
     const all = [...adversaryOf(model).all!.after({ inputs: [0, 0, 0], crashes: [] }, 0)];

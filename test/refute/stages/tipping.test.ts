@@ -55,7 +55,7 @@ law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 300 })(
 );
 
 law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 100 })(
-  'the tipping link is a link of the chain, and its witness sees and decides the same in both',
+  'the tipping link is on the chain, and its witness has the same view and decision on both sides',
   ({ draw, model }) => {
     const chain = textbook(model);
     const links = length(chain.derivation);
@@ -76,7 +76,7 @@ law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 100 })(
 );
 
 test.each(Array.from({ length: 10 }, (_, i) => i + 3))(
-  'FloodSet cut to f rounds is refuted for n=%i',
+  'FloodSet with only f rounds is refuted for n=%i',
   (n) => {
     const { counterexample, shrunk } = refuted(refute(floodset, byProof(n, n - 2, n - 2)));
     expect(counterexample.violation.property).toBe('agreement');

@@ -26,7 +26,7 @@ const anyValue: fc.Arbitrary<SlotValue> = fc.oneof(
 );
 
 describe('the notation of a command', () => {
-  law([anyValue])('is read back as what was written', (value) => {
+  law([anyValue])('round-trips through formatting and parsing', (value) => {
     expect(parseValue(formatValue(value))).toEqual(value);
   });
 
@@ -43,7 +43,7 @@ describe('the notation of a command', () => {
     'a1 1=x',
     'No-op',
     'a1 x?1',
-  ])('is not %j', (text) => {
+  ])('rejects %j', (text) => {
     expect(parseValue(text)).toBeUndefined();
   });
 });

@@ -70,7 +70,7 @@ describe.each(Object.keys(SHOWS) as BreakableRule[])('with the mistake %s', (bro
       expect(Object.keys(codes)).toContain(codeOf(instance.cluster, log));
     });
 
-  test('a trace is rejected only for that, and always if it leads to a violation', () => {
+  test('a trace is rejected only for this mistake, and always if it has a violation', () => {
     for (const { last, totals } of seeds(30).map(scheduled)) {
       const code = codeOf(cluster, last);
       if (code ?? totals.found) expect(Object.keys(codes)).toContain(code);
@@ -93,6 +93,6 @@ const UNBROKEN = new Map(
 
 const [SMALLEST, ...LARGER] = UNBROKEN.values();
 
-test.each([SMALLEST!, ...largest(...LARGER)])('with all rules %j is safe', (instance) => {
+test.each([SMALLEST!, ...largest(...LARGER)])('with no rule broken, %j is safe', (instance) => {
   expect(runToEnd(explore(instance, OPTIONS)).outcome).toEqual({ kind: 'holds' });
 });

@@ -23,7 +23,7 @@ function server(
 const judge = (...servers: readonly Server[]) =>
   violationIn(servers, (value) => value === A1 || value === A2);
 
-test('servers may know different slots, and may have executed different ones', () => {
+test('it is no violation if servers know or have executed different slots', () => {
   expect(
     judge(
       server(0, [A1, 'no-op', A2], 3),
@@ -56,7 +56,7 @@ test('a chosen command that is not a request violates validity, a no-op does not
   });
 });
 
-test('a server that executes a slot after one that it does not know violates the order', () => {
+test('executing a slot after an unknown one violates the execution order', () => {
   expect(judge(server(0, [A1, undefined, A2], 3))).toEqual({
     kind: 'order',
     server: 0,

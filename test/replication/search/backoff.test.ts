@@ -20,7 +20,7 @@ describe('leaders that pre-empt each other', () => {
   );
 
   law([fc.constantFrom(...BACK_OFFS), fc.nat()])(
-    'need time for two phases, and do the same again for the same seed',
+    'need at least two phases to decide, and behave the same for the same seed',
     (backOff, seed) => {
       const options = { cluster: CLUSTER, backOff, seed, horizon: HORIZON };
       const found = contest(options);
@@ -30,7 +30,7 @@ describe('leaders that pre-empt each other', () => {
   );
 
   law([fc.constantFrom(...BACK_OFFS), fc.nat()])(
-    'are done after the first try where there is only one of them',
+    'need only one campaign if there is a single leader',
     (backOff, seed) => {
       expect(
         contest({ cluster: { ...CLUSTER, leaders: 1 }, backOff, seed, horizon: HORIZON }).campaigns,

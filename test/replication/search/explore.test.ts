@@ -19,7 +19,7 @@ function visit({ ballots, crashes, commands, ...size }: Small, options = {}): Ex
   return runToEnd(explore(instance, { limit: 1e6, symmetry: false, ...options }));
 }
 
-describe('exploring', () => {
+describe('the state-space search', () => {
   test.each<Small>([
     SMALL,
     { ...SMALL, servers: 1, leaders: 1, slots: 3, commands: 2, ballots: 3, crashes: 1 },
@@ -27,7 +27,7 @@ describe('exploring', () => {
     { ...SMALL, servers: 2, slots: 2, commands: 2, fill: 'commands' },
     { ...SMALL, leaders: 1, slots: 2, commands: 2, ballots: 1, crashes: 1 },
     { ...SMALL, servers: 4, leaders: 1, ballots: 1 },
-  ])('meets exactly the states that a plain search meets: %j', (small) => {
+  ])('visits exactly the states that a naive search visits: %j', (small) => {
     const { outcome, states, depth } = visit(small);
     expect({ states, depth, agree: outcome.kind === 'holds' }).toEqual(countStates(small));
   });
@@ -36,7 +36,7 @@ describe('exploring', () => {
     { ...SMALL, servers: 4, leaders: 1, ballots: 1 },
     ...largest({ ...SMALL, leaders: 1, ballots: 2, crashes: 1 }),
   ])(
-    'takes as one just the states in which servers that never lead have changed places: %j',
+    'with symmetry, merges exactly the states that differ by a permutation of non-leaders: %j',
     (small) => {
       expect(visit(small, { symmetry: true }).states).toBe(countClasses(small));
     },
@@ -46,7 +46,7 @@ describe('exploring', () => {
     [{ ...SMALL, servers: 4, leaders: 1, ballots: 1 }, 6],
     ...largest<[Small, number]>([{ ...SMALL, servers: 4, ballots: 2 }, 2]),
   ])(
-    'finds the same with states taken as one where servers that never lead change places: %j',
+    'finds the same outcome in fewer states with symmetry reduction: %j',
     (small, renamings) => {
       const [all, some] = [visit(small), visit(small, { symmetry: true })];
       expect([some.outcome.kind, some.depth]).toEqual([all.outcome.kind, all.depth]);

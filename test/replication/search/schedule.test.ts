@@ -35,7 +35,7 @@ describe('a random schedule', () => {
     'gap-without-phase-1',
     'execute-past-gap',
     'reuse-ballot',
-  ])('finds a violation if the mistake is a frequent one: %s', (broken) => {
+  ])('finds a violation for the easily triggered mistake %s', (broken) => {
     const { totals } = runToEnd(runSchedules({ ...CLUSTER, broken }, { count: 1000, seed: 0 }));
     expect(totals.found).toBeDefined();
   });

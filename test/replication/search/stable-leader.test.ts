@@ -46,7 +46,7 @@ type Graph = typeof anyGraph extends fc.Arbitrary<infer T> ? T : never;
 
 describe('a cycle', () => {
   law([anyGraph])(
-    'is found where, and only where, some node is reached from itself',
+    'is found if and only if some node is reachable from itself',
     ({ arrows, inside }) => {
       const graph = {
         size: arrows.length,

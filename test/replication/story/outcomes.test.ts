@@ -35,7 +35,7 @@ function chosenBy(servers: readonly Server[], leader: number, quorum: readonly n
 
 law([fc.nat(1e6), fc.integer({ min: 1, max: 5 }), fc.integer({ min: 5, max: 60 })], {
   numRuns: 150,
-})('what can still be chosen is what some next leader has chosen', (seed, count, steps) => {
+})('a value is listed as possible iff some next leader would choose it', (seed, count, steps) => {
   const cluster = { ...CLUSTER, servers: count, leaders: count, slots: 2 };
   const { servers } = randomSchedule({ ...EVERY_FAULT, campaigns: 0.2, cluster, seed, steps });
   for (const { slot, values } of outcomesOf(servers)) {
@@ -57,6 +57,6 @@ function quorumsOf(count: number): readonly (readonly number[])[] {
   ).filter((quorum) => 2 * quorum.length > count);
 }
 
-test('nothing is open where all servers know all', () => {
+test('an empty list of servers has no open slots', () => {
   expect(outcomesOf([])).toEqual([]);
 });

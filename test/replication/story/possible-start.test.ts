@@ -40,7 +40,7 @@ law(
   expect(await codeOf(storyFrom(run.servers, leaders))).toBe('taken');
 });
 
-describe('a story begins in exactly those states that some run of Paxos leads to', () => {
+describe('a story’s initial state is accepted exactly if Paxos can reach it', () => {
   const corners: readonly Corner[] = [
     { servers: 3, leaders: 3, ballots: 2, values: ['a1 x=1', 'b1 x=2'] },
     ...largest(
@@ -103,7 +103,7 @@ async function promisesOf(
   return result.story.start.map(({ promised }) => promised);
 }
 
-describe('a promise that is not stated', () => {
+describe('a promise that a story’s initial state leaves out', () => {
   test.each([3, ...largest(4)])('is the lowest that Paxos allows: %i servers', async (servers) => {
     const corner = { servers, leaders: 1, ballots: 2, values: ['a1 x=1'] };
     const wrong: object[] = [];
@@ -134,7 +134,7 @@ describe('a promise that is not stated', () => {
     expect(await promisesOf(five, state)).toEqual([2, 2, 2, 2, 10]);
   });
 
-  test('is raised only for servers without a vote, if they are enough', async () => {
+  test('is raised only for servers without a vote, if they form a quorum', async () => {
     const state = [
       { server: 1, accepted: vote('b1 x=2', 2) },
       { server: 3, accepted: [{ slot: 2, ballot: 9, value: 'c1 x=3' }] },
@@ -142,7 +142,7 @@ describe('a promise that is not stated', () => {
     expect(await promisesOf(five, state)).toEqual([9, 2, 9, 9, 9]);
   });
 
-  test('is as low as the votes allow', async () => {
+  test('is no higher than the votes require', async () => {
     const votes = [
       { server: 1, accepted: vote('a1 x=1', 1) },
       { server: 2, accepted: vote('a1 x=1', 1) },
@@ -150,12 +150,12 @@ describe('a promise that is not stated', () => {
     expect(await promisesOf(three, votes)).toEqual([1, 1, 1]);
   });
 
-  test('is as high as the votes need', async () => {
+  test('is raised to the ballot of another server’s vote', async () => {
     const votes = [{ server: 2, accepted: vote('a1 x=1', 3) }];
     expect(await promisesOf(three, votes)).toEqual([3, 3, 3]);
   });
 
-  test('does not help where another server states a promise that is too low', async () => {
+  test('cannot make up for another server’s stated promise that is too low', async () => {
     const state = [
       { server: 0, promised: 0 },
       { server: 1, accepted: vote('a1 x=1', 1) },

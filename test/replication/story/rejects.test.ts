@@ -197,26 +197,26 @@ const REJECTS = byCode({
   ],
 });
 
-describe('a story is refused', () => {
+describe('a story is rejected', () => {
   refusals('because', REJECTS, async (fields) => {
     const diagnostic = await refusal(story(fields));
     return diagnostic && found(diagnostic);
   });
 
-  test('of another version', async () => {
+  test('if it has an unsupported version', async () => {
     expect((await refusal('{"format":"sameview/replication","version":2}'))?.code).toBe(
       'format.version',
     );
   });
 
-  test('where it is not text', async () => {
+  test('if it is not valid UTF-8', async () => {
     expect(await readStory([Buffer.from([0x7b, 0xff])])).toMatchObject({
       kind: 'invalid',
       diagnostic: { code: 'format.encoding' },
     });
   });
 
-  test('for each of its codes', () => {
+  test('with every story.* code by at least one test case', () => {
     const codes = REJECTS.map(([, , code]) => code);
     expect(codesWithoutRow(/^story\./, codes)).toEqual([]);
   });

@@ -5,7 +5,7 @@ import { played, SLIDES } from '../setup.js';
 const stores = ({ servers }: StoryOutcome) => servers.map(({ machine }) => machine.store);
 
 describe('a story', () => {
-  test('has gaps that wait for commands that come later', async () => {
+  test('leaves gaps in the log open until later commands fill them', async () => {
     const requests = ['e1 v=1', 'e2 v+=1'].map((request) => ({ request, to: 0 }));
     const executed = async (...more: readonly object[]) => {
       const steps = [{ campaign: 0 }, { deliver: 'all' }, ...more];
@@ -21,12 +21,12 @@ describe('a story', () => {
     expect(servers[0]!.machine.answers).toEqual({ a1: 1, a2: 2 });
   });
 
-  test('has its steps also by their earlier name', async () => {
+  test('exposes its steps under the former name "events" too', async () => {
     const { story } = await played(SLIDES);
     expect(story.events).toBe(story.steps);
   });
 
-  test('has later requests of a client in a range of slots', async () => {
+  test('fills a range of slots with consecutive requests from one client', async () => {
     const { servers } = await played({ chosen: { '1-3': 'a1 x+=1', 4: 'no-op' } });
     const answers = { a1: 1, a2: 2, a3: 3 };
     expect(servers[2]!.machine).toEqual({ executed: 4, store: { x: 3 }, answers });
@@ -37,7 +37,7 @@ describe('a story', () => {
     expect(servers[1]!.leading?.ballot).toBe(8);
   });
 
-  test('of a request that is chosen for two slots executes it once', async () => {
+  test('executes a retried request once, even if it is chosen for two slots', async () => {
     // p0 has its own request accepted by itself alone; p1, which the client asks next, does not
     // hear of it.
     const steps = [
@@ -61,7 +61,7 @@ describe('a story', () => {
     expect(stores(found).map((it) => it['x'])).toEqual([1, 1, 1]);
   });
 
-  test('in which a command is chosen twice executes it once and keeps the answer', async () => {
+  test('with a command chosen twice executes it once and keeps the first answer', async () => {
     const { servers } = await played({ chosen: { 1: 'a1 x+=1', 2: 'b1 x+=5', 3: 'a1 x+=1' } });
     const answers = { a1: 1, b1: 6 };
     expect(servers[0]!.machine).toEqual({ executed: 3, store: { x: 6 }, answers });

@@ -44,7 +44,7 @@ test.each([
   });
 });
 
-test('its files may be concatenated if the header says so', async () => {
+test('the servers’ etcd traces may be concatenated if the header says so', async () => {
   const lines = RIGHT.toSorted((a, b) => Number(b.event.nid) - Number(a.event.nid));
   expect(await outcome(lines)).toBe('1 trace.start');
   expect(await outcome(lines, { protocol: 'raft', servers: ['1', '2'], order: 'servers' })).toBe(
@@ -55,7 +55,7 @@ test('its files may be concatenated if the header says so', async () => {
 test.each([
   ['a restart undoes a vote that was not stored', [...ASKED, vote(1), restart, vote(3)]],
   [
-    'an entry that is not traced shows in the last index',
+    'an entry that is not traced is inferred from the last index',
     [...LED, ready(1, 5), ack(5), ready(2, 5), commit(5)],
   ],
 ])('%s', async (_, lines) => {
@@ -85,7 +85,7 @@ test.each([
   ['trace.committed-removed', [...STORED, ready(2, 3)]],
   ['trace.start', [...LED, line(3, 'BecomeCandidate', 9)]],
   ['format.schema', [...LED, line(1, 'Ready', 4, { conf: null })]],
-])('%s is found in it (%#)', async (code, lines) => {
+])('%s is found in an etcd trace (%#)', async (code, lines) => {
   expect(await outcome(lines)).toBe(`${lines.length} ${code}`);
 });
 
@@ -126,7 +126,7 @@ const REPLACED = [
 ];
 
 test.each([
-  ['a received acknowledgement is a durable copy', [...WRITTEN, commit(4)]],
+  ['a received acknowledgement counts as a durable copy', [...WRITTEN, commit(4)]],
   ['a restart may lose an entry that is still being written', [...WRITING, restart]],
   ['an entry that survives a restart is durable', [...WRITING, line(2, 'InitState', 4), commit(4)]],
   ['a restart may lose a vote that no one has received', [...VOTED, ...restartWithout, vote(3)]],
@@ -151,7 +151,7 @@ test.each([
   expect(await outcome(lines)).toBe(`${lines.length} ${code}`);
 });
 
-test('in joined files, a receipt may belong to a copy that follows a restart', async () => {
+test('in concatenated files, an acknowledgement may refer to a post-restart copy', async () => {
   const header = { protocol: 'raft', servers: ['1', '2'], order: 'servers' } as const;
   const lost = [...WRITTEN, restart].toSorted((a, b) => Number(a.event.nid) - Number(b.event.nid));
   expect(await outcome(lost, header)).toBe(`${lost.length} trace.log-forgotten`);

@@ -88,7 +88,7 @@ describe.each([
       },
     );
 
-  test('are told apart', async () => {
+  test('are distinguished even if they round to the same double', async () => {
     expect(await check(LOW, HIGH, LOW)).toMatchObject({
       kind: 'accepted',
       summary: { ballots: 2 },
@@ -105,7 +105,7 @@ describe.each([
   });
 });
 
-test('a template keeps the digits of a large round', async () => {
+test('a mapping template keeps every digit of a large round number', async () => {
   const log = [HIGH, LOW].map((round) => json('promise', `"round":${round}`)).join('\n');
   const mapping = { fields: { ballot: '{round}.{server}' } };
   expect(await outcome(log, { servers: ['a'], mapping })).toBe('2 trace.promise-not-higher');
@@ -131,14 +131,14 @@ test.each([
   [json('accept', `"ballot":0,"slot":1,"value":${LOW}`), 'value must be a string'],
   [json('promise', `"ballot":-${LOW}`), 'ballot must be at least 0'],
   [json('promise', '"ballot":1e999'), 'ballot must be an integer'],
-])('%s is invalid', async (line, message) => {
+])('the trace line %s is invalid', async (line, message) => {
   expect(await checkTrace(line, { servers: ['a'] })).toMatchObject({
     kind: 'invalid',
     diagnostic: { message: expect.stringContaining(message) },
   });
 });
 
-test('to the library, an integer is the same ballot as the string of its digits', () => {
+test('TraceChecker treats an integer and the string of its digits as the same ballot', () => {
   const checker = new TraceChecker({ servers: ['a'] });
   for (const ballot of [7, '7', 2 ** 60, `${2n ** 60n}`])
     expect(checker.push({ event: 'promise', server: 'a', ballot })).toBeUndefined();

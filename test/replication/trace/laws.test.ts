@@ -12,14 +12,14 @@ import { type Recorded, recorded } from './recorded.js';
 const faultIn = ({ header, events }: Recorded) => firstFault(new TraceChecker(header), events);
 
 law([recorded], { numRuns: 1000 })(
-  'what a correct system does under faults keeps every rule',
+  'a trace of a correct system with failures breaks no rule',
   (trace) => {
     expect(faultIn(trace)).toBeUndefined();
   },
 );
 
 law([mutated], { numRuns: 2000 })(
-  'the checker faults the first event that breaks a definition, and for what it breaks',
+  'the checker rejects the first event that breaks a rule, and names that rule',
   (trace) => {
     const expected = firstBroken(trace);
     const found = faultIn(trace);
@@ -29,7 +29,7 @@ law([mutated], { numRuns: 2000 })(
 );
 
 law([growth], { numRuns: 300 })(
-  'whatever may happen next, the checker faults just what breaks a definition',
+  'for any next event, the checker rejects it if and only if it breaks a rule',
   ({ header: more, numbered, candidates }) => {
     const header = { servers: SERVERS, ...more(numbered) };
     const kept: TraceEvent[] = [];
@@ -59,7 +59,7 @@ law([mutated], { numRuns: 1000 })(
 
 law([recorded, fc.array(fc.noBias(fc.nat(0xffff)), { maxLength: 300, size: 'max' })], {
   numRuns: 500,
-})('any order in which causes come before effects will do', ({ header, events }, swaps) => {
+})('any event order with causes before effects is accepted', ({ header, events }, swaps) => {
   const order = [...events];
   for (const swap of swaps) {
     const at = swap % Math.max(1, order.length - 1);

@@ -19,12 +19,12 @@ test.each([
   expect(await outcome(`a: promise 2\n${line}\n${'x'.repeat(50)}!`, header)).toBe(result);
 });
 
-test('no line is lost between two batches', async () => {
+test('no line is lost when a long log is parsed in batches', async () => {
   const log = Array.from({ length: 2100 }, (_, i) => `a: promise ${i + 1}`).join('\n');
   expect(await checkTrace(log, header)).toMatchObject({ summary: { events: 2100 } });
 });
 
-test('an event that only a typographic character keeps from matching is an error', async () => {
+test('a line that fails to match only because of a look-alike character is an error', async () => {
   expect(await outcome('a: promise 1\na:\u00a0promise 2', header)).toBe('2 format.syntax');
   expect(await outcome('a: promise 1\nit’s “ready”', header)).toBe('accepted');
 });

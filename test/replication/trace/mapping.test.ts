@@ -21,7 +21,7 @@ const { header } = result;
 const check = (header: TraceHeader, ...lines: readonly object[]) =>
   checkTrace(ndjson(lines), header);
 
-test('the example logs what a correct system does, in its own words', async () => {
+test('the example program’s custom log is accepted through its mapping', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [`${EXAMPLE}paxos.mjs`]);
   expect(await checkTrace([Buffer.from(stdout)], header)).toMatchObject({
     kind: 'accepted',
@@ -32,7 +32,7 @@ test('the example logs what a correct system does, in its own words', async () =
 
 const round = { n: 1, by: 'n1' };
 
-test('a fault points at the field in the original log', async () => {
+test('a diagnostic points at the field in the original log', async () => {
   const accepted = { node: 'n1', msg: 'accepted', round, index: 1, command: 'x' };
   const verdict = await check(header, accepted);
   expect(verdict).toMatchObject({
@@ -41,7 +41,7 @@ test('a fault points at the field in the original log', async () => {
   });
 });
 
-test('commands may be of any kind, and servers may have numbers', async () => {
+test('a command may be any JSON value, and a server name may be a number', async () => {
   const mapping = { fields: { ballot: '{term}.{server}' } };
   const servers = { servers: ['1'], mapping };
   const value = { put: ['x', 5] };
@@ -118,7 +118,7 @@ law([recorded, fc.shuffledSubarray(WORDS, { minLength: WORDS.length })], {
   numRuns: 200,
   endOnFailure: true,
 })(
-  'whatever words a log has for events, it is judged as the trace that it tells',
+  'a log gets the same verdict as the native trace, whatever it calls its events',
   async (trace, words) => {
     const events = trace.events.filter(({ event }) => TOLD.includes(event));
     fc.pre(events.length > 0);
@@ -152,7 +152,7 @@ describe('a command', () => {
     });
   });
 
-  test('can have such fields and be no request', async () => {
+  test('is not a request if its client and sequence fields have the wrong types', async () => {
     const command = { client: null, sequence: 'first' };
     expect(await told(command, command)).toMatchObject({ kind: 'accepted' });
   });
@@ -166,7 +166,7 @@ describe('a command', () => {
   });
 });
 
-test('an event that the mapping does not name may have our name', async () => {
+test('an event that the mapping does not list may use sameview’s own event name', async () => {
   const mapping = { events: { voted: 'accept' } } as const;
   const lines = [
     { event: 'promise', server: 'a', ballot: 1 },
@@ -181,30 +181,30 @@ test('an event that the mapping does not name may have our name', async () => {
   });
 });
 
-test('servers may have the names of what every object inherits', async () => {
+test('servers may be named after Object.prototype properties', async () => {
   const servers = ['constructor', '__proto__', 'toString'];
   const votes = servers.flatMap((server) => paxos(`${server} accept 0 1 x`));
   expect(await check({ servers }, ...votes.slice(2))).toMatchObject({ summary: { chosen: 0 } });
   expect(await check({ servers }, ...votes.slice(1))).toMatchObject({ summary: { chosen: 1 } });
 });
 
-describe('a log of which no line is an event is not accepted', () => {
+describe('a log without any event is not accepted', () => {
   const mapping = { event: 'msg', events: { promised: 'promise' } } as const;
   test.each([
     ['it is empty', mapping, [], 'the log has no events'],
     [
-      'another field has the names of events',
+      'the event names are in another field',
       mapping,
       [{ message: 'promised', host: 'a' }],
       'no line has the event field "msg"',
     ],
     [
-      'the mapping has other names',
+      'the mapping lists other event names',
       mapping,
       [{ msg: 'voted' }, { msg: 'ready' }],
       'no events were found because the mapping does not list "voted" and "ready"',
     ],
-  ])('%s', async (_, own, lines, message) => {
+  ])('if %s', async (_, own, lines, message) => {
     expect(await check({ servers: ['a'], mapping: own }, ...lines)).toMatchObject({
       kind: 'incomplete',
       diagnostic: { code: 'trace.unchecked', message },

@@ -17,7 +17,7 @@ const canMove = (events: readonly TraceEvent[]): boolean =>
   events.every(({ event }) => !['truncate', 'reconfigure', 'snapshot'].includes(event));
 
 law([recorded, fc.array(fc.nat(300))], { numRuns: 200 })(
-  'a right run of Multi-Paxos may be merged by wrong clocks',
+  'a correct Multi-Paxos run is accepted when its logs are merged by skewed clocks',
   async ({ header, events }, skews) => {
     fc.pre(canMove(events));
     const log = merged(ofServers(events), header.servers, skews);
@@ -26,7 +26,7 @@ law([recorded, fc.array(fc.nat(300))], { numRuns: 200 })(
 );
 
 law([recorded, fc.nat()], { numRuns: 200 })(
-  'its messages may arrive in any order',
+  'with "order":"received", a correct run is accepted however its messages are delayed',
   async ({ header, events }, seed) => {
     fc.pre(canMove(events));
     const random = new Random(seed);
@@ -42,7 +42,7 @@ law([recorded, fc.nat()], { numRuns: 200 })(
 );
 
 law([mutated, fc.constantFrom('servers', 'received')], { numRuns: 200 })(
-  'no order lets a slot have two chosen values',
+  'no "order" setting accepts a trace with two chosen values in one slot',
   async (trace, order) => {
     if ((await outcome(trace.events, { ...trace.header, order })) !== 'accepted') return;
     for (const slot of new Set(trace.events.flatMap((it) => ('slot' in it ? it.slot : []))))
@@ -52,7 +52,7 @@ law([mutated, fc.constantFrom('servers', 'received')], { numRuns: 200 })(
 
 const RECEIVED = { servers: ['a'], order: 'received' } as const;
 
-test('an overtaken promise needs the field, and the verdict says what is not checked', async () => {
+test('reordered promises need "order":"received", and skipped rules are listed', async () => {
   const log = ndjson(paxos('a promise 2; a promise 1'));
   expect(await checkTrace(log, { servers: ['a'] })).toMatchObject({
     diagnostic: { hint: expect.stringContaining('"order":"received"') },
@@ -74,11 +74,11 @@ test.each([
   ['a lost acceptance', `${REPORTED}; a accept 2 1 x`, 'accepted'],
   ['a report that is ignored', `${REPORTED}; a accept 2 1 y`, '3 trace.propose-not-highest'],
   ['a repeated promise', 'a promise 1 accepted=[1:1:x]; a accept 1 1 x; a promise 1', 'accepted'],
-])('%s shows in a log of messages', async (_, log, expected) => {
+])('a log of received messages with %s gets the right verdict', async (_, log, expected) => {
   expect(await outcome(paxos(log), RECEIVED)).toBe(expected);
 });
 
-test('at most 200 MB of a log wait', () => {
+test('at most 200 MB of a log are buffered for reordering', () => {
   const record = { value: {}, line: 1, column: 1, text: ' '.repeat(1e6), parser: undefined };
   const backlog = new Backlog();
   const halts = Array.from({ length: 201 }, () => backlog.add({ event: {}, record }));

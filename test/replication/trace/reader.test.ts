@@ -22,7 +22,7 @@ function cut(bytes: Buffer, lengths: readonly number[]): readonly Buffer[] {
 }
 
 law([mutated, fc.array(fc.integer({ min: 1, max: 300 }))], { numRuns: 200 })(
-  'the verdict does not depend on how the bytes arrive',
+  'the verdict does not depend on how the input is split into chunks',
   async (trace, lengths) => {
     const text = formatTrace(trace);
     expect(await checkTrace(cut(Buffer.from(text), lengths))).toEqual(await verdictOf(text));
@@ -30,7 +30,7 @@ law([mutated, fc.array(fc.integer({ min: 1, max: 300 }))], { numRuns: 200 })(
 );
 
 law([mutated], { numRuns: 200 })(
-  'neither does it depend on spaces, nor on the order of keys, nor on notes',
+  'the verdict does not depend on whitespace, key order or "note" fields',
   async (trace) => {
     const reversed = (line: string): string =>
       JSON.stringify(
@@ -81,7 +81,7 @@ const junk = fc.oneof(
 law([recorded, fc.array(fc.tuple(junk, fc.nat(), fc.nat(4)), { minLength: 1, maxLength: 5 })], {
   numRuns: 400,
 })(
-  'whatever bytes come, the answer is a verdict, and a diagnostic has its place in them',
+  'any bytes get a verdict, and a diagnostic points to a position inside the input',
   async (trace, changes) => {
     const bytes = changes.reduce(
       (all, [what, at, over]) => {
@@ -122,7 +122,7 @@ const isValid = new Ajv2020({ strict: true }).compile(eventSchema(EVENT_FIELDS))
 
 law([mutated, fc.nat(), someFields, fc.constantFrom('merged', 'alone', 'less')], {
   numRuns: 800,
-})('the quick look at an event takes just what the schema takes', ({ events }, at, fields, how) => {
+})('the fast event check accepts exactly what the schema does', ({ events }, at, fields, how) => {
   const event = events[at % Math.max(1, events.length)] ?? { event: 'crash' };
   const [key = ''] = Object.keys(fields);
   const less = Object.fromEntries(Object.entries(event).filter(([it]) => it !== key));
@@ -138,14 +138,14 @@ law([mutated, fc.nat(), someFields, fc.constantFrom('merged', 'alone', 'less')],
 const takes = new Ajv2020({ strict: true }).compile(replicationTraceSchema);
 
 law([recorded], { numRuns: 100 })(
-  'the schema that is printed takes every line of a trace',
+  'the published JSON schema accepts every line of a trace',
   (trace) => {
     const lines = formatTrace(trace).trimEnd().split('\n');
     expect(lines.filter((line) => !takes(JSON.parse(line)))).toEqual([]);
   },
 );
 
-test('a byte-order mark means nothing, and UTF-16 is read', async () => {
+test('a byte-order mark is ignored, and UTF-16 is supported', async () => {
   const text = '{"format":"sameview/replication-trace","version":1,"servers":["p0"]}\n';
   expect(await verdictOf(`\ufeff${text}`)).toMatchObject({
     kind: 'incomplete',

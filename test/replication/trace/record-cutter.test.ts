@@ -37,7 +37,7 @@ const LAYOUTS: Readonly<Record<string, (lines: Lines) => string>> = {
   'the header in each file': (lines) => ndjson(lines.flatMap((it) => [HEADER, it])),
 };
 
-test.each(Object.entries(LAYOUTS))('with %s, a fault is found at its place', async (_, write) => {
+test.each(Object.entries(LAYOUTS))('with %s, an error has the right position', async (_, write) => {
   expect(await checkTrace(write(RIGHT))).toMatchObject({
     kind: 'accepted',
     summary: { events: 2 },
@@ -58,7 +58,7 @@ test("Docker's own log files are unwrapped", async () => {
 });
 
 test.each([ndjson, LAYOUTS['indented objects']!])(
-  'the last event may be cut at any byte (%#)',
+  'a last event that is cut off at any byte is skipped with a remark (%#)',
   async (write) => {
     const bytes = Buffer.from(write(WRONG).trimEnd());
     const before = `${write(RIGHT).trimEnd()}\n`;
@@ -73,7 +73,7 @@ test.each([ndjson, LAYOUTS['indented objects']!])(
   },
 );
 
-test('an event that has lost its end or its beginning is an error if another follows', async () => {
+test('an event truncated at either end is an error if another event follows', async () => {
   const line = JSON.stringify({ time: 1, ...vote('λ') });
   const ends = Array.from(line.slice(1), (_, i) => line.slice(0, i + 1));
   for (const part of [...ends, line.slice(1), line.slice(9), line.replaceAll('"', "'")])
@@ -83,7 +83,7 @@ test('an event that has lost its end or its beginning is an error if another fol
 });
 
 test.each(['', ' '])(
-  'an indented object without its brace hides no later ones (%#)',
+  'an indented object without its closing brace is an error, and hides no later events (%#)',
   async (more) => {
     const later = pretty(vote('λ')).replace(/^/gm, more);
     const log = `${ndjson(RIGHT)}${pretty(vote('b')).slice(0, -1)}${later}`;
@@ -95,7 +95,7 @@ test('a whole last line that lacks a quote is not taken as cut off', async () =>
   expect(await outcome(ndjson(WRONG).replace('"λ"}', '"λ}'))).toBe('4 format.syntax');
 });
 
-test('a rejection, too, names the lines that were skipped', async () => {
+test('a rejection also lists the lines that were skipped', async () => {
   expect(await checkTrace(`starting\n\nready\n${ndjson(WRONG)}`)).toMatchObject({
     remarks: ['Skipped as plain text: line 1 and 1 more line.'],
   });
@@ -109,7 +109,7 @@ law(
     fc.array(fc.tuple(junk, fc.noBias(fc.nat()), fc.nat(3)), { maxLength: 3 }),
   ],
   { numRuns: 1000 },
-)('no damage makes an event vanish without a word', async (write, changes) => {
+)('corrupting a log never drops an event silently', async (write, changes) => {
   const text = changes.reduce(
     (all, [what, at, over]) =>
       all.slice(0, at % all.length) + what + all.slice((at % all.length) + over),
@@ -134,7 +134,7 @@ test.each([
 });
 
 test.each(['the “event” loop is up', "{'port': 80}", 'event: tick', '}', 'state {term:1}'])(
-  'other output is skipped: %s',
+  'a line that is not an event is skipped: %s',
   async (line) => {
     expect(await between(line)).toBe('accepted');
   },

@@ -12,7 +12,7 @@ const cluster = { ...CLUSTER, servers: 4, slots: 4 };
 const HEADER = { servers: ['a', 'b', 'c'] };
 
 law([fc.nat()], { numRuns: 100 })(
-  'a trace becomes a run in which servers only go on, and that ends with its last event',
+  'a trace converts to a valid run whose steps only advance and end at the last event',
   async (seed) => {
     const { events } = randomSchedule({ ...EVERY_FAULT, cluster, seed });
     const log = traceOf(cluster, events);
@@ -25,7 +25,7 @@ law([fc.nat()], { numRuns: 100 })(
   },
 );
 
-test('an acceptor has received the proposal, and a learner its acceptance', async () => {
+test('messages are inferred from a trace’s promises, acceptances and chosen values', async () => {
   const log = paxos(`a prepare 1; a promise 1; b promise 1; a propose 1 1 x;
     a accept 1 1 x; b accept 1 1 x; a chosen 1 x ballot=1; c chosen 1 x ballot=1`);
   const { run, names } = (await recording(log, HEADER)).run;
@@ -51,13 +51,13 @@ test('an acceptor has received the proposal, and a learner its acceptance', asyn
   ]);
 });
 
-test('a promise answers the request for its own slot, if two have the same ballot', async () => {
+test('a promise is matched to the prepare for its slot if two share a ballot', async () => {
   const log = paxos('a prepare 1 slots=[1]; b prepare 1 slots=[2]; c promise 1 slots=[1]');
   const { messages } = (await recording(log, HEADER)).run.run;
   expect(messages.map(({ from, to }) => `${from} to ${to}`)).toEqual(['0 to 2', '2 to 0']);
 });
 
-test('a page has a step for each event, up to the one that breaks a rule', async () => {
+test('a trace’s web page has a step for each event, up to the first violation', async () => {
   const log = paxos('a prepare 1; a propose 1 1 x');
   expect(traceSubject(await recording(log, HEADER), 'a.ndjson')).toMatchObject({
     subject: {

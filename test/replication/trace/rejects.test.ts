@@ -49,7 +49,7 @@ const agreed = (slot: number, value: string) =>
 
 /** What went wrong, the events behind the usual header, and how the last of them is rejected. */
 const BROKEN = `
-a server begins a ballot with the name of another in it
+a server begins a ballot that belongs to another server
   p1 prepare 1.p0 => trace.ballot-of-another #/ballot
 all servers number their ballots 1, 2, 3 …
   p0 prepare 1; p1 prepare 1 => trace.ballot-of-another #/ballot
@@ -57,10 +57,10 @@ a server that does not lead proposes in the ballot of the leader
   p0 prepare 1; p0 promise 1; p1 promise 1; p1 propose 1 1 x => trace.ballot-of-another #/ballot
 the number of the last ballot is not in stable storage
   p0 prepare 1.p0; p0 crash; p0 recover; p0 prepare 1.p0 => trace.ballot-reused #/ballot
-a leader that has restarted goes on in its old ballot, as if it knew its proposals
+a restarted leader continues in its old ballot, as if it remembered its proposals
   p0 prepare 1.p0; ${LED}; p0 propose 1.p0 1 x; p0 crash; p0 recover; p0 propose 1.p0 2 y
   => trace.ballot-reused #/ballot
-the counter of ballots goes back
+the ballot counter decreases
   p0 prepare 2.p0; p0 prepare 1.p0 => trace.ballot-not-higher #/ballot
 an operator adds a server by hand
   - reconfigure 2 command=1 acceptors=[p0,p1] => trace.reconfigured-unchosen #/command
@@ -69,34 +69,34 @@ a server makes itself the only voter before anything is chosen
 a command changes the voters of its own slot
   ${LED}; ${agreed(1, 'change')}; - reconfigure 1 command=1 acceptors=[p0,p1]
   => trace.reconfigured-unchosen #/command
-the leader has gone on before the change takes effect
+the leader has already used the slot in which a reconfiguration takes effect
   ${LED}; ${agreed(1, 'change')}; p0 accept 1.p0 2 x; - reconfigure 2 command=1 acceptors=[p0,p1]
   => trace.reconfigured-late #/slot
 the old voters still count after a change
   ${LED}; ${agreed(1, 'change')}; p2 promise 1.p0; - reconfigure 2 command=1 acceptors=[p2];
   p0 chosen 2 x => trace.chosen-without-quorum #/value
-one acceptance is taken for enough
+a single acceptance is treated as a quorum
   ${LED}; p1 accept 1.p0 1 x; p0 chosen 1 x => trace.chosen-without-quorum #/value
 acceptances of the same value in two ballots are added up
   ${LED}; p0 accept 1.p0 1 x; p1 promise 2.p2 accepted=[]; p2 promise 2.p2 accepted=[];
   p1 accept 2.p2 1 x; p0 chosen 1 x => trace.chosen-without-quorum #/value
-a learner names a ballot in which it was not chosen
+a learner names a ballot in which the value was not chosen
   ${LED}; ${agreed(1, 'x')}; p0 chosen 1 x ballot=3.p1 => trace.chosen-without-quorum #/value
 the logs were merged by clocks that disagree
   p1 promise 1.p0; p0 prepare 1.p0 => trace.promise-before-prepare #/ballot
-an acceptor answers every prepare
+an acceptor answers a prepare with a lower ballot than it has promised
   p1 promise 2.p2; p1 promise 1.p0 => trace.promise-not-higher #/ballot
 one slot of many was promised to another server
   p1 promise 1.p0 from=4; p1 promise 2.p2 slots=[7]; p1 promise 2.p0 slots=[2] from=5
   => trace.promise-not-higher #/ballot
-an acceptor promises less than it has accepted, without having promised that
+an acceptor promises a ballot below one that it accepted without a promise
   ${LED}; p2 accept 1.p0 1 x; p2 promise 0.p1 => trace.promise-not-higher #/ballot
 promises are kept in memory only
   p1 promise 2.p2; p1 crash; p1 recover; p1 promise 1.p0 => trace.promise-forgotten #/ballot
-after a crash an acceptor accepts whatever comes
+after a crash an acceptor accepts a ballot below its promise
   ${LED}; p1 promise 2.p2; p1 crash; p1 recover; p1 accept 1.p0 1 x
   => trace.promise-forgotten #/ballot
-a promise has no room for what was accepted
+a promise does not report the accepted values
   ${LED}; p1 accept 1.p0 3 x; p1 promise 2.p2 => trace.promise-hides-accepted #
 only the listed slots are looked up, not those from 16 on
   ${LED}; p1 accept 1.p0 17 x; p1 promise 2.p2 from=16 accepted=[]
@@ -104,7 +104,7 @@ only the listed slots are looked up, not those from 16 on
 the first value that was accepted is reported, not the last
   ${LED}; p1 accept 1.p0 1 x; p0 promise 2.p2 accepted=[]; p2 promise 2.p2 accepted=[];
   p1 accept 2.p2 1 y; p1 promise 3.p0 accepted=[1:1.p0:x] => trace.promise-hides-accepted #/accepted
-what is accepted is kept in memory only
+accepted values are kept in memory only
   ${LED}; p1 accept 1.p0 3 x; p1 crash; p1 recover; p1 promise 2.p2 => trace.accepted-forgotten #
 after a crash an acceptor does not know what it has accepted
   ${LED}; p1 promise 2.p2; p0 promise 2.p2; p2 accept 2.p2 1 x; p2 crash; p2 recover;
@@ -139,11 +139,11 @@ of two values that are reported, a leader takes the one with the lower ballot
 a leader that has heard of more than a quorum looks at the first two promises only
   ${LED}; p2 accept 1.p0 1 x; p0 promise 2.p1; p1 promise 2.p1; p2 promise 2.p1 accepted=[1:1.p0:x];
   p1 propose 2.p1 1 y promises=[p0,p1,p2] => trace.propose-not-highest #/value
-a leader changes its mind
+a leader proposes two values for one slot in one ballot
   ${LED}; p0 propose 1.p0 1 x; p0 propose 1.p0 1 y => trace.two-values-in-ballot #/value
 a message was damaged on its way to one of the acceptors
   ${LED}; p1 accept 1.p0 1 x#1; p2 accept 1.p0 1 y#1 => trace.two-values-in-ballot #/value
-the log of the leader is late
+a proposal is logged after its acceptance
   ${LED}; p1 accept 1.p0 1 x; p0 propose 1.p0 1 x => trace.accept-before-propose #/ballot
 an acceptor does not compare ballots
   ${LED}; p1 promise 2.p2; p1 accept 1.p0 1 x => trace.accept-below-promise #/ballot
@@ -152,7 +152,7 @@ an acceptor compares ballots with its promise, but not with what it has accepted
   => trace.accept-below-accepted #/ballot
 a learner mixes up slots
   ${LED}; ${agreed(1, 'x')}; p2 chosen 1 y => trace.chosen-differs #/value
-what is chosen is executed at once
+a chosen slot is executed before the slots that precede it
   ${LED}; ${agreed(2, 'x')}; p0 execute 2 x => trace.execute-past-gap #/slot
 a leader executes what it has only proposed
   ${LED}; p0 accept 1.p0 1 x; p0 execute 1 x => trace.execute-unchosen #/slot
@@ -163,27 +163,27 @@ a replica executes a slot whenever it hears that it is chosen
 after a crash the log is replayed on a state that has survived
   ${LED}; ${agreed(1, 'x')}; p0 execute 1 x; p0 crash; p0 recover; p0 execute 1 x
   => trace.executed-twice #/slot
-a request that a client has repeated is done again
+a request that a client has retried is executed twice
   ${LED}; ${agreed(1, 'x#1')}; ${agreed(2, 'x#1')}; p0 execute 1 x#1; p0 execute 2 x#1
   => trace.request-executed-twice #/value
-a replica takes the first request of a client for a repeated one
+a replica skips a client’s first request as a duplicate
   ${LED}; ${agreed(1, 'x#1')}; p0 execute 1 x#1 skipped=true => trace.request-skipped #/skipped
-two replicas disagree about what is outdated
+two replicas disagree about which request is outdated
   ${LED}; ${agreed(1, 'x#2')}; ${agreed(2, 'x#1')}; p0 execute 1 x#2; p1 execute 1 x#2;
   p0 execute 2 x#1; p1 execute 2 x#1 skipped=true => trace.execution-diverges #/skipped
-the crash of another server was logged
+a server acts after its crash was logged
   p1 crash; p1 promise 1.p0 => trace.crashed-acts #/server
 the recovery was not logged
   p1 crash; p1 crash => trace.crashed-twice #/server
 the crash was not logged
   p1 recover => trace.recovered-uncrashed #/server
-a snapshot of another server is taken for one of its own
+a server recovers with more executed slots than it had
   p1 crash; p1 recover executed=3 => trace.recovered-ahead #/executed
-a snapshot is of a state that no server has been in
+a snapshot holds a state that no server has reached
   p1 install 1 => trace.snapshot-unexecuted #/slot
 the log is truncated before it is executed
   ${LED}; - truncate 1 => trace.snapshot-unexecuted #/slot
-a server still needs what was truncated
+a server accepts a value for a truncated slot
   ${LED}; ${agreed(1, 'x')}; p0 execute 1 x; - truncate 1; p2 accept 1.p0 1 x
   => trace.truncated #/slot
 `;
@@ -197,9 +197,9 @@ function brokenRule(row: string): Reject {
 /** Logs that are not traces. */
 const INVALID: Traces = {
   'trace.unknown-server': [
-    at('2 #/server', 'a server was added later', [HEADER, 'p3 prepare 1.p3']),
-    at('2 #/ballot', 'a ballot is of a server that was added later', [HEADER, 'p0 promise 1.p3']),
-    at('4 #/promises/1', 'a quorum has a server that was added later', [
+    at('2 #/server', 'a server is not in the header', [HEADER, 'p3 prepare 1.p3']),
+    at('2 #/ballot', 'a ballot’s owner is not in the header', [HEADER, 'p0 promise 1.p3']),
+    at('4 #/promises/1', 'a quorum member is not in the header', [
       HEADER,
       `${LED}; p0 propose 1.p0 1 x promises=[p0,p3]`,
     ]),
@@ -231,60 +231,60 @@ const INVALID: Traces = {
     ]),
   ],
   'format.version': [
-    at('1 #/version', 'the log is of a later version', [HEADER.replace('1,', '2,')]),
+    at('1 #/version', 'the log has a newer format version', [HEADER.replace('1,', '2,')]),
   ],
   'format.schema': [
-    at('1 #/format', 'this is another file', ['{"format":"sameview/run","version":1}']),
-    at('1 #', 'the header is forgotten', ['p0 prepare 1.p0']),
+    at('1 #/format', 'the file is not a trace', ['{"format":"sameview/run","version":1}']),
+    at('1 #', 'the header is missing', ['p0 prepare 1.p0']),
     at('1 #/servers', 'no servers', [HEADER.replace('"p0","p1","p2"', '')]),
-    at('2 #/event', 'an event is called as in another paper', [
+    at('2 #/event', 'an event has an unknown name', [
       HEADER,
       '{"event":"propagate","server":"p0"}',
     ]),
-    at('2 #', 'a field is forgotten', [HEADER, 'p0 accept 1.p0 1']),
-    at('2 #/ballot', 'a ballot is named like a version', [HEADER, 'p0 prepare v1']),
-    at('2 #/when', 'a field is not of the format', [HEADER, 'p0 crash when=12']),
+    at('2 #', 'a field is missing', [HEADER, 'p0 accept 1.p0 1']),
+    at('2 #/ballot', 'a ballot is written like a version', [HEADER, 'p0 prepare v1']),
+    at('2 #/when', 'an event has an unknown field', [HEADER, 'p0 crash when=12']),
   ],
   'trace.mapping': [
-    at('2:1', 'the log calls a field otherwise than the mapping says', [
+    at('2:1', 'the log lacks a field that the mapping names', [
       headerWith('"mapping":{"fields":{"server":"node"}}'),
       '{"event":"crash","host":"p0"}',
     ]),
   ],
   'trace.protocol': [
-    at('2:1', 'a log of Raft does not say so', [HEADER, VOTE]),
-    at('3:1', 'a mapping would pass over votes', [headerWith('"mapping":{}'), 'p1 crash', VOTE]),
-    at('2:1', 'a mapping takes votes for promises', [
+    at('2:1', 'a Raft log does not declare its protocol', [HEADER, VOTE]),
+    at('3:1', 'a mapping would skip Raft votes', [headerWith('"mapping":{}'), 'p1 crash', VOTE]),
+    at('2:1', 'a mapping turns Raft votes into promises', [
       headerWith('"mapping":{"events":{"vote":"promise"},"fields":{"ballot":"term"}}'),
       VOTE,
     ]),
-    at('2:1', 'a log of Multi-Paxos is called one of Raft', [
+    at('2:1', 'a Multi-Paxos log is declared as Raft', [
       headerWith('"protocol":"raft","mapping":{}'),
       'p0 promise 1.p0',
     ]),
     at('1 #/quorum', 'Raft is given a quorum', [headerWith('"protocol":"raft","quorum":2')]),
     at('1 #/voters', 'Multi-Paxos is given voters', [headerWith('"voters":["p0"]')]),
-    at('1 #/mapping/events/won', 'a mapping leads to an event of Raft', [
+    at('1 #/mapping/events/won', 'a Multi-Paxos mapping produces a Raft event', [
       headerWith('"mapping":{"events":{"won":"lead"}}'),
     ]),
   ],
   'trace.order': [
-    at('1 #/order', 'a log of Raft is one of messages', [
+    at('1 #/order', 'a Raft log has "order":"received"', [
       headerWith('"protocol":"raft","order":"received"'),
     ]),
-    at('2 #/event', 'a merged log has an event of no server', [
+    at('2 #/event', 'a merged log has an event without a server', [
       headerWith('"order":"servers"'),
       '{"event":"truncate","slot":1}',
     ]),
   ],
   'trace.start': [
-    at('1 #/event/name', 'a trace of etcd begins in the middle', [
+    at('1 #/event/name', 'an etcd trace begins in the middle of a run', [
       '{"event":{"name":"Commit","nid":"1","role":"StateLeader","state":{"term":2,"commit":7},' +
         '"log":7,"conf":[["1"],[]]}}',
     ]),
   ],
   'trace.wrong-role': [
-    at('2 #/server', 'a proposer votes, and the header says that it does not', [
+    at('2 #/server', 'a server promises although it is not listed as an acceptor', [
       headerWith('"roles":{"acceptors":["p1","p2"]}'),
       'p0 promise 1.p0',
     ]),
@@ -306,10 +306,10 @@ const REJECTS: readonly Reject[] = [
     .map(brokenRule),
   ...rejects('rejected', {
     'trace.quorums-disjoint': [
-      at('1 #/quorum', 'half of the servers is taken for a quorum', [
+      at('1 #/quorum', 'a quorum is only half of the servers', [
         headerWith('  "quorum":2').replace('"p2"', '"p2","p3"'),
       ]),
-      at('1 #/quorum', 'quorums of acceptances are made small, those of promises not large', [
+      at('1 #/quorum', 'the phase 1 and phase 2 quorums need not intersect', [
         headerWith('"quorum":{"promises":2,"accepts":1}'),
       ]),
     ],
@@ -326,7 +326,7 @@ const REJECTS: readonly Reject[] = [
   }),
 ];
 
-describe.each(REJECTS)('$code at $at', ({ title, kind, code, at, text }) => {
+describe.each(REJECTS)('a trace gets $code at $at', ({ title, kind, code, at, text }) => {
   test(title, async () => {
     const verdict = await checkTrace(text);
     if (verdict.kind === 'accepted') throw new Error('it is accepted');
@@ -367,12 +367,12 @@ test('the hints for the rules that OmniPaxos and Zab do not follow name those pr
     expect(hint).toMatch(/OmniPaxos.*Zab.*not supported/);
 });
 
-test('a leader that does not say whose promises it has may have those of any quorum', async () => {
+test('a proposal that does not list its promises may rely on any quorum', async () => {
   const { text } = REJECTS.find(({ title }) => title.includes('more than a quorum'))!;
   expect(await outcome(text.replace(',"promises":["p0","p1","p2"]', ''))).toBe('accepted');
 });
 
-test('a request that is older than the last one of its client may be skipped, or not', async () => {
+test('a request older than its client’s latest may be either executed or skipped', async () => {
   const chosen = ['x#3', 'x#1', 'x#2'].map((value, i) => agreed(i + 1, value));
   const executed = 'p0 execute 1 x#3; p0 execute 2 x#1; p0 execute 3 x#2 skipped=true';
   expect(await outcome(lines(HEADER, LED, ...chosen, executed))).toBe('accepted');

@@ -27,7 +27,7 @@ test.each([
   ['{"n":2,"i":7,"v":5}', '5'],
   ['n=2 i=7 v=<nil>', null],
   ['n=2 i=7 v=9223372036854775807', '9223372036854775807'],
-])('the mapping takes %s apart', (rest, value) => {
+])('the mapping extracts ballot, slot and value from %s', (rest, value) => {
   expect(read('accept', rest)).toMatchObject({ ballot: '2.a', slot: 7, value });
 });
 
@@ -39,14 +39,14 @@ test.each(["[(7, 1, 'x')]", '[{7 1 x}]', '[[7,1,"x"]]'])('a promise may report %
   });
 });
 
-test('a fault is shown at its group, behind colours and the prefix of a container', async () => {
+test('an error points at its capture group, after colour codes and a Docker prefix', async () => {
   const log = 'n-1 | a promise n=2\nhello\n\u001b[1mn-1 | a promise n=1\u001b[0m';
   expect(await checkTrace(log, { servers: ['a'], mapping })).toMatchObject({
     diagnostic: { code: 'trace.promise-not-higher', at: { line: 3, column: 21 } },
   });
 });
 
-test('a parser that matches nothing, or is no expression, accepts nothing', async () => {
+test('a parser that matches no line, or is not a valid regex, accepts nothing', async () => {
   const header = { format: 'sameview/replication-trace', version: 1, servers: ['a'] };
   expect(await outcome('hello', { ...header, mapping })).toBe('1 trace.unchecked');
   expect(await outcome([{ ...header, mapping: { parser: '(' } }])).toBe('1 trace.mapping');

@@ -22,7 +22,7 @@ const order = fc.constantFrom<Partial<TraceHeader>>(
   { order: 'received' },
 );
 
-test('a new leader passes if no promise has "accepted", and the verdict says so', async () => {
+test('a leader change passes with a remark if no promise has an "accepted" field', async () => {
   const verdict = await checkTrace(ndjson(paxos(`${CHANGE}; c accept 2 1 x`)), MAPPED);
   expect(traceAnswer('log', verdict).data).toMatchObject({
     verdict: 'accepted',
@@ -31,17 +31,17 @@ test('a new leader passes if no promise has "accepted", and the verdict says so'
   });
 });
 
-test('its proposal is still checked against the votes in the log', async () => {
+test('without "accepted" fields, a proposal is still checked against logged votes', async () => {
   const log = paxos(`${CHANGE}; c accept 2 1 y`);
   expect(await outcome(log, MAPPED)).toBe('7 trace.propose-not-highest');
 });
 
-test('in a native trace, a promise without the field reports nothing', async () => {
+test('in a native trace, a promise without "accepted" reports no accepted values', async () => {
   const { servers } = MAPPED;
   expect(await outcome(paxos(CHANGE), { servers })).toBe('5 trace.promise-hides-accepted');
 });
 
-test('once any promise has the field, an earlier omission is the violation', async () => {
+test('once any promise has "accepted", an earlier promise without it is rejected', async () => {
   const log = paxos(`${CHANGE}; c accept 2 1 x; a promise 3 accepted=[1:1:x]`);
   const { verdict, steps, wrong } = await recording(log, MAPPED);
   expect(verdict).toMatchObject({
@@ -51,14 +51,14 @@ test('once any promise has the field, an earlier omission is the violation', asy
   expect([...steps.map(({ event }) => event), wrong]).toEqual(log.slice(0, 5));
 });
 
-test('nothing is skipped if a promise has the field, even an empty one', async () => {
+test('no rule is skipped if a promise has an "accepted" field, even an empty one', async () => {
   const check = (log: string) => checkTrace(ndjson(paxos(log)), MAPPED);
   expect(await check('a promise 1; b promise 1 accepted=[]')).not.toHaveProperty('remarks');
   expect(await check(`c promise 1 accepted=[]; ${CHANGE}`)).toMatchObject({ kind: 'rejected' });
 });
 
 law([recorded, order], { numRuns: 200 })(
-  'a correct run is accepted without its reports',
+  'a correct run is accepted when its promises have no "accepted" fields',
   async ({ header, events }, more) => {
     fc.pre(events.length > 0);
     const mapped = { ...header, ...more, mapping: {} };
@@ -71,7 +71,7 @@ const buggy = fc
   .map(([seed, bug]) => runInstances(seed, bug));
 
 law([fc.oneof(buggy, mutated), order], { numRuns: 400 })(
-  'a run that chooses two values is not accepted without its reports',
+  'a run that chooses two values is not accepted even without "accepted" fields',
   async (trace, more) => {
     if (![1, 2, 3, 4, 5].some((slot) => chosenValues(trace, slot).length > 1)) return;
     const mapped = { ...trace.header, ...more, mapping: {} };

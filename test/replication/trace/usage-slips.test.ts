@@ -39,7 +39,7 @@ test.each<[string, string, Partial<TraceHeader>?]>([
   ['"start":{"index":2,"term":1}', 'a append i=1 t=1 voters=a,b; a append i=2 t=1'],
   ['"start":{"index":1,"term":1}', 'a append i=1 t=1; b vote t=2 for=a; a lead t=2'],
   ['quote it', `${ELECT}; a append i=1 t=1 cmd=x; b append i=1 t=1 cmd=x from a`],
-])('the hint names the slip: %s', async (hint, log, header) => {
+])('the hint points out a likely logging mistake: %s', async (hint, log, header) => {
   expect((await rejection(log, header)).diagnostic.hint).toContain(hint);
 });
 
@@ -57,7 +57,7 @@ test.each<[string, string, Partial<TraceHeader>?]>([
   ['the leader of the first entry comes later', `c append i=1 t=1; ${ELECT}`],
   ['no leader is logged at all', 'c append i=1 t=1 cmd=x'],
   ['two commands differ', `${RUN}; c append i=1 t=1 cmd=y 5`],
-])('the hint names no slip if %s', async (_, log, header) => {
+])('the hint suggests no logging mistake if %s', async (_, log, header) => {
   expect((await rejection(log, header)).diagnostic.hint).not.toMatch(
     /appear|start|cluster|recover|quote/,
   );
@@ -69,7 +69,7 @@ test('in a live stream, only start events show that servers are missing', async 
   expect(await hintOf(ELECT)).not.toContain('cluster');
 });
 
-test('reading past a fault changes nothing but the hint', async () => {
+test('reading on after the first violation changes nothing but the hint', async () => {
   const log = `${ELECT}; some output; c vote t=1 for=a; c vote t=broken`;
   expect(await rejection(log, FIVE)).toEqual(await rejection(log, FIVE, false));
 });

@@ -11,7 +11,7 @@ import { x } from '../../notation.js';
 const MODEL = { n: 3, f: 1, rounds: 1 };
 const diagnostic = { code: 'link.no-witness', at: undefined, message: 'p2 differs' } as const;
 
-test('an accepted chain holds, with the same conclusion for people, programs and tools', () => {
+test('an accepted chain has the same conclusion in the text, the JSON and the findings', () => {
   const checker = new Checker(MODEL);
   checker.push(x('000'), undefined);
   checker.push(x('000 p0@1-p2'), 1);
@@ -41,7 +41,7 @@ test.each([
     'fails',
     'rejected: link 3 is invalid (links 1 and 2 are valid)',
   ],
-] as const)('%j: %s', (result, outcome, words) => {
+] as const)('the result %j is reported with the outcome %s', (result, outcome, words) => {
   const found = { ...result, file: 'a.chain', diagnostic };
   const report =
     found.kind === 'rejected' ? firstFaultAnswer(found, undefined) : faultAnswer(found);

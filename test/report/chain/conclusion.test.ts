@@ -12,7 +12,7 @@ import { sameview } from '../../cli/sameview.js';
 test.each([
   ['check -n 3 -f 1 --why', /probability at least 1\/16,/],
   ['graph -n 4 -f 2 --why', /at least 1\/44,.*at least 1\/42 apart.*Both bounds are tight/s],
-])('%s says what the length means', async (line, words) => {
+])('%s derives probability bounds from the chain’s length', async (line, words) => {
   expect((await sameview(line)).stdout).toMatch(words);
 });
 
@@ -20,7 +20,7 @@ test.each([
   ['check -n 3 -f 1 --shard 1/2 --why', /randomised|chance/],
   ['graph -n 3 -f 1 -r 2 --why', /randomised|chance|approximate/],
   ['graph -n 3 -f 1 --values 3 --why', /are tight|true/],
-])('%s claims no more than it shows', async (line, words) => {
+])('%s claims no bound that it has not proven', async (line, words) => {
   for (const form of ['', line.startsWith('check') ? ' --reporter json' : ' --json']) {
     const { exit, stdout } = await sameview(line + form);
     expect(exit).toBe(0);
@@ -36,7 +36,7 @@ test('a length with many digits is exact in JSON, and not repeated in the text',
 test.each<Model>([
   { n: 4, f: 2, rounds: 2 },
   { n: 2, f: 1, rounds: 2, failures: 'message-loss' },
-])('deciding by the distance of a view reaches both bounds in %o', (model) => {
+])('deciding by a view’s graph distance shows that both bounds are tight in %o', (model) => {
   const graph = runToEnd(similarityGraph(model));
   const distances = distancesFrom(graph, graph.zero);
   const links = distances[graph.one]!;

@@ -133,7 +133,7 @@ describe('the rows of a chain', () => {
   );
 });
 
-test('the style of the slides draws all messages of the silenced process, and no others', () => {
+test('the "silenced" style draws all messages of the silenced process, and no others', () => {
   for (const [i, stage] of stagesOf(whole(4, { messages: 'silenced' }).cells).entries())
     for (const { diagram } of stage)
       expect(diagram.arrows.map(({ from }) => from.row)).toEqual([i, i, i]);

@@ -130,7 +130,7 @@ const SMALL = [
 ] as const;
 const KINDS = ['crash', 'one-per-round', 'send-omission', 'general-omission'] as const;
 
-describe('in the picture of a link, what the sentences name is marked, and nothing else', () => {
+describe('a link’s diagram highlights exactly what its description mentions', () => {
   test.each(
     SMALL.flatMap((model) =>
       KINDS.flatMap((failures) =>
@@ -152,7 +152,7 @@ describe('in the picture of a link, what the sentences name is marked, and nothi
     place: fc.maxSafeNat(),
   });
   law([larger], { numRuns: IN_CI ? 1000 : 200 })(
-    'and anywhere in longer chains',
+    'for random links of longer chains',
     ({ n, f, strategy, place }) => {
       const model = { n, f: Math.min(f, n - 2), rounds: Math.min(f, n - 2) };
       const chain: Chain = STRATEGIES[strategy as 'textbook'](model);

@@ -30,8 +30,8 @@ import { recording } from '../../replication/trace/log.js';
 
 const cluster = { servers: 3, leaders: 2, slots: 4, fill: 'no-op', broken: undefined } as const;
 
-describe('the slots by servers', () => {
-  law([fc.nat()], { numRuns: 40 })('are those of the servers, by event or by stage', (seed) => {
+describe('the slot tables', () => {
+  law([fc.nat()], { numRuns: 40 })('match the servers’ slots at every step', (seed) => {
     const story = randomStory(seed);
     const found = playStory(story);
     const [events, stages] = [slotsByEvent(story, found), slotsByStage(story, found)];
@@ -41,12 +41,12 @@ describe('the slots by servers', () => {
     expect(stages.steps.at(-1)!.standings).toEqual(found.servers.map(standingWords));
   });
 
-  law([fc.nat()], { numRuns: 60 })('can be read off the trace of a system, too', async (seed) => {
+  law([fc.nat()], { numRuns: 60 })('can also be built from a trace', async (seed) => {
     const { events, servers } = randomSchedule({ ...EVERY_FAULT, cluster, seed });
     expectSlots(await logged(traceOf(cluster, events)), events.length, servers);
   });
 
-  test('go through the stages of the slides', async () => {
+  test('show each stage of the example from the slides', async () => {
     const found = await played(SLIDES);
     const history = slotsByStage(found.story, found);
     const { tables, columns } = slotTables(history, changingSteps(history));
@@ -78,7 +78,7 @@ describe('the slots by servers', () => {
     expect(columns).toEqual(['1–4', '5', '6–999999998', '999999999', '1000000000']);
   });
 
-  test.each(['text', 'svg', 'tikz', 'beamer'] as const)('keep commands as text in %s', (format) => {
+  test.each(['text', 'svg', 'tikz', 'beamer'] as const)('escape commands in %s', (format) => {
     const value = { text: '\u001b[2J', svg: '<b>', tikz: '\\bye', beamer: '\\bye' }[format];
     const step = { words: value, standings: [value], learned: [held(1, value, value)] };
     expect(render(slotTables(historyOf(step), [1]), { format })).not.toContain(value);
@@ -133,7 +133,7 @@ function expectSlots(history: SlotHistory, step: number, servers: readonly Serve
 
 const command = (request: number) => commandsOf(0, request).at(-1)!;
 
-test('what is chosen, accepted and unknown looks different', () => {
+test('chosen, accepted and unknown slots look different', () => {
   const server = {
     ...newServer(0),
     chosen: [{ slot: 2, value: command(2) }],

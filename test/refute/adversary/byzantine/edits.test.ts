@@ -35,7 +35,7 @@ function verdict(algorithm: Algorithm, request: Request = BYZANTINE): unknown {
   return result.kind === 'proven' ? result.assumptions!.map(({ kind }) => kind) : result.kind;
 }
 
-describe('a longer list', () => {
+describe('a forged list that is longer than any correct one', () => {
   const isLong = (message: Json) => message.length > 3;
   const vector = (_: number, value: number) => [value, value];
 
@@ -43,7 +43,7 @@ describe('a longer list', () => {
     expect(verdict(fragile((_, value) => new Array(value).fill(7), isLong))).toBe('refuted');
   });
 
-  test('is an assumption with an example if the lists have one length', () => {
+  test('makes the proof conditional, with an example, if all correct lists have one length', () => {
     expect(refute(fragile(vector, isLong), BYZANTINE)).toMatchObject({
       kind: 'proven',
       assumptions: [
@@ -53,16 +53,16 @@ describe('a longer list', () => {
     expect(verdict(fragile(vector, isLong), { ...BYZANTINE, forge: 'malformed' })).toBe('refuted');
   });
 
-  test('is ill-formed if it makes the algorithm throw', () => {
+  test('counts as malformed if it makes the algorithm throw', () => {
     const throws = (message: Json) => isLong(message) && message.missing.field;
     expect(verdict(fragile(vector, throws))).toEqual([]);
   });
 
-  test('is not made from a tuple of different types', () => {
+  test('is not built from a tuple whose elements have different types', () => {
     expect(verdict(fragile((_, value) => ['vote', value], isLong))).toEqual([]);
   });
 
-  test('is also made from a string of items', () => {
+  test('is also built from a string of separated items', () => {
     const algorithm = fragile(
       (p, value) => `${p};${value}`,
       (it) => it.length > 3,
@@ -71,7 +71,7 @@ describe('a longer list', () => {
   });
 });
 
-test('a dictionary gets the entries of other processes', () => {
+test('a forged dictionary can combine the entries of several processes', () => {
   const algorithm = fragile(
     (p, value) => ({ [p]: value }),
     (it) => Object.keys(it).length > 1,
@@ -79,7 +79,7 @@ test('a dictionary gets the entries of other processes', () => {
   expect(verdict(algorithm)).toBe('refuted');
 });
 
-test("a process speaks under its own name in the leader's round, but keeps the phase", () => {
+test('a Byzantine process can send out of turn under its own name, with the right phase', () => {
   const send = (p: number, value: number, round: number) =>
     round === 1 || p === 0 ? { phase: round, sender: p, value } : undefined;
   const isOutOfTurn = (it: Json, from: number) => it.phase === 2 && it.sender === from && from > 0;
@@ -94,7 +94,7 @@ test('a forged sparse array keeps its holes', () => {
   expect(verdict(fragile(sparse, (it, from) => !(from in it)))).toBe('refuted');
 });
 
-test('a mixture that has no text is an assumption', () => {
+test('a mixed message that cannot be written as text makes the proof conditional', () => {
   const messageText = {
     write: ([value]: Json) => String(value),
     read: (text: string) => [Number(text), Number(text)],
@@ -109,7 +109,7 @@ test('a mixture that has no text is an assumption', () => {
   });
 });
 
-test.each([0, 3, 6])('malformed messages are damaged at index %i of 7', (index) => {
+test.each([0, 3, 6])('malformed messages include damage at index %i of 7', (index) => {
   const algorithm = fragile(
     (_, value) => new Array(7).fill(value),
     (it) => it[index] === -1,
@@ -118,7 +118,7 @@ test.each([0, 3, 6])('malformed messages are damaged at index %i of 7', (index) 
 });
 
 describe('with signatures', () => {
-  test('two values in one batch expose a process that relays only the last', () => {
+  test('two values in one message refute an algorithm that relays only the last value', () => {
     const keepsLast: typeof dolevStrong = {
       ...dolevStrong,
       receive(...given) {
@@ -138,7 +138,7 @@ describe('with signatures', () => {
     ['a tag for each signer', (p: number) => `key ${p}`, ['opaque-signature']],
     ['a role', (p: number) => (p === 0 ? 'order' : 'relay'), []],
     ["the signer's number", (p: number) => p, []],
-  ])('a field with %s gives the assumptions %j', (_, tagOf, kinds) => {
+  ])('a signature field that holds %s gives the assumptions %j', (_, tagOf, kinds) => {
     const algorithm = fragile(
       (p, value) => ({ signer: p, value, tag: tagOf(p) }),
       () => false,
@@ -170,7 +170,7 @@ describe('with signatures', () => {
   });
 });
 
-describe('a broadcast may decide any value', () => {
+describe('a decision that is not an input value', () => {
   const broadcast = (otherwise: (p: number) => unknown): Algorithm<Json, Json, Json> => ({
     name: 'broadcast',
     rounds: () => 2,
@@ -181,7 +181,7 @@ describe('a broadcast may decide any value', () => {
   });
   const request = { n: 4, f: 1, validity: 'sender', method: { kind: 'exhaustive' } } as const;
 
-  test('if all processes agree on it', () => {
+  test('is allowed in a broadcast if all processes agree on it', () => {
     expect(
       verdict(
         broadcast(() => 'SF'),
@@ -196,7 +196,7 @@ describe('a broadcast may decide any value', () => {
     ).toBe('refuted');
   });
 
-  test('but consensus may not', () => {
+  test('is an error in consensus', () => {
     const result = refute(
       broadcast(() => 'SF'),
       { ...request, validity: 'weak' },

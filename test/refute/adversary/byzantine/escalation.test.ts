@@ -50,7 +50,7 @@ function naming(fails: 'send' | 'receive' | 'decide'): Algorithm<{ p: number; is
 }
 
 test.each(['send', 'receive', 'decide'] as const)(
-  "an exception in %s that needs another process's message is left out, unless malformed",
+  'an exception in %s caused by forging another process’s message counts only in malformed mode',
   (step) => {
     const fault = { code: 'algorithm.threw', call: { function: step } };
     expect(refute(naming(step), BYZANTINE)).toMatchObject({
@@ -64,7 +64,7 @@ test.each(['send', 'receive', 'decide'] as const)(
   },
 );
 
-test('an exception that own messages cause later is not hidden by an earlier one', () => {
+test('an ignored exception does not hide a later one that a sender’s own messages cause', () => {
   const early = naming('receive');
   const both: typeof early = {
     ...early,
@@ -77,7 +77,7 @@ test('an exception that own messages cause later is not hidden by an earlier one
   expect(found).toMatchObject({ fault: { error: 'Error: missing' } });
 });
 
-test('own messages still refute an algorithm whose well-formed ones are too many', () => {
+test('with too many well-formed messages, the sender’s own messages still refute', () => {
   const gossip: Algorithm<string, string> = {
     name: 'gossip',
     rounds: () => 3,

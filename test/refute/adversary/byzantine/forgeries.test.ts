@@ -80,7 +80,7 @@ test.each(BATCHES)(
   },
 );
 
-test('some variants need the messages of other processes, and some need mixtures', () => {
+test('refuting some variants needs other processes’ messages, and some need mixed ones', () => {
   const needed = new Set<string | undefined>();
   for (let seed = 0; !needed.has('whole') || !needed.has('mixtures'); seed++) {
     const breaks = (messages: OracleSetting['messages']) =>

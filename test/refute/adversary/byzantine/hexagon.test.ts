@@ -82,16 +82,16 @@ test.each([
   [0, 0],
   [2, 1],
   [4, 2],
-])('following p%i fails in the window with index %i', (leader, violated) => {
+])('an algorithm that follows p%i fails in the hexagon’s scenario %i', (leader, violated) => {
   expect(hexagonOf(confirmed(following(leader, 4), { n: 6, f: 2 }))).toMatchObject({ violated });
 });
 
-test('only messages that differ from the algorithm are listed', () => {
+test('a counterexample lists only the messages that deviate from the algorithm', () => {
   const { counterexample } = confirmed(following(0, 4), { n: 3, f: 1 });
   expect(formatExecution(counterexample.execution)).toBe('100 p0*');
 });
 
-test('a Byzantine process whose own code throws still sends what its double sends', () => {
+test('a Byzantine process sends its hexagon copy’s messages even if its own code throws', () => {
   // The copy of p0 hears p1 with input 1, but the real p0 hears p1 with input 0.
   const base = following(0, 3);
   const algorithm: typeof base = {
@@ -111,12 +111,12 @@ test.each<Partial<Request>>([
   { method: { kind: 'proof' } },
   { properties: ['validity', 'uniform'] },
   { validity: 'proposed' },
-])('the hexagon is used with %j', (request) => {
+])('the hexagon construction refutes an algorithm with the options %j', (request) => {
   const refuted = confirmed(phaseKing3, { n: 12, f: 4, shrinkLimit: 0, ...request });
   expect(hexagonOf(refuted)).toBeDefined();
 });
 
-test('other properties are left to the search', () => {
+test('termination alone is checked by the search, not by the hexagon construction', () => {
   const request = { n: 3, f: 1, failures, properties: ['termination'] } as const;
   expect(refute(following(0, 2), request).kind).toBe('proven');
 });
@@ -129,7 +129,7 @@ test('too few rounds give a counterexample with crashes only', () => {
   }
 });
 
-test('a large refutation runs the doubles once and confirms one window', () => {
+test('a large refutation runs the hexagon once and confirms only one execution', () => {
   let steps = 0;
   const receive: typeof phaseKing3.receive = (...given) => {
     steps++;
@@ -141,7 +141,7 @@ test('a large refutation runs the doubles once and confirms one window', () => {
   expect([kind, steps]).toEqual(['refuted', (40 + 10 + 2 * 30) * 33]);
 });
 
-test('the coin is fixed for all doubles', () => {
+test('all process copies in the hexagon get the same coin', () => {
   const algorithm: Algorithm<number> = {
     name: 'coin',
     rounds: () => 3,
@@ -158,7 +158,7 @@ test.each([
   ['algorithm.message', { send: (it: number[], r: number) => (it[0] && r > 1 ? new Map() : 0) }],
   ['algorithm.decision', { decide: () => 7 }],
   ['algorithm.inbox-changed', { receive: (it: number[], _: number, m: []) => m.splice(0) && it }],
-])('a double that misbehaves gives %s in a real execution', (code, change) => {
+])('an error in a hexagon copy is reported as %s in a real execution', (code, change) => {
   const algorithm = { ...following(1, 3), ...change } as Algorithm;
   expect(refute(algorithm, { n: 3, f: 1, failures })).toMatchObject({
     fault: { code, execution: { inputs: { length: 3 } } },
@@ -186,7 +186,7 @@ test.each([
     `const box = new (class { #it; get() { return this.#it; } set(it) { this.#it = it; } })();
      const get = () => box.get(), set = (it) => box.set(it);`,
   ],
-])('two doubles of a process do not share module state (%s)', async (name, store) => {
+])('two hexagon copies of a process do not share module state (%s)', async (name, store) => {
   const source = `${store} export default { name: 'stateful', rounds: () => 2,
     init(p, n, f, input) { set(input); return p; }, send: () => get(), decide: () => get(),
     receive(p, round, inbox) {

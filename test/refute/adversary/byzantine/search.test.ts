@@ -85,7 +85,7 @@ function compareWithOracle(seed: number): number {
 }
 
 test.each(tried(Array.from({ length: 20 }, (_, i) => 25 * i)))(
-  'with own messages, the search agrees with a naive oracle on 25 algorithms from seed %i',
+  'forging only a sender’s own messages, search and oracle agree on 25 algorithms from seed %i',
   (first) => {
     const holding = Array.from({ length: 25 }, (_, i) => compareWithOracle(first + i));
     const share = holding.reduce((sum, it) => sum + it) / (4 * 25);
@@ -100,13 +100,13 @@ describe('the exhaustive search', () => {
     expect(judged(king, 4, 1).kind).toBe('refuted');
   });
 
-  test('stops at its limit', () => {
+  test('stops at its state limit', () => {
     const method = { kind: 'exhaustive', limit: 20 } as const;
     const expected = { kind: 'not-found', looked: { states: 20 } };
     expect(judged(king, 5, 1, { method })).toMatchObject(expected);
   });
 
-  test('covers declared messages, and rejects a declaration that is not a list', () => {
+  test('tries the messages from byzantineMessages, and rejects a result that is no list', () => {
     const trusting = { ...king, decide: ({ value }: KingState) => value % 2 };
     expect(judged({ ...trusting, byzantineMessages: () => [7] }, 5, 1).kind).toBe('refuted');
     expect(judged({ ...king, byzantineMessages: () => 7 as never }, 5, 1)).toMatchObject({
@@ -141,7 +141,7 @@ describe('the exhaustive search', () => {
     expect(judged(hiding, 4, 1).kind).toBe('refuted');
   });
 
-  test('hides Byzantine processes from checks, as a single execution does', () => {
+  test('hides the states of Byzantine processes from checks, as a single execution does', () => {
     const checks = [
       always<KingState>(({ states, correct }) =>
         states.every((it, p) => (it !== undefined) === correct.includes(p)),
@@ -190,7 +190,7 @@ test.each([
   ['0000 p3*1=1', 1, false],
   ['0000 p0*1=1', 1, true],
   ['0000', 4, false],
-])('a failure continues "%s" after round %i: %s', (text, round, exists) => {
+])('whether "%s" can be continued after round %i to a violation: %s', (text, round, exists) => {
   const simulator = simulatorOf(king, 4, 1);
   const problem = problemFor(simulator, {});
   const found = runToEnd(failureAfter(simulator, problem, parsed(text), round));
@@ -210,7 +210,7 @@ describe('for large sizes', () => {
     expect(found.kind).toBe('refuted');
   });
 
-  test('shrinking is skipped if it could not get far', () => {
+  test('shrinking is skipped if its limit is too low to make progress', () => {
     const found = judged(king, 24, 6, { method: { kind: 'random' }, shrinkLimit: 100 });
     expect(found).toMatchObject({ shrunk: { runs: 0, minimal: false } });
   });

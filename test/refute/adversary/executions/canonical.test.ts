@@ -20,13 +20,13 @@ test.each([
   { n: 3, f: 3, rounds: 2 },
   { n: 4, f: 2, rounds: 1 },
   ...largest({ n: 4, f: 2, rounds: 3 }),
-])('the count is exact and there are no duplicates, for %o', (model) => {
+])('canonical executions are counted exactly and listed once each, for %o', (model) => {
   const all = [...canonicalExecutions(model)].map(formatExecution);
   expect(BigInt(all.length)).toBe(countCanonical(model));
   expect(new Set(all).size).toBe(all.length);
 });
 
-test('those with the fewest crashes come first', () => {
+test('canonical executions with the fewest crashes come first', () => {
   const crashes = [...canonicalExecutions({ n: 3, f: 2, rounds: 2 })].map(
     (it) => it.crashes.length,
   );

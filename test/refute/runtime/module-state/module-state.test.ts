@@ -69,8 +69,8 @@ test('private data in a WeakMap does not hide a bug that needs three crashes', (
   expect(Object.getOwnPropertyNames(late)).toEqual([]);
 });
 
-describe('a harmless cache', () => {
-  test('is proven at a small size, and left as it was', () => {
+describe('an algorithm with a harmless cache', () => {
+  test('is proven at a small size, and its cache is left unchanged', () => {
     const cache = new Map();
     expect(refute(cached(cache), exhaustive(3, 1))).toMatchObject({
       kind: 'proven',
@@ -79,13 +79,13 @@ describe('a harmless cache', () => {
     expect(cache.size).toBe(0);
   });
 
-  slowTest('is named at a large size, with the way to a proof', async () => {
+  slowTest('is not proven at a large size, and the error suggests assumeStateless', async () => {
     await expect(expectCorrect(cached(), { n: 6, f: 3, limit: 100 })).rejects.toThrow(
       /^not refuted.*changes cache.*use assumeStateless: true/s,
     );
   });
 
-  test('is merged if the caller vouches for it, and the verdict says so', () => {
+  test('gets the merged search with assumeStateless, and the verdict says so', () => {
     expect(refute(cached(), { ...exhaustive(5, 2), assumeStateless: true })).toMatchObject({
       kind: 'proven',
       coverage: { kind: 'merged' },
@@ -94,7 +94,7 @@ describe('a harmless cache', () => {
   });
 });
 
-test('a variable that the processes must share is never proven, also the second time', () => {
+test('an algorithm whose processes share a variable is not proven, even on a second try', () => {
   let first: number | undefined;
   const algorithm: Algorithm<number, number> = {
     ...floodset,
@@ -131,7 +131,7 @@ test('a check sees the state of each process, even if that is an object of the m
   expect(refute(guarded(load(), load), exhaustive(3, 1)).kind).toBe('proven');
 });
 
-test('a WeakMap that the processes must share is left without interceptors', () => {
+test('a WeakMap that the processes share has no instrumentation left after the search', () => {
   const marks = new WeakMap<object, number>();
   const send = (seen: number) => marks.set(floodset, seen).get(floodset);
   for (let i = 0; i < 2; i++)
@@ -163,7 +163,7 @@ test.each<[string, Partial<Algorithm<number, number>>]>([
   expect(result).not.toHaveProperty('sideEffects');
 });
 
-test.each([...bundled])('the bundled %s, which is not watched, has none either', (_, algorithm) => {
+test.each([...bundled])('the bundled %s has no side effects', (_, algorithm) => {
   expect(refute({ ...algorithm }, exhaustive(3, 1))).not.toHaveProperty('sideEffects');
 });
 
@@ -183,7 +183,7 @@ test.each<[string, (seen: number) => number]>([
   });
 });
 
-test('the `this` of an arrow function is an assumption, but an instance is still watched', () => {
+test('`this` in an arrow function is an assumption, but changes to an instance are found', () => {
   class Counting {
     readonly calls = [0];
     readonly send = (seen: number) => this.calls.push(0) && seen;
@@ -204,6 +204,6 @@ test.each([
   ['get x() { [a, { b }] = super.y; for (c of d); }', { a: true, b: true, c: true, d: false }],
   ['async *#m(a = b) { let c; c++; d++; this.#e; }', { b: false, d: true }],
   ['class A extends B { x = c; m() { A.y = import.meta; } }', { B: false, c: false }],
-])('the free variables of %s, and which are assigned', (source, expected) => {
+])('the free variables of %s are found, and the assigned ones are marked', (source, expected) => {
   expect(Object.fromEntries(freeVariablesOf(source).variables)).toEqual(expected);
 });

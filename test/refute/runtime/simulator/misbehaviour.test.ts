@@ -40,7 +40,7 @@ function boom(condition: boolean): number {
   return 0;
 }
 
-test('a harmless algorithm has no fault', () => {
+test('a well-behaved algorithm causes no error', () => {
   expect(faultIn(x('000 p0@1'), {})).toBeUndefined();
 });
 
@@ -51,7 +51,7 @@ describe('an exception is reported with the call that threw it', () => {
     ['send', { send: (_, round) => boom(round === 2) }, call('send', 0, 2)],
     ['receive', { receive: (_, round) => boom(round === 2) }, call('receive', 1, 2)],
     ['decide', { decide: () => boom(true) as Value }, call('decide', 1, 2)],
-  ])('of %s', (_, change, where) => {
+  ])('if %s throws', (_, change, where) => {
     expect(faultIn(execution, change, 2)).toEqual({
       code: 'algorithm.threw',
       execution,
@@ -66,7 +66,7 @@ describe('an exception is reported with the call that threw it', () => {
     ['a string', 'a string', "'a string'"],
     ['undefined', undefined, 'undefined'],
     ['an object that cannot be shown', { toString: null }, '{ toString: null }'],
-  ])('whatever it is: %s', (_, thrown, shown) => {
+  ])('if the thrown value is %s', (_, thrown, shown) => {
     const init = () => {
       throw thrown;
     };
@@ -80,14 +80,14 @@ describe('an exception is reported with the call that threw it', () => {
 describe('a changed inbox is noticed', () => {
   type Inbox = Received<{ p: number; list: number[] }>[];
   test.each<[string, (inbox: Inbox) => void]>([
-    ['a message more', (inbox) => inbox.push(inbox[0]!)],
-    ['a message less', (inbox) => inbox.pop()],
-    ['another order', (inbox) => inbox.reverse()],
-    ['another sender', (inbox) => Object.assign(inbox[0]!, { from: 7 })],
-    ['another message', (inbox) => Object.assign(inbox[0]!, { message: 7 })],
-    ['a list within a message', (inbox) => inbox[0]!.message.list.push(7)],
-    ['a field within a message', (inbox) => Object.assign(inbox[0]!.message, { q: 1 })],
-    ['and an exception after it', (inbox) => boom(inbox.pop() !== undefined)],
+    ['when a message is added', (inbox) => inbox.push(inbox[0]!)],
+    ['when a message is removed', (inbox) => inbox.pop()],
+    ['when the messages are reordered', (inbox) => inbox.reverse()],
+    ['when a sender is replaced', (inbox) => Object.assign(inbox[0]!, { from: 7 })],
+    ['when a message is replaced', (inbox) => Object.assign(inbox[0]!, { message: 7 })],
+    ['when a list in a message changes', (inbox) => inbox[0]!.message.list.push(7)],
+    ['when a message gets a new field', (inbox) => Object.assign(inbox[0]!.message, { q: 1 })],
+    ['even if an exception follows', (inbox) => boom(inbox.pop() !== undefined)],
   ])('%s', (_, change) => {
     const receive: Algorithm<number>['receive'] = (p, _round, inbox) => {
       change(inbox as Inbox);
@@ -101,7 +101,7 @@ describe('a changed inbox is noticed', () => {
     });
   });
 
-  test('in a later execution, too', () => {
+  test('when the change happens only in a later execution', () => {
     const simulator = new Simulator(
       { ...harmless, receive: changesWhenTold },
       { n: 3, f: 1, rounds: 1 },
@@ -128,8 +128,8 @@ describe('only plain data can be sent', () => {
     ['a set', new Set([1]), 'a Set'],
     ['a map deep within', { a: [new Map()] }, 'a Map'],
     ['an object with a prototype', Object.create({ a: 1 }), 'an object with a prototype'],
-    ['what contains itself', cycle, 'data that is circular or nested more than 1000 levels deep'],
-  ])('not %s', (_, message, reason) => {
+    ['a cycle', cycle, 'data that is circular or nested more than 1000 levels deep'],
+  ])('sending %s is an error', (_, message, reason) => {
     const execution = x('000');
     expect(faultIn(execution, { send: () => message })).toEqual({
       code: 'algorithm.message',
@@ -144,8 +144,8 @@ describe('only plain data can be sent', () => {
     ['numbers that JSON does not have', Number.NaN],
     ['big integers', 1n],
     ['nested data', { a: [1, 'b', { c: [] }], d: undefined }],
-    ['what has a field __proto__', JSON.parse('{"__proto__": {"a": 1}}')],
-  ])('but %s', (_, message) => {
+    ['an object with a field __proto__', JSON.parse('{"__proto__": {"a": 1}}')],
+  ])('sending %s is allowed', (_, message) => {
     const received: unknown[] = [];
     const receive: Algorithm<number>['receive'] = (p, _round, inbox) => {
       received.push(inbox[0]!.message);
@@ -155,7 +155,7 @@ describe('only plain data can be sent', () => {
     expect(received[0]).toEqual(message);
   });
 
-  test('and an array that is changed from one receiver to the next is not one message', () => {
+  test('an array that changes between two receivers is rejected', () => {
     const shared: number[] = [];
     const send = (_: number, __: number, to: number) => {
       shared[0] = to;
@@ -176,7 +176,7 @@ describe('a decision is 0 or 1', () => {
     [true, 'true'],
     [Number.NaN, 'NaN'],
     [Number.POSITIVE_INFINITY, 'Infinity'],
-  ])('not %s', (value, found) => {
+  ])('deciding %s is an error', (value, found) => {
     const execution = x('000');
     const fault = faultIn(execution, { decide: () => value as Value });
     expect(fault).toEqual({
@@ -189,7 +189,7 @@ describe('a decision is 0 or 1', () => {
 });
 
 describe('an algorithm that is not deterministic is caught', () => {
-  test('when it decides differently in the same execution', () => {
+  test('when a process decides differently in two runs of the same execution', () => {
     let runs = 0;
     const execution = x('000');
     const fault = faultIn(execution, {

@@ -73,13 +73,13 @@ test('an early decision is final, and counts even if the process crashes later',
   ]);
 });
 
-test('without early, decide is called only after the last round', () => {
+test('unless "early" is set, decide is called only after the last round', () => {
   const late = { ...recorder(0, []), early: false };
   expect(decisions(late, x('010 p0@2'), 1, 2)).toEqual([undefined, '1 after 2', '0 after 2']);
   expect(decisions(late, x('010'), 1, 0)).toEqual(['0 after 0', '1 after 0', '0 after 0']);
 });
 
-test('what was sent is what arrives, even if its sender goes on changing it', () => {
+test('a message arrives as it was sent, even if its sender changes it afterwards', () => {
   const sent: number[][] = [];
   const algorithm: Algorithm<number[], number[]> = {
     name: 'reuses its array',

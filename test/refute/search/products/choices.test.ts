@@ -45,7 +45,7 @@ const aGroup = fc.tuple(
 law([fc.array(aGroup, { minLength: 1, maxLength: 3 }), fc.nat(5), fc.nat(3), fc.boolean()], {
   numRuns: 400,
 })(
-  'the choices are all picks within both budgets, and only sorted ones among identical lists',
+  'choicesWithin lists every combination within both budgets, up to symmetry if requested',
   (groups, cost, onsets, isSymmetric) => {
     const lists = groups.flatMap(([options, copies]) =>
       new Array(copies).fill(options.map((it, index) => ({ ...it, index }))),
@@ -72,7 +72,7 @@ const aSet = fc.subarray([0, 1, 2], { minLength: 1 });
 const aProduct = fc.array(aSet, { minLength: 3, maxLength: 3 });
 
 law([fc.array(fc.tuple(aProduct, fc.nat(1)), { maxLength: 30, size: 'max' })], { numRuns: 300 })(
-  'joining products keeps exactly their configurations, apart for each tally',
+  'joining products preserves the set of configurations for each tally',
   (products) => {
     const sets = new MemberSets();
     const layer = new Layer(3, false, false);

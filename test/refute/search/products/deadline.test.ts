@@ -28,7 +28,7 @@ const rounds = fc.array(fc.integer({ min: 1, max: ROUNDS }), { minLength: 1, max
 const failures = fc.constantFrom('crash', 'one-per-round', 'clean-crash', 'receive-omission');
 
 law([rounds, rounds, failures, fc.constantFrom('termination', 'anything')])(
-  'the search misses a deadline exactly if some execution does',
+  'the search reports a missed deadline if and only if some execution misses it',
   (waits, unsorted, kind, property) => {
     const [algorithm, deadline] = [waiting(waits), unsorted.toSorted()];
     const f = kind === 'receive-omission' ? 1 : 2;

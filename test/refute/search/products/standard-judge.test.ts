@@ -26,7 +26,7 @@ law(
     }),
   ],
   { numRuns: 3000 },
-)('a tally gets the same verdict as the full outcome', (processes, problem) => {
+)('a bit-packed outcome gets the same verdict as the full outcome', (processes, problem) => {
   const summary = {
     inputs: processes.map(({ input }) => input),
     decisions: processes.map(({ decision }) => decision),

@@ -21,7 +21,7 @@ function searched(algorithm: Algorithm, model = MODEL) {
   return { end, tables, isReplayed: isLast && tables instanceof HistoryTables };
 }
 
-test('a full-information algorithm is searched by histories', () => {
+test('a full-information algorithm is searched by replaying histories', () => {
   expect(searched(eig)).toMatchObject({
     end: {
       kind: 'passed',
@@ -81,7 +81,7 @@ test('a bug in one view is found even if no sorted inputs lead to it', () => {
   ).toBe(true);
 });
 
-test('states that merge only in later rounds are compared after all', () => {
+test('the search by histories still merges states that become equal in later rounds', () => {
   const vectors: Algorithm<readonly number[], readonly number[]> = {
     name: 'floods a long vector',
     rounds: () => 3,

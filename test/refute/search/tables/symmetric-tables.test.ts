@@ -33,7 +33,7 @@ function numbered(where?: string, odd?: State, other?: number): Algorithm<State,
   };
 }
 
-test('processes that keep their numbers but behave alike are not told apart', () => {
+test('processes that store their ids but behave identically are treated as symmetric', () => {
   expect(searched(numbered()).extent).toEqual(searched(floodset).extent);
   expect(searched(floodset)).toMatchObject({ kind: 'passed', extent: { isAnonymous: true } });
 });
@@ -45,7 +45,7 @@ law(
     fc.nat(2),
   ],
   { numRuns: 200 },
-)('if one of them differs in one state, the verdict is that of all executions', (...slip) => {
+)('if one process deviates in one state, the verdict matches a naive enumeration', (...slip) => {
   const algorithm = numbered(...slip);
   const isWrong = [...canonicalExecutions(MODEL)].some((execution) =>
     isBroken(execution, run(algorithm, execution, MODEL), CONSENSUS),

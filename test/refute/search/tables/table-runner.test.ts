@@ -38,7 +38,7 @@ law(
     fc.nat(),
   ],
   { numRuns: 400 },
-)('tables decide what the naive simulator decides, or nothing', (algorithm, failures, seed) => {
+)('a table-driven run matches the naive simulator, or gives up', (algorithm, failures, seed) => {
   const model = { n: 6, f: 3, rounds: 2, failures };
   const tables = new TableRunner(algorithm, model, Recorder.sized(model));
   const executions = randomExecutions(model, seed);
@@ -75,7 +75,7 @@ class CountingRecorder extends Recorder {
 test.each([
   ['along the chain', byProof(20, 10, 10), 0.2],
   ['at random', random(20, 10, 1, 20), 0.7],
-])('%s equal states share an answer, and the result is the same', (_, request, share) => {
+])('searching %s, memoising equal states saves receive calls', (_, request, share) => {
   const judged = (isNumbered: boolean) => {
     // Counting in a variable would be module state, so the recorder counts the steps.
     const recorder = new CountingRecorder(Recorder.sized({ n: 20, f: 10, rounds: 11 }).cells);

@@ -95,7 +95,7 @@ test('states that differ only in fields that are never read are merged', () => {
   expect(statesOf('pruned')).toBeLessThan(statesOf('states') / 2);
 });
 
-test('code that cannot work with a proxy is left to the other tables', () => {
+test('code that fails on a proxy is searched without dead-field pruning', () => {
   const cloning = noting((it) => structuredClone(it).heard === 9);
   expect([
     searchBy('pruned', cloning, MODEL).kind,
@@ -103,7 +103,7 @@ test('code that cannot work with a proxy is left to the other tables', () => {
   ]).toEqual(['unfit', 'passed']);
 });
 
-test('a clone inside "try" cannot hide a bug from the search without dead fields', () => {
+test('a clone inside "try" cannot hide a bug from dead-field pruning', () => {
   const cloning = noting((it) => {
     try {
       return structuredClone(it).heard === 1;
@@ -118,7 +118,7 @@ test.each([
   ['nothing unusual', (it: Notes) => it.heard === 1, true],
   ['structuredClone', (it: Notes) => structuredClone(it).heard === 1, false],
   [
-    'another name for it',
+    'an alias of structuredClone',
     (
       (clone) => (it: Notes) =>
         clone(it).heard === 1
@@ -133,7 +133,7 @@ test.each([
     )(types.isProxy),
     false,
   ],
-])('whether code that can reach %s is pruned', (_, read, isPruned) => {
+])('pruning is used only if code cannot detect proxies: code with %s', (_, read, isPruned) => {
   const runner = new StageRunner(new Simulator(guarded(noting(read)), MODEL), MODEL);
   const { loaded } = runToEnd(runner.run({ kind: 'load', mode: 'watched', known: {} }));
   runner.close();

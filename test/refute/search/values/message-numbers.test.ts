@@ -22,7 +22,7 @@ const { data } = fc.letrec<{ data: unknown; list: unknown[] }>((tie) => ({
   list: fc.array(tie('data'), { maxLength: 2 }),
 }));
 
-law([fc.array(data)], { numRuns: 200 })('a number stands for what a real run delivers', (all) => {
+law([fc.array(data)], { numRuns: 200 })('an interned message equals the one delivered', (all) => {
   const [messages, values] = [new MessageNumbers(), new Values()];
   for (const message of all) {
     const number = messages.numberOf(message);

@@ -94,14 +94,14 @@ function objectsIn(value: unknown, met = new Set<object>()): Set<object> {
 }
 
 law([aValue, aValue], { numRuns: 2000 })(
-  'two values have the same number if and only if user code cannot tell them apart',
+  'two values are interned as one number if and only if user code cannot distinguish them',
   (a, b) => {
     const values = new Values();
     expect(values.numberOf(a) === values.numberOf(b)).toBe(isAlike(a, b));
   },
 );
 
-law([aValue], { numRuns: 500 })('a copy is alike, and shares no object with others', (value) => {
+law([aValue], { numRuns: 500 })('a copy equals its original and shares no object', (value) => {
   const values = new Values();
   const number = values.numberOf(value);
   const [one, two] = [values.copyOf(number), values.copyOf(number)];
@@ -128,7 +128,7 @@ test.each<[string, () => unknown]>([
   ['a function', () => () => 0],
   ['a symbol', () => Symbol('new')],
   ['something random', () => [Math.random()]],
-])('differing results are explained: %s', (reason, answer) => {
+])('if two identical calls return different values, the error names %s', (reason, answer) => {
   expect(() => new Values().numberOfAnswer(answer(), answer())).toThrow(reason);
 });
 

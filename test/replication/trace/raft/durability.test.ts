@@ -25,7 +25,7 @@ law([seed], { numRuns: 300 })(
 );
 
 law([seed, skews], { numRuns: 60 })(
-  'it is also accepted when merged by skewed clocks',
+  'a correct run with parallel writes is accepted when its logs are merged by skewed clocks',
   async (seed, skews) => {
     const events = merged(run(seed), ASYNC_HEADER.servers, skews);
     expect(await outcome(events, { ...ASYNC_HEADER, order: 'servers' })).toBe('accepted');

@@ -17,7 +17,7 @@ const faultIn = (events: readonly RaftEvent[]) => firstFault(new RaftChecker(HEA
 const optional = fc.subarray(['commit', 'snapshot', 'crash', 'value', 'last', 'executed']);
 
 law([seed, optional], { numRuns: 200 })(
-  'a right run is accepted, whatever its log leaves out',
+  'a correct run is accepted, whichever optional events and fields its log omits',
   async (seed, untold) => {
     const events = simulate(seed)
       .filter(({ event }) => !untold.includes(event))
@@ -31,7 +31,7 @@ law([seed, optional], { numRuns: 200 })(
 );
 
 law([seed, skews], { numRuns: 200 })(
-  'it is accepted when it is merged by wrong clocks',
+  'a correct run is accepted when its logs are merged by skewed clocks',
   async (seed, skews) => {
     const events = merged(simulate(seed), HEADER.servers, skews);
     expect(await outcome(events, { ...HEADER, order: 'servers' })).toBe('accepted');
@@ -45,13 +45,13 @@ test.each(Object.entries(BUGS))('a server that %s breaks %s', (bug, rule) => {
   );
 });
 
-law([seed, bug], { numRuns: 600 })('a run with a bug ends where the oracle says', (seed, bug) => {
+law([seed, bug], { numRuns: 600 })('a buggy run fails where the oracle says', (seed, bug) => {
   const events = simulate(seed, bug);
   expect(faultIn(events)).toEqual(firstBrokenRule(HEADER.voters, events));
 });
 
 law([seed, seed, seed], { numRuns: 1000 })(
-  'so does a run in which one event is changed',
+  'checker and oracle agree on the first broken rule in a run with one changed event',
   (seed, at, how) => {
     const changed = withOneChange(simulate(seed), at, how);
     expect(faultIn(changed)).toEqual(firstBrokenRule(HEADER.voters, changed));
@@ -59,7 +59,7 @@ law([seed, seed, seed], { numRuns: 1000 })(
 );
 
 law([seed, bug, skews], { numRuns: 400 })(
-  'no order hides two commands at one index',
+  'two commands executed at one index are rejected, however the logs are merged',
   async (seed, bug, skews) => {
     const events = simulate(seed, bug);
     const executed = events.filter((it) => it.event === 'execute');

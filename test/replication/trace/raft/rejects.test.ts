@@ -103,7 +103,7 @@ const WRONG: readonly [string, string, Partial<TraceHeader>?][] = [
   ['mapping', 'a vote 1 a 0'],
 ];
 
-test.each(WRONG)('%s: %s', async (rule, log, header?) => {
+test.each(WRONG)('the rule %s rejects the log: %s', async (rule, log, header?) => {
   expect(await judged(log, header)).toBe(`${log.split(';').length} trace.${rule}`);
 });
 
@@ -169,7 +169,7 @@ test.each<[string, string, Partial<TraceHeader>?]>([
   ['a restart loads an installed snapshot', `${INSTALLED}; c recover 1; c execute 2`, RESTORES],
   ['commit is printed before install', `${STORED}; c commit 1; a commit 1; c install 1@1`],
   [
-    'that snapshot replaces an entry',
+    'a snapshot printed after its commit replaces an entry',
     `${RIVAL}; b append 1@2; a commit 1; a snapshot 1; a install 1`,
   ],
   ['voters are listed in another order', `${STORED}; a append 2@1 [a b]; b append 2@1 [[b a]]`],
@@ -178,7 +178,7 @@ test.each<[string, string, Partial<TraceHeader>?]>([
     'a log has its own use for persist and restore',
     `${STORED}; b persist; b restore 7; a commit 1`,
   ],
-])('it is right that %s', async (_, log, header?) => {
+])('a Raft log is accepted if %s', async (_, log, header?) => {
   expect(await judged(log, header)).toBe('accepted');
 });
 
@@ -192,7 +192,7 @@ test.each([
   expect(await judged(`${STORED}; c commit 1${rest}`)).toBe('5 trace.commit-past-log');
 });
 
-test.each(['persist', 'restore'] as const)('the header must announce %s', async (event) => {
+test.each(['persist', 'restore'] as const)('the header must declare %s events', async (event) => {
   const log = [{ event, server: 'a', index: 0 }];
   const header = { protocol: 'raft', servers: ['a'] } as const;
   expect(await outcome(log, header)).toBe('1 trace.protocol');
@@ -229,6 +229,6 @@ test.each([
   expect('diagnostic' in verdict && verdict.diagnostic.hint!.includes('persist')).toBe(expected);
 });
 
-test('a header that a program gives is checked, too', async () => {
+test('a header passed through the library is validated too', async () => {
   expect(await judged(LED, { voters: ['z'] })).toContain('trace.unknown-server');
 });

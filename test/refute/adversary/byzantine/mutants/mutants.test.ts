@@ -68,7 +68,7 @@ test.each(tried(CASES))(
 );
 
 test.each(tried(CASES))(
-  'no mutant of $name ($representation) that is broken by hand has an unconditional proof',
+  'no mutant of $name ($representation) that a scripted attack breaks is proven unconditionally',
   ({ protocol, helpers }) => {
     const mutants = mutantsOf(protocol.source);
     const broken = mutants.filter((it) => isBroken(protocol, compiled(helpers + it), ATTACKS));
