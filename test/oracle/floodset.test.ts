@@ -24,12 +24,9 @@ test.each([
   [3, 1],
   [4, 1],
   [4, 2],
-])(
-  'FloodSet solves consensus among %i processes with up to %i crashes in f+1 rounds',
-  (n, f) => {
-    expect(broken(n, f, f + 1)).toEqual([]);
-  },
-);
+])('FloodSet solves consensus among %i processes with up to %i crashes in f+1 rounds', (n, f) => {
+  expect(broken(n, f, f + 1)).toEqual([]);
+});
 
 test.each([
   [3, 1],

@@ -45,15 +45,12 @@ describe('the state-space search', () => {
   test.each<[Small, number]>([
     [{ ...SMALL, servers: 4, leaders: 1, ballots: 1 }, 6],
     ...largest<[Small, number]>([{ ...SMALL, servers: 4, ballots: 2 }, 2]),
-  ])(
-    'finds the same outcome in fewer states with symmetry reduction: %j',
-    (small, renamings) => {
-      const [all, some] = [visit(small), visit(small, { symmetry: true })];
-      expect([some.outcome.kind, some.depth]).toEqual([all.outcome.kind, all.depth]);
-      expect(some.states).toBeLessThan(all.states);
-      expect(some.states * renamings).toBeGreaterThanOrEqual(all.states);
-    },
-  );
+  ])('finds the same outcome in fewer states with symmetry reduction: %j', (small, renamings) => {
+    const [all, some] = [visit(small), visit(small, { symmetry: true })];
+    expect([some.outcome.kind, some.depth]).toEqual([all.outcome.kind, all.depth]);
+    expect(some.states).toBeLessThan(all.states);
+    expect(some.states * renamings).toBeGreaterThanOrEqual(all.states);
+  });
 
   test('stops at its limit, and says so', () => {
     const { outcome, states } = visit(SMALL, { limit: 100 });
