@@ -56,9 +56,9 @@ class Thread {
     try {
       this.#worker = new Worker(script, WORKER_OPTIONS)
         .on('message', (result) => this.#pending.shift()?.resolve(result as never))
-        .on('error', () => this.#takeOver());
+        .on('error', () => this.#fallBack());
     } catch {
-      this.#takeOver();
+      this.#fallBack();
     }
   }
 
@@ -80,7 +80,7 @@ class Thread {
     await this.#worker?.terminate();
   }
 
-  #takeOver(): void {
+  #fallBack(): void {
     this.#worker = undefined;
     for (const { task, resolve } of this.#pending.splice(0)) resolve(this.run(task) as never);
   }

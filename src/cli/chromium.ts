@@ -6,7 +6,7 @@ import type { Readable, Writable } from 'node:stream';
 import { usageError } from '../commands/framework/command-error.js';
 import { reasonOf, unwritable } from '../commands/framework/files.js';
 import { findBrowser } from './find-browser.js';
-import type { Surroundings } from './io.js';
+import type { ProcessState } from './io.js';
 
 /** Without these, Chromium asks the network for updates and the like. */
 const ARGUMENTS = [
@@ -22,14 +22,14 @@ const ARGUMENTS = [
 /** A Chromium page, driven through the two pipes of its DevTools protocol. */
 export class ChromiumPage {
   readonly #process: ChildProcess;
-  readonly #answers = new Map<number, (answer: Answer) => void>();
+  readonly #pendingCalls = new Map<number, (answer: CdpResponse) => void>();
   readonly #ended: Promise<never>;
   #session: string | undefined;
-  #last = 0;
-  #rest = '';
+  #lastId = 0;
+  #partialMessage = '';
 
-  private constructor(path: string, profile: string, signal: AbortSignal, isBoxed: boolean) {
-    const options = [`--user-data-dir=${profile}`, ...(isBoxed ? [] : ['--no-sandbox'])];
+  private constructor(path: string, profile: string, signal: AbortSignal, isSandboxed: boolean) {
+    const options = [`--user-data-dir=${profile}`, ...(isSandboxed ? [] : ['--no-sandbox'])];
     this.#process = spawn(resolvePath(path), [...ARGUMENTS, ...options, 'about:blank'], {
       stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'],
       // Chromium keeps its settings and temporary files in the profile, which we remove. TMPDIR is
@@ -47,11 +47,11 @@ export class ChromiumPage {
     (this.#process.stdio[3] as Writable).on('error', () => undefined);
     (this.#process.stdio[4] as Readable)
       .setEncoding('utf8')
-      .on('data', (piece: string) => this.#hear(piece));
+      .on('data', (chunk: string) => this.#onData(chunk));
   }
 
   /** Opens a page, gives it to `use`, and closes the browser whatever happens. */
-  static async with<T>(io: Surroundings, use: (page: ChromiumPage) => Promise<T>): Promise<T> {
+  static async with<T>(io: ProcessState, use: (page: ChromiumPage) => Promise<T>): Promise<T> {
     const path = findBrowser(io.env);
     return withTemporaryFolder(io, async (profile) => {
       const page = await ChromiumPage.#open(path, profile, io.signal);
@@ -66,23 +66,23 @@ export class ChromiumPage {
 
   /** Uses the sandbox if possible. It is unavailable to root and in some containers. */
   static async #open(path: string, profile: string, signal: AbortSignal): Promise<ChromiumPage> {
-    for (let isBoxed = process.getuid?.() !== 0; ; isBoxed = false) {
-      const page = new ChromiumPage(path, profile, signal, isBoxed);
+    for (let isSandboxed = process.getuid?.() !== 0; ; isSandboxed = false) {
+      const page = new ChromiumPage(path, profile, signal, isSandboxed);
       try {
         await page.#attach();
         return page;
       } catch (error) {
         await page.#close();
         await removeSocket(profile);
-        if (!isBoxed || signal.aborted) throw error;
+        if (!isSandboxed || signal.aborted) throw error;
       }
     }
   }
 
   /** Sends a DevTools protocol command, and waits for its result. */
   async call(method: string, params: object = {}): Promise<Readonly<Record<string, unknown>>> {
-    const id = ++this.#last;
-    const answered = new Promise<Answer>((resolve) => this.#answers.set(id, resolve));
+    const id = ++this.#lastId;
+    const answered = new Promise<CdpResponse>((resolve) => this.#pendingCalls.set(id, resolve));
     const session = this.#session === undefined ? {} : { sessionId: this.#session };
     const message = JSON.stringify({ id, method, params, ...session });
     (this.#process.stdio[3] as Writable).write(`${message}\0`);
@@ -97,14 +97,14 @@ export class ChromiumPage {
     this.#session = String(sessionId);
   }
 
-  #hear(piece: string): void {
-    const messages = `${this.#rest}${piece}`.split('\0');
-    this.#rest = messages.pop() ?? '';
+  #onData(chunk: string): void {
+    const messages = `${this.#partialMessage}${chunk}`.split('\0');
+    this.#partialMessage = messages.pop() ?? '';
     for (const message of messages) {
-      const answer = JSON.parse(message) as Answer;
+      const answer = JSON.parse(message) as CdpResponse;
       if (answer.id === undefined) continue;
-      this.#answers.get(answer.id)?.(answer);
-      this.#answers.delete(answer.id);
+      this.#pendingCalls.get(answer.id)?.(answer);
+      this.#pendingCalls.delete(answer.id);
     }
   }
 
@@ -115,12 +115,12 @@ export class ChromiumPage {
       const ended = new Promise((resolve) => this.#process.once('exit', resolve));
       if (this.#process.kill()) await ended;
     }
-    endGroup(pid);
+    killGroup(pid);
   }
 }
 
 /** Kills the browser's child processes, which could otherwise still write to its profile. */
-function endGroup(leader: number): void {
+function killGroup(leader: number): void {
   try {
     if (process.platform !== 'win32') process.kill(-leader, 'SIGKILL');
   } catch {
@@ -142,7 +142,7 @@ async function removeSocket(profile: string): Promise<void> {
   await rmdir(folder).catch(() => undefined);
 }
 
-interface Answer {
+interface CdpResponse {
   readonly id?: number;
   readonly result?: Readonly<Record<string, unknown>>;
   readonly error?: { readonly message: string };
@@ -153,7 +153,7 @@ interface Answer {
  * `io.signal`. @throws CommandError if the folder cannot be created
  */
 async function withTemporaryFolder<T>(
-  io: Surroundings,
+  io: ProcessState,
   use: (folder: string) => Promise<T>,
 ): Promise<T> {
   const release = io.holdInterrupts();

@@ -24,11 +24,11 @@ import {
   unwritable,
 } from '../commands/framework/files.js';
 import { GuardedResultFile, type Publish } from './guarded-result-file.js';
-import type { Io, Surroundings } from './io.js';
+import type { Io, ProcessState } from './io.js';
 import { assertMayRun, assertMayWrite } from './scenario-guard.js';
 
 /** Chunk size for reading, in bytes. */
-const PIECE = 1 << 18;
+const CHUNK_SIZE = 1 << 18;
 
 /** The disk, for one command. `isForced` lets it overwrite inputs and read-only files. */
 export class DiskFiles implements Files {
@@ -36,7 +36,7 @@ export class DiskFiles implements Files {
   readonly #results = new Map<string, ResultFile>();
 
   constructor(
-    readonly io: Surroundings,
+    readonly io: ProcessState,
     readonly isForced = false,
   ) {}
 
@@ -54,10 +54,10 @@ export class DiskFiles implements Files {
     return entries.map((it) => ({ name: it.name, kind: kindOf(it) }));
   }
 
-  async *read(path: string, isLent = false): AsyncGenerator<Uint8Array> {
+  async *read(path: string, reusesBuffer = false): AsyncGenerator<Uint8Array> {
     await this.#protect(path);
-    if (isLent) yield* piecesOf(path);
-    else yield* createReadStream(path, { highWaterMark: PIECE, signal: this.io.signal });
+    if (reusesBuffer) yield* readChunks(path);
+    else yield* createReadStream(path, { highWaterMark: CHUNK_SIZE, signal: this.io.signal });
   }
 
   readWhole(path: string): Promise<Uint8Array> {
@@ -117,12 +117,12 @@ export class DiskFiles implements Files {
   async #open(path: string, publish: Publish): Promise<Target> {
     const known = await this.#writable(path);
     if (known !== undefined && !known.isFile())
-      return opened(path, path, 'w', async () => undefined);
+      return openTarget(path, path, 'w', async () => undefined);
     const place = known === undefined ? path : await realpath(path);
     // The name cannot be guessed. If it is taken, even by a link, opening the file fails.
     const temporary = join(dirname(place), `.sameview-${crypto.randomUUID()}.tmp`);
-    return whenWritten(this.io, () =>
-      opened(path, temporary, 'wx', async (isWhole) => {
+    return lazyTarget(this.io, () =>
+      openTarget(path, temporary, 'wx', async (isWhole) => {
         if (!isWhole) return rm(temporary, { force: true });
         if (known !== undefined) await chmod(temporary, known.mode & 0o7777);
         await publish(temporary, place);
@@ -170,18 +170,18 @@ interface Target extends Sink {
  * Opens a target on the first write. From then on, Ctrl-C waits for the target to be cleaned up.
  * Until then there is nothing to clean up, so long work can be interrupted at once.
  */
-function whenWritten(io: Pick<Io, 'holdInterrupts'>, open: () => Promise<Target>): Target {
+function lazyTarget(io: Pick<Io, 'holdInterrupts'>, open: () => Promise<Target>): Target {
   let target: Target | undefined;
   let release = async (): Promise<void> => undefined;
-  const opened = async (): Promise<Target> => {
+  const openTarget = async (): Promise<Target> => {
     if (target === undefined) release = io.holdInterrupts();
     target ??= await open();
     return target;
   };
   return {
-    write: async (text) => (await opened()).write(text),
+    write: async (text) => (await openTarget()).write(text),
     finish: async () => {
-      await (await opened()).finish();
+      await (await openTarget()).finish();
       await release();
     },
     abandon: async () => {
@@ -195,7 +195,7 @@ function whenWritten(io: Pick<Io, 'holdInterrupts'>, open: () => Promise<Target>
  * A target that writes to the file `actual`, but is called `path` in messages. At the end, `settle`
  * is told whether the file is complete.
  */
-async function opened(
+async function openTarget(
   path: string,
   actual: string,
   flags: 'w' | 'wx',
@@ -223,12 +223,12 @@ async function opened(
 }
 
 /** The bytes of a plain file, read into one reused buffer. */
-function* piecesOf(path: string): Generator<Uint8Array> {
+function* readChunks(path: string): Generator<Uint8Array> {
   const file = openSync(path, 'r');
   try {
-    const room = Buffer.allocUnsafe(PIECE);
-    for (let size = readSync(file, room); size > 0; size = readSync(file, room))
-      yield room.subarray(0, size);
+    const buffer = Buffer.allocUnsafe(CHUNK_SIZE);
+    for (let size = readSync(file, buffer); size > 0; size = readSync(file, buffer))
+      yield buffer.subarray(0, size);
   } finally {
     closeSync(file);
   }

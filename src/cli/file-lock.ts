@@ -2,7 +2,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
 /** How long to wait for one holder, and how often to try, in milliseconds. */
-const [PATIENCE, PAUSE] = [2000, 10];
+const [STALE_AFTER_MS, RETRY_MS] = [2000, 10];
 
 /**
  * Makes other commands wait during a brief action on a file. The lock is a hidden file that
@@ -12,7 +12,7 @@ export class FileLock {
   readonly #id = crypto.randomUUID();
   readonly #path: string;
   /** False where no lock can be created. The action then runs without one. */
-  #isPossible = true;
+  #canLock = true;
 
   constructor(file: string) {
     this.#path = join(dirname(file), `.sameview-${basename(file)}.lock`);
@@ -23,15 +23,15 @@ export class FileLock {
     let [holder, waited]: [string | undefined, number] = [undefined, 0];
     while (await this.#isTaken()) {
       const now = await this.#holder();
-      [holder, waited] = [now, now === holder ? waited + PAUSE : 0];
-      if (waited < PATIENCE) await new Promise((resolve) => setTimeout(resolve, PAUSE));
+      [holder, waited] = [now, now === holder ? waited + RETRY_MS : 0];
+      if (waited < STALE_AFTER_MS) await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
       else await this.#remove();
     }
   }
 
   /** Whether the holder may still act. It loses the lock if it is suspended for too long. */
   async isHeld(): Promise<boolean> {
-    return !this.#isPossible || (await this.#holder()) === this.#id;
+    return !this.#canLock || (await this.#holder()) === this.#id;
   }
 
   /** Removes the lock, unless another command has taken it over. */
@@ -41,12 +41,12 @@ export class FileLock {
 
   /** Tries to create the lock, and returns whether another command has it. */
   async #isTaken(): Promise<boolean> {
-    if (!this.#isPossible) return false;
+    if (!this.#canLock) return false;
     const failure = await writeFile(this.#path, this.#id, { flag: 'wx' }).then(
       () => undefined,
       (error: NodeJS.ErrnoException) => error.code,
     );
-    this.#isPossible = failure === undefined || failure === 'EEXIST';
+    this.#canLock = failure === undefined || failure === 'EEXIST';
     return failure === 'EEXIST';
   }
 
@@ -56,7 +56,7 @@ export class FileLock {
 
   async #remove(): Promise<void> {
     await rm(this.#path, { force: true }).catch(() => {
-      this.#isPossible = false;
+      this.#canLock = false;
     });
   }
 }

@@ -15,7 +15,7 @@ type Replace = (text: string, publish: Publish) => Promise<void>;
  */
 export class GuardedResultFile implements ResultFile {
   /** What this command last read or wrote there. */
-  #known: string | undefined;
+  #lastSeen: string | undefined;
 
   private constructor(
     readonly path: string,
@@ -26,7 +26,7 @@ export class GuardedResultFile implements ResultFile {
   /** @param isForced whether to replace the result of another running command */
   static async open(path: string, isForced: boolean, replace: Replace): Promise<ResultFile> {
     const file = new GuardedResultFile(path, isForced, replace);
-    file.#known = await contentOf(path);
+    file.#lastSeen = await contentOf(path);
     return file;
   }
 
@@ -35,7 +35,7 @@ export class GuardedResultFile implements ResultFile {
       if (error.code === 'ENOENT') return undefined;
       throw unreadable(this.path, reasonOf(error));
     });
-    this.#known = bytes?.toString();
+    this.#lastSeen = bytes?.toString();
     return bytes;
   }
 
@@ -53,12 +53,12 @@ export class GuardedResultFile implements ResultFile {
         await lock.release();
       }
     });
-    this.#known = text;
+    this.#lastSeen = text;
   }
 
   async #assertUnchanged(): Promise<void> {
     const found = await contentOf(this.path);
-    if (found === undefined || found === this.#known) return;
+    if (found === undefined || found === this.#lastSeen) return;
     const hint = 'give each shard its own result file';
     throw unwritable(this.path, 'another command is writing to it', hint);
   }

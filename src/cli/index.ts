@@ -43,11 +43,11 @@ export async function sameview(
   if (fault !== undefined) throw new SyntaxError(fault);
   signal.throwIfAborted();
   const memory = files && new MemoryFiles(Object.entries(files));
-  const surroundings = { env: process.env, signal, holdInterrupts: () => async () => undefined };
+  const processState = { env: process.env, signal, holdInterrupts: () => async () => undefined };
   const bytes = typeof stdin === 'string' ? bytesOf(stdin) : stdin;
   const captured = await capture(
     typeof line === 'string' ? commandsOf(line) : [line],
-    (argv) => ({ ...nodeHost(surroundings, argv), ...(memory && { files: memory }) }),
+    (argv) => ({ ...nodeHost(processState, argv), ...(memory && { files: memory }) }),
     bytes instanceof Uint8Array ? [bytes] : bytes,
   );
   return Object.assign(captured, { written: Object.fromEntries(memory?.written ?? []) });

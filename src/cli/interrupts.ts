@@ -9,17 +9,18 @@ type Signal = keyof typeof SIGNALS;
  * A second signal within this many milliseconds counts as a duplicate. npx, npm and `timeout`
  * forward signals that the whole process group has already received.
  */
-const ECHO = 1000;
+const DUPLICATE_WINDOW_MS = 1000;
 
 /**
  * Implements `Io.holdInterrupts`. While interrupts are held, a signal only aborts `abort`, so the
  * command can clean up. A second signal ends the process immediately.
  */
-export function interruptsOf(abort: AbortController): () => () => Promise<void> {
+export function createInterruptHolder(abort: AbortController): () => () => Promise<void> {
   let holders = 0;
   const interrupt = (signal: Signal): void => {
     const { reason } = abort.signal;
-    if (reason instanceof Interrupted && performance.now() - reason.time > ECHO) endBy(reason);
+    if (reason instanceof Interrupted && performance.now() - reason.time > DUPLICATE_WINDOW_MS)
+      exitWithSignal(reason);
     abort.abort(new Interrupted(signal));
   };
   const signals = Object.keys(SIGNALS) as Signal[];
@@ -37,7 +38,7 @@ export function interruptsOf(abort: AbortController): () => () => Promise<void> 
  * Re-raises the signal to end the process. An exit code alone would not stop a shell loop that
  * runs the program.
  */
-export function endBy({ signal }: Interrupted): never {
+export function exitWithSignal({ signal }: Interrupted): never {
   process.removeAllListeners(signal);
   try {
     process.kill(process.pid, signal);

@@ -1,5 +1,5 @@
 import { isatty } from 'node:tty';
-import { interruptsOf } from './interrupts.js';
+import { createInterruptHolder } from './interrupts.js';
 
 export { Interrupted } from '../commands/framework/context.js';
 
@@ -31,7 +31,7 @@ export interface Io {
 }
 
 /** The process without its streams. */
-export type Surroundings = Pick<Io, 'env' | 'signal' | 'holdInterrupts'>;
+export type ProcessState = Pick<Io, 'env' | 'signal' | 'holdInterrupts'>;
 
 /** The reader of our output has closed the pipe, as in `| head`. This is not an error. */
 export class ClosedPipe extends Error {}
@@ -57,7 +57,7 @@ export function nodeIo(): Io {
     env,
     signal: abort.signal,
     closed: closed.signal,
-    holdInterrupts: interruptsOf(abort),
+    holdInterrupts: createInterruptHolder(abort),
   };
 }
 

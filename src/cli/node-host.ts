@@ -1,15 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import type { DeveloperTools } from '../commands/algorithm/developer-tools.js';
-import type { QuietHost } from '../commands/framework/capture.js';
+import type { HostWithoutStreams } from '../commands/framework/capture.js';
 import type { CommandHost, Stream } from '../commands/framework/host.js';
 import type { PageAssets } from '../explorer/html.js';
 import { PLAIN, type Style } from '../report/style.js';
-import { rightsIn } from '../scenario/rights.js';
+import { permissionsIn } from '../scenario/rights.js';
 import { shellOf } from '../text/shell.js';
 import { DiskFiles } from './disk-files.js';
 import { yieldToEventLoop } from './interrupts.js';
-import type { Io, Output, Surroundings } from './io.js';
+import type { Io, Output, ProcessState } from './io.js';
 import { ProgressLine } from './progress-line.js';
 
 /** The host of a command line in a shell. */
@@ -19,7 +19,7 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
     ...nodeHost(io, argv),
     progress: (task) => new ProgressLine(io, task),
     // A scenario expects the same output on every system.
-    shell: rightsIn(io.env) ? 'posix' : shellOf(io.env),
+    shell: permissionsIn(io.env) ? 'posix' : shellOf(io.env),
     stdin: io.stdin,
     stdinIsTerminal: io.stdinIsTerminal,
     stdout,
@@ -28,15 +28,15 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
     developerTools: developerTools(io, argv),
     commands: {
       scenarios: async () => ({
-        declare: (await import('./commands/scenarios.js')).question(io, stdout),
+        declare: (await import('./commands/scenarios.js')).declareScenarios(io, stdout),
       }),
-      lsp: async () => ({ declare: (await import('./commands/lsp.js')).question(io) }),
+      lsp: async () => ({ declare: (await import('./commands/lsp.js')).declareLsp(io) }),
     },
   };
 }
 
 /** What Node gives a command line besides its streams. */
-export function nodeHost(io: Surroundings, argv: readonly string[]): QuietHost {
+export function nodeHost(io: ProcessState, argv: readonly string[]): HostWithoutStreams {
   return {
     files: new DiskFiles(io, argv.includes('--force')),
     signal: io.signal,
@@ -72,8 +72,8 @@ async function pageAssets(): Promise<PageAssets> {
 
 /** Not available to scenarios, because both tools are interactive and one opens a port. */
 function developerTools(io: Io, argv: readonly string[]): DeveloperTools | undefined {
-  const hostFor = (its: Io) => shellHost(its, argv);
-  if (rightsIn(io.env)) return undefined;
+  const hostFor = (runIo: Io) => shellHost(runIo, argv);
+  if (permissionsIn(io.env)) return undefined;
   return {
     watch: async (reference) => (await import('./watch.js')).watch(io, argv, hostFor, reference),
     inspect: async (...given) => (await import('./inspect.js')).inspect(io, ...given),

@@ -1,11 +1,11 @@
 import type { Progress } from '../commands/framework/context.js';
-import { progressWords } from '../report/progress.js';
+import { progressText } from '../report/progress.js';
 import type { TaskDescription } from '../work.js';
 import { yieldToEventLoop } from './interrupts.js';
 import type { Io } from './io.js';
 
 /** Milliseconds until the first line, and between two lines. */
-const [FIRST, INTERVAL] = [500, 200];
+const [FIRST_DELAY_MS, INTERVAL_MS] = [500, 200];
 
 /**
  * Shows a task's progress on one self-updating line of standard error, if that is a terminal.
@@ -26,11 +26,11 @@ export class ProgressLine implements Progress {
 
   async #draw(done: number, unit: string | undefined): Promise<void> {
     const now = Date.now();
-    const isDue = now - this.#start >= FIRST && now - this.#shown >= INTERVAL;
+    const isDue = now - this.#start >= FIRST_DELAY_MS && now - this.#shown >= INTERVAL_MS;
     if (!this.io.stderr.isTerminal || !isDue) return;
     this.#shown = now;
     const seconds = (now - this.#start) / 1000;
-    await this.io.stderr.write(`\r\u001b[K${progressWords({ ...this.task, unit }, done, seconds)}`);
+    await this.io.stderr.write(`\r\u001b[K${progressText({ ...this.task, unit }, done, seconds)}`);
   }
 
   /** Clears the line. */

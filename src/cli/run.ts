@@ -3,18 +3,18 @@ import type { CommandError } from '../commands/framework/command-error.js';
 import { Interrupted } from '../commands/framework/context.js';
 import { reasonOf, unreadable, unwritable } from '../commands/framework/files.js';
 import { EXIT, type Exit } from '../commands/framework/host.js';
-import { refuse, respond } from '../commands/framework/respond.js';
+import { reportError, respond } from '../commands/framework/respond.js';
 import { yieldToEventLoop } from './interrupts.js';
 import { BrokenOutput, ClosedPipe, type Io } from './io.js';
 import { shellHost } from './node-host.js';
 
 /** Runs a command line (without the program's name) and returns its exit code. Never throws. */
-export async function run(argv: readonly string[], world: Io): Promise<Exit> {
+export async function run(argv: readonly string[], baseIo: Io): Promise<Exit> {
   const produces = COMMANDS.find(({ name }) => name === argv[0])?.produces;
   const isProducer = produces === 'always' || (produces !== undefined && argv.includes(produces));
   const io = isProducer
-    ? { ...world, signal: AbortSignal.any([world.signal, world.closed]) }
-    : world;
+    ? { ...baseIo, signal: AbortSignal.any([baseIo.signal, baseIo.closed]) }
+    : baseIo;
   const host = await shellHost(io, argv);
   try {
     const { answer } = await respond(argv, host);
@@ -25,7 +25,7 @@ export async function run(argv: readonly string[], world: Io): Promise<Exit> {
     if (error instanceof ClosedPipe) return EXIT.holds;
     if (error instanceof Interrupted) return EXIT.interrupted;
     const known = commandErrorOf(error);
-    return known ? EXIT[(await refuse(argv, host, known)).outcome] : admitBug(error, io);
+    return known ? EXIT[(await reportError(argv, host, known)).outcome] : reportBug(error, io);
   }
 }
 
@@ -36,7 +36,7 @@ function commandErrorOf(error: unknown): CommandError | undefined {
   return isFolderGone ? unreadable('the current folder', reasonOf(error)) : undefined;
 }
 
-async function admitBug(error: unknown, io: Io): Promise<Exit> {
+async function reportBug(error: unknown, io: Io): Promise<Exit> {
   const message = error instanceof Error ? error.message : String(error);
   await io.stderr.write(`sameview: internal error (please report this bug): ${message}\n`);
   if (io.env['SAMEVIEW_DEBUG'] && error instanceof Error) await io.stderr.write(`${error.stack}\n`);

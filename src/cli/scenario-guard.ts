@@ -1,23 +1,26 @@
 import { realpath } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { CommandError } from '../commands/framework/command-error.js';
-import { isWithin, rightsIn } from '../scenario/rights.js';
+import { isWithin, permissionsIn } from '../scenario/rights.js';
 import type { Io } from './io.js';
 
-const TRUST = 'add --trust if you trust the author of the scenario';
+const TRUST_HINT = 'add --trust if you trust the author of the scenario';
 
 /** @throws CommandError if a scenario runs this command, and is not trusted to run user code */
 export function assertMayRun({ env }: Pick<Io, 'env'>, program: string): void {
-  if (rightsIn(env)?.isTrusted === false)
-    throw forbidden(`this scenario runs the program ${program}`, TRUST);
+  if (permissionsIn(env)?.isTrusted === false)
+    throw forbidden(`this scenario runs the program ${program}`, TRUST_HINT);
 }
 
 /** @throws CommandError if a scenario runs this command, and may not write there */
 export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Promise<void> {
-  const rights = rightsIn(env);
-  if (rights === undefined) return;
-  if (!rights.isTrusted) throw forbidden(`this scenario writes the file ${path}`, TRUST);
-  const [folder, target] = await Promise.all([realpath(rights.folder), realPlace(resolve(path))]);
+  const permissions = permissionsIn(env);
+  if (permissions === undefined) return;
+  if (!permissions.isTrusted) throw forbidden(`this scenario writes the file ${path}`, TRUST_HINT);
+  const [folder, target] = await Promise.all([
+    realpath(permissions.folder),
+    resolveSymlinks(resolve(path)),
+  ]);
   if (!isWithin(folder, target))
     throw forbidden(
       `${path} is outside the scenario's folder`,
@@ -26,13 +29,15 @@ export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Pr
 }
 
 /** Resolves symbolic links in a path, even if the file does not exist yet. */
-async function realPlace(path: string): Promise<string> {
-  return realpath(path).catch(() => (dirname(path) === path ? path : realPlace(dirname(path))));
+async function resolveSymlinks(path: string): Promise<string> {
+  return realpath(path).catch(() =>
+    dirname(path) === path ? path : resolveSymlinks(dirname(path)),
+  );
 }
 
 /** @throws CommandError if a scenario runs this command, which could recurse forever */
 export function assertNoScenario({ env }: Pick<Io, 'env'>): void {
-  if (rightsIn(env)) throw forbidden('a scenario cannot replay scenarios');
+  if (permissionsIn(env)) throw forbidden('a scenario cannot replay scenarios');
 }
 
 function forbidden(message: string, hint?: string): CommandError {

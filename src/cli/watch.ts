@@ -11,7 +11,7 @@ import type { Io } from './io.js';
 import { commandFiles, pythonFiles, scriptFiles } from './watched-files.js';
 
 /** Polling also sees files that an editor replaces, and those on mounted disks. */
-const LOOK_EVERY_MS = 200;
+const POLL_INTERVAL_MS = 200;
 
 /** Reruns a command line whenever the algorithm changes, cancelling any search in progress. */
 export async function watch(
@@ -20,7 +20,7 @@ export async function watch(
   hostFor: (io: Io) => Promise<CommandHost>,
   reference: string,
 ): Promise<never> {
-  const { title, find } = watchedFor(reference);
+  const { title, find } = filesToWatch(reference);
   const stop = AbortSignal.any([io.signal, io.closed]);
   const once = argv.filter((it) => it !== '--watch');
   const files = new Set<string>();
@@ -33,7 +33,8 @@ export async function watch(
       () => io.stderr.write(`\nWatching ${visible(title)}. Press Ctrl-C to stop.\n`),
       (error: unknown) => outdated.abort(error),
     );
-    while (!signal.aborted && (await versionOf(files)) === version) await setTimeout(LOOK_EVERY_MS);
+    while (!signal.aborted && (await versionOf(files)) === version)
+      await setTimeout(POLL_INTERVAL_MS);
     outdated.abort(CHANGED);
     await answered;
     if (signal.reason !== CHANGED) throw signal.reason;
@@ -44,7 +45,7 @@ export async function watch(
 const CHANGED = new Error('the module has changed');
 
 /** @throws CommandError if the algorithm has no files */
-function watchedFor(reference: string): { title: string; find: () => readonly string[] } {
+function filesToWatch(reference: string): { title: string; find: () => readonly string[] } {
   const command = commandOf(reference);
   if (command !== undefined) {
     const files = commandFiles(command, process.cwd());

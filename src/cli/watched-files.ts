@@ -13,10 +13,10 @@ export function scriptFiles(file: string): readonly string[] {
     dirname(file),
     (it) => !it.includes('node_modules'),
   );
-  const awaited = missing.flatMap(({ name, from }) =>
+  const missingCandidates = missing.flatMap(({ name, from }) =>
     ['', '.ts', '.js'].map((suffix) => resolve(from, '..', name.replace(/\.js$/, '') + suffix)),
   );
-  return [file, ...modules.map((it) => it.file), ...awaited];
+  return [file, ...modules.map((it) => it.file), ...missingCandidates];
 }
 
 /** Also matches in comments and strings, which is harmless, and in files with syntax errors. */

@@ -2,7 +2,7 @@
  * Numbers items from 0 in order of first appearance. Items with the same key are considered equal
  * and get the same number.
  */
-export class Interned<T> {
+export class Interner<T> {
   readonly #numbers = new Map<string, number>();
   readonly #items: T[] = [];
 

@@ -1,15 +1,15 @@
 /** Wraps a function so that it computes its result only on the first call. */
 export function once<T>(make: () => T): () => T {
-  let made: { readonly it: T } | undefined;
+  let cached: { readonly it: T } | undefined;
   return () => {
-    made ??= { it: make() };
-    return made.it;
+    cached ??= { it: make() };
+    return cached.it;
   };
 }
 
 /** A list whose elements are computed on first access and then cached. */
 export class LazyList<T> {
-  readonly #made: T[] = [];
+  readonly #items: T[] = [];
 
   constructor(
     readonly length: number,
@@ -18,7 +18,7 @@ export class LazyList<T> {
 
   /** Element `i`, from 0 to length − 1. */
   at(i: number): T {
-    if (!(i in this.#made)) this.#made[i] = this.make(i);
-    return this.#made[i]!;
+    if (!(i in this.#items)) this.#items[i] = this.make(i);
+    return this.#items[i]!;
   }
 }

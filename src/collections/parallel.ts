@@ -28,14 +28,14 @@ export class ExclusiveJobs {
   #lastExclusive: Promise<unknown> = Promise.resolve();
 
   /** Starts `job` once the earlier exclusive jobs have ended. */
-  together<T>(job: () => Promise<T>): Promise<T> {
+  shared<T>(job: () => Promise<T>): Promise<T> {
     const result = this.#lastExclusive.then(job);
     this.#started.add(result);
     return result.finally(() => this.#started.delete(result));
   }
 
   /** Starts `job` once all earlier jobs have ended, and holds back the later ones. */
-  alone<T>(job: () => Promise<T>): Promise<T> {
+  exclusive<T>(job: () => Promise<T>): Promise<T> {
     const result = Promise.allSettled([this.#lastExclusive, ...this.#started]).then(job);
     this.#lastExclusive = Promise.allSettled([result]);
     return result;

@@ -1,5 +1,5 @@
 /** The number of rows to rehash per step when the table grows. */
-const PIECE = 1 << 14;
+const ROWS_PER_STEP = 1 << 14;
 
 /**
  * Distinct rows of `width` 32-bit integers, numbered from 0 in insertion order. This is an
@@ -68,7 +68,7 @@ export class Rows {
       this.#slots = new Int32Array(2 * this.#slots.length).fill(-1);
       this.#mask = this.#slots.length - 1;
       for (let number = 0; number < this.#size; number++) {
-        if (number % PIECE === 0) yield;
+        if (number % ROWS_PER_STEP === 0) yield;
         let slot = hash(this.#cells, number * this.width, (number + 1) * this.width) & this.#mask;
         while (this.#slots[slot]! >= 0) slot = (slot + 1) & this.#mask;
         this.#slots[slot] = number;
@@ -117,7 +117,7 @@ export class Sequences {
     }
     this.#slots[slot] = this.#size;
     this.#put(cells, start, end);
-    if (2 * this.#size > mask) this.#spread();
+    if (2 * this.#size > mask) this.#rehash();
     return this.#size - 1;
   }
 
@@ -151,7 +151,7 @@ export class Sequences {
   }
 
   /** Rehashes all lists into twice as many slots. */
-  #spread(): void {
+  #rehash(): void {
     this.#slots = new Int32Array(2 * this.#slots.length).fill(-1);
     const mask = this.#slots.length - 1;
     for (let number = 0; number < this.#size; number++) {

@@ -12,9 +12,9 @@ export function sparseRows(
   rows: number,
   emit: (put: (row: number, item: number) => void) => void,
 ): SparseRows {
-  const places = new RowPlaces(rows);
+  const places = new RowOffsets(rows);
   emit((row) => places.count(row));
-  const items = new Int32Array(places.allot());
+  const items = new Int32Array(places.allocate());
   emit((row, item) => {
     items[places.next(row)] = item;
   });
@@ -22,10 +22,10 @@ export function sparseRows(
 }
 
 /**
- * Allocates one position per item, row by row. Call `count` for each item, then `allot`, then
+ * Allocates one position per item, row by row. Call `count` for each item, then `allocate`, then
  * `next` once for each item to get its position. Takes 4 bytes per row.
  */
-export class RowPlaces {
+export class RowOffsets {
   /** Once all positions are assigned, row i extends from `starts[i]` to `starts[i+1]`. */
   readonly starts: Int32Array;
   // While positions are being assigned, entry i + 1 is the next free position in row i.
@@ -41,7 +41,7 @@ export class RowPlaces {
   }
 
   /** Allocates the positions and returns their total number. */
-  allot(): number {
+  allocate(): number {
     const next = this.#next;
     for (let i = 2; i < next.length; i++) next[i]! += next[i - 1]!;
     return next[next.length - 1]!;

@@ -14,9 +14,9 @@ export class UnionFind {
     return this.#sets;
   }
 
-  find(thing: number): number {
+  find(element: number): number {
     const parent = this.#parent;
-    let root = thing;
+    let root = element;
     for (let up = parent[root]!; up >= 0; up = parent[root]!) {
       if (parent[up]! >= 0) parent[root] = parent[up]!;
       root = up;

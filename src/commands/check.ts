@@ -1,6 +1,6 @@
 import { type Command, Option } from '@commander-js/extra-typings';
 import { FORMATS, type FormatName } from '../input/format.js';
-import { type Answer, answerToAll } from '../report/answer.js';
+import { type Answer, combineAnswers } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
 import { checkChain } from './check/chain-file.js';
 import { assertShardOptions, type CheckFile, type CheckOptions } from './check/options.js';
@@ -12,18 +12,18 @@ import { otherCommand } from './framework/other-command.js';
 import type { Declare } from './framework/question.js';
 import { strategyOption } from './options/chain.js';
 import { claimOption, whyOption } from './options/claim.js';
-import { withDemands } from './options/demands.js';
+import { withRequirements } from './options/demands.js';
 import {
-  failuresOrLyingOption,
+  asChainOptions,
+  failuresOrByzantineOption,
   faultyOption,
-  type OrLying,
+  type OrByzantine,
   processesOption,
   roundsOption,
   valuesOption,
-  withoutLying,
 } from './options/model.js';
-import { numberBetween, wholeNumber } from './options/number.js';
-import { assertHasChains, refuseProblem, withProblemChoice } from './options/problem.js';
+import { numberBetween, parseWholeNumber } from './options/number.js';
+import { assertHasChains, rejectProblem, withProblemChoice } from './options/problem.js';
 import { shardOption } from './options/shard.js';
 import { reporterOption } from './reporters/report.js';
 
@@ -47,8 +47,8 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Check the third of eight shards of a long chain', 'check -n 6 -f 4 --shard 3/8'],
 ];
 
-export const declare: Declare = (command, context, answering) => {
-  const ofChain = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Checks a chain, a proof, or simplices for k-set agreement, and reports what it proves. ' +
         'Every view is recomputed, so nothing in the file is trusted.',
@@ -57,7 +57,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption())
-    .addOption(failuresOrLyingOption())
+    .addOption(failuresOrByzantineOption())
     .addOption(valuesOption())
     .addOption(strategyOption())
     .addOption(claimOption())
@@ -68,7 +68,7 @@ export const declare: Declare = (command, context, answering) => {
         .choices(['all', 'few'] as const)
         .default('all' as const),
     );
-  withShard(withDemands(withProblemChoice(ofChain)))
+  withShard(withRequirements(withProblemChoice(baseCommand)))
     .option('--all', 'report every error in a chain, and count the valid links')
     .option(
       '--jobs <count>',
@@ -76,7 +76,7 @@ export const declare: Declare = (command, context, answering) => {
       numberBetween(1, 256),
     )
     .addHelpText('after', HELP)
-    .action(answering((files, options) => check(context, files, options)));
+    .action(toAction((files, options) => check(context, files, options)));
 };
 
 /** Adds the options that check a chain in parts. */
@@ -85,13 +85,13 @@ function withShard<A extends unknown[], O extends Record<string, unknown>>(comma
     .addOption(shardOption('check only shard i of k (with a file: the shard that it contains)'))
     .option('--result <file>', 'save the result to this file, for "merge"')
     .option('--resume', 'resume from the result file')
-    .option('--checkpoint <seconds>', 'interval between saves of the result', wholeNumber, 30);
+    .option('--checkpoint <seconds>', 'interval between saves of the result', parseWholeNumber, 30);
 }
 
 async function check(
   context: Context,
   files: readonly string[],
-  options: OrLying<CheckOptions>,
+  options: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
   assertShardOptions(options);
   assertHasChains(options);
@@ -100,7 +100,7 @@ async function check(
   const [first, ...others] = files;
   if (first === undefined)
     return (await import('./check/generated-chain.js')).checkGeneratedChain(context, options);
-  refuseGeneratedOptions(options);
+  rejectGeneratedOptions(options);
   if (options.result !== undefined) {
     await context.files.assertWritable(options.result);
     // Opening it now reveals whether another command writes to it during this check.
@@ -108,13 +108,13 @@ async function check(
   }
   const answers: [Answer, ...Answer[]] = [await checkFile(context, first, options)];
   for (const file of others) answers.push(await checkFile(context, file, options));
-  return answerToAll(answers);
+  return combineAnswers(answers);
 }
 
 async function checkFile(
   context: Context,
   path: string,
-  given: OrLying<CheckOptions>,
+  given: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
   const file = await openFile(context, path, readFrom(context, path, true));
   const diagnostic = otherCommand(file, 'check');
@@ -122,9 +122,9 @@ async function checkFile(
   if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
   const { format, reading } = file.input;
   reading.first = given.first ?? 0;
-  if (format && format.name in CHECKS) refuseProblem(given, FORMATS[format.name].title);
+  if (format && format.name in CHECKS) rejectProblem(given, FORMATS[format.name].title);
   const options =
-    given.failures === 'lying' ? forCrashes(given, format?.name) : withoutLying(given);
+    given.failures === 'lying' ? forCrashes(given, format?.name) : asChainOptions(given);
   if (options === undefined) return (await import('./lying.js')).check(file, given);
   const module = format && (await CHECKS[format.name]?.());
   return (module?.check ?? checkChain)(file, options, context);
@@ -132,7 +132,7 @@ async function checkFile(
 
 /** A chain or proof for crashes also holds for Byzantine failures. Other files must be windows. */
 function forCrashes(
-  given: OrLying<CheckOptions>,
+  given: OrByzantine<CheckOptions>,
   format: FormatName | undefined,
 ): CheckOptions | undefined {
   if (format === 'proof') return { ...given, failures: undefined, isByzantine: true };
@@ -140,7 +140,7 @@ function forCrashes(
   return isChain ? { ...given, failures: 'crash', isByzantine: true } : undefined;
 }
 
-function refuseGeneratedOptions({ strategy, resume }: OrLying<CheckOptions>): void {
+function rejectGeneratedOptions({ strategy, resume }: OrByzantine<CheckOptions>): void {
   if (strategy !== undefined)
     throw usageError('--strategy applies only to a chain generated with -n and -f');
   if (resume)

@@ -17,7 +17,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['List the completions of a partial command line', 'completion zsh -- check --re'],
 ];
 
-export const declare: Declare = (command, _, answering) => {
+export const declare: Declare = (command, _, toAction) => {
   withExamples(command, EXAMPLES)
     .description(
       'Prints a shell script that completes commands, options, option values, and the names of ' +
@@ -27,13 +27,13 @@ export const declare: Declare = (command, _, answering) => {
     .argument('[word...]', 'a command line to complete, after -- and without "sameview"')
     .addHelpText('after', HELP)
     .action(
-      answering((shell, words) => {
-        const text = words.length === 0 ? SCRIPTS[shell] : suggested(shell, words);
+      toAction((shell, words) => {
+        const text = words.length === 0 ? SCRIPTS[shell] : suggestionsText(shell, words);
         return { outcome: 'holds', document: text };
       }),
     );
 
-  function suggested(shell: Shell, words: readonly string[]): string {
+  function suggestionsText(shell: Shell, words: readonly string[]): string {
     const found = command.parent === null ? [] : suggestions(command.parent, words);
     return found.map((it) => suggestionLine(it, shell)).join('');
   }

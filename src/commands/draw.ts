@@ -2,7 +2,7 @@ import { Option } from '@commander-js/extra-typings';
 import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
-import { withPlainSigns } from '../lower-bound/chain/forgery-notation.js';
+import { withPlainCharacters } from '../lower-bound/chain/forgery-notation.js';
 import { parseSlideName } from '../lower-bound/chain/named-execution.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {
@@ -10,8 +10,8 @@ import {
   brokenLink,
   chainPicture,
   endsPicture,
-  LONGEST_STRIP,
   lemmasOf,
+  MAX_STRIP_LINKS,
 } from '../report/pictures/chain-picture.js';
 import { type Drawable, PICTURE_FORMATS } from '../report/pictures/render.js';
 import { visible } from '../text/escape.js';
@@ -29,22 +29,22 @@ import { perform } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
 import { chainFor, strategyOption } from './options/chain.js';
 import {
-  failuresOrLyingOption,
+  asChainOptions,
+  cleanCrashError,
+  failuresOrByzantineOption,
   faultyOption,
   modelOf,
-  noCleanChain,
-  type OrLying,
+  type OrByzantine,
   processesOption,
   roundsOption,
-  withoutLying,
 } from './options/model.js';
-import { spelledOut } from './options/named-execution.js';
+import { expandExecutionNames } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
-import { bigNumber } from './options/number.js';
-import { highlighted, withExecutionStyle, withPicture } from './options/picture.js';
+import { parseBigInt } from './options/number.js';
+import { highlightedProcess, withExecutionStyle, withPicture } from './options/picture.js';
 import {
   assertHasChains,
-  refuseProblem,
+  rejectProblem,
   withChosenProblem,
   withProblemChoice,
 } from './options/problem.js';
@@ -59,8 +59,8 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Draw one link of a long chain', 'draw -n 6 -f 4 --link 20000'],
 ];
 
-export const declare: Declare = (command, context, answering) => {
-  const ofChain = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Draws space-time diagrams of one execution, two executions side by side, or a chain. ' +
         'A long chain is drawn as an outline of its lemmas.',
@@ -73,17 +73,17 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(processesOption('number of processes in the generated chain'))
     .addOption(faultyOption())
     .addOption(roundsOption())
-    .addOption(failuresOrLyingOption('clean-crash'))
+    .addOption(failuresOrByzantineOption('clean-crash'))
     .addOption(strategyOption())
     .addOption(firstOption())
     .addOption(
       new Option('--at <index>', 'draw only this execution (counted from 0)')
-        .argParser(bigNumber)
+        .argParser(parseBigInt)
         .conflicts(['link', 'strip']),
     )
     .addOption(
       new Option('--link <index>', 'draw only this link (counted from 1)')
-        .argParser(bigNumber)
+        .argParser(parseBigInt)
         .conflicts('strip'),
     )
     .option('--strip <from..to>', 'draw only this range of executions, such as 0..7')
@@ -101,12 +101,12 @@ export const declare: Declare = (command, context, answering) => {
         'blank',
       ]),
     );
-  withPicture(withExecutionStyle(withProblemChoice(ofChain)), PICTURE_FORMATS)
+  withPicture(withExecutionStyle(withProblemChoice(baseCommand)), PICTURE_FORMATS)
     .option('--no-decisions', 'omit the forced decisions below a chain')
     .option('--no-values', 'omit the inputs')
     .option('--blank', 'draw only the process lines, for filling in by hand')
     .action(
-      answering(async (what, options) => {
+      toAction(async (what, options) => {
         assertHasChains(options);
         if (options.animate) assertAnimatable(options);
         const drawn = await draw(context, what, options);
@@ -128,11 +128,11 @@ type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimat
 async function draw(
   context: Context,
   typed: readonly string[],
-  { failures, ...others }: OrLying<DrawOptions> | GivenOptions,
+  { failures, ...others }: OrByzantine<DrawOptions> | GivenOptions,
 ): Promise<Drawn> {
-  const what = typed.some(isExecution) ? spelledOut(typed, others) : typed;
+  const what = typed.some(isExecution) ? expandExecutionNames(typed, others) : typed;
   if (isExecution(what[0] ?? '')) {
-    const isForged = what.some((text) => /^[^#]*\*/.test(withPlainSigns(text)));
+    const isForged = what.some((text) => /^[^#]*\*/.test(withPlainCharacters(text)));
     if (failures !== 'lying' && (failures !== undefined || !isForged))
       return drawSelected(context, givenExecutions(what, { ...others, failures }), others);
     assertHasChains({ ...others, failures: 'byzantine' });
@@ -140,9 +140,9 @@ async function draw(
     return { picture: byzantinePicture(what, others), first: others.first };
   }
   if (failures === 'clean-crash')
-    throw noCleanChain('--failures clean-crash requires an execution');
+    throw cleanCrashError('--failures clean-crash requires an execution');
   const given = { ...others, failures };
-  const options = withoutLying(given);
+  const options = asChainOptions(given);
   if (options === undefined) {
     if (what.length > 0)
       throw usageError(
@@ -159,10 +159,10 @@ async function draw(
 
 async function drawWindows(
   context: Context,
-  options: OrLying<DrawOptions>,
+  options: OrByzantine<DrawOptions>,
   file?: InputFile,
 ): Promise<Drawn> {
-  refuseProblem(options, 'a Byzantine proof');
+  rejectProblem(options, 'a Byzantine proof');
   const { ringOf, windowsOf } = await import('./lying.js');
   const checked = await windowsOf(options, file);
   const [picture, { fault }] = [ringOf(checked, file?.name), checked];
@@ -197,7 +197,7 @@ async function drawGenerated(
     : chainFor(strategy, model);
   const last = length(chain.derivation);
   if (options.animate) assertShort((selection?.to ?? last) - (selection?.from ?? 0n));
-  if (selection === undefined && !options.ends && last > LONGEST_STRIP)
+  if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS)
     return { picture: lemmasOf(chain.derivation) };
   const { arrangement, from, to } = selection ?? { arrangement: 'strip', from: 0n, to: last };
   return drawExcerpt(context, generatedExcerpt(chain, from, to), arrangement, options);
@@ -257,7 +257,7 @@ async function drawExcerpt(
   options: Omit<DrawOptions, 'failures'>,
 ): Promise<Drawn> {
   const { first = 0 } = options;
-  const highlight = highlighted(options, excerpt.model.n);
+  const highlight = highlightedProcess(options, excerpt.model.n);
   if (options.animate) return { animation: animationOf(excerpt, { ...options, highlight }), first };
   if (options.ends) {
     const broken = brokenLink(excerpt);

@@ -29,18 +29,18 @@ const HELP = `
 To get a proof to try: sameview generate -n 3 -f 1 --format proof -o textbook.proof
 `;
 
-export const declare: Declare = (command, context, answering) => {
-  const ofProof = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .description('Checks a proof, then writes all or part of the chain that it describes.')
     .argument('<file>', 'proof file, or - for standard input')
     .addOption(processesOption())
     .addOption(faultyOption())
     .addOption(roundsOption());
-  withExecutions(ofProof)
+  withExecutions(baseCommand)
     .addOption(formatOption(FORMATS))
     .addOption(outputOption())
     .addHelpText('after', HELP)
-    .action(answering((file, options) => expandFile(context, file, options)));
+    .action(toAction((file, options) => expandFile(context, file, options)));
 };
 
 interface ExpandOptions extends ProofModelOptions, ExecutionOptions {
@@ -52,10 +52,10 @@ interface ExpandOptions extends ProofModelOptions, ExecutionOptions {
  * Expansion keeps one lemma open per round, each with up to n steps of up to n messages. This many
  * messages take 2 GB.
  */
-const MOST_MESSAGES = 200_000_000;
+const MAX_MESSAGES = 200_000_000;
 
 function assertExpandable({ n, f, rounds }: Model): void {
-  if (rounds * n ** 2 <= MOST_MESSAGES) return;
+  if (rounds * n ** 2 <= MAX_MESSAGES) return;
   throw new CommandError({
     code: 'proof.too-large',
     at: undefined,

@@ -18,14 +18,14 @@ const EXAMPLES: readonly HelpExample[] = [
   ['List all codes', 'explain'],
 ];
 
-export const declare: Declare = (command, { files }, answering) => {
+export const declare: Declare = (command, { files }, toAction) => {
   withExamples(command, EXAMPLES)
     .description('Explains a diagnostic code: what it means, what causes it and how to fix it.')
     .argument('[code]', 'a code such as link.view-differs, or a group such as link')
-    .action(answering((code) => explain(code, files)));
+    .action(toAction((code) => explain(code, files)));
 };
 
-const ALL = Object.keys(CODES) as readonly Code[];
+const ALL_CODES = Object.keys(CODES) as readonly Code[];
 
 /** The pages in docs/reference/diagnostics, which have one section per code. */
 const PAGES = 'chains files proofs algorithms runs replication shards windows'.split(' ');
@@ -38,9 +38,10 @@ const RULES: readonly (readonly [string, Partial<Record<Code, string>>])[] = [
 async function explain(typed: string | undefined, files: Files): Promise<Answer> {
   // A code that is copied from a diagnostic often includes the colon after it.
   const name = (typed ?? '').toLowerCase().replace(/[.:]$/, '');
-  const code = ALL.find((it) => it === name) ?? ALL.find((it) => EARLIER_CODES.get(it) === name);
+  const code =
+    ALL_CODES.find((it) => it === name) ?? ALL_CODES.find((it) => EARLIER_CODES.get(it) === name);
   if (code === undefined) {
-    const group = ALL.filter((it) => name === '' || it.startsWith(`${name}.`));
+    const group = ALL_CODES.filter((it) => name === '' || it.startsWith(`${name}.`));
     if (group.length === 0) throw usageError(`unknown code "${typed}"`, suggestion(name));
     return { outcome: 'holds', text: ({ style }) => renderCodeList(group, style) };
   }
@@ -55,7 +56,7 @@ async function explain(typed: string | undefined, files: Files): Promise<Answer>
 }
 
 function suggestion(name: string): string {
-  const code = ALL.find((it) => it.endsWith(`.${name}`)) ?? closest(name, ALL);
+  const code = ALL_CODES.find((it) => it.endsWith(`.${name}`)) ?? closest(name, ALL_CODES);
   return code ? `did you mean ${code}?` : 'run "sameview explain" to list all codes';
 }
 

@@ -10,7 +10,7 @@ import type { SubjectOptions } from './explore/options.js';
 import { type CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import type { Declare, Form } from './framework/question.js';
+import type { Declare, OutputForm } from './framework/question.js';
 import { windowsSubject } from './lying.js';
 import {
   ALGORITHMS,
@@ -25,14 +25,14 @@ import { logOptionIn, withLogOptions } from './options/log.js';
 import {
   type AlgorithmModelOptions,
   algorithmFailuresOption,
+  asChainOptions,
   faultyOption,
   modelOf,
-  type OrLying,
+  type OrByzantine,
   processesOption,
   roundsOption,
-  withoutLying,
 } from './options/model.js';
-import { offering } from './options/offered.js';
+import { withCompletions } from './options/offered.js';
 import { outputOption } from './options/output.js';
 import { assertHasChains, withChosenProblem } from './options/problem.js';
 import { headerOption } from './options/trace.js';
@@ -57,10 +57,10 @@ sameview.html and opened in a browser. Without arguments, the page opens on the 
 The exit code is 0 once the page is written, even if it shows a rejected chain.
 `;
 
-const OF_ALGORITHM = ['run', 'coin', 'property', 'agreement', 'python', 'assumeStateless'];
+const ALGORITHM_OPTIONS = ['run', 'coin', 'property', 'agreement', 'python', 'assumeStateless'];
 
-export const declare: Declare = (command, context, answering) => {
-  const ofSubject = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Writes an interactive web page for the lower-bound proof, your own chain or proof, ' +
         'a rollback-recovery run, a replication story or an algorithm.',
@@ -75,7 +75,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(algorithmFailuresOption())
     .addOption(strategyOption())
     .addOption(
-      offering(
+      withCompletions(
         new Option('--algorithm <algorithm>', 'algorithm to step through, such as mine.py'),
         ALGORITHMS,
       ),
@@ -90,7 +90,7 @@ export const declare: Declare = (command, context, answering) => {
   withLimits(
     withLogOptions(
       withProblem(
-        withLanguages(ofSubject),
+        withLanguages(baseCommand),
         'The default is that of generate, or of refute with --algorithm',
       ),
     ),
@@ -98,7 +98,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      answering(async (file, typed) => {
+      toAction(async (file, typed) => {
         const hasAlgorithm = (typed.algorithm ?? typed.exec) !== undefined;
         const algorithm = hasAlgorithm ? referenceOf(typed.algorithm, typed) : undefined;
         const options = { ...typed, algorithm };
@@ -106,7 +106,7 @@ export const declare: Declare = (command, context, answering) => {
           throw usageError('--header requires a log file');
         const given = Object.keys(typed).filter((it) => command.getOptionValueSource(it) === 'cli');
         const isLesson = file === undefined && given.every((it) => it === 'output');
-        const stray = given.find((it) => OF_ALGORITHM.includes(it));
+        const stray = given.find((it) => ALGORITHM_OPTIONS.includes(it));
         if (stray && !hasAlgorithm) {
           const { long } = command.options.find((it) => it.attributeName() === stray)!;
           throw usageError(`${long} requires --algorithm`);
@@ -120,7 +120,7 @@ export const declare: Declare = (command, context, answering) => {
 };
 
 /** Without -o the page opens in a browser. The lesson is written to a file even in a pipe. */
-function formOf(output: string, given: readonly string[], isLesson: boolean): Form {
+function formOf(output: string, given: readonly string[], isLesson: boolean): OutputForm {
   if (given.includes('output')) return { output, afterWriting: 'mention' };
   return { output: isLesson ? 'sameview.html' : output, afterWriting: 'open' };
 }
@@ -128,7 +128,7 @@ function formOf(output: string, given: readonly string[], isLesson: boolean): Fo
 type Given = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'failures'>;
 
 /** The options for a page without an algorithm. @throws CommandError */
-function ofProof({ failures, ...others }: Given): OrLying<SubjectOptions> {
+function proofOptions({ failures, ...others }: Given): OrByzantine<SubjectOptions> {
   assertHasChains({ ...others, failures });
   if (failures === 'byzantine') return { ...others, failures: 'lying' };
   if (failures !== undefined && isAdversary(failures))
@@ -150,7 +150,7 @@ async function subjectPage(
       'this file is an algorithm, but explore expects a chain, a proof, a run or a log',
       'test it with "sameview refute FILE -n 4 -f 2", or step through it with --algorithm FILE',
     );
-  const subject = await fileSubject(context, file, ofProof(options));
+  const subject = await fileSubject(context, file, proofOptions(options));
   return explorerPage(subject, await context.pageAssets());
 }
 
@@ -162,13 +162,13 @@ export async function generatedPage(
 ): Promise<string> {
   if (given.algorithm !== undefined) {
     const { algorithmPage } = await import('./explore/algorithm-page.js');
-    return algorithmPage(context, given.algorithm, withSize(context, given));
+    return algorithmPage(context, given.algorithm, requireSize(context, given));
   }
-  const options = withoutLying(ofProof(given));
+  const options = asChainOptions(proofOptions(given));
   if (options === undefined)
-    return explorerPage(await windowsSubject(ofProof(given)), await context.pageAssets());
+    return explorerPage(await windowsSubject(proofOptions(given)), await context.pageAssets());
   const { strategy = 'textbook' } = options;
-  const model = withChosenProblem(modelOf(withSize(context, options)), options);
+  const model = withChosenProblem(modelOf(requireSize(context, options)), options);
   if (model.problem)
     return explorerPage(await problemSubject(context, model, strategy), await context.pageAssets());
   assertBuilt(strategy, model);
@@ -179,16 +179,16 @@ export async function generatedPage(
 }
 
 /** Requires -n and -f, and rejects the options for a run file. @throws CommandError */
-function withSize<O extends Given>(context: Context, options: O) {
+function requireSize<O extends Given>(context: Context, options: O) {
   const { processes, faulty, crash } = options;
-  if (processes === undefined || faulty === undefined) throw missingSize(context, options);
+  if (processes === undefined || faulty === undefined) throw missingSizeError(context, options);
   const ofRun = logOptionIn(options) ?? (crash === undefined ? undefined : '--crash');
   if (ofRun !== undefined) throw usageError(`${ofRun} requires a run file`);
   return { ...options, processes, faulty };
 }
 
 /** Names whichever of -n and -f is missing, and completes the command with a size that works. */
-function missingSize({ shell }: Context, options: Given): CommandError {
+function missingSizeError({ shell }: Context, options: Given): CommandError {
   const { processes, faulty, rounds, failures = 'crash', algorithm } = options;
   const missing = [processes === undefined && '-n', faulty === undefined && '-f'].filter(Boolean);
   const f = faulty ?? Math.max(1, (processes ?? 4) - 2);

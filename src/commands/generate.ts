@@ -5,12 +5,12 @@ import type { Chain } from '../lower-bound/chain/chain.js';
 import { chainFromSteps } from '../lower-bound/chain/changes-between.js';
 import { isProvenInCoq } from '../lower-bound/chain/format/coq.js';
 import { notBuilt, STRATEGIES, STRATEGY_NAMES } from '../lower-bound/chain/strategy.js';
-import { isBinaryCrashModel, modelWords } from '../lower-bound/chain/variant.js';
+import { describeModel, isBinaryCrashModel } from '../lower-bound/chain/variant.js';
 import { FAILURES, failuresOf } from '../lower-bound/failures/failure-kinds.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
 import { writeProofJson } from '../lower-bound/proof/format/write.js';
 import { textbookProof } from '../lower-bound/proof/textbook.js';
-import { canBeRenamed, MOST_PROCESSES, shortest } from '../lower-bound/similarity-graph/survey.js';
+import { canUseSymmetry, MAX_PROCESSES, shortest } from '../lower-bound/similarity-graph/survey.js';
 import type { Content } from '../report/answer.js';
 import { grouped } from '../text/count.js';
 import { LimitReached } from '../work.js';
@@ -19,25 +19,25 @@ import { problemChain } from './chain/problem-chain.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import { performWithin } from './framework/perform.js';
+import { performWithinLimit } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
 import { FORMATS, type GenerateOptions } from './generate/options.js';
 import { assertBuilt, withExecutions } from './options/chain.js';
 import {
   agreementOption,
-  failuresOrLyingOption,
+  asChainOptions,
+  failuresOrByzantineOption,
   faultyOption,
   modelOf,
-  type OrLying,
+  type OrByzantine,
   processesOption,
   roundsOption,
   valuesOption,
-  withoutLying,
 } from './options/model.js';
 import { formatOf, formatOption, outputOption } from './options/output.js';
 import {
   assertHasChains,
-  refuseProblem,
+  rejectProblem,
   withChosenProblem,
   withProblemChoice,
 } from './options/problem.js';
@@ -55,12 +55,12 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Prove impossibility with a Byzantine process', 'generate -n 3 -f 1 --failures byzantine'],
 ];
 
-export const declare: Declare = (command, context, answering) => {
-  const ofModel = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .addOption(processesOption().makeOptionMandatory())
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption())
-    .addOption(failuresOrLyingOption())
+    .addOption(failuresOrByzantineOption())
     .addOption(valuesOption())
     .description(
       'Writes a chain that proves the lower bound. It leads from α^0 (all inputs are 0) to α^n ' +
@@ -72,22 +72,22 @@ export const declare: Declare = (command, context, answering) => {
         .choices([...STRATEGY_NAMES, 'shortest'] as const)
         .default('textbook' as const),
     );
-  withExecutions(withProblemChoice(ofModel))
+  withExecutions(withProblemChoice(baseCommand))
     .addOption(shardOption('write only shard i of k').conflicts(['from', 'count']))
     .addOption(formatOption(FORMATS))
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      answering(async (options) => ({
+      toAction(async (options) => ({
         outcome: 'holds',
         document: await generate(context, options),
       })),
     );
 };
 
-async function generate(context: Context, given: OrLying<GenerateOptions>): Promise<Content> {
+async function generate(context: Context, given: OrByzantine<GenerateOptions>): Promise<Content> {
   assertHasChains(given);
-  const options = withoutLying(given);
+  const options = asChainOptions(given);
   if (options === undefined) return (await import('./lying.js')).windowsText(given);
   const { agreement = 1, strategy } = options;
   if (agreement !== 1) {
@@ -98,37 +98,39 @@ async function generate(context: Context, given: OrLying<GenerateOptions>): Prom
   if (!model.problem) assertBuilt(strategy, model);
   const format = formatOf(FORMATS, options);
   if (format === 'coq' || format.startsWith('proof'))
-    refuseProblem(options, `the format ${format}`);
+    rejectProblem(options, `the format ${format}`);
   if (format === 'proof' || format === 'proof-json') return proofText(model, format, options);
   if (model.problem)
     return chainText(await problemChain(context, model, strategy), { ...options, format });
   const chain =
     strategy === 'shortest' ? await shortestChain(context, model) : STRATEGIES[strategy](model);
-  if (format === 'coq') refusePart(model, options);
+  if (format === 'coq') assertProvableInCoq(model, options);
   return chainText(chain, { ...options, format });
 }
 
 /** This many states take a few gigabytes. */
-const LIMIT = 40_000_000;
+const STATE_LIMIT = 40_000_000;
 
 /**
  * Finds a shortest chain. The model must have a chain.
  * @throws CommandError if the search takes too much memory
  */
 async function shortestChain(context: Context, model: Model): Promise<Chain> {
-  if (model.n > MOST_PROCESSES) throw tooLarge(model, `n exceeds ${MOST_PROCESSES}`);
-  const search = shortest(model, { isRenamed: canBeRenamed(model), limit: LIMIT });
-  const steps = await performWithin(context, { doing: 'searching' }, search);
-  if (steps instanceof LimitReached) throw tooLarge(model, `more than ${grouped(LIMIT)} states`);
+  if (model.n > MAX_PROCESSES) throw tooLarge(model, `n exceeds ${MAX_PROCESSES}`);
+  const search = shortest(model, { isRenamed: canUseSymmetry(model), limit: STATE_LIMIT });
+  const steps = await performWithinLimit(context, { doing: 'searching' }, search);
+  if (steps instanceof LimitReached)
+    throw tooLarge(model, `more than ${grouped(STATE_LIMIT)} states`);
   if (steps === undefined) throw new Error('no chain in a model in which the bound can be proven');
   return chainFromSteps(model, steps);
 }
 
 function tooLarge(model: Model, why: string): CommandError {
+  const size = describeModel(model);
   return new CommandError({
     code: 'chain.too-large',
     at: undefined,
-    message: `too many executions to search for a shortest chain for ${modelWords(model)}: ${why}`,
+    message: `too many executions to search for a shortest chain for ${size}: ${why}`,
     hint: notBuilt('textbook', model)
       ? 'use fewer processes or rounds'
       : 'use --strategy textbook, which needs no search',
@@ -141,7 +143,7 @@ async function proofText(
   format: 'proof' | 'proof-json',
   options: GenerateOptions,
 ): Promise<string> {
-  refuseChainOptions(model, options);
+  rejectChainOptions(model, options);
   const text = textbookProof(model);
   return format === 'proof' ? text : jsonOf(text, model);
 }
@@ -152,7 +154,7 @@ async function jsonOf(text: string, model: Model): Promise<string> {
   return writeProofJson(read.written, model);
 }
 
-function refuseChainOptions(model: Model, { strategy, from, count, shard }: GenerateOptions): void {
+function rejectChainOptions(model: Model, { strategy, from, count, shard }: GenerateOptions): void {
   if (!isBinaryCrashModel(model))
     throw usageError(
       'proofs support only crashes and the inputs 0 and 1',
@@ -170,14 +172,17 @@ function refuseChainOptions(model: Model, { strategy, from, count, shard }: Gene
 }
 
 /** The failure types that formal/Model.v does not cover. */
-const UNPROVEN = FAILURES.filter((failures) => failuresOf({ failures }).coq === undefined);
+const FAILURES_NOT_IN_COQ = FAILURES.filter(
+  (failures) => failuresOf({ failures }).coq === undefined,
+);
 
 /** @throws CommandError if Coq could not prove the theorem from the requested output */
-function refusePart(model: Model, { from, count, shard }: GenerateOptions): void {
+function assertProvableInCoq(model: Model, { from, count, shard }: GenerateOptions): void {
   if (!isProvenInCoq(model))
     throw usageError(
       'the Coq theorem covers only crashes, omissions and the inputs 0 and 1',
-      `remove --values and --failures ${UNPROVEN.join(' or ')}, or choose another format`,
+      `remove --values and --failures ${FAILURES_NOT_IN_COQ.join(' or ')}, ` +
+        `or choose another format`,
     );
   if ((from ?? count ?? shard) !== undefined)
     throw usageError('the Coq theorem needs the whole chain', 'remove --from, --count and --shard');

@@ -19,17 +19,17 @@ import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { exists, type Files } from './framework/files.js';
 import type { Declare, Reply } from './framework/question.js';
-import { assignmentFor } from './grade/assignment-for.js';
+import { loadAssignment } from './grade/assignment-for.js';
 import { withoutCourseFiles } from './grade/course-files.js';
 import { writeFilled } from './grade/filled-gradebook.js';
 import { gradeAll, rulesFiles } from './grade/grade-all.js';
 import { backUp, writeFeedback } from './grade/outputs.js';
-import { submittedIn } from './grade/submitted.js';
+import { listSubmittedFiles } from './grade/submitted.js';
 import { strategyOption } from './options/chain.js';
 import { faultyOption, processesOption, roundsOption } from './options/model.js';
 import { firstOption, firstProcessOption } from './options/naming.js';
 import { formatOf } from './options/output.js';
-import { rosterFor, tableIn, unlessInvalid } from './options/roster.js';
+import { readTableFile, rosterFor, throwIfInvalid } from './options/roster.js';
 import { type SheetChoice, sheetOptions } from './options/sheet.js';
 import { type Reporter, reporterOption } from './reporters/report.js';
 
@@ -60,7 +60,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ],
 ];
 
-export const declare: Declare = (command, context, answering) => {
+export const declare: Declare = (command, context, toAction) => {
   for (const option of [...sheetOptions(), firstProcessOption() as Option])
     command.addOption(option);
   withExamples(command, EXAMPLES)
@@ -104,7 +104,7 @@ export const declare: Declare = (command, context, answering) => {
     )
     .addHelpText('after', HELP)
     .action(
-      answering((sheet, path, options) => grade(context, sheet, path, options as GradeOptions)),
+      toAction((sheet, path, options) => grade(context, sheet, path, options as GradeOptions)),
     );
 };
 
@@ -133,32 +133,36 @@ async function grade(
 ): Promise<Reply> {
   const { files } = context;
   const { output = '-', feedback, gradebook } = options;
-  let book = await overridden(files, await graded(context, sheet, path, options), options);
+  let book = await applyOverrides(
+    files,
+    await gradeSubmissions(context, sheet, path, options),
+    options,
+  );
   const { title } = book.assignment;
   const exported =
     gradebook &&
-    unlessInvalid(platformGradebook(await tableIn(files, gradebook), title), gradebook);
+    throwIfInvalid(platformGradebook(await readTableFile(files, gradebook), title), gradebook);
   if (output !== '-') await files.assertWritable(output);
-  if (output !== '-' && tableFormat(options) !== 'json' && !keepsOutput(files, options)) {
+  if (output !== '-' && tableFormat(options) !== 'json' && !overridesAreOutput(files, options)) {
     const table = tableFormat(options) === 'excel' ? gradebookSpreadsheet : gradebookCsv;
     const copy = await backUp(files, output, table(book));
     if (copy !== undefined)
-      book = warned(
+      book = withWarnings(
         book,
         `${output} had different entries and was backed up to ${copy}. To keep manual edits, ` +
           `grade again with --overrides ${shellWord(copy, context.shell)}`,
       );
   }
   if (feedback !== undefined) await writeFeedback(files, feedback, book);
-  if (exported) book = warned(book, await writeFilled(files, gradebook, exported, book));
+  if (exported) book = withWarnings(book, await writeFilled(files, gradebook, exported, book));
   return replyOf(book, path ?? '', options);
 }
 
-function warned(book: Gradebook, ...warnings: readonly string[]): Gradebook {
+function withWarnings(book: Gradebook, ...warnings: readonly string[]): Gradebook {
   return { ...book, warnings: [...book.warnings, ...warnings] };
 }
 
-async function graded(
+async function gradeSubmissions(
   context: Context,
   sheet: string,
   path: string | undefined,
@@ -166,7 +170,7 @@ async function graded(
 ): Promise<Gradebook> {
   const { files } = context;
   const roster = await rosterFor(files, options);
-  const assignment = await assignmentFor(context, sheet, options, roster);
+  const assignment = await loadAssignment(context, sheet, options, roster);
   if (path === undefined) throw usageError('nothing to grade', 'specify a folder or a zip archive');
   const { hints = assignment.hints, strict, first } = options;
   const own = [
@@ -178,15 +182,18 @@ async function graded(
     options.feedback,
     ...rulesFiles(assignment, sheet),
   ];
-  const handedIn = {
-    files: withoutCourseFiles(await submittedIn(files, path), files.directory, path, own),
+  const submissions = {
+    files: withoutCourseFiles(await listSubmittedFiles(files, path), files.directory, path, own),
     name: basename(resolve(files.directory, path), '.zip'),
     isSingle: options.single,
     roster,
     authors: await authorsFor(files, options, roster),
     reading: () => new Reading(strict, first),
   };
-  const book = await gradeAll(context, { ...assignment, hints }, handedIn, { ...options, sheet });
+  const book = await gradeAll(context, { ...assignment, hints }, submissions, {
+    ...options,
+    sheet,
+  });
   if (book.students.every((it) => it.isAbsent || it.grades.length === 0))
     throw usageError(`there is nothing to grade in ${path}`);
   return book;
@@ -200,24 +207,27 @@ async function authorsFor(
   if (roster === undefined && (authors ?? why) !== undefined)
     throw usageError(`${why ? '--why' : '--authors'} requires --roster`);
   if (roster === undefined || authors === undefined) return undefined;
-  return unlessInvalid(authorsFileOf(await tableIn(files, authors), roster), authors);
+  return throwIfInvalid(authorsFileOf(await readTableFile(files, authors), roster), authors);
 }
 
 /** The overrides file may also be the output, in which case it need not exist yet. */
-async function overridden(
+async function applyOverrides(
   files: Files,
   book: Gradebook,
   options: GradeOptions,
 ): Promise<Gradebook> {
   const { overrides } = options;
   if (overrides === undefined) return book;
-  const isOutput = keepsOutput(files, options);
+  const isOutput = overridesAreOutput(files, options);
   if (isOutput && !(await exists(files, overrides))) return { ...book, ownColumns: [] };
-  return unlessInvalid(withOverrides(book, await tableIn(files, overrides, isOutput)), overrides);
+  return throwIfInvalid(
+    withOverrides(book, await readTableFile(files, overrides, isOutput)),
+    overrides,
+  );
 }
 
 /** True if the overrides are read from the output file and written back to it. */
-function keepsOutput({ directory }: Files, options: GradeOptions): boolean {
+function overridesAreOutput({ directory }: Files, options: GradeOptions): boolean {
   const { overrides, output = '-' } = options;
   return (
     overrides !== undefined &&

@@ -2,10 +2,10 @@ import { Option } from '@commander-js/extra-typings';
 import type { Model } from '../kernel/model/model.js';
 import { isBinaryCrashModel } from '../lower-bound/chain/variant.js';
 import {
-  canBeRenamed,
+  canUseSymmetry,
   estimate,
-  MOST_PROCESSES,
-  MOST_RENAMED,
+  MAX_PROCESSES,
+  MAX_RENAMED,
   type Survey,
   sizesOf,
   survey,
@@ -19,7 +19,7 @@ import { LimitReached } from '../work.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import { performWithin } from './framework/perform.js';
+import { performWithinLimit } from './framework/perform.js';
 import type { Declare } from './framework/question.js';
 import {
   type AlgorithmModelOptions,
@@ -27,7 +27,7 @@ import {
   modelArguments,
   withModel,
 } from './options/model.js';
-import { wholeNumber } from './options/number.js';
+import { parseWholeNumber } from './options/number.js';
 import { formatOf, jsonOption } from './options/output.js';
 import { withPicture } from './options/picture.js';
 
@@ -68,8 +68,8 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Export the problem for a SAT solver', 'graph -n 3 -f 1 --export dimacs'],
 ];
 
-export const declare: Declare = (command, context, answering) => {
-  const ofModel = withModel(withExamples(command, EXAMPLES))
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withModel(withExamples(command, EXAMPLES))
     .description(
       'Counts the executions, facets and components of the similarity graph, and finds the ' +
         'length of a shortest chain from α^0 to α^n. A facet groups the executions in which ' +
@@ -83,7 +83,7 @@ export const declare: Declare = (command, context, answering) => {
       '--limit <states>',
       `maximum number of states in memory (default: ${LIMITS.figures}, or ${LIMITS.export} ` +
         'with --export)',
-      wholeNumber,
+      parseWholeNumber,
     )
     .addOption(
       new Option(
@@ -92,10 +92,10 @@ export const declare: Declare = (command, context, answering) => {
       ).choices(EXPORTS),
     )
     .addOption(jsonOption());
-  withPicture(ofModel, FORMATS)
+  withPicture(baseCommand, FORMATS)
     .addHelpText('after', HELP)
     .action(
-      answering(async (options) => {
+      toAction(async (options) => {
         const answer = await graph(context, options);
         const error = () =>
           `incomplete: the graph has more than ${grouped(limitOf(options))} states (--limit)\n`;
@@ -106,9 +106,9 @@ export const declare: Declare = (command, context, answering) => {
 
 async function graph(context: Context, options: GraphOptions): Promise<Answer> {
   const model = algorithmModelOf(options);
-  if (model.n > MOST_PROCESSES)
+  if (model.n > MAX_PROCESSES)
     throw usageError(
-      `-n ${model.n}: a similarity graph can have at most ${MOST_PROCESSES} processes`,
+      `-n ${model.n}: a similarity graph can have at most ${MAX_PROCESSES} processes`,
     );
   if (isDrawn(options)) {
     const { graphDrawing } = await import('./graph/graph-drawing.js');
@@ -119,7 +119,7 @@ async function graph(context: Context, options: GraphOptions): Promise<Answer> {
   if (option !== undefined) throw usageError(`${option} cannot be used with --export`);
   const { graphExport } = await import('./graph/graph-export.js');
   const search = graphExport(model, options.export, options.symmetry ?? true, limitOf(options));
-  const pieces = await performWithin(context, { doing: 'searching' }, search);
+  const pieces = await performWithinLimit(context, { doing: 'searching' }, search);
   if (pieces instanceof LimitReached) return { outcome: 'incomplete' };
   return { outcome: 'holds', document: { task: { doing: 'written', unit: 'lines' }, pieces } };
 }
@@ -139,10 +139,10 @@ function isDrawn(options: GraphOptions): boolean {
 async function statistics(context: Context, model: Model, options: GraphOptions): Promise<Answer> {
   const { eccentricity = false } = options;
   const limit = limitOf(options);
-  const isRenamed = isRenamedIn(model, options);
-  await announceSize(context, model, isRenamed);
+  const isRenamed = usesSymmetry(model, options);
+  await printMemoryEstimate(context, model, isRenamed);
   const search = survey(model, { isRenamed, eccentricity, limit });
-  const found = await performWithin(context, { doing: 'searching' }, search);
+  const found = await performWithinLimit(context, { doing: 'searching' }, search);
   if (!(found instanceof LimitReached))
     return {
       outcome: 'holds',
@@ -158,18 +158,22 @@ async function statistics(context: Context, model: Model, options: GraphOptions)
 }
 
 /** Whether executions that are equal up to renaming are searched only once. */
-function isRenamedIn(model: Model, { symmetry }: GraphOptions): boolean {
-  const isPossible = canBeRenamed(model);
+function usesSymmetry(model: Model, { symmetry }: GraphOptions): boolean {
+  const isPossible = canUseSymmetry(model);
   if (symmetry !== true || isPossible) return symmetry ?? isPossible;
   throw usageError(
     isBinaryCrashModel(model)
-      ? `--symmetry supports at most ${MOST_RENAMED} processes`
+      ? `--symmetry supports at most ${MAX_RENAMED} processes`
       : '--symmetry requires crash failures and binary inputs',
   );
 }
 
 /** Prints a memory estimate before a long search. */
-async function announceSize(context: Context, model: Model, isRenamed: boolean): Promise<void> {
+async function printMemoryEstimate(
+  context: Context,
+  model: Model,
+  isRenamed: boolean,
+): Promise<void> {
   const { states, bytes } = estimate(model, isRenamed);
   if (states < 200_000 || !(states <= Number.MAX_SAFE_INTEGER)) return;
   const size = bytes < 1e9 ? `${Math.ceil(bytes / 1e6)} MB` : `${(bytes / 1e9).toPrecision(2)} GB`;

@@ -8,7 +8,7 @@ const EXAMPLES: readonly HelpExample[] = [
 ];
 
 /** The lesson is the page that `explore` writes when it is given nothing to explore. */
-export const declare: Declare = (command, context, answering) => {
+export const declare: Declare = (command, context, toAction) => {
   withExamples(command, EXAMPLES)
     .description(
       'Opens an interactive lesson on why consensus needs f+1 rounds. The lesson is a single ' +
@@ -17,7 +17,7 @@ export const declare: Declare = (command, context, answering) => {
     .option('-o, --output <file>', 'write the page to this file without opening it')
     .action(async ({ output }) => {
       const explore = command.createCommand(command.name()).exitOverride();
-      declareExplore(explore, context, answering);
+      declareExplore(explore, context, toAction);
       await explore.parseAsync(output === undefined ? [] : ['--output', output], { from: 'user' });
     });
 };

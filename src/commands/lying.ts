@@ -11,7 +11,7 @@ import { byzantineModel, windowsConclusion } from '../lower-bound/lying/explain.
 import { type CheckedWindows, checkWindows, formatWindows } from '../lower-bound/lying/format.js';
 import type { Answer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';
-import { MOST_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';
+import { MAX_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';
 import { count } from '../text/count.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { InputFile } from './framework/input.js';
@@ -24,7 +24,7 @@ import { formatOf } from './options/output.js';
  * chain and cover any number of rounds, so they ignore -r.
  */
 
-interface LyingOptions {
+interface ByzantineOptions {
   readonly processes?: number | undefined;
   readonly faulty?: number | undefined;
   readonly failures?: string | undefined;
@@ -36,25 +36,31 @@ interface LyingOptions {
  * The proof in a file, or else the generated one, with the kernel's verdict.
  * @throws CommandError
  */
-export async function windowsOf(options: LyingOptions, file?: InputFile): Promise<CheckedWindows> {
-  refuseChainOptions(options, file ? ['strategy'] : []);
-  const read = await checkWindows(file?.input ?? [bytesOf(generated(options))]);
+export async function windowsOf(
+  options: ByzantineOptions,
+  file?: InputFile,
+): Promise<CheckedWindows> {
+  rejectChainOptions(options, file ? ['strategy'] : []);
+  const read = await checkWindows(file?.input ?? [bytesOf(generateProof(options))]);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, file?.name);
-  return { ...read, fault: otherModel(read.proof, options) ?? read.fault };
+  return { ...read, fault: modelMismatch(read.proof, options) ?? read.fault };
 }
 
-export function windowsText(options: LyingOptions & { readonly output: string }): string {
+export function windowsText(options: ByzantineOptions & { readonly output: string }): string {
   if (formatOf(FORMATS, { output: options.output }) !== FORMATS[0])
     throw usageError('Byzantine proofs support only the text format', 'name the file NAME.windows');
-  refuseChainOptions(options, ['format', 'names', 'values']);
-  return generated(options);
+  rejectChainOptions(options, ['format', 'names', 'values']);
+  return generateProof(options);
 }
 
 /** Checks the proof in a file, or else the generated one. */
-export async function check(opened: InputFile | undefined, options: LyingOptions): Promise<Answer> {
+export async function check(
+  opened: InputFile | undefined,
+  options: ByzantineOptions,
+): Promise<Answer> {
   const file = opened?.name ?? '<generated>';
   try {
-    refuseChainOptions(options, ['values', 'all']);
+    rejectChainOptions(options, ['values', 'all']);
     const { proof, fault } = await windowsOf(options, opened);
     const model = { n: proof.n, f: proof.f, failures: 'lying' };
     const diagnostic =
@@ -84,12 +90,12 @@ export function ringOf(
     throw new CommandError(fault, source);
   const ring = windowsPicture(proof, fault === undefined);
   if (ring) return ring;
-  const message = `cannot draw more than ${MOST_ON_RING} windows or distinct doubles`;
+  const message = `cannot draw more than ${MAX_ON_RING} windows or distinct doubles`;
   throw new CommandError(diagnosticOf('picture.too-large', undefined, message), source);
 }
 
 export async function windowsSubject(
-  options: LyingOptions,
+  options: ByzantineOptions,
   file?: InputFile,
 ): Promise<RingSubject> {
   const checked = await windowsOf(options, file);
@@ -104,7 +110,7 @@ export async function windowsSubject(
   return { kind: 'ring', file: name, title: ring.title, verdict, ring, steps };
 }
 
-function generated({ processes, faulty, strategy = 'textbook' }: LyingOptions): string {
+function generateProof({ processes, faulty, strategy = 'textbook' }: ByzantineOptions): string {
   if (processes === undefined || faulty === undefined)
     throw usageError('--failures byzantine requires -n and -f, or a .windows file');
   const { n, f } = modelOf({ processes, faulty, rounds: 0 });
@@ -117,7 +123,7 @@ function generated({ processes, faulty, strategy = 'textbook' }: LyingOptions): 
   throw new CommandError(diagnosticOf('bound.not-provable', undefined, message, hint));
 }
 
-function otherModel({ n, f }: WindowProof, options: LyingOptions): Diagnostic | undefined {
+function modelMismatch({ n, f }: WindowProof, options: ByzantineOptions): Diagnostic | undefined {
   const { processes = n, faulty = f, failures = 'lying' } = options;
   const kind = failures === 'lying' ? 'byzantine' : failures;
   const found = `n=${n} f=${f} failures=byzantine`;
@@ -131,7 +137,7 @@ const CHAIN_OPTIONS = [
   ...['requireWitnesses', 'at', 'link', 'strip', 'highlight', 'blank', 'algorithm', 'crash'],
 ];
 
-function refuseChainOptions(options: object, more: readonly string[]): void {
+function rejectChainOptions(options: object, more: readonly string[]): void {
   const given = [...CHAIN_OPTIONS, ...more].find((it) => Reflect.get(options, it) !== undefined);
   if (given === undefined) return;
   throw usageError(

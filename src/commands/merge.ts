@@ -26,7 +26,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Combine both results', 'merge 1.json 2.json'],
 ];
 
-export const declare: Declare = (command, context, answering) => {
+export const declare: Declare = (command, context, toAction) => {
   withExamples(command, EXAMPLES)
     .description(
       'Combines the shard results that "check --shard I/K --result FILE" saved, and reports what ' +
@@ -39,18 +39,22 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(reporterOption())
     .option('--missing', 'only list the numbers of the missing shards, one per line')
     .action(
-      answering(async (paths, { missing = false, claim, why }) => {
+      toAction(async (paths, { missing = false, claim, why }) => {
         const files = (await Promise.all(paths.map((it) => resultsIn(context.files, it)))).flat();
         const task = { doing: 'read', unit: 'results', total: files.length };
         const merged = await perform(context, task, mergeFiles(context, files, claim, missing));
         if (!missing) return answerOf(merged, paths, context.shell, why);
-        return { ...missingAnswer(merged, paths, context.shell), form: {} };
+        return { ...missingShardsAnswer(merged, paths, context.shell), form: {} };
       }),
     );
 };
 
 /** The list of missing shards is read by programs, so any other result goes to standard error. */
-function missingAnswer(merged: MergeResult, paths: readonly string[], shell?: UserShell): Answer {
+function missingShardsAnswer(
+  merged: MergeResult,
+  paths: readonly string[],
+  shell?: UserShell,
+): Answer {
   if (merged.kind === 'accepted') return { outcome: 'holds' };
   if (merged.kind === 'incomplete') return { outcome: 'holds', document: missingList(merged) };
   const { text, ...answer } = answerOf(merged, paths, shell);
@@ -126,7 +130,7 @@ function* linesOf(ranges: readonly Range[]): Generator<string> {
 }
 
 /** More ranges than this make the hint too long. */
-const MOST_RANGES = 20;
+const MAX_RANGES = 20;
 
 /** How to check the missing shards: one by one, or as a job array. */
 function missingHint(
@@ -137,13 +141,13 @@ function missingHint(
   const [path, ...others] = paths;
   const list = `sameview merge --missing ${others.length === 0 ? shellWord(path!, shell) : '…'}`;
   return (
-    `${checkWords(like)}; "${list}" lists them; for a job array, use ` +
-    `--array=${formatRanges(missing, MOST_RANGES)}`
+    `${describeCheck(like)}; "${list}" lists them; for a job array, use ` +
+    `--array=${formatRanges(missing, MAX_RANGES)}`
   );
 }
 
 /** Instructions for checking the missing shards, with the command if the chain is generated. */
-function checkWords({ model, shard, generated }: Incomplete['like']): string {
+function describeCheck({ model, shard, generated }: Incomplete['like']): string {
   if (generated === undefined) return 'check the missing shards';
   const { strategy } = generated;
   const built = strategy === 'textbook' ? '' : ` --strategy ${strategy}`;

@@ -32,7 +32,7 @@ const STARTERS = {
 type StarterName = keyof typeof STARTERS;
 
 /** What to do next with the other starters, given the file's quoted path. */
-const NEXT: Readonly<Partial<Record<StarterName, (file: string) => string>>> = {
+const NEXT_STEPS: Readonly<Partial<Record<StarterName, (file: string) => string>>> = {
   chain: (file) => `Extend the chain, and check it with:\n  sameview check ${file}`,
   assignment: (file) =>
     'Students submit proof.chain and consensus.py, one folder each. Grade them with:\n' +
@@ -71,7 +71,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Print the C starter', 'new c'],
 ];
 
-export const declare: Declare = (command, context, answering) => {
+export const declare: Declare = (command, context, toAction) => {
   withExamples(command, EXAMPLES)
     .description('Writes a starter file to edit into your own, and prints the command to run next.')
     .addArgument(
@@ -81,7 +81,7 @@ export const declare: Declare = (command, context, answering) => {
     )
     .addOption(outputOption())
     .addHelpText('after', HELP)
-    .action(answering((kind, options) => starter(context, kind, options)));
+    .action(toAction((kind, options) => starter(context, kind, options)));
 };
 
 async function starter(
@@ -104,9 +104,9 @@ async function starter(
   const existing = await files.status(output).catch(() => undefined);
   if (existing?.kind === 'file' && existing.size > 0 && !force)
     throw unwritable(output, 'the file already exists', 'choose another name, or add --force');
-  const document = text.replace(/.*/, (line) => renamed(line, name, output, shell));
+  const document = text.replace(/.*/, (line) => firstLineFor(line, name, output, shell));
   const [, command] = /Test it: (.*)/.exec(document) ?? [];
-  const next = NEXT[kind]?.(shellWord(output, shell)) ?? `Test it with:\n  ${command}`;
+  const next = NEXT_STEPS[kind]?.(shellWord(output, shell)) ?? `Test it with:\n  ${command}`;
   return {
     outcome: 'holds',
     document,
@@ -121,7 +121,12 @@ async function example(name: string, files: Files): Promise<string> {
 }
 
 /** The first line, for a file at `path`. In the value of `--exec`, the path is quoted twice. */
-function renamed(line: string, name: string, path: string, shell: UserShell | undefined): string {
+function firstLineFor(
+  line: string,
+  name: string,
+  path: string,
+  shell: UserShell | undefined,
+): string {
   // Java would read a backslash as the start of a Unicode escape, even in a comment.
   const file = path.replaceAll('\\', '/');
   const [quoted, command] = /"(.*)"/.exec(line) ?? [];

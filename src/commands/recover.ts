@@ -13,7 +13,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Compare checkpointing policies', 'recover simulate --processes 4 --messages 200 --seed 7'],
 ];
 
-export const declare: Declare = (recover, context, answering) => {
+export const declare: Declare = (recover, context, toAction) => {
   withExamples(recover, EXAMPLES)
     .description(
       'Finds the recovery line of a run with checkpoints and a crash. Also checks cuts, lists ' +
@@ -21,5 +21,5 @@ export const declare: Declare = (recover, context, answering) => {
     )
     .addHelpText('after', HELP);
   for (const subcommand of [declareLine, declareCut, declareZigzag, declareSimulate])
-    subcommand(recover, context, answering);
+    subcommand(recover, context, toAction);
 };

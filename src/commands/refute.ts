@@ -8,7 +8,7 @@ import type { Judgement, Refuted, TooSlow } from '../refute/plan/refutation.js';
 import type { Method } from '../refute/plan/request.js';
 import { whyUnmerged } from '../refute/runtime/side-effects.js';
 import { ordinaryExecution } from '../refute/stages/overview.js';
-import { malformedRepetition, repetitionOf, runCommand } from '../report/refute/again.js';
+import { malformedReproduction, reproductionOf, runCommand } from '../report/refute/again.js';
 import { judgementAnswer } from '../report/refute/answer.js';
 import { isVacuous } from '../report/refute/judgement.js';
 import { mayFinish } from '../report/refute/stop.js';
@@ -20,26 +20,26 @@ import {
   reportForm,
   withCounterexample,
 } from './algorithm/figure.js';
-import { judge, refusedAlgorithm } from './algorithm/judgement.js';
+import { algorithmError, runSearch } from './algorithm/judgement.js';
 import { bundledList } from './algorithm/list.js';
-import { wrongQuestionWarnings } from './algorithm/wrong-question.js';
+import { optionWarnings } from './algorithm/wrong-question.js';
 import { CommandError, usageError } from './framework/command-error.js';
-import { withAdded } from './framework/command-line.js';
+import { withExtraOptions } from './framework/command-line.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
 import type { Declare, Reply } from './framework/question.js';
 import {
   algorithmArgument,
+  COIN_HINT,
   coinOption,
-  HOW_TO_TAKE_COIN,
   type LimitOptions,
   type ProblemOptions,
   referenceOf,
   rulesOption,
   settingFrom,
-  TAKES_NO_COIN,
   trialsOption,
+  UNUSED_COIN_NOTE,
   withLanguages,
   withLimits,
   withProblem,
@@ -51,9 +51,9 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
-import { wholeNumber } from './options/number.js';
+import { parseWholeNumber } from './options/number.js';
 import { withOptionalPicture } from './options/picture.js';
-import { anySeed, seedOption } from './options/random.js';
+import { randomSeed, seedOption } from './options/random.js';
 import { reporterOption } from './reporters/report.js';
 
 const HELP = `
@@ -84,8 +84,8 @@ const EXAMPLES: readonly HelpExample[] = [
   ],
 ];
 
-export const declare: Declare = (command, context, answering) => {
-  const ofAlgorithm = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Finds an execution in which an algorithm violates agreement, validity or termination. ' +
         "If the algorithm uses fewer rounds than the lower bound, the search follows the proof's " +
@@ -119,7 +119,7 @@ export const declare: Declare = (command, context, answering) => {
       '--limit <count>',
       'maximum number of states for --exhaustive (default: no limit), or of executions for ' +
         '--random (default: 10000)',
-      wholeNumber,
+      parseWholeNumber,
     )
     .option('--accept-unproven', 'exit with 0 if an incomplete search finds no counterexample')
     .addOption(
@@ -130,7 +130,7 @@ export const declare: Declare = (command, context, answering) => {
     .option(
       '--shrink <executions>',
       'maximum number of executions for shrinking the counterexample',
-      wholeNumber,
+      parseWholeNumber,
       1000,
     )
     .addOption(rulesOption())
@@ -139,9 +139,11 @@ export const declare: Declare = (command, context, answering) => {
     .option('--why', 'explain how the verdict was found, and describe the model in full')
     .option('--list', 'describe the bundled algorithms')
     .option('--watch', 'rerun whenever the file or its imports change');
-  const ofProblem = withLimits(withProblem(withLanguages(ofAlgorithm))).addOption(reporterOption());
+  const problemCommand = withLimits(withProblem(withLanguages(baseCommand))).addOption(
+    reporterOption(),
+  );
   withOptionalPicture(
-    ofProblem,
+    problemCommand,
     COUNTEREXAMPLE_FORMATS,
     'write the counterexample to this file, as a diagram or a page',
   )
@@ -150,7 +152,7 @@ export const declare: Declare = (command, context, answering) => {
       for (const option of command.options) option.makeOptionMandatory(false);
     })
     .action(
-      answering((algorithm, options) =>
+      toAction((algorithm, options) =>
         options.list ? bundledList() : refute(context, referenceOf(algorithm, options), options),
       ),
     );
@@ -176,7 +178,7 @@ async function refute(context: Context, reference: string, options: RefuteOption
     return context.developerTools.watch(reference);
   }
   const request = {
-    ...askedIn(options),
+    ...requestedSetting(options),
     shrinkLimit: shrink,
     smallest,
     explain: true,
@@ -184,26 +186,31 @@ async function refute(context: Context, reference: string, options: RefuteOption
     overview: true,
     ...(method && { method }),
   };
-  const judgement = await judge(context, reference, request, options);
+  const judgement = await runSearch(context, reference, request, options);
   const source = sourceOf(reference, context.files.directory);
-  if (judgement.kind === 'faulty') throw refusedAlgorithm(context, reference, judgement, options);
+  if (judgement.kind === 'faulty') throw algorithmError(context, reference, judgement, options);
   if (judgement.kind === 'too-slow')
-    throw new CommandError(withoutChain(context, reference, judgement, options), source);
+    throw new CommandError(whyNoChain(context, reference, judgement, options), source);
   const verdict = {
-    ...(await reply(context, reference, options.trace ? judgement : untraced(judgement), options)),
+    ...(await reply(
+      context,
+      reference,
+      options.trace ? judgement : withoutTrace(judgement),
+      options,
+    )),
     form: reportForm(options),
   };
   return hasFigure ? withCounterexample(context, reference, verdict, judgement, options) : verdict;
 }
 
 /** Removes a trace that was recorded for the figure alone. */
-function untraced(judgement: Judgement): Judgement {
+function withoutTrace(judgement: Judgement): Judgement {
   if (judgement.kind !== 'refuted') return judgement;
   const { trace: _, ...refuted } = judgement;
   return refuted;
 }
 
-function askedIn(options: RefuteOptions): FullSetting {
+function requestedSetting(options: RefuteOptions): FullSetting {
   return { n: options.processes, ...settingFrom(options) };
 }
 
@@ -218,26 +225,26 @@ async function reply(
     // The user expects a randomised algorithm, so a proof without a coin would be about a different
     // one.
     if (judgement.kind === 'proven')
-      throw usageError('the algorithm does not take a coin', HOW_TO_TAKE_COIN);
-    await context.note(TAKES_NO_COIN);
+      throw usageError('the algorithm does not take a coin', COIN_HINT);
+    await context.note(UNUSED_COIN_NOTE);
   }
-  const asked = askedIn(options);
-  const again = (refuted: Refuted, isPiped = false) =>
-    runCommand(reference, repetitionOf(asked, refuted), context.shell, {
+  const asked = requestedSetting(options);
+  const reproduce = (refuted: Refuted, isPiped = false) =>
+    runCommand(reference, reproductionOf(asked, refuted), context.shell, {
       ...options,
       isPiped,
       isTraced: refuted.sent !== undefined,
     });
-  const attack = judgement.kind === 'proven' ? malformedRepetition(asked, judgement) : undefined;
+  const attack = judgement.kind === 'proven' ? malformedReproduction(asked, judgement) : undefined;
   const remarks = {
     source: sourceOf(reference, context.files.directory),
     asked,
-    warnings: await wrongQuestionWarnings(context, reference, judgement, options),
-    withOptions: (added: readonly string[]) => withAdded(context, added),
+    warnings: await optionWarnings(context, reference, judgement, options),
+    withOptions: (added: readonly string[]) => withExtraOptions(context, added),
     notes: [...limitNotes(judgement), ...traceNotes(judgement, options)],
     why: options.why ?? false,
-    again,
-    againMalformed: attack && runCommand(reference, attack, context.shell, options),
+    reproduce,
+    reproduceMalformed: attack && runCommand(reference, attack, context.shell, options),
     acceptUnproven: options.acceptUnproven ?? false,
     unconditional: options.unconditional ?? false,
   };
@@ -245,7 +252,7 @@ async function reply(
   const { algorithm, trials } = judgement;
   const worst = {
     execution: trials.worst.execution,
-    setting: { ...repetitionOf(asked, judgement).setting, coin: undefined },
+    setting: { ...reproductionOf(asked, judgement).setting, coin: undefined },
   };
   const command = runCommand(reference, worst, context.shell, options);
   const notes = [`Reproduce: ${command} --trials ${trials.count} --seed ${trials.seed}`];
@@ -284,7 +291,7 @@ interface MethodOptions extends ProblemOptions {
  * @throws CommandError for conflicting options
  */
 function methodOf(options: MethodOptions): Method | undefined {
-  const { exhaustive, random, seed = anySeed(), limit, trials, plot } = options;
+  const { exhaustive, random, seed = randomSeed(), limit, trials, plot } = options;
   if (plot !== undefined && trials === undefined) throw usageError('--plot requires --trials');
   if (plot !== undefined && !/\.svg$/i.test(plot))
     throw usageError('--plot can only write SVG', 'use a file name such as plot.svg');
@@ -302,24 +309,27 @@ function methodOf(options: MethodOptions): Method | undefined {
 }
 
 /** Why `--trials` has no chain to follow, and what to do instead. */
-function withoutChain(
+function whyNoChain(
   { shell }: Context,
   reference: string,
   { because, model, problem }: TooSlow,
   options: RefuteOptions,
 ): Diagnostic {
-  const most = provableRounds(model);
-  const cut = most > 0 && most < model.rounds && problem.agreement === 1;
+  const maxRounds = provableRounds(model);
+  const cut = maxRounds > 0 && maxRounds < model.rounds && problem.agreement === 1;
   const run = runCommand(
     reference,
-    { execution: ordinaryExecution(model), setting: settingOf(askedIn(options), { model }) },
+    {
+      execution: ordinaryExecution(model),
+      setting: settingOf(requestedSetting(options), { model }),
+    },
     shell,
   );
   return diagnosticOf(
     'bound.not-provable',
     undefined,
     `--trials cannot follow the lower bound's chain because ${because}`,
-    `remove --trials to search for a counterexample${cut ? `, use -r ${most}` : ''}, or ` +
+    `remove --trials to search for a counterexample${cut ? `, use -r ${maxRounds}` : ''}, or ` +
       `count failures in one execution: ${run} --trials ${options.trials}`,
   );
 }

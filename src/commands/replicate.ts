@@ -18,7 +18,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Show leaders that pre-empt each other forever', 'replicate duel'],
 ];
 
-export const declare: Declare = (replicate, context, answering) => {
+export const declare: Declare = (replicate, context, toAction) => {
   withExamples(replicate, EXAMPLES)
     .description(
       'Narrates, model-checks and simulates state machine replication with Multi-Paxos, and ' +
@@ -34,5 +34,5 @@ export const declare: Declare = (replicate, context, answering) => {
     declareSchedules,
     declareTrace,
   ])
-    subcommand(replicate, context, answering);
+    subcommand(replicate, context, toAction);
 };

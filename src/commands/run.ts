@@ -9,8 +9,8 @@ import type { Replayed, ReplaySetting } from '../refute/replay.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { replayAnswer } from '../report/refute/answer.js';
 import { type FigureOptions, figureReply, isDrawn, reportForm } from './algorithm/figure.js';
-import { performIsolated, refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
-import { noteNamesake } from './algorithm/namesake.js';
+import { algorithmError, performIsolated, settingError } from './algorithm/judgement.js';
+import { warnOfNameClash } from './algorithm/namesake.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
@@ -25,8 +25,8 @@ import {
   referenceOf,
   rulesOption,
   settingFrom,
-  TAKES_NO_COIN,
   trialsOption,
+  UNUSED_COIN_NOTE,
   withLanguages,
   withLimits,
   withProblem,
@@ -39,11 +39,11 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
-import { spelledOut } from './options/named-execution.js';
+import { expandExecutionNames } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { numberBetween } from './options/number.js';
 import { withOptionalPicture } from './options/picture.js';
-import { anySeed, seedOption } from './options/random.js';
+import { randomSeed, seedOption } from './options/random.js';
 import { reporterOption } from './reporters/report.js';
 
 const HELP = `
@@ -66,8 +66,8 @@ const EXAMPLES: readonly HelpExample[] = [
   ],
 ];
 
-export const declare: Declare = (command, context, answering) => {
-  const ofAlgorithm = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Runs an algorithm in one execution, and shows what each process decides and which ' +
         'properties are violated.',
@@ -83,7 +83,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
     .addOption(algorithmFailuresOption())
     .addOption(firstOption());
-  const ofProblem = withLimits(withProblem(withLanguages(ofAlgorithm)))
+  const problemCommand = withLimits(withProblem(withLanguages(baseCommand)))
     .addOption(rulesOption().conflicts(['inspect', 'inspectPort']))
     .option('--trace', 'show every message and state, round by round')
     .option('--why', 'explain the cause of a violation (runs extra executions)')
@@ -105,10 +105,10 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(trialsOption('in this execution'))
     .addOption(seedOption())
     .addOption(reporterOption());
-  withOptionalPicture(ofProblem, PICTURE_FORMATS, 'write a diagram to this file')
+  withOptionalPicture(problemCommand, PICTURE_FORMATS, 'write a diagram to this file')
     .addHelpText('after', HELP)
     .action(
-      answering((one, two, options) => run(context, ...argumentsOf(one, two, options), options)),
+      toAction((one, two, options) => run(context, ...argumentsOf(one, two, options), options)),
     );
 };
 
@@ -121,7 +121,7 @@ async function run(
   const { reporter, first } = options;
   const hasFigure = isDrawn(options);
   const replayed = await replay(context, reference, text, options);
-  await noteNamesake(context, reference);
+  await warnOfNameClash(context, reference);
   const source = sourceOf(reference, context.files.directory);
   const answer = replayAnswer(withoutFigureDetails(replayed, options), source, first);
   if (!hasFigure) return { ...answer, form: reportForm(options) };
@@ -179,7 +179,7 @@ async function replay(
   const { coin, trials, inspectPort = 9229 } = options;
   if (options.seed !== undefined && trials === undefined)
     throw usageError('--seed requires --trials');
-  const coins = { trials, seed: options.seed ?? anySeed() };
+  const coins = { trials, seed: options.seed ?? randomSeed() };
   const { execution, errorAt, locate } = await readExecution(context, text, options);
   const setting = {
     execution,
@@ -198,21 +198,21 @@ async function replay(
   );
   switch (result.kind) {
     case 'no-model':
-      throw refusedSetting(result, { ...setting, n: execution.inputs.length });
+      throw settingError(result, { ...setting, n: execution.inputs.length });
     case 'no-execution':
       throw errorAt(result.fault, result.model);
     case 'faulty':
       if ('path' in result.fault) throw locate(diagnose(result.fault), result.fault.path);
-      throw refusedAlgorithm(context, reference, result, options);
+      throw algorithmError(context, reference, result, options);
     default:
       if ((coin ?? trials) !== undefined && result.coin === undefined)
-        await context.note(TAKES_NO_COIN);
+        await context.note(UNUSED_COIN_NOTE);
       return result;
   }
 }
 
 /** With more processes than this, finding the path for a figure would take too long. */
-const MOST_MARKED = 100;
+const MAX_MARKED = 100;
 
 /** What the report or figure adds to the outcome. */
 function detailsOf(
@@ -220,7 +220,7 @@ function detailsOf(
   { inputs }: Execution,
 ): Pick<ReplaySetting, 'isTraced' | 'explain' | 'first'> {
   const { trace, why } = options;
-  const isMarked = isDrawn(options) && inputs.length <= MOST_MARKED;
+  const isMarked = isDrawn(options) && inputs.length <= MAX_MARKED;
   return { isTraced: trace ?? isMarked, explain: why ?? isMarked, first: firstInCauses(options) };
 }
 
@@ -233,7 +233,7 @@ async function readExecution(context: Context, argument: string, options: RunOpt
   const [text, source] =
     argument === '-' ? [await readLine(context, argument), STDIN] : [argument, 'the execution'];
   return parseArgument(
-    spelledOut([text], options)[0]!,
+    expandExecutionNames([text], options)[0]!,
     source,
     options.first,
     isByzantine(options),

@@ -48,7 +48,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Print the schema for assignments', 'schema assignment'],
 ];
 
-export const declare: Declare = (command, _, answering) => {
+export const declare: Declare = (command, _, toAction) => {
   withExamples(command, EXAMPLES)
     .description('Prints the JSON Schema (2020-12) of a file format.')
     .addArgument(
@@ -57,5 +57,5 @@ export const declare: Declare = (command, _, answering) => {
       ),
     )
     .addHelpText('after', HELP)
-    .action(answering((format) => ({ outcome: 'holds', document: jsonDocument(SCHEMAS[format]) })));
+    .action(toAction((format) => ({ outcome: 'holds', document: jsonDocument(SCHEMAS[format]) })));
 };

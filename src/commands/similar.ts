@@ -3,7 +3,7 @@ import type { ProcessComparison } from '../kernel/chain/standing.js';
 import { writtenModel } from '../lower-bound/chain/variant.js';
 import type { ProblemChoice } from '../lower-bound/problem/problem.js';
 import type { Answer } from '../report/answer.js';
-import { renderStandings, similarityWords } from '../report/chain/similarity.js';
+import { renderComparisons, similarityText } from '../report/chain/similarity.js';
 import { count } from '../text/count.js';
 import { visible } from '../text/escape.js';
 import { CommandError } from './framework/command-error.js';
@@ -12,7 +12,7 @@ import type { Declare } from './framework/question.js';
 import { executionArgument, parseArgument } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
-import { spelledOut } from './options/named-execution.js';
+import { expandExecutionNames } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { jsonOption } from './options/output.js';
 import { assertHasChains, withChosenProblem, withProblemChoice } from './options/problem.js';
@@ -28,8 +28,8 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Compare a send omission with a receive omission', "similar '0000 p0!1-p3' '0000 p3?1-p0'"],
 ];
 
-export const declare: Declare = (command, _, answering) => {
-  const ofExecutions = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, _, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Compares two executions. Shows which processes have the same view in both, which are ' +
         'faulty, and where the other views first differ.',
@@ -39,17 +39,19 @@ export const declare: Declare = (command, _, answering) => {
       'inputs and failures, such as "0000 p0@1-p3" (p0 crashes in round 1, reaching all but p3)',
     )
     .argument('<execution>', 'the execution to compare it with');
-  withProblemChoice(withExecutionModel(ofExecutions))
+  withProblemChoice(withExecutionModel(baseCommand))
     .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
     .action(
-      answering((first, second, options) => similar(spelledOut([first, second], options), options)),
+      toAction((first, second, options) =>
+        similar(expandExecutionNames([first, second], options), options),
+      ),
     );
 };
 
 /** Longer executions are abbreviated instead of being quoted as typed. */
-const LONGEST_QUOTED = 320;
+const MAX_QUOTED_LENGTH = 320;
 
 interface SimilarOptions extends ExecutionModelOptions, ProblemChoice {
   readonly first?: number | undefined;
@@ -69,33 +71,34 @@ function similar([one = '', other = '']: readonly string[], given: SimilarOption
     execution: second,
     model: { n },
   } = executionArgument(other, source, options);
-  if (n !== model.n) throw otherSize(model.n, n, source);
+  if (n !== model.n) throw sizeMismatchError(model.n, n, source);
   const result = similarity(model, first, second);
   if (result.kind === 'invalid') throw new Error(`an execution was accepted: ${result.fault.code}`);
   const { witnesses, standings: processes } = result;
-  const typed = one.length + other.length <= LONGEST_QUOTED ? [one, other].map(visible) : undefined;
+  const typed =
+    one.length + other.length <= MAX_QUOTED_LENGTH ? [one, other].map(visible) : undefined;
   const isSimilar = witnesses.length > 0;
   return {
     outcome: isSimilar ? 'holds' : 'fails',
     text: ({ style }) =>
-      `${similarityWords(model, result, style, options.first, [first, second])}\n\n` +
-      renderStandings(first, second, processes, style, options.first, typed),
+      `${similarityText(model, result, style, options.first, [first, second])}\n\n` +
+      renderComparisons(first, second, processes, style, options.first, typed),
     data: {
       similar: isSimilar,
       model: writtenModel(model),
       witnesses,
-      processes: processes.map(withParting),
+      processes: processes.map(withLegacyFields),
     },
   };
 }
 
 /** `difference` was called `parting` in the first release. */
-function withParting(standing: ProcessComparison): object {
-  const { difference, witness, ...rest } = standing;
+function withLegacyFields(comparison: ProcessComparison): object {
+  const { difference, witness, ...rest } = comparison;
   return { ...rest, difference, parting: difference, witness };
 }
 
-function otherSize(first: number, second: number, source: string): CommandError {
+function sizeMismatchError(first: number, second: number, source: string): CommandError {
   const message = `this execution has ${count(second, 'process')}, but the first has ${first}`;
   const at = { line: 1, column: 1 };
   return new CommandError({ code: 'execution.inputs-length', at, message }, source);

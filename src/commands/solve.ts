@@ -22,9 +22,9 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
-import { wholeNumber } from './options/number.js';
+import { parseWholeNumber } from './options/number.js';
 import { formatOption, jsonOption } from './options/output.js';
-import { refuseProblem, withChosenProblem, withProblemChoice } from './options/problem.js';
+import { rejectProblem, withChosenProblem, withProblemChoice } from './options/problem.js';
 import { assertWritable, type EvidenceFiles, withEvidence } from './solve/evidence-files.js';
 
 const HELP = `
@@ -40,8 +40,8 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Save both halves of the answer', 'solve -n 3 -f 1 --chain lower.chain --algorithm upper.mjs'],
 ];
 
-export const declare: Declare = (command, context, answering) => {
-  const ofModel = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .description(
       'Finds the number of rounds that an agreement problem needs: a chain shows that fewer are ' +
         'impossible, and an algorithm shows that they are enough.',
@@ -50,7 +50,7 @@ export const declare: Declare = (command, context, answering) => {
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption('only ask whether this many rounds are enough'))
     .addOption(algorithmFailuresOption());
-  withProblemChoice(ofModel, 'The default is proposed, or unanimous with Byzantine failures')
+  withProblemChoice(baseCommand, 'The default is proposed, or unanimous with Byzantine failures')
     .addOption(
       new Option(
         '--early',
@@ -64,12 +64,12 @@ export const declare: Declare = (command, context, answering) => {
     .option(
       '--limit <count>',
       'maximum number of executions in one search',
-      wholeNumber,
+      parseWholeNumber,
       DEFAULT_SEARCH_LIMIT,
     )
     .addOption(jsonOption())
     .addHelpText('after', HELP)
-    .action(answering((options) => answer(context, options)));
+    .action(toAction((options) => answer(context, options)));
 };
 
 interface SolveOptions extends AlgorithmModelOptions, ProblemChoice, EvidenceFiles {
@@ -88,18 +88,18 @@ async function answer(context: Context, options: SolveOptions): Promise<Reply> {
     return withEvidence(context, boundsAnswer(model, bounds, rounds), bounds, options);
   const found = await perform(context, TASK, earliestDeadlines(model, limit));
   const { rows, together } = found;
-  const halves = {
+  const evidence = {
     impossible: rows.at(-1)?.impossible,
     possible: together?.kind === 'possible' ? together : undefined,
   };
-  return withEvidence(context, earliestAnswer(model, found), halves, options);
+  return withEvidence(context, earliestAnswer(model, found), evidence, options);
 }
 
 /** @throws CommandError */
 function modelFor(options: SolveOptions): Model {
   const model = algorithmModelOf(options);
   const { validity = adversaryOf(model).defaults.validity, uniform, deadline, early } = options;
-  if (isByzantine(model)) refuseProblem({ uniform, deadline }, '--failures byzantine');
+  if (isByzantine(model)) rejectProblem({ uniform, deadline }, '--failures byzantine');
   if (early && (isByzantine(model) || !failuresOf(model).blamesProcesses))
     throw usageError(`--early cannot be used with --failures ${options.failures}`);
   if (model.f === model.n && failuresOf(model).blamesProcesses)

@@ -4,14 +4,14 @@ import { sourceOf } from '../isolation/load/reference.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { settingOf } from '../refute/algorithm/setting.js';
-import { MOST_CONFIGURATIONS, type Valences } from '../refute/valence/valence.js';
+import { MAX_CONFIGURATIONS, type Valences } from '../refute/valence/valence.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { runCommand } from '../report/refute/again.js';
 import { valenceAnswer } from '../report/valence/answer.js';
 import { valenceTree } from '../report/valence/picture.js';
 import { groupedCount } from '../text/count.js';
 import { isDrawn, reportForm } from './algorithm/figure.js';
-import { performIsolated, refusedAlgorithm, refusedSetting } from './algorithm/judgement.js';
+import { algorithmError, performIsolated, settingError } from './algorithm/judgement.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
@@ -22,7 +22,7 @@ import {
   type LimitOptions,
   referenceOf,
   settingFrom,
-  TAKES_NO_COIN,
+  UNUSED_COIN_NOTE,
   withLanguages,
   withLimits,
 } from './options/algorithm.js';
@@ -35,8 +35,8 @@ import {
   roundsOption,
   valuesOption,
 } from './options/model.js';
-import { spelledOut } from './options/named-execution.js';
-import { wholeNumber } from './options/number.js';
+import { expandExecutionNames } from './options/named-execution.js';
+import { parseWholeNumber } from './options/number.js';
 import { withPicture } from './options/picture.js';
 import { reporterOption } from './reporters/report.js';
 
@@ -56,8 +56,8 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Draw the tree of configurations', 'valence floodset -n 4 -f 2 -o tree.svg'],
 ];
 
-export const declare: Declare = (command, context, answering) => {
-  const ofAlgorithm = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .description(
       "Shows which of an algorithm's configurations are bivalent, meaning that correct processes " +
         'can still decide either value, and how long the adversary can keep them bivalent. If ' +
@@ -75,14 +75,14 @@ export const declare: Declare = (command, context, answering) => {
     .option(
       '--limit <count>',
       'maximum number of configurations',
-      wholeNumber,
-      MOST_CONFIGURATIONS,
+      parseWholeNumber,
+      MAX_CONFIGURATIONS,
     );
-  withPicture(withLimits(withLanguages(ofAlgorithm)), PICTURE_FORMATS)
+  withPicture(withLimits(withLanguages(baseCommand)), PICTURE_FORMATS)
     .addOption(reporterOption())
     .addHelpText('after', HELP)
     .action(
-      answering(async (one, two, options): Promise<Reply> => {
+      toAction(async (one, two, options): Promise<Reply> => {
         const { reporter } = options;
         const asked = { ...options, output: options.output === '-' ? undefined : options.output };
         const hasFigure = isDrawn(asked);
@@ -91,9 +91,13 @@ export const declare: Declare = (command, context, answering) => {
         const reference = referenceOf(name, options);
         const valences = await valencesOf(context, reference, text, options);
         const setting = settingOf(settingFrom(options), valences);
-        const again = (execution: Execution) =>
+        const reproduceCommand = (execution: Execution) =>
           runCommand(reference, { execution, setting }, context.shell, options);
-        const answer = valenceAnswer(valences, sourceOf(reference, context.files.directory), again);
+        const answer = valenceAnswer(
+          valences,
+          sourceOf(reference, context.files.directory),
+          reproduceCommand,
+        );
         const drawn: Reply = {
           outcome: answer.outcome,
           picture: () => valenceTree(valences),
@@ -124,7 +128,7 @@ async function valencesOf(
       'valence does not support Byzantine failures',
       'use --failures send-omission, or "sameview refute" to test the algorithm',
     );
-  const [notation] = text === undefined ? [] : spelledOut([text], options);
+  const [notation] = text === undefined ? [] : expandExecutionNames([text], options);
   const given = notation === undefined ? undefined : parseArgument(notation, 'the execution');
   const execution = given?.execution;
   const n = options.processes ?? execution?.inputs.length;
@@ -137,11 +141,11 @@ async function valencesOf(
   );
   switch (result.kind) {
     case 'no-model':
-      throw refusedSetting(result, request);
+      throw settingError(result, request);
     case 'no-execution':
       throw given!.errorAt(result.fault, result.model);
     case 'faulty':
-      throw refusedAlgorithm(context, reference, result, options);
+      throw algorithmError(context, reference, result, options);
     case 'no-valences': {
       const message = `the algorithm has more than ${groupedCount(limit, 'configuration')}`;
       const hint = 'use fewer processes, failures or rounds, or raise --limit';
@@ -149,7 +153,7 @@ async function valencesOf(
       throw new CommandError(diagnostic, sourceOf(reference, directory));
     }
     default:
-      if (coin !== undefined && result.coin === undefined) await context.note(TAKES_NO_COIN);
+      if (coin !== undefined && result.coin === undefined) await context.note(UNUSED_COIN_NOTE);
       return result;
   }
 }

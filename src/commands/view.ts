@@ -17,7 +17,7 @@ import type { Declare } from './framework/question.js';
 import { executionArgument, parseArgument } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';
-import { spelledOut } from './options/named-execution.js';
+import { expandExecutionNames } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { processNumber } from './options/number.js';
 import { jsonOption } from './options/output.js';
@@ -32,19 +32,23 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Show the views in an execution with omissions', "view '0110 p0!1-p3 p2?1-p1'"],
 ];
 
-export const declare: Declare = (command, context, answering) => {
-  const ofExecution = withExamples(command, EXAMPLES)
+export const declare: Declare = (command, context, toAction) => {
+  const baseCommand = withExamples(command, EXAMPLES)
     .description(
       "Shows each process's view, round by round: which messages it receives, which it misses, " +
         'and which inputs it knows.',
     )
     .argument('<execution>', 'inputs and failures, such as "0000 p0@1-p3"');
-  withExecutionModel(ofExecution)
+  withExecutionModel(baseCommand)
     .option('-p, --process <process>', 'show only this process, such as p2', processNumber)
     .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
-    .action(answering((text, options) => view(context, spelledOut([text], options)[0]!, options)));
+    .action(
+      toAction((text, options) =>
+        view(context, expandExecutionNames([text], options)[0]!, options),
+      ),
+    );
 };
 
 interface ViewOptions extends ExecutionModelOptions {
@@ -64,13 +68,13 @@ async function view(context: Context, text: string, options: ViewOptions): Promi
   assertReadable(model, processes.length);
   const measuring = { doing: 'computed', unit: 'rounds', total: model.rounds };
   const known = await perform(context, measuring, knownInputs(model, execution));
-  const views = () => lazily(processes, (p) => processView(model, execution, known, p));
+  const views = () => mapLazily(processes, (p) => processView(model, execution, known, p));
   const task = { doing: 'written', unit: 'processes', total: processes.length };
   const words = (view: ProcessView): string =>
     (view.process > processes[0]! ? '\n' : '') + renderProcessView(view, first);
   return {
     outcome: 'holds',
-    text: () => ({ task, pieces: lazily(views(), words) }),
+    text: () => ({ task, pieces: mapLazily(views(), words) }),
     documents: {
       json: () => ({
         task,
@@ -81,22 +85,24 @@ async function view(context: Context, text: string, options: ViewOptions): Promi
 }
 
 /** Maximum number of process names in the output: two rounds with a thousand processes. */
-const MOST_NAMES = 4_000_000;
+const MAX_NAMES = 4_000_000;
 
 /** In every round, a view lists the processes that were heard, missed and known about. */
 function assertReadable({ n, rounds }: Model, processes: number): void {
   const names = 2 * n * rounds * processes;
-  const most = grouped(MOST_NAMES);
-  if (names > MOST_NAMES)
+  const limitText = grouped(MAX_NAMES);
+  if (names > MAX_NAMES)
     throw new CommandError({
       code: 'view.too-large',
       at: undefined,
-      message: `the views would list ${groupedCount(names, 'process name')}; the limit is ${most}`,
+      message:
+        `the views would list ${groupedCount(names, 'process name')}; ` +
+        `the limit is ${limitText}`,
       hint: 'use --process p0 to show a single view',
     });
 }
 
 /** Maps items on demand, because the results may not fit into memory together. */
-function* lazily<T, R>(items: Iterable<T>, result: (item: T) => R): Generator<R> {
+function* mapLazily<T, R>(items: Iterable<T>, result: (item: T) => R): Generator<R> {
   for (const item of items) yield result(item);
 }

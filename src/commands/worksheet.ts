@@ -25,9 +25,9 @@ import {
   valueNamesOption,
 } from './options/naming.js';
 import { formatOf, formatOption, outputOption } from './options/output.js';
-import { anySeed, seedOption } from './options/random.js';
+import { randomSeed, seedOption } from './options/random.js';
 import { type SheetChoice, sheetOptions, sheetsFor } from './options/sheet.js';
-import { documentOf, ENDINGS, FORMATS, type SheetFormat } from './worksheet/document.js';
+import { documentOf, EXTENSIONS, FORMATS, type SheetFormat } from './worksheet/document.js';
 import { recordedRoster, recordOf } from './worksheet/record.js';
 
 const HELP = `
@@ -45,7 +45,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Choose other subjects', 'worksheet --exercises recovery,paxos --difficulty hard'],
 ];
 
-export const declare: Declare = (command, context, answering) => {
+export const declare: Declare = (command, context, toAction) => {
   withExamples(command, EXAMPLES).description(
     'Creates a worksheet or its solution, with exercises on chains, views, valence, ' +
       'rollback-recovery and Multi-Paxos. Use "sameview grade" to grade the answers.',
@@ -53,12 +53,12 @@ export const declare: Declare = (command, context, answering) => {
   for (const option of OPTIONS()) command.addOption(option);
   command
     .addHelpText('after', HELP)
-    .action(answering((given) => written(context, given as WorksheetOptions)));
+    .action(toAction((given) => writeWorksheets(context, given as WorksheetOptions)));
 };
 
-async function written(context: Context, options: WorksheetOptions): Promise<Reply> {
+async function writeWorksheets(context: Context, options: WorksheetOptions): Promise<Reply> {
   const { files } = context;
-  const { output, split, seed = anySeed() } = options;
+  const { output, split, seed = randomSeed() } = options;
   const [format, style] = [formatOf(FORMATS, options), styleOf(options)];
   assertFitsPaper(options);
   if (output !== '-') await files.assertWritable(output);
@@ -72,7 +72,7 @@ async function written(context: Context, options: WorksheetOptions): Promise<Rep
     const students =
       roster?.students ??
       sheets.map((_, i) => ({ name: `variant-${i + 1}`, participant: undefined }));
-    const names = fileNames(students, options.solution ? 'solution' : 'sheet', ENDINGS[format]);
+    const names = fileNames(students, options.solution ? 'solution' : 'sheet', EXTENSIONS[format]);
     const paths = await pathsIn(files, split, names);
     if (output === '-') replies.pop();
     for (const [i, path] of paths.entries())
@@ -153,13 +153,13 @@ function styleOf(options: WorksheetOptions): SheetStyle {
 }
 
 /** Larger executions are illegible on paper. */
-const [MOST_PROCESSES, MOST_ROUNDS] = [8, 6];
+const [MAX_PROCESSES, MAX_ROUNDS] = [8, 6];
 
 function assertFitsPaper(options: WorksheetOptions): void {
   const model = modelOf(options);
-  if (model.n > MOST_PROCESSES || model.rounds > MOST_ROUNDS)
+  if (model.n > MAX_PROCESSES || model.rounds > MAX_ROUNDS)
     throw usageError(
       'these executions are too large to print',
-      `use at most -n ${MOST_PROCESSES} and -r ${MOST_ROUNDS}`,
+      `use at most -n ${MAX_PROCESSES} and -r ${MAX_ROUNDS}`,
     );
 }

@@ -46,39 +46,39 @@ import { repeat, runToEnd, type Work } from '../work.js';
 /** Looks for an execution in which `algorithm` breaks consensus. See {@link refuting.refute}. */
 export function refute(
   algorithm: Algorithm,
-  request: EarlierRequest,
+  request: LegacyRequest,
   recorder?: Recorder,
 ): Refutation {
-  return refuting.refute(algorithm, todaysRequest(request), recorder);
+  return refuting.refute(algorithm, upgradeRequest(request), recorder);
 }
 
 /** The proof was called the chain, and properties belonged to the method. */
-type EarlierMethod = (
+type LegacyMethod = (
   | Exclude<Method, { kind: 'proof' }>
   | { readonly kind: 'proof' | 'chain'; readonly samples?: number }
 ) &
   Pick<Request, 'properties'>;
 
-type EarlierRequest = Omit<Request, 'method'> & { readonly method?: EarlierMethod };
+type LegacyRequest = Omit<Request, 'method'> & { readonly method?: LegacyMethod };
 
 export type {
-  /** @deprecated Use Method from sameview/refute. */ EarlierMethod as Method,
-  /** @deprecated Use Request from sameview/refute. */ EarlierRequest as Request,
+  /** @deprecated Use Method from sameview/refute. */ LegacyMethod as Method,
+  /** @deprecated Use Request from sameview/refute. */ LegacyRequest as Request,
 };
 
-function todaysRequest({ method, ...request }: EarlierRequest): Request {
+function upgradeRequest({ method, ...request }: LegacyRequest): Request {
   if (method === undefined) return request;
   const { properties = request.properties, ...rest } = method;
-  const today = rest.kind === 'chain' ? { ...rest, kind: 'proof' as const } : rest;
-  return { ...request, properties, method: today as Method };
+  const upgraded = rest.kind === 'chain' ? { ...rest, kind: 'proof' as const } : rest;
+  return { ...request, properties, method: upgraded as Method };
 }
 
 /** `progress` was told how many executions were begun. */
-type EarlierLimits = Omit<Limits, 'progress'> & { readonly progress?: (runs: number) => void };
+type LegacyLimits = Omit<Limits, 'progress'> & { readonly progress?: (runs: number) => void };
 
-export type { /** @deprecated Use Limits from sameview/refute. */ EarlierLimits as Limits };
+export type { /** @deprecated Use Limits from sameview/refute. */ LegacyLimits as Limits };
 
-function todaysLimits({ progress, ...limits }: EarlierLimits): Limits {
+function upgradeLimits({ progress, ...limits }: LegacyLimits): Limits {
   return progress ? { ...limits, progress: ({ executions }) => progress(executions) } : limits;
 }
 
@@ -86,11 +86,11 @@ function todaysLimits({ progress, ...limits }: EarlierLimits): Limits {
 export async function refuteIsolated(
   reference: string,
   directory: string,
-  request: EarlierRequest,
-  limits: EarlierLimits,
+  request: LegacyRequest,
+  limits: LegacyLimits,
 ): Promise<Refutation> {
   const { refuteIsolated: judge } = await import('../isolation/isolate.js');
-  return judge(reference, directory, todaysRequest(request), todaysLimits(limits));
+  return judge(reference, directory, upgradeRequest(request), upgradeLimits(limits));
 }
 
 /** @deprecated Moved to sameview/refute. */
@@ -98,10 +98,10 @@ export async function replayIsolated(
   reference: string,
   directory: string,
   setting: ReplaySetting & { readonly execution: Execution },
-  limits: EarlierLimits,
+  limits: LegacyLimits,
 ): Promise<Replay> {
   const { replayIsolated: run } = await import('../isolation/isolate.js');
-  return run(reference, directory, setting, todaysLimits(limits));
+  return run(reference, directory, setting, upgradeLimits(limits));
 }
 
 /** @deprecated Moved to sameview/refute. */
@@ -113,18 +113,18 @@ export function similarity(...args: Parameters<typeof similarities.similarity>) 
   const found = similarities.similarity(...args);
   if (found.kind === 'invalid') return found;
   const standings = found.standings.map(
-    (it): EarlierStanding => ({ ...it, parting: it.difference }),
+    (it): LegacyStanding => ({ ...it, parting: it.difference }),
   );
   return { ...found, standings };
 }
 
-interface EarlierStanding extends ProcessComparison {
+interface LegacyStanding extends ProcessComparison {
   /** @deprecated Use `difference`. */
   readonly parting: ProcessComparison['difference'];
 }
 
 export type {
-  /** @deprecated Use ProcessComparison from sameview/kernel. */ EarlierStanding as Standing,
+  /** @deprecated Use ProcessComparison from sameview/kernel. */ LegacyStanding as Standing,
 };
 
 /** @deprecated Moved to sameview/chain, for a proof that was accepted. */
@@ -189,7 +189,7 @@ export function checkTrace(
 type Pause = (done: number) => Promise<void>;
 
 /** Does all the work, and pauses now and then. */
-async function answerOf<T>(work: Work<T>, pause?: Pause): Promise<T> {
+async function runWithPauses<T>(work: Work<T>, pause?: Pause): Promise<T> {
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;
@@ -197,32 +197,32 @@ async function answerOf<T>(work: Work<T>, pause?: Pause): Promise<T> {
   }
 }
 
-type EarlierExploreOptions = exploring.ExploreOptions & {
+type LegacyExploreOptions = exploring.ExploreOptions & {
   /** Is awaited now and then, with the number of states so far. */
   readonly pause?: (states: number) => Promise<void>;
 };
 
 export type {
   /** @deprecated Use ExploreOptions from sameview/replication. */
-  EarlierExploreOptions as ExploreOptions,
+  LegacyExploreOptions as ExploreOptions,
 };
 
 /** @deprecated Moved to sameview/replication, as a generator; `places` are `localStates`. */
-export async function explore(instance: Instance, options: EarlierExploreOptions) {
-  const exploration = await answerOf(exploring.explore(instance, options), options.pause);
+export async function explore(instance: Instance, options: LegacyExploreOptions) {
+  const exploration = await runWithPauses(exploring.explore(instance, options), options.pause);
   return { ...exploration, places: exploration.localStates };
 }
 
 /** @deprecated Moved to sameview/replication, as a generator. */
-export const stableLeader = (instance: Instance, options: EarlierExploreOptions) =>
-  answerOf(leading.stableLeader(instance, options), options.pause);
+export const stableLeader = (instance: Instance, options: LegacyExploreOptions) =>
+  runWithPauses(leading.stableLeader(instance, options), options.pause);
 
 /** @deprecated Moved to sameview/replication, as a generator. */
 export const duel = (...args: Parameters<typeof duels.duel>) => runToEnd(duels.duel(...args));
 
 /** @deprecated Moved to sameview/recovery, as a generator. */
 export const compare = (options: comparing.ComparisonOptions, pause?: () => Promise<void>) =>
-  answerOf(comparing.compare(options), pause);
+  runWithPauses(comparing.compare(options), pause);
 
 /** @deprecated Use ContestOptions from sameview/replication. */
 export type BackoffOptions = Omit<contests.ContestOptions, 'backOff'> & {
@@ -266,14 +266,14 @@ export function workload(options: workloads.WorkloadOptions) {
 /** @deprecated The log's layout is now detected automatically. */
 export const DEFAULT_PARSER = /(?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})/;
 
-type EarlierExploration = Awaited<ReturnType<typeof explore>>;
-type EarlierScheduled = ReturnType<typeof randomSchedule>;
-type EarlierStep = ReturnType<typeof step>;
-type EarlierWorkload = ReturnType<typeof workload>;
+type LegacyExploration = Awaited<ReturnType<typeof explore>>;
+type LegacyScheduled = ReturnType<typeof randomSchedule>;
+type LegacyStep = ReturnType<typeof step>;
+type LegacyWorkload = ReturnType<typeof workload>;
 
 export type {
-  /** @deprecated Use Exploration from sameview/replication. */ EarlierExploration as Exploration,
-  /** @deprecated Use Scheduled from sameview/replication. */ EarlierScheduled as Scheduled,
-  /** @deprecated Use ServerStep from sameview/replication. */ EarlierStep as ServerStep,
-  /** @deprecated Use Workload from sameview/recovery. */ EarlierWorkload as Workload,
+  /** @deprecated Use Exploration from sameview/replication. */ LegacyExploration as Exploration,
+  /** @deprecated Use Scheduled from sameview/replication. */ LegacyScheduled as Scheduled,
+  /** @deprecated Use ServerStep from sameview/replication. */ LegacyStep as ServerStep,
+  /** @deprecated Use Workload from sameview/recovery. */ LegacyWorkload as Workload,
 };

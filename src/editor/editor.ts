@@ -12,7 +12,7 @@ import { tags } from '@lezer/highlight';
 import { indentedWrapping } from './wrapping.js';
 
 /** An error to mark in the text. Lines and columns count from 1. */
-export interface Remark {
+export interface ErrorMark {
   readonly line: number;
   readonly column: number;
   readonly message: string;
@@ -109,14 +109,14 @@ export class Editor {
   }
 
   /** Replaces all error marks. */
-  mark(remarks: readonly Remark[]): void {
+  mark(remarks: readonly ErrorMark[]): void {
     const { doc } = this.#view.state;
     const marks = remarks.map((it): Mark => ({ ...rangeOf(doc, it), severity: 'error', ...it }));
     this.#view.dispatch(setDiagnostics(this.#view.state, marks));
   }
 
   /** Moves the cursor to a remark and scrolls it into view. */
-  goTo(remark: Remark): void {
+  goTo(remark: ErrorMark): void {
     const { from } = rangeOf(this.#view.state.doc, remark);
     this.#view.dispatch({ selection: { anchor: from }, scrollIntoView: true });
     this.#view.focus();
@@ -147,7 +147,7 @@ function undoKeys(undoHistory: UndoHistory): Extension {
 }
 
 /** The range of the word at a position or, at the end of a line, of the preceding character. */
-function rangeOf(doc: Text, { line, column }: Remark): { from: number; to: number } {
+function rangeOf(doc: Text, { line, column }: ErrorMark): { from: number; to: number } {
   const { from, text } = doc.line(Math.min(Math.max(line, 1), doc.lines));
   const start = Math.min(column - 1, text.length);
   const [word = ''] = /^\S+/.exec(text.slice(start)) ?? [];
@@ -155,7 +155,7 @@ function rangeOf(doc: Text, { line, column }: Remark): { from: number; to: numbe
   return { from: from + start, to: from + start + word.length };
 }
 
-const words = HighlightStyle.define([
+const highlighting = HighlightStyle.define([
   { tag: tags.comment, color: 'var(--dim)', fontStyle: 'italic' },
   { tag: [tags.keyword, tags.operatorKeyword], color: 'var(--accent)', fontWeight: '600' },
   { tag: [tags.typeName, tags.labelName], color: 'var(--accent)' },
@@ -184,4 +184,4 @@ const theme = EditorView.theme({
   '.cm-diagnostic': { fontFamily: 'var(--sans)', padding: '0.4rem 0.6rem' },
 });
 
-const appearance: Extension = [theme, syntaxHighlighting(words)];
+const appearance: Extension = [theme, syntaxHighlighting(highlighting)];

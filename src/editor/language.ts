@@ -3,7 +3,7 @@ import type { Extension } from '@codemirror/state';
 import { FAILURE_SIGN } from '../lower-bound/failures/omissions.js';
 
 /** The token patterns for sameview's text formats, tried in order. */
-const WORDS: readonly (readonly [RegExp, string])[] = [
+const TOKENS: readonly (readonly [RegExp, string])[] = [
   [/^#.*/, 'comment'],
   [/^"(?:[^"\\]|\\.)*"?/, 'string'],
   [/^sameview\/\w+/, 'keyword'],
@@ -14,10 +14,10 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   [/^[\p{L}\w]+/u, 'name'],
 ];
 
-const ours = StreamLanguage.define({
+const sameviewLanguage = StreamLanguage.define({
   name: 'sameview',
   token(stream) {
-    for (const [word, kind] of WORDS) if (stream.match(word)) return kind;
+    for (const [word, kind] of TOKENS) if (stream.match(word)) return kind;
     stream.next();
     return null;
   },
@@ -26,5 +26,5 @@ const ours = StreamLanguage.define({
 
 /** Returns syntax highlighting for sameview's formats. Other files, such as logs, get none. */
 export function languageOf(name: string): Extension {
-  return /\.(?:chain|proof|run|simplices|windows|json)$/.test(name) ? ours : [];
+  return /\.(?:chain|proof|run|simplices|windows|json)$/.test(name) ? sameviewLanguage : [];
 }

@@ -2,7 +2,7 @@ import { type EditorState, type Extension, type Range, StateField } from '@codem
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
 
 /** How much further a continued line is indented than its beginning, in characters. */
-const HANG = 2;
+const HANGING_INDENT = 2;
 
 /** Longer texts are logs, which have no indentation to protect. */
 const MAX_LINES = 5000;
@@ -21,7 +21,7 @@ function indents({ doc }: EditorState): DecorationSet {
   const lines: Range<Decoration>[] = [];
   for (let number = 1; number <= Math.min(doc.lines, MAX_LINES); number++) {
     const { from, text } = doc.line(number);
-    const width = /^ */.exec(text)![0].length + HANG;
+    const width = /^ */.exec(text)![0].length + HANGING_INDENT;
     const style = `padding-left: calc(6px + ${width}ch); text-indent: -${width}ch`;
     lines.push(Decoration.line({ attributes: { style } }).range(from));
   }

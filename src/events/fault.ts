@@ -55,7 +55,7 @@ class RunCheck {
   fault(): RunFault | undefined {
     const { events, messages } = this.run;
     return (
-      firstFound(messages, (it, message) => this.#endsFault(it, message)) ??
+      firstFound(messages, (it, message) => this.#endpointsFault(it, message)) ??
       this.#eachEvent((event, at) => orderFault(event, at, events) ?? this.#sendFault(event, at)) ??
       this.#eachEvent((event, at) => this.#receiveFault(event, at)) ??
       firstFound(messages, (_, message) => this.#unsentFault(message)) ??
@@ -63,13 +63,13 @@ class RunCheck {
     );
   }
 
-  #eachEvent(judge: (event: Event, at: EventPosition) => RunFault | undefined) {
+  #eachEvent(check: (event: Event, at: EventPosition) => RunFault | undefined) {
     return firstFound(this.run.events, (log, process) =>
-      firstFound(log, (event, index) => judge(event, { process, index })),
+      firstFound(log, (event, index) => check(event, { process, index })),
     );
   }
 
-  #endsFault({ from, to }: Message, message: number): RunFault | undefined {
+  #endpointsFault({ from, to }: Message, message: number): RunFault | undefined {
     const n = this.run.events.length;
     if (from >= n || to >= n) return { code: 'run.process-range', at: 'message', message };
     return from === to ? { code: 'run.to-itself', at: 'message', message } : undefined;

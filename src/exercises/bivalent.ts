@@ -13,7 +13,7 @@ import type { SheetTexts } from './texts/en.js';
  */
 
 /** Maximum n, because the exercise goes through all 2^n inputs. */
-export const MOST_BIVALENT_PROCESSES = 8;
+export const MAX_BIVALENT_PROCESSES = 8;
 
 /** The inputs that a process knows, by process. It knows at least its own. */
 type KnownInputs = readonly (Value | undefined)[];
@@ -66,7 +66,7 @@ export const bivalent: MakeExercise = (source) => {
     return { inputs: inputs.join(''), value, silent, valence };
   });
   const groups = [...groupBy(all, (it) => it.valence).values()];
-  const asked = fromEachGroup(groups, sizeFor(difficulty, [4, 6, 8]), random).sort((a, b) =>
+  const asked = sampleFromGroups(groups, sizeFor(difficulty, [4, 6, 8]), random).sort((a, b) =>
     a.inputs < b.inputs ? -1 : 1,
   );
   const questions = asked.map(
@@ -104,8 +104,8 @@ function preferring(known: KnownInputs, value: Value): Value {
 
 /** Undefined on a tie. */
 function majorityOf(known: KnownInputs): Value | undefined {
-  const lead = known.filter((it) => it === 1).length - known.filter((it) => it === 0).length;
-  return lead === 0 ? undefined : Number(lead > 0);
+  const margin = known.filter((it) => it === 1).length - known.filter((it) => it === 0).length;
+  return margin === 0 ? undefined : Number(margin > 0);
 }
 
 /** The first known input in the cyclic order that starts at `process`. */
@@ -113,18 +113,23 @@ function firstFrom(known: KnownInputs, process: number): Value {
   return [...known.slice(process), ...known].find((it) => it !== undefined)!;
 }
 
-/** The sets of up to `most` processes, the smallest first. */
-function setsOfUpTo(most: number, n: number): readonly (readonly number[])[] {
+/** The sets of up to `maxSize` processes, the smallest first. */
+function setsOfUpTo(maxSize: number, n: number): readonly (readonly number[])[] {
   return [...allInputs(n, 2)]
     .map((bits) => [...bits.keys()].filter((p) => bits[p] === 1))
-    .filter((set) => set.length <= most)
+    .filter((set) => set.length <= maxSize)
     .sort((a, b) => a.length - b.length);
 }
 
 /** Takes one item from each group and the rest from random groups, so small groups show up too. */
-function fromEachGroup<T>(groups: readonly (readonly T[])[], count: number, random: Random): T[] {
-  const piles = groups.map((it) => [...random.shuffled(it)]);
-  const taken = piles.map((it) => it.pop()!);
-  while (taken.length < count) taken.push(random.pick(piles.filter((it) => it.length > 0))!.pop()!);
+function sampleFromGroups<T>(
+  groups: readonly (readonly T[])[],
+  count: number,
+  random: Random,
+): T[] {
+  const shuffledGroups = groups.map((it) => [...random.shuffled(it)]);
+  const taken = shuffledGroups.map((it) => it.pop()!);
+  while (taken.length < count)
+    taken.push(random.pick(shuffledGroups.filter((it) => it.length > 0))!.pop()!);
   return taken;
 }

@@ -18,7 +18,7 @@ const RULES = [
 ] as const satisfies readonly BreakableRule[];
 
 /** Breaking any of these rules leads to a violation well within this limit. */
-const MOST_STATES = 1_000_000;
+const MAX_STATES = 1_000_000;
 
 /** Shows a run that ends in a violation, and asks which rule is broken. */
 export const brokenRule: MakeExercise = ({ random, difficulty, texts }) => {
@@ -42,7 +42,7 @@ const RUNS = new Map(RULES.map((rule) => [rule, once(() => violatingRun(rule))])
 
 function violatingRun(broken: BreakableRule) {
   const exploration = runToEnd(
-    explore(usualInstance(broken), { limit: MOST_STATES, symmetry: true }),
+    explore(usualInstance(broken), { limit: MAX_STATES, symmetry: true }),
   );
   if (!isViolated(exploration)) throw new Error(`${broken} does not lead to a violation`);
   return counterexampleRun(exploration).run;

@@ -13,14 +13,14 @@ import type { ExerciseSource, ExerciseSteps } from './exercise.js';
 import { processChoices, type Question } from './exercise.js';
 
 /** Picks consecutive links from a random position in the chain, and disguises them. */
-export function anyStretch(source: ExerciseSource, links: number): ExerciseSteps {
+export function randomSegment(source: ExerciseSource, links: number): ExerciseSteps {
   const { chain, random, disguise } = source;
   const from = random.belowBig(length(chain.derivation) - BigInt(links) + 1n);
   return disguise(excerpt(chain, from, from + BigInt(links)).steps);
 }
 
 /** Renames an exercise's steps so that the names do not give the answer away. */
-export function renamed(steps: ExerciseSteps): ExerciseSteps {
+export function renameSteps(steps: ExerciseSteps): ExerciseSteps {
   return steps.map((step, i) => ({
     ...step,
     witness: i === 0 ? undefined : step.witness,
@@ -28,7 +28,7 @@ export function renamed(steps: ExerciseSteps): ExerciseSteps {
   }));
 }
 
-export function shown(model: Model, steps: ExerciseSteps): readonly DrawnStep[] {
+export function drawnSteps(model: Model, steps: ExerciseSteps): readonly DrawnStep[] {
   return shownSteps({ model, steps }, 'strip');
 }
 
@@ -38,19 +38,19 @@ export function executionsOf(steps: ExerciseSteps): string {
 }
 
 /** Draws steps for a question. Marking their differences would point to the witnesses. */
-export function unmarked(steps: readonly DrawnStep[]): Picture {
+export function unmarkedSteps(steps: readonly DrawnStep[]): Picture {
   return strip(steps, { marks: false });
 }
 
 /** On the worksheet, each witness is a question mark, and the steps listed in `blank` are empty. */
-export function askedSteps(model: Model, steps: ExerciseSteps, blank: readonly number[] = []) {
+export function questionSteps(model: Model, steps: ExerciseSteps, blank: readonly number[] = []) {
   const asked = (step: DrawnStep, i: number): DrawnStep => ({
     ...step,
     blank: blank.includes(i),
     relation: step.relation && { kind: 'asked' },
   });
   return (isSolved: boolean) =>
-    isSolved ? strip(shown(model, steps)) : unmarked(shown(model, steps).map(asked));
+    isSolved ? strip(drawnSteps(model, steps)) : unmarkedSteps(drawnSteps(model, steps).map(asked));
 }
 
 /** Formats a chain as text. The streaming writer would allocate 64 KiB per chain. */

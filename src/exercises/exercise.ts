@@ -78,7 +78,7 @@ export function sizeFor<T>(difficulty: Difficulty, sizes: readonly [T, T, T]): T
 }
 
 /** True if an answer has several links or lines that can earn credit independently. */
-export function isDivisible({ chain, questions }: Exercise): boolean {
+export function allowsPartialCredit({ chain, questions }: Exercise): boolean {
   return chain ? chain.isDivisible === true : questions.length > 1;
 }
 
@@ -114,7 +114,10 @@ export function listQuestion(
   };
 }
 
-export function isRight({ answers, needsAll }: Question, named: readonly string[]): boolean {
+export function isCorrectAnswer(
+  { answers, needsAll }: Question,
+  named: readonly string[],
+): boolean {
   const isEnough = needsAll ? answers.every((it) => named.includes(it)) : named.length > 0;
   return isEnough && named.every((it) => answers.includes(it));
 }
@@ -133,7 +136,7 @@ export function shiftChoice(choice: string, offset: number): string {
 }
 
 /** The correct answer or answers, in human-readable form. */
-export function answerWords({ answers, needsAll }: Question, texts: SheetTexts, first = 0): string {
+export function answerText({ answers, needsAll }: Question, texts: SheetTexts, first = 0): string {
   return answers.map((it) => choiceWord(it, texts, first)).join(needsAll ? ', ' : ` ${texts.or} `);
 }
 
@@ -141,7 +144,7 @@ export function answerWords({ answers, needsAll }: Question, texts: SheetTexts, 
 export function answersOf(questions: readonly Question[], texts: SheetTexts): string {
   const typed = (it: string) => (/^p\d+$/.test(it) ? it : `\`${choiceWord(it, texts)}\``);
   return questions
-    .map((it) => `${it.text} ${answerWords({ ...it, answers: it.answers.map(typed) }, texts)}.`)
+    .map((it) => `${it.text} ${answerText({ ...it, answers: it.answers.map(typed) }, texts)}.`)
     .join(' ');
 }
 

@@ -1,10 +1,10 @@
 import {
-  anyStretch,
-  askedSteps,
   chainFile,
   executionsOf,
   formWithoutWitnesses,
-  renamed,
+  questionSteps,
+  randomSegment,
+  renameSteps,
   sameEnds,
   witnessQuestion,
 } from './chain-steps.js';
@@ -14,7 +14,7 @@ import { type MakeExercise, sizeFor } from './exercise.js';
 export const fillInWitness: MakeExercise = (source) => {
   const { model, difficulty, texts } = source;
   const links = sizeFor(difficulty, [2, 3, 5]);
-  const steps = renamed(anyStretch(source, links));
+  const steps = renameSteps(randomSegment(source, links));
   const solution = chainFile(model, steps);
   const { title, task, link } = texts.witness;
   const questions = steps
@@ -24,7 +24,7 @@ export const fillInWitness: MakeExercise = (source) => {
     given: executionsOf(steps),
     title,
     task,
-    picture: askedSteps(model, steps),
+    picture: questionSteps(model, steps),
     questions,
     // The figure has a blank for each answer.
     room: 0,

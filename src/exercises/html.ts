@@ -41,7 +41,7 @@ export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle
     '<!doctype html>',
     `<html lang="${all[0]!.texts.language}"><head><meta charset="utf-8">`,
     `<title>${title}</title><style>${STYLE(style.paper)}</style></head><body>`,
-    withOneStyle(all.flatMap((sheet) => sheetLines(sheet, style)).join('\n')),
+    mergeStyleSheets(all.flatMap((sheet) => sheetLines(sheet, style)).join('\n')),
     '</body></html>',
     '',
   ].join('\n');
@@ -51,7 +51,7 @@ export function html(sheets: Worksheet | readonly Worksheet[], style: SheetStyle
  * Merges the diagrams' style sheets, keeping the last copy of each rule. The rules apply to the
  * whole page, so duplicates would take a browser quadratic time.
  */
-function withOneStyle(body: string): string {
+function mergeStyleSheets(body: string): string {
   const rules = new Set<string>();
   const rest = body.replace(/<style>(.*?)<\/style>/gs, (_, style: string) => {
     for (const rule of style.split('\n')) {
@@ -117,10 +117,10 @@ function label(text: string): string {
     .join('');
 }
 
-export function tableText([head = [], ...rows]: SheetPart['table']): string {
+export function tableText([header = [], ...rows]: SheetPart['table']): string {
   const row = (cells: readonly Prose[], tag: string) =>
     `<tr>${cells.map((cell) => `<${tag}>${inline(cell)}</${tag}>`).join('')}</tr>`;
-  return `<table>${row(head, 'th')}${rows.map((cells) => row(cells, 'td')).join('')}</table>`;
+  return `<table>${row(header, 'th')}${rows.map((cells) => row(cells, 'td')).join('')}</table>`;
 }
 
 /** Escapes line by line, because `escapeXml` would make line breaks visible. */

@@ -3,11 +3,11 @@ import { type Chain, Walk } from '../lower-bound/chain/chain.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import { excerpt } from '../lower-bound/chain/excerpt.js';
 import {
-  askedSteps,
   chainFile,
   executionsOf,
   formWithEnds,
-  renamed,
+  questionSteps,
+  renameSteps,
   sameEnds,
 } from './chain-steps.js';
 import { type MakeExercise, sizeFor } from './exercise.js';
@@ -16,40 +16,40 @@ import { type MakeExercise, sizeFor } from './exercise.js';
 export const lastLinks: MakeExercise = (source) => {
   const { chain, random, difficulty, texts, disguise, edition } = source;
   const links = sizeFor(difficulty, [2n, 3n, 4n]);
-  const end = random.pick(quietPlaces(chain).filter((at) => at >= links));
+  const end = random.pick(failureFreePositions(chain).filter((at) => at >= links));
   if (end === undefined) return undefined;
   const { model, steps: found } = excerpt(chain, end - links, end);
   const name = `α^${found.at(-1)!.execution.inputs.filter((input) => input === 1).length}`;
-  const steps = renamed(disguise(found, true)).map((it, i) =>
+  const steps = renameSteps(disguise(found, true)).map((it, i) =>
     i === found.length - 1 ? { ...it, name } : it,
   );
   const blanks = steps.slice(1, -1).map((_, i) => i + 1);
-  const fewest = edition === 1 ? undefined : Number(links);
+  const minLinks = edition === 1 ? undefined : Number(links);
   return {
     given: executionsOf([steps[0]!, steps.at(-1)!]),
     title: texts.continue.title(name),
-    task: texts.continue.task(name, fewest),
-    picture: askedSteps(model, steps, blanks),
+    task: texts.continue.task(name, minLinks),
+    picture: questionSteps(model, steps, blanks),
     questions: [],
     chain: {
       form: formWithEnds(model, steps, blanks.length),
       solution: chainFile(model, steps),
       isDivisible: true,
-      demands: { ...sameEnds(model, steps), links: fewest },
+      demands: { ...sameEnds(model, steps), links: minLinks },
     },
     answer: texts.example,
   };
 };
 
 /** The positions of α^1, α^2 …: each has one more changed input, and no failures. */
-function quietPlaces(chain: Chain): readonly bigint[] {
+function failureFreePositions(chain: Chain): readonly bigint[] {
   const { n } = chain.model;
   const all = length(chain.derivation);
   return Array.from({ length: n }, (_, i) => (all * BigInt(i + 1)) / BigInt(n)).filter((at) =>
-    isQuiet(new Walk(chain, at).current.execution),
+    isFailureFree(new Walk(chain, at).current.execution),
   );
 }
 
-function isQuiet({ crashes, omissions }: Execution): boolean {
+function isFailureFree({ crashes, omissions }: Execution): boolean {
   return crashes.length === 0 && (omissions ?? []).length === 0;
 }

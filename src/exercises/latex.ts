@@ -91,12 +91,12 @@ function verbatim(file: string): string {
   return [`\\begin{form}{${codeSize(file)}}`, ...lines, '\\end{form}'].join('\n');
 }
 
-function tableText([head = [], ...rows]: SheetPart['table']): string {
+function tableText([header = [], ...rows]: SheetPart['table']): string {
   const line = (cells: readonly Prose[]) => `${cells.map(inline).join(' & ')} \\\\`;
-  const columns = head.map((_, i) => (head.length === 2 && i === 1 ? 'p{14cm}' : 'l')).join('');
+  const columns = header.map((_, i) => (header.length === 2 && i === 1 ? 'p{14cm}' : 'l')).join('');
   return [
     `\\renewcommand{\\arraystretch}{1.4}\\begin{tabular}{${columns}}`,
-    `${line(head)}\\hline`,
+    `${line(header)}\\hline`,
     ...rows.map(line),
     '\\end{tabular}',
   ].join('\n');

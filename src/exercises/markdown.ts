@@ -54,9 +54,9 @@ function inline(spans: Prose): string {
 }
 
 function tableText(table: SheetPart['table']): string {
-  const [head = [], ...rows] = table.map((cells) => cells.map(inline));
+  const [header = [], ...rows] = table.map((cells) => cells.map(inline));
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
-  return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n');
+  return [line(header), line(header.map(() => '---')), ...rows.map(line)].join('\n');
 }
 
 export function fenced(content: string): string {

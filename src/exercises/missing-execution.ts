@@ -4,11 +4,11 @@ import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
 import type { Random } from '../random.js';
 import {
-  askedSteps,
   chainFile,
   executionsOf,
   formWithEnds,
-  renamed,
+  questionSteps,
+  renameSteps,
   sameEnds,
   witnesses,
 } from './chain-steps.js';
@@ -17,7 +17,7 @@ import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 /** Shows two executions that are not similar, and asks for one that is similar to both. */
 export const missingExecution: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
   const { model } = chain;
-  const steps = renamed(disguise(bridge(chain, random)));
+  const steps = renameSteps(disguise(findTriple(chain, random)));
   const [first, middle, last] = steps;
   const { title, task, help, answer } = texts.missing;
   const more = sizeFor(difficulty, [
@@ -29,7 +29,7 @@ export const missingExecution: MakeExercise = ({ chain, random, difficulty, text
     given: executionsOf([first!, last!]),
     title,
     task: [task, ...more].join(' '),
-    picture: askedSteps(model, steps, sizeFor(difficulty, [[1], [1], [0, 1, 2]])),
+    picture: questionSteps(model, steps, sizeFor(difficulty, [[1], [1], [0, 1, 2]])),
     questions: [],
     chain: {
       form: formWithEnds(model, steps, 1),
@@ -45,20 +45,20 @@ export const missingExecution: MakeExercise = ({ chain, random, difficulty, text
  * Finds three executions where the middle one is similar to the other two, but those are not
  * similar to each other.
  */
-export function bridge(chain: Chain, random: Random): ExerciseSteps {
+export function findTriple(chain: Chain, random: Random): ExerciseSteps {
   const links = length(chain.derivation);
-  for (let from = random.belowBig(links); ; from = earlier(from, links, random)) {
-    const found = bridgeFrom(chain, from);
+  for (let from = random.belowBig(links); ; from = searchBackwards(from, links, random)) {
+    const found = findTripleFrom(chain, from);
     if (found !== undefined) return found;
   }
 }
 
 /** A chain may have no such executions near its end, so the search moves towards the start. */
-function earlier(from: bigint, links: bigint, random: Random): bigint {
+function searchBackwards(from: bigint, links: bigint, random: Random): bigint {
   return from === 0n ? random.belowBig(links) : from / 2n;
 }
 
-function bridgeFrom(chain: Chain, from: bigint): ExerciseSteps | undefined {
+function findTripleFrom(chain: Chain, from: bigint): ExerciseSteps | undefined {
   const walk = new Walk(chain, from);
   const first = { index: from, ...walk.current, name: undefined };
   const witnessOf = (step: NumberedStep): number | undefined =>

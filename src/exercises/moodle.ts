@@ -8,7 +8,7 @@ import { checkDigits } from './salted-seed.js';
 import { unpagedSvg } from './sheet-figure.js';
 import {
   namesInFiles,
-  pictureWords,
+  pictureLabels,
   preface,
   type SheetStyle,
   sheetTitle,
@@ -28,8 +28,8 @@ export function moodle(sheets: Worksheet | readonly Worksheet[], style: SheetSty
     ...(variants.length > 1 ? [category([...path, `${i + 1}. ${name}`])] : []),
     ...variants.map((sheet) => questionText(sheet, i, style)),
   ]);
-  const head = '<?xml version="1.0" encoding="UTF-8"?>';
-  return [head, '<quiz>', category(path), ...questions, '</quiz>', ''].join('\n');
+  const xmlDeclaration = '<?xml version="1.0" encoding="UTF-8"?>';
+  return [xmlDeclaration, '<quiz>', category(path), ...questions, '</quiz>', ''].join('\n');
 }
 
 /** A slash in a name is doubled, and must not be adjacent to a separator slash. */
@@ -60,12 +60,12 @@ function questionText(sheet: Worksheet, index: number, style: SheetStyle): strin
   const word = (choice: string) =>
     renameProcesses(choiceWord(choice, sheet.texts), style.naming ?? {});
   const body = [
-    ...statement.map(withoutFields),
+    ...statement.map(escapeBraces),
     ...questions.map(
-      (it) => `<div>${withoutFields(inline(named(it.text)))} ${field(it, word)}</div>`,
+      (it) => `<div>${escapeBraces(inline(named(it.text)))} ${field(it, word)}</div>`,
     ),
   ];
-  const svg = asked && unpagedSvg(asked, pictureWords(sheet, style));
+  const svg = asked && unpagedSvg(asked, pictureLabels(sheet, style));
   const picture = svg
     ? `<file name="${file}" path="/" encoding="base64">${base64(svg)}</file>`
     : '';
@@ -104,7 +104,7 @@ function option(text: string): string {
 }
 
 /** A brace in a name must not begin a field. */
-function withoutFields(html: string): string {
+function escapeBraces(html: string): string {
   return html.replaceAll('{', '&#123;');
 }
 

@@ -11,15 +11,15 @@ type Ballots = readonly (readonly number[])[];
 
 /** A quorum has replied to a new leader λ. The replies include a gap and a slot with two values. */
 export const proposals: MakeExercise = ({ random, difficulty, texts }) => {
-  const others = anyBallots(random, sizeFor(difficulty, [1, 3, 6]));
-  const slots = random.shuffled([contested(random), ...others]);
+  const others = randomBallots(random, sizeFor(difficulty, [1, 3, 6]));
+  const slots = random.shuffled([contestedSlot(random), ...others]);
   const last = slots.findLastIndex((it) => it.some(Boolean));
   return proposalsFor(slots.toSpliced(random.below(last + 1), 0, [0, 0, 0]), texts);
 };
 
 /** The edition 1 version, in which a gap was rare. */
-export const anyProposals: MakeExercise = ({ random, difficulty, texts }) =>
-  proposalsFor(anyBallots(random, sizeFor(difficulty, [3, 5, 8])), texts);
+export const legacyProposals: MakeExercise = ({ random, difficulty, texts }) =>
+  proposalsFor(randomBallots(random, sizeFor(difficulty, [3, 5, 8])), texts);
 
 function proposalsFor(ballots: Ballots, texts: SheetTexts): Exercise {
   const slots = ballots.length;
@@ -57,19 +57,19 @@ interface AskedSlot {
 /** Only a quorum has replied. One value may have been chosen, and another cannot have been. */
 export const mayBeChosen: MakeExercise = ({ random, difficulty, texts }) => {
   const both = [Math.min, Math.max].map((extreme) => {
-    const row = contested(random);
+    const row = contestedSlot(random);
     return { row, ballot: extreme(...row.filter(Boolean)) };
   });
-  const others = anySlots(random, sizeFor(difficulty, [0, 2, 4]));
+  const others = randomSlots(random, sizeFor(difficulty, [0, 2, 4]));
   return chosenIn(random.shuffled([...both, ...others]), texts);
 };
 
 /** The edition 1 version, in which every answer could be yes. */
-export const anyChosen: MakeExercise = ({ random, difficulty, texts }) =>
-  chosenIn(anySlots(random, sizeFor(difficulty, [2, 4, 6])), texts);
+export const legacyChosen: MakeExercise = ({ random, difficulty, texts }) =>
+  chosenIn(randomSlots(random, sizeFor(difficulty, [2, 4, 6])), texts);
 
-function anySlots(random: Random, slots: number): readonly AskedSlot[] {
-  return anyBallots(random, slots).map((row) => ({
+function randomSlots(random: Random, slots: number): readonly AskedSlot[] {
+  return randomBallots(random, slots).map((row) => ({
     row,
     ballot: random.pick(row.filter(Boolean)),
   }));
@@ -94,13 +94,13 @@ function chosenIn(slots: readonly AskedSlot[], texts: SheetTexts): Exercise {
   };
 }
 
-function anyBallots(random: Random, slots: number): Ballots {
+function randomBallots(random: Random, slots: number): Ballots {
   const servers = [0, 1, 2].map(() => Array.from({ length: slots }, () => random.below(4)));
   return Array.from({ length: slots }, (_, i) => servers.map((it) => it[i]!));
 }
 
 /** A slot for which two different values are reported. */
-function contested(random: Random): readonly number[] {
+function contestedSlot(random: Random): readonly number[] {
   return random.shuffled([...random.shuffled([1, 2, 3]).slice(1), random.below(4)]);
 }
 

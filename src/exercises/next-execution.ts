@@ -3,11 +3,11 @@ import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { formatExecution } from '../lower-bound/chain/notation.js';
 import {
-  anyStretch,
-  askedSteps,
   chainFile,
   executionsOf,
-  renamed,
+  questionSteps,
+  randomSegment,
+  renameSteps,
   sameEnds,
   witnessQuestion,
 } from './chain-steps.js';
@@ -17,7 +17,7 @@ import type { SheetTexts } from './texts/en.js';
 /** Shows an execution and a list of changes, and asks students to draw the next execution. */
 export const nextExecution: MakeExercise = (source) => {
   const { model, difficulty, texts } = source;
-  const steps = renamed(anyStretch(source, 1));
+  const steps = renameSteps(randomSegment(source, 1));
   const [first, second] = [steps[0]!.execution, steps[1]!.execution];
   const solution = chainFile(model, steps);
   const words = texts.next;
@@ -29,7 +29,7 @@ export const nextExecution: MakeExercise = (source) => {
     title: words.title,
     task: `${change} ${todo}`,
     quizTask: `γ_1 = \`${formatExecution(first)}\`. ${change}`,
-    picture: askedSteps(model, steps, sizeFor(difficulty, [[], [1], [0, 1]])),
+    picture: questionSteps(model, steps, sizeFor(difficulty, [[], [1], [0, 1]])),
     questions,
     chain: {
       form: `${chainFile(model, steps.slice(0, 1))}~p? ?\n`,

@@ -4,11 +4,11 @@ import type { Prose } from './prose.js';
 import {
   type FlexibleFigure,
   flexibleFigure,
-  type PictureWords,
+  type PictureLabels,
   type ScaledFigure,
   TEXT_WIDTH,
 } from './sheet-figure.js';
-import { frameOf, partsOf, pictureWords, type SheetPart, type SheetStyle } from './sheet-text.js';
+import { frameOf, partsOf, pictureLabels, type SheetPart, type SheetStyle } from './sheet-text.js';
 import type { Worksheet } from './worksheet.js';
 
 /*
@@ -40,7 +40,7 @@ const MAX_LINES = 14;
 export function pagesOf(sheet: Worksheet, style: SheetStyle): readonly PrintedSection[][] {
   const height = (TEXT_HEIGHT[style.paper] * 96) / 25.4 - HEIGHT.foot;
   const header = HEIGHT.title + sumOf(frameOf(sheet, style).preface.map(proseHeight));
-  const words = pictureWords(sheet, style);
+  const words = pictureLabels(sheet, style);
   const sections = partsOf(sheet, style).flatMap((part, i) =>
     sectionsOf(part, words, i === 0 ? height - header : height, height),
   );
@@ -51,13 +51,13 @@ export function pagesOf(sheet: Worksheet, style: SheetStyle): readonly PrintedSe
     pages.at(-1)!.sections.push(section);
     pages.at(-1)!.free -= needed;
   }
-  return pages.map((it) => filled(it.sections, it.free, style));
+  return pages.map((it) => fillPage(it.sections, it.free, style));
 }
 
 /** The font size in points at which no line of a form wraps, because that would break the file. */
 export function codeSize(file: string): number {
-  const longest = Math.max(...file.split('\n').map((it) => it.length));
-  return Math.min(10, Math.floor((0.75 * (TEXT_WIDTH - 20)) / (0.61 * longest)));
+  const maxLineLength = Math.max(...file.split('\n').map((it) => it.length));
+  return Math.min(10, Math.floor((0.75 * (TEXT_WIDTH - 20)) / (0.61 * maxLineLength)));
 }
 
 interface Section {
@@ -71,14 +71,14 @@ interface Section {
 /** Splits an exercise into as few sections as keep its diagrams legible. */
 function sectionsOf(
   whole: SheetPart,
-  words: PictureWords,
+  words: PictureLabels,
   firstHeight: number,
   height: number,
 ): readonly Section[] {
   const diagrams = whole.picture?.cells.length ?? 1;
   for (let count = 1; ; count++) {
     const sections = Array.from({ length: count }, (_, i): Section => {
-      const part = piece(whole, i, count);
+      const part = sectionPiece(whole, i, count);
       const text = textHeight(part);
       const space = Math.floor((i === 0 ? firstHeight : height) - text);
       const figure = part.picture && flexibleFigure(part.picture, words, space);
@@ -91,10 +91,10 @@ function sectionsOf(
 }
 
 /** The first piece has the task and the last has the form. They share the diagrams. */
-function piece(part: SheetPart, index: number, count: number): SheetPart {
+function sectionPiece(part: SheetPart, index: number, count: number): SheetPart {
   return {
     ...part,
-    picture: part.picture && share(part.picture, index, count),
+    picture: part.picture && diagramShare(part.picture, index, count),
     ...(index > 0 && { heading: part.continued, task: [] }),
     ...(index < count - 1 && { table: [], lines: [], words: [], file: undefined, room: 0 }),
   };
@@ -104,7 +104,7 @@ function piece(part: SheetPart, index: number, count: number): SheetPart {
  * A share repeats the execution before it, so that both ends of a link are on the same page. With
  * more pieces than diagrams, the last piece gets none.
  */
-function share(picture: Picture, index: number, count: number): Picture | undefined {
+function diagramShare(picture: Picture, index: number, count: number): Picture | undefined {
   const { cells } = picture;
   if (index >= cells.length) return undefined;
   const start = (i: number) => Math.round((i * cells.length) / Math.min(count, cells.length));
@@ -113,7 +113,11 @@ function share(picture: Picture, index: number, count: number): Picture | undefi
   return { ...picture, cells: [...repeated, ...cells.slice(from, start(index + 1))] };
 }
 
-function filled(sections: readonly Section[], space: number, style: SheetStyle): PrintedSection[] {
+function fillPage(
+  sections: readonly Section[],
+  space: number,
+  style: SheetStyle,
+): PrintedSection[] {
   let free = space;
   const figures = sections.map(({ figure, figureHeight }, i) => {
     if (figure === undefined) return undefined;

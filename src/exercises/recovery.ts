@@ -23,7 +23,7 @@ import {
 import type { SheetTexts } from './texts/en.js';
 
 /** Shows a global checkpoint, and asks which messages are orphans. */
-export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
+export const orphansExercise: MakeExercise = ({ random, difficulty, texts }) => {
   const cutOf = ({ states }: CheckpointPattern) => states.map((it) => Math.max(0, it.length - 2));
   const orphansOf = (pattern: CheckpointPattern) => crossing(pattern, cutOf(pattern)).orphans;
   const run = smallRun(random, difficulty, (it) => orphansOf(patternOf(it)).length > 0);
@@ -39,7 +39,7 @@ export const orphans: MakeExercise = ({ random, difficulty, texts }) => {
     task,
     // Only the line is drawn, because shading the undone events would single out the orphans.
     picture: (isSolved) =>
-      annotated(run, isSolved ? found : [], key, stageDiagram(run, { kept }).cut),
+      annotatedPicture(run, isSolved ? found : [], key, stageDiagram(run, { kept }).cut),
     questions,
   };
 };
@@ -54,11 +54,11 @@ export const recoveryLine: MakeExercise = ({ random, difficulty, texts }) => {
 };
 
 /** Shows a crash that undoes one checkpoint after another. */
-export const dominoes: MakeExercise = ({ random, difficulty, texts }) =>
+export const dominoExercise: MakeExercise = ({ random, difficulty, texts }) =>
   recoveryOf(dominoRun(random, difficulty), 'dominoes', texts);
 
 /** The edition 1 version, in which a process might have no checkpoint to lose. */
-export const anyDominoes: MakeExercise = ({ random, difficulty, texts }) => {
+export const legacyDominoes: MakeExercise = ({ random, difficulty, texts }) => {
   const run = smallRun(random, difficulty, (it) => {
     const recovery = recover(it);
     return forcedStates(recovery).includes(0) && recovery.steps.length > 2;
@@ -76,19 +76,19 @@ function forcedStates({ steps }: Recovery): readonly number[] {
 }
 
 /** Asks which checkpoints are in no consistent cut. The run has both useless and useful ones. */
-export const useless: MakeExercise = (source) => uselessAmong(source, 1);
+export const uselessExercise: MakeExercise = (source) => makeUselessExercise(source, 1);
 
 /** The edition 1 version, in which every checkpoint could be useless. */
-export const anyUseless: MakeExercise = (source) => uselessAmong(source, 0);
+export const legacyUseless: MakeExercise = (source) => makeUselessExercise(source, 0);
 
-function uselessAmong(
+function makeUselessExercise(
   { random, difficulty, texts }: ExerciseSource,
-  fewestUseful: number,
+  minUseful: number,
 ): Exercise {
   const uselessIn = (run: Run) => uselessCheckpoints(patternOf(run));
   const isMixed = (run: Run) => {
     const { length } = uselessIn(run);
-    return length > 0 && run.events.flatMap(checkpointsIn).length >= length + fewestUseful;
+    return length > 0 && run.events.flatMap(checkpointsIn).length >= length + minUseful;
   };
   const run = withCrashes(smallRun(random, difficulty, isMixed), []);
   const all = run.events.flatMap((log, p) => checkpointsIn(log).map((it) => `p${p}.${it}`));
@@ -99,7 +99,7 @@ function uselessAmong(
     given: eventsOf(run),
     title,
     task,
-    picture: (isSolved) => annotated(run, isSolved ? found : [], key),
+    picture: (isSolved) => annotatedPicture(run, isSolved ? found : [], key),
     questions,
   };
 }
@@ -108,7 +108,12 @@ function uselessAmong(
  * Draws a run, highlighting the named messages (`m3`) and checkpoints (`p1.2`) as `key` explains.
  * Checkpoints also get a star, because their colour is lost in greyscale.
  */
-function annotated(run: Run, names: readonly string[], key: string, cut?: Diagram['cut']): Picture {
+function annotatedPicture(
+  run: Run,
+  names: readonly string[],
+  key: string,
+  cut?: Diagram['cut'],
+): Picture {
   const plain = single({ run }, { remarks: names.length > 0 ? [key] : [] });
   const emphasis = 'changed' as const;
   const cells = plain.cells.map(({ diagram, ...cell }) => {
@@ -139,7 +144,7 @@ function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exe
       answers: [state.kind === 'present' ? '-' : String(state.checkpoint)],
     };
   });
-  const fallen = steps.map(({ process, to, reason }) =>
+  const rollbackTexts = steps.map(({ process, to, reason }) =>
     step(
       `p${process}`,
       pattern.states[process]![to]!.checkpoint,
@@ -157,12 +162,12 @@ function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exe
       isSolved ? recoveryPicture({ run, names }, recovery, false) : single({ run }),
     questions,
     room: kind === 'dominoes' ? 4 : 1,
-    answer: fallen.join(' '),
+    answer: rollbackTexts.join(' '),
   };
 }
 
 /** Nearly every run of this size suits an exercise, so this many tries are enough. */
-const TRIES = 2000;
+const MAX_TRIES = 2000;
 
 /**
  * Generates a random run with uncoordinated checkpoints (slides, Uncoordinated Checkpointing) that
@@ -171,10 +176,12 @@ const TRIES = 2000;
 function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) => boolean): Run {
   const processes = sizeFor(difficulty, [2, 3, 3]);
   const messages = sizeFor(difficulty, [5, 7, 10]);
-  for (let i = 0; i < TRIES; i++) {
+  for (let i = 0; i < MAX_TRIES; i++) {
     const seed = random.below(2 ** 31 - 1);
     const load = workload({ processes, messages, interval: 3, seed });
-    const run = named(withCrashes(simulate(load, 'uncoordinated').run, [random.below(processes)]));
+    const run = labelRun(
+      withCrashes(simulate(load, 'uncoordinated').run, [random.below(processes)]),
+    );
     if (isUseful(run)) return run;
   }
   throw new Error('no small run is useful for this exercise');
@@ -203,7 +210,7 @@ export function dominoRun(random: Random, difficulty: Difficulty): Run {
   let sender = random.below(3);
   for (let i = sizeFor(difficulty, [3, 4, 7]); i > 0; i--)
     sender = deliver(otherThan(sender), sender);
-  return named(withCrashes({ events, messages }, [sender]));
+  return labelRun(withCrashes({ events, messages }, [sender]));
 }
 
 /** Serialises the order of all events. */
@@ -213,7 +220,7 @@ function eventsOf({ events }: Run): string {
 }
 
 /** Labels a run's messages, and numbers each process's checkpoints. */
-function named({ messages, events }: Run): Run {
+function labelRun({ messages, events }: Run): Run {
   return {
     messages: messages.map((message, m) => ({ ...message, label: `m${m + 1}` })),
     events: events.map((log) => {

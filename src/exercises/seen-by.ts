@@ -1,13 +1,13 @@
 import { picture, single } from '../draw/model/picture.js';
 import type { Run } from '../events/run.js';
 import { unfold } from '../events/unfold.js';
-import { anyStretch, executionsOf } from './chain-steps.js';
+import { executionsOf, randomSegment } from './chain-steps.js';
 import { listQuestion, type MakeExercise, processChoices, sizeFor } from './exercise.js';
 
 /** Shows one execution, and asks for the views of some processes (slides, Views). */
-export const seenBy: MakeExercise = (source) => {
+export const viewExercise: MakeExercise = (source) => {
   const { model, random, difficulty, texts } = source;
-  const steps = anyStretch(source, 0);
+  const steps = randomSegment(source, 0);
   const run = unfold(steps[0]!.execution, model.rounds);
   const correct = run.events.flatMap((log, p) =>
     log.some((event) => event.kind === 'crash') ? [] : [p],
@@ -19,7 +19,7 @@ export const seenBy: MakeExercise = (source) => {
       listQuestion(
         texts.view.question(`p${p}`, i + 1),
         processChoices(model.n).toSpliced(p, 1),
-        heardBy(run, p, i + 1).map((sender) => `p${sender}`),
+        sendersTo(run, p, i + 1).map((sender) => `p${sender}`),
       ),
     ),
   );
@@ -38,7 +38,7 @@ export const seenBy: MakeExercise = (source) => {
 };
 
 /** The senders of the messages that a process receives in a round. */
-export function heardBy(
+export function sendersTo(
   { events, messages }: Run,
   viewer: number,
   round: number,

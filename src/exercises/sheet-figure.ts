@@ -10,7 +10,7 @@ import { type Naming, renamePicture } from '../report/pictures/naming.js';
 export const TEXT_WIDTH = 650;
 
 /** The names and labels used in a worksheet's diagrams. */
-export interface PictureWords {
+export interface PictureLabels {
   readonly naming: Naming;
   readonly legend: LegendWords;
 }
@@ -40,10 +40,10 @@ const SCALES: Readonly<Record<Size, readonly number[]>> = {
 };
 
 /** Relative to the smallest scale: the scale for drawing by hand. */
-const ENLARGE = 1.3;
+const ENLARGE_FACTOR = 1.3;
 
 /** Relative to the smallest scale: how far a diagram shrinks before it is cut into panels. */
-const SQUEEZE = 0.9;
+const SHRINK_FACTOR = 0.9;
 
 /** Wider than any diagram on a worksheet. */
 const UNLIMITED = 100_000;
@@ -54,7 +54,7 @@ const UNLIMITED = 100_000;
  */
 export function flexibleFigure(
   original: Picture,
-  { naming, legend }: PictureWords,
+  { naming, legend }: PictureLabels,
   maxHeight: number,
 ): FlexibleFigure {
   const picture = renamePicture(original, naming);
@@ -63,7 +63,7 @@ export function flexibleFigure(
 }
 
 /** A picture as SVG for a format without pages. */
-export function unpagedSvg(picture: Picture, words: PictureWords): string {
+export function unpagedSvg(picture: Picture, words: PictureLabels): string {
   const { figure, scale } = flexibleFigure(picture, words, Infinity).within(Infinity);
   return svg(figure, { scale });
 }
@@ -72,7 +72,8 @@ function atSize(picture: Picture, size: Size, legend: LegendWords): FlexibleFigu
   const scales = SCALES[size];
   const [smallest, largest] = [scales[0]!, scales.at(-1)!];
   const uncut = TEXT_WIDTH / (diagramWidth(picture, size) + 1);
-  const tried = uncut < SQUEEZE * smallest ? [smallest] : scales.map((it) => Math.min(it, uncut));
+  const tried =
+    uncut < SHRINK_FACTOR * smallest ? [smallest] : scales.map((it) => Math.min(it, uncut));
   const layouts = [...new Set(tried)].map((scale) =>
     layOutPicture(picture, { width: TEXT_WIDTH / scale, size, legend }),
   );
@@ -81,19 +82,19 @@ function atSize(picture: Picture, size: Size, legend: LegendWords): FlexibleFigu
   const heightAt = (scale: number) => densest.height * Math.min(scale, TEXT_WIDTH / densest.width);
   return {
     minHeight: heightAt(smallest),
-    preferredHeight: heightAt(hasBlank ? ENLARGE * smallest : smallest),
+    preferredHeight: heightAt(hasBlank ? ENLARGE_FACTOR * smallest : smallest),
     within: (height) =>
       layouts
         .map((figure) => {
           const scale = Math.min(largest, TEXT_WIDTH / figure.width, height / figure.height);
           return { figure, scale };
         })
-        .reduce((best, it) => (merit(it) >= merit(best) ? it : best)),
+        .reduce((best, it) => (layoutScore(it) >= layoutScore(best) ? it : best)),
   };
 }
 
 /** More rows must pay for their height: twice as many need to be about a fifth larger. */
-function merit({ figure, scale }: ScaledFigure): number {
+function layoutScore({ figure, scale }: ScaledFigure): number {
   return scale / figure.height ** 0.25;
 }
 

@@ -2,19 +2,19 @@ import type { Picture } from '../draw/model/picture.js';
 import { type Naming, processName, renameProcesses } from '../report/pictures/naming.js';
 import { visible } from '../text/escape.js';
 import {
+  allowsPartialCredit,
   answersOf,
   choiceWord,
   type Exercise,
   formCode,
-  isDivisible,
   lineLabel,
   processChoices,
 } from './exercise.js';
 import { sumOf } from './points.js';
 import { firstInAnswers, type Prose, prose } from './prose.js';
-import type { PictureWords } from './sheet-figure.js';
+import type { PictureLabels } from './sheet-figure.js';
 import type { SheetTexts } from './texts/en.js';
-import { type ExerciseName, FIRST_EDITION, isAbout, type Worksheet } from './worksheet.js';
+import { coversSubject, type ExerciseName, FIRST_EDITION, type Worksheet } from './worksheet.js';
 
 /** How to print a worksheet. */
 export interface SheetStyle {
@@ -48,18 +48,20 @@ export function frameOf(sheet: Worksheet, style: SheetStyle): SheetFrame {
     [head.number, student?.number],
   ] as const;
   const isRevised = edition > 1 && names.some((name) => name in FIRST_EDITION);
-  const foot = [!hidesSeed && `${head.sheet(sheet.seed)}.`, isRevised && head.edition(edition)];
+  const footer = [!hidesSeed && `${head.sheet(sheet.seed)}.`, isRevised && head.edition(edition)];
   return {
     title: isSolved ? head.solutions(sheetTitle(sheet)) : sheetTitle(sheet),
     facts: facts.filter(Boolean).join(' · '),
     fields: fields.filter(([, value]) => !isSolved || value !== undefined),
     preface: preface(sheet, names, style),
-    foot: foot.filter(Boolean).join(' '),
+    foot: footer.filter(Boolean).join(' '),
   };
 }
 
 export function sheetTitle({ title, names, texts }: Worksheet): string {
-  const [first, ...others] = Object.entries(texts.subjects).filter(([it]) => isAbout(names, it));
+  const [first, ...others] = Object.entries(texts.subjects).filter(([it]) =>
+    coversSubject(names, it),
+  );
   return title ?? (first && others.length === 0 ? first[1] : texts.head.title);
 }
 
@@ -70,17 +72,19 @@ export function preface(
   { naming }: SheetStyle,
 ): readonly Prose[] {
   const words = texts.preface;
-  const inModel = names.flatMap((name, i) => (isAbout([name], 'chain', 'views') ? `${i + 1}` : []));
+  const inModel = names.flatMap((name, i) =>
+    coversSubject([name], 'chain', 'views') ? `${i + 1}` : [],
+  );
   const scope = inModel.length < names.length ? `${words.scope(inModel)} ` : '';
   return [
     ...(inModel.length > 0 ? [scope + words.model(model)] : []),
-    ...(isAbout(names, 'chain') ? [words.similar, words.notation(model.n)] : []),
-    ...(isAbout(names, 'valence') ? [words.valence] : []),
+    ...(coversSubject(names, 'chain') ? [words.similar, words.notation(model.n)] : []),
+    ...(coversSubject(names, 'valence') ? [words.valence] : []),
   ].map((it) => prose(it, naming));
 }
 
 /** The names and labels used in a worksheet's diagrams. */
-export function pictureWords({ texts }: Worksheet, { naming }: SheetStyle): PictureWords {
+export function pictureLabels({ texts }: Worksheet, { naming }: SheetStyle): PictureLabels {
   return { naming: { ...naming, round: texts.round }, legend: texts.signs };
 }
 
@@ -119,7 +123,7 @@ function partOf(
   const named = (text: string) => prose(text, style.naming);
   const isOnPaper = !hasForm(exercise, sheet);
   const heading = `${number}. ${exercise.title}`;
-  const request = isOnPaper ? '' : handIn(exercise, number, sheet, style);
+  const request = isOnPaper ? '' : submissionInstructions(exercise, number, sheet, style);
   return {
     heading,
     continued: texts.head.continued(heading),
@@ -139,11 +143,18 @@ export function tableOf({ table = [] }: Exercise): SheetPart['table'] {
 }
 
 /** Explains how to submit an answer and how it is scored. */
-function handIn(exercise: Exercise, number: number, sheet: Worksheet, style: SheetStyle): string {
+function submissionInstructions(
+  exercise: Exercise,
+  number: number,
+  sheet: Worksheet,
+  style: SheetStyle,
+): string {
   const words = sheet.texts.handIn;
   const { chain } = exercise;
   return [
-    ...(sheet.isPartial && isDivisible(exercise) ? [chain ? words.eachLink : words.eachLine] : []),
+    ...(sheet.isPartial && allowsPartialCredit(exercise)
+      ? [chain ? words.eachLink : words.eachLine]
+      : []),
     ...(chain || style.naming?.processes ? namesInFiles(sheet, style) : []),
     chain ? words.chain(`answer${number}.chain`) : words.lines(`answer${number}.txt`),
     ...(chain && !chain.isSolvedByCheck ? [words.check(`answer${number}.chain`)] : []),

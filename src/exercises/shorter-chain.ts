@@ -2,37 +2,37 @@ import { strip } from '../draw/model/picture.js';
 import type { Model } from '../kernel/model/model.js';
 import type { NumberedStep } from '../lower-bound/chain/excerpt.js';
 import {
-  anyStretch,
   chainFile,
+  drawnSteps,
   executionsOf,
   formWithEnds,
-  renamed,
+  randomSegment,
+  renameSteps,
   sameEnds,
-  shown,
-  unmarked,
+  unmarkedSteps,
   witnesses,
 } from './chain-steps.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 
 /** The search gives up after this many sections that cannot be shortened. */
-const TRIES = 60;
+const MAX_TRIES = 60;
 
 /** Shows consecutive executions, some of them redundant, and asks for a shorter chain. */
 export const shorterChain: MakeExercise = (source) => {
   const { model, difficulty, texts } = source;
   const links = sizeFor(difficulty, [3, 5, 7]);
-  for (let i = 0; i < TRIES; i++) {
-    const long = anyStretch(source, links);
-    const short = shortened(model, long);
+  for (let i = 0; i < MAX_TRIES; i++) {
+    const long = randomSegment(source, links);
+    const short = shortenSteps(model, long);
     if (short.length === long.length) continue;
-    const [given, found] = [renamed(long), renamed(short)];
+    const [given, found] = [renameSteps(long), renameSteps(short)];
     const mostLinks = found.length - 1;
     return {
       given: executionsOf([given[0]!, given.at(-1)!]),
       title: texts.shorter.title,
       task: texts.shorter.task(links, mostLinks),
       picture: (isSolved) =>
-        isSolved ? strip(shown(model, found)) : unmarked(shown(model, given)),
+        isSolved ? strip(drawnSteps(model, found)) : unmarkedSteps(drawnSteps(model, given)),
       questions: [],
       chain: {
         form: formWithEnds(model, found, 0),
@@ -47,13 +47,13 @@ export const shorterChain: MakeExercise = (source) => {
 };
 
 /** Skips from each execution to the last one that is similar to it. */
-function shortened(model: Model, steps: ExerciseSteps): ExerciseSteps {
+function shortenSteps(model: Model, steps: ExerciseSteps): ExerciseSteps {
   const kept = [steps[0]!];
   for (let at = 0; at < steps.length - 1; ) {
     const here = steps[at]!.execution;
-    const able = (step: NumberedStep) => witnesses(model, here, step.execution)[0];
-    const next = steps.findLastIndex((step, i) => i > at && able(step) !== undefined);
-    kept.push({ ...steps[next]!, witness: able(steps[next]!) });
+    const witnessFor = (step: NumberedStep) => witnesses(model, here, step.execution)[0];
+    const next = steps.findLastIndex((step, i) => i > at && witnessFor(step) !== undefined);
+    kept.push({ ...steps[next]!, witness: witnessFor(steps[next]!) });
     at = next;
   }
   return kept;

@@ -2,19 +2,25 @@ import { strip } from '../draw/model/picture.js';
 import type { Run } from '../events/run.js';
 import { unfold } from '../events/unfold.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
-import { comparisons, executionsOf, renamed, shown, unmarked } from './chain-steps.js';
+import {
+  comparisons,
+  drawnSteps,
+  executionsOf,
+  renameSteps,
+  unmarkedSteps,
+} from './chain-steps.js';
 import { type MakeExercise, processChoices, sizeFor } from './exercise.js';
-import { bridge } from './missing-execution.js';
-import { heardBy } from './seen-by.js';
+import { findTriple } from './missing-execution.js';
+import { sendersTo } from './seen-by.js';
 
 /**
  * Shows two executions that every correct process can distinguish, and asks why there is no
  * witness.
  */
-export const tooBigStep: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
+export const noWitnessExercise: MakeExercise = ({ chain, random, difficulty, texts, disguise }) => {
   const { model } = chain;
-  const [first, , last] = disguise(bridge(chain, random));
-  const steps = renamed([first!, { ...last!, witness: undefined }]);
+  const [first, , last] = disguise(findTriple(chain, random));
+  const steps = renameSteps([first!, { ...last!, witness: undefined }]);
   const all = comparisons(model, first!.execution, last!.execution);
   const runs = steps.map((it) => unfold(it.execution, model.rounds));
   const [correct, ...others] = all.filter((it) => !it.faulty);
@@ -31,9 +37,9 @@ export const tooBigStep: MakeExercise = ({ chain, random, difficulty, texts, dis
     title: texts.tooBig.title,
     task: texts.tooBig.task,
     picture: (isSolved) => {
-      const drawn = shown(model, steps);
+      const drawn = drawnSteps(model, steps);
       const unlinked = drawn.map((step) => ({ ...step, relation: undefined }));
-      return isSolved ? strip(drawn) : unmarked(unlinked);
+      return isSolved ? strip(drawn) : unmarkedSteps(unlinked);
     },
     questions,
     answer: all.map((it) => texts.noWitness(it.process, all)).join(' '),
@@ -50,7 +56,7 @@ function reasons(
   if (all[viewer]!.faulty) return ['crash'];
   if (all[viewer]!.difference?.cause.kind === 'input') return ['input'];
   const differsIn = (round: number, { process, difference }: ProcessComparison) => {
-    const [first, second] = runs.map((run) => heardBy(run, viewer, round).includes(process));
+    const [first, second] = runs.map((run) => sendersTo(run, viewer, round).includes(process));
     return first !== second || (first && difference !== undefined && difference.round < round);
   };
   const numbers = Array.from({ length: rounds }, (_, i) => i + 1);

@@ -8,14 +8,21 @@ import type { Difficulty, Disguise, Exercise, ExerciseSource, MakeExercise } fro
 import { fillInWitness } from './fill-in-witness.js';
 import { lastLinks } from './last-links.js';
 import { missingExecution } from './missing-execution.js';
-import { anyChosen, anyProposals, mayBeChosen, proposals } from './multi-paxos.js';
+import { legacyChosen, legacyProposals, mayBeChosen, proposals } from './multi-paxos.js';
 import { nextExecution } from './next-execution.js';
-import { anyDominoes, anyUseless, dominoes, orphans, recoveryLine, useless } from './recovery.js';
+import {
+  dominoExercise,
+  legacyDominoes,
+  legacyUseless,
+  orphansExercise,
+  recoveryLine,
+  uselessExercise,
+} from './recovery.js';
 import { saltedSeed } from './salted-seed.js';
-import { seenBy } from './seen-by.js';
+import { viewExercise } from './seen-by.js';
 import { shorterChain } from './shorter-chain.js';
 import { en, type SheetTexts } from './texts/en.js';
-import { tooBigStep } from './too-big-step.js';
+import { noWitnessExercise } from './too-big-step.js';
 import { wrongStep } from './wrong-step.js';
 
 /** All exercises, by command-line name. The subject determines the title and preface. */
@@ -24,14 +31,14 @@ export const EXERCISES = {
   missing: { subject: 'chain', make: missingExecution },
   mistake: { subject: 'chain', make: wrongStep },
   next: { subject: 'chain', make: nextExecution },
-  'too-big': { subject: 'chain', make: tooBigStep },
+  'too-big': { subject: 'chain', make: noWitnessExercise },
   continue: { subject: 'chain', make: lastLinks },
   shorter: { subject: 'chain', make: shorterChain },
-  view: { subject: 'views', make: seenBy },
-  orphans: { subject: 'recovery', make: orphans },
+  view: { subject: 'views', make: viewExercise },
+  orphans: { subject: 'recovery', make: orphansExercise },
   line: { subject: 'recovery', make: recoveryLine },
-  useless: { subject: 'recovery', make: useless },
-  dominoes: { subject: 'recovery', make: dominoes },
+  useless: { subject: 'recovery', make: uselessExercise },
+  dominoes: { subject: 'recovery', make: dominoExercise },
   proposals: { subject: 'paxos', make: proposals },
   chosen: { subject: 'paxos', make: mayBeChosen },
   rule: { subject: 'paxos', make: brokenRule },
@@ -47,10 +54,10 @@ export const EXERCISE_NAMES = Object.keys(EXERCISES) as readonly ExerciseName[];
  * the same remaining exercises in every edition.
  */
 export const FIRST_EDITION: Partial<Record<ExerciseName, MakeExercise>> = {
-  useless: anyUseless,
-  dominoes: anyDominoes,
-  proposals: anyProposals,
-  chosen: anyChosen,
+  useless: legacyUseless,
+  dominoes: legacyDominoes,
+  proposals: legacyProposals,
+  chosen: legacyChosen,
 };
 
 /**
@@ -109,13 +116,18 @@ export interface WorksheetOptions {
 }
 
 /** Minimum chain length that supports every exercise. */
-export const FEWEST_LINKS = 8n;
+export const MIN_LINKS = 8n;
 
-export const USUAL: readonly ExerciseName[] = ['witness', 'missing', 'mistake', 'next'];
+export const DEFAULT_EXERCISES: readonly ExerciseName[] = ['witness', 'missing', 'mistake', 'next'];
 
 /** Generates a worksheet, omitting exercises for which the chain has no suitable section. */
 export function worksheet(chain: Chain, seed: number, options: WorksheetOptions = {}): Worksheet {
-  const { names = USUAL, difficulty = 'medium', texts = en, edition = EDITION } = options;
+  const {
+    names = DEFAULT_EXERCISES,
+    difficulty = 'medium',
+    texts = en,
+    edition = EDITION,
+  } = options;
   const { salt, points = [1], partial = false, title } = options;
   const secret = saltedSeed(seed, salt);
   const random = new Random(secret);
@@ -148,6 +160,9 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
 }
 
 /** True if one of these exercises belongs to one of these subjects. */
-export function isAbout(names: readonly ExerciseName[], ...subjects: readonly string[]): boolean {
+export function coversSubject(
+  names: readonly ExerciseName[],
+  ...subjects: readonly string[]
+): boolean {
   return names.some((name) => subjects.includes(EXERCISES[name].subject));
 }

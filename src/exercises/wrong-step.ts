@@ -3,14 +3,14 @@ import { Checker } from '../kernel/chain/checker.js';
 import type { Rejected } from '../kernel/chain/verdict.js';
 import type { Model } from '../kernel/model/model.js';
 import {
-  anyStretch,
   chainFile,
   comparisons,
+  drawnSteps,
   executionsOf,
-  renamed,
+  randomSegment,
+  renameSteps,
   sameEnds,
-  shown,
-  unmarked,
+  unmarkedSteps,
   witnesses,
 } from './chain-steps.js';
 import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
@@ -18,33 +18,33 @@ import { type ExerciseSteps, type MakeExercise, sizeFor } from './exercise.js';
 /** Shows consecutive executions with one invalid link, and asks which link it is and why. */
 export const wrongStep: MakeExercise = (source) => {
   const { model, random, difficulty, texts, edition } = source;
-  const right = anyStretch(source, sizeFor(difficulty, [4, 5, 7]));
-  const wrong = renamed(random.pick(mutants(model, right)) ?? []);
+  const right = randomSegment(source, sizeFor(difficulty, [4, 5, 7]));
+  const wrong = renameSteps(random.pick(mutants(model, right)) ?? []);
   const rejected = rejectionOf(model, wrong);
   if (rejected === undefined) throw new Error('the checker accepts a chain that was made wrong');
   const { index } = rejected;
   const { execution, witness } = wrong[index]!;
   const compared = comparisons(model, wrong[index - 1]!.execution, execution);
   const { title, task, quizTask, question: text, answer } = texts.mistake;
-  const fewest = edition === 1 ? undefined : wrong.length - 1;
+  const minLinks = edition === 1 ? undefined : wrong.length - 1;
   return {
     given: executionsOf(wrong),
     title,
-    task: task(fewest !== undefined),
+    task: task(minLinks !== undefined),
     quizTask,
     picture: (isSolved) => {
-      if (isSolved) return strip(shown(model, wrong));
-      const claimed = shown(model, wrong).map((step, i) => ({
+      if (isSolved) return strip(drawnSteps(model, wrong));
+      const claimed = drawnSteps(model, wrong).map((step, i) => ({
         ...step,
         relation: step.relation && ({ kind: 'similar', witness: wrong[i]?.witness } as const),
       }));
-      return unmarked(claimed);
+      return unmarkedSteps(claimed);
     },
     questions: [{ text, choices: wrong.slice(1).map((_, i) => `${i + 1}`), answers: [`${index}`] }],
     chain: {
       form: chainFile(model, wrong),
-      solution: chainFile(model, renamed(right)),
-      demands: { ...sameEnds(model, wrong), links: fewest },
+      solution: chainFile(model, renameSteps(right)),
+      demands: { ...sameEnds(model, wrong), links: minLinks },
       isSolvedByCheck: true,
     },
     room: 3,
@@ -72,9 +72,11 @@ function mutants(model: Model, right: ExerciseSteps): readonly ExerciseSteps[] {
 }
 
 function wrongWitnesses(model: Model, right: ExerciseSteps, at: number): readonly ExerciseSteps[] {
-  const able = witnesses(model, right[at - 1]!.execution, right[at]!.execution);
-  const unable = Array.from({ length: model.n }, (_, p) => p).filter((p) => !able.includes(p));
-  return unable.map((witness) => right.with(at, { ...right[at]!, witness }));
+  const validWitnesses = witnesses(model, right[at - 1]!.execution, right[at]!.execution);
+  const nonWitnesses = Array.from({ length: model.n }, (_, p) => p).filter(
+    (p) => !validWitnesses.includes(p),
+  );
+  return nonWitnesses.map((witness) => right.with(at, { ...right[at]!, witness }));
 }
 
 function rejectionOf(model: Model, steps: ExerciseSteps): Rejected | undefined {

@@ -11,7 +11,7 @@ export function modeOf(hash: string, modes: readonly string[], start = 'proof'):
  * The reader's position in the proof: the link number, the process whose view is shown (the witness
  * by default), and the tab. It is stored in the URL fragment.
  */
-export interface PageAddress {
+export interface PageFragment {
   readonly link: bigint;
   readonly process?: number | undefined;
   /** Defaults to the tab with both executions. */
@@ -19,7 +19,7 @@ export interface PageAddress {
 }
 
 /** The URL fragment, such as `#link=77&process=p3&tab=process`. */
-export function formatAddress({ link, process, tab }: PageAddress): string {
+export function formatFragment({ link, process, tab }: PageFragment): string {
   const parts = [
     `link=${link}`,
     ...(process === undefined ? [] : [`process=p${process}`]),
@@ -28,9 +28,9 @@ export function formatAddress({ link, process, tab }: PageAddress): string {
   return `#${parts.join('&')}`;
 }
 
-/** Parses the output of `formatAddress`. Missing or invalid fields are undefined. */
-export function parseAddress(hash: string): {
-  readonly [Key in keyof PageAddress]: PageAddress[Key] | undefined;
+/** Parses the output of `formatFragment`. Missing or invalid fields are undefined. */
+export function parseFragment(hash: string): {
+  readonly [Key in keyof PageFragment]: PageFragment[Key] | undefined;
 } {
   const parts = new URLSearchParams(hash.replace(/^#/, ''));
   const link = /^\d{1,1000}$/.exec(parts.get('link') ?? '')?.[0];
@@ -58,13 +58,14 @@ const SUCCESSORS = new Map([
 ]);
 
 /**
- * Redirects the old `#tour=…` and `#try=…` fragments, and leaves others unchanged. `caught` is the
- * fragment that shows where the page's algorithm fails.
+ * Redirects the old `#tour=…` and `#try=…` fragments, and leaves others unchanged. `failureHash` is
+ * the fragment that shows where the page's algorithm fails.
  */
-export function currentAddress(hash: string, caught: string | undefined): string {
+export function currentFragment(hash: string, failureHash: string | undefined): string {
   const [, mode, name = '', rest] = /^#(tour|try)(?:=([^&]*))?(&.*)?$/.exec(hash) ?? [];
   if (mode === undefined) return hash;
-  if (caught !== undefined && ['algorithm', 'tipping-point'].includes(name)) return caught;
+  if (failureHash !== undefined && ['algorithm', 'tipping-point'].includes(name))
+    return failureHash;
   const scene = SUCCESSORS.get(name) ?? (mode === 'try' ? 'witness' : 'one-round');
   return `#lesson=${scene}${rest ?? ''}`;
 }

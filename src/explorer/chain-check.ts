@@ -17,18 +17,18 @@ export interface CheckProgress {
 }
 
 /** Chains with at most this many links are checked in full. */
-const WHOLE = 1_000_000n;
+const MAX_FULL_CHECK = 1_000_000n;
 
 /** For longer chains, the number of samples to check and the number of links in each. */
 const [SAMPLES, SAMPLE_LENGTH] = [200n, 50n];
 
 /** The number of links between progress reports. */
-const BATCH = 2000;
+const PROGRESS_INTERVAL = 2000;
 
 /** Checks a chain with the kernel, either in full or in evenly spaced samples. */
 export function* checkChain(chain: Chain): Generator<CheckProgress> {
   const links = length(chain.derivation);
-  if (links <= WHOLE) return yield* checkSteps(chain.model, stepsFrom(chain), links);
+  if (links <= MAX_FULL_CHECK) return yield* checkSteps(chain.model, stepsFrom(chain), links);
   const state = { of: String(links), isWhole: false, isDone: false, fault: undefined };
   let checked = 0;
   for (let i = 0n; i < SAMPLES; i++) {
@@ -58,7 +58,7 @@ export function* checkSteps(
     const rejection = checker.push(execution, checker.count === 0 ? undefined : witness);
     if (rejection !== undefined) return yield progress(true, String(checker.count));
     if (checker.count > links) break;
-    if (checker.count % BATCH === 0) yield progress(false);
+    if (checker.count % PROGRESS_INTERVAL === 0) yield progress(false);
   }
   yield progress(true);
 }

@@ -4,14 +4,14 @@ import { embeddedChain } from './embedded-chain.js';
 import type { PageSubject } from './subject/subject.js';
 
 /** The maximum number of executions that is practical to edit by hand. */
-const MOST = 1000n;
+const MAX_EXECUTIONS = 1000n;
 
 /** Whether a page's chain is short enough to edit. */
 export function isEditable(subject: PageSubject): boolean {
   if ('steps' in subject) return false;
   if (subject.kind === 'given') return subject.total === subject.executions.length;
   const { first, last } = embeddedChain(subject);
-  return last - first < MOST;
+  return last - first < MAX_EXECUTIONS;
 }
 
 /** A page's chain as file text, with names shortened to fit a narrow editor. */

@@ -21,7 +21,7 @@ export interface PageAssets {
  * An alternative entry script. It reads its data from #front and its worker's script from #worker,
  * and may run the script in #behind.
  */
-interface Front {
+interface EntryScript {
   readonly script: string;
   readonly worker: string;
   readonly data: object;
@@ -34,26 +34,33 @@ interface Front {
 export function explorerPage(
   subject: PageSubject | undefined,
   assets: PageAssets,
-  front?: Front,
+  front?: EntryScript,
 ): string {
   const own = subject ? escapedScript('steps' in subject ? assets.steps : assets.script) : '';
-  const [script, behind] = front ? [escapedScript(front.script), own] : [own, ''];
+  const [script, deferredScript] = front ? [escapedScript(front.script), own] : [own, ''];
   const editor = subject && isEditable(subject) ? escapedScript(assets.editor) : '';
   const style = [colours(), assets.style.trim()].join('\n');
-  const allowed = [`script-src ${named(script, editor, behind)}`, `style-src ${named(style)}`];
+  const allowed = [
+    `script-src ${hashesOf(script, editor, deferredScript)}`,
+    `style-src ${hashesOf(style)}`,
+  ];
   return htmlPage('sameview', allowed, style, [
     `<noscript>${WITHOUT_SCRIPTS}</noscript>`,
-    ...inert('application/json', 'subject', subject && embedded(subject)),
-    ...inert('application/json', 'front', front && embedded(front.data)),
-    ...inert('text/plain', 'editor', editor),
-    ...inert('text/plain', 'worker', front && escapedScript(front.worker)),
-    ...inert('text/plain', 'behind', behind),
+    ...inertElement('application/json', 'subject', subject && embedded(subject)),
+    ...inertElement('application/json', 'front', front && embedded(front.data)),
+    ...inertElement('text/plain', 'editor', editor),
+    ...inertElement('text/plain', 'worker', front && escapedScript(front.worker)),
+    ...inertElement('text/plain', 'behind', deferredScript),
     `<script>${script}</script>`,
   ]);
 }
 
 /** An element that holds a text, which the browser neither shows nor runs. */
-export function inert(type: string, id: string, text: string | undefined): readonly string[] {
+export function inertElement(
+  type: string,
+  id: string,
+  text: string | undefined,
+): readonly string[] {
   return text ? [`<script type="${type}" id="${id}">${text}</script>`] : [];
 }
 
@@ -98,7 +105,7 @@ ${body.join('\n')}
 }
 
 /** The hashes that identify these scripts or style sheets in a content security policy. */
-export function named(...texts: readonly string[]): string {
+export function hashesOf(...texts: readonly string[]): string {
   const fingerprint = (it: string) =>
     `'sha256-${createHash('sha256').update(it).digest('base64')}'`;
   return texts.filter(Boolean).map(fingerprint).join(' ');

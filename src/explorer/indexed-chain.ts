@@ -20,7 +20,7 @@ export interface IndexedChain extends PositionRange {
 }
 
 /** The number of executions cached for stepping back and forth. */
-const REMEMBERED = 64;
+const CACHE_SIZE = 64;
 
 /**
  * Indexes a generated chain of any length. Sequential access is much cheaper than random access.
@@ -35,7 +35,7 @@ export function indexChain(chain: Chain): IndexedChain {
     else walk = new Walk(chain, index);
     reached = index;
     const step = { index, ...walk.current, name: walk.name };
-    if (known.size > REMEMBERED) known.clear();
+    if (known.size > CACHE_SIZE) known.clear();
     known.set(index, step);
     return step;
   };
@@ -75,13 +75,13 @@ function milestonesOf({ start, derivation }: Chain): readonly Milestone[] {
   const ends = [{ index, name: nameOf(execution) }];
   for (const part of parts) {
     index += length(part);
-    execution = effect(part).reduce(changed, execution);
+    execution = effect(part).reduce(withChange, execution);
     ends.push({ index, name: nameOf(execution) });
   }
   return ends.flatMap(({ index: at, name }) => (name ? [{ index: at, name }] : []));
 }
 
-function changed(execution: Execution, change: Change): Execution {
+function withChange(execution: Execution, change: Change): Execution {
   if (change.kind === 'input')
     return { ...execution, inputs: execution.inputs.with(change.process, change.to) };
   if (change.kind === 'omissions') return { ...execution, omissions: change.to };

@@ -41,13 +41,13 @@ interface OmittedLine {
 export type TreeLine = LemmaLine | OmittedLine;
 
 /** Lemmas with at most this many parts are listed in full. */
-const FEW = 8;
+const MAX_LISTED_PARTS = 8;
 
 /** The number of levels shown at the top and bottom of a deep path to the current link. */
 const [TOP, BOTTOM] = [5, 5];
 
 /** The key of the line that expands all levels of a deep path. */
-const LEVELS = 'levels';
+const ALL_LEVELS_KEY = 'levels';
 
 /**
  * A chain's lemma tree as a list of lines. The tree is expanded along the path to the current link,
@@ -55,14 +55,14 @@ const LEVELS = 'levels';
  */
 export function treeLines(root: ChainPart, link: bigint, state: TreeState): readonly TreeLine[] {
   const path = root.pathTo(link);
-  const isDeep = path.length > TOP + BOTTOM + 2 && !state.full.has(LEVELS);
+  const isDeep = path.length > TOP + BOTTOM + 2 && !state.full.has(ALL_LEVELS_KEY);
   const linesOf = (part: ChainPart): readonly TreeLine[] => {
     const line = lineOf(part, path.includes(part), state);
     const { key, level } = line;
     if (isDeep && part === path[TOP]) {
       const count = path.length - TOP - BOTTOM;
       return [
-        { kind: 'levels', key: LEVELS, level, position: 1, count },
+        { kind: 'levels', key: ALL_LEVELS_KEY, level, position: 1, count },
         ...linesOf(path.at(-BOTTOM)!),
       ];
     }
@@ -89,7 +89,7 @@ export function treeLines(root: ChainPart, link: bigint, state: TreeState): read
 function listedParts(lemma: ChainPart, link: bigint, isFull: boolean): readonly number[] {
   const current = lemma.indexOf(link);
   const indices = [...lemma.firsts.keys()];
-  if (indices.length <= FEW || isFull) return indices;
+  if (indices.length <= MAX_LISTED_PARTS || isFull) return indices;
   return indices.filter(
     (index) => index < 2 || index === indices.length - 1 || Math.abs(index - current) <= 1,
   );

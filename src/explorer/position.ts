@@ -62,7 +62,7 @@ function parseNumber(text: string, { first, last }: PositionRange): bigint | und
  * Formats an execution or link number. A very long number keeps its first and last digits, because
  * the last digits distinguish it from its neighbours.
  */
-export function positionWords(position: bigint): string {
+export function positionText(position: bigint): string {
   const digits = String(position);
   return digits.length > 30 ? `${digits.slice(0, 6)}…${digits.slice(-6)}` : abbreviated(position);
 }

@@ -1,6 +1,6 @@
 import { groupBy } from '../collections/groups.js';
 import type { ProcessComparison } from '../kernel/chain/standing.js';
-import { faultyWords } from '../lower-bound/chain/explain-standing.js';
+import { faultyText } from '../lower-bound/chain/explain-standing.js';
 import type { Comparison } from '../lower-bound/link/comparison.js';
 import { plural } from '../text/count.js';
 
@@ -18,11 +18,11 @@ export function processGroups({
   first,
   second,
 }: Comparison): readonly ProcessGroup[] {
-  const those = (isMeant: (it: ProcessComparison) => boolean): readonly number[] =>
-    standings.filter(isMeant).map((it) => it.process);
-  const differing = those((it) => it.faulty === undefined && !it.witness);
+  const processesWhere = (predicate: (it: ProcessComparison) => boolean): readonly number[] =>
+    standings.filter(predicate).map((it) => it.process);
+  const differing = processesWhere((it) => it.faulty === undefined && !it.witness);
   const faulty = (['both', 'first', 'second'] as const).flatMap((side) =>
-    those((it) => it.faulty === side),
+    processesWhere((it) => it.faulty === side),
   );
   return [
     ...grouped(
@@ -32,7 +32,7 @@ export function processGroups({
     ),
     ...grouped('differs', differing, () => 'correct in both, but can distinguish them'),
     ...grouped('faulty', faulty, (p, size) =>
-      faultyWords(p, first.execution, second.execution, size),
+      faultyText(p, first.execution, second.execution, size),
     ),
   ];
 }

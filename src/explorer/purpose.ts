@@ -1,6 +1,6 @@
 import { type Derivation, title } from '../lower-bound/chain/derivation.js';
 import type { ChainPart } from './chain-part.js';
-import { positionWords } from './position.js';
+import { positionText } from './position.js';
 
 /**
  * Derives a link's purpose from the lemma tree: either a process is silenced to hide a later link
@@ -17,7 +17,7 @@ export function purposeOf(root: ChainPart, link: bigint): string | undefined {
       ? noticed.find(({ at }) => at > link)
       : noticed.findLast(({ at }) => at < link);
     if (goal === undefined) return undefined;
-    const where = `link ${positionWords(goal.at)}`;
+    const where = `link ${positionText(goal.at)}`;
     return own.isLost
       ? `p${own.from} is being silenced to hide that it ${goal.event} in ${where}.`
       : `p${own.from} can send again, because it was silenced only to hide ${where}.`;

@@ -27,12 +27,12 @@ export interface Invalid {
   readonly diagnostic: Diagnostic;
 }
 
-export function refused(diagnostic: Diagnostic): Invalid {
+export function toInvalid(diagnostic: Diagnostic): Invalid {
   return { kind: 'invalid', diagnostic };
 }
 
 export function invalid(...parts: Parameters<typeof diagnosticOf>): Invalid {
-  return refused(diagnosticOf(...parts));
+  return toInvalid(diagnosticOf(...parts));
 }
 
 /** Creates a diagnostic. */

@@ -1,6 +1,6 @@
 import { once } from '../collections/lazy.js';
-import { type Invalid, type Position, refused } from './diagnostic.js';
-import { type FormatName, formatCalled, otherFormat, versionFault } from './format.js';
+import { type Invalid, type Position, toInvalid } from './diagnostic.js';
+import { type FormatName, formatNamed, otherFormat, versionFault } from './format.js';
 import { type Located, locateJson, pointerOf } from './located.js';
 import { parseQuickly } from './quick-json.js';
 import { type Validate, validator } from './validate.js';
@@ -13,12 +13,12 @@ export function documentReader(
   const validate = formatValidator(format, schema);
   return (bytes) => {
     const value = parseQuickly(bytes, bytes.length);
-    const quick: Located = { kind: 'value', value, at: placesIn(bytes) };
+    const quick: Located = { kind: 'value', value, at: positionsIn(bytes) };
     if (value !== undefined && isValid(quick, validate)) return quick;
     const json = locateJson(bytes, START);
     if (json.kind === 'invalid') return json;
     const fault = validate(json);
-    return fault ? refused(fault) : json;
+    return fault ? toInvalid(fault) : json;
   };
 }
 
@@ -37,7 +37,7 @@ function isValid(value: Located, validate: Validate): boolean {
 /**
  * Computes positions lazily, as they are rarely needed. Very large documents get only a pointer.
  */
-function placesIn(bytes: Uint8Array): Located['at'] {
+function positionsIn(bytes: Uint8Array): Located['at'] {
   const located = once(() => locateJson(bytes, START));
   return (path) => {
     const json = located();
@@ -51,7 +51,7 @@ export function formatValidator(expected: FormatName, schema: object): Validate 
   const validate = validator(schema, `run "sameview schema ${expected}" to see the schema`);
   return (json) => {
     const { format, version } = (json.value ?? {}) as { format?: unknown; version?: unknown };
-    const found = formatCalled(format);
+    const found = formatNamed(format);
     if (found !== undefined && found !== expected)
       return otherFormat(found, expected, json.at(['format']));
     const isVersion = found !== undefined && typeof version === 'number';

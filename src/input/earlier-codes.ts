@@ -1,5 +1,5 @@
 /** The trace codes, which used to start with "replication.". */
-const OF_TRACES =
+const TRACE_CODES =
   'servers quorum-size unknown-server ballot-kind quorums-disjoint ballot-of-another ' +
   'ballot-reused ballot-not-higher promise-before-prepare promise-not-higher promise-forgotten ' +
   'promise-hides-accepted accepted-forgotten promise-reports-unaccepted propose-without-quorum ' +
@@ -10,7 +10,7 @@ const OF_TRACES =
   'snapshot-unexecuted truncated';
 
 /** The simplex codes, which used to start with "complex.". */
-const OF_SIMPLICES =
+const SIMPLEX_CODES =
   'agreement model-size empty process-count process-range process-twice process-faulty ' +
   'open-face even too-large';
 
@@ -22,6 +22,6 @@ export const EARLIER_CODES: ReadonlyMap<string, string> = new Map([
   ['model.faulty', 'model.failures'],
   ['model.failures', 'model.kind'],
   ['proof.too-large', 'proof.too-long'],
-  ...renamed(OF_SIMPLICES, 'simplices', 'complex'),
-  ...renamed(OF_TRACES, 'trace', 'replication'),
+  ...renamed(SIMPLEX_CODES, 'simplices', 'complex'),
+  ...renamed(TRACE_CODES, 'trace', 'replication'),
 ]);

@@ -33,7 +33,7 @@ export function decode(bytes: Uint8Array, at: Position, reading?: Reading): Deco
 
 function decodeOther(bytes: Uint8Array, at: Position, reading?: Reading): string | undefined {
   if (reading === undefined || reading.isStrict) return undefined;
-  const text = inWindows1252(bytes);
+  const text = decodeWindows1252(bytes);
   if (text !== undefined) reading.note(at, 'decoded the input as Windows-1252');
   return text;
 }
@@ -73,7 +73,7 @@ type Decoder = InstanceType<typeof TextDecoder>;
 const START: Position = { line: 1, column: 1 };
 
 /** Transcodes UTF-16 input to UTF-8, and passes other input through. */
-export async function* inUtf8(
+export async function* toUtf8(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   reading: Reading,
 ): AsyncGenerator<Uint8Array> {
@@ -109,7 +109,7 @@ function utf16Of([a, b, c, d]: Uint8Array): 'utf-16le' | 'utf-16be' | undefined 
 const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
 /** Decodes Windows-1252. Returns undefined if the result looks like binary data. */
-function inWindows1252(bytes: Uint8Array): string | undefined {
+function decodeWindows1252(bytes: Uint8Array): string | undefined {
   const text = Array.from(bytes, (it) =>
     it >= 0x80 && it < 0xa0 ? WINDOWS_1252[it - 0x80]! : String.fromCharCode(it),
   ).join('');

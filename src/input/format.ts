@@ -45,7 +45,7 @@ export const FORMATS = {
 export type FormatName = keyof typeof FORMATS;
 
 /** Looks up a format by its declared name, such as `sameview/chain`. */
-export function formatCalled(name: unknown): FormatName | undefined {
+export function formatNamed(name: unknown): FormatName | undefined {
   const formats = Object.keys(FORMATS) as FormatName[];
   // The format's name in the first release.
   if (name === 'sameview/complex') return 'simplices';

@@ -5,7 +5,7 @@ import { positionOf } from './encoding.js';
 import type { Reading } from './reading.js';
 
 /** Markup that can surround pasted third-party text, such as a log. */
-const FRAMES: readonly (readonly [
+const WRAPPERS: readonly (readonly [
   note: string,
   isThere: (text: string) => boolean,
   pattern: RegExp,
@@ -21,15 +21,15 @@ const FRAMES: readonly (readonly [
 const START: Position = { line: 1, column: 1 };
 
 /** Strips quoting and code fences, preserving line numbers. */
-export function withoutFrame(whole: string, reading: Reading): string {
+export function withoutWrappers(whole: string, reading: Reading): string {
   if (reading.isStrict) return whole;
   let text = withoutColours(whole, START, reading);
-  for (const [note, isThere, pattern] of FRAMES) {
-    if (!isThere(text)) continue;
+  for (const [note, isPresent, pattern] of WRAPPERS) {
+    if (!isPresent(text)) continue;
     reading.note(START, note);
     text = text.replaceAll(pattern, '');
   }
-  return withoutMargin(text);
+  return dedent(text);
 }
 
 /** Replaces the no-break spaces and similar characters that web pages and slides leave behind. */
@@ -51,7 +51,7 @@ export function withoutColours(text: string, at: Position, reading: Reading): st
 }
 
 /** Removes the indentation that all lines share. */
-function withoutMargin(text: string): string {
+function dedent(text: string): string {
   if (!/^[ \t]/.test(text) || /^\S/m.test(text)) return text;
   const margins = Array.from(text.matchAll(/^[ \t]+(?=\S)/gm), ([blanks]) => blanks.length);
   const least = margins.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
@@ -87,16 +87,16 @@ export async function* withoutFence(
 }
 
 /** Maximum number of bytes before the fenced content. */
-const LONGEST = 1000;
+const MAX_PREFIX_BYTES = 1000;
 
 /** Whether the input is a code fence followed by JSON. Undefined if more input is needed. */
 function isFence(bytes: Uint8Array): boolean | undefined {
   const first = bytes.findIndex((byte) => !isSpace(byte));
-  if (first < 0) return bytes.length > LONGEST ? false : undefined;
+  if (first < 0) return bytes.length > MAX_PREFIX_BYTES ? false : undefined;
   if (bytes[first] !== BACKTICK) return false;
   const end = bytes.indexOf(LINE_FEED, first);
   const next = end < 0 ? -1 : bytes.subarray(end).findIndex((byte) => !isSpace(byte));
-  if (next < 0) return bytes.length > LONGEST ? false : undefined;
+  if (next < 0) return bytes.length > MAX_PREFIX_BYTES ? false : undefined;
   return bytes[end + next] === BRACE;
 }
 

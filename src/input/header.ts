@@ -1,12 +1,12 @@
 import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
 import { lookalikeIn } from '../text/lookalike.js';
-import { type Diagnostic, type Invalid, invalid, type Position, refused } from './diagnostic.js';
+import { type Diagnostic, type Invalid, invalid, type Position, toInvalid } from './diagnostic.js';
 import {
   FORMATS,
   type FormatName,
   firstLine,
-  formatCalled,
+  formatNamed,
   otherFormat,
   versionFault,
 } from './format.js';
@@ -32,11 +32,11 @@ export function readFirstLine(
   const at = { line: number, column: indent + 1 };
   const [head = '', name = '', version = '', rest] = FIRST_LINE.exec(text) ?? [];
   const isPlain = !isStrict || (rest === undefined && !/[A-Z]/.test(name));
-  const found = isPlain ? formatCalled(name.toLowerCase()) : undefined;
-  if (found !== undefined && found !== format) return refused(otherFormat(found, format, at));
+  const found = isPlain ? formatNamed(name.toLowerCase()) : undefined;
+  if (found !== undefined && found !== format) return toInvalid(otherFormat(found, format, at));
   const fault = found === undefined ? unknownFormat(line, format) : lookalikeFault(line, format);
   const problem = fault ?? versionFault(format, version, at);
-  if (problem) return refused(problem);
+  if (problem) return toInvalid(problem);
   return {
     kind: 'first line',
     version: Number(version),

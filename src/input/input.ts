@@ -1,8 +1,8 @@
 import { bytesOf, GrowingBuffer, leadingSpaces } from './bytes.js';
 import { type Diagnostic, diagnosticOf } from './diagnostic.js';
-import { inUtf8 } from './encoding.js';
+import { toUtf8 } from './encoding.js';
 import { withoutFence } from './frame.js';
-import { LineEndings, LONGEST, tooLong } from './lines.js';
+import { LineEndings, MAX_LINE_BYTES, tooLong } from './lines.js';
 import { Reading } from './reading.js';
 import { type Recognized, recognize } from './recognize.js';
 
@@ -19,8 +19,8 @@ export type TextSource =
 const BRACE = 0x7b;
 
 /** The byte-order marks for UTF-8 and for both byte orders of UTF-16. */
-const UTF8_MARK = Uint8Array.of(0xef, 0xbb, 0xbf);
-const UTF16_MARKS = [Uint8Array.of(0xff, 0xfe), Uint8Array.of(0xfe, 0xff)];
+const UTF8_BOM = Uint8Array.of(0xef, 0xbb, 0xbf);
+const UTF16_BOMS = [Uint8Array.of(0xff, 0xfe), Uint8Array.of(0xfe, 0xff)];
 
 /** Rich text begins with a brace, like JSON. */
 const RICH_TEXT_MARK = bytesOf('{\\rtf');
@@ -61,18 +61,18 @@ export async function openInput(chunks: TextSource, reading = new Reading()): Pr
   if (chunks instanceof Input) return chunks;
   const rest = withoutFence(linesOf(chunks, reading), reading);
   const head = new GrowingBuffer();
-  for (let wanted = 1; ; wanted = Math.min(2 * head.length, LONGEST + 1)) {
+  for (let wanted = 1; ; wanted = Math.min(2 * head.length, MAX_LINE_BYTES + 1)) {
     const isWhole = await fill(head, rest, wanted);
-    const input = begun(head.bytes, isWhole, rest, reading);
+    const input = detectInput(head.bytes, isWhole, rest, reading);
     if (input) return input;
   }
 }
 
 /** Converts a text to UTF-8 in which every line ends with a line feed. */
 export async function* linesOf(chunks: TextSource, reading: Reading): AsyncGenerator<Uint8Array> {
-  const endings = new LineEndings();
-  for await (const chunk of inUtf8(chunksOf(chunks), reading)) yield endings.write(chunk);
-  yield endings.end();
+  const lineEndings = new LineEndings();
+  for await (const chunk of toUtf8(chunksOf(chunks), reading)) yield lineEndings.write(chunk);
+  yield lineEndings.end();
 }
 
 async function* chunksOf(source: TextSource): AsyncGenerator<Uint8Array> {
@@ -105,7 +105,7 @@ async function fill(
 }
 
 /** Creates an input from its first bytes. Returns undefined if detection needs more bytes. */
-function begun(
+function detectInput(
   start: Uint8Array,
   isWhole: boolean,
   rest: AsyncGenerator<Uint8Array>,
@@ -113,12 +113,12 @@ function begun(
 ): Input | undefined {
   const refused = (fault: Diagnostic): Input =>
     new Input(undefined, false, fault, start, rest, reading);
-  if (UTF16_MARKS.some((mark) => beginsWith(start, mark))) return refused(UTF16);
+  if (UTF16_BOMS.some((mark) => beginsWith(start, mark))) return refused(UTF16);
   if (beginsWith(start, RICH_TEXT_MARK)) return refused(RICH_TEXT);
-  const head = beginsWith(start, UTF8_MARK) ? start.subarray(UTF8_MARK.length) : start;
+  const head = beginsWith(start, UTF8_BOM) ? start.subarray(UTF8_BOM.length) : start;
   const first = leadingSpaces(head);
   if (first === head.length && !isWhole)
-    return start.length > LONGEST ? refused(tooLong(BEGINNING)) : undefined;
+    return start.length > MAX_LINE_BYTES ? refused(tooLong(START)) : undefined;
   const isJson = head[first] === BRACE;
   const format = recognize(head, isJson, isWhole, reading.isStrict);
   return format === 'unclear'
@@ -126,18 +126,18 @@ function begun(
     : new Input(format, isJson, undefined, head, rest, reading);
 }
 
-const BEGINNING = { line: 1, column: 1 } as const;
+const START = { line: 1, column: 1 } as const;
 
 const UTF16 = diagnosticOf(
   'format.encoding',
-  BEGINNING,
+  START,
   'the input is UTF-16, not UTF-8',
   'save the file as UTF-8',
 );
 
 const RICH_TEXT = diagnosticOf(
   'format.syntax',
-  BEGINNING,
+  START,
   'the input is rich text (RTF)',
   'save the file as plain text',
 );

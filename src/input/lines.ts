@@ -4,15 +4,15 @@ import {
   diagnosticOf,
   type Invalid,
   type Position,
-  refused,
+  toInvalid,
 } from './diagnostic.js';
 
 export const LINE_FEED = 0x0a;
 
 /** Maximum size in bytes of one line of text or one JSON value. */
-export const LONGEST = 16 * 1024 * 1024;
+export const MAX_LINE_BYTES = 16 * 1024 * 1024;
 
-export function tooLong(at: Position, limit = LONGEST): Diagnostic {
+export function tooLong(at: Position, limit = MAX_LINE_BYTES): Diagnostic {
   return diagnosticOf(
     'format.too-long',
     at,
@@ -34,7 +34,7 @@ export type TakeLine<Result> = (
 ) => Result | undefined;
 
 /** Splits an input into lines, numbered from `line`. */
-export class LineCutter<Result> {
+export class LineSplitter<Result> {
   #line: number;
   readonly #rest = new GrowingBuffer();
 
@@ -62,7 +62,7 @@ export class LineCutter<Result> {
       start = end + 1;
     }
     this.#rest.add(chunk.subarray(start));
-    return this.#rest.length > LONGEST ? this.#refuse() : undefined;
+    return this.#rest.length > MAX_LINE_BYTES ? this.#tooLong() : undefined;
   }
 
   /** Counts lines that are not passed to `write`. */
@@ -76,18 +76,18 @@ export class LineCutter<Result> {
     end: number,
     isKnown: boolean,
   ): Result | Invalid | undefined {
-    if (this.#rest.length + end - start > LONGEST) return this.#refuse();
+    if (this.#rest.length + end - start > MAX_LINE_BYTES) return this.#tooLong();
     if (this.#rest.length === 0) return this.take(chunk, start, end, this.#line, isKnown);
     const whole = this.#rest.take(chunk.subarray(start, end));
     return this.take(whole, 0, whole.length, this.#line, false);
   }
 
-  #refuse(): Invalid {
-    return refused(tooLong({ line: this.#line, column: 1 }));
+  #tooLong(): Invalid {
+    return toInvalid(tooLong({ line: this.#line, column: 1 }));
   }
 }
 
-const RETURN = 0x0d;
+const CARRIAGE_RETURN = 0x0d;
 
 /**
  * Normalises CR LF and CR to a line feed, and terminates the last line. This is safe because no
@@ -101,8 +101,8 @@ export class LineEndings {
   write(chunk: Uint8Array): Uint8Array {
     const isSplit = this.#isAfterReturn && chunk[0] === LINE_FEED;
     const rest = isSplit ? chunk.subarray(1) : chunk;
-    if (chunk.length > 0) this.#isAfterReturn = chunk.at(-1) === RETURN;
-    const text = rest.includes(RETURN) ? unified(rest) : rest;
+    if (chunk.length > 0) this.#isAfterReturn = chunk.at(-1) === CARRIAGE_RETURN;
+    const text = rest.includes(CARRIAGE_RETURN) ? normalizeNewlines(rest) : rest;
     this.#last = text.at(-1) ?? this.#last;
     return text;
   }
@@ -113,11 +113,11 @@ export class LineEndings {
   }
 }
 
-function unified(bytes: Uint8Array): Uint8Array {
+function normalizeNewlines(bytes: Uint8Array): Uint8Array {
   const text = new Uint8Array(bytes.length);
   let length = 0;
   for (let i = 0; i < bytes.length; i++) {
-    const isEnd = bytes[i] === RETURN;
+    const isEnd = bytes[i] === CARRIAGE_RETURN;
     if (isEnd && bytes[i + 1] === LINE_FEED) i++;
     text[length++] = isEnd ? LINE_FEED : bytes[i]!;
   }

@@ -8,7 +8,7 @@ import {
 } from '@humanwhocodes/momoa';
 import type { Path } from '../kernel/model/model.js';
 import { quote } from '../text/json.js';
-import { type Diagnostic, type Invalid, type Position, refused } from './diagnostic.js';
+import { type Diagnostic, type Invalid, type Position, toInvalid } from './diagnostic.js';
 import { decode, positionOf } from './encoding.js';
 
 /**
@@ -42,9 +42,9 @@ export function parseLocated(
     const { line, column } = positionOf(text, offset, { line: 1, column: 1 });
     return shift(line, column);
   };
-  const fail = ({ code, offset, ...words }: Obstacle): Invalid =>
-    refused({ code, at: place(offset), ...words });
-  const obstacle = obstacleIn(text);
+  const fail = ({ code, offset, ...words }: ParseError): Invalid =>
+    toInvalid({ code, at: place(offset), ...words });
+  const obstacle = precheck(text);
   if (obstacle) return fail(obstacle);
   let document: DocumentNode;
   try {
@@ -78,7 +78,7 @@ export function locateJson(bytes: Uint8Array, start: Position, pointer = ''): Lo
 }
 
 /** A parse error and its offset. */
-interface Obstacle {
+interface ParseError {
   readonly code: Diagnostic['code'];
   readonly offset: number;
   readonly message: string;
@@ -89,7 +89,7 @@ interface Obstacle {
  * Finds input that must not reach momoa: nesting that would overflow the stack, values that would
  * exhaust memory, and control characters in strings, which it wrongly accepts.
  */
-function obstacleIn(text: string): Obstacle | undefined {
+function precheck(text: string): ParseError | undefined {
   let [depth, values] = [0, 0];
   for (let i = 0; i < text.length; i++) {
     const char = text.charCodeAt(i);
@@ -97,7 +97,7 @@ function obstacleIn(text: string): Obstacle | undefined {
       i = endOfString(text, i);
       if (text.charCodeAt(i) < SPACE) return inString(text, i);
     }
-    depth += levels(char);
+    depth += depthChange(char);
     if (depth > MAX_DEPTH)
       return {
         code: 'format.too-deep',
@@ -114,7 +114,7 @@ function obstacleIn(text: string): Obstacle | undefined {
 }
 
 /** The change in nesting depth that a character causes. */
-function levels(char: number): number {
+function depthChange(char: number): number {
   if (char === OPEN_ARRAY || char === OPEN_OBJECT) return 1;
   return char === CLOSE_ARRAY || char === CLOSE_OBJECT ? -1 : 0;
 }
@@ -132,7 +132,7 @@ function endOfString(text: string, start: number): number {
   return text.length;
 }
 
-function inString(text: string, offset: number): Obstacle {
+function inString(text: string, offset: number): ParseError {
   const code = 'format.syntax';
   if (/[\r\n]/.test(text.charAt(offset)))
     return {
@@ -158,7 +158,7 @@ export function pointerOf(path: Path): string {
  * Converts a momoa error. Its offset can be one character early, or can point at the last token
  * when the text ends prematurely. Trailing white space is ignored.
  */
-function syntaxError(error: unknown, text: string): Obstacle {
+function syntaxError(error: unknown, text: string): ParseError {
   if (!(error instanceof Error && 'offset' in error)) throw error;
   const start = Number(error.offset);
   const char = /Unexpected character '(.)' found/s.exec(error.message)?.[1];
@@ -195,7 +195,7 @@ function isOpen(text: string): boolean {
   for (let i = 0; i < text.length; i++) {
     const char = text.charCodeAt(i);
     if (char === QUOTE) i = endOfString(text, i);
-    depth += levels(char);
+    depth += depthChange(char);
   }
   return depth > 0;
 }

@@ -2,7 +2,7 @@ import { readableText } from './bytes.js';
 import { decode } from './encoding.js';
 import { withoutColours } from './frame.js';
 import { linesOf, type TextSource } from './input.js';
-import { LineCutter, LONGEST } from './lines.js';
+import { LineSplitter, MAX_LINE_BYTES } from './lines.js';
 import { Reading } from './reading.js';
 
 /**
@@ -19,7 +19,7 @@ export async function pickLines(
   const last = [...wanted].reduce((a, b) => Math.max(a, b), 0);
   const reading = new Reading();
   let [read, kept] = [0, 0];
-  const cutter = new LineCutter((bytes, start, end, line) => {
+  const splitter = new LineSplitter((bytes, start, end, line) => {
     if (!wanted.has(line)) return undefined;
     const content = bytes.subarray(start, end);
     const at = { line, column: 1 };
@@ -29,11 +29,11 @@ export async function pickLines(
     const bare = line === 1 ? typed.replace(/^\ufeff/, '') : typed;
     picked.set(line, bare[0] === '\x1b' ? withoutColours(bare, at, reading) : bare);
     kept += content.length;
-    return line === last || kept > LONGEST || undefined;
+    return line === last || kept > MAX_LINE_BYTES || undefined;
   });
   for await (const chunk of linesOf(text, reading)) {
     read += chunk.length;
-    if (cutter.write(chunk) || read > limit) break;
+    if (splitter.write(chunk) || read > limit) break;
   }
   return picked;
 }

@@ -13,7 +13,7 @@ export function parseQuickly(bytes: Uint8Array, limit: number, colons?: number):
   try {
     const value: unknown = JSON.parse(text);
     const keys = keysIn(value);
-    return keys !== colons && hasKeyTwice(bytes, keys) ? undefined : value;
+    return keys !== colons && hasDuplicateKey(bytes, keys) ? undefined : value;
   } catch {
     return undefined;
   }
@@ -23,7 +23,7 @@ export function parseQuickly(bytes: Uint8Array, limit: number, colons?: number):
  * Every key is followed by a colon, so a duplicate key leaves the text with more colons outside
  * strings than the parsed value has keys.
  */
-function hasKeyTwice(bytes: Uint8Array, keys: number): boolean {
+function hasDuplicateKey(bytes: Uint8Array, keys: number): boolean {
   return colonsIn(bytes) !== keys && colonsOutsideOfStrings(bytes) !== keys;
 }
 

@@ -1,5 +1,5 @@
 import { GrowingBuffer } from './bytes.js';
-import { type Invalid, refused } from './diagnostic.js';
+import { type Invalid, toInvalid } from './diagnostic.js';
 import { type Input, openInput, type TextSource } from './input.js';
 import { tooLong } from './lines.js';
 
@@ -25,13 +25,13 @@ export async function read<Result>(
   const input = await openInput(chunks);
   if (input.fault) {
     await input.close();
-    return refused(input.fault);
+    return toInvalid(input.fault);
   }
   const reader = await readerFor(input);
   let length = 0;
   for await (const chunk of input) {
     length += chunk.length;
-    if (length > reader.limit) return refused(tooLong({ line: 1, column: 1 }, reader.limit));
+    if (length > reader.limit) return toInvalid(tooLong({ line: 1, column: 1 }, reader.limit));
     const result = reader.write(chunk);
     if (result) return result;
   }

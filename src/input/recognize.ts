@@ -1,7 +1,7 @@
 import { readableText } from './bytes.js';
 import type { Position } from './diagnostic.js';
 import { positionOf } from './encoding.js';
-import { type FormatName, formatCalled } from './format.js';
+import { type FormatName, formatNamed } from './format.js';
 
 /** A detected format, and the position of the evidence for it. */
 export interface Recognized {
@@ -12,7 +12,7 @@ export interface Recognized {
 }
 
 /** Maximum number of bytes to inspect. */
-const ENOUGH = 1 << 16;
+const MAX_BYTES = 1 << 16;
 
 /**
  * Detects the format from the start of an input. Returns undefined if the format is unknown, and
@@ -24,16 +24,18 @@ export function recognize(
   isWhole: boolean,
   isStrict = false,
 ): Recognized | undefined | 'unclear' {
-  const text = readableText(head.subarray(0, ENOUGH));
-  const found = isJson ? (inJson(text) ?? undeclaredJson(text)) : inText(text, isStrict);
+  const text = readableText(head.subarray(0, MAX_BYTES));
+  const found = isJson
+    ? (recognizeJson(text) ?? undeclaredJson(text))
+    : recognizeText(text, isStrict);
   const isDeclared = found !== 'unclear' && found?.isDeclared;
   if (!isDeclared && TRACE.test(text))
     return { name: 'replication-trace', at: START, isDeclared: false };
-  if (found !== 'unclear' || (!isWhole && head.length < ENOUGH)) return found;
+  if (found !== 'unclear' || (!isWhole && head.length < MAX_BYTES)) return found;
   if (isJson) return undeclaredJson(text);
   // The first line may be longer than this, as that of a run can be.
-  const begun = inText(`${text}\n`, isStrict);
-  return begun === 'unclear' ? namedRun(text) : begun;
+  const partial = recognizeText(`${text}\n`, isStrict);
+  return partial === 'unclear' ? namedRun(text) : partial;
 }
 
 /** Matches a name followed by a checkpoint, a send or a receive, such as `Pi: [] a!`. */
@@ -54,7 +56,7 @@ const TRACE = /"format\\?": ?\\?"sameview\/replication-trace\\?"|"nid": ?"\d+",\
 /** Matches a possibly unterminated string, or a punctuation character. */
 const TOKEN = /"(?:[^"\\]|\\.)*(?:"|$)|[{}[\]:,]/gs;
 
-const LEVELS: ReadonlyMap<string, number> = new Map([
+const DEPTH_CHANGES: ReadonlyMap<string, number> = new Map([
   ['{', 1],
   ['[', 1],
   ['}', -1],
@@ -62,10 +64,10 @@ const LEVELS: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** Looks for the field "format" of the outermost object. */
-function inJson(text: string): Recognized | undefined | 'unclear' {
+function recognizeJson(text: string): Recognized | undefined | 'unclear' {
   let [depth, before] = [0, ''];
   for (const { 0: token, index } of text.matchAll(TOKEN)) {
-    depth += LEVELS.get(token) ?? 0;
+    depth += DEPTH_CHANGES.get(token) ?? 0;
     if (depth === 0) return undefined;
     if (depth > 1) continue;
     if (before === '"format":' && /^".*"$/s.test(token))
@@ -120,7 +122,7 @@ function undeclaredJson(text: string): Recognized | undefined {
 const START: Position = { line: 1, column: 1 };
 
 function declared(name: string, at: Position): Recognized | undefined {
-  const format = formatCalled(name);
+  const format = formatNamed(name);
   return format && { name: format, at, isDeclared: true };
 }
 
@@ -137,7 +139,7 @@ function belowTitle(lines: readonly string[]): Recognized | undefined {
 const CLOCK = /\{\\?"[^"\n]*" ?: ?\d+[,}]/;
 
 /** Detects the format from the first non-comment line. Runs and logs need no header line. */
-function inText(text: string, isStrict: boolean): Recognized | undefined | 'unclear' {
+function recognizeText(text: string, isStrict: boolean): Recognized | undefined | 'unclear' {
   const lines = text.split('\n').slice(0, -1);
   const index = lines.findIndex((it) => /^\s*[^\s#]/.test(it));
   const line = lines[index];

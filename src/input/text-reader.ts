@@ -1,5 +1,5 @@
-import { asMeant } from '../text/lookalike.js';
-import { type Diagnostic, type Invalid, invalid, type Position, refused } from './diagnostic.js';
+import { normalizeLine } from '../text/lookalike.js';
+import { type Diagnostic, type Invalid, invalid, type Position, toInvalid } from './diagnostic.js';
 import { type Decoded, decode } from './encoding.js';
 import { FORMATS, type FormatName, firstLine } from './format.js';
 import { withoutColours } from './frame.js';
@@ -10,7 +10,7 @@ import {
   readFirstLine,
   readModelLine,
 } from './header.js';
-import { LineCutter, type TextLine, textLine } from './lines.js';
+import { LineSplitter, type TextLine, textLine } from './lines.js';
 import type { Reader } from './reader.js';
 import { Reading } from './reading.js';
 
@@ -18,13 +18,13 @@ import { Reading } from './reading.js';
  * Normalises look-alike characters in a line. Returns undefined if nothing changes, or if parsing
  * is strict.
  */
-export type Meant = (line: TextLine) => TextLine | undefined;
+export type Normalizer = (line: TextLine) => TextLine | undefined;
 
 /** Maximum number of title lines before the header. */
-const MOST_TITLES = 20;
+const MAX_TITLES = 20;
 
 /** Maximum number of times that one line can be wrapped. */
-const MOST_WRAPS = 20;
+const MAX_WRAPS = 20;
 
 /**
  * The format-specific part of a text format. In every format, `#` starts a comment, blank lines are
@@ -42,9 +42,9 @@ export interface TextGrammar<Result> {
   readonly model?: (line: ModelLine) => Diagnostic | undefined;
   /**
    * Receives a body line. Returning a result stops the reading. If the line does not parse, the
-   * grammar can retry with the line that `meant` returns.
+   * grammar can retry with the line that `normalize` returns.
    */
-  line(line: TextLine, meant: Meant): Result | Invalid | undefined;
+  line(line: TextLine, normalize: Normalizer): Result | Invalid | undefined;
   /** Joins a wrapped line with the next one. Returns undefined if `next` does not continue it. */
   readonly join?: (line: TextLine, next: TextLine) => TextLine | undefined;
   /** Receives the text of a comment-only line. */
@@ -69,12 +69,12 @@ export interface FastPath {
 
 /** Reads a text format line by line, by its grammar. */
 export class TextReader<Result> implements Reader<Result> {
-  readonly #lines = new LineCutter<Result | Invalid>(
-    (bytes, start, end, line, isScanned) => this.#cut(bytes, start, end, line, isScanned),
+  readonly #lines = new LineSplitter<Result | Invalid>(
+    (bytes, start, end, line, isScanned) => this.#onLine(bytes, start, end, line, isScanned),
     1,
     (bytes, start) => this.grammar.fastPath?.scan(bytes, start) ?? -1,
   );
-  #hasBegun = false;
+  #hasStarted = false;
   /** The grammar of the model line, while that line is expected next. */
   #model: ModelGrammar | undefined;
   /** The last line that is not blank. */
@@ -104,16 +104,17 @@ export class TextReader<Result> implements Reader<Result> {
   flush(): Result | Invalid | undefined {
     const line = this.#held;
     this.#held = undefined;
-    return line && this.grammar.line(line, this.#meant);
+    return line && this.grammar.line(line, this.#normalize);
   }
 
   end(): Result | Invalid {
     const { grammar } = this;
-    if (!this.#hasBegun && this.#titles.length > 0) return this.#beginLate() ?? this.end();
+    if (!this.#hasStarted && this.#titles.length > 0)
+      return this.#retryWithoutHeader() ?? this.end();
     if (this.#held) return this.flush() ?? this.end();
     const { text, number } = this.#last;
     const end = { line: number, column: text.trimEnd().length + 1 };
-    if (!this.#hasBegun && !grammar.isFirstLineOptional)
+    if (!this.#hasStarted && !grammar.isFirstLineOptional)
       return invalid('format.syntax', end, 'the input is empty', firstLineHint(grammar.format));
     if (this.#model && !this.#model.mayBeMissing)
       return invalid(
@@ -125,7 +126,7 @@ export class TextReader<Result> implements Reader<Result> {
     return grammar.end(end);
   }
 
-  #cut(
+  #onLine(
     bytes: Uint8Array,
     start: number,
     end: number,
@@ -158,11 +159,11 @@ export class TextReader<Result> implements Reader<Result> {
   /** Passes a line to the grammar, together with the lines that continue it. */
   #hold(line: TextLine): Result | Invalid | undefined {
     const { grammar } = this;
-    if (!grammar.join || this.reading.isStrict) return grammar.line(line, this.#meant);
+    if (!grammar.join || this.reading.isStrict) return grammar.line(line, this.#normalize);
     const held = this.#held;
     const wraps = held?.wraps?.length ?? 0;
     const isNext = held?.comment === undefined && held?.number === line.number - wraps - 1;
-    const joined = isNext && wraps < MOST_WRAPS ? grammar.join(held, line) : undefined;
+    const joined = isNext && wraps < MAX_WRAPS ? grammar.join(held, line) : undefined;
     const result = joined ? undefined : this.flush();
     this.#held = result ? undefined : (joined ?? line);
     return result;
@@ -171,24 +172,26 @@ export class TextReader<Result> implements Reader<Result> {
   #take(line: TextLine): Result | Invalid | undefined {
     if (line.text[line.indent] === '`' && this.#isFence(line)) return undefined;
     if (this.#model) return this.#takeModel(line, this.#model);
-    if (this.#hasBegun) return this.#hold(line);
+    if (this.#hasStarted) return this.#hold(line);
     const hasFirstLine = this.#isFirstLine(line);
     if (!hasFirstLine && this.#isTitle(line)) return undefined;
-    this.#hasBegun = true;
-    if (hasFirstLine) return this.#takeFirstLine(this.#meant(line) ?? line);
-    if (this.grammar.isFirstLineOptional) return this.grammar.line(line, this.#meant);
+    this.#hasStarted = true;
+    if (hasFirstLine) return this.#takeFirstLine(this.#normalize(line) ?? line);
+    if (this.grammar.isFirstLineOptional) return this.grammar.line(line, this.#normalize);
     this.#titles.push(line);
-    return this.#beginLate();
+    return this.#retryWithoutHeader();
   }
 
   /** Records no notes, because the line may be a title or contain names that must stay intact. */
   #isFirstLine({ text }: TextLine): boolean {
-    return /^\s*sameview\//i.test(this.reading.isStrict ? text : asMeant(text, () => undefined));
+    return /^\s*sameview\//i.test(
+      this.reading.isStrict ? text : normalizeLine(text, () => undefined),
+    );
   }
 
   /** Rereads the lines so far, assuming that the header (and perhaps the model) is missing. */
-  #beginLate(): Result | Invalid | undefined {
-    this.#hasBegun = true;
+  #retryWithoutHeader(): Result | Invalid | undefined {
+    this.#hasStarted = true;
     const { format, isModelKnown, modelLine } = this.grammar;
     const lines = this.#titles.splice(0);
     const [{ text, number, indent }] = lines as [TextLine];
@@ -230,14 +233,14 @@ export class TextReader<Result> implements Reader<Result> {
   #isTitle(line: TextLine): boolean {
     const { text, indent } = line;
     const isText = !this.reading.isStrict && !this.grammar.isFirstLineOptional;
-    if (!isText || text[indent] === '{' || this.#titles.length === MOST_TITLES) return false;
+    if (!isText || text[indent] === '{' || this.#titles.length === MAX_TITLES) return false;
     this.#titles.push(line);
     return true;
   }
 
-  readonly #meant: Meant = ({ text, number }) => {
+  readonly #normalize: Normalizer = ({ text, number }) => {
     if (this.reading.isStrict) return undefined;
-    const plain = asMeant(text, (offset, message) =>
+    const plain = normalizeLine(text, (offset, message) =>
       this.reading.note({ line: number, column: offset + 1 }, message),
     );
     return plain === text ? undefined : textLine(plain, number);
@@ -262,25 +265,25 @@ export class TextReader<Result> implements Reader<Result> {
   #takeModel(line: TextLine, grammar: ModelGrammar): Result | Invalid | undefined {
     this.#model = undefined;
     if (grammar.mayBeMissing && !/^\s*\w+\s*=/.test(line.text))
-      return this.grammar.line(line, this.#meant);
+      return this.grammar.line(line, this.#normalize);
     const model = this.#readModel(line, grammar);
     if (model.kind === 'invalid') return model;
     const fault = this.grammar.model?.(model);
-    return fault && refused(fault);
+    return fault && toInvalid(fault);
   }
 
   /** Parses the model line. Errors refer to the line as it was written. */
   #readModel(line: TextLine, grammar: ModelGrammar): ModelLine | Invalid {
     const model = readModelLine(line, grammar);
     if (model.kind === 'model' || this.reading.isStrict) return model;
-    const { text, ...place } = this.#meant(line) ?? line;
-    const again = readModelLine({ ...place, text: modelAsMeant(text) }, grammar);
-    return again.kind === 'model' ? again : model;
+    const { text, ...place } = this.#normalize(line) ?? line;
+    const retried = readModelLine({ ...place, text: normalizeModelLine(text) }, grammar);
+    return retried.kind === 'model' ? retried : model;
   }
 }
 
 /** Rewrites `N = 3, F = 1` as `n=3   f=1`, keeping each key in its column. */
-function modelAsMeant(text: string): string {
+function normalizeModelLine(text: string): string {
   return text
     .toLowerCase()
     .replaceAll(/[,;]/g, ' ')

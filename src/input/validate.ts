@@ -35,12 +35,12 @@ function explain(json: Located, error: ErrorObject, hint: string): Diagnostic {
       message: `unknown field ${quote(extra)}`,
       hint,
     };
-  const message = `${nameOf(path)} ${wordsFor(error)}`;
+  const message = `${nameOf(path)} ${describeError(error)}`;
   return { code: 'format.schema', at: json.at(path), message, hint };
 }
 
 /** Describes a violation without JSON Schema jargon. */
-function wordsFor({ keyword, params, propertyName, message }: ErrorObject): string {
+function describeError({ keyword, params, propertyName, message }: ErrorObject): string {
   const limit = String(params['limit']);
   if (propertyName !== undefined) return `cannot have the field ${quote(propertyName)}`;
   switch (keyword) {

@@ -7,14 +7,14 @@ import type { Algorithm } from '../refute/algorithm/algorithm.js';
 import { modelOf } from '../refute/algorithm/judged-model.js';
 import type { Limits } from '../refute/algorithm/limits.js';
 import { bundled } from '../refute/bundled/bundled.js';
-import { leavesOutMalformed } from '../refute/counterexample/malformed.js';
+import { excludesMalformed } from '../refute/counterexample/malformed.js';
 import type { Refutation } from '../refute/plan/refutation.js';
 import type { Method, Request } from '../refute/plan/request.js';
 import type { Replay, ReplaySetting } from '../refute/replay.js';
-import { beyondProof } from '../refute/stages/chain.js';
+import { whyProofDoesNotApply } from '../refute/stages/chain.js';
 import type { ValenceRequest, ValenceResult } from '../refute/valence/valence.js';
 import { runToEnd } from '../work.js';
-import { performing } from './job/judge.js';
+import { jobSteps } from './job/judge.js';
 import { largestModel, type Task, type TaskResult } from './job/task.js';
 
 /**
@@ -29,7 +29,7 @@ export async function refuteIsolated(
 ): Promise<Refutation> {
   const job = { kind: 'refute', setting: request } as const;
   const result = (await performIsolatedTask({ reference, directory, job }, limits)) as Refutation;
-  if (!leavesOutMalformed(result)) return result;
+  if (!excludesMalformed(result)) return result;
   const more = await followUp({ reference, directory, job: { ...job, kind: 'malformed' } }, limits);
   return more.kind === 'malformed' && more.malformed
     ? { ...result, malformed: more.malformed }
@@ -82,7 +82,7 @@ export async function performIsolatedTask(
   limits.signal?.throwIfAborted();
   const known = bundled.get(task.reference);
   if (known && !limits.rules && isSmall(known, task.job, limits))
-    return runToEnd(performing(known, task.job));
+    return runToEnd(jobSteps(known, task.job));
   const answer = await platform.performSupervised(
     { ...task, isBundled: known !== undefined, python: limits.python, rules: limits.rules },
     limits,
@@ -104,7 +104,9 @@ function isSmall(algorithm: Algorithm, job: Task['job'], { timeout, memory }: Li
   if (job.kind !== 'refute') return true;
   const { method, properties, smallest, agreement = 1 } = job.setting;
   if (isTiny(model) && isShort(method)) return true;
-  return !method && !properties && !smallest && agreement === 1 && !beyondProof('', model, 1);
+  return (
+    !method && !properties && !smallest && agreement === 1 && !whyProofDoesNotApply('', model, 1)
+  );
 }
 
 /** True if the model has at most a thousand distinct executions. */

@@ -26,7 +26,7 @@ export interface Platform {
   instantiator?(path: string, directory: string): () => Exports;
   /**
    * Starts a Python file or a program.
-   * @throws NoAnswer, also if this platform cannot run it
+   * @throws AlgorithmFaultError, also if this platform cannot run it
    */
   loadExternal(reference: string, directory: string, options: ExternalOptions): Promise<Algorithm>;
 }

@@ -1,5 +1,5 @@
 /** A longer gap between two looks means that this process was suspended or got no processor. */
-const LONGEST_GAP_MS = 500;
+const MAX_GAP_MS = 500;
 const LONG_GAP_COUNTS_MS = 100;
 
 /**
@@ -8,25 +8,25 @@ const LONG_GAP_COUNTS_MS = 100;
  */
 export class Stopwatch {
   #elapsed = 0;
-  #lastLook: number;
+  #lastRead: number;
 
   /** @param now a clock in milliseconds */
   constructor(readonly now: () => number = () => performance.now()) {
-    this.#lastLook = now();
+    this.#lastRead = now();
   }
 
   restart(): void {
     this.#elapsed = 0;
-    this.#lastLook = this.now();
+    this.#lastRead = this.now();
   }
 
   /** The milliseconds since the start, without those in long gaps. */
   read(): number {
     const now = this.now();
-    const gap = now - this.#lastLook;
+    const gap = now - this.#lastRead;
     // A long gap still counts a little, so that a limit is reached even if looks are rare.
-    this.#elapsed += gap <= LONGEST_GAP_MS ? gap : LONG_GAP_COUNTS_MS;
-    this.#lastLook = now;
+    this.#elapsed += gap <= MAX_GAP_MS ? gap : LONG_GAP_COUNTS_MS;
+    this.#lastRead = now;
     return this.#elapsed;
   }
 }

@@ -18,7 +18,7 @@ export interface ExecutionLine {
 }
 
 /** The witness on a line, or the empty position after `~` where a witness can be inserted. */
-export interface WitnessPlace {
+export interface WitnessRange {
   readonly line: number;
   readonly start: number;
   readonly end: number;
@@ -83,7 +83,7 @@ export function executionAbove(
 }
 
 /** Locates the witness of the link that ends on a line. */
-export function witnessIn(document: TextDocument, line: number): WitnessPlace | undefined {
+export function witnessIn(document: TextDocument, line: number): WitnessRange | undefined {
   const [, before, name = ''] = LINK.exec(lineOf(document, line)) ?? [];
   if (before === undefined) return undefined;
   const digits = name.slice(1);

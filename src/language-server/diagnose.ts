@@ -11,14 +11,19 @@ import { checkWindows } from '../lower-bound/lying/format.js';
 import { checkingProof, explainVerdict } from '../lower-bound/proof/check.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
 import { lineOf } from './chain-text.js';
-import { inSteps, pieces } from './in-steps.js';
+import { runTimeSliced, timeSlicedChunks } from './in-steps.js';
 
 /** The supported formats. Each name is also the file extension. */
-const DIAGNOSES = { chain: ofChain, proof: ofProof, run: ofRun, windows: ofWindows } as const;
+const CHECKS = {
+  chain: diagnoseChain,
+  proof: diagnoseProof,
+  run: diagnoseRun,
+  windows: diagnoseWindows,
+} as const;
 
-type EditedFormat = keyof typeof DIAGNOSES;
+type EditedFormat = keyof typeof CHECKS;
 
-const FORMATS = Object.keys(DIAGNOSES) as readonly EditedFormat[];
+const FORMATS = Object.keys(CHECKS) as readonly EditedFormat[];
 
 /**
  * Returns all diagnostics for a text in the given format.
@@ -29,15 +34,15 @@ export async function diagnose(
   format: EditedFormat,
   signal: AbortSignal,
 ): Promise<readonly Diagnostic[]> {
-  const input = await openInput(pieces(text, signal), new Reading(true));
-  return DIAGNOSES[format](input, signal);
+  const input = await openInput(timeSlicedChunks(text, signal), new Reading(true));
+  return CHECKS[format](input, signal);
 }
 
-async function ofChain(input: Input): Promise<readonly Diagnostic[]> {
-  const judgement = await judgeChain(input, {}, true);
-  if (judgement.kind === 'accepted') return [];
-  const { faults, model, first } = judgement;
-  return explainFaults(judgement, {}, 'all').map((diagnostic, i) => {
+async function diagnoseChain(input: Input): Promise<readonly Diagnostic[]> {
+  const result = await judgeChain(input, {}, true);
+  if (result.kind === 'accepted') return [];
+  const { faults, model, first } = result;
+  return explainFaults(result, {}, 'all').map((diagnostic, i) => {
     const it = faults[i]!;
     if (it.kind !== 'rejected' || !isLinkFault(it.rejected.fault)) return diagnostic;
     // The editor shows the message next to the link, so the message does not need to name it.
@@ -48,27 +53,27 @@ async function ofChain(input: Input): Promise<readonly Diagnostic[]> {
 }
 
 /** A proof without a model is only parsed, because there is no obvious model to check it in. */
-async function ofProof(input: Input, signal: AbortSignal): Promise<readonly Diagnostic[]> {
+async function diagnoseProof(input: Input, signal: AbortSignal): Promise<readonly Diagnostic[]> {
   const read = await readProof(input);
   if (read.kind === 'invalid') return [read.diagnostic];
   if (read.model === undefined) return [];
-  const verdict = await inSteps(checkingProof(read.proof, read.model), signal);
+  const verdict = await runTimeSliced(checkingProof(read.proof, read.model), signal);
   return verdict.kind === 'accepted' ? [] : [explainVerdict(read, read.model, verdict)];
 }
 
-async function ofRun(input: Input): Promise<readonly Diagnostic[]> {
+async function diagnoseRun(input: Input): Promise<readonly Diagnostic[]> {
   const read = await readRun(input);
   return read.kind === 'invalid' ? [read.diagnostic] : [];
 }
 
-async function ofWindows(input: Input): Promise<readonly Diagnostic[]> {
+async function diagnoseWindows(input: Input): Promise<readonly Diagnostic[]> {
   const read = await checkWindows(input);
   const fault = read.kind === 'invalid' ? read.diagnostic : read.fault;
   return fault ? [fault] : [];
 }
 
 /** Converts a diagnostic for the editor, with a range that extends to the end of the word. */
-export function marked(
+export function toLspDiagnostic(
   { code, at = { line: 1, column: 1 }, message, hint }: Diagnostic,
   document: TextDocument,
 ): EditorDiagnostic {
@@ -92,11 +97,11 @@ export function marked(
 
 /** Returns the format that the header declares, falling back to the file extension. */
 export function formatOf(document: TextDocument): EditedFormat {
-  const start = document.getText({ start: START, end: { line: MOST_COMMENTS, character: 0 } });
+  const start = document.getText({ start: START, end: { line: MAX_COMMENTS, character: 0 } });
   const [, named] = /^(?:\s*#.*\n)*\s*sameview\/(\w+)/.exec(start) ?? [];
-  const [ending] = /[^.]*$/.exec(document.uri)!;
-  return FORMATS.find((it) => it === named) ?? FORMATS.find((it) => it === ending) ?? 'chain';
+  const [extension] = /[^.]*$/.exec(document.uri)!;
+  return FORMATS.find((it) => it === named) ?? FORMATS.find((it) => it === extension) ?? 'chain';
 }
 
 const START = { line: 0, character: 0 };
-const MOST_COMMENTS = 100;
+const MAX_COMMENTS = 100;

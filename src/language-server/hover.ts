@@ -1,12 +1,12 @@
 import type { Hover, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { readRun } from '../events/format/read.js';
-import { liarWords } from '../lower-bound/lying/explain.js';
+import { describeByzantine } from '../lower-bound/lying/explain.js';
 import { checkWindows } from '../lower-bound/lying/format.js';
 import { knownInputs, processView, renderProcessView } from '../report/chain/process-view.js';
-import { renderStandings, similarityWords } from '../report/chain/similarity.js';
+import { renderComparisons, similarityText } from '../report/chain/similarity.js';
 import { typedLink } from '../report/chain/typed-link.js';
-import { EXTENT_WORDS, rollbackWords, verdictWords } from '../report/rollback-recovery/words.js';
+import { EXTENT_WORDS, rollbackText, verdictText } from '../report/rollback-recovery/words.js';
 import { PLAIN } from '../report/style.js';
 import { withCrashes } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
@@ -20,7 +20,7 @@ import {
   witnessIn,
 } from './chain-text.js';
 import { formatOf } from './diagnose.js';
-import { inSteps, pieces } from './in-steps.js';
+import { runTimeSliced, timeSlicedChunks } from './in-steps.js';
 
 /** Returns the hover text for a position, or null if there is none. */
 export async function hover(
@@ -28,23 +28,23 @@ export async function hover(
   position: Position,
   signal: AbortSignal,
 ): Promise<Hover | null> {
-  const words = await WORDS[formatOf(document)](document, position, signal);
+  const words = await HOVERS[formatOf(document)](document, position, signal);
   if (words === undefined) return null;
   return { contents: { kind: 'markdown', value: `\`\`\`text\n${words.trimEnd()}\n\`\`\`` } };
 }
 
-const WORDS = {
-  chain: chainWords,
-  proof: lemmaWords,
+const HOVERS = {
+  chain: chainText,
+  proof: lemmaText,
   run: rollbackOf,
-  windows: doubleWords,
+  windows: doubleText,
 } as const;
 
 /**
  * Hovering over a process shows its view. Hovering over a witness shows which processes can
  * distinguish the two executions, and how.
  */
-async function chainWords(
+async function chainText(
   document: TextDocument,
   { line, character }: Position,
   signal: AbortSignal,
@@ -52,28 +52,28 @@ async function chainWords(
   const model = modelIn(document);
   if (model === undefined) return undefined;
   const witness = witnessIn(document, line);
-  if (witness && character <= witness.end) return linkWords(document, model, line);
+  if (witness && character <= witness.end) return linkText(document, model, line);
   const here = executionIn(document, model, line);
   const process = here && processAt(here, character);
-  return process === undefined ? undefined : viewWords(here!, model, process, signal);
+  return process === undefined ? undefined : viewText(here!, model, process, signal);
 }
 
-function linkWords(document: TextDocument, model: TextModel, line: number): string | undefined {
+function linkText(document: TextDocument, model: TextModel, line: number): string | undefined {
   const link = linkTo(document, model, line);
   if (link === undefined) return undefined;
   const { before, after, standings } = link;
   const names = typedLink([before, after], line + 1, (it) => lineOf(document, it - 1), model.first);
-  const table = renderStandings(before, after, standings, PLAIN, model.first, names);
-  return `${table}\n${similarityWords(model, { kind: 'compared', ...link }, PLAIN, model.first)}`;
+  const table = renderComparisons(before, after, standings, PLAIN, model.first, names);
+  return `${table}\n${similarityText(model, { kind: 'compared', ...link }, PLAIN, model.first)}`;
 }
 
-async function viewWords(
+async function viewText(
   { execution }: ExecutionLine,
   model: TextModel,
   process: number,
   signal: AbortSignal,
 ): Promise<string> {
-  const known = await inSteps(knownInputs(model, execution), signal);
+  const known = await runTimeSliced(knownInputs(model, execution), signal);
   return renderProcessView(processView(model, execution, known, process), model.first);
 }
 
@@ -93,7 +93,7 @@ function processAt(
 }
 
 /** Hovering over a lemma call shows the lemma's statement and its comment. */
-async function lemmaWords(
+async function lemmaText(
   document: TextDocument,
   { line, character }: Position,
 ): Promise<string | undefined> {
@@ -111,12 +111,12 @@ function wordAt(text: string, column: number, words: RegExp): string | undefined
 }
 
 /** Hovering over a double shows whom it hears and, in a window, which processes are Byzantine. */
-async function doubleWords(
+async function doubleText(
   document: TextDocument,
   { line, character }: Position,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const read = await checkWindows(pieces(document.getText(), signal));
+  const read = await checkWindows(timeSlicedChunks(document.getText(), signal));
   if (read.kind === 'invalid') return undefined;
   const { doubles, names } = read.proof;
   const [text, words] = [lineOf(document, line).replace(/#.*/, ''), /[^\s,]+/g];
@@ -126,11 +126,11 @@ async function doubleWords(
   const hears = `${name} hears ${double.hears.map((it) => names[it]).join(' ')}`;
   const members = text.match(words)!.map((it) => names.indexOf(it));
   const isWindow = members.every((it) => it in doubles);
-  return isWindow ? `${hears}\nIn this window, ${liarWords(read.proof, members)}.` : hears;
+  return isWindow ? `${hears}\nIn this window, ${describeByzantine(read.proof, members)}.` : hears;
 }
 
 /** Maximum number of rollback steps to show. */
-const MOST_STEPS = 12;
+const MAX_STEPS = 12;
 
 /** Hovering over a process in a run shows the rollback that follows if it crashes at the end. */
 async function rollbackOf(
@@ -138,7 +138,7 @@ async function rollbackOf(
   { line }: Position,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const named = await readRun(pieces(document.getText(), signal));
+  const named = await readRun(timeSlicedChunks(document.getText(), signal));
   if (named.kind === 'invalid' || named.placeOf === undefined) return undefined;
   const { placeOf } = named;
   const process = named.run.events.findIndex(
@@ -149,9 +149,9 @@ async function rollbackOf(
   const recovery = recover(run);
   const { pattern, steps, extent } = recovery;
   const rollbacks = steps
-    .slice(0, MOST_STEPS)
-    .map((step) => `  ${rollbackWords({ ...named, run }, pattern, step)}`);
-  const more = steps.length > MOST_STEPS ? ['  …'] : [];
-  const verdict = `${EXTENT_WORDS[extent]}: ${verdictWords({ ...named, run }, recovery)}`;
+    .slice(0, MAX_STEPS)
+    .map((step) => `  ${rollbackText({ ...named, run }, pattern, step)}`);
+  const more = steps.length > MAX_STEPS ? ['  …'] : [];
+  const verdict = `${EXTENT_WORDS[extent]}: ${verdictText({ ...named, run }, recovery)}`;
   return [`If ${named.names[process]} crashes:`, ...rollbacks, ...more, verdict].join('\n');
 }

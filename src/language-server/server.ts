@@ -17,9 +17,9 @@ import {
   StreamMessageWriter,
 } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { diagnose, formatOf, marked } from './diagnose.js';
+import { diagnose, formatOf, toLspDiagnostic } from './diagnose.js';
 import { hover } from './hover.js';
-import { completeWitness, repairLink } from './witness-edits.js';
+import { completeWitness, quickFixLink } from './witness-edits.js';
 
 const CAPABILITIES: InitializeResult = {
   serverInfo: { name: 'sameview' },
@@ -56,8 +56,8 @@ export function serve(input: Readable, output: Writable): Promise<boolean> {
     input.on('end', end).on('close', end);
     connection.onInitialize(() => CAPABILITIES);
     const documents = new TextDocuments(TextDocument);
-    answerQuestions(connection, documents);
-    tellDiagnostics(connection, documents);
+    handleRequests(connection, documents);
+    publishDiagnostics(connection, documents);
     documents.listen(connection);
     connection.listen();
   });
@@ -66,7 +66,7 @@ export function serve(input: Readable, output: Writable): Promise<boolean> {
 
 type Connection = ReturnType<typeof createConnection>;
 
-function answerQuestions(connection: Connection, documents: TextDocuments<TextDocument>): void {
+function handleRequests(connection: Connection, documents: TextDocuments<TextDocument>): void {
   connection.onHover(({ textDocument, position }, token) => {
     const document = documents.get(textDocument.uri);
     return document ? hover(document, position, signalOf(token)) : null;
@@ -77,12 +77,12 @@ function answerQuestions(connection: Connection, documents: TextDocuments<TextDo
   });
   connection.onCodeAction(({ textDocument, range }) => {
     const document = documents.get(textDocument.uri);
-    return document ? [...repairLink(document, range)] : [];
+    return document ? [...quickFixLink(document, range)] : [];
   });
 }
 
 /** Checks a document on every change, and cancels checks of outdated versions. */
-function tellDiagnostics(connection: Connection, documents: TextDocuments<TextDocument>): void {
+function publishDiagnostics(connection: Connection, documents: TextDocuments<TextDocument>): void {
   const checks = new Map<string, AbortController>();
   documents.onDidChangeContent(async ({ document }) => {
     const { uri, version } = document;
@@ -91,7 +91,7 @@ function tellDiagnostics(connection: Connection, documents: TextDocuments<TextDo
     checks.set(uri, check);
     try {
       const found = await diagnose(document.getText(), formatOf(document), check.signal);
-      const diagnostics = found.map((it) => marked(it, document));
+      const diagnostics = found.map((it) => toLspDiagnostic(it, document));
       if (!check.signal.aborted) await connection.sendDiagnostics({ uri, version, diagnostics });
     } catch (error) {
       if (!check.signal.aborted) throw error;
@@ -133,29 +133,29 @@ class EditorSession {
     }
     if (isRequest) {
       const { id, jsonrpc } = message;
-      await this.writer.write({ jsonrpc, id, error: REFUSALS[this.#state] } as Message);
+      await this.writer.write({ jsonrpc, id, error: STATE_ERRORS[this.#state] } as Message);
     }
   }
 }
 
-const REFUSALS = {
+const STATE_ERRORS = {
   new: { code: ErrorCodes.ServerNotInitialized, message: 'the first request must be "initialize"' },
   open: { code: ErrorCodes.InvalidRequest, message: 'the server is already initialized' },
   over: { code: ErrorCodes.InvalidRequest, message: 'the server is shutting down' },
 } as const;
 
 /** The polling interval in milliseconds. */
-const INTERVAL = 1000;
+const POLL_INTERVAL_MS = 1000;
 
 /**
- * Calls `gone` when the editor's process exits, because another process may keep the server's input
- * open. Returns a function that stops watching.
+ * Calls `onExit` when the editor's process exits, because another process may keep the server's
+ * input open. Returns a function that stops watching.
  */
-function watchEditor(id: number | null, gone: () => void): () => void {
+function watchEditor(id: number | null, onExit: () => void): () => void {
   if (typeof id !== 'number') return () => undefined;
   const timer = setInterval(() => {
-    if (!isAlive(id)) gone();
-  }, INTERVAL);
+    if (!isAlive(id)) onExit();
+  }, POLL_INTERVAL_MS);
   return () => clearInterval(timer);
 }
 

@@ -10,7 +10,7 @@ import {
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { faultyIn } from '../lower-bound/failures/omissions.js';
 import type { TextModel } from './chain-text.js';
-import { executionAbove, linkTo, modelIn, type WitnessPlace, witnessIn } from './chain-text.js';
+import { executionAbove, linkTo, modelIn, type WitnessRange, witnessIn } from './chain-text.js';
 
 /**
  * Completes the valid witnesses after `~`. If the line has no execution yet, offers the processes
@@ -47,28 +47,28 @@ function correctAbove(document: TextDocument, model: TextModel, line: number): r
 }
 
 /** Maximum number of quick fixes to offer. */
-const MOST_OFFERED = 3;
+const MAX_OFFERED = 3;
 
 /**
  * Offers quick fixes for the link on the first line of a range, if its witness is wrong or missing
  * and a valid one exists.
  */
-export function repairLink(document: TextDocument, { start }: Range): readonly CodeAction[] {
+export function quickFixLink(document: TextDocument, { start }: Range): readonly CodeAction[] {
   const place = witnessIn(document, start.line);
   const model = place && modelIn(document);
-  return model ? repairs(document, model, place) : [];
+  return model ? quickFixes(document, model, place) : [];
 }
 
-function repairs(
+function quickFixes(
   document: TextDocument,
   model: TextModel,
-  place: WitnessPlace,
+  place: WitnessRange,
 ): readonly CodeAction[] {
   const link = linkTo(document, model, place.line);
   const witnesses = link?.witnesses.map((it) => it + model.first) ?? [];
   const isWrong = place.witness !== undefined;
   if (isWrong && witnesses.includes(place.witness)) return [];
-  return witnesses.slice(0, MOST_OFFERED).map((process, i) => ({
+  return witnesses.slice(0, MAX_OFFERED).map((process, i) => ({
     title: isWrong ? `Use p${process} as the witness` : `Add p${process} as the witness`,
     kind: isWrong ? CodeActionKind.QuickFix : CodeActionKind.RefactorRewrite,
     isPreferred: i === 0,
@@ -77,7 +77,7 @@ function repairs(
 }
 
 /** Creates the edit that replaces the witness. */
-function replacement({ line, start, end }: WitnessPlace, newText: string): TextEdit {
+function replacement({ line, start, end }: WitnessRange, newText: string): TextEdit {
   return {
     range: { start: { line, character: start }, end: { line, character: end } },
     newText,

@@ -1,5 +1,5 @@
 import { packText } from '../editor/packed-text.js';
-import { colours, escapedScript, htmlPage, inert, named } from '../explorer/html.js';
+import { colours, escapedScript, hashesOf, htmlPage, inertElement } from '../explorer/html.js';
 import type { DeclaredOptions } from './options/declared.js';
 import type { EmbeddedAssets } from './program.js';
 import type { Example } from './session.js';
@@ -31,17 +31,17 @@ export function playgroundPage(parts: PlaygroundParts): string {
   const { script, steps, editor, algorithm } = parts.explorer;
   const scripts = [parts.page, script, steps, editor, algorithm].map(escapedScript);
   const allowed = [
-    `script-src 'unsafe-eval' ${named(...scripts)}${parts.hasPython ? ' blob:' : ''}`,
+    `script-src 'unsafe-eval' ${hashesOf(...scripts)}${parts.hasPython ? ' blob:' : ''}`,
     ...(parts.hasPython ? ["connect-src 'self' blob:"] : []),
     "style-src 'unsafe-inline'",
     'frame-src blob:',
   ];
   return htmlPage('sameview playground', allowed, `${colours()}\n${parts.style}`, [
     '<noscript>Enable JavaScript to use the playground. It works offline.</noscript>',
-    ...inert('text/plain', 'data', packText(JSON.stringify(parts.data))),
-    ...inert('text/plain', 'program', escapedScript(parts.program)),
+    ...inertElement('text/plain', 'data', packText(JSON.stringify(parts.data))),
+    ...inertElement('text/plain', 'program', escapedScript(parts.program)),
     ...Object.entries(parts.explorer).flatMap(([id, it]) =>
-      inert('text/plain', id, escapedScript(it)),
+      inertElement('text/plain', id, escapedScript(it)),
     ),
     `<script>${scripts[0]}</script>`,
   ]);

@@ -1,5 +1,5 @@
 import { EXIT } from '../commands/framework/host.js';
-import type { Remark } from '../editor/editor.js';
+import type { ErrorMark } from '../editor/editor.js';
 import { embeddedText } from '../explorer/browser/embedded.js';
 import type { PageAssets } from '../explorer/html.js';
 import type { PythonAssets } from '../isolation/browser/python-assets.js';
@@ -49,7 +49,7 @@ export interface CounterexampleData {
 }
 
 /** A diagnostic or note about a location in a file. */
-export interface FileRemark extends Remark {
+export interface FileRemark extends ErrorMark {
   readonly file: string;
 }
 

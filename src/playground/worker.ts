@@ -1,4 +1,4 @@
-import { type Captured, capture, type QuietHost } from '../commands/framework/capture.js';
+import { type Captured, capture, type HostWithoutStreams } from '../commands/framework/capture.js';
 import type { Progress } from '../commands/framework/context.js';
 import { EXIT } from '../commands/framework/host.js';
 import { MemoryFiles } from '../commands/framework/memory-files.js';
@@ -6,7 +6,7 @@ import { serveQuestion } from '../explorer/algorithm/serve-question.js';
 import { readableText } from '../input/bytes.js';
 import { serveAlgorithm } from '../isolation/browser/algorithm-worker.js';
 import { place } from '../isolation/browser/place.js';
-import { progressWords } from '../report/progress.js';
+import { progressText } from '../report/progress.js';
 import type { TaskDescription } from '../work.js';
 import type {
   CounterexampleData,
@@ -41,7 +41,7 @@ async function serveProgram(input: ProgramInput & ProgramScripts): Promise<Progr
   const files = new MemoryFiles(input.files, input.folder, true);
   Object.assign(place, { files: files.contents, script: input.script, python: input.python });
   let printed = '';
-  const host: QuietHost = {
+  const host: HostWithoutStreams = {
     files,
     signal: new AbortController().signal,
     progress: progressOf,
@@ -82,7 +82,7 @@ function progressOf(task: TaskDescription): Progress {
     async at(done, unit = task.unit) {
       if (Date.now() - last < INTERVAL) return;
       last = Date.now();
-      say({ progress: progressWords({ ...task, unit }, done, (last - start) / 1000) });
+      say({ progress: progressText({ ...task, unit }, done, (last - start) / 1000) });
     },
     end: nothing,
   };

@@ -1,6 +1,6 @@
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
-import { omittingWords } from '../lower-bound/chain/explain-standing.js';
+import { omittingText } from '../lower-bound/chain/explain-standing.js';
 import { quotedExecution } from '../lower-bound/chain/notation.js';
 import { byzantineIn } from '../lower-bound/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../lower-bound/failures/bounds.js';
@@ -15,8 +15,8 @@ import { safeSnippet } from './algorithm/describe.js';
 import { describeDecision, type Outcome } from './algorithm/outcome.js';
 import {
   type Counterexample,
-  DEMANDS,
   nameOfProperty,
+  STANDARD_PROPERTIES,
   type Validity,
   type Violation,
 } from './algorithm/property.js';
@@ -56,7 +56,7 @@ export function explainViolation(
     }
     default: {
       const deciding = violation.processes.map(
-        (p) => `${name(p)} decides ${valueText(decisions[p]?.value)}${failingWords(p, execution)}`,
+        (p) => `${name(p)} decides ${valueText(decisions[p]?.value)}${failingText(p, execution)}`,
       );
       const all = violation.processes.length === 2 ? 'both' : 'all of them';
       const words = list(deciding);
@@ -90,9 +90,9 @@ function whyInvalid(
   return NOT_ALLOWED[validity];
 }
 
-function failingWords(process: number, execution: Execution): string {
+function failingText(process: number, execution: Execution): string {
   const crash = execution.crashes.find((it) => it.process === process);
-  const omits = omittingWords(process, execution);
+  const omits = omittingText(process, execution);
   const failures = [
     ...(omits === '' ? [] : [omits]),
     ...(crash === undefined ? [] : [`crashes in round ${crash.round}`]),
@@ -134,9 +134,9 @@ function explainCoverage(coverage: SearchExtent): string {
 function explainEnd(model: Model, { execution, violation }: Counterexample): readonly string[] {
   const value = execution.inputs[0];
   const end = value === 0 ? 'α^0' : `α^${model.n}`;
-  const demanded =
+  const required =
     violation.property === 'validity' ? `, so validity requires deciding ${value}` : '';
-  return [`In ${end}, nothing fails and all inputs are ${value}${demanded}.`];
+  return [`In ${end}, nothing fails and all inputs are ${value}${required}.`];
 }
 
 /** @lemma tipping point */
@@ -173,7 +173,9 @@ export function brokenProperty(violation: Violation): string {
 /** The display name of a property. Custom properties are quoted. */
 export function propertyName(property: string): string {
   if (property === 'uniform') return 'uniform agreement';
-  return DEMANDS.some((it) => it === property) ? property : quote(safeSnippet(() => property));
+  return STANDARD_PROPERTIES.some((it) => it === property)
+    ? property
+    : quote(safeSnippet(() => property));
 }
 
 /** Explains which result of `decide` was ignored, and why. */

@@ -12,7 +12,7 @@ import type { Simulator } from './runtime/simulator/simulator.js';
 import { DEFAULT_LIMITS } from './search/extent.js';
 import { searchOptions, tableContext, unlessUnfit, untilLimit } from './search/full-search.js';
 import { hasInvariant } from './search/products/judge.js';
-import { continuing } from './search/products/origin.js';
+import { originAfter } from './search/products/origin.js';
 import {
   ProductSearch,
   type ProductSearchOptions,
@@ -23,12 +23,12 @@ import { StateTables } from './search/tables/state-tables.js';
 import { MergedSearches } from './stages/merged.js';
 
 /** Maximum number of executions, if they cannot be merged. */
-export const MOST_AFTER = 500_000;
+export const MAX_AFTER = 500_000;
 
 /**
  * Finds a violation or fault in an execution that shares its inputs and first `round` rounds with
  * the given one.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function* failureAfter(
   simulator: Simulator,
@@ -63,11 +63,11 @@ export function* failureAfter(
     return simplest(merged.execution);
   // If the continuations cannot be enumerated, a sample has to do.
   const { all, sample } = adversaryOf(model);
-  const most = all ? MOST_AFTER : affordableSample(model);
+  const maxExecutions = all ? MAX_AFTER : affordableSample(model);
   let tried = 0;
   for (const execution of all ? all.after(past, round) : sample(simulator, 1)) {
     if (fails(execution)) return simplest(execution);
-    if (++tried > most) return 'limit';
+    if (++tried > maxExecutions) return 'limit';
     yield tried;
   }
   return 'none';
@@ -79,17 +79,17 @@ function* searchMerged(
   past: Execution,
   round: number,
 ): Work<SearchFinding | undefined> {
-  const { work, states: mostStates } = DEFAULT_LIMITS;
+  const { work, states: maxStates } = DEFAULT_LIMITS;
   const inboxes = inboxesIn(simulator, past);
   const continued = (options: ProductSearchOptions) => {
-    const origin = continuing(options.space, options.judge, { past, round, inboxes });
+    const origin = originAfter(options.space, options.checker, { past, round, inboxes });
     return new ProductSearch({ ...options, origin }).run();
   };
   const tables = new StateTables(tableContext(simulator, work), {
     keepsLast: hasInvariant(problem),
   });
   if (!adversaryOf(simulator.model).forging)
-    return yield* continued(searchOptions(tables, { problem, mostStates }));
+    return yield* continued(searchOptions(tables, { problem, maxStates }));
   // The messages that can be forged come from all executions, so those are searched first.
   const searches = new MergedSearches({ simulator, problem: { ...problem, properties: [] } });
   if ((yield* searchAllMerged(searches, DEFAULT_LIMITS)).kind !== 'passed')
@@ -104,7 +104,7 @@ function* searchMerged(
   const edited = edits && { edits: edits.byRound(batches), skipsExceptions: forge !== 'malformed' };
   const options = searchOptions(tables, {
     problem,
-    mostStates,
+    maxStates,
     repertoire: { ...widest, ...edited },
   });
   for (const menus of passed!.menus) options.space.copySent(menus.space, menus.round);

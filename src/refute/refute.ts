@@ -1,10 +1,10 @@
 import { runToEnd, type Work } from '../work.js';
-import { named, problemFor } from './adversary/problem.js';
+import { problemFor, toNamedProblem } from './adversary/problem.js';
 import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
 import type { Unjudged } from './algorithm/fault.js';
 import { modelOf } from './algorithm/judged-model.js';
 import { CONSENSUS } from './algorithm/property.js';
-import { leavesOutMalformed, tryingMalformed } from './counterexample/malformed.js';
+import { excludesMalformed, tryMalformed } from './counterexample/malformed.js';
 import { withEachCoin } from './plan/coins.js';
 import { followPlan, withInstances } from './plan/follow.js';
 import type { NotFound, Refutation, Refuted, SystemSize, TooSlow } from './plan/refutation.js';
@@ -18,41 +18,41 @@ import type { Recorder } from './runtime/recorder.js';
 import { Simulator } from './runtime/simulator/simulator.js';
 import { SECOND_OF_WORK } from './runtime/work-meter.js';
 import { DEFAULT_LIMITS, type SearchLimits } from './search/extent.js';
-import { beyondProof } from './stages/chain.js';
+import { whyProofDoesNotApply } from './stages/chain.js';
 import type { ChainTrials } from './stages/trials.js';
 import { trialsAlongChain } from './stages/trials.js';
 
 /** The default limits for each size that `smallest` tries, and for each size to suggest. */
-const SMALLEST: SearchLimits = { ...DEFAULT_LIMITS, work: 5 * SECOND_OF_WORK };
-const SHORT: SearchLimits = { ...DEFAULT_LIMITS, work: SECOND_OF_WORK };
+const SMALLEST_LIMITS: SearchLimits = { ...DEFAULT_LIMITS, work: 5 * SECOND_OF_WORK };
+const SHORT_LIMITS: SearchLimits = { ...DEFAULT_LIMITS, work: SECOND_OF_WORK };
 
 /**
  * Searches for an execution with `n` processes and up to `f` failures in which `algorithm` violates
  * consensus, or the properties in the request.
  */
 export function refute(algorithm: AnyAlgorithm, request: Request, recorder?: Recorder): Refutation {
-  const result = runToEnd(refuting(algorithm, request, recorder));
-  if (!leavesOutMalformed(result)) return result;
-  const { malformed } = runToEnd(tryingMalformed(algorithm, request, recorder));
+  const result = runToEnd(refuteInSteps(algorithm, request, recorder));
+  if (!excludesMalformed(result)) return result;
+  const { malformed } = runToEnd(tryMalformed(algorithm, request, recorder));
   return { ...result, ...(malformed && { malformed }) };
 }
 
 /** Like `refute` without its try of malformed messages, in interruptible steps. */
-export function* refuting(
+export function* refuteInSteps(
   algorithm: Algorithm,
   request: Request,
   recorder?: Recorder,
 ): Work<Refutation> {
-  const its = adapted(algorithm, request);
-  const { tested } = languageOf(its);
-  const judged = yield* refuteAtSize(its, request, DEFAULT_LIMITS, recorder);
-  const found = tested && 'algorithm' in judged ? { ...judged, tested } : judged;
+  const adaptedAlgorithm = adapted(algorithm, request);
+  const { tested } = languageOf(adaptedAlgorithm);
+  const verdict = yield* refuteAtSize(adaptedAlgorithm, request, DEFAULT_LIMITS, recorder);
+  const found = tested && 'algorithm' in verdict ? { ...verdict, tested } : verdict;
   if (found.kind === 'refuted' && request.smallest) {
     const smaller = (n: number, f: number) =>
       refuteAtSize(
-        its,
-        { ...request, n, f, ...methodBelow(found, request, n), overview: false },
-        SMALLEST,
+        adaptedAlgorithm,
+        { ...request, n, f, ...methodForSmallerSizes(found, request, n), overview: false },
+        SMALLEST_LIMITS,
         recorder,
       );
     return { ...found, ...(yield* smallestSize(found.model, smaller)) };
@@ -61,9 +61,9 @@ export function* refuting(
   const { method: _, ...byDefault } = request;
   const probe = (size: SystemSize) =>
     refuteAtSize(
-      its,
+      adaptedAlgorithm,
       { ...byDefault, ...size, overview: false, explain: false, shrinkLimit: 0 },
-      SHORT,
+      SHORT_LIMITS,
       recorder,
     );
   const provable = yield* provableSize(found.model, probe);
@@ -71,7 +71,11 @@ export function* refuting(
 }
 
 /** A quick result from the proof must not wait for searches of hundreds of sizes. */
-function methodBelow({ found }: Refuted, { method }: Request, n: number): Partial<Request> {
+function methodForSmallerSizes(
+  { found }: Refuted,
+  { method }: Request,
+  n: number,
+): Partial<Request> {
   return found.method === 'proof' && (method !== undefined || n > 4)
     ? { method: { kind: 'proof' } }
     : {};
@@ -111,7 +115,7 @@ function* trialsFor(
   const { algorithm, model } = given;
   const { method, agreement = 1 } = request;
   if (method?.kind !== 'proof' || method.trials === undefined) return undefined;
-  if (beyondProof(algorithm.name, model, agreement)) return undefined;
+  if (whyProofDoesNotApply(algorithm.name, model, agreement)) return undefined;
   const coins = { count: method.trials, seed: method.seed ?? 1 };
   const job = function* (simulator: Simulator): Work<CountedTrials | TooSlow> {
     const problem = problemFor(simulator, request);
@@ -119,7 +123,7 @@ function* trialsFor(
     const trials = trialsAlongChain(simulator, consensus, coins);
     yield 0;
     if (!('kind' in trials)) return { kind: 'trials', trials };
-    return { ...trials, algorithm: algorithm.name, model, problem: named(problem) };
+    return { ...trials, algorithm: algorithm.name, model, problem: toNamedProblem(problem) };
   };
   return yield* withInstances(new Instances(given, request), 'watched', job);
 }

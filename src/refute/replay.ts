@@ -6,7 +6,7 @@ import { runToEnd, type Work } from '../work.js';
 import { adversaryOf } from './adversary/adversaries.js';
 import type { IllFormedMessage } from './adversary/byzantine/ill-formed.js';
 import { requireSignatures } from './adversary/byzantine/unsigned.js';
-import { type NamedProblem, named, problemFor } from './adversary/problem.js';
+import { type NamedProblem, problemFor, toNamedProblem } from './adversary/problem.js';
 import type { Algorithm, AnyAlgorithm } from './algorithm/algorithm.js';
 import { COINS, checkedCoin } from './algorithm/coin.js';
 import { faultWithCoin, outcomeOf, type Unjudged } from './algorithm/fault.js';
@@ -27,7 +27,7 @@ import type { Recorder } from './runtime/recorder.js';
 import { checkForgedMessages } from './runtime/simulator/forged-messages.js';
 import { Simulator } from './runtime/simulator/simulator.js';
 import { type TracedRound, trace } from './runtime/simulator/trace.js';
-import { runNotingSent } from './runtime/simulator/watched.js';
+import { runRecordingSent } from './runtime/simulator/watched.js';
 import { runTrials, type Trials } from './stages/trials.js';
 
 /** The outcome of one execution, and every property that it violates. */
@@ -88,11 +88,11 @@ export function replay(
   setting: ReplaySetting,
   recorder?: Recorder,
 ): Replay {
-  return runToEnd(replaying(algorithm, execution, setting, recorder));
+  return runToEnd(replayInSteps(algorithm, execution, setting, recorder));
 }
 
 /** Like `replay`, but runs in interruptible steps. */
-export function* replaying(
+export function* replayInSteps(
   algorithm: Algorithm,
   execution: Execution,
   setting: ReplaySetting,
@@ -126,14 +126,14 @@ export function prepareReplay(
   readonly model: ReturnType<typeof modelOf>;
   readonly ownRounds?: number;
 } {
-  const its = adapted(algorithm, setting);
-  const model = modelOf(its, { ...setting, n: inputs.length });
+  const adaptedAlgorithm = adapted(algorithm, setting);
+  const model = modelOf(adaptedAlgorithm, { ...setting, n: inputs.length });
   if ('kind' in model || setting.rounds !== undefined || !algorithm.forProblem)
-    return { its, model };
+    return { its: adaptedAlgorithm, model };
   const rounds = [...crashes, ...omissions].reduce((last, it) => Math.max(last, it.round), 0);
   return isWithin(rounds, model.rounds + 1, MAX_ROUNDS)
-    ? { its, model: { ...model, rounds }, ownRounds: model.rounds }
-    : { its, model };
+    ? { its: adaptedAlgorithm, model: { ...model, rounds }, ownRounds: model.rounds }
+    : { its: adaptedAlgorithm, model };
 }
 
 function* replayIn(given: Simulator, execution: Execution, setting: ReplaySetting): Work<Replay> {
@@ -147,7 +147,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
   const simulator = given.withCoin(() => coin);
   const problem = problemFor(simulator, setting);
   checkForgedMessages(simulator.algorithm, execution);
-  const { trial, sent } = runNotingSent(simulator, execution);
+  const { trial, sent } = runRecordingSent(simulator, execution);
   const messages = simulator.sent.latest;
   yield 1;
   if (trial.kind === 'faulty') return faultWithCoin(trial, coin);
@@ -171,7 +171,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
     kind: 'replayed',
     algorithm: its.name,
     model,
-    problem: named(problem),
+    problem: toNamedProblem(problem),
     outcome,
     violations,
     messages,

@@ -79,7 +79,7 @@ export interface Report {
 }
 
 /** Combines the answers for several files. The worst outcome wins. */
-export function answerToAll(answers: readonly [Answer, ...Answer[]]): Answer {
+export function combineAnswers(answers: readonly [Answer, ...Answer[]]): Answer {
   const [first, ...others] = answers;
   if (others.length === 0) return first;
   const outcomes = answers.map((it) => it.outcome);

@@ -16,11 +16,11 @@ export function renderDiagnostic(
     ...(source === undefined ? [] : [visible(source)]),
     ...(at ? [at.line, at.column] : []),
   ].join(':');
-  const head = `${place === '' ? 'sameview' : place}: ${style.bad(code)}: ${visible(message)}`;
+  const heading = `${place === '' ? 'sameview' : place}: ${style.bad(code)}: ${visible(message)}`;
   const excerpt =
     at && source !== undefined
       ? renderExcerpt(at, (line) => style.sourceLine?.(source, line), style)
       : undefined;
   const advice = hint === undefined ? undefined : `  ${style.hint('hint:')} ${visibleLines(hint)}`;
-  return [head, excerpt, advice].filter((it) => it !== undefined).join(excerpt ? '\n\n' : '\n');
+  return [heading, excerpt, advice].filter((it) => it !== undefined).join(excerpt ? '\n\n' : '\n');
 }

@@ -7,7 +7,7 @@ import type { Style } from './style.js';
 const WIDTH = 84;
 
 /** How many columns to keep in front of the caret when a line is too wide. */
-const LEAD = 40;
+const CONTEXT_COLUMNS = 40;
 
 /** A JSON string or a word. The caret underlines the token that starts at its column. */
 const TOKEN = /^(?:"(?:[^"\\]|\\.)*"|[^\s,:;(){}[\]]+|.)/su;
@@ -30,8 +30,8 @@ export function renderExcerpt(
     `  ${style.faint(`${String(label).padStart(String(at.line).length)} │`)} ${text}`.trimEnd();
   const hasContext = previous.trim() !== '' && line.startsWith(head);
   return [
-    ...(hasContext ? [row(at.line - 1, shown(clipped(previous, WIDTH)))] : []),
-    row(at.line, shown(head + tail)),
+    ...(hasContext ? [row(at.line - 1, expandTabs(clipped(previous, WIDTH)))] : []),
+    row(at.line, expandTabs(head + tail)),
     row('', ' '.repeat(widthOf(head)) + style.bad(carets)),
   ].join('\n');
 }
@@ -39,19 +39,19 @@ export function renderExcerpt(
 /** Splits a line at an offset, and shortens both parts so that together they fit the width. */
 function windowOf(line: string, offset: number): readonly [head: string, tail: string] {
   const [before, after] = [line.slice(0, offset), line.slice(offset).trimEnd()];
-  const room = Math.max(LEAD, WIDTH - widthOf(after.slice(0, WIDTH)));
-  const kept = fitting([...before.slice(-4 * WIDTH)].reverse(), room).reverse();
+  const room = Math.max(CONTEXT_COLUMNS, WIDTH - widthOf(after.slice(0, WIDTH)));
+  const kept = fittingPrefix([...before.slice(-4 * WIDTH)].reverse(), room).reverse();
   const head = kept.join('').length < before.length ? `…${kept.join('')}` : before;
   return [head, clipped(after, WIDTH - widthOf(kept.join('')))];
 }
 
 function clipped(text: string, width: number): string {
-  const kept = fitting([...text.slice(0, 4 * WIDTH)], width).join('');
+  const kept = fittingPrefix([...text.slice(0, 4 * WIDTH)], width).join('');
   return kept.length < text.length ? `${kept}…` : text;
 }
 
 /** The longest prefix of the characters that fits the width. */
-function fitting(characters: readonly string[], width: number): string[] {
+function fittingPrefix(characters: readonly string[], width: number): string[] {
   let used = 0;
   return characters.filter((character) => {
     used += widthOf(character);
@@ -60,10 +60,10 @@ function fitting(characters: readonly string[], width: number): string[] {
 }
 
 function widthOf(text: string): number {
-  return stringWidth(shown(text));
+  return stringWidth(expandTabs(text));
 }
 
 /** Tabs get a fixed width, so the caret lines up whatever the terminal's tab stops are. */
-function shown(text: string): string {
+function expandTabs(text: string): string {
   return visible(text.replaceAll('\t', '    '));
 }

@@ -2,7 +2,7 @@ import { grouped } from '../text/count.js';
 import type { TaskDescription } from '../work.js';
 
 /** For example, "checked 1,200 links, 600 a second, 50 %, 2 s left". */
-export function progressWords(
+export function progressText(
   { doing, unit, total }: Omit<TaskDescription, 'unit'> & { readonly unit: string | undefined },
   done: number,
   seconds: number,

@@ -18,15 +18,18 @@ type Row = readonly [name: string, figure: string, meaning: string];
 /** The statistics of a similarity graph, and its verdict. */
 export function graphText(survey: Survey, style: Style, why = false): string {
   const rows = [...sizeRows(survey), ...distanceRows(survey), ...approximateRows(survey)];
-  const searched = why && survey.kept.states > 0 ? `\n${searchWords(survey)}\n` : '';
+  const searched = why && survey.kept.states > 0 ? `\n${searchText(survey)}\n` : '';
   const { model, shortest } = survey;
   const meaning = shortest === undefined || !why ? [] : shortestWords(model, shortest);
-  return `${[style.strong(verdict(survey)), ...meaning].join('\n')}\n\n${figures(rows)}${searched}`;
+  return (
+    `${[style.strong(verdict(survey)), ...meaning].join('\n')}\n` +
+    `\n${alignNumbers(rows)}${searched}`
+  );
 }
 
 /** The statistics that are known without a search, if there are any. */
 export function sizesText(sizes: Sizes | undefined): string {
-  return sizes === undefined ? '' : figures(sizeRows(sizes));
+  return sizes === undefined ? '' : alignNumbers(sizeRows(sizes));
 }
 
 function sizeRows({ executions, facets, views }: Pick<Survey, keyof Sizes>): readonly Row[] {
@@ -46,7 +49,7 @@ function distanceRows({ model, components, own, shortest, eccentricity }: Survey
     ['around α^0', grouped(own.facets), `facets connected to α^0, with ${views}`],
     shortest === undefined
       ? ['shortest', 'none', 'no chain leads from α^0 to α^n']
-      : ['shortest', grouped(shortest), `links from α^0 to α^n${textbookWords(model)}`],
+      : ['shortest', grouped(shortest), `links from α^0 to α^n${textbookText(model)}`],
   ];
   const meaning = 'links from α^0 to the farthest reachable facet';
   return eccentricity === undefined
@@ -61,18 +64,18 @@ function approximateRows({ shortestUnanimous: links }: Survey): readonly Row[] {
   return [['ε-agreement', links === 2 ? '1' : `1/${links - 1}`, meaning]];
 }
 
-function textbookWords(model: Model): string {
+function textbookText(model: Model): string {
   if (notBuilt('textbook', model)) return '';
   return ` (textbook chain: ${grouped(length(textbook(model).derivation))})`;
 }
 
 /** Right-aligns the numbers. */
-function figures(rows: readonly Row[]): string {
+function alignNumbers(rows: readonly Row[]): string {
   const width = Math.max(...rows.map(([, figure]) => figure.length));
   return columns(rows.map(([name, figure, meaning]) => [name, figure.padStart(width), meaning]));
 }
 
-function searchWords({ isRenamed, kept }: Survey): string {
+function searchText({ isRenamed, kept }: Survey): string {
   const states = `${groupedCount(kept.states, 'state')} before the last round`;
   return isRenamed
     ? `Searched ${states}, up to renaming; the counts include all renamings.`

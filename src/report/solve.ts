@@ -26,14 +26,14 @@ export function boundsAnswer(model: Model, bounds: RoundBounds, asked?: number):
   const { impossible, possible, theorem } = bounds;
   const [verdict, claim] = claimOf(model, bounds, asked);
   const rows = [impossible, possible].flatMap((it) =>
-    it ? [[roundsWords(it), it.kind, evidenceWords(it)]] : [],
+    it ? [[roundsText(it), it.kind, evidenceText(it)]] : [],
   );
   const remarks = [
     theorem && THEOREMS[theorem],
-    possible && scopeWords(possible),
+    possible && scopeText(possible),
     verdict === 'incomplete' && whyIncomplete(model),
   ];
-  const headline = `${claim} ${sizeWords(model)}${deadlineClause(model.problem)}`;
+  const headline = `${claim} ${sizeText(model)}${deadlineClause(model.problem)}`;
   return answerOf(model, verdict, headline, rows, remarks, {
     rounds: verdict === 'solved' ? possible!.rounds : (asked ?? null),
     atLeast: theorem ? null : (impossible?.rounds ?? -1) + 1,
@@ -50,16 +50,16 @@ function claimOf(
   asked: number | undefined,
 ): readonly [SolveVerdict, string] {
   const name = problemName(model);
-  const least = (impossible?.rounds ?? -1) + 1;
+  const minRounds = (impossible?.rounds ?? -1) + 1;
   if (theorem) return ['impossible', `no number of rounds is enough for ${name}`];
   if (asked !== undefined && possible)
     return ['possible', `${name} can be solved in ${count(asked, 'round')}`];
-  if (asked !== undefined && least > asked)
+  if (asked !== undefined && minRounds > asked)
     return ['impossible', `${name} cannot be solved in ${count(asked, 'round')}`];
-  if (possible?.rounds === least)
-    return ['solved', `${name} needs exactly ${count(least, 'round')}`];
-  const most = possible ? ` and at most ${possible.rounds}` : '';
-  return ['incomplete', `${name} needs at least ${count(least, 'round')}${most}`];
+  if (possible?.rounds === minRounds)
+    return ['solved', `${name} needs exactly ${count(minRounds, 'round')}`];
+  const upperBoundText = possible ? ` and at most ${possible.rounds}` : '';
+  return ['incomplete', `${name} needs at least ${count(minRounds, 'round')}${upperBoundText}`];
 }
 
 const THEOREMS: Readonly<Record<NonNullable<RoundBounds['theorem']>, string>> = {
@@ -73,19 +73,19 @@ export function earliestAnswer(model: Model, { rows, together }: EarliestDeadlin
   const deadline = rows.map(({ round, possible }) => (possible ? round : null));
   const isWhole = !deadline.includes(null);
   const verdict = isWhole && together ? 'solved' : 'incomplete';
-  const subject = `${problemName(model)} in ${count(model.rounds, 'round')} ${sizeWords(model)}`;
+  const subject = `${problemName(model)} in ${count(model.rounds, 'round')} ${sizeText(model)}`;
   const headline = isWhole
     ? `the earliest deadline is ${deadline.join()} for ${subject}`
     : `not all deadlines are known for ${subject}`;
   const table = rows.map(({ round, impossible, possible }, faulty) => [
     count(faulty, 'failure'),
     `round ${round}${possible ? '' : ' or later'}`,
-    impossible ? `not earlier: ${evidenceWords(impossible)}` : '',
+    impossible ? `not earlier: ${evidenceText(impossible)}` : '',
   ]);
   const joint =
     together?.kind === 'possible'
-      ? `All these deadlines are met by ${evidenceWords(together)}.`
-      : together && `No algorithm meets them all at once: ${evidenceWords(together)}.`;
+      ? `All these deadlines are met by ${evidenceText(together)}.`
+      : together && `No algorithm meets them all at once: ${evidenceText(together)}.`;
   return answerOf(model, verdict, headline, table, [joint ?? whyIncomplete(model)], {
     rounds: model.rounds,
     deadline,
@@ -114,30 +114,30 @@ function answerOf(
   };
 }
 
-function sizeWords(model: Model): string {
+function sizeText(model: Model): string {
   return `with n=${count(model.n, 'process')} and ${failuresOf(model).budget(model.f)}`;
 }
 
-function roundsWords(evidence: Impossibility | Possibility): string {
+function roundsText(evidence: Impossibility | Possibility): string {
   const isAny = evidence.kind === 'impossible' && evidence.by === 'windows';
   return isAny ? 'any number of rounds' : count(evidence.rounds, 'round');
 }
 
-function evidenceWords(evidence: Impossibility | Possibility): string {
-  if (evidence.kind === 'possible') return `${algorithmWords(evidence)}, proven by refute`;
+function evidenceText(evidence: Impossibility | Possibility): string {
+  if (evidence.kind === 'possible') return `${algorithmText(evidence)}, proven by refute`;
   if (evidence.by === 'chain')
     return `a chain of ${groupedCount(Number(evidence.links), 'link')}, accepted by check`;
   return `${evidence.by === 'proof' ? 'a proof with lemmas' : 'the hexagon'}, accepted by check`;
 }
 
-function algorithmWords({ bundled, proven }: Possibility): string {
+function algorithmText({ bundled, proven }: Possibility): string {
   if (bundled === undefined) return 'an algorithm';
   if (bundled === 'absent-is-zero') return 'an algorithm that floods the votes';
   return proven.algorithm.includes('FloodSet') ? proven.algorithm : `the algorithm ${bundled}`;
 }
 
 /** No search covers everything that a Byzantine process can send. */
-function scopeWords({ proven }: Possibility): string | undefined {
+function scopeText({ proven }: Possibility): string | undefined {
   return proven.forgeries && `The algorithm's proof covers ${executionScope(proven)}`;
 }
 

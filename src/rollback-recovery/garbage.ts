@@ -31,7 +31,7 @@ export function garbage(
     .map((m) => receipt(pattern, graph, among, m));
   const states = new Uint8Array(graph.nodes);
   const messages = new Set<number>();
-  eachUndoing(graph, (undoing) => {
+  forEachUndoMask(graph, (undoing) => {
     markRestored(graph, undoing, states);
     for (const { message, send, stretch } of received)
       if ((undoing(stretch) & ~undoing(send)) !== 0) messages.add(message);
@@ -45,7 +45,7 @@ export function garbage(
 }
 
 /** A crash restores a state if it undoes the interval after it, but not the one before it. */
-function markRestored({ first }: RollbackGraph, undoing: Undoing, restored: Uint8Array): void {
+function markRestored({ first }: RollbackGraph, undoing: UndoMask, restored: Uint8Array): void {
   for (let p = 0; p + 1 < first.length; p++) {
     let before = 0;
     for (let node = first[p]!; node < first[p + 1]!; node++) {
@@ -94,29 +94,29 @@ function receipt(
 }
 
 /** A bitmask of the processes, in a batch of 32, whose crash now would undo an interval. */
-export type Undoing = (node: number) => number;
+export type UndoMask = (node: number) => number;
 
 /**
  * Finds what the crash of each single process undoes, 32 processes at a time. Sets of processes are
  * passed along the edges, component by component, so a batch takes time linear in the graph.
  */
-export function eachUndoing(
+export function forEachUndoMask(
   graph: RollbackGraph,
-  visit: (undoing: Undoing, first: number) => void,
+  visit: (undoing: UndoMask, first: number) => void,
 ): void {
   const component = components(graph);
-  const order = againstNumbers(component);
+  const order = topologicalOrder(component);
   const processes = graph.first.length - 1;
   for (let batch = 0; batch < processes; batch += 32) {
     const sets = new Int32Array(graph.nodes);
     for (let p = batch; p < Math.min(batch + 32, processes); p++)
       sets[component[lastInterval(graph, p)]!]! |= 1 << (p - batch);
-    flow(graph, order, component, sets);
+    propagateSets(graph, order, component, sets);
     visit((node) => sets[component[node]!]!, batch);
   }
 }
 
-function flow(
+function propagateSets(
   { starts, items }: RollbackGraph,
   order: Int32Array,
   component: Int32Array,
@@ -130,7 +130,7 @@ function flow(
 }
 
 /** Sorts the nodes by descending component number, so that edges lead forward. */
-function againstNumbers(component: Int32Array): Int32Array {
+function topologicalOrder(component: Int32Array): Int32Array {
   const { items } = sparseRows(component.length, (put) => {
     for (const [node, c] of component.entries()) put(c, node);
   });

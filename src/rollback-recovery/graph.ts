@@ -14,7 +14,7 @@ export function buildGraph(
 }
 
 /** Marks the `sources` and all nodes that can be reached from them. */
-export function reach(
+export function markReachable(
   { starts, items }: Graph,
   sources: Iterable<number>,
   marked: Uint8Array,

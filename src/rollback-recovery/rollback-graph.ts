@@ -1,5 +1,5 @@
 import { type Cut, presentCut } from './cut.js';
-import { buildGraph, type Graph, reach } from './graph.js';
+import { buildGraph, type Graph, markReachable } from './graph.js';
 import { type CheckpointPattern, delivered, intervals } from './pattern.js';
 
 /**
@@ -55,7 +55,7 @@ export function lineByRollbackGraph(
 ): Cut {
   const undone = new Uint8Array(graph.nodes);
   const lost = pattern.crashed.map((p) => lastInterval(graph, p));
-  reach(graph, lost, undone);
+  markReachable(graph, lost, undone);
   return firstMarked(graph, undone);
 }
 
@@ -87,7 +87,7 @@ export function lineByCheckpointGraph(pattern: CheckpointPattern): Cut {
   const marked = new Uint8Array(graph.nodes);
   const node = (p: number) => graph.first[p]! + roots[p]!;
   const after = () => roots.flatMap((_, p) => successors(graph, node(p)));
-  const mark = () => reach(graph, after(), marked);
+  const mark = () => markReachable(graph, after(), marked);
   mark();
   for (let moved = true; moved; mark()) {
     moved = false;

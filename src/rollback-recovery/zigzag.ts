@@ -46,31 +46,31 @@ export function* zigzagPaths(
 }
 
 /** The number of messages to try between progress reports. */
-const STRETCH = 1 << 12;
+const PROGRESS_INTERVAL = 1 << 12;
 
 /**
  * Searches for paths in order of length (iterative deepening), to avoid getting lost in long
  * detours.
  */
 class Search {
-  readonly #web: Web;
+  readonly #graph: MessageGraph;
   #tried = 0;
   /** A lower bound on the length of the paths that were pruned for being too long. */
-  #longer = 0;
+  #minPrunedLength = 0;
 
   constructor(
     pattern: CheckpointPattern,
     readonly from: Checkpoint,
     to: Checkpoint,
   ) {
-    this.#web = new Web(pattern, to.process, stateOf(pattern, to));
+    this.#graph = new MessageGraph(pattern, to.process, stateOf(pattern, to));
   }
 
   /** Yields the paths, interspersed with the number of messages tried. */
   *paths(): Generator<ZigzagPath | number> {
-    while (this.#longer < Infinity) {
-      const length = this.#longer;
-      this.#longer = Infinity;
+    while (this.#minPrunedLength < Infinity) {
+      const length = this.#minPrunedLength;
+      this.#minPrunedLength = Infinity;
       yield* this.#pathsOf(length);
     }
   }
@@ -78,20 +78,20 @@ class Search {
   *#pathsOf(length: number): Generator<ZigzagPath | number> {
     const path: number[] = [];
     const used = new Set<number>();
-    const start = stateOf(this.#web.pattern, this.from);
-    const choices = [this.#web.sentFrom(this.from.process, start, length - 1)];
+    const start = stateOf(this.#graph.pattern, this.from);
+    const choices = [this.#graph.sentFrom(this.from.process, start, length - 1)];
     while (choices.length > 0) {
-      if (++this.#tried % STRETCH === 0) yield this.#tried;
+      if (++this.#tried % PROGRESS_INTERVAL === 0) yield this.#tried;
       const next = choices.at(-1)!.next();
       if (next.done) {
-        this.#longer = Math.min(this.#longer, choices.length + next.value);
+        this.#minPrunedLength = Math.min(this.#minPrunedLength, choices.length + next.value);
         choices.pop();
         used.delete(path.pop()!);
       } else if (!used.has(next.value)) {
         used.add(next.value);
         path.push(next.value);
         if (path.length === length) yield [...path];
-        choices.push(this.#web.sentAfter(next.value, length - path.length - 1));
+        choices.push(this.#graph.sentAfter(next.value, length - path.length - 1));
       }
     }
   }
@@ -103,7 +103,7 @@ function stateOf({ states }: CheckpointPattern, { process, checkpoint }: Checkpo
 }
 
 /** Which messages can follow which on a zigzag path to state number `state` of a process. */
-class Web {
+class MessageGraph {
   readonly #sent: Int32Array;
   readonly #received: Int32Array;
   /** The messages that each process sends, and those that it receives, in order. */
@@ -111,7 +111,7 @@ class Web {
   readonly #byReceiver: readonly (readonly number[])[];
   readonly #distances: Float64Array;
   /** For each message, the minimum distance over that message and its sender's later messages. */
-  readonly #least: Float64Array;
+  readonly #minDistances: Float64Array;
 
   constructor(
     readonly pattern: CheckpointPattern,
@@ -121,32 +121,40 @@ class Web {
     [this.#sent, this.#received] = intervals(pattern);
     this.#bySender = this.#messages('send');
     this.#byReceiver = this.#messages('receive');
-    this.#distances = this.#fromEnd();
-    this.#least = this.#distances.slice();
+    this.#distances = this.#computeDistances();
+    this.#minDistances = this.#distances.slice();
     for (const sent of this.#bySender)
       for (let i = sent.length - 2; i >= 0; i--)
-        this.#least[sent[i]!] = Math.min(this.#least[sent[i]!]!, this.#least[sent[i + 1]!]!);
+        this.#minDistances[sent[i]!] = Math.min(
+          this.#minDistances[sent[i]!]!,
+          this.#minDistances[sent[i + 1]!]!,
+        );
   }
 
   /**
    * Yields, in order, the messages that a process sends in or after an interval and whose distance
-   * is at most `most`. Returns the minimum distance among the skipped messages.
+   * is at most `maxDistance`. Returns the minimum distance among the skipped messages.
    */
-  *sentFrom(process: number, interval: number, most: number): Generator<number, number> {
+  *sentFrom(process: number, interval: number, maxDistance: number): Generator<number, number> {
     const sent = this.#bySender[process]!;
     let beyond = Infinity;
     const first = bisect(0, sent.length, (i) => this.#sent[sent[i]!]! >= interval);
     for (let i = first; i < sent.length; i++) {
-      if (this.#least[sent[i]!]! > most) return Math.min(beyond, this.#least[sent[i]!]!);
+      if (this.#minDistances[sent[i]!]! > maxDistance)
+        return Math.min(beyond, this.#minDistances[sent[i]!]!);
       const distance = this.#distances[sent[i]!]!;
-      if (distance <= most) yield sent[i]!;
+      if (distance <= maxDistance) yield sent[i]!;
       else beyond = Math.min(beyond, distance);
     }
     return beyond;
   }
 
-  sentAfter(message: number, most: number): Generator<number, number> {
-    return this.sentFrom(this.pattern.run.messages[message]!.to, this.#received[message]!, most);
+  sentAfter(message: number, maxDistance: number): Generator<number, number> {
+    return this.sentFrom(
+      this.pattern.run.messages[message]!.to,
+      this.#received[message]!,
+      maxDistance,
+    );
   }
 
   /**
@@ -154,7 +162,7 @@ class Web {
    * the target, or Infinity. Searches backwards. A message's predecessors are those that its sender
    * received in or before the send interval, so each message is visited once.
    */
-  #fromEnd(): Float64Array {
+  #computeDistances(): Float64Array {
     const distances = new Float64Array(this.#sent.length).fill(Infinity);
     const passed = this.#byReceiver.map(() => 0);
     const leading = this.#byReceiver[this.process]!.filter(

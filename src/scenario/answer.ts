@@ -57,19 +57,19 @@ export function scenarioText(
   const time = style.faint(`(${seconds.toFixed(1)} s)`);
   const details = differences.map((it) => `      ${visible(it)}\n`).join('');
   const shown = needsOutput ? excerpt(printed) : '';
-  const head = `${mark}  ${visible(name).padEnd(width)}  ${visible(scenario.title)}`;
-  return `${head} ${time}\n${details}${shown}`;
+  const heading = `${mark}  ${visible(name).padEnd(width)}  ${visible(scenario.title)}`;
+  return `${heading} ${time}\n${details}${shown}`;
 }
 
 /** Maximum number of output lines shown. */
-const MOST_LINES = 12;
+const MAX_LINES = 12;
 
 function excerpt(printed: string): string {
   const lines = printed.trimEnd().split('\n');
   if (printed.trim() === '') return '      (no output)\n';
-  const more = lines.length - MOST_LINES;
+  const more = lines.length - MAX_LINES;
   const shown = lines
-    .slice(0, MOST_LINES)
+    .slice(0, MAX_LINES)
     .concat(more > 0 ? [`… and ${count(more, 'more line')}`] : []);
   return `      output:\n${shown.map((it) => `        ${visible(it)}\n`).join('')}`;
 }

@@ -25,9 +25,9 @@ export function commandLineFault(run: string): string | undefined {
   const plain = run.replace(/'[^']*'|"[^"]*"/g, (quoted) => '_'.repeat(quoted.length));
   const [quote] = /['"]/.exec(plain) ?? [];
   if (quote !== undefined) return `unclosed quote ${quote}`;
-  const [sign] = /&&|\|\||>>|[<>;&`]|\$\(/.exec(plain) ?? [];
-  if (sign !== undefined)
-    return `unsupported shell syntax ${sign} (only quotes and | are supported)`;
+  const [operator] = /&&|\|\||>>|[<>;&`]|\$\(/.exec(plain) ?? [];
+  if (operator !== undefined)
+    return `unsupported shell syntax ${operator} (only quotes and | are supported)`;
   return commandsOf(run).some((words) => words.length === 0)
     ? 'missing command before or after |'
     : undefined;

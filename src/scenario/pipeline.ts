@@ -1,14 +1,14 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createRequire } from 'node:module';
-import { environmentOf, type ScenarioRights } from './rights.js';
+import { environmentOf, type ScenarioPermissions } from './rights.js';
 
 const PROGRAM = createRequire(import.meta.url).resolve('#program');
 
 /** Maximum output of one command, in bytes. */
-const MOST_BYTES = 64 * 1024 * 1024;
+const MAX_BYTES = 64 * 1024 * 1024;
 
 /** Milliseconds that a command has to clean up after SIGTERM. */
-const GRACE = 2000;
+const GRACE_MS = 2000;
 
 /** What a pipeline wrote, and the exit code of its last command. */
 export interface PipelineResult {
@@ -27,16 +27,16 @@ export class PipelineStopped extends Error {}
  */
 export async function runPipeline(
   commands: readonly (readonly string[])[],
-  rights: ScenarioRights,
+  permissions: ScenarioPermissions,
   seconds: number,
   signal: AbortSignal,
 ): Promise<PipelineResult> {
   const end = new AbortController();
-  const late = new PipelineStopped(`timed out after ${seconds} s`);
-  const timer = setTimeout(() => end.abort(late), seconds * 1000);
-  const either = AbortSignal.any([signal, end.signal]);
+  const timeoutError = new PipelineStopped(`timed out after ${seconds} s`);
+  const timer = setTimeout(() => end.abort(timeoutError), seconds * 1000);
+  const combinedSignal = AbortSignal.any([signal, end.signal]);
   try {
-    const stages = commands.map((words) => start(words, rights, either));
+    const stages = commands.map((words) => start(words, permissions, combinedSignal));
     for (const [i, stage] of stages.entries()) connect(stages[i - 1], stage);
     const [stdout, stderrs, exits] = await Promise.all([
       textOf(stages.at(-1)?.stdout, end),
@@ -61,20 +61,20 @@ function notStarted(error: unknown): PipelineStopped {
 /** Each command leads its own process group, so its children can be killed with it. */
 function start(
   words: readonly string[],
-  rights: ScenarioRights,
+  permissions: ScenarioPermissions,
   signal: AbortSignal,
 ): ChildProcess {
-  const env = { ...process.env, ...environmentOf(rights), NO_COLOR: '1' };
+  const env = { ...process.env, ...environmentOf(permissions), NO_COLOR: '1' };
   const stage = spawn(process.execPath, [PROGRAM, ...words], {
-    cwd: rights.folder,
+    cwd: permissions.folder,
     env,
     detached: true,
     stdio: ['pipe', 'pipe', 'pipe'],
     windowsHide: true,
   });
   const stop = (): void => {
-    endGroup(stage, 'SIGTERM');
-    const timer = setTimeout(() => endGroup(stage, 'SIGKILL'), GRACE);
+    killGroup(stage, 'SIGTERM');
+    const timer = setTimeout(() => killGroup(stage, 'SIGKILL'), GRACE_MS);
     stage.once('close', () => clearTimeout(timer));
   };
   signal.addEventListener('abort', stop, { once: true });
@@ -82,7 +82,7 @@ function start(
   return stage;
 }
 
-function endGroup({ pid }: ChildProcess, signal: 'SIGTERM' | 'SIGKILL'): void {
+function killGroup({ pid }: ChildProcess, signal: 'SIGTERM' | 'SIGKILL'): void {
   if (pid === undefined) return;
   try {
     process.kill(process.platform === 'win32' ? pid : -pid, signal);
@@ -107,8 +107,8 @@ async function textOf(
   let size = 0;
   for await (const chunk of stream ?? []) {
     size += chunk.length;
-    if (size <= MOST_BYTES) chunks.push(Buffer.from(chunk));
-    else end.abort(new PipelineStopped(`output exceeded ${MOST_BYTES / 2 ** 20} MiB`));
+    if (size <= MAX_BYTES) chunks.push(Buffer.from(chunk));
+    else end.abort(new PipelineStopped(`output exceeded ${MAX_BYTES / 2 ** 20} MiB`));
   }
   return Buffer.concat(chunks).toString('utf8');
 }

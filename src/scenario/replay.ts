@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Diagnostic } from '../input/diagnostic.js';
 import { commandsOf } from './command-line.js';
 import { type PipelineResult, PipelineStopped, runPipeline } from './pipeline.js';
-import type { ScenarioRights } from './rights.js';
+import type { ScenarioPermissions } from './rights.js';
 import type { Scenario } from './scenario.js';
 
 /** A scenario, and the folder in which it was found and is replayed. */
@@ -54,7 +54,7 @@ export interface ScenarioOutcome {
 /** Runs a scenario in the folder of its manifest. It times out after `seconds`. */
 async function replay(
   scenario: Scenario,
-  rights: ScenarioRights,
+  permissions: ScenarioPermissions,
   seconds: number,
   signal: AbortSignal,
 ): Promise<ScenarioOutcome> {
@@ -62,7 +62,7 @@ async function replay(
   const start = performance.now();
   const time = (): number => (performance.now() - start) / 1000;
   try {
-    const result = await runPipeline(commandsOf(scenario.run), rights, seconds, signal);
+    const result = await runPipeline(commandsOf(scenario.run), permissions, seconds, signal);
     const found = differences(result, scenario.expect);
     return {
       differences: found.map((it) => it.message),
@@ -88,7 +88,7 @@ export function differences(
   expected: Scenario['expect'],
 ): readonly Difference[] {
   return [
-    ...(exit === expected.exit ? [] : [{ message: exitWords(exit, expected.exit, stderr) }]),
+    ...(exit === expected.exit ? [] : [{ message: exitText(exit, expected.exit, stderr) }]),
     ...missingTexts('standard output', stdout, expected.stdout).map((it) => ({
       ...it,
       needsOutput: true,
@@ -98,7 +98,7 @@ export function differences(
   ];
 }
 
-function exitWords(found: number | undefined, expected: number, stderr: string): string {
+function exitText(found: number | undefined, expected: number, stderr: string): string {
   const [reason = ''] = stderr.trim().split('\n');
   return `exit ${found}, expected ${expected}${reason === '' ? '' : `: ${reason}`}`;
 }

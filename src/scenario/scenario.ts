@@ -1,7 +1,7 @@
 import { type Invalid, invalid } from '../input/diagnostic.js';
 import { documentReader } from '../input/document.js';
 import type { Chunks } from '../input/input.js';
-import { LONGEST } from '../input/lines.js';
+import { MAX_LINE_BYTES } from '../input/lines.js';
 import { read, WholeReader } from '../input/reader.js';
 import { commandLineFault } from './command-line.js';
 
@@ -66,7 +66,7 @@ const readDocument = documentReader('scenario', scenarioSchema);
 
 /** Reads the file that describes a scenario. */
 export function readScenario(chunks: Chunks): Promise<ScenarioResult> {
-  return read<ScenarioResult>(chunks, () => new WholeReader(LONGEST, parseScenario));
+  return read<ScenarioResult>(chunks, () => new WholeReader(MAX_LINE_BYTES, parseScenario));
 }
 
 function parseScenario(bytes: Uint8Array): ScenarioResult {

@@ -36,7 +36,7 @@ export function executions(
   const betweenCorrect = lossOf(false, false);
   if (betweenCorrect)
     return fc
-      .tuple(inputs, losses(fc, model, betweenCorrect))
+      .tuple(inputs, arbitraryLosses(fc, model, betweenCorrect))
       .map(([proposed, omissions]) => allowed({ inputs: proposed, crashes: [], omissions }, model));
   const faulty = fc.uniqueArray(fc.nat(n - 1), {
     maxLength: rounds === 0 ? 0 : mostFailing(model),
@@ -48,7 +48,9 @@ export function executions(
       `a message must be text such as '1' or '[0,1]', not ${quote(`${invalid}`)}`,
     );
   const failureOf = (process: number) =>
-    isByzantine(model) ? forging(fc, process, model, texts) : failing(fc, process, model);
+    isByzantine(model)
+      ? arbitraryForgeries(fc, process, model, texts)
+      : arbitraryFailures(fc, process, model);
   const failed = faulty.chain((all) => fc.tuple(...all.map(failureOf)));
   return fc.tuple(inputs, failed).map(([proposed, all]) => {
     const crashes = all.flatMap((it) => it.crashes);
@@ -68,12 +70,16 @@ function loadFastCheck(): FastCheck {
 }
 
 /** What one process does wrong. */
-interface Failing {
+interface ProcessFailures {
   readonly crashes: readonly Crash[];
   readonly omissions: readonly Omission[];
 }
 
-function failing(fc: FastCheck, process: number, model: Model): Arbitrary<Failing> {
+function arbitraryFailures(
+  fc: FastCheck,
+  process: number,
+  model: Model,
+): Arbitrary<ProcessFailures> {
   const { n, rounds } = model;
   const others = Array.from({ length: n }, (_, q) => q).filter((q) => q !== process);
   const round = fc.integer({ min: 1, max: rounds });
@@ -99,15 +105,15 @@ function failing(fc: FastCheck, process: number, model: Model): Arbitrary<Failin
 }
 
 /** For each round and receiver, a Byzantine process sends its own message, none, or another. */
-function forging(
+function arbitraryForgeries(
   fc: FastCheck,
   process: number,
   { n, rounds }: Model,
   texts: readonly string[],
-): Arbitrary<Failing> {
+): Arbitrary<ProcessFailures> {
   const choice = fc.constantFrom(undefined, NO_MESSAGE, ...texts);
-  const ofRound = fc.array(choice, { minLength: n, maxLength: n });
-  return fc.array(ofRound, { minLength: rounds, maxLength: rounds }).map((all) => {
+  const perRound = fc.array(choice, { minLength: n, maxLength: n });
+  return fc.array(perRound, { minLength: rounds, maxLength: rounds }).map((all) => {
     const forgeries = all.map((chosen, i): Forgery => {
       const peers = [...chosen.keys()].filter((q) => q !== process && chosen[q] !== undefined);
       const sent = peers.filter((q) => chosen[q] !== NO_MESSAGE).map((q) => [q, chosen[q]]);
@@ -120,13 +126,17 @@ function forging(
 }
 
 /** The lost messages of each round. The message from p to q has the number n·p + q. */
-function losses(fc: FastCheck, model: Model, kind: OmissionKind): Arbitrary<readonly Omission[]> {
+function arbitraryLosses(
+  fc: FastCheck,
+  model: Model,
+  kind: OmissionKind,
+): Arbitrary<readonly Omission[]> {
   const { n, rounds } = model;
   const maxLength = failuresOf(model).mostLost(model);
   const processes = [...new Array(n).keys()];
   const message = fc.nat(n * n - 1).filter((it) => it % (n + 1) !== 0);
-  const ofRound = fc.uniqueArray(message, { maxLength, size: 'max' }).map((it) => new Set(it));
-  return fc.array(ofRound, { minLength: rounds, maxLength: rounds }).map((all) =>
+  const perRound = fc.uniqueArray(message, { maxLength, size: 'max' }).map((it) => new Set(it));
+  return fc.array(perRound, { minLength: rounds, maxLength: rounds }).map((all) =>
     all.flatMap((lost, i) =>
       processes.map((process): Omission => {
         const peers = processes.filter((q) => lost.has(n * process + q));

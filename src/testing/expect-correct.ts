@@ -24,9 +24,9 @@ import type { Replay, Replayed } from '../refute/replay.js';
 import { withChecks } from '../refute/runtime/guarded.js';
 import { moduleCodeOf } from '../refute/runtime/language.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
-import { type Repetition, repetitionOf, runCommand } from '../report/refute/again.js';
+import { type Reproduction, reproductionOf, runCommand } from '../report/refute/again.js';
 import { isSuccess } from '../report/refute/answer.js';
-import { assumptionSentences, conditionWords } from '../report/refute/assumptions.js';
+import { assumptionSentences, conditionText } from '../report/refute/assumptions.js';
 import { renderCounterexample } from '../report/refute/decisions.js';
 import { faultDiagnostic } from '../report/refute/fault.js';
 import { renderJudgement } from '../report/refute/judgement.js';
@@ -81,7 +81,7 @@ export async function expectCorrect<State>(
   const subject =
     typeof algorithm === 'string' || algorithm instanceof URL ? String(algorithm) : algorithm;
   const { method, acceptUnproven = method === 'random', checks, python } = expectation;
-  const result = (await judge(subject, expectation)) as Refutation | Replay;
+  const result = (await runCheck(subject, expectation)) as Refutation | Replay;
   if (result.kind === 'replayed' && result.violations.length === 0) return;
   const demands = { acceptUnproven, unconditional: expectation.unconditional ?? false };
   if ((result.kind === 'proven' || result.kind === 'not-found') && isSuccess(result, demands)) {
@@ -100,11 +100,11 @@ export async function expectCorrect<State>(
 
 function warnIfConditional({ algorithm, assumptions = [] }: Proven): void {
   if (assumptions.length === 0) return;
-  const head = `sameview: ${algorithm} is only proven${conditionWords(assumptions)}.`;
-  console.warn([head, ...assumptionSentences(assumptions)].join('\n'));
+  const heading = `sameview: ${algorithm} is only proven${conditionText(assumptions)}.`;
+  console.warn([heading, ...assumptionSentences(assumptions)].join('\n'));
 }
 
-async function judge(subject: Algorithm | string, expectation: Expectation): Promise<JobResult> {
+async function runCheck(subject: Algorithm | string, expectation: Expectation): Promise<JobResult> {
   const {
     timeout = 10_000,
     memory = 1024,
@@ -180,7 +180,7 @@ function nameInShell(reference: string): string {
 }
 
 /** The options that reproduce an execution, since a command line cannot refer to test code. */
-function optionsFor({ execution, setting: { n, f, coin } }: Repetition): string {
+function optionsFor({ execution, setting: { n, f, coin } }: Reproduction): string {
   const escaped = formatExecution(execution).replace(/['\\]/g, '\\$&');
   const options = `n: ${n}, f: ${f}, execution: '${escaped}'`;
   return `expectCorrect(…, { …, ${options}${coin === undefined ? '' : `, coin: ${coin}`} })`;
@@ -214,11 +214,11 @@ export class NotCorrect extends Error {
 function errorFor(
   result: Refutation | Replay,
   asked: RunSetting,
-  again: (it: Repetition) => string,
+  reproduceCommand: (it: Reproduction) => string,
 ): Error {
-  const repeating = (it: Repetition) => ({
+  const repeating = (it: Reproduction) => ({
     counterexample: formatExecution(it.execution),
-    again: again(it),
+    again: reproduceCommand(it),
   });
   switch (result.kind) {
     case 'no-model':
@@ -232,7 +232,7 @@ function errorFor(
       return new NotCorrect(`method 'proof' does not apply because ${result.because}`, result);
     case 'faulty': {
       const { fault } = result;
-      const diagnostic = faultDiagnostic(fault, asked, process.cwd(), again);
+      const diagnostic = faultDiagnostic(fault, asked, process.cwd(), reproduceCommand);
       const isThrown = fault.code === 'algorithm.threw' && fault.model !== undefined;
       const details = isThrown
         ? repeating({
@@ -243,14 +243,14 @@ function errorFor(
       return new NotCorrect(renderDiagnostic(diagnostic, undefined, PLAIN), result, details);
     }
     case 'replayed':
-      return errorFor(asRefuted(result), asked, again);
+      return errorFor(asRefuted(result), asked, reproduceCommand);
     case 'refuted': {
       const { counterexample } = result.shrunk;
       const picture = renderCounterexample(counterexample, result, PLAIN);
-      const remark = (it: Refuted) => `Reproduce: ${again(repetitionOf(asked, it))}`;
+      const remark = (it: Refuted) => `Reproduce: ${reproduceCommand(reproductionOf(asked, it))}`;
       const message = renderJudgement(result, PLAIN, { remark });
       return new NotCorrect(message, result, {
-        ...repeating(repetitionOf(asked, result)),
+        ...repeating(reproductionOf(asked, result)),
         picture,
       });
     }

@@ -1,16 +1,16 @@
 /** Returns the most similar word, or undefined if none is close enough. */
-export function closest(meant: string, words: Iterable<string>): string | undefined {
-  let [best, least]: [string | undefined, number] = [undefined, 1 + Math.ceil(meant.length / 4)];
+export function closest(typed: string, words: Iterable<string>): string | undefined {
+  let [best, least]: [string | undefined, number] = [undefined, 1 + Math.ceil(typed.length / 4)];
   for (const word of words) {
-    const distance = lettersBetween(meant, word);
+    const distance = editDistance(typed, word);
     if (distance < least) [best, least] = [word, distance];
   }
   return best;
 }
 
 /** Computes the edit distance, in which swapping two neighbours is one edit. */
-function lettersBetween(meant: string, other: string): number {
-  const one = meant.slice(0, 100);
+function editDistance(typed: string, other: string): number {
+  const one = typed.slice(0, 100);
   let [before, row] = [[0], Array.from({ length: other.length + 1 }, (_, i) => i)];
   for (let k = 0; k < one.length; k++) {
     const next = [row[0]! + 1];

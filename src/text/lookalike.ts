@@ -61,23 +61,24 @@ export function withoutLookalikes(text: string): string {
 }
 
 /**
- * Matches quotation marks, which the notation ignores, and everything that `asMeant` may change.
+ * Matches quotation marks, which the notation ignores, and everything that `normalizeLine` may
+ * change.
  */
-const [QUOTATION, MEANT] = [/["'`“”„‟‘’‚‛«»‹›]/, /[^\0-\x7f]|["'`]|P(?=[\d₀-₉])/gu];
+const [QUOTATION, SUSPECT_CHARACTER] = [/["'`“”„‟‘’‚‛«»‹›]/, /[^\0-\x7f]|["'`]|P(?=[\d₀-₉])/gu];
 
-/** Whether `asMeant` might change the text. */
-export function hasOtherSigns(text: string): boolean {
-  return text.search(MEANT) >= 0;
+/** Whether `normalizeLine` might change the text. */
+export function mayHaveLookalikes(text: string): boolean {
+  return text.search(SUSPECT_CHARACTER) >= 0;
 }
 
 /**
  * Normalises a line of notation, and calls `note` for each change. Visible characters keep their
  * positions.
  */
-export function asMeant(text: string, note: NoteChange): string {
-  return text.replace(MEANT, (found, offset: number) => {
+export function normalizeLine(text: string, note: NoteChange): string {
+  return text.replace(SUSPECT_CHARACTER, (found, offset: number) => {
     const plain = QUOTATION.test(found) ? ' ' : found === 'P' ? 'p' : withoutLookalikes(found);
-    if (plain !== found) note(offset, changeWords(found, plain));
+    if (plain !== found) note(offset, changeText(found, plain));
     return plain;
   });
 }
@@ -86,14 +87,14 @@ export function asMeant(text: string, note: NoteChange): string {
 export function withPlainSpaces(text: string, note: NoteChange): string {
   return text.replace(/(?! )[\p{Zs}\p{Cf}]/gu, (found, offset: number) => {
     const plain = withoutLookalikes(found);
-    if (plain !== found) note(offset, changeWords(found, plain));
+    if (plain !== found) note(offset, changeText(found, plain));
     return plain;
   });
 }
 
 type NoteChange = (offset: number, message: string) => void;
 
-function changeWords(found: string, plain: string): string {
+function changeText(found: string, plain: string): string {
   const code = (found.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
   const shown = /[\s\p{Cf}]/u.test(found) ? `U+${code}` : found;
   return plain.trim() === '' ? `ignored ${shown}` : `read ${shown} as ${plain}`;

@@ -1,4 +1,4 @@
 /** Capitalises the first letter. */
-export function sentence(words: string): string {
+export function capitalize(words: string): string {
   return `${words.charAt(0).toUpperCase()}${words.slice(1)}`;
 }

@@ -16,10 +16,10 @@ export function shellOf(env: Readonly<Record<string, string | undefined>>): User
 
 /** Quotes text as one word of a command line. The word never contains a control character. */
 export function shellWord(text: string, shell: UserShell = 'posix'): string {
-  return WORDS[shell](text);
+  return QUOTERS[shell](text);
 }
 
-const WORDS: Readonly<Record<UserShell, (text: string) => string>> = {
+const QUOTERS: Readonly<Record<UserShell, (text: string) => string>> = {
   posix: posixWord,
   cmd: cmdWord,
   powershell: powerShellWord,
@@ -32,7 +32,7 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
 function posixWord(text: string): string {
   // zsh expands a leading = and fish a leading %.
   if (/^(?![=%])[\w@%+=:,./-]+$/.test(text)) return text;
-  if (text.search(INVISIBLE) >= 0) return printedWord(text);
+  if (text.search(INVISIBLE) >= 0) return printfWord(text);
   // Unlike the others, fish reads \\ and \' as escapes in single quotes.
   if (!/'|\\(\\|$)/.test(text)) return `'${text}'`;
   // In double quotes, no escape for ! or ` means the same in all these shells.
@@ -45,11 +45,11 @@ function posixWord(text: string): string {
  * Spells invisible characters with `printf`, because dash and fish do not have `$'…'`. Only line
  * breaks at the end need that syntax, because a command substitution drops them.
  */
-function printedWord(text: string): string {
+function printfWord(text: string): string {
   const body = text.replace(/\n+$/, '');
-  const ending = text.slice(body.length);
+  const suffix = text.slice(body.length);
   const format = body.replace(/^-|['\\%!]/g, octal).replace(INVISIBLE, octal);
-  return `"$(printf '${format}')"${ending && `$'${octal(ending)}'`}`;
+  return `"$(printf '${format}')"${suffix && `$'${octal(suffix)}'`}`;
 }
 
 function octal(characters: string): string {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Interned } from '../../src/collections/interned.js';
+import { Interner } from '../../src/collections/interned.js';
 
 test('equal items get the same number, assigned in order of first appearance', () => {
-  const words = new Interned<string>((word) => word.toLowerCase());
+  const words = new Interner<string>((word) => word.toLowerCase());
   expect(['b', 'A', 'B', 'c', 'a'].map((word) => words.numberOf(word))).toEqual([0, 1, 0, 2, 1]);
   expect([words.size, words.item(1)]).toEqual([3, 'A']);
   expect(() => words.item(3)).toThrow(RangeError);

@@ -33,7 +33,7 @@ law([fc.array(fc.record({ isAlone: fc.boolean(), steps: fc.nat(5), fails: fc.boo
     const gate = new ExclusiveJobs();
     let [running, overlaps, ended] = [0, 0, 0];
     const results = jobs.map(({ isAlone, steps, fails }) =>
-      gate[isAlone ? 'alone' : 'together'](async () => {
+      gate[isAlone ? 'exclusive' : 'shared'](async () => {
         running++;
         for (let i = 0; i <= steps; i++) {
           if (isAlone && running > 1) overlaps++;

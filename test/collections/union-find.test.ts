@@ -3,17 +3,17 @@ import { expect } from 'vitest';
 import { UnionFind } from '../../src/collections/union-find.js';
 import { law } from '../law.js';
 
-const MOST = 12;
-const unions = fc.array(fc.tuple(fc.nat(MOST - 1), fc.nat(MOST - 1)), { maxLength: 20 });
+const MAX = 12;
+const unions = fc.array(fc.tuple(fc.nat(MAX - 1), fc.nat(MAX - 1)), { maxLength: 20 });
 
 law([unions])('two elements are in the same set exactly if unions connect them', (unions) => {
-  const [sets, plain] = [new UnionFind(MOST), Array.from({ length: MOST }, (_, i) => i)];
+  const [sets, plain] = [new UnionFind(MAX), Array.from({ length: MAX }, (_, i) => i)];
   for (const [a, b] of unions) {
     sets.union(a, b);
     const [kept, gone] = [plain[a], plain[b]];
     for (const [i, name] of plain.entries()) if (name === gone) plain[i] = kept!;
   }
   expect(sets.sets).toBe(new Set(plain).size);
-  for (let a = 0; a < MOST; a++)
+  for (let a = 0; a < MAX; a++)
     for (let b = 0; b < a; b++) expect(sets.find(a) === sets.find(b)).toBe(plain[a] === plain[b]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseByzantineExecution } from '../../src/lower-bound/chain/notation.js';
 import { refutationSchema, runResultSchema } from '../../src/report/refute/refutation-schema.js';
-import { whoToldWhat } from '../../src/report/refute/told.js';
+import { describeByzantineSends } from '../../src/report/refute/told.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { algorithmFile } from './algorithm-files.js';
@@ -96,7 +96,8 @@ test('the description of a huge Byzantine execution is truncated', () => {
     `p0*${r}:${Array.from({ length: 50 }, (_, q) => `p${q + 1}=${'m'.repeat(200)}${q}`)}`;
   const rounds = Array.from({ length: 20 }, (_, r) => round(r + 1));
   const notation = parseByzantineExecution(`${'0'.repeat(51)} ${rounds.join(' ')}`);
-  const told = notation.kind === 'parsed' ? whoToldWhat(notation.execution, undefined) : [];
+  const told =
+    notation.kind === 'parsed' ? describeByzantineSends(notation.execution, undefined) : [];
   expect(told.at(-1)).toBe('400 more messages are forged or withheld.');
   expect(told.join('').length).toBeLessThan(5000);
 });

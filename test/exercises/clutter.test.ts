@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect } from 'vitest';
 import { MemoryFiles } from '../../src/commands/framework/memory-files.js';
-import { submittedIn } from '../../src/commands/grade/submitted.js';
+import { listSubmittedFiles } from '../../src/commands/grade/submitted.js';
 import type { AlgorithmTester } from '../../src/exercises/algorithms/candidate.js';
 import { gradingAnswer } from '../../src/exercises/gradebook/grading-answer.js';
 import { pointsOf } from '../../src/exercises/grading/grade.js';
@@ -113,7 +113,7 @@ async function grade(entries: [string, string][], days: number[], isSingle: bool
   const mtime = (i: number) => new Date(2026, 5, days[i % days.length]);
   const dated = entries.map(([path, text], i) => [path, [bytesOf(text), { mtime: mtime(i) }]]);
   const disk = new MemoryFiles([['in.zip', zipSync(Object.fromEntries(dated))]]);
-  const files = await submittedIn(disk, 'in.zip');
+  const files = await listSubmittedFiles(disk, 'in.zip');
   const reading = () => new Reading();
   const work = gradeClass(ASSIGNMENT, { files, name: 'in', isSingle, reading, runTests });
   for (;;) {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { DIFFICULTIES, isRight, listQuestion } from '../../src/exercises/exercise.js';
+import { DIFFICULTIES, isCorrectAnswer, listQuestion } from '../../src/exercises/exercise.js';
 import { choicesIn } from '../../src/exercises/grading/mark-form.js';
 import { EXERCISE_NAMES } from '../../src/exercises/worksheet.js';
 import { law } from '../law.js';
@@ -45,7 +45,7 @@ test.each([
 ])('if the solution is p1 and p2, the answer "%s" is graded as %s', (written, verdict) => {
   const question = listQuestion('', ['p0', 'p1', 'p2'], ['p1', 'p2']);
   const named = choicesIn(written, question);
-  expect(named && isRight(question, named)).toBe(verdict);
+  expect(named && isCorrectAnswer(question, named)).toBe(verdict);
 });
 
 const CHOSEN = '--exercises chosen --difficulty easy';

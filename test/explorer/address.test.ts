@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatAddress, modeOf, parseAddress } from '../../src/explorer/address.js';
+import { formatFragment, modeOf, parseFragment } from '../../src/explorer/address.js';
 import { law } from '../law.js';
 
 describe('the page’s URL', () => {
@@ -10,11 +10,11 @@ describe('the page’s URL', () => {
     fc.constantFrom(undefined, 'process', 'graph', 'counterexample'),
   ])('round-trips its link, process and tab', (link, process, tab) => {
     const address = { link, process, tab };
-    expect(parseAddress(formatAddress(address))).toEqual(address);
+    expect(parseFragment(formatFragment(address))).toEqual(address);
   });
 
   law([fc.string()])('yields only well-formed fields, even from arbitrary text', (text) => {
-    const { link, process, tab } = parseAddress(`#${text}`);
+    const { link, process, tab } = parseFragment(`#${text}`);
     expect([link ?? 0n, process ?? 0, tab ?? 'graph']).toEqual([
       expect.any(BigInt),
       expect.any(Number),
@@ -38,6 +38,6 @@ describe('the page’s URL', () => {
     ['#link=-7&process=3&tab=%3Cimg%3E', { link: undefined, process: undefined, tab: undefined }],
     ['', { link: undefined, process: undefined, tab: undefined }],
   ])('%s is parsed field by field, ignoring invalid fields', (hash, expected) => {
-    expect(parseAddress(hash)).toEqual(expected);
+    expect(parseFragment(hash)).toEqual(expected);
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import {
   parsePosition,
   positionAt,
-  positionWords,
+  positionText,
   shareBefore,
 } from '../../src/explorer/position.js';
 import { law } from '../law.js';
@@ -12,14 +12,14 @@ describe('the label of a position in the chain', () => {
   law([fc.bigInt({ min: 1n, max: 10n ** 300n })])(
     'is short and differs from the label of the previous position',
     (position) => {
-      expect(positionWords(position).length).toBeLessThan(42);
-      expect(positionWords(position)).not.toBe(positionWords(position - 1n));
+      expect(positionText(position).length).toBeLessThan(42);
+      expect(positionText(position)).not.toBe(positionText(position - 1n));
     },
   );
 
   test('shows only the first and last digits of a very long number', () => {
-    expect(positionWords(1234567n)).toBe('1,234,567');
-    expect(positionWords(10n ** 190n + 12n)).toBe('100000…000012');
+    expect(positionText(1234567n)).toBe('1,234,567');
+    expect(positionText(10n ** 190n + 12n)).toBe('100000…000012');
   });
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ChainPart } from '../../src/explorer/chain-part.js';
-import { newsOf } from '../../src/explorer/lesson/step-words.js';
+import { describeSpread } from '../../src/explorer/lesson/step-words.js';
 import { purposeOf, recursionAt } from '../../src/explorer/purpose.js';
 import { at } from '../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
@@ -28,7 +28,7 @@ test('with three rounds, the event that a link’s purpose announces occurs wher
   expect(announced).toHaveLength(180);
   for (const [, process, verb, object, link] of announced) {
     const [before, after] = [1n, 0n].map((back) => at(chain, BigInt(link!) - back).execution);
-    expect(newsOf(compare(chain.model, before!, after!))).toContain(
+    expect(describeSpread(compare(chain.model, before!, after!))).toContain(
       `${process} ${events[verb as keyof typeof events]} ${object}`,
     );
   }

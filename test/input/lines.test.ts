@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { readableText } from '../../src/input/bytes.js';
-import { LINE_FEED, LineCutter, LONGEST } from '../../src/input/lines.js';
+import { LINE_FEED, LineSplitter, MAX_LINE_BYTES } from '../../src/input/lines.js';
 import { law, slowTest } from '../law.js';
 
 /** The lines of the chunks, up to one that is `stop`, each with its number, and the result. */
 function cut(chunks: readonly Buffer[], { stop, first }: { stop?: string; first?: number } = {}) {
   const lines: [number, string][] = [];
-  const cutter = new LineCutter<string>((bytes, start, end, line) => {
+  const cutter = new LineSplitter<string>((bytes, start, end, line) => {
     const text = readableText(bytes.subarray(start, end));
     lines.push([line, text]);
     return text === stop ? 'stopped' : undefined;
@@ -38,7 +38,7 @@ law([chunks, fc.infiniteStream(fc.boolean())])(
   (all, knows) => {
     const [lines, known]: [[number, string][], boolean[]] = [[], []];
     let isKnown = false;
-    const cutter = new LineCutter<never>(
+    const cutter = new LineSplitter<never>(
       (bytes, start, end, line, told) => {
         lines.push([line, readableText(bytes.subarray(start, end))]);
         known.push(told === isKnown);
@@ -76,14 +76,14 @@ const pieces = (length: number) => [
 
 slowTest('the line length limit does not depend on chunk boundaries', () => {
   const end = Buffer.from('\n');
-  for (const longest of pieces(LONGEST)) {
+  for (const longest of pieces(MAX_LINE_BYTES)) {
     const whole = [Buffer.from('x\n'), ...longest, end];
     for (const chunks of [whole, [Buffer.concat(whole)]]) {
       const { lines, result } = cut(chunks);
-      expect([result, lines.length, lines[1]?.[1].length]).toEqual([undefined, 2, LONGEST]);
+      expect([result, lines.length, lines[1]?.[1].length]).toEqual([undefined, 2, MAX_LINE_BYTES]);
     }
   }
-  for (const tooLong of pieces(LONGEST + 1))
+  for (const tooLong of pieces(MAX_LINE_BYTES + 1))
     for (const chunks of [tooLong, [Buffer.concat([...tooLong, end])]]) {
       const { lines, result } = cut([Buffer.from('x\n'), ...chunks]);
       expect(lines.length).toBe(1);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { refuteIsolated } from '../../src/isolation/isolate.js';
 import { performConfirmed } from '../../src/isolation/job/confirm.js';
-import { performing } from '../../src/isolation/job/judge.js';
+import { jobSteps } from '../../src/isolation/job/judge.js';
 import type { TaskResult } from '../../src/isolation/job/task.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../src/refute/algorithm/property.js';
@@ -30,7 +30,7 @@ const LIMITS = { timeout: 60_000, memory: 512 };
 function answerTo(load: () => Algorithm, method: Method): Promise<TaskResult> {
   const job = { kind: 'refute', setting: { n: 3, f: 1, method } } as const;
   return performConfirmed({ reference: '', directory: '', job }, LIMITS, async (task) =>
-    runToEnd(performing(guarded(load(), load), task.job)),
+    runToEnd(jobSteps(guarded(load(), load), task.job)),
   );
 }
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { forCmd } from '../../src/isolation/external/program.js';
+import { toCmdSyntax } from '../../src/isolation/external/program.js';
 
 test.each([
   ['./mine a/b', '.\\mine a/b'],
   ['cl /O2 src/mine.c && build/x64/mine', 'cl /O2 src/mine.c && build\\x64\\mine'],
   ['"./my program" "a|b/c"', '"./my program" "a|b/c"'],
 ])('cmd.exe runs %s as %s', (command, expected) => {
-  expect(forCmd(command)).toBe(expected);
+  expect(toCmdSyntax(command)).toBe(expected);
 });

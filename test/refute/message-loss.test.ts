@@ -8,8 +8,8 @@ import { randomExecutions } from '../../src/refute/adversary/executions/random.j
 import type { Algorithm, Summary } from '../../src/refute/algorithm/algorithm.js';
 import {
   CONSENSUS,
-  DEMANDS,
   type Problem,
+  STANDARD_PROPERTIES,
   VALIDITIES,
 } from '../../src/refute/algorithm/property.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
@@ -50,7 +50,7 @@ const aModel = fc
   .map(lossy);
 
 const aProblem = fc.record({
-  properties: fc.subarray([...DEMANDS], { minLength: 1, maxLength: 2 }),
+  properties: fc.subarray([...STANDARD_PROPERTIES], { minLength: 1, maxLength: 2 }),
   agreement: fc.constantFrom(1, 2),
   validity: fc.constantFrom(...VALIDITIES),
 });

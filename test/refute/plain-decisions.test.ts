@@ -5,7 +5,7 @@ import { floodset } from '../../src/refute/bundled/floodset.js';
 import { explainViolation } from '../../src/refute/explanation.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
-import { repetitionOf, runCommand } from '../../src/report/refute/again.js';
+import { reproductionOf, runCommand } from '../../src/report/refute/again.js';
 import { law } from '../law.js';
 import { x } from '../notation.js';
 
@@ -53,7 +53,7 @@ test('a decision that is not an input violates validity, and is escaped and repr
   expect(explainViolation(result.counterexample)).toContain(
     "decides 'sender\\u001b faulty', which",
   );
-  expect(runCommand('./a.mjs', repetitionOf({}, result), undefined)).toContain(
+  expect(runCommand('./a.mjs', reproductionOf({}, result), undefined)).toContain(
     '--property validity --property anything',
   );
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Run } from '../../src/events/run.js';
-import { eachUndoing, garbage } from '../../src/rollback-recovery/garbage.js';
-import { reach } from '../../src/rollback-recovery/graph.js';
+import { forEachUndoMask, garbage } from '../../src/rollback-recovery/garbage.js';
+import { markReachable } from '../../src/rollback-recovery/graph.js';
 import {
   type CheckpointPattern,
   patternOf,
@@ -83,7 +83,7 @@ function isReceivedAgain(
 function expectReached(run: Run): void {
   const graph = rollbackGraph(patternOf(run));
   const undone: number[][] = [];
-  eachUndoing(graph, (undoing, first) => {
+  forEachUndoMask(graph, (undoing, first) => {
     for (let p = first; p < Math.min(first + 32, run.events.length); p++)
       undone[p] = Array.from(
         { length: graph.nodes },
@@ -92,7 +92,7 @@ function expectReached(run: Run): void {
   });
   const reached = run.events.map((_, p) => {
     const marked = new Uint8Array(graph.nodes);
-    reach(graph, [lastInterval(graph, p)], marked);
+    markReachable(graph, [lastInterval(graph, p)], marked);
     return [...marked];
   });
   expect(undone).toEqual(reached);

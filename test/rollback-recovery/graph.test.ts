@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { buildGraph, components, reach } from '../../src/rollback-recovery/graph.js';
+import { buildGraph, components, markReachable } from '../../src/rollback-recovery/graph.js';
 import { law } from '../law.js';
 
 const aGraph = fc
@@ -19,7 +19,7 @@ law([aGraph], { numRuns: 1000 })(
     const component = components(graph);
     const reached = Array.from({ length: nodes }, (_, node) => {
       const marked = new Uint8Array(nodes);
-      reach(graph, [node], marked);
+      markReachable(graph, [node], marked);
       return marked;
     });
     for (let a = 0; a < nodes; a++)

@@ -2,14 +2,17 @@ import { readdir, readFile } from 'node:fs/promises';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { processGroups } from '../../src/explorer/process-groups.js';
-import { spreadWords } from '../../src/explorer/views/spread.js';
+import { spreadText } from '../../src/explorer/views/spread.js';
 import type { Model } from '../../src/kernel/model/model.js';
 import { explainExecutionFault } from '../../src/lower-bound/chain/explain-execution.js';
 import { notProvable } from '../../src/lower-bound/chain/provable.js';
 import { compare } from '../../src/lower-bound/link/comparison.js';
 import { executionSummary } from '../../src/lower-bound/link/execution-summary.js';
 import { linkReason } from '../../src/lower-bound/link/link-reason.js';
-import { changeSentences, newsSentences } from '../../src/lower-bound/link/reason-sentences.js';
+import {
+  changeSentences,
+  propagationSentences,
+} from '../../src/lower-bound/link/reason-sentences.js';
 import { impossibility } from '../../src/report/chain/conclusion.js';
 import { processNames } from '../../src/text/list.js';
 import { pairs, smallVariant } from '../arbitraries.js';
@@ -37,9 +40,9 @@ describe('verbs and nouns agree with their number', () => {
       const groups = processGroups(comparison);
       const sentences = [
         ...changeSentences(reason),
-        ...newsSentences(reason),
+        ...propagationSentences(reason),
         ...groups.map(({ processes, words }) => `${processNames(processes)}: ${words}`),
-        spreadWords(comparison, asked % (model.rounds + 1)),
+        spreadText(comparison, asked % (model.rounds + 1)),
         executionSummary(a),
       ];
       expect(sentences.flatMap(disagreements)).toEqual([]);

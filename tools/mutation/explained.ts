@@ -81,11 +81,11 @@ export const EXPLAINED: readonly Explained[] = [
       },
       'src/kernel/model/packed-execution.ts': {
         'if (this.#lost.size === 0) return sent;': ['if (false) return sent;'],
-        'return mine === its && this.#crashesAlike(other, p) ? loss : Math.min(mine, its,': [
-          'return false ? loss : Math.min(mine, its, loss);',
+        'return mine === theirs && this.#sameCrash(other, p) ? loss : Math.min(mine, thei': [
+          'return false ? loss : Math.min(mine, theirs, loss);',
         ],
-        '#crashesAlike(other: PackedExecution, p: number): boolean {': [
-          '#crashesAlike(other: PackedExecution, p: number): boolean {}',
+        '#sameCrash(other: PackedExecution, p: number): boolean {': [
+          '#sameCrash(other: PackedExecution, p: number): boolean {}',
         ],
         'for (let i = p * this.#words; i < (p + 1) * this.#words; i++)': [
           'for (let i = p * this.#words; i <= (p + 1) * this.#words; i++)',
@@ -166,13 +166,13 @@ export const EXPLAINED: readonly Explained[] = [
     why: 'It limits the work on proofs, and takes millions of steps to notice.',
     changes: {
       'src/kernel/proof/checker.ts': {
-        'const [MOST_STEPS, MOST_STEPS_IN_CASE] = [40_000_000, 4_000_000];': [
-          'const [MOST_STEPS, MOST_STEPS_IN_CASE] = [];',
+        'const [MAX_STEPS, MAX_STEPS_IN_CASE] = [40_000_000, 4_000_000];': [
+          'const [MAX_STEPS, MAX_STEPS_IN_CASE] = [];',
         ],
-        'const isOver = this.#steps > this.most || this.#steps - this.#stepsBefore > MOST': [
+        'const isOver = this.#steps > this.most || this.#steps - this.#stepsBefore > MAX_': [
           'const isOver = this.#steps > this.most || false;',
-          'const isOver = this.#steps > this.most || this.#steps - this.#stepsBefore >= MOS',
-          'const isOver = this.#steps > this.most || this.#steps + this.#stepsBefore > MOST',
+          'const isOver = this.#steps > this.most || this.#steps - this.#stepsBefore >= MAX',
+          'const isOver = this.#steps > this.most || this.#steps + this.#stepsBefore > MAX_',
         ],
       },
     },

@@ -42,7 +42,7 @@ interface Recorded {
 }
 
 /** A test that takes more steps is left out. */
-const MOST_STEPS = 12_000_000;
+const MAX_STEPS = 12_000_000;
 
 /** With a mutant a test may take some more steps. If it takes more than these, it hangs. */
 const patience = ({ steps }: Recorded): number => 3 * steps + 10_000;
@@ -96,7 +96,7 @@ export default class MutationRunner extends TestRunner {
     const run = TestRunner.getTestFn(test);
     for (const id of reached) this.#loaded.add(id);
     reached = new Set();
-    [steps, most] = [0, MOST_STEPS];
+    [steps, most] = [0, MAX_STEPS];
     const start = performance.now();
     try {
       await run();
@@ -157,7 +157,7 @@ export default class MutationRunner extends TestRunner {
   /** A test of the file that fails if all code is loaded anew with the mutant. */
   async #noticing(mutant: string, file: RunnerTestFile): Promise<Recorded | undefined> {
     const known = this.#tests.filter((test) => test.file === file);
-    [active, steps, most] = [mutant, 0, MOST_STEPS];
+    [active, steps, most] = [mutant, 0, MAX_STEPS];
     const tests = await this.#loadAnew(file).catch(() => undefined);
     [active, most] = [undefined, Number.POSITIVE_INFINITY];
     if (tests === undefined) return known[0];

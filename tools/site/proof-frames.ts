@@ -2,7 +2,7 @@ import type { AnimationScene } from '../../src/draw/layout/animation.js';
 import { Geometry } from '../../src/draw/layout/geometry.js';
 import { layOutPanel } from '../../src/draw/layout/layout.js';
 import { METRICS, type Metrics } from '../../src/draw/layout/metrics.js';
-import { type PictureCell, signOf } from '../../src/draw/model/picture.js';
+import { type PictureCell, symbolOf } from '../../src/draw/model/picture.js';
 import { elements } from '../../src/draw/render/svg.js';
 import { length } from '../../src/lower-bound/chain/derivation.js';
 import { excerpt } from '../../src/lower-bound/chain/excerpt.js';
@@ -13,7 +13,7 @@ import { chainAnimation } from '../../src/report/pictures/chain-animation.js';
 export interface ProofFrame extends Omit<AnimationScene, 'picture'> {
   readonly executions: readonly DrawnExecution[];
   /** The sign between the two executions, unless nothing connects them yet. */
-  readonly relation: ReturnType<typeof signOf> | undefined;
+  readonly relation: ReturnType<typeof symbolOf> | undefined;
   readonly caption: string;
 }
 
@@ -47,7 +47,7 @@ export function proofFrames(): readonly ProofFrame[] {
     return {
       ...timing,
       executions: cells.map(drawn),
-      relation: relation && signOf(relation),
+      relation: relation && symbolOf(relation),
       caption,
     };
   });

@@ -13,9 +13,9 @@ const EXAMPLES: readonly HelpExample[] = [
   ['The same, for editors that always pass a transport', 'lsp --stdio'],
 ];
 
-export const question =
+export const declareLsp =
   (io: Io): Declare =>
-  (command, _, answering) => {
+  (command, _, toAction) => {
     withExamples(command, EXAMPLES)
       .description(
         'Starts a language server for chains, proofs and runs on standard input and output. It ' +
@@ -26,7 +26,7 @@ export const question =
       .option('--clientProcessId <id>', 'exit when the process with this ID exits')
       .addHelpText('after', HELP)
       .action(
-        answering(async () => {
+        toAction(async () => {
           const output = new Writable({
             write: (chunk, _, next) => void io.stdout.write(chunk).then(() => next(), next),
           });

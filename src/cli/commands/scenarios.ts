@@ -3,7 +3,7 @@ import { type HelpExample, withExamples } from '../../commands/framework/example
 import type { Stream } from '../../commands/framework/host.js';
 import type { Declare } from '../../commands/framework/question.js';
 import { numberBetween } from '../../commands/options/number.js';
-import { offering } from '../../commands/options/offered.js';
+import { withCompletions } from '../../commands/options/offered.js';
 import { reporterOption } from '../../commands/reporters/report.js';
 import {
   brokenText,
@@ -25,16 +25,16 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Replay one bundled scenario', 'scenarios drawn-omission'],
 ];
 
-export const question =
+export const declareScenarios =
   (io: Io, stdout: Stream): Declare =>
-  (command, context, answering) => {
+  (command, context, toAction) => {
     withExamples(command, EXAMPLES)
       .description(
         'Replays scenarios and checks their results. A scenario is a folder whose ' +
           `${MANIFEST} file holds a command line and its expected result.`,
       )
       .addArgument(
-        offering(
+        withCompletions(
           new Argument(
             '[path...]',
             `folders, ${MANIFEST} files or names of bundled scenarios (default: all bundled ones)`,
@@ -47,14 +47,14 @@ export const question =
       .addOption(reporterOption())
       .addHelpText('after', HELP)
       .action(
-        answering(async (paths, { timeout, trust, reporter }) => {
+        toAction(async (paths, { timeout, trust, reporter }) => {
           assertNoScenario(io);
           const { found, broken } = await findScenarios(context, paths, trust);
-          const told = reporter === 'human' ? stdout : undefined;
-          for (const it of broken) await told?.write(brokenText(it, told.screen.style));
+          const liveOutput = reporter === 'human' ? stdout : undefined;
+          for (const it of broken) await liveOutput?.write(brokenText(it, liveOutput.screen.style));
           // Each command leads its own process group, which Ctrl-C at a terminal does not reach.
           const release = io.holdInterrupts();
-          const replayed = await replayEach(found, timeout, io.signal, told).finally(release);
+          const replayed = await replayEach(found, timeout, io.signal, liveOutput).finally(release);
           return scenariosAnswer(replayed, broken);
         }),
       );
@@ -65,7 +65,7 @@ async function replayEach(
   scenarios: readonly FoundScenario[],
   timeout: number,
   signal: AbortSignal,
-  told: Stream | undefined,
+  liveOutput: Stream | undefined,
 ): Promise<readonly ReplayedScenario[]> {
   const width = Math.max(...scenarios.map((it) => it.name.length));
   const replayed: ReplayedScenario[] = [];
@@ -73,7 +73,7 @@ async function replayEach(
     const [found, outcome] = [scenarios[i]!, await pending];
     signal.throwIfAborted();
     replayed.push({ found, outcome });
-    await told?.write(scenarioText(found, outcome, width, told.screen.style));
+    await liveOutput?.write(scenarioText(found, outcome, width, liveOutput.screen.style));
   }
   return replayed;
 }

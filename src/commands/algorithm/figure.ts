@@ -8,11 +8,11 @@ import { visible } from '../../text/escape.js';
 import { tooFewProcesses } from '../explore/too-few-processes.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import type { Form, Reply } from '../framework/question.js';
+import type { OutputForm, Reply } from '../framework/question.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
-import { highlighted, type OptionalPicture } from '../options/picture.js';
+import { highlightedProcess, type OptionalPicture } from '../options/picture.js';
 import type { Reporter } from '../reporters/report.js';
 
 /** The options of `run` and `refute` that select and style a figure. */
@@ -39,7 +39,7 @@ function isReportFile({ format, output = '', reporter }: FigureOptions): boolean
 }
 
 /** Where the verdict goes, and for which reader. */
-export function reportForm(options: FigureOptions): Form {
+export function reportForm(options: FigureOptions): OutputForm {
   const { reporter, output } = options;
   return isReportFile(options) ? { reporter, output } : { reporter };
 }
@@ -86,12 +86,12 @@ async function counterexampleReply(
   }
   const { violation, ...outcome } = refuted.shrunk.counterexample;
   const remark =
-    tooFewProcesses(reference, refuted.model, settingFrom(options)) ?? tooFewRounds(refuted);
+    tooFewProcesses(reference, refuted.model, settingFrom(options)) ?? tooFewRoundsRemark(refuted);
   return figureReply('fails', { ...refuted, outcome, violation, remark }, options);
 }
 
 /** A counterexample on the lower bound's chain shows that no algorithm could do better. */
-function tooFewRounds({ found, model }: Refuted): string | undefined {
+function tooFewRoundsRemark({ found, model }: Refuted): string | undefined {
   if (found.method !== 'proof' || found.tipping === undefined) return undefined;
   return `No algorithm solves ${problemName(model)} ${modelPhrase(model)}.`;
 }
@@ -105,7 +105,7 @@ export async function figureReply(
   const { executionFigure } = await import('../../report/refute/figure.js');
   const { format, output, title, caption, legend, standalone, width, scale, theme } = options;
   const { lost, messages, labels, marks, trace: isDetailed } = options;
-  const highlight = highlighted(options, drawn.model.n);
+  const highlight = highlightedProcess(options, drawn.model.n);
   // The figure is renamed while it is built, which leaves the algorithm's own texts alone.
   const naming = namingOf({ ...options, firstProcess: options.firstProcess ?? options.first });
   const style = { highlight, lost, messages, labels, marks, isDetailed, naming };

@@ -7,7 +7,7 @@ import { modelWith } from '../../refute/algorithm/judged-model.js';
 import type { Limits, SearchProgress } from '../../refute/algorithm/limits.js';
 import type { Judgement, TooSlow } from '../../refute/plan/refutation.js';
 import type { Request } from '../../refute/plan/request.js';
-import { type Repetition, runCommand } from '../../report/refute/again.js';
+import { type Reproduction, runCommand } from '../../report/refute/again.js';
 import { faultDiagnostic } from '../../report/refute/fault.js';
 import { groupedCount } from '../../text/count.js';
 import { CommandError } from '../framework/command-error.js';
@@ -20,21 +20,21 @@ import {
   type SettingOptions,
   settingFrom,
 } from '../options/algorithm.js';
-import { refusedModel } from '../options/model.js';
+import { modelError } from '../options/model.js';
 
 /** Tries to refute an algorithm. @throws CommandError if the request has no model */
-export async function judge(
+export async function runSearch(
   context: Context,
   reference: string,
   request: Request,
   limits: LimitOptions,
 ): Promise<Judgement | TooSlow | Unjudged> {
-  let begun: SearchProgress | undefined;
+  let searchProgress: SearchProgress | undefined;
   const run = ({ progress, ...its }: Limits) =>
     refuteIsolated(reference, context.files.directory, request, {
       ...its,
       progress: (it) => {
-        begun = it;
+        searchProgress = it;
         progress?.(it);
       },
     });
@@ -42,27 +42,28 @@ export async function judge(
   const total = method?.kind === 'random' ? method.limit : undefined;
   const refutation = await performIsolated(context, reference, limits, run, total).catch(
     async (error: unknown) => {
-      if (error instanceof Interrupted && begun) await context.note(soFar(begun));
+      if (error instanceof Interrupted && searchProgress)
+        await context.note(interruptedMessage(searchProgress));
       throw error;
     },
   );
-  if (refutation.kind === 'no-model') throw refusedSetting(refutation, request);
+  if (refutation.kind === 'no-model') throw settingError(refutation, request);
   return refutation;
 }
 
 /** Rejects an n, f or number of rounds that is out of range. */
-export function refusedSetting({ fault }: NoModel, setting: Setting): CommandError {
-  return refusedModel(fault, modelWith(setting, setting.rounds ?? 0));
+export function settingError({ fault }: NoModel, setting: Setting): CommandError {
+  return modelError(fault, modelWith(setting, setting.rounds ?? 0));
 }
 
 /** Rejects an algorithm that breaks the rules of the model. */
-export function refusedAlgorithm(
+export function algorithmError(
   { files, shell }: Context,
   reference: string,
   { fault }: Unjudged,
   options: LimitOptions & SettingOptions & { readonly first?: number | undefined },
 ): CommandError {
-  const again = (it: Repetition) => runCommand(reference, it, shell, options);
+  const reproduceCommand = (it: Reproduction) => runCommand(reference, it, shell, options);
   // A quoted source line replaces the traceback.
   const { details: _, ...untraced } = fault;
   const { place } = fault;
@@ -70,7 +71,7 @@ export function refusedAlgorithm(
     place ? untraced : fault,
     settingFrom(options),
     files.directory,
-    again,
+    reproduceCommand,
     options.first,
   );
   if (place === undefined)
@@ -80,15 +81,15 @@ export function refusedAlgorithm(
 }
 
 /** The progress message for an interrupted search. */
-function soFar(begun: SearchProgress): string {
-  const { executions, states, isFound } = begun;
+function interruptedMessage(searchProgress: SearchProgress): string {
+  const { executions, states, isFound } = searchProgress;
   const tried = states > 0 ? groupedCount(states, 'state') : groupedCount(executions, 'execution');
   return isFound
     ? `interrupted: found a counterexample after ${tried}, but had not finished shrinking it\n`
-    : `interrupted: no counterexample found after ${tried}${roundWords(begun)}\n`;
+    : `interrupted: no counterexample found after ${tried}${roundText(searchProgress)}\n`;
 }
 
-function roundWords({ round }: SearchProgress): string {
+function roundText({ round }: SearchProgress): string {
   return round === undefined ? '' : ` (round ${round.now} of ${round.of})`;
 }
 
@@ -123,7 +124,11 @@ export async function performIsolated<T>(
       rules: rules === undefined ? undefined : { file: resolve(files.directory, rules) },
       signal: context.signal,
       log: (text) => printed.add(text),
-      progress: (begun) => void supervisor.look(begun[begun.unit], begun.unit + roundWords(begun)),
+      progress: (searchProgress) =>
+        void supervisor.checkIn(
+          searchProgress[searchProgress.unit],
+          searchProgress.unit + roundText(searchProgress),
+        ),
     });
   } finally {
     printed.end();

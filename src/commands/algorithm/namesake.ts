@@ -4,7 +4,7 @@ import type { Context } from '../framework/context.js';
 const EXTENSIONS = ['py', 'ts', 'mts', 'js', 'mjs', 'cjs'];
 
 /** A warning if a bundled algorithm was run, but the user may have meant a file with its name. */
-export async function namesakeNotes(
+export async function nameClashNotes(
   { files }: Context,
   reference: string,
 ): Promise<readonly string[]> {
@@ -23,6 +23,6 @@ export async function namesakeNotes(
 }
 
 /** Writes that warning to standard error. */
-export async function noteNamesake(context: Context, reference: string): Promise<void> {
-  for (const note of await namesakeNotes(context, reference)) await context.note(`${note}\n`);
+export async function warnOfNameClash(context: Context, reference: string): Promise<void> {
+  for (const note of await nameClashNotes(context, reference)) await context.note(`${note}\n`);
 }

@@ -7,28 +7,28 @@ import type { Judgement } from '../../refute/plan/refutation.js';
 import { plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
-import { withAdded } from '../framework/command-line.js';
+import { withExtraOptions } from '../framework/command-line.js';
 import type { Context } from '../framework/context.js';
 import type { ProblemOptions } from '../options/algorithm.js';
-import { namesakeNotes } from './namesake.js';
+import { nameClashNotes } from './namesake.js';
 
 /** Warnings for right after the verdict, each with a command that asks the other question. */
-export async function wrongQuestionWarnings(
+export async function optionWarnings(
   context: Context,
   reference: string,
   judgement: Judgement,
   options: ProblemOptions & { readonly rounds?: number | undefined },
 ): Promise<readonly string[]> {
   return [
-    ...(await namesakeNotes(context, reference)),
-    ...otherProblem(context, reference, judgement, options),
-    ...cutShort(judgement, options.rounds),
-    ...uncheckedProperties(context, judgement, options),
+    ...(await nameClashNotes(context, reference)),
+    ...otherProblemWarnings(context, reference, judgement, options),
+    ...cutShortWarnings(judgement, options.rounds),
+    ...uncheckedPropertyWarnings(context, judgement, options),
   ];
 }
 
 /** A bundled algorithm violates the default validity, but is meant for another one. */
-function otherProblem(
+function otherProblemWarnings(
   context: Context,
   reference: string,
   judgement: Judgement,
@@ -40,12 +40,12 @@ function otherProblem(
   const entry = CATALOGUE.flatMap((it) => it.entries).find(({ name }) => name === reference);
   const option = entry?.options.find((it) => it.startsWith('--validity'));
   if (option === undefined) return [];
-  const command = withAdded(context, option.split(' '));
+  const command = withExtraOptions(context, option.split(' '));
   return [`This algorithm is meant for another problem. To test it for that one:\n  ${command}`];
 }
 
 /** An algorithm that counts the rounds itself does not decide earlier because of `-r`. */
-function cutShort(judgement: Judgement, rounds: number | undefined): readonly string[] {
+function cutShortWarnings(judgement: Judgement, rounds: number | undefined): readonly string[] {
   if (judgement.kind !== 'refuted' || rounds === undefined) return [];
   const { violation, execution } = judgement.shrunk.counterexample;
   if (violation.property !== 'termination' || 'deadline' in violation) return [];
@@ -57,7 +57,7 @@ function cutShort(judgement: Judgement, rounds: number | undefined): readonly st
 }
 
 /** Custom properties are only checked on request. A user who has selected any knows that. */
-function uncheckedProperties(
+function uncheckedPropertyWarnings(
   context: Context,
   { kind, unchecked }: Judgement,
   { property, rules }: ProblemOptions & { readonly rules?: string | undefined },
@@ -65,9 +65,9 @@ function uncheckedProperties(
   if (unchecked === undefined) return [];
   if (rules === undefined && (property !== undefined || kind === 'refuted')) return [];
   const options = unchecked.flatMap((name) => ['--property', name]);
-  const them = plural(unchecked.length, 'it', 'them');
+  const pronoun = plural(unchecked.length, 'it', 'them');
   return [
     `Not checked: ${list(unchecked.map(propertyName))}. ` +
-      `To check ${them}: ${visible(withAdded(context, options))}`,
+      `To check ${pronoun}: ${visible(withExtraOptions(context, options))}`,
   ];
 }

@@ -22,7 +22,7 @@ export function chainText(chain: Chain, options: ChainOutput): Pieces {
   const range = rangeOf(chain, options);
   const task = { doing: 'generated', unit: 'links', total: Number(range.to - range.from) };
   let links = 0;
-  const pieces = piecesOf(chain, range, options, (count) => {
+  const pieces = chainChunks(chain, range, options, (count) => {
     links = count;
   });
   return { task, pieces, done: () => links };
@@ -38,10 +38,10 @@ function rangeOf(chain: Chain, { from = 0n, count, shard }: ChainOutput): Stretc
 }
 
 /** Half of a pipe's capacity, so that the reader and the writer can work at the same time. */
-const PIECE = 1 << 15;
+const CHUNK_SIZE = 1 << 15;
 
 /** Yields the formatted executions, and calls `progress` with the number of links so far. */
-function* piecesOf(
+function* chainChunks(
   chain: Chain,
   { from, to }: Stretch,
   { format, names = format !== 'ndjson' && chain.outline !== undefined }: ChainOutput,
@@ -60,7 +60,7 @@ function* piecesOf(
     const step = walk.next();
     if (step === undefined) break;
     write(step.execution, step.witness);
-    if (writer.length <= PIECE) continue;
+    if (writer.length <= CHUNK_SIZE) continue;
     progress(links);
     yield writer.take();
   }

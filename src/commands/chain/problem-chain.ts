@@ -2,12 +2,12 @@ import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import { modelWords } from '../../lower-bound/chain/variant.js';
+import { describeModel } from '../../lower-bound/chain/variant.js';
 import { constructedChain } from '../../lower-bound/problem/construction.js';
 import { LimitReached } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import { performWithin } from '../framework/perform.js';
+import { performWithinLimit } from '../framework/perform.js';
 
 /**
  * A chain for a model with a problem: the strategy's if that applies, and else one from a search.
@@ -25,16 +25,16 @@ export async function problemChain(
   );
   const search = strategy === 'shortest' ? searchShortest : searchProblem;
   const task = { doing: 'searched', unit: 'executions' };
-  const found = await performWithin(context, task, search(model, DEFAULT_SEARCH_LIMIT));
+  const found = await performWithinLimit(context, task, search(model, DEFAULT_SEARCH_LIMIT));
   if (found instanceof LimitReached) {
-    const message = `too many executions to search for a chain for ${modelWords(model)}`;
+    const message = `too many executions to search for a chain for ${describeModel(model)}`;
     const hint = constructedChain(model)
       ? 'use --strategy textbook, which needs no search'
       : 'use fewer processes or rounds';
     throw new CommandError(diagnosticOf('chain.too-large', undefined, message, hint));
   }
   if (found.kind === 'chain') return found.chain;
-  const message = `there is no chain for ${modelWords(model)}, because an algorithm exists`;
+  const message = `there is no chain for ${describeModel(model)}, because an algorithm exists`;
   const hint = 'use fewer rounds, or get the algorithm from "sameview solve"';
   throw new CommandError(diagnosticOf('bound.not-provable', undefined, message, hint));
 }

@@ -5,7 +5,7 @@ import { length } from '../../lower-bound/chain/derivation.js';
 import { explainRejection } from '../../lower-bound/chain/explain-rejection.js';
 import type { StretchTask } from '../../lower-bound/chain/parallel/task.js';
 import { formatResult } from '../../lower-bound/chain/shard/format-result.js';
-import { isOfChain } from '../../lower-bound/chain/shard/inconsistent-shard.js';
+import { matchesChain } from '../../lower-bound/chain/shard/inconsistent-shard.js';
 import type { ReadShard } from '../../lower-bound/chain/shard/read.js';
 import {
   type Origin,
@@ -29,10 +29,10 @@ import { openFile } from '../framework/input.js';
 import { perform } from '../framework/perform.js';
 import { version } from '../framework/version.js';
 import { chainFor } from '../options/chain.js';
-import { modelOf, type OrLying, withoutLying } from '../options/model.js';
+import { asChainOptions, modelOf, type OrByzantine } from '../options/model.js';
 import { withChosenProblem } from '../options/problem.js';
 import { GeneratedLinks } from './generated-links.js';
-import { type CheckOptions, demandedOf, poolFor } from './options.js';
+import { type CheckOptions, firstFileOnlyOption, poolFor } from './options.js';
 import { readResultFile } from './result-file.js';
 
 /** The placeholder for the file name in reports. */
@@ -41,24 +41,25 @@ const SOURCE = '<generated>';
 /** Generates a chain, or a part of it, and checks every link on the way. */
 export async function checkGeneratedChain(
   context: Context,
-  given: OrLying<CheckOptions>,
+  given: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
-  const options = withoutLying(given);
+  const options = asChainOptions(given);
   if (options === undefined) return (await import('../lying.js')).check(undefined, given);
   const chain = await chainOf(context, options);
-  const demanded = demandedOf(options);
-  if (demanded !== undefined) throw usageError(`${demanded} applies only to a chain in a file`);
+  const fileOnlyOption = firstFileOnlyOption(options);
+  if (fileOnlyOption !== undefined)
+    throw usageError(`${fileOnlyOption} applies only to a chain in a file`);
   const { strategy = 'textbook', shard = WHOLE } = options;
   const stretch = stretchOf(shard, length(chain.derivation));
   const generated = { strategy, ...stretch };
   const origin = { tool: version(), model: chain.model, shard, generated };
   const task = { kind: 'stretch', model: chain.model, ...generated } as const;
-  const outcome = await checked(context, chain, task, origin, options);
+  const outcome = await checkRange(context, chain, task, origin, options);
   const isByzantine = given.failures === 'lying';
   if (outcome.kind !== 'rejected')
     return provenAnswer(
       SOURCE,
-      { ...proven(chain, outcome, options), isByzantine },
+      { ...provenResult(chain, outcome, options), isByzantine },
       0,
       options.why,
     );
@@ -83,7 +84,7 @@ async function chainOf(context: Context, options: CheckOptions): Promise<Chain> 
 }
 
 /** Checks a range of links, skipping those that an earlier run checked, and saves the result. */
-async function checked(
+async function checkRange(
   context: Context,
   chain: Chain,
   stretch: StretchTask,
@@ -100,7 +101,7 @@ async function checked(
   // Other threads build the chain again from its strategy, which gives the slides' chain.
   const openPool = async () => (chain.model.problem ? undefined : poolFor(context, options));
   const check = new GeneratedLinks(chain, stretch, known, openPool);
-  const task = { doing: 'checked', unit: 'links', total: Number(check.left) };
+  const task = { doing: 'checked', unit: 'links', total: Number(check.remaining) };
   // Once saving has started, an interrupt must also save the latest progress.
   const release = file === undefined ? undefined : context.holdInterrupts();
   const outcome = await perform(context, task, checkAndSave(check, save, checkpoint))
@@ -122,17 +123,17 @@ async function* checkAndSave(
   save: (outcome: ShardOutcome) => Promise<void>,
   seconds: number,
 ): AsyncWork<Similar | Rejected> {
-  const total = check.left;
+  const total = check.remaining;
   await save(check.known);
-  for (let saved = Date.now(); check.left > 0n; ) {
+  for (let saved = Date.now(); check.remaining > 0n; ) {
     const rejected = await check.advance();
     if (rejected) return rejected;
-    if (check.left > 0n && Date.now() - saved >= 1000 * seconds) {
+    if (check.remaining > 0n && Date.now() - saved >= 1000 * seconds) {
       await save(check.known);
       saved = Date.now();
     }
     try {
-      yield Number(total - check.left);
+      yield Number(total - check.remaining);
     } catch (interrupt) {
       await save(check.known);
       throw interrupt;
@@ -142,7 +143,7 @@ async function* checkAndSave(
   return check.known;
 }
 
-function proven(
+function provenResult(
   { model }: Chain,
   { links, start, end }: Similar,
   { claim, shard }: CheckOptions,
@@ -168,19 +169,20 @@ async function earlierResult(
   if (bytes === undefined) return undefined;
   const read = await readResultFile(await openFile(context, file, [bytes]));
   if (read.kind === 'invalid')
-    return unusable(context, renderDiagnostic(read.diagnostic, file, PLAIN));
+    return noteUnusableResult(context, renderDiagnostic(read.diagnostic, file, PLAIN));
   assertSameShard(read, origin, file);
   const { outcome } = read.result;
-  if (outcome.kind === 'rejected') return unusable(context, `${file}: the shard was rejected.`);
-  if (origin.generated === undefined || !isOfChain(chain, origin.generated, outcome))
-    return unusable(context, `${file}: this version generates a different chain.`);
+  if (outcome.kind === 'rejected')
+    return noteUnusableResult(context, `${file}: the shard was rejected.`);
+  if (origin.generated === undefined || !matchesChain(chain, origin.generated, outcome))
+    return noteUnusableResult(context, `${file}: this version generates a different chain.`);
   const done =
     outcome.kind === 'complete' ? 'already checked' : `${outcome.links} links already checked`;
   await context.note(`${file}: ${done}.\n`);
   return outcome;
 }
 
-async function unusable(context: Context, why: string): Promise<undefined> {
+async function noteUnusableResult(context: Context, why: string): Promise<undefined> {
   await context.note(`${why}\nChecking the shard from the start.\n`);
 }
 

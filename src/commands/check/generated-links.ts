@@ -6,13 +6,13 @@ import type { Similar } from '../../lower-bound/chain/shard/shard.js';
 import { StretchCheck } from '../../lower-bound/chain/shard/stretch-check.js';
 
 /** The amount of work between checks of the clock and signals, measured as links × n². */
-const BATCH = 1 << 18;
+const BATCH_WORK = 1 << 18;
 
 /**
  * Milliseconds to run on one thread before starting more. The number of links checked in that time
  * becomes the task size.
  */
-const TRIAL = 150;
+const SINGLE_THREAD_MS = 150;
 
 /** Threads are worth their start-up cost only if this many tasks remain. */
 const MIN_TASKS = 4n;
@@ -39,14 +39,14 @@ export class GeneratedLinks {
     this.#check = new StretchCheck(chain, task, known);
     const now = performance.now();
     // Each task must also find its first execution, which is slow for hundreds of processes.
-    this.#deadline = now + Math.max(TRIAL, 2 * (now - start));
+    this.#deadline = now + Math.max(SINGLE_THREAD_MS, 2 * (now - start));
   }
 
   get known(): Similar {
     return this.#check.known;
   }
 
-  get left(): bigint {
+  get remaining(): bigint {
     return this.#check.left;
   }
 
@@ -54,7 +54,7 @@ export class GeneratedLinks {
   async advance(): Promise<Rejected | undefined> {
     const check = this.#check;
     if (check instanceof SplitStretchCheck) return this.#poll(check);
-    const rejected = check.advance(Math.ceil(BATCH / this.task.model.n ** 2));
+    const rejected = check.advance(Math.ceil(BATCH_WORK / this.task.model.n ** 2));
     if (rejected || performance.now() < this.#deadline) return rejected;
     this.#deadline = Number.POSITIVE_INFINITY;
     const size = BigInt(check.checked);

@@ -7,10 +7,10 @@ import type { Answer } from '../../report/answer.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { InputFile } from '../framework/input.js';
-import type { DemandOptions } from '../options/demands.js';
-import type { ModelOptions, OrLying } from '../options/model.js';
+import type { RequirementOptions } from '../options/demands.js';
+import type { ModelOptions, OrByzantine } from '../options/model.js';
 
-export interface CheckOptions extends Partial<ModelOptions>, DemandOptions {
+export interface CheckOptions extends Partial<ModelOptions>, RequirementOptions {
   readonly claim?: Claim | undefined;
   readonly strategy?: Strategy | undefined;
   readonly shard?: Shard | undefined;
@@ -47,7 +47,7 @@ export async function poolFor(
 }
 
 /** @throws CommandError for conflicting shard and result options */
-export function assertShardOptions(options: OrLying<CheckOptions>): void {
+export function assertShardOptions(options: OrByzantine<CheckOptions>): void {
   const { claim, shard, result, resume } = options;
   if (result === '-')
     throw usageError(
@@ -59,22 +59,22 @@ export function assertShardOptions(options: OrLying<CheckOptions>): void {
       '--claim applies to whole chains, not to shards',
       'use "merge --claim" on the results of all shards',
     );
-  const demanded = demandedOf(options);
-  if (demanded !== undefined && (shard ?? result) !== undefined)
-    throw usageError(`${demanded} applies to whole chains, not to shards`);
+  const fileOnlyOption = firstFileOnlyOption(options);
+  if (fileOnlyOption !== undefined && (shard ?? result) !== undefined)
+    throw usageError(`${fileOnlyOption} applies to whole chains, not to shards`);
   if (resume && result === undefined) throw usageError('--resume requires --result');
 }
 
 /** @throws CommandError for options that apply only to chains */
-export function refuseDemands(options: CheckOptions): void {
-  const demanded = demandedOf(options);
-  if (demanded !== undefined) throw usageError(`${demanded} applies only to chains`);
+export function rejectChainOptions(options: CheckOptions): void {
+  const fileOnlyOption = firstFileOnlyOption(options);
+  if (fileOnlyOption !== undefined) throw usageError(`${fileOnlyOption} applies only to chains`);
   if ((options.failures ?? options.values) !== undefined)
     throw usageError('--failures and --values apply only to chains');
 }
 
 /** The first given option that applies only to a whole chain in a file. */
-export function demandedOf(options: OrLying<CheckOptions>): string | undefined {
+export function firstFileOnlyOption(options: OrByzantine<CheckOptions>): string | undefined {
   const { from, to, requireWitnesses, minLinks, all } = options;
   const given = Object.entries({
     '--from': from,

@@ -1,19 +1,19 @@
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
-import { type CheckFile, refuseDemands } from './options.js';
-import { keepResult } from './result-file.js';
+import { type CheckFile, rejectChainOptions } from './options.js';
+import { saveResult } from './result-file.js';
 
 /** Reads a proof and checks it in the model given by the options, or else in its own model. */
 export const check: CheckFile = async ({ name: file, input }, options, context) => {
-  refuseDemands(options);
+  rejectChainOptions(options);
   const read = await readProof(input);
   if (read.kind === 'invalid') return faultAnswer({ ...read, file, expected: 'a proof' });
   const model = proofModel(read.model, options, file);
   const result = await checkProof(context, file, read, model, options.claim);
-  if (result.kind === 'rejected') await keepResult(context, options, model, result.diagnostic);
+  if (result.kind === 'rejected') await saveResult(context, options, model, result.diagnostic);
   if (result.kind !== 'accepted') return faultAnswer(result);
-  await keepResult(context, options, model, result.verdict);
+  await saveResult(context, options, model, result.verdict);
   const { shard, isByzantine, why } = options;
   return provenAnswer(file, { ...result.verdict, shard, isByzantine }, 0, why);
 };

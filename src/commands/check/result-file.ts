@@ -1,4 +1,4 @@
-import { type Diagnostic, refused } from '../../input/diagnostic.js';
+import { type Diagnostic, toInvalid } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { ReadShardResult } from '../../lower-bound/chain/shard/read.js';
 import { type ShardOutcome, WHOLE } from '../../lower-bound/chain/shard/shard.js';
@@ -10,7 +10,7 @@ import { version } from '../framework/version.js';
 import type { CheckOptions } from './options.js';
 
 /** With `--result`, saves what a file proves, or why it was rejected, for `merge`. */
-export async function keepResult(
+export async function saveResult(
   context: Context,
   { result, shard = WHOLE }: CheckOptions,
   model: Model,
@@ -31,5 +31,5 @@ export async function keepResult(
 export async function readResultFile(file: InputFile): Promise<ReadShardResult> {
   const { readShardResult } = await import('../../lower-bound/chain/shard/read.js');
   const other = otherCommand(file, 'merge');
-  return other ? refused(other) : readShardResult(file.input);
+  return other ? toInvalid(other) : readShardResult(file.input);
 }

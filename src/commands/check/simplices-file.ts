@@ -8,15 +8,15 @@ import { faultAnswer } from '../../report/chain/check-answer.js';
 import { simplicesAnswer } from '../../report/set-agreement/conclusion.js';
 import { grouped } from '../../text/count.js';
 import { usageError } from '../framework/command-error.js';
-import { type CheckFile, type CheckOptions, refuseDemands } from './options.js';
+import { type CheckFile, type CheckOptions, rejectChainOptions } from './options.js';
 
 /** This many views and faces take a few gigabytes. */
-const MOST_KEPT = 10_000_000;
+const MAX_KEPT = 10_000_000;
 
 /** Checks simplices for k-set agreement while reading them. */
 export const check: CheckFile = async ({ name: file, input }, options) => {
-  refuseDemands(options);
-  refuseProofOptions(options);
+  rejectChainOptions(options);
+  rejectProofOptions(options);
   const sink = new CheckingSink();
   const read = await readSimplices(input, sink);
   // An execution that does not fit the model is rejected; any other bad data is unreadable.
@@ -37,7 +37,7 @@ export const check: CheckFile = async ({ name: file, input }, options) => {
   return reject(diagnosticOf(fault.code, at, message, options.hints === 'all' ? hint : undefined));
 };
 
-function refuseProofOptions(options: CheckOptions): void {
+function rejectProofOptions(options: CheckOptions): void {
   const { processes, faulty, rounds, claim, shard, result } = options;
   if ((processes ?? faulty ?? rounds) !== undefined)
     throw usageError('-n, -f and -r do not apply to simplices, which specify their own model');
@@ -61,12 +61,12 @@ class CheckingSink implements SimplexSink {
     this.lines.push(at.line);
     const fault = checker.push(simplex)?.fault;
     if (fault !== undefined) return 'path' in fault ? fault.path : [];
-    this.isFull = checker.size > MOST_KEPT;
+    this.isFull = checker.size > MAX_KEPT;
     return this.isFull ? [] : undefined;
   }
 }
 
 function tooLarge(at: Position): Diagnostic {
-  const message = `the simplices exceed the limit of ${grouped(MOST_KEPT)} views and faces`;
+  const message = `the simplices exceed the limit of ${grouped(MAX_KEPT)} views and faces`;
   return { code: 'simplices.too-large', at, message };
 }

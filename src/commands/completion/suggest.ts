@@ -1,5 +1,5 @@
 import type { Argument, CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { offeredFor } from '../options/offered.js';
+import { completionsFor } from '../options/offered.js';
 
 /** A possible completion of the word at the cursor. */
 export interface Suggestion {
@@ -8,7 +8,7 @@ export interface Suggestion {
 }
 
 /** The parser's state after the words before the cursor. */
-interface Place {
+interface ParserState {
   readonly command: CommandUnknownOpts;
   /** The number of arguments that the command has received so far. */
   readonly given: number;
@@ -21,38 +21,41 @@ export function suggestions(
   program: CommandUnknownOpts,
   words: readonly string[],
 ): readonly Suggestion[] {
-  const [before, current] = lastApart(words);
+  const [before, current] = splitLastWord(words);
   const isHelp = before[0] === 'help';
-  const place = (isHelp ? before.slice(1) : before).reduce(next, { command: program, given: 0 });
-  const possible = isHelp ? commandsAt(place) : possibleAt(place, current);
+  const place = (isHelp ? before.slice(1) : before).reduce(nextState, {
+    command: program,
+    given: 0,
+  });
+  const possible = isHelp ? commandsAt(place) : candidatesAt(place, current);
   return possible.filter(({ word }) => word.startsWith(current));
 }
 
 /** Bash splits at equals signs, so `--format=s` arrives as `--format`, `=` and `s`. */
-function lastApart(words: readonly string[]): readonly [readonly string[], string] {
+function splitLastWord(words: readonly string[]): readonly [readonly string[], string] {
   const [current = '', ...before] = words.toReversed();
   return [before.filter((word) => word !== '=').toReversed(), current === '=' ? '' : current];
 }
 
-function next({ command, given, option }: Place, word: string): Place {
+function nextState({ command, given, option }: ParserState, word: string): ParserState {
   if (option !== undefined) return { command, given };
   if (word.startsWith('-') && word !== '-')
-    return { command, given, option: valuedOption(command, word) };
+    return { command, given, option: optionTakingValue(command, word) };
   const subcommand = given === 0 && command.commands.find((it) => it.name() === word);
   return subcommand ? { command: subcommand, given: 0 } : { command, given: given + 1 };
 }
 
-function valuedOption(command: CommandUnknownOpts, word: string): Option | undefined {
+function optionTakingValue(command: CommandUnknownOpts, word: string): Option | undefined {
   return command.options.find(
     (it) => (it.long === word || it.short === word) && (it.required || it.optional),
   );
 }
 
-function possibleAt(place: Place, current: string): readonly Suggestion[] {
+function candidatesAt(place: ParserState, current: string): readonly Suggestion[] {
   const { command, given, option } = place;
   if (option !== undefined) return valuesOf(option);
   const [, name = '', start] = /^(--[^=]+)(=)/.exec(current) ?? [];
-  const named = start && valuedOption(command, name);
+  const named = start && optionTakingValue(command, name);
   if (named) return valuesOf(named).map((it) => ({ ...it, word: `${name}=${it.word}` }));
   if (current.startsWith('-')) return optionsOf(command);
   const argument = command.registeredArguments[given] ?? command.registeredArguments.at(-1);
@@ -60,7 +63,7 @@ function possibleAt(place: Place, current: string): readonly Suggestion[] {
   return [...commandsAt(place), ...(isOpen ? valuesOf(argument) : [])];
 }
 
-function commandsAt({ command, given }: Place): readonly Suggestion[] {
+function commandsAt({ command, given }: ParserState): readonly Suggestion[] {
   if (given > 0) return [];
   const commands = command.createHelp().visibleCommands(command);
   return commands.map((it) => ({ word: it.name(), description: it.summary() || it.description() }));
@@ -74,5 +77,5 @@ function optionsOf(command: CommandUnknownOpts): readonly Suggestion[] {
 }
 
 function valuesOf(it: Argument | Option): readonly Suggestion[] {
-  return offeredFor(it).map((word) => ({ word, description: '' }));
+  return completionsFor(it).map((word) => ({ word, description: '' }));
 }

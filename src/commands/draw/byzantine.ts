@@ -11,7 +11,7 @@ import { assertChainDrawable } from '../framework/drawable.js';
 import { parseArgument } from '../options/execution.js';
 import { inferredModel } from '../options/inferred-model.js';
 import { algorithmModelOf } from '../options/model.js';
-import { highlighted } from '../options/picture.js';
+import { highlightedProcess } from '../options/picture.js';
 import { assertOneOrTwo } from './excerpt.js';
 import type { DrawOptions } from './options.js';
 
@@ -50,7 +50,7 @@ export function byzantinePicture(
       blank: options.blank,
     }),
   );
-  const style = { ...options, highlight: highlighted(options, processes) };
+  const style = { ...options, highlight: highlightedProcess(options, processes) };
   return steps.length === 1 ? single(steps[0]!, style) : strip(steps, { ...style, marks: false });
 }
 

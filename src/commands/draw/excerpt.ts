@@ -15,7 +15,7 @@ import {
 import { chosenProblem, type ProblemChoice } from '../../lower-bound/problem/problem.js';
 import { renameProcesses } from '../../report/pictures/naming.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import { assertChainDrawable, MOST_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
+import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
 import type { InputFile } from '../framework/input.js';
 import { executionArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
@@ -28,7 +28,7 @@ import type { GivenOptions, SelectionOptions } from './options.js';
  */
 export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerpt {
   const last = length(chain.derivation);
-  if (to > last) throw beyondEnd(to, last);
+  if (to > last) throw outOfRangeError(to, last);
   assertChainDrawable(chain.model, Number(to - from) + 1);
   return excerpt(chain, from, to);
 }
@@ -45,14 +45,14 @@ export async function fileExcerpt(
   choice: ProblemChoice,
 ): Promise<Excerpt> {
   const problem = chosenProblem(choice);
-  const read = await readExcerpt(input, from, to, MOST_EXECUTIONS, findsDecision, problem);
+  const read = await readExcerpt(input, from, to, MAX_EXECUTIONS, findsDecision, problem);
   switch (read.kind) {
     case 'invalid':
       throw new CommandError(read.diagnostic, name);
     case 'too-long':
       throw tooManyExecutions();
     case 'beyond-end':
-      throw beyondEnd(to ?? from, read.last);
+      throw outOfRangeError(to ?? from, read.last);
     case 'excerpt':
       assertSameProblem(read.excerpt.model, choice);
       assertChainDrawable(read.excerpt.model, read.excerpt.steps.length);
@@ -60,18 +60,18 @@ export async function fileExcerpt(
         ...read.excerpt,
         steps: read.excerpt.steps.map((it) => ({
           ...it,
-          name: givenName(it.name, input.reading.first),
+          name: zeroBasedName(it.name, input.reading.first),
         })),
       };
   }
 }
 
 /** Renumbers the processes in a user's name for an execution, from `first`-based to 0-based. */
-function givenName(name: string | undefined, first = 0): string | undefined {
+function zeroBasedName(name: string | undefined, first = 0): string | undefined {
   return renameProcesses(name?.trim() ?? '', { first: -first }) || undefined;
 }
 
-function beyondEnd(asked: bigint, last: bigint): CommandError {
+function outOfRangeError(asked: bigint, last: bigint): CommandError {
   return usageError(`there is no execution ${asked}, because the chain ends at execution ${last}`);
 }
 
@@ -98,7 +98,7 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
       execution,
       witness: undefined,
       name:
-        givenName(parsed[i]?.comment, options.first) ??
+        zeroBasedName(parsed[i]?.comment, options.first) ??
         (options.first ? formatExecution(execution) : text),
     }),
   );
@@ -121,7 +121,7 @@ const FAILURE = new RegExp(`p(\\d{1,4})${FAILURE_SIGN}(\\d{1,4})`, 'g');
 /** If f counts messages, it is set to allow losing all of them, since diagrams do not show f. */
 function smallestModel(
   texts: readonly string[],
-  { faulty, rounds, failures = mildestFailures(texts) }: GivenOptions,
+  { faulty, rounds, failures = weakestFailures(texts) }: GivenOptions,
 ): Omit<AlgorithmModelOptions, 'processes'> {
   const named = texts.map((text) => [...text.matchAll(FAILURE)]);
   const faultyIn = named.map((matches) => new Set(matches.map((it) => it[1])).size);
@@ -139,7 +139,7 @@ function smallestModel(
 }
 
 /** The weakest failure type that allows the message losses in all of these executions. */
-function mildestFailures(texts: readonly string[]): Failures {
+function weakestFailures(texts: readonly string[]): Failures {
   const omitted = OMISSION_KINDS.filter((kind) =>
     texts.some((text) => text.includes(OMISSION_SIGNS[kind])),
   );

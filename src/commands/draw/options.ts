@@ -48,10 +48,10 @@ export function selectionOf({ at, link, strip }: SelectionOptions): Selection | 
   if (link === 0n)
     throw usageError('there is no link 0', 'use --link 1 for the link between executions 0 and 1');
   if (link !== undefined) return { arrangement: 'link', from: link - 1n, to: link };
-  return strip === undefined ? undefined : stripOf(strip);
+  return strip === undefined ? undefined : parseStrip(strip);
 }
 
-function stripOf(text: string): Selection {
+function parseStrip(text: string): Selection {
   const [, first, last] = /^(\d{1,1000})\.\.(\d{1,1000})$/.exec(text) ?? [];
   if (first === undefined || last === undefined)
     throw usageError(

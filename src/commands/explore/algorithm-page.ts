@@ -1,5 +1,5 @@
-import { type AlgorithmSubject, MOST_EXPLORED } from '../../explorer/algorithm/place.js';
-import { searchWords } from '../../explorer/algorithm/search-words.js';
+import { type AlgorithmSubject, MAX_EXPLORED } from '../../explorer/algorithm/place.js';
+import { describeSearch } from '../../explorer/algorithm/search-words.js';
 import { explorerPage } from '../../explorer/html.js';
 import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
 import { diagnosticOf } from '../../input/diagnostic.js';
@@ -14,13 +14,13 @@ import type { Refuted } from '../../refute/plan/refutation.js';
 import type { Method } from '../../refute/plan/request.js';
 import { ordinaryExecution } from '../../refute/stages/overview.js';
 import { visible } from '../../text/escape.js';
-import { judge, refusedAlgorithm } from '../algorithm/judgement.js';
+import { algorithmError, runSearch } from '../algorithm/judgement.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 import { parseArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
-import { spelledOut } from '../options/named-execution.js';
+import { expandExecutionNames } from '../options/named-execution.js';
 import type { SubjectOptions } from './options.js';
 import { pageCode } from './page-code.js';
 import { record } from './recording.js';
@@ -31,7 +31,7 @@ type Options = Omit<SubjectOptions, 'failures'> & AlgorithmModelOptions;
 type PageOptions = SettingOptions & LimitOptions & { readonly title?: string | undefined };
 
 /** The execution that a page opens with, and what a search found. */
-interface Opening {
+interface InitialView {
   readonly model: Model;
   readonly execution: Execution;
   readonly coin?: number | undefined;
@@ -59,7 +59,7 @@ export async function algorithmPage(
       '--strategy cannot be combined with --algorithm',
       'remove --strategy, because algorithms always run along the textbook chain',
     );
-  const found = await findOpening(context, reference, options);
+  const found = await findInitialView(context, reference, options);
   const execution =
     options.run === undefined ? found.execution : executionIn(found.model, options.run);
   const page = await pageOf(context, reference, { ...found, execution }, options);
@@ -77,7 +77,7 @@ export function counterexamplePage(
   refuted: Refuted,
   options: PageOptions,
 ): Promise<string> {
-  return pageOf(context, reference, openingOn(refuted), options);
+  return pageOf(context, reference, initialViewOf(refuted), options);
 }
 
 /**
@@ -87,7 +87,7 @@ export function counterexamplePage(
 async function pageOf(
   context: Context,
   reference: string,
-  { model, execution, coin: itsCoin, refuted, searched }: Opening,
+  { model, execution, coin: foundCoin, refuted, searched }: InitialView,
   options: PageOptions,
 ): Promise<string> {
   const isOnChain = refuted?.found.method === 'proof' && hasChain(options);
@@ -99,7 +99,7 @@ async function pageOf(
     await context.note(`The page shows only the chain, because ${error.message}.\n`);
     return explorerPage(chain, assets);
   }
-  const [coin, demands] = [itsCoin ?? options.coin, settingFrom(options)];
+  const [coin, demands] = [foundCoin ?? options.coin, settingFrom(options)];
   const { timeout, python, title } = options;
   const start = formatExecution(execution);
   const preface = [tooFewProcesses(reference, model, demands) ?? [], searched ?? []].flat();
@@ -119,32 +119,32 @@ async function pageOf(
  * Searches briefly if the reader can go on in the page or has chosen an execution. Otherwise it
  * searches as `refute` does.
  */
-async function findOpening(
+async function findInitialView(
   context: Context,
   reference: string,
   options: Options,
-): Promise<Opening> {
+): Promise<InitialView> {
   const search = (method: Method | undefined) => {
     const request = { n: options.processes, ...settingFrom(options), ...(method && { method }) };
-    return judge(context, reference, request, options);
+    return runSearch(context, reference, request, options);
   };
   const isThorough = isExternal(reference) && options.run === undefined;
   const next: Method | undefined = isThorough ? undefined : { kind: 'random', limit: 20 };
   const proof: Method = { kind: 'proof', ...(hasChain(options) && { samples: SAMPLES }) };
   let found = await search(hasProof(options) ? proof : next);
   if (found.kind === 'too-slow' && (isThorough || !hasChain(options))) found = await search(next);
-  if (found.kind === 'refuted') return openingOn(found);
+  if (found.kind === 'refuted') return initialViewOf(found);
   if (found.kind === 'faulty') {
     const { fault } = found;
     if (fault.code === 'algorithm.threw' && fault.model) return { ...fault, model: fault.model };
-    throw refusedAlgorithm(context, reference, found, options);
+    throw algorithmError(context, reference, found, options);
   }
   const ordinary = { model: found.model, execution: ordinaryExecution(found.model) };
   if (!isThorough || found.kind === 'too-slow') return ordinary;
-  return { ...ordinary, searched: `${NOT_REFUTED} ${searchWords(found)}` };
+  return { ...ordinary, searched: `${NOT_REFUTED} ${describeSearch(found)}` };
 }
 
-function openingOn(refuted: Refuted): Opening {
+function initialViewOf(refuted: Refuted): InitialView {
   const { model, coin, shrunk } = refuted;
   return { model, coin, execution: shrunk.counterexample.execution, refuted };
 }
@@ -161,7 +161,9 @@ function hasChain(options: SettingOptions): boolean {
 }
 
 function executionIn(model: Model, text: string): Execution {
-  const notation = parseSlideName(text) ? spelledOut([text], { processes: model.n })[0]! : text;
+  const notation = parseSlideName(text)
+    ? expandExecutionNames([text], { processes: model.n })[0]!
+    : text;
   const { execution, errorAt } = parseArgument(notation, 'the execution', 0, isByzantine(model));
   const fault = executionFault(model, execution);
   if (fault) throw errorAt(fault, model);
@@ -169,7 +171,7 @@ function executionIn(model: Model, text: string): Execution {
 }
 
 function tooLarge(model: Model): CommandError | undefined {
-  const { n, rounds } = MOST_EXPLORED;
+  const { n, rounds } = MAX_EXPLORED;
   if (model.n <= n && model.rounds <= rounds) return undefined;
   const message = `a page can show an algorithm with at most ${n} processes and ${rounds} rounds`;
   return new CommandError(

@@ -17,15 +17,15 @@ import { readProof } from '../../lower-bound/proof/format/read.js';
 import { recordTrace } from '../../replication/trace/recorded-trace.js';
 import { impossibility } from '../../report/chain/conclusion.js';
 import { groupedCount } from '../../text/count.js';
-import { sentence } from '../../text/sentence.js';
+import { capitalize } from '../../text/sentence.js';
 import { problemChain } from '../chain/problem-chain.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type InputFile, openFile, openFor } from '../framework/input.js';
 import { windowsSubject } from '../lying.js';
 import { logOptions } from '../options/log.js';
-import { type OrLying, withoutLying } from '../options/model.js';
-import { assertSameProblem, refuseProblem } from '../options/problem.js';
+import { asChainOptions, type OrByzantine } from '../options/model.js';
+import { assertSameProblem, rejectProblem } from '../options/problem.js';
 import { headerIn } from '../options/trace.js';
 import { checkProof, type ProofModelOptions, proofModel } from '../proof/check-proof.js';
 import { crashedRun } from '../recover/names.js';
@@ -40,17 +40,17 @@ import type { SubjectOptions } from './options.js';
 export async function fileSubject(
   context: Context,
   path: string,
-  given: OrLying<SubjectOptions>,
+  given: OrByzantine<SubjectOptions>,
 ): Promise<PageSubject> {
   const file = await (given.header === undefined
     ? openFor(context, path, logOptions(given) ? 'explore --log' : 'explore')
     : openFile(context, path));
-  const options = withoutLying(given);
+  const options = asChainOptions(given);
   const { name: format = 'chain' } = file.input.format ?? {};
-  if (format !== 'chain' || given.header || logOptions(given)) refuseProblem(given, 'this file');
+  if (format !== 'chain' || given.header || logOptions(given)) rejectProblem(given, 'this file');
   if (file.input.format?.name === 'windows' || options === undefined)
     return windowsSubject(given, file);
-  refuseChainOptions(options, file.input.format?.name === 'proof');
+  rejectChainOptions(options, file.input.format?.name === 'proof');
   const result = await subjectOf(context, file, options);
   const { first } = file.input.reading;
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
@@ -61,7 +61,7 @@ export async function fileSubject(
 }
 
 /** A proof may hold for any model, so -n, -f and -r choose one. */
-function refuseChainOptions(options: SubjectOptions, isProof: boolean): void {
+function rejectChainOptions(options: SubjectOptions, isProof: boolean): void {
   const { algorithm, processes, faulty, rounds, strategy, failures, values } = options;
   if (algorithm !== undefined)
     throw usageError(
@@ -110,7 +110,7 @@ async function subjectOf(
 }
 
 /** The maximum number of links on a page. */
-const MOST_LINKS = 19_999n;
+const MAX_LINKS = 19_999n;
 
 /** Expands a proof into the bytes of a chain file. @throws CommandError */
 async function expandedProof(
@@ -123,8 +123,8 @@ async function expandedProof(
   const result = await checkProof(context, name, read, proofModel(read.model, options, name));
   if (result.kind !== 'accepted') throw new CommandError(result.diagnostic, name);
   const { links } = result.verdict;
-  if (links > MOST_LINKS) throw tooLong(links, name, quoted);
-  return written(expand(read.proof, result.verdict));
+  if (links > MAX_LINKS) throw tooLongError(links, name, quoted);
+  return chainBytes(expand(read.proof, result.verdict));
 }
 
 /**
@@ -138,17 +138,17 @@ export async function problemSubject(
   strategy: Strategy,
 ): Promise<PageSubject> {
   const chain = await problemChain(context, model, strategy);
-  const slides = length(chain.derivation) > MOST_LINKS && slidesModelFor(model, strategy);
+  const slides = length(chain.derivation) > MAX_LINKS && slidesModelFor(model, strategy);
   if (slides) {
-    const theorem = sentence(impossibility(model));
+    const theorem = capitalize(impossibility(model));
     return { ...generatedChainSubject(slides, strategy, undefined), theorem };
   }
-  const result = await givenChainSubject(written(chain), problemName(model));
+  const result = await givenChainSubject(chainBytes(chain), problemName(model));
   if (result.kind === 'invalid') throw new Error(result.diagnostic.message);
   return result.subject;
 }
 
-function tooLong(links: bigint, source: string, quoted: string): CommandError {
+function tooLongError(links: bigint, source: string, quoted: string): CommandError {
   const message = `this proof expands to ${groupedCount(links, 'link')}, too many for a page`;
   const hint =
     'use a smaller model, such as -n 5 -f 3, or explore part of the chain: ' +
@@ -156,7 +156,7 @@ function tooLong(links: bigint, source: string, quoted: string): CommandError {
   return new CommandError({ code: 'proof.too-large', at: undefined, message, hint }, source);
 }
 
-function* written(chain: Chain): Generator<Uint8Array> {
+function* chainBytes(chain: Chain): Generator<Uint8Array> {
   const writer = chainWriter('chain');
   writer.begin(chain.model);
   for (const { execution, witness } of stepsFrom(chain)) {

@@ -24,8 +24,9 @@ export function pageCode(reference: string, directory: string): PageCode {
     ({ name, from }) => !assertModule(name) && !from.includes('node_modules'),
   );
   if (needed) return { obstacle: `${basename(needed.from)} imports ${quote(needed.name)}` };
-  const waiting = modules.find(({ code }) => !isFunctionBody(code));
-  if (waiting) return { obstacle: `${basename(waiting.file)} uses import.meta or top-level await` };
+  const unsupportedModule = modules.find(({ code }) => !isFunctionBody(code));
+  if (unsupportedModule)
+    return { obstacle: `${basename(unsupportedModule.file)} uses import.meta or top-level await` };
   return { modules: modules.map((it) => ({ ...it, file: basename(it.file) })), exported: name };
 }
 

@@ -1,7 +1,7 @@
 import { type ShownRun, shownRun } from '../../explorer/algorithm/shown-run.js';
 import { replayIsolated } from '../../isolation/isolate.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { performIsolated, refusedAlgorithm } from '../algorithm/judgement.js';
+import { algorithmError, performIsolated } from '../algorithm/judgement.js';
 import type { Context } from '../framework/context.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 
@@ -22,7 +22,7 @@ export async function record(
   const result = await performIsolated(context, reference, options, (limits) =>
     replayIsolated(reference, context.files.directory, setting, { ...limits, log }),
   );
-  if (result.kind === 'faulty') throw refusedAlgorithm(context, reference, result, options);
+  if (result.kind === 'faulty') throw algorithmError(context, reference, result, options);
   if (result.kind !== 'replayed') throw new RangeError('not an execution of the model');
   return shownRun(result);
 }

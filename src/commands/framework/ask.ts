@@ -15,7 +15,7 @@ import { GET_STARTED, HELP_LAYOUT, useShortHelp } from './help.js';
 import { type CommandHost, needsShell } from './host.js';
 import { ignoredOptionNotes } from './ignored-options.js';
 import { groupOptions } from './option-groups.js';
-import type { Answered, Answering, Declare, Form, Reply } from './question.js';
+import type { CommandAnswer, Declare, OutputForm, Reply, ToAction } from './question.js';
 import { versionText } from './version.js';
 
 /**
@@ -23,18 +23,21 @@ import { versionText } from './version.js';
  * last. Help text is also returned as an answer.
  * @throws CommandError
  */
-export async function ask(
+export async function dispatch(
   argv: readonly string[],
   context: Context,
-  hosted: CommandHost['commands'],
-): Promise<readonly Answered[]> {
-  if (argv.length === 0) return ofProgram({ outcome: 'invalid', error: () => FIRST_STEPS });
-  if (argv[0] === 'version') return ask(['--version'], context, hosted);
+  hostCommands: CommandHost['commands'],
+): Promise<readonly CommandAnswer[]> {
+  if (argv.length === 0) return topLevelAnswers({ outcome: 'invalid', error: () => FIRST_STEPS });
+  if (argv[0] === 'version') return dispatch(['--version'], context, hostCommands);
   if (argv[0] === 'help' && argv[1] === 'notation') {
     const { NOTATION_HELP } = await import('./notation-help.js');
-    return ofProgram({ outcome: 'holds', document: withExamplesFor(context.shell, NOTATION_HELP) });
+    return topLevelAnswers({
+      outcome: 'holds',
+      document: withExamplesFor(context.shell, NOTATION_HELP),
+    });
   }
-  await refuseFile(context, argv[0]);
+  await rejectFileAsCommand(context, argv[0]);
   let help = '';
   const collect = (text: string): void => {
     help += withExamplesFor(context.shell, text);
@@ -48,8 +51,8 @@ export async function ask(
       collect(`${versionText()}\n`);
       throw new CommanderError(0, 'commander.version', '');
     });
-  let answers: readonly Answered[] = [];
-  const answering: Answering =
+  let answers: readonly CommandAnswer[] = [];
+  const toAction: ToAction =
     (answer) =>
     async (...given) => {
       // Commander passes the command after its arguments and options.
@@ -58,8 +61,8 @@ export async function ask(
       answers = answersIn(await answer(...given), command);
       for (const note of ignoredOptionNotes(command, answers)) await context.note(note);
     };
-  await declareProgram(program, loadedFor(argv), hosted, (question, command) =>
-    question(command, context, answering),
+  await declareProgram(program, commandsToLoad(argv), hostCommands, (question, command) =>
+    question(command, context, toAction),
   );
   if (argv.includes('-h')) withDescendants(program).forEach(useShortHelp);
   let failed: CommandUnknownOpts | undefined;
@@ -73,9 +76,9 @@ export async function ask(
     return answers;
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0)
-      return ofProgram({ outcome: 'holds', document: help });
+      return topLevelAnswers({ outcome: 'holds', document: help });
     if (error instanceof CommanderError && error.code === 'commander.help')
-      return ofProgram({ outcome: 'invalid', error: () => help });
+      return topLevelAnswers({ outcome: 'invalid', error: () => help });
     const { explainFailure } = await import('./usage.js');
     const called = program.commands.find((it) => it.name() === argv[0]);
     throw await explainFailure(error, failed ?? called ?? program, context);
@@ -90,12 +93,12 @@ function withExamplesFor(shell: Context['shell'], help: string): string {
   return help.replace(/^ {2}sameview .*/gm, (example) => quotedFor(shell, example));
 }
 
-function ofProgram(answer: Answer): readonly Answered[] {
+function topLevelAnswers(answer: Answer): readonly CommandAnswer[] {
   return [{ command: '', answer, form: {} }];
 }
 
-function answersIn(answer: Reply, command: CommandUnknownOpts): readonly Answered[] {
-  const { attachment, form = command.opts() as Form } = answer;
+function answersIn(answer: Reply, command: CommandUnknownOpts): readonly CommandAnswer[] {
+  const { attachment, form = command.opts() as OutputForm } = answer;
   const format = form.json ? 'json' : formatIn(command, form);
   const own = { command: nameOf(command), answer, form: { ...form, format } };
   return attachment ? [...answersIn(attachment, command), own] : [own];
@@ -108,26 +111,29 @@ function nameOf(command: CommandUnknownOpts): string {
 }
 
 /** Handles a file given in place of a command, by naming the command that reads it. */
-async function refuseFile(context: Context, word = ''): Promise<void> {
-  if (word.startsWith('-') || ['help', ...NAMES].includes(word)) return;
+async function rejectFileAsCommand(context: Context, word = ''): Promise<void> {
+  if (word.startsWith('-') || ['help', ...COMMAND_NAMES].includes(word)) return;
   // A project may well have a folder with a name such as "test".
   const status = await context.files.status(word).catch(() => undefined);
   if (status !== undefined && status.kind !== 'folder') {
     await (await import('./input.js')).openFor(context, word);
-    throw usageError(`${word} is not a command, and its file format is unknown`, COMMAND_FIRST);
+    throw usageError(
+      `${word} is not a command, and its file format is unknown`,
+      COMMAND_FIRST_HINT,
+    );
   }
   if (/[./\\]/.test(word))
-    throw usageError(`no such command or file ${quote(word)}`, COMMAND_FIRST);
+    throw usageError(`no such command or file ${quote(word)}`, COMMAND_FIRST_HINT);
 }
 
-const COMMAND_FIRST = 'start with a command, as in "sameview check FILE"';
+const COMMAND_FIRST_HINT = 'start with a command, as in "sameview check FILE"';
 
-const NAMES = COMMANDS.map(({ name }) => name);
+const COMMAND_NAMES = COMMANDS.map(({ name }) => name);
 
 const FIRST_STEPS = `${GET_STARTED}\nRun "sameview --help" for a list of commands.\n`;
 
 /** The commands to load: the one being run, or those needed for help or completion. */
-function loadedFor(argv: readonly string[]): readonly string[] {
+function commandsToLoad(argv: readonly string[]): readonly string[] {
   const [first = ''] = argv;
   return ['help', 'completion'].includes(first) ? argv : [first];
 }
@@ -165,10 +171,10 @@ Exit codes: 0 success, 1 negative verdict, 2 invalid input or usage,
 export async function declareProgram(
   program: Command,
   loaded: readonly string[],
-  hosted: CommandHost['commands'],
+  hostCommands: CommandHost['commands'],
   declare: (question: Declare, command: Command) => void,
 ): Promise<void> {
-  const isCommandRun = NAMES.includes(loaded[0] ?? '');
+  const isCommandRun = COMMAND_NAMES.includes(loaded[0] ?? '');
   program
     .configureHelp(HELP_LAYOUT)
     .description(
@@ -179,7 +185,7 @@ export async function declareProgram(
     .option(isCommandRun ? '--version' : '-v, --version', 'print the version and build information')
     .helpOption('-h, --help', 'show help (-h for a summary)')
     .addHelpText('after', HELP);
-  for (const { name, group, summary, load = hosted?.[name] } of COMMANDS) {
+  for (const { name, group, summary, load = hostCommands?.[name] } of COMMANDS) {
     program.commandsGroup(`${group}:`);
     const command = program.command(name).summary(summary).description(summary);
     if (!loaded.includes(name)) continue;

@@ -7,7 +7,7 @@ import type { System } from './context.js';
 import { type CommandHost, EXIT, type Stream } from './host.js';
 import { MemorySink } from './memory-files.js';
 import { type FileNote, respond } from './respond.js';
-import { FILE } from './write-answer.js';
+import { FILE_SCREEN } from './write-answer.js';
 
 /** The result of a command line, and what it would print in a shell. */
 export interface Captured {
@@ -23,22 +23,25 @@ export interface Captured {
 }
 
 /** A host without its streams. */
-export type QuietHost = System & Pick<CommandHost, 'print'>;
+export type HostWithoutStreams = System & Pick<CommandHost, 'print'>;
 
 /** Runs the commands of a pipeline in sequence, with their streams in memory. */
 export async function capture(
   commands: readonly (readonly string[])[],
-  hostFor: (argv: readonly string[]) => QuietHost,
+  hostFor: (argv: readonly string[]) => HostWithoutStreams,
   stdin: Chunks = [],
 ): Promise<Captured> {
   const errors = new MemorySink('standard error');
   // Notes are written during other work, which must not fail if this buffer is full.
-  const stderr: Stream = { ...FILE, write: (text) => errors.write(text).catch(() => undefined) };
+  const stderr: Stream = {
+    ...FILE_SCREEN,
+    write: (text) => errors.write(text).catch(() => undefined),
+  };
   const responses = [];
   let printed: Uint8Array | undefined;
   for (const argv of commands) {
     const output = new MemorySink('standard output');
-    const stdout: Stream = { ...FILE, write: (text) => output.write(text) };
+    const stdout: Stream = { ...FILE_SCREEN, write: (text) => output.write(text) };
     const streams = { stdin: printed ? [printed] : stdin, stdinIsTerminal: false, stdout, stderr };
     responses.push(await respond(argv, { ...hostFor(argv), ...streams }));
     printed = output.bytes;

@@ -7,7 +7,7 @@ export function commandLine({ argv, shell }: Pick<Context, 'argv' | 'shell'>): s
 }
 
 /** The user's command line with more options. A later option overrides an earlier one. */
-export function withAdded(
+export function withExtraOptions(
   { argv, shell }: Pick<Context, 'argv' | 'shell'>,
   options: readonly string[],
 ): string {

@@ -4,7 +4,7 @@ import { itemsOf } from '../options/list.js';
  * Translates a command line from the first release. Back then, options selected what `recover` and
  * `replicate` did. They are now subcommands, and the options are hidden.
  */
-export function todaysArguments(argv: readonly string[]): readonly string[] {
+export function upgradeArguments(argv: readonly string[]): readonly string[] {
   const [command = '', ...rest] = argv;
   if (command === '-V') return ['--version'];
   const modes = Object.hasOwn(MODES, command) ? MODES[command]! : {};

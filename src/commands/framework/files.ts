@@ -13,10 +13,11 @@ export interface Files {
   status(path: string): Promise<{ readonly kind: FolderEntry['kind']; readonly size: number }>;
   list(folder: string): Promise<readonly FolderEntry[]>;
   /**
-   * Reads an input in chunks. The command may not overwrite the file afterwards. With `isLent`,
-   * which is for regular files, a chunk is valid only until the next one is requested.
+   * Reads an input in chunks. The command may not overwrite the file afterwards. With
+   * `reusesBuffer`, which is for regular files, a chunk is valid only until the next one is
+   * requested.
    */
-  read(path: string, isLent?: boolean): Chunks;
+  read(path: string, reusesBuffer?: boolean): Chunks;
   readWhole(path: string): Promise<Uint8Array>;
   /** The file appears only after `produce` has written all of it. */
   write(path: string, produce: (sink: Sink) => Promise<void>): Promise<void>;

@@ -6,7 +6,7 @@
 import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { list } from '../../text/list.js';
 import { DIAGRAM_OPTIONS } from './option-groups.js';
-import type { Answered } from './question.js';
+import type { CommandAnswer } from './question.js';
 
 const IMAGES = ['svg', 'png', 'pdf'];
 const LATEX = ['tikz', 'beamer'];
@@ -28,7 +28,7 @@ const DIAGRAM_FORMATS = [...LAID_OUT, 'mermaid'];
 /** Notes on the options that the user gave, but that had no effect on these answers. */
 export function ignoredOptionNotes(
   command: CommandUnknownOpts,
-  answers: readonly Answered[],
+  answers: readonly CommandAnswer[],
 ): readonly string[] {
   const drawn = command.getOptionValue('animate') ? ['svg'] : answers.flatMap(diagramFormat);
   const flagsByReason = new Map<string, string[]>();
@@ -49,7 +49,7 @@ function isGiven(command: CommandUnknownOpts, option: Option): boolean {
 }
 
 /** The format of an answer's diagram or page, if it is written as one. */
-function diagramFormat({ answer, form }: Answered): readonly string[] {
+function diagramFormat({ answer, form }: CommandAnswer): readonly string[] {
   const { format = 'text', reporter = 'human' } = form;
   if (reporter !== 'human') return [];
   if (answer.page !== undefined) return ['html'];
@@ -69,7 +69,7 @@ function whyNotDrawn(flag: string, drawn: readonly string[]): string | undefined
 function whyUnused(
   flag: string,
   command: CommandUnknownOpts,
-  answers: readonly Answered[],
+  answers: readonly CommandAnswer[],
 ): string | undefined {
   const { export: exported, algorithm, exec } = command.opts();
   const { format = '' } = answers.at(-1)?.form ?? {};

@@ -4,7 +4,7 @@ import { CommandError } from './command-error.js';
 import type { Context } from './context.js';
 import { reasonOf, unreadable } from './files.js';
 import { otherCommand } from './other-command.js';
-import { performOn } from './perform.js';
+import { performOnStream } from './perform.js';
 
 /** What diagnostics call standard input. */
 export const STDIN = '<stdin>';
@@ -55,7 +55,7 @@ export async function openFor(
 }
 
 /** Maximum size of a file that `readLine` reads, in MiB. */
-const LONGEST_LINE = 64;
+const MAX_LINE_MIB = 64;
 
 /** Reads a file, or standard input for `-`, and joins its lines with spaces. */
 export async function readLine(context: Context, path: string): Promise<string> {
@@ -63,24 +63,24 @@ export async function readLine(context: Context, path: string): Promise<string> 
   let text = '';
   for await (const chunk of linesOf(readFrom(context, path), context.reading(sourceName(path)))) {
     text += decoder.decode(chunk, { stream: true });
-    if (text.length > LONGEST_LINE << 20)
-      throw unreadable(sourceName(path), `it is larger than ${LONGEST_LINE} MiB`);
+    if (text.length > MAX_LINE_MIB << 20)
+      throw unreadable(sourceName(path), `it is larger than ${MAX_LINE_MIB} MiB`);
   }
   return text.replaceAll('\n', ' ').trim();
 }
 
-/** Streams a file. `isLent` is faster, but each chunk may be overwritten by the next. */
+/** Streams a file. `reusesBuffer` is faster, but each chunk may be overwritten by the next. */
 export async function* readFrom(
   context: Context,
   path: string,
-  isLent = false,
+  reusesBuffer = false,
 ): AsyncGenerator<Uint8Array> {
   try {
     if (path === '-') return yield* context.stdin();
     const { kind, size } = await context.files.status(path);
     if (kind === 'folder') throw unreadable(path, 'it is a folder');
-    const bytes = context.files.read(path, isLent && kind === 'file');
-    yield* performOn(context, bytes, kind === 'file' ? size : undefined);
+    const bytes = context.files.read(path, reusesBuffer && kind === 'file');
+    yield* performOnStream(context, bytes, kind === 'file' ? size : undefined);
   } catch (error) {
     context.signal.throwIfAborted();
     throw error instanceof CommandError ? error : unreadable(path, reasonOf(error));

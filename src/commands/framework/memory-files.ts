@@ -17,17 +17,17 @@ export class MemoryFiles implements Files {
     readonly directory = '/files',
     readonly hasLoader = false,
   ) {
-    this.#folder(this.#whole('.'));
+    this.#folder(this.#absolute('.'));
     for (const [path, it] of files) this.#put(path, typeof it === 'string' ? bytesOf(it) : it);
   }
 
   async status(path: string): ReturnType<Files['status']> {
-    if (this.#folders.has(this.#whole(path))) return { kind: 'folder', size: 0 };
+    if (this.#folders.has(this.#absolute(path))) return { kind: 'folder', size: 0 };
     return { kind: 'file', size: (await this.readWhole(path)).length };
   }
 
   async list(folder: string): Promise<readonly FolderEntry[]> {
-    const entries = [...(this.#folders.get(this.#whole(folder)) ?? [])];
+    const entries = [...(this.#folders.get(this.#absolute(folder)) ?? [])];
     return entries
       .map(([name, kind]) => ({ name, kind }))
       .sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -38,7 +38,7 @@ export class MemoryFiles implements Files {
   }
 
   async readWhole(path: string): Promise<Uint8Array> {
-    const bytes = this.contents.get(this.#whole(path));
+    const bytes = this.contents.get(this.#absolute(path));
     if (bytes === undefined) throw Object.assign(new Error(path), { code: 'ENOENT' });
     return bytes;
   }
@@ -53,7 +53,7 @@ export class MemoryFiles implements Files {
   }
 
   async assertWritable(path: string): Promise<void> {
-    if (this.#folders.has(this.#whole(path))) throw unwritable(path, 'it is a folder');
+    if (this.#folders.has(this.#absolute(path))) throw unwritable(path, 'it is a folder');
   }
 
   async assertRunnable(reference: string): Promise<void> {
@@ -65,19 +65,19 @@ export class MemoryFiles implements Files {
   }
 
   async makeFolder(path: string): Promise<void> {
-    this.#folder(this.#whole(path));
+    this.#folder(this.#absolute(path));
   }
 
   async resultFile(path: string): Promise<ResultFile> {
     return {
       path,
-      read: async () => this.contents.get(this.#whole(path)),
+      read: async () => this.contents.get(this.#absolute(path)),
       write: (text) => this.write(path, (sink) => sink.write(text)),
     };
   }
 
   #put(path: string, bytes: Uint8Array): void {
-    const whole = this.#whole(path);
+    const whole = this.#absolute(path);
     this.contents.set(whole, bytes);
     this.#folder(dirname(whole)).set(basename(whole), 'file');
   }
@@ -90,13 +90,13 @@ export class MemoryFiles implements Files {
     return entries;
   }
 
-  #whole(path: string): string {
+  #absolute(path: string): string {
     return resolve(this.directory, path).replace(/(.)\/$/, '$1');
   }
 }
 
 /** Output is capped because a chain can be far larger than memory. */
-const MOST_MEBIBYTES = 256;
+const MAX_MEBIBYTES = 256;
 
 /** Collects what is written to the output called `name`. */
 export class MemorySink implements Sink {
@@ -112,11 +112,11 @@ export class MemorySink implements Sink {
   async write(text: string | Uint8Array): Promise<void> {
     const bytes = typeof text === 'string' ? bytesOf(text) : text;
     if (this.isFull) return;
-    this.isFull = this.#buffer.length + bytes.length > MOST_MEBIBYTES * 2 ** 20;
+    this.isFull = this.#buffer.length + bytes.length > MAX_MEBIBYTES * 2 ** 20;
     if (this.isFull)
       throw unwritable(
         this.name,
-        `in-memory output is limited to ${MOST_MEBIBYTES} MiB`,
+        `in-memory output is limited to ${MAX_MEBIBYTES} MiB`,
         'request a smaller part, or write to a file on disk',
       );
     this.#buffer.add(bytes);

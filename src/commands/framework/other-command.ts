@@ -21,7 +21,7 @@ export function otherCommand(
   command = '',
 ): Diagnostic | undefined {
   if (format === undefined)
-    return command.endsWith('--log') ? undefined : ofCode(path, quoted, command);
+    return command.endsWith('--log') ? undefined : sourceFileDiagnostic(path, quoted, command);
   const { title, readBy }: Format = FORMATS[format.name];
   const isCertain = format.isDeclared || !command.endsWith('--log');
   if (!isCertain || readBy.some((it) => it === command)) return undefined;
@@ -30,7 +30,11 @@ export function otherCommand(
   return diagnosticOf('format.other', format.at, `this is ${title}`, `read it with: ${line}`);
 }
 
-function ofCode(path: string, quoted: string, command: string): Diagnostic | undefined {
+function sourceFileDiagnostic(
+  path: string,
+  quoted: string,
+  command: string,
+): Diagnostic | undefined {
   if (PROGRAM.test(path))
     return diagnosticOf(
       'format.other',

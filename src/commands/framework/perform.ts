@@ -3,7 +3,7 @@ import { type AsyncWork, LimitReached, type TaskDescription, type Work } from '.
 import type { Progress, System } from './context.js';
 
 /** Milliseconds of work between checks for signals. */
-const STRETCH = 20;
+const TIME_SLICE_MS = 20;
 
 /**
  * Runs a long task, showing progress and stopping on Ctrl-C. While interrupts are held, the task
@@ -20,7 +20,7 @@ export async function perform<T>(
     for (let next = work.next(); ; ) {
       const step = next instanceof Promise ? await next : next;
       if (step.done) return step.value;
-      if (supervisor.isDue) await supervisor.look(step.value);
+      if (supervisor.isDue) await supervisor.checkIn(step.value);
       next = system.signal.aborted ? work.throw(system.signal.reason) : work.next();
     }
   } finally {
@@ -29,7 +29,7 @@ export async function perform<T>(
 }
 
 /** Like `perform`, but returns `LimitReached` instead of throwing it. */
-export async function performWithin<T>(
+export async function performWithinLimit<T>(
   system: System,
   task: TaskDescription,
   work: Work<T> | AsyncWork<T>,
@@ -49,7 +49,7 @@ const [MIN_CHUNK, MAX_CHUNK] = [1 << 9, 1 << 18];
  * Like `perform`, for a caller that processes a stream of bytes. Chunks shrink when the caller is
  * slow. `total` is the stream's length in bytes, if known.
  */
-export async function* performOn(
+export async function* performOnStream(
   system: System,
   bytes: Chunks,
   total?: number,
@@ -67,7 +67,7 @@ export async function* performOn(
         length = supervisor.isDue
           ? Math.max(length >> 1, MIN_CHUNK)
           : Math.min(2 * length, MAX_CHUNK);
-        if (supervisor.isDue) await supervisor.look(read / 1e6);
+        if (supervisor.isDue) await supervisor.checkIn(read / 1e6);
         system.signal.throwIfAborted();
       }
   } finally {
@@ -88,13 +88,13 @@ export class Supervisor {
     this.#progress = system.progress(task);
   }
 
-  /** Whether it is time to call `look` again. */
+  /** Whether it is time to call `checkIn` again. */
   get isDue(): boolean {
-    return Math.abs(Date.now() - this.#last) >= STRETCH;
+    return Math.abs(Date.now() - this.#last) >= TIME_SLICE_MS;
   }
 
   /** Reports progress and lets signal handlers run. */
-  async look(done: number, unit?: string): Promise<void> {
+  async checkIn(done: number, unit?: string): Promise<void> {
     await this.#progress.at(done, unit);
     this.#last = Date.now();
   }

@@ -5,25 +5,25 @@ import type { Reporter } from '../reporters/report.js';
 import type { Context } from './context.js';
 
 /**
- * Declares a command's arguments and options, and wraps its handler in `answering`. The handler
+ * Declares a command's arguments and options, and wraps its handler in `toAction`. The handler
  * returns an answer; it never prints, and has no access to the terminal.
  */
-export type Declare = (command: Command, context: Context, answering: Answering) => void;
+export type Declare = (command: Command, context: Context, toAction: ToAction) => void;
 
 /** Turns a function that returns an answer into a commander action. */
-export type Answering = <A extends unknown[]>(
+export type ToAction = <A extends unknown[]>(
   answer: (...given: A) => Reply | Promise<Reply>,
 ) => (...given: A) => Promise<void>;
 
 /** An answer, plus its output form if the options alone do not determine it. */
 export interface Reply extends Answer {
-  readonly form?: Form;
+  readonly form?: OutputForm;
   /** A second output, such as a grade table next to the report. It is written first. */
   readonly attachment?: Reply;
 }
 
 /** The options that select an answer's format and destination. */
-export interface Form extends PictureSize {
+export interface OutputForm extends PictureSize {
   readonly reporter?: Reporter | undefined;
   /** Defaults to the format that the output file's extension selects. */
   readonly format?: string | undefined;
@@ -34,9 +34,9 @@ export interface Form extends PictureSize {
 }
 
 /** An answer, with the command that produced it and the requested output form. */
-export interface Answered {
+export interface CommandAnswer {
   /** For example, "recover line". */
   readonly command: string;
   readonly answer: Answer;
-  readonly form: Form;
+  readonly form: OutputForm;
 }

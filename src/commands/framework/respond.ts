@@ -1,13 +1,13 @@
 import { Reading, type ReadingNote } from '../../input/reading.js';
 import type { Answer } from '../../report/answer.js';
 import { visible } from '../../text/escape.js';
-import { ask } from './ask.js';
+import { dispatch } from './ask.js';
 import { CommandError } from './command-error.js';
 import type { Context } from './context.js';
-import { todaysArguments } from './earlier-arguments.js';
+import { upgradeArguments } from './earlier-arguments.js';
 import type { CommandHost } from './host.js';
 import { STDIN } from './input.js';
-import { performOn } from './perform.js';
+import { performOnStream } from './perform.js';
 import { Sources } from './sources.js';
 import { writeAnswer } from './write-answer.js';
 
@@ -27,11 +27,11 @@ interface Responded {
  * @throws the reason of the host's signal
  */
 export async function respond(given: readonly string[], host: CommandHost): Promise<Responded> {
-  const argv = todaysArguments(given);
+  const argv = upgradeArguments(given);
   const sources = new Sources(host.files);
   const context = contextOf(host, argv, sources);
   try {
-    const all = await ask(argv, context, host.commands);
+    const all = await dispatch(argv, context, host.commands);
     const notes = context.notes();
     for (const answered of all) await writeAnswer(host, answered, notes, sources);
     for (const { source, at, message } of notes)
@@ -40,12 +40,12 @@ export async function respond(given: readonly string[], host: CommandHost): Prom
   } catch (error) {
     host.signal.throwIfAborted();
     if (!(error instanceof CommandError)) throw error;
-    return { answer: await refuse(argv, host, error, sources), notes: [] };
+    return { answer: await reportError(argv, host, error, sources), notes: [] };
   }
 }
 
 /** Reports an error to the user, and in the format of the requested reporter. */
-export async function refuse(
+export async function reportError(
   argv: readonly string[],
   host: CommandHost,
   error: CommandError,
@@ -72,7 +72,10 @@ export function contextOf(
     scratch: host.scratch,
     printed: host.printed,
     stdin: () =>
-      sources.record(STDIN, host.stdinIsTerminal ? typedInput(host) : performOn(host, host.stdin)),
+      sources.record(
+        STDIN,
+        host.stdinIsTerminal ? interactiveInput(host) : performOnStream(host, host.stdin),
+      ),
     reading(source) {
       const reading = new Reading(argv.includes('--strict'));
       readings.push([source, reading]);
@@ -80,13 +83,15 @@ export function contextOf(
     },
     note: async (words) =>
       stderr.write(
-        typeof words === 'string' ? words : await sources.quoting(stderr.screen.style, words),
+        typeof words === 'string'
+          ? words
+          : await sources.renderWithSources(stderr.screen.style, words),
       ),
     notes: () => readings.flatMap(([source, it]) => it.notes.map((note) => ({ source, ...note }))),
   };
 }
 
-async function* typedInput({ stdin, stderr }: CommandHost): AsyncGenerator<Uint8Array> {
+async function* interactiveInput({ stdin, stderr }: CommandHost): AsyncGenerator<Uint8Array> {
   await stderr.write('Reading from the terminal. Press Ctrl-D to finish.\n');
   yield* stdin;
 }

@@ -40,7 +40,7 @@ export class Sources {
    * Calls `render` with a style that can quote source lines. Rendering is synchronous and reading
    * is not, so a first pass collects the wanted lines. If there are any, a second pass gets them.
    */
-  async quoting<Result>(style: Style, render: (style: Style) => Result): Promise<Result> {
+  async renderWithSources<Result>(style: Style, render: (style: Style) => Result): Promise<Result> {
     const wanted = new Map<string, Set<number>>();
     const collect = (source: string, line: number): undefined => {
       wanted.set(source, (wanted.get(source) ?? new Set<number>()).add(line));

@@ -57,7 +57,10 @@ const OPTIONS: Readonly<Record<string, string>> = {
 };
 
 /** The command line that is meant by an unknown command and the words after it, by meaning. */
-export function meantCommand(name: string, rest: readonly string[]): readonly string[] | undefined {
+export function suggestCommand(
+  name: string,
+  rest: readonly string[],
+): readonly string[] | undefined {
   if (CATALOGUE.some(({ entries }) => entries.some((it) => it.name === name)))
     return ['refute', name, ...rest];
   const [command] = synonymsOf(COMMANDS, name);
@@ -65,7 +68,7 @@ export function meantCommand(name: string, rest: readonly string[]): readonly st
 }
 
 /** The command line with an unknown option replaced, by meaning or else by spelling. */
-export function meantOption(
+export function suggestOption(
   command: CommandUnknownOpts,
   argv: readonly string[],
   typed: string,
@@ -75,20 +78,21 @@ export function meantOption(
   const [flag = '', attached] = typed.split(/=(.*)/s);
   const value = attached ?? argv[at + 1] ?? '';
   const rest = attached === undefined ? [] : [attached];
-  const byName = wordsFor(command, flag, value);
+  const byName = equivalentArguments(command, flag, value);
   if (byName) return argv.toSpliced(at, 1, ...byName, ...rest);
   const names = command.options.flatMap(({ long, hidden }) =>
     long && !hidden ? long.slice(2) : [],
   );
-  const spelled = flag.startsWith('--') && flag !== '--format' && closest(flag.slice(2), names);
-  if (spelled) return argv.toSpliced(at, 1, `--${spelled}`, ...rest);
+  const closestSpelling =
+    flag.startsWith('--') && flag !== '--format' && closest(flag.slice(2), names);
+  if (closestSpelling) return argv.toSpliced(at, 1, `--${closestSpelling}`, ...rest);
   // The value may say what was meant, as in `--format json` or `--problem broadcast`.
-  const byValue = wordsFor(command, `--${value}`);
+  const byValue = equivalentArguments(command, `--${value}`);
   return byValue && argv.toSpliced(at, attached === undefined ? 2 : 1, ...byValue);
 }
 
 /** The command line with the option that writes a format which `--format` does not offer. */
-export function meantFormat(
+export function suggestFormat(
   command: CommandUnknownOpts,
   argv: readonly string[],
 ): readonly string[] | undefined {
@@ -97,23 +101,23 @@ export function meantFormat(
   const format = words[at + 1] ?? '';
   const offered = command.options.find(({ long }) => long === '--format')?.argChoices;
   if (at < 0 || offered?.includes(format)) return undefined;
-  const meant = wordsFor(command, `--${format}`);
-  return meant && words.toSpliced(at, 2, ...meant);
+  const synonym = equivalentArguments(command, `--${format}`);
+  return synonym && words.toSpliced(at, 2, ...synonym);
 }
 
 /** The command line with a surplus argument replaced by the option that it stands for. */
-export function meantArgument(
+export function suggestArgument(
   command: CommandUnknownOpts,
   argv: readonly string[],
   typed: string,
 ): readonly string[] | undefined {
   const isOutput = /\.\w+$/.test(typed) && command.getOptionValueSource('output') === 'default';
-  const words = isOutput ? ['-o', typed] : wordsFor(command, `--${typed}`);
+  const words = isOutput ? ['-o', typed] : equivalentArguments(command, `--${typed}`);
   return words && argv.toSpliced(argv.lastIndexOf(typed), 1, ...words);
 }
 
 /** The option or argument of this command that means the same as `flag`, which `value` follows. */
-function wordsFor(
+function equivalentArguments(
   command: CommandUnknownOpts,
   flag: string,
   value?: string,

@@ -1,11 +1,11 @@
 import { CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import { closest } from '../../text/closest.js';
 import { CommandError, usageError } from './command-error.js';
-import { commandLine, withAdded } from './command-line.js';
+import { commandLine, withExtraOptions } from './command-line.js';
 import type { Context } from './context.js';
 import { examplesOf, quotedFor } from './examples.js';
 import { openFor } from './input.js';
-import { meantArgument, meantCommand, meantFormat, meantOption } from './synonyms.js';
+import { suggestArgument, suggestCommand, suggestFormat, suggestOption } from './synonyms.js';
 
 /**
  * Returns the error to report for a command line that has failed. Guessing at mistakes only after a
@@ -18,9 +18,13 @@ export async function explainFailure(
 ): Promise<unknown> {
   if (!(error instanceof CommandError || error instanceof CommanderError)) return error;
   const code = error instanceof CommandError ? error.diagnostic.code : error.code;
-  const other = MAY_BE_OTHER_FILE.includes(code) ? await otherFile(command, context) : undefined;
+  const other = MAY_BE_OTHER_FILE.includes(code)
+    ? await otherFileError(command, context)
+    : undefined;
   const guess = other ?? withStarterHint(error, context) ?? splitExecution(command, context);
-  return guess ?? (error instanceof CommandError ? error : usageOf(command, error, context));
+  return (
+    guess ?? (error instanceof CommandError ? error : usageDiagnostic(command, error, context))
+  );
 }
 
 /** The starter for each command that reads a file which users write by hand. */
@@ -50,7 +54,7 @@ const MAY_BE_OTHER_FILE = [
 ];
 
 /** The error that names the command for the first argument, if that is a file of another kind. */
-async function otherFile(
+async function otherFileError(
   command: CommandUnknownOpts,
   context: Context,
 ): Promise<CommandError | undefined> {
@@ -76,18 +80,18 @@ export function unknownCommand(
   { argv: rest, shell }: Pick<Context, 'argv' | 'shell'> = { argv: [] },
 ): CommandError {
   const names = parent.commands.map((it) => it.name());
-  const spelled = closest(name, names);
-  const meant =
-    (parent.parent ? undefined : meantCommand(name, rest)) ??
-    (spelled && [...pathOf(parent).split(' ').slice(1), spelled, ...rest]);
-  const hint = meant
-    ? `did you mean "${commandLine({ argv: meant, shell })}"?`
+  const closestSpelling = closest(name, names);
+  const suggested =
+    (parent.parent ? undefined : suggestCommand(name, rest)) ??
+    (closestSpelling && [...pathOf(parent).split(' ').slice(1), closestSpelling, ...rest]);
+  const hint = suggested
+    ? `did you mean "${commandLine({ argv: suggested, shell })}"?`
     : `run "${pathOf(parent)} --help" for a list of commands`;
   return usageError(`unknown command '${name}'`, hint);
 }
 
 /** Turns commander's error into a diagnostic that names the most likely mistake. */
-function usageOf(
+function usageDiagnostic(
   command: CommandUnknownOpts,
   { code, message }: CommanderError,
   context: Context,
@@ -101,24 +105,24 @@ function usageOf(
   const reason = message.replace(/^error: /, '');
   if (code === 'commander.missingArgument')
     return usageError(reason, exampleHint(command, context) ?? seeHelp);
-  const didYouMean = (meant: readonly string[] | undefined): string =>
-    meant ? `did you mean "${commandLine({ argv: meant, shell })}"?` : seeHelp;
+  const didYouMean = (suggested: readonly string[] | undefined): string =>
+    suggested ? `did you mean "${commandLine({ argv: suggested, shell })}"?` : seeHelp;
   if (code === 'commander.invalidArgument')
-    return usageError(reason, didYouMean(meantFormat(command, argv)));
+    return usageError(reason, didYouMean(suggestFormat(command, argv)));
   if (!MAY_BE_MISTYPED.includes(code)) return usageError(reason, seeHelp);
   // Commander checks for missing options first, but a mistyped word is the usual cause.
   const { operands, unknown } = command.parseOptions([...command.args]);
   if (unknown[0] !== undefined)
     return usageError(
       `unknown option '${unknown[0]}'`,
-      didYouMean(meantOption(command, argv, unknown[0])),
+      didYouMean(suggestOption(command, argv, unknown[0])),
     );
   const expected = command.registeredArguments;
   const surplus = expected.at(-1)?.variadic ? undefined : operands[expected.length];
   if (surplus === undefined) return usageError(reason, sizeHint(command, context) ?? seeHelp);
-  const meant = meantArgument(command, argv, surplus);
+  const suggested = suggestArgument(command, argv, surplus);
   const isMissing = code === 'commander.missingMandatoryOptionValue';
-  return usageError(isMissing ? `unexpected argument '${surplus}'` : reason, didYouMean(meant));
+  return usageError(isMissing ? `unexpected argument '${surplus}'` : reason, didYouMean(suggested));
 }
 
 const MAY_BE_MISTYPED = [
@@ -138,7 +142,7 @@ function sizeHint(command: CommandUnknownOpts, context: Context): string | undef
   const needsProcesses = command.options.some((it) => it.short === '-n' && it.mandatory);
   const n = needsProcesses && processes === undefined ? Math.max(4, Number(faulty ?? 0) + 2) : 0;
   const added = [...(n > 0 ? ['-n', String(n)] : []), ...(faulty === undefined ? ['-f', '1'] : [])];
-  return `try: ${withAdded(context, added)}`;
+  return `try: ${withExtraOptions(context, added)}`;
 }
 
 /** Offers a complete command line, preferably one that starts with the command itself. */

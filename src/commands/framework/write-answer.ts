@@ -12,13 +12,13 @@ import { tooLarge } from './drawable.js';
 import type { Sink } from './files.js';
 import { type CommandHost, needsShell, type Stream } from './host.js';
 import { perform } from './perform.js';
-import type { Answered, Form } from './question.js';
+import type { CommandAnswer, OutputForm } from './question.js';
 import { Sources } from './sources.js';
 
 /** The one place that writes answers: text, reports, documents and diagrams. */
 export async function writeAnswer(
   host: CommandHost,
-  answered: Answered,
+  answered: CommandAnswer,
   notes: readonly object[] = [],
   sources = new Sources(host.files),
 ): Promise<void> {
@@ -35,20 +35,20 @@ export async function writeAnswer(
     if (form.afterWriting && output !== '-') await host.showPage?.(output, form.afterWriting);
   }
   const { screen } = host.stderr;
-  const error = await sources.quoting(screen.style, (style) =>
+  const error = await sources.renderWithSources(screen.style, (style) =>
     answer.error?.({ ...screen, style }),
   );
   if (error !== undefined) await writeContent(host, host.stderr, error);
 }
 
 /** A terminal cannot show a page, so one that is meant to be opened goes to a file. */
-function withPageFile(form: Form, { stdout }: CommandHost): Form {
+function withPageFile(form: OutputForm, { stdout }: CommandHost): OutputForm {
   const needsFile = form.afterWriting === 'open' && form.output === '-' && stdout.isTerminal;
   return needsFile ? { ...form, output: 'sameview.html' } : form;
 }
 
 async function reportOf(
-  { command, answer }: Answered,
+  { command, answer }: CommandAnswer,
   reporter: Exclude<Reporter, 'human'>,
   notes: readonly object[],
 ): Promise<string> {
@@ -63,18 +63,20 @@ async function reportOf(
 async function contentOf(
   host: CommandHost,
   answer: Answer,
-  form: Form,
+  form: OutputForm,
   sources: Sources,
 ): Promise<Content | Uint8Array | undefined> {
   const { format = 'text', output = '-' } = form;
-  const { screen, isTerminal } = output === '-' ? host.stdout : FILE;
+  const { screen, isTerminal } = output === '-' ? host.stdout : FILE_SCREEN;
   const words =
     answer.document ??
     answer.documents?.[format]?.() ??
-    (await sources.quoting(screen.style, (style) => wordsOf(answer, format, { ...screen, style })));
+    (await sources.renderWithSources(screen.style, (style) =>
+      textContentOf(answer, format, { ...screen, style }),
+    ));
   if (words !== undefined) return words;
   const { page, picture } = answer;
-  const drawn = picture && (await rendered(picture(), form, screen));
+  const drawn = picture && (await renderDrawable(picture(), form, screen));
   if (format === 'png' || format === 'pdf') {
     const name = format.toUpperCase();
     if (isTerminal) throw usageError(`cannot write ${name} to a terminal`, `add -o FILE.${format}`);
@@ -87,15 +89,19 @@ async function contentOf(
 }
 
 /** An output without colours or a line length limit. */
-export const FILE: Omit<Stream, 'write'> = { isTerminal: false, screen: { style: PLAIN } };
+export const FILE_SCREEN: Omit<Stream, 'write'> = { isTerminal: false, screen: { style: PLAIN } };
 
-function wordsOf(answer: Answer, format: string, screen: Screen): Content | undefined {
+function textContentOf(answer: Answer, format: string, screen: Screen): Content | undefined {
   if (format === 'text') return answer.text?.(screen);
   const data = format === 'json' ? answer.data : undefined;
   return data && jsonDocument(data);
 }
 
-async function rendered(picture: Drawable, form: Form, screen: Screen): Promise<string> {
+async function renderDrawable(
+  picture: Drawable,
+  form: OutputForm,
+  screen: Screen,
+): Promise<string> {
   const { render } = await import('../../report/pictures/render.js');
   const format = form.format as PictureFormat;
   const width = form.width ?? (format === 'text' || format === 'ascii' ? screen.width : undefined);
@@ -111,19 +117,19 @@ async function rendered(picture: Drawable, form: Form, screen: Screen): Promise<
 function writeContent(host: CommandHost, sink: Sink, content: Content | Uint8Array): Promise<void> {
   return typeof content === 'string' || content instanceof Uint8Array
     ? sink.write(content)
-    : perform(host, content.task, written(sink, content));
+    : perform(host, content.task, writePieces(sink, content));
 }
 
 /** Short pieces are batched into writes of at least this many characters. */
-const LENGTH = 1 << 16;
+const MIN_WRITE_LENGTH = 1 << 16;
 
-async function* written(target: Sink, { pieces, done }: Pieces): AsyncWork<void> {
+async function* writePieces(target: Sink, { pieces, done }: Pieces): AsyncWork<void> {
   const out = new BufferedWriter(target);
   let [text, count] = ['', 0];
   for (const piece of pieces) {
     count++;
     if (typeof piece === 'string') text += piece;
-    if (typeof piece === 'string' && text.length < LENGTH) continue;
+    if (typeof piece === 'string' && text.length < MIN_WRITE_LENGTH) continue;
     await out.write(typeof piece === 'string' ? text : piece);
     text = '';
     yield done?.() ?? count;
@@ -137,20 +143,20 @@ async function* written(target: Sink, { pieces, done }: Pieces): AsyncWork<void>
  * piece is written. The caller must not modify a piece until the next call resolves.
  */
 export class BufferedWriter {
-  #going: Promise<void> = Promise.resolve();
+  #pendingWrite: Promise<void> = Promise.resolve();
 
   constructor(readonly target: Sink) {}
 
   async write(piece: string | Uint8Array): Promise<void> {
-    await this.#going;
-    this.#going = this.target.write(piece);
+    await this.#pendingWrite;
+    this.#pendingWrite = this.target.write(piece);
     // The next call to `write` or `end` reports a failure. Until then the rejection has no handler,
     // which Node would treat as a bug.
-    this.#going.catch(() => undefined);
+    this.#pendingWrite.catch(() => undefined);
   }
 
   /** Waits for the last piece. */
   async end(): Promise<void> {
-    await this.#going;
+    await this.#pendingWrite;
   }
 }

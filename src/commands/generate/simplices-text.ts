@@ -4,14 +4,14 @@ import {
 } from '../../kernel/set-agreement/model.js';
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
 import { explainSetAgreementModelFault } from '../../lower-bound/set-agreement/explain.js';
-import { simplexLine, simplicesHead } from '../../lower-bound/set-agreement/format.js';
+import { simplexLine, simplicesHeader } from '../../lower-bound/set-agreement/format.js';
 import { notProvable } from '../../lower-bound/set-agreement/provable.js';
 import { subdivision } from '../../lower-bound/set-agreement/subdivision.js';
 import type { Pieces } from '../../report/answer.js';
 import { LimitReached } from '../../work.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import { performWithin } from '../framework/perform.js';
+import { performWithinLimit } from '../framework/perform.js';
 import type { GenerateOptions } from './options.js';
 
 /**
@@ -23,11 +23,11 @@ export async function simplicesText(
   agreement: number,
   options: GenerateOptions,
 ): Promise<Pieces> {
-  refuseChainOptions(options);
+  rejectChainOptions(options);
   const model = modelOf(agreement, options);
-  const refused = notProvable(model);
-  if (refused) throw new CommandError(refused);
-  const simplices = await performWithin(context, { doing: 'generating' }, subdivision(model));
+  const whyNotProvable = notProvable(model);
+  if (whyNotProvable) throw new CommandError(whyNotProvable);
+  const simplices = await performWithinLimit(context, { doing: 'generating' }, subdivision(model));
   if (simplices instanceof LimitReached)
     throw new CommandError({
       code: 'simplices.too-large',
@@ -39,13 +39,13 @@ export async function simplicesText(
 }
 
 function* linesOf(model: SetAgreementModel, simplices: readonly Simplex[]): Generator<string> {
-  yield simplicesHead(model);
+  yield simplicesHeader(model);
   for (const simplex of simplices) yield simplexLine(simplex);
 }
 
 const CHAIN_OPTIONS = ['values', 'format', 'from', 'count', 'shard', 'names'] as const;
 
-function refuseChainOptions(options: GenerateOptions): void {
+function rejectChainOptions(options: GenerateOptions): void {
   const other = CHAIN_OPTIONS.find((option) => options[option] !== undefined);
   if (other !== undefined)
     throw usageError(`--${other} applies to chains, but --agreement writes simplices`);

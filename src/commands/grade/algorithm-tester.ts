@@ -24,7 +24,7 @@ interface TestCase {
 }
 
 /** A run, and the temporary folder that its messages mention. */
-interface PlacedRun {
+interface RunInFolder {
   readonly run: TestRun;
   readonly directory: string;
 }
@@ -53,7 +53,7 @@ export class Tester {
     let others: readonly string[] | undefined = program.choice === undefined ? undefined : [];
     for (const test of part.tests) {
       const testCase = { program, part, test };
-      const first = await this.#jobs.together(() => this.#search(testCase));
+      const first = await this.#jobs.shared(() => this.#search(testCase));
       const fault = faultOf(first);
       if (fault?.code === 'algorithm.shape' && fault.choices)
         return { tests: [], others: fault.choices };
@@ -64,20 +64,23 @@ export class Tester {
           others: [],
         };
       if ('tested' in first.run) others ??= first.run.tested?.others;
-      tests.push(await this.#settle(testCase, first));
+      tests.push(await this.#seekEvidence(testCase, first));
     }
     const hasFailed = tests.some(({ status }) => status === 'wrong');
-    return { tests, others: others ?? (hasFailed ? await this.#othersIn(program, part) : []) };
+    return {
+      tests,
+      others: others ?? (hasFailed ? await this.#otherAlgorithmsIn(program, part) : []),
+    };
   };
 
   /** Looks for evidence where the first run has none. */
-  async #settle(testCase: TestCase, first: PlacedRun): Promise<TestResult> {
+  async #seekEvidence(testCase: TestCase, first: RunInFolder): Promise<TestResult> {
     const fault = faultOf(first);
-    if (fault && isStopped(fault)) return this.#repeatAlone(testCase, fault);
+    if (fault && isStopped(fault)) return this.#rerunAlone(testCase, fault);
     if (fault?.code === 'algorithm.side-effect') {
       // A counterexample is replayed in a new process, so it counts even without the check.
       const waived = withSetting(testCase, { assumeStateless: true });
-      const result = resultIn(waived, await this.#jobs.together(() => this.#search(waived)));
+      const result = resultIn(waived, await this.#jobs.shared(() => this.#search(waived)));
       if (result.status === 'right' || result.diagnostic?.code === 'algorithm.refuted')
         return result;
     }
@@ -85,24 +88,24 @@ export class Tester {
   }
 
   /** An overloaded machine can cause a limit to be reached, and so can the rules' properties. */
-  async #repeatAlone(testCase: TestCase, fault: AlgorithmFault): Promise<TestResult> {
-    const alone = (it: TestCase) => this.#jobs.alone(() => this.#search(it));
-    const again = await alone(testCase);
-    const isSame = (it: PlacedRun): boolean => faultOf(it)?.code === fault.code;
+  async #rerunAlone(testCase: TestCase, fault: AlgorithmFault): Promise<TestResult> {
+    const alone = (it: TestCase) => this.#jobs.exclusive(() => this.#search(it));
+    const rerun = await alone(testCase);
+    const isSame = (it: RunInFolder): boolean => faultOf(it)?.code === fault.code;
     const mayBeRules = testCase.part.rules !== undefined && testCase.test.setting.properties;
     const isRepeated =
-      isSame(again) &&
+      isSame(rerun) &&
       (!mayBeRules || isSame(await alone(withSetting(testCase, { properties: undefined }))));
-    return resultIn(testCase, again, { isRepeated });
+    return resultIn(testCase, rerun, { isRepeated });
   }
 
-  #search({ program, part, test }: TestCase): Promise<PlacedRun> {
+  #search({ program, part, test }: TestCase): Promise<RunInFolder> {
     const { setting, method, maxRounds = Number.POSITIVE_INFINITY, limits } = test;
     const request = { ...setting, ...(method && { method }), explain: true, isTraced: true };
     return this.scratch.withCopy(program.files, async (directory) => {
       const stop = new AbortController();
-      const isLate = timeLimit(1000 * limits.totalTimeout);
-      const timer = setInterval(() => isLate() && stop.abort(), LOOK_EVERY_MS);
+      const hasTimedOut = timeLimit(1000 * limits.totalTimeout);
+      const timer = setInterval(() => hasTimedOut() && stop.abort(), POLL_INTERVAL_MS);
       let rounds: number | undefined;
       const task = taskOf(program, directory, { kind: 'refute', setting: request });
       try {
@@ -127,7 +130,7 @@ export class Tester {
   }
 
   /** The algorithms in a program's file besides its default one. */
-  #othersIn(program: StudentProgram, part: AlgorithmTask): Promise<readonly string[]> {
+  #otherAlgorithmsIn(program: StudentProgram, part: AlgorithmTask): Promise<readonly string[]> {
     const test = part.tests[0]!;
     const load = async (directory: string): Promise<readonly string[]> => {
       const task = taskOf(program, directory, { kind: 'load', setting: test.setting });
@@ -135,7 +138,7 @@ export class Tester {
       const result = await performIsolatedTask(task, limits);
       return result.kind === 'contents' ? result.others : [];
     };
-    return this.#jobs.together(() => this.scratch.withCopy(program.files, load));
+    return this.#jobs.shared(() => this.scratch.withCopy(program.files, load));
   }
 
   /** Even without a file, a part's rules replace whatever a submission declares for itself. */
@@ -146,7 +149,7 @@ export class Tester {
   }
 }
 
-const LOOK_EVERY_MS = 100;
+const POLL_INTERVAL_MS = 100;
 
 /** A program runs in the folder of its file, as it would for its author. */
 function taskOf(program: StudentProgram, root: string, job: Task['job']): Task {
@@ -164,7 +167,7 @@ function referenceOf({ main, choice }: StudentProgram): string {
 
 function resultIn(
   { program, part, test }: TestCase,
-  { run, directory }: PlacedRun,
+  { run, directory }: RunInFolder,
   { isRepeated = false } = {},
 ): TestResult {
   const flags = { ...test.limits, rules: part.rules };
@@ -172,8 +175,8 @@ function resultIn(
     directory,
     isPython: program.main.endsWith('.py'),
     isRepeated,
-    again: (repetition, more) =>
-      runCommand(referenceOf(program), repetition, 'posix', { ...flags, ...more }),
+    again: (reproduction, more) =>
+      runCommand(referenceOf(program), reproduction, 'posix', { ...flags, ...more }),
   });
 }
 
@@ -182,7 +185,7 @@ function withSetting(testCase: TestCase, change: Partial<AlgorithmTest['setting'
   return { ...testCase, test: { ...test, setting: { ...test.setting, ...change } } };
 }
 
-function faultOf({ run }: PlacedRun): AlgorithmFault | undefined {
+function faultOf({ run }: RunInFolder): AlgorithmFault | undefined {
   return run.kind === 'faulty' ? run.fault : undefined;
 }
 

@@ -11,21 +11,21 @@ import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { exists } from '../framework/files.js';
 import { openFor } from '../framework/input.js';
-import { unlessInvalid } from '../options/roster.js';
+import { throwIfInvalid } from '../options/roster.js';
 import { type SheetChoice, sheetsFor } from '../options/sheet.js';
 
 /**
  * Reads an assignment file, or rebuilds the assignment from a worksheet seed.
  * @throws CommandError
  */
-export async function assignmentFor(
+export async function loadAssignment(
   context: Context,
   sheet: string,
   options: SheetChoice,
   roster: Roster | undefined,
 ): Promise<Assignment> {
   if (/^\d{1,15}$/.test(sheet) && !(await exists(context.files, sheet)))
-    return ofWorksheet(context, Number(sheet), options, roster);
+    return worksheetAssignment(context, Number(sheet), options, roster);
   if ((options.processes ?? options.faulty ?? options.rounds ?? options.strategy) !== undefined)
     throw usageError('-n, -f, -r and --strategy require a worksheet seed');
   if ((options.points ?? options.partial ?? options.variants ?? options.edition) !== undefined)
@@ -34,12 +34,12 @@ export async function assignmentFor(
       'in an assignment file, set "points" and "partial" on each part',
     );
   const { name, input } = await openFor(context, sheet, 'grade');
-  const assignment = unlessInvalid(await readAssignment(input), name);
+  const assignment = throwIfInvalid(await readAssignment(input), name);
   const { title = assignment.title, language = 'en' } = options;
   return { ...assignment, title, texts: LANGUAGES[language] };
 }
 
-async function ofWorksheet(
+async function worksheetAssignment(
   context: Context,
   seed: number,
   options: SheetChoice,

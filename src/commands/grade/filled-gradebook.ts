@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path';
 import { readTable, type SavedTable } from '../../exercises/class/table.js';
 import { fillGradebook } from '../../exercises/gradebook/fill-gradebook.js';
-import { changesFrom, withHandEdits } from '../../exercises/gradebook/hand-edits.js';
+import { changesFrom, withManualEdits } from '../../exercises/gradebook/hand-edits.js';
 import type { PlatformGradebook } from '../../exercises/gradebook/platform-gradebook.js';
 import type { Gradebook } from '../../exercises/grading/grade.js';
 import { list } from '../../text/list.js';
@@ -26,7 +26,7 @@ export async function writeFilled(
   const [edited, baseline] = [await tableAt(files, target), await tableAt(files, memory)];
   const { rows, names } =
     edited && baseline
-      ? withHandEdits(sheet, computed.rows, edited, baseline)
+      ? withManualEdits(sheet, computed.rows, edited, baseline)
       : { rows: computed.rows, names: [] };
   const changes = edited && !baseline ? changesFrom(sheet, rows, edited) : [];
   const text = sheet.format(rows);

@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { type Assignment, isAlgorithmTask } from '../../exercises/grading/assignment.js';
 import type { Gradebook } from '../../exercises/grading/grade.js';
-import { gradeClass, type HandedIn } from '../../exercises/grading/grade-class.js';
+import { type ClassSubmissions, gradeClass } from '../../exercises/grading/grade-class.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { needsShell } from '../framework/host.js';
@@ -21,7 +21,7 @@ interface RunOptions {
 export async function gradeAll(
   context: Context,
   assignment: Assignment,
-  handedIn: HandedIn,
+  submissions: ClassSubmissions,
   { sheet, trust, python }: RunOptions,
 ): Promise<Gradebook> {
   const task: { doing: string; unit: string; total?: number } = {
@@ -31,8 +31,8 @@ export async function gradeAll(
   const onSeated = (students: number): void => {
     task.total = students;
   };
-  const grade = (more?: Partial<HandedIn>): Promise<Gradebook> =>
-    perform(context, task, gradeClass(assignment, { ...handedIn, onSeated, ...more }));
+  const grade = (more?: Partial<ClassSubmissions>): Promise<Gradebook> =>
+    perform(context, task, gradeClass(assignment, { ...submissions, onSeated, ...more }));
   const algorithms = assignment.parts.filter(isAlgorithmTask);
   if (algorithms.length === 0) return grade();
   if (!trust)

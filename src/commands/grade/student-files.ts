@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { folded } from '../../exercises/class/student.js';
+import { foldCase } from '../../exercises/class/student.js';
 import { type Files, reasonOf, unwritable } from '../framework/files.js';
 
 /** Creates a folder for per-student files and returns their paths. Rejects symbolic links. */
@@ -12,8 +12,8 @@ export async function pathsIn(
   const entries = await files.list(folder).catch((error: unknown) => {
     throw unwritable(folder, reasonOf(error));
   });
-  const links = new Set(entries.filter((it) => it.kind === 'link').map((it) => folded(it.name)));
-  const link = names.find((it) => links.has(folded(it)));
+  const links = new Set(entries.filter((it) => it.kind === 'link').map((it) => foldCase(it.name)));
+  const link = names.find((it) => links.has(foldCase(it)));
   if (link !== undefined) throw unwritable(join(folder, link), 'it is a symbolic link');
   return names.map((it) => join(folder, it));
 }

@@ -8,52 +8,55 @@ import { type Files, type FolderEntry, reasonOf, unreadable } from '../framework
 import { type ZipEntry, zipEntries } from './zip.js';
 
 /** The files in a folder or an archive. Throws CommandError if it is neither. */
-export async function submittedIn(files: Files, path: string): Promise<readonly SubmittedFile[]> {
+export async function listSubmittedFiles(
+  files: Files,
+  path: string,
+): Promise<readonly SubmittedFile[]> {
   try {
     const { kind } = await files.status(path);
-    return withoutEnvironments(await (kind === 'folder' ? filesIn : filesInArchive)(files, path));
+    return withoutVirtualEnvs(await (kind === 'folder' ? filesIn : filesInArchive)(files, path));
   } catch (error) {
     throw error instanceof CommandError ? error : unreadable(path, reasonOf(error));
   }
 }
 
 /** Drops what `python -m venv` has created. A student's own files may be in the same folder. */
-function withoutEnvironments(all: readonly SubmittedFile[]): readonly SubmittedFile[] {
+function withoutVirtualEnvs(all: readonly SubmittedFile[]): readonly SubmittedFile[] {
   const roots = new Set(all.flatMap(({ path }) => /^(.*\/|)pyvenv\.cfg$/s.exec(path)?.[1] ?? []));
   const isGenerated = (path: string): boolean =>
-    [...path.matchAll(IN_ENVIRONMENT)].some(({ index }) => roots.has(path.slice(0, index)));
+    [...path.matchAll(VENV_PATH)].some(({ index }) => roots.has(path.slice(0, index)));
   return all.filter(({ path }) => !isGenerated(path));
 }
 
-const IN_ENVIRONMENT = /(?<=^|\/)(?:bin|Scripts|[Ii]nclude|share|etc|lib64|pyvenv\.cfg)(?=\/|$)/g;
+const VENV_PATH = /(?<=^|\/)(?:bin|Scripts|[Ii]nclude|share|etc|lib64|pyvenv\.cfg)(?=\/|$)/g;
 
 /** Lists a folder recursively. Anything but a regular file is listed but never read. */
 async function filesIn(
   files: Files,
   folder: string,
-  below = '',
+  relativePath = '',
 ): Promise<readonly SubmittedFile[]> {
-  const entries = await files.list(join(folder, below));
+  const entries = await files.list(join(folder, relativePath));
   const found = entries
-    .filter((it) => !isBeside(it.name))
+    .filter((it) => !isJunkFile(it.name))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
-    .map((entry) => entryIn(files, folder, below, entry));
+    .map((entry) => entryIn(files, folder, relativePath, entry));
   return (await Promise.all(found)).flat();
 }
 
 async function entryIn(
   files: Files,
   folder: string,
-  below: string,
+  relativePath: string,
   entry: FolderEntry,
 ): Promise<readonly SubmittedFile[]> {
-  const path = below === '' ? entry.name : `${below}/${entry.name}`;
+  const path = relativePath === '' ? entry.name : `${relativePath}/${entry.name}`;
   if (entry.kind === 'file') return [{ path, read: () => bytesOf(files, join(folder, path)) }];
   if (entry.kind !== 'folder') return [{ path, read: async () => notAFile(entry) }];
   try {
     return await filesIn(files, folder, path);
   } catch (error) {
-    return [{ path: `${path}/`, read: async () => denied(error) }];
+    return [{ path: `${path}/`, read: async () => readFailure(error) }];
   }
 }
 
@@ -62,7 +65,7 @@ async function bytesOf(files: Files, path: string): Promise<SubmittedBytes> {
     const { size } = await files.status(path);
     return tooLarge(size) ?? { kind: 'bytes', bytes: await files.readWhole(path) };
   } catch (error) {
-    return denied(error);
+    return readFailure(error);
   }
 }
 
@@ -71,12 +74,12 @@ function notAFile(entry: FolderEntry): Invalid {
   return invalid('submission.not-a-file', undefined, `this is ${what}`);
 }
 
-function denied(error: unknown): Invalid {
+function readFailure(error: unknown): Invalid {
   return invalid('file.unreadable', undefined, `cannot read the file: ${reasonOf(error)}`);
 }
 
 /** Larger archives may not fit in memory. */
-const LARGEST_ARCHIVE = 1 << 30;
+const MAX_ARCHIVE_SIZE = 1 << 30;
 
 /**
  * Lists a zip archive. Nothing is written to disk, so entry names are harmless. Each entry is
@@ -92,14 +95,14 @@ async function filesInArchive(files: Files, path: string): Promise<readonly Subm
   }
   return entriesIn(path, archive.bytes).flatMap((entry) => {
     const folders = entry.name.split(/[/\\]/).filter((it) => !/^\.{0,2}$/.test(it));
-    return /[/\\]$/.test(entry.name) || folders.some(isBeside)
+    return /[/\\]$/.test(entry.name) || folders.some(isJunkFile)
       ? []
-      : [{ path: folders.join('/'), time: entry.time, read: async () => unpacked(entry) }];
+      : [{ path: folders.join('/'), time: entry.time, read: async () => extractEntry(entry) }];
   });
 }
 
 function assertFits(path: string, size: number): void {
-  if (size > LARGEST_ARCHIVE) throw unreadable(path, 'the archive is larger than 1 GiB');
+  if (size > MAX_ARCHIVE_SIZE) throw unreadable(path, 'the archive is larger than 1 GiB');
 }
 
 function entriesIn(path: string, { buffer, byteOffset, length }: Uint8Array): readonly ZipEntry[] {
@@ -110,7 +113,7 @@ function entriesIn(path: string, { buffer, byteOffset, length }: Uint8Array): re
   }
 }
 
-function unpacked({ size, unpack }: ZipEntry): SubmittedBytes {
+function extractEntry({ size, unpack }: ZipEntry): SubmittedBytes {
   try {
     return tooLarge(size) ?? { kind: 'bytes', bytes: unpack() };
   } catch {
@@ -121,16 +124,16 @@ function unpacked({ size, unpack }: ZipEntry): SubmittedBytes {
 }
 
 /** Maximum size of a submitted file. */
-const MOST_BYTES = 4 * 1024 * 1024;
+const MAX_BYTES = 4 * 1024 * 1024;
 
 function tooLarge(size: number): Invalid | undefined {
-  if (size <= MOST_BYTES) return undefined;
-  const limit = `the limit is ${grouped(MOST_BYTES)}`;
+  if (size <= MAX_BYTES) return undefined;
+  const limit = `the limit is ${grouped(MAX_BYTES)}`;
   return invalid('format.too-long', undefined, `the file has ${grouped(size)} bytes, but ${limit}`);
 }
 
 /** True for hidden, temporary and backup files that operating systems and editors create. */
-function isBeside(name: string): boolean {
+function isJunkFile(name: string): boolean {
   return /^\.|^~\$|~$|\.bak$/i.test(name) || GENERATED.test(name);
 }
 

@@ -18,7 +18,7 @@ export interface ZipEntry {
  * @throws Error if this is not a zip archive, or its directory is damaged
  */
 export function zipEntries(archive: Buffer): readonly ZipEntry[] {
-  const { start, count } = directoryOf(archive);
+  const { start, count } = findCentralDirectory(archive);
   const entries: ZipEntry[] = [];
   let at = start;
   for (let i = 0; i < count; i++) {
@@ -34,14 +34,14 @@ export function zipEntries(archive: Buffer): readonly ZipEntry[] {
 }
 
 /** Locates the central directory. Large archives, and those from some servers, use Zip64. */
-function directoryOf(archive: Buffer): { readonly start: number; readonly count: number } {
+function findCentralDirectory(archive: Buffer): { readonly start: number; readonly count: number } {
   const end = archive.lastIndexOf('PK\u0005\u0006', undefined, 'latin1');
   if (end < 0) throw new Error('this is not a zip archive');
   const locator = end - 20;
   if (locator >= 0 && archive.readUInt32LE(locator) === 0x07064b50) {
-    const at = longAt(archive, locator + 8);
+    const at = readUint64(archive, locator + 8);
     assertSignature(archive, at, 0x06064b50);
-    return { start: longAt(archive, at + 48), count: longAt(archive, at + 32) };
+    return { start: readUint64(archive, at + 48), count: readUint64(archive, at + 32) };
   }
   return { start: archive.readUInt32LE(end + 16), count: archive.readUInt16LE(end + 10) };
 }
@@ -49,7 +49,7 @@ function directoryOf(archive: Buffer): { readonly start: number; readonly count:
 function entryAt(archive: Buffer, at: number, extra: number, extraLength: number): ZipEntry {
   const [flags, method] = [archive.readUInt16LE(at + 8), archive.readUInt16LE(at + 10)];
   const extras = archive.subarray(extra, extra + extraLength);
-  const long = longFields(extraField(extras, LONG_NUMBERS));
+  const long = zip64Fields(extraField(extras, ZIP64_FIELD));
   const [size, packed, offset] = [24, 20, 42].map((field) => {
     const short = archive.readUInt32LE(at + field);
     return short === 0xffffffff ? (long.shift() ?? short) : short;
@@ -74,7 +74,7 @@ function entryAt(archive: Buffer, at: number, extra: number, extraLength: number
   };
 }
 
-const [LONG_NUMBERS, UNICODE_NAME] = [0x0001, 0x7075];
+const [ZIP64_FIELD, UNICODE_NAME] = [0x0001, 0x7075];
 
 function extraField(extras: Buffer, kind: number): Buffer | undefined {
   for (let at = 0; at + 4 <= extras.length; ) {
@@ -86,11 +86,11 @@ function extraField(extras: Buffer, kind: number): Buffer | undefined {
 }
 
 /** An entry's Zip64 fields, in the order in which they are needed. */
-function longFields(field: Buffer | undefined): number[] {
-  return field ? Array.from({ length: field.length >> 3 }, (_, i) => longAt(field, 8 * i)) : [];
+function zip64Fields(field: Buffer | undefined): number[] {
+  return field ? Array.from({ length: field.length >> 3 }, (_, i) => readUint64(field, 8 * i)) : [];
 }
 
-function longAt(archive: Buffer, at: number): number {
+function readUint64(archive: Buffer, at: number): number {
   return Number(archive.readBigUInt64LE(at));
 }
 
@@ -115,11 +115,11 @@ function nameOf(bytes: Buffer): string {
   if (isUtf8(bytes)) return bytes.toString('utf8');
   const latin = bytes.toString('latin1');
   const dos = latin.replace(/[\x80-\xff]/g, (it) => CODE_PAGE[it.charCodeAt(0) - 0x80]!);
-  const lead = oddities(latin) - oddities(dos);
-  return lead > 0 || (lead === 0 && /[aeiou]ß/.test(dos)) ? dos : latin;
+  const difference = countUnlikelyCharacters(latin) - countUnlikelyCharacters(dos);
+  return difference > 0 || (difference === 0 && /[aeiou]ß/.test(dos)) ? dos : latin;
 }
 
 /** Counts what is unlikely in a name: non-ASCII symbols, and capitals inside words. */
-function oddities(name: string): number {
+function countUnlikelyCharacters(name: string): number {
   return name.match(/[^\p{L} -~]|µ|\p{Ll}\p{Lu}/gu)?.length ?? 0;
 }

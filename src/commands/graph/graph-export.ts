@@ -1,5 +1,5 @@
 import type { Model } from '../../kernel/model/model.js';
-import { modelWords } from '../../lower-bound/chain/variant.js';
+import { describeModel } from '../../lower-bound/chain/variant.js';
 import { algorithmModule } from '../../lower-bound/similarity-graph/export/algorithm.js';
 import { dimacs } from '../../lower-bound/similarity-graph/export/dimacs.js';
 import { csv, dot, graphml } from '../../lower-bound/similarity-graph/export/outline-formats.js';
@@ -38,7 +38,7 @@ function decisionsOf(graph: SimilarityGraph): Uint8Array {
   throw new CommandError({
     code: 'graph.connected',
     at: undefined,
-    message: `no algorithm exists for ${modelWords(model)}: a chain joins ${from} and ${to}`,
+    message: `no algorithm exists for ${describeModel(model)}: a chain joins ${from} and ${to}`,
     hint: `run "sameview graph ${modelArguments(model)}" for details`,
   });
 }

@@ -8,17 +8,17 @@ import {
 import { isExternal, programReference } from '../../isolation/load/modules.js';
 import { FORGES, type Forge, isByzantine } from '../../lower-bound/failures/adversary.js';
 import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
-import { DEMANDS } from '../../refute/algorithm/property.js';
+import { STANDARD_PROPERTIES } from '../../refute/algorithm/property.js';
 import type { FullSetting } from '../../refute/algorithm/setting.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { usageError } from '../framework/command-error.js';
 import { type AlgorithmModelOptions, agreementOption, valuesOption } from './model.js';
-import { numberBetween, wholeNumber } from './number.js';
-import { offering } from './offered.js';
+import { numberBetween, parseWholeNumber } from './number.js';
+import { withCompletions } from './offered.js';
 import { withProblemChoice } from './problem.js';
 
 export function algorithmArgument() {
-  return offering(
+  return withCompletions(
     new Argument(
       '[algorithm]',
       'a file such as mine.py or mine.ts, a package, or a bundled algorithm such as floodset ' +
@@ -90,8 +90,8 @@ export function withLimits<A extends unknown[], O extends OptionValues, G extend
   command: Command<A, O, G>,
 ) {
   return command
-    .option('--timeout <seconds>', 'time limit per execution', wholeNumber, 10)
-    .option('--memory <MiB>', 'memory limit for the algorithm', wholeNumber, 1024);
+    .option('--timeout <seconds>', 'time limit per execution', parseWholeNumber, 10)
+    .option('--memory <MiB>', 'memory limit for the algorithm', parseWholeNumber, 1024);
 }
 
 /** The problem that the algorithm must solve. */
@@ -108,7 +108,7 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
   aboutDefault = 'The default is proposed; with Byzantine failures it is unanimous, and only ' +
     'correct inputs count',
 ) {
-  const ofProblem = command
+  const problemCommand = command
     .addOption(
       new Option(
         '--forge <messages>',
@@ -122,19 +122,19 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
       'with Byzantine failures, treat a record with a field "signer" as an unforgeable signature',
     )
     .addOption(
-      offering(
+      withCompletions(
         new Option(
           '--property <property>',
           'property to check (repeatable): agreement, validity, termination, uniform (agreement ' +
             'including faulty processes), all, or a custom property (default: agreement, ' +
             'validity and termination)',
         ).argParser((name, names: readonly string[] | undefined) => [...(names ?? []), name]),
-        [...DEMANDS, 'all'],
+        [...STANDARD_PROPERTIES, 'all'],
       ),
     )
     .addOption(agreementOption())
     .addOption(valuesOption());
-  return withProblemChoice(ofProblem, aboutDefault);
+  return withProblemChoice(problemCommand, aboutDefault);
 }
 
 /** The options of a command that runs an algorithm, other than the number of processes. */
@@ -168,7 +168,7 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
       'add that option, because only Byzantine processes forge messages',
     );
   const properties = options.property?.flatMap((name): readonly string[] =>
-    name === 'all' ? DEMANDS : [name],
+    name === 'all' ? STANDARD_PROPERTIES : [name],
   );
   return {
     f,
@@ -203,10 +203,10 @@ export function trialsOption(where: string) {
     .conflicts('coin');
 }
 
-export const HOW_TO_TAKE_COIN =
+export const COIN_HINT =
   'add a fifth parameter named coin to init (Python: __init__); --exec has no coin';
 
 /** The note for `--coin` or `--trials` with an algorithm that ignores the coin. */
-export const TAKES_NO_COIN =
+export const UNUSED_COIN_NOTE =
   'The algorithm does not take a coin, so every coin gives the same result. ' +
-  `To use the coin, ${HOW_TO_TAKE_COIN}.\n`;
+  `To use the coin, ${COIN_HINT}.\n`;

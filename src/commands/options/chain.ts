@@ -9,7 +9,7 @@ import {
 } from '../../lower-bound/chain/strategy.js';
 import { CommandError } from '../framework/command-error.js';
 import { modelArguments } from './model.js';
-import { bigNumber } from './number.js';
+import { parseBigInt } from './number.js';
 
 export function strategyOption() {
   return new Option('--strategy <strategy>', 'how to build the chain (default: textbook)').choices(
@@ -29,8 +29,8 @@ export function withExecutions<A extends unknown[], O extends OptionValues, G ex
   command: Command<A, O, G>,
 ) {
   return command
-    .option('--from <index>', 'start at this execution (0 is the first)', bigNumber)
-    .option('--count <executions>', 'number of executions to write (default: all)', bigNumber)
+    .option('--from <index>', 'start at this execution (0 is the first)', parseBigInt)
+    .option('--count <executions>', 'number of executions to write (default: all)', parseBigInt)
     .option('--names', 'name every execution (default, except for ndjson)')
     .option('--no-names', 'omit execution names');
 }
@@ -43,9 +43,9 @@ export function chainFor(strategy: Strategy, model: Model): Chain {
 
 /** @throws CommandError if the strategy builds no chain in this model */
 export function assertBuilt(strategy: Strategy | 'shortest', model: Model): void {
-  const refused = notBuilt(strategy, model);
-  if (refused === undefined) return;
+  const whyNotBuilt = notBuilt(strategy, model);
+  if (whyNotBuilt === undefined) return;
   const needsSearch = notBuilt('textbook', model) && !notBuilt('shortest', model);
   const hint = `search with "sameview generate ${modelArguments(model)} --strategy shortest"`;
-  throw new CommandError(needsSearch ? { ...refused, hint } : refused);
+  throw new CommandError(needsSearch ? { ...whyNotBuilt, hint } : whyNotBuilt);
 }

@@ -7,13 +7,13 @@ import { parseSlideName } from '../../lower-bound/chain/named-execution.js';
 import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
 import { parseArgument } from './execution.js';
 import { type ModelOptions, modelOf } from './model.js';
-import { spelledOut } from './named-execution.js';
+import { expandExecutionNames } from './named-execution.js';
 import { firstOption } from './naming.js';
-import { wholeNumber } from './number.js';
-import { askedProblem } from './problem.js';
+import { parseWholeNumber } from './number.js';
+import { requestedProblem } from './problem.js';
 
 /** Command-line requirements on a chain, besides its model and its claim. */
-export interface DemandOptions extends ProblemChoice {
+export interface RequirementOptions extends ProblemChoice {
   readonly first?: number | undefined;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
@@ -21,9 +21,11 @@ export interface DemandOptions extends ProblemChoice {
   readonly minLinks?: number | undefined;
 }
 
-export function withDemands<A extends unknown[], O extends OptionValues, G extends OptionValues>(
-  command: Command<A, O, G>,
-) {
+export function withRequirements<
+  A extends unknown[],
+  O extends OptionValues,
+  G extends OptionValues,
+>(command: Command<A, O, G>) {
   return command
     .addOption(firstOption())
     .option('--from <execution>', 'require the chain to start at this execution')
@@ -32,26 +34,28 @@ export function withDemands<A extends unknown[], O extends OptionValues, G exten
     .option(
       '--min-links <count>',
       'minimum number of links, not counting links between equal executions',
-      wholeNumber,
+      parseWholeNumber,
     );
 }
 
 /** Converts the options. @throws CommandError if `--from` or `--to` is invalid in the model */
-export function demandsFrom(options: DemandOptions & Partial<ModelOptions>): ChainDemands {
+export function requirementsFrom(
+  options: RequirementOptions & Partial<ModelOptions>,
+): ChainDemands {
   const { from, to, requireWitnesses: witnesses, minLinks: links } = options;
-  const model = modelDemand(options);
+  const model = requiredModel(options);
   return {
     model,
-    problem: askedProblem(options),
-    from: endOf(from, '--from', options.first, model),
-    to: endOf(to, '--to', options.first, model),
+    problem: requestedProblem(options),
+    from: parseEndpoint(from, '--from', options.first, model),
+    to: parseEndpoint(to, '--to', options.first, model),
     witnesses,
     links,
   };
 }
 
 /** The required fields of the model. `rounds` defaults to f if f is given. */
-function modelDemand(options: Partial<ModelOptions>): Partial<Model> | undefined {
+function requiredModel(options: Partial<ModelOptions>): Partial<Model> | undefined {
   const { processes: n, faulty: f, rounds = f, failures, values } = options;
   if (n !== undefined && f !== undefined) return modelOf({ ...options, processes: n, faulty: f });
   const given = Object.entries({ n, f, rounds, failures, values }).filter(
@@ -60,7 +64,7 @@ function modelDemand(options: Partial<ModelOptions>): Partial<Model> | undefined
   return given.length === 0 ? undefined : Object.fromEntries(given);
 }
 
-function endOf(
+function parseEndpoint(
   text: string | undefined,
   source: string,
   first: number | undefined,
@@ -68,7 +72,9 @@ function endOf(
 ): Execution | undefined {
   if (text === undefined) return undefined;
   const { n, f, rounds } = model;
-  const notation = parseSlideName(text) ? spelledOut([text], { processes: n, first })[0]! : text;
+  const notation = parseSlideName(text)
+    ? expandExecutionNames([text], { processes: n, first })[0]!
+    : text;
   const { execution, errorAt } = parseArgument(notation, source, first);
   if (n === undefined || f === undefined || rounds === undefined) return execution;
   const whole = { ...model, n, f, rounds };

@@ -2,7 +2,7 @@ import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model, Path } from '../../kernel/model/model.js';
 import { explainExecutionFault } from '../../lower-bound/chain/explain-execution.js';
-import { FORGERY_SIGN, withPlainSigns } from '../../lower-bound/chain/forgery-notation.js';
+import { FORGERY_SIGN, withPlainCharacters } from '../../lower-bound/chain/forgery-notation.js';
 import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import {
   type Notation,
@@ -13,7 +13,7 @@ import {
 import { executionFault } from '../../lower-bound/failures/execution-fault.js';
 import type { AlgorithmExecutionFault } from '../../lower-bound/failures/failure-kind.js';
 import { quote } from '../../text/json.js';
-import { asMeant } from '../../text/lookalike.js';
+import { normalizeLine } from '../../text/lookalike.js';
 import { CommandError } from '../framework/command-error.js';
 import { type AlgorithmModelOptions, algorithmModelOf } from './model.js';
 
@@ -35,7 +35,7 @@ export function parseArgument(
   first = 0,
   isByzantine = false,
 ): ExecutionArgument {
-  const notation = (isByzantine ? parseForgeriesAsMeant : parseAsMeant)(text, first);
+  const notation = (isByzantine ? parseForgeriesLeniently : parseLeniently)(text, first);
   const errorAt = (
     column: number,
     fault: AlgorithmExecutionFault,
@@ -74,7 +74,7 @@ function syntaxError(
     const message = `expected ${fault.expected}, found ${found}`;
     return diagnosticOf('format.syntax', at, message, BYZANTINE_HINT);
   }
-  if (!withPlainSigns(rest).startsWith(FORGERY_SIGN) || !/\sp\d+$/.test(before))
+  if (!withPlainCharacters(rest).startsWith(FORGERY_SIGN) || !/\sp\d+$/.test(before))
     return unexpected(fault, text, at, HINT);
   return diagnosticOf(
     'format.syntax',
@@ -85,22 +85,22 @@ function syntaxError(
 }
 
 /** The text is first read as it is, because a custom message text may contain any character. */
-function parseForgeriesAsMeant(text: string, first: number): Notation {
+function parseForgeriesLeniently(text: string, first: number): Notation {
   const parse = (it: string) =>
     parseByzantineExecution(it.trim(), it.length - it.trimStart().length, first);
   const notation = parse(text);
   if (notation.kind === 'parsed') return notation;
-  return parse(withPlainSigns(text.replace(/^\s*["'`‘“„](.*)["'`’”“]\s*$/s, ' $1')));
+  return parse(withPlainCharacters(text.replace(/^\s*["'`‘“„](.*)["'`’”“]\s*$/s, ' $1')));
 }
 
 /** Reads look-alike characters in pasted text as their plain equivalents. */
-function parseAsMeant(text: string, first: number): Notation {
+function parseLeniently(text: string, first: number): Notation {
   const notation = parseExecution(text, 0, undefined, first);
   if (notation.kind === 'parsed' || notation.fault.kind === 'execution') return notation;
-  const meant = asMeant(text, () => undefined);
+  const normalised = normalizeLine(text, () => undefined);
   const plain = parseExecution(
-    meant.trim(),
-    meant.length - meant.trimStart().length,
+    normalised.trim(),
+    normalised.length - normalised.trimStart().length,
     undefined,
     first,
   );

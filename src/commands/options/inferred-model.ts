@@ -17,7 +17,7 @@ export function inferredModel(
   options: ExecutionModelOptions,
 ): Omit<AlgorithmModelOptions, 'processes'> {
   if (options.faulty !== undefined) return { ...options, faulty: options.faulty };
-  const failures = options.failures ?? mildestFailures(executions);
+  const failures = options.failures ?? weakestFailures(executions);
   const used = executions.flatMap(({ crashes, omissions = [] }) => [...crashes, ...omissions]);
   const lastRound = used.reduce((last, { round }) => Math.max(last, round), 1);
   // Clamping keeps the model valid, so that an error is reported against the offending execution.
@@ -33,7 +33,7 @@ export function inferredModel(
   };
 }
 
-function mildestFailures(executions: readonly Execution[]): Failures {
+function weakestFailures(executions: readonly Execution[]): Failures {
   const kinds = executions.flatMap(({ omissions = [] }) => omissions.map((it) => it.kind));
   const allowsAll = (failures: Failures): boolean =>
     kinds.every((kind) => failuresOf({ failures }).omits.includes(kind));

@@ -18,7 +18,7 @@ import {
 } from '../../lower-bound/failures/adversary.js';
 import { ALGORITHM_FAILURES, FAILURES } from '../../lower-bound/failures/failure-kinds.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import { processCount, wholeNumber } from './number.js';
+import { parseWholeNumber, processCount } from './number.js';
 
 /** The model options from the command line. */
 export interface ModelOptions {
@@ -37,7 +37,7 @@ export function withModel<A extends unknown[], O extends OptionValues, G extends
     .addOption(processesOption().makeOptionMandatory())
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption())
-    .addOption(failuresAmong([...FAILURES, 'clean-crash']))
+    .addOption(failuresOptionWith([...FAILURES, 'clean-crash']))
     .addOption(valuesOption());
 }
 
@@ -51,7 +51,7 @@ export function withExecutionModel<
     .addOption(processesOption('number of processes, for a name such as alpha_1^0'))
     .addOption(faultyOption('maximum number of faulty processes (default: inferred)'))
     .addOption(roundsOption('number of rounds (default: same as -f, or inferred)'))
-    .addOption(failuresAmong([...FAILURES, 'clean-crash']))
+    .addOption(failuresOptionWith([...FAILURES, 'clean-crash']))
     .addOption(valuesOption());
 }
 
@@ -62,25 +62,25 @@ export function processesOption(description = 'number of processes') {
 export function faultyOption(
   description = 'maximum number of faulty processes (message-loss: lost messages per round)',
 ) {
-  return new Option('-f, --faulty <count>', description).argParser(wholeNumber);
+  return new Option('-f, --faulty <count>', description).argParser(parseWholeNumber);
 }
 
 export function roundsOption(description = 'number of rounds (default: same as -f)') {
-  return new Option('-r, --rounds <count>', description).argParser(wholeNumber);
+  return new Option('-r, --rounds <count>', description).argParser(parseWholeNumber);
 }
 
 /** The `--failures` option with these choices. If `clean-crash` is missing, the error says why. */
-function failuresAmong<Name extends AlgorithmFailures>(names: readonly Name[]) {
+function failuresOptionWith<Name extends AlgorithmFailures>(names: readonly Name[]) {
   const option = new Option('--failures <kind>', 'failure model (default: crash)').choices(names);
   const parseChoice = option.parseArg!;
   return option.argParser((text): Name => {
     if (text !== 'clean-crash' || names.includes(text as Name))
       return parseChoice(text, undefined) as never;
-    throw noCleanChain('this command does not support --failures clean-crash');
+    throw cleanCrashError('this command does not support --failures clean-crash');
   });
 }
 
-export function noCleanChain(message: string): CommandError {
+export function cleanCrashError(message: string): CommandError {
   return usageError(
     message,
     'one round solves consensus with clean crashes, so there is no chain; ' +
@@ -92,8 +92,10 @@ export function noCleanChain(message: string): CommandError {
  * The `--failures` option for chains, with `byzantine` and any `others`. The parsed value of
  * `byzantine` is `lying`, which is the name in files and JSON and remains a hidden alias.
  */
-export function failuresOrLyingOption<Other extends AlgorithmFailures = never>(...others: Other[]) {
-  const option = failuresAmong([...FAILURES, 'byzantine', ...others]);
+export function failuresOrByzantineOption<Other extends AlgorithmFailures = never>(
+  ...others: Other[]
+) {
+  const option = failuresOptionWith([...FAILURES, 'byzantine', ...others]);
   const parseChoice = option.parseArg!;
   return option.argParser((text): Failures | 'lying' | Other =>
     text === 'byzantine' || text === 'lying' ? 'lying' : (parseChoice(text, undefined) as never),
@@ -102,7 +104,7 @@ export function failuresOrLyingOption<Other extends AlgorithmFailures = never>(.
 
 /** The `--failures` option with every failure model that an algorithm can be run in. */
 export function algorithmFailuresOption() {
-  const option = failuresAmong(ALGORITHM_FAILURES);
+  const option = failuresOptionWith(ALGORITHM_FAILURES);
   const parseChoice = option.parseArg!;
   return option.argParser(
     (text): AlgorithmFailures =>
@@ -115,7 +117,7 @@ export interface AlgorithmModelOptions extends Omit<ModelOptions, 'failures'> {
   readonly failures?: AlgorithmFailures | undefined;
 }
 
-export type OrLying<O> = Omit<O, 'failures'> & {
+export type OrByzantine<O> = Omit<O, 'failures'> & {
   readonly failures?: Failures | 'lying' | undefined;
 };
 
@@ -124,15 +126,17 @@ export type OrLying<O> = Omit<O, 'failures'> & {
  * n > 3f there is no such proof, but the crash chain still bounds a given number of rounds.
  * @throws CommandError if that many rounds are enough for Byzantine failures
  */
-export function withoutLying<O extends OrLying<Partial<Omit<ModelOptions, 'values'>>>>(given: O) {
+export function asChainOptions<O extends OrByzantine<Partial<Omit<ModelOptions, 'values'>>>>(
+  given: O,
+) {
   const { failures, ...others } = given;
   if (failures !== 'lying') return { ...others, failures: failures as Failures | undefined };
   const { processes, faulty, rounds } = given;
   if (processes === undefined || faulty === undefined || rounds === undefined) return undefined;
   if (processes <= 3 * faulty || 'algorithm' in given || 'agreement' in given) return undefined;
   const model = modelOf({ processes, faulty, rounds });
-  const refused = notProvable({ ...model, ...failureFields('byzantine') });
-  if (refused) throw new CommandError(refused);
+  const whyNotProvable = notProvable({ ...model, ...failureFields('byzantine') });
+  if (whyNotProvable) throw new CommandError(whyNotProvable);
   return { ...others, failures: undefined };
 }
 
@@ -140,7 +144,7 @@ export function valuesOption() {
   return new Option(
     '--values <count>',
     `number of possible input values, from 2 to ${MAX_VALUES} (default: 2)`,
-  ).argParser(wholeNumber);
+  ).argParser(parseWholeNumber);
 }
 
 export function agreementOption() {
@@ -148,7 +152,7 @@ export function agreementOption() {
     '--agreement <k>',
     `allow k different decisions (k-set agreement), from 1 to ${MAX_AGREEMENT} ` +
       '(default: 1, which is consensus)',
-  ).argParser(wholeNumber);
+  ).argParser(parseWholeNumber);
 }
 
 /** The model that the options describe. @throws CommandError if there is no such model */
@@ -156,7 +160,7 @@ export function modelOf(options: ModelOptions): Model {
   const { processes: n, faulty: f, rounds = f, failures = 'crash', values = 2 } = options;
   const model = normalizeModel({ n, f, rounds, failures, values });
   const fault = modelFault(model);
-  if (fault) throw refusedModel(fault, model);
+  if (fault) throw modelError(fault, model);
   return model;
 }
 
@@ -166,7 +170,7 @@ export function algorithmModelOf(options: AlgorithmModelOptions): AlgorithmModel
   return { ...modelOf({ ...options, failures }), ...(adversary && { adversary }) };
 }
 
-export function refusedModel(fault: ModelFault, model: Model): CommandError {
+export function modelError(fault: ModelFault, model: Model): CommandError {
   return new CommandError({ code: fault.code, at: undefined, ...explainModelFault(fault, model) });
 }
 

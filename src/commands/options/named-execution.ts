@@ -21,7 +21,7 @@ interface SizeOptions {
  * number of processes comes from `-n`, or else from another of the executions.
  * @throws CommandError if a name has no execution, or if an execution contradicts `-n`
  */
-export function spelledOut(
+export function expandExecutionNames(
   texts: readonly string[],
   { processes, first = 0 }: SizeOptions,
 ): readonly string[] {
@@ -43,7 +43,7 @@ export function spelledOut(
     const name = parseSlideName(text);
     if (name === undefined) return text;
     if (n === undefined) throw usageError(`${visible(text)} requires -n`, 'add -n 4, for example');
-    const execution = executionCalled(name, n);
+    const execution = executionByName(name, n);
     if (execution) return formatNumbered(execution, first);
     throw usageError(
       `there is no execution ${visible(text)} with n=${n}`,
@@ -53,7 +53,7 @@ export function spelledOut(
 }
 
 /** α^i exists for every n. The other names are those of the one-round chain, which needs n ≥ 3. */
-function executionCalled(name: SlideName, n: number): Execution | undefined {
+function executionByName(name: SlideName, n: number): Execution | undefined {
   if (n >= 3) return namedExecution(textbook({ n, f: 1, rounds: 1 }), name)?.execution;
   const ones = name.i === 'n' ? n : name.i;
   if (name.letter !== 'α' || name.j > 0 || ones > n) return undefined;

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 
 /** A whole number, 0 or more. */
-export function wholeNumber(text: string): number {
+export function parseWholeNumber(text: string): number {
   assertWhole(text, 15);
   return Number(text);
 }
@@ -16,7 +16,7 @@ function assertWhole(text: string, digits: number): void {
 /** Parses the number of processes. Zero is allowed here, because model validation reports it. */
 export function processCount(text: string): number {
   if (/^-\d+$/.test(text)) throw new InvalidArgumentError('It must be at least 1.');
-  return wholeNumber(text);
+  return parseWholeNumber(text);
 }
 
 /** A process number, with or without the "p". */
@@ -27,16 +27,16 @@ export function processNumber(text: string): number {
 }
 
 /** Returns a parser for whole numbers in an inclusive range. */
-export function numberBetween(least: number, most: number): (text: string) => number {
+export function numberBetween(min: number, max: number): (text: string) => number {
   return (text) => {
-    const number = wholeNumber(text);
-    if (number >= least && number <= most) return number;
-    throw new InvalidArgumentError(`It must be from ${least} to ${most}.`);
+    const number = parseWholeNumber(text);
+    if (number >= min && number <= max) return number;
+    throw new InvalidArgumentError(`It must be from ${min} to ${max}.`);
   };
 }
 
 /** A whole number of any size. */
-export function bigNumber(text: string): bigint {
+export function parseBigInt(text: string): bigint {
   assertWhole(text, 10_000);
   return BigInt(text);
 }

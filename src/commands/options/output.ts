@@ -83,10 +83,10 @@ function selects(extension: string, format: string): boolean {
 }
 
 /** Extensions that imply no format, or a format that other options select. */
-const NEUTRAL = ['', '.txt', '.simplices', '.windows'];
+const NEUTRAL_EXTENSIONS = ['', '.txt', '.simplices', '.windows'];
 
 /** Well-known formats that no command writes. */
-const FOREIGN =
+const UNSUPPORTED_EXTENSIONS =
   /^\.(jpe?g|gif|webp|avif|bmp|tiff?|e?ps|docx?|odt|rtf|epub|pptx?|odp|xlsx?|ods|zip|gz|mp4)$/;
 
 /** The command to suggest for an extension that the current command cannot write. */
@@ -123,16 +123,17 @@ export async function checkExtension(
   const options = command.opts() as OutputOptions;
   const { output = '', reporter = 'human' } = options;
   const extension = extname(output).toLowerCase();
-  if ((options.format ?? options.export) !== undefined || NEUTRAL.includes(extension)) return;
+  if ((options.format ?? options.export) !== undefined || NEUTRAL_EXTENSIONS.includes(extension))
+    return;
   // Each starter has its own extension, which `new` checks.
   if (command.name() === 'new') return;
   const declared = formatsOf(command);
   const formats = declared ?? [PAGE_COMMANDS.includes(command.name()) ? 'html' : 'text'];
   if (formatByExtension(formats, output) !== undefined) return;
-  const isForeign = FOREIGN.test(extension);
-  if (!isForeign && (options.json || reporter !== 'human')) return;
+  const isUnsupported = UNSUPPORTED_EXTENSIONS.test(extension);
+  if (!isUnsupported && (options.json || reporter !== 'human')) return;
   // Plain text is valid Markdown.
-  if (isForeign || (extension in EXTENSIONS && extension !== '.md'))
+  if (isUnsupported || (extension in EXTENSIONS && extension !== '.md'))
     throw usageError(
       `unsupported extension ${extension} for "${command.name()}"`,
       extensionHint(command, formats, extension),

@@ -134,7 +134,7 @@ function styleOptions(): readonly Option[] {
  * The process that `--highlight` names, counted from 0.
  * @throws CommandError if there is no such process
  */
-export function highlighted(
+export function highlightedProcess(
   { highlight, first = 0 }: ExecutionStyle & { readonly first?: number | undefined },
   n: number,
 ): number | undefined {

@@ -9,8 +9,8 @@ import { chosenProblem, type ProblemChoice } from '../../lower-bound/problem/pro
 import { problemFields } from '../../lower-bound/problem/words.js';
 import { usageError } from '../framework/command-error.js';
 import { itemsOf } from './list.js';
-import { refusedModel } from './model.js';
-import { wholeNumber } from './number.js';
+import { modelError } from './model.js';
+import { parseWholeNumber } from './number.js';
 import { withOptions } from './with-options.js';
 
 const FOR_CHAINS = 'The default is weak, or proposed with --uniform or --deadline';
@@ -38,12 +38,12 @@ export function withProblemChoice<
     new Option(
       '--deadline <rounds>',
       'the round by which to decide if 0, 1, … processes fail, such as 1,2 (default: the last)',
-    ).argParser((text) => itemsOf(text).map((round) => wholeNumber(round))) as Option,
+    ).argParser((text) => itemsOf(text).map((round) => parseWholeNumber(round))) as Option,
   ]);
 }
 
 /** The problem that the options name, even if that is the slides' consensus. */
-export function askedProblem(options: ProblemChoice): AgreementProblem | undefined {
+export function requestedProblem(options: ProblemChoice): AgreementProblem | undefined {
   return chosenProblem(options) ?? (options.validity && { validity: options.validity });
 }
 
@@ -52,12 +52,12 @@ export function withChosenProblem<M extends Model>(model: M, options: ProblemCho
   const problem = chosenProblem(options);
   const whole = { ...model, ...(problem && { problem }) };
   const fault = modelFault(whole);
-  if (fault) throw refusedModel(fault, whole);
+  if (fault) throw modelError(fault, whole);
   return whole;
 }
 
 /** @throws CommandError if the options select a problem, although `what` has only consensus */
-export function refuseProblem(options: ProblemChoice, what: string): void {
+export function rejectProblem(options: ProblemChoice, what: string): void {
   if (chosenProblem(options) === undefined) return;
   const option = options.uniform ? 'uniform' : options.deadline ? 'deadline' : 'validity';
   throw usageError(`--${option} cannot be used with ${what}`, 'remove one of them');
@@ -75,15 +75,15 @@ interface ChainChoice extends ProblemChoice {
 export function assertHasChains(options: ChainChoice): void {
   const { failures, agreement = 1, shard, result } = options;
   if (failures === 'lying' || failures === 'byzantine')
-    refuseProblem(options, 'a chain for Byzantine failures');
-  if (failures === 'clean-crash') refuseProblem(options, 'a chain for clean crashes');
-  if (agreement !== 1) refuseProblem(options, 'a proof for k-set agreement');
-  if ((shard ?? result) !== undefined) refuseProblem(options, 'shards');
+    rejectProblem(options, 'a chain for Byzantine failures');
+  if (failures === 'clean-crash') rejectProblem(options, 'a chain for clean crashes');
+  if (agreement !== 1) rejectProblem(options, 'a proof for k-set agreement');
+  if ((shard ?? result) !== undefined) rejectProblem(options, 'shards');
 }
 
 /** @throws CommandError if a file states another problem than the options */
 export function assertSameProblem({ problem }: Model, options: ProblemChoice): void {
-  const asked = askedProblem(options);
+  const asked = requestedProblem(options);
   const stated = problemFields(problem ?? { validity: 'weak' }).join(' ');
   if (asked && stated !== problemFields(asked).join(' '))
     throw usageError(

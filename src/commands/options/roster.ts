@@ -8,7 +8,7 @@ import { type Files, reasonOf, unreadable } from '../framework/files.js';
 import type { SheetChoice } from './sheet.js';
 
 /** Maximum table size in bytes. Moodle's grading worksheet includes online text submissions. */
-const LARGEST = 1 << 24;
+const MAX_TABLE_BYTES = 1 << 24;
 
 /** The class listed in the `--roster` file. @throws CommandError */
 export async function rosterFor(
@@ -16,14 +16,14 @@ export async function rosterFor(
   { roster, variants }: SheetChoice,
 ): Promise<Roster | undefined> {
   if (roster === undefined) return undefined;
-  return unlessInvalid(rosterOf(await tableIn(files, roster), variants), roster);
+  return throwIfInvalid(rosterOf(await readTableFile(files, roster), variants), roster);
 }
 
 /**
  * Reads a CSV file. The command may overwrite it only if `mayBeReplaced` is set.
  * @throws CommandError
  */
-export async function tableIn(
+export async function readTableFile(
   files: Files,
   path: string,
   mayBeReplaced = false,
@@ -31,21 +31,21 @@ export async function tableIn(
   const buffer = new GrowingBuffer();
   try {
     const { kind, size } = await files.status(path);
-    const isWhole = mayBeReplaced && kind === 'file' && size <= LARGEST;
+    const isWhole = mayBeReplaced && kind === 'file' && size <= MAX_TABLE_BYTES;
     for await (const chunk of isWhole ? [await files.readWhole(path)] : files.read(path)) {
       buffer.add(chunk);
-      if (buffer.length > LARGEST) break;
+      if (buffer.length > MAX_TABLE_BYTES) break;
     }
   } catch (error) {
     throw unreadable(path, reasonOf(error));
   }
-  if (buffer.length > LARGEST)
-    throw new CommandError(tooLong({ line: 1, column: 1 }, LARGEST), path);
-  return unlessInvalid(await readTable(buffer.bytes), path);
+  if (buffer.length > MAX_TABLE_BYTES)
+    throw new CommandError(tooLong({ line: 1, column: 1 }, MAX_TABLE_BYTES), path);
+  return throwIfInvalid(await readTable(buffer.bytes), path);
 }
 
 /** @throws CommandError if the result is a diagnostic for the file `source` */
-export function unlessInvalid<T extends object>(result: T | Invalid, source: string): T {
+export function throwIfInvalid<T extends object>(result: T | Invalid, source: string): T {
   if ('diagnostic' in result) throw new CommandError(result.diagnostic, source);
   return result;
 }

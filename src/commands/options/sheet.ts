@@ -1,17 +1,17 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { MOST_BIVALENT_PROCESSES } from '../../exercises/bivalent.js';
+import { MAX_BIVALENT_PROCESSES } from '../../exercises/bivalent.js';
 import type { Roster } from '../../exercises/class/roster.js';
-import { MOST_STUDENTS } from '../../exercises/class/table.js';
+import { MAX_STUDENTS } from '../../exercises/class/table.js';
 import { type SheetVariants, variantsOf } from '../../exercises/class/variants.js';
 import { DIFFICULTIES, type Difficulty } from '../../exercises/exercise.js';
 import { LANGUAGES } from '../../exercises/texts/languages.js';
 import {
+  DEFAULT_EXERCISES,
   EDITION,
   EXERCISES,
   type ExerciseName,
-  FEWEST_LINKS,
+  MIN_LINKS,
   SUBJECTS,
-  USUAL,
   type Worksheet,
   worksheet,
 } from '../../exercises/worksheet.js';
@@ -25,7 +25,7 @@ import { chainFor } from './chain.js';
 import { itemsOf } from './list.js';
 import { type ModelOptions, modelOf } from './model.js';
 import { numberBetween } from './number.js';
-import { offering } from './offered.js';
+import { withCompletions } from './offered.js';
 
 /** The options that determine a worksheet, apart from its seed. */
 export interface SheetChoice extends Partial<ModelOptions> {
@@ -47,7 +47,7 @@ export interface SheetChoice extends Partial<ModelOptions> {
 /** The options shared by `worksheet` and `grade`. */
 export function sheetOptions(): readonly Option[] {
   return [
-    offering(
+    withCompletions(
       new Option(
         '--exercises <names>',
         'exercise types or subjects, separated by commas (default: witness,missing,mistake,next)',
@@ -74,7 +74,7 @@ export function sheetOptions(): readonly Option[] {
     new Option(
       '--variants <count>',
       'number of different worksheets, assigned in rotation',
-    ).argParser(numberBetween(1, MOST_STUDENTS)) as Option,
+    ).argParser(numberBetween(1, MAX_STUDENTS)) as Option,
     new Option('--title <text>', 'title of the worksheet and the feedback'),
     new Option(
       '--language <code>',
@@ -104,7 +104,7 @@ function pointsOf(listed: string): readonly number[] {
 }
 
 /** Maximum number of exercises across all worksheets of a class. */
-const MOST_EXERCISES = 20_000;
+const MAX_EXERCISES = 20_000;
 
 /** The worksheet with this seed, and its variants. @throws CommandError */
 export function sheetsFor(
@@ -118,8 +118,8 @@ export function sheetsFor(
   const total = roster?.variants ?? options.variants ?? 1;
   if (total > 1 && options.edition === 1)
     throw usageError('edition 1 has no variants', 'add --variants 1');
-  if (Math.max(total, roster?.students.length ?? 0) * first.names.length > MOST_EXERCISES)
-    throw usageError(`a class is limited to ${MOST_EXERCISES} exercises across all worksheets`);
+  if (Math.max(total, roster?.students.length ?? 0) * first.names.length > MAX_EXERCISES)
+    throw usageError(`a class is limited to ${MAX_EXERCISES} exercises across all worksheets`);
   const task = { doing: 'made', unit: 'worksheets', total };
   return perform(context, task, variantsOf(chain, first, total, options));
 }
@@ -133,7 +133,7 @@ function chainOf({
   const model = modelOf({ ...others, processes, faulty });
   const chain = chainFor(strategy, model);
   const links = length(chain.derivation);
-  if (model.rounds === 0 || links < FEWEST_LINKS)
+  if (model.rounds === 0 || links < MIN_LINKS)
     throw usageError(
       `a chain of ${links} links in ${model.rounds} rounds is too short for exercises`,
       'use at least -n 3 -f 1',
@@ -142,13 +142,13 @@ function chainOf({
 }
 
 function firstSheet(chain: Chain, seed: number, options: SheetChoice): Worksheet {
-  const { exercises = USUAL, count, points = [1], language = 'en' } = options;
-  const names = repeated(exercises, count);
+  const { exercises = DEFAULT_EXERCISES, count, points = [1], language = 'en' } = options;
+  const names = repeatToLength(exercises, count);
   if (![1, exercises.length, names.length].includes(points.length))
     throw usageError(`--points has ${points.length} numbers, but needs 1 or ${names.length}`);
-  if (names.includes('bivalent') && chain.model.n > MOST_BIVALENT_PROCESSES)
+  if (names.includes('bivalent') && chain.model.n > MAX_BIVALENT_PROCESSES)
     throw usageError(
-      `the "bivalent" exercise is limited to ${MOST_BIVALENT_PROCESSES} processes`,
+      `the "bivalent" exercise is limited to ${MAX_BIVALENT_PROCESSES} processes`,
       'use a smaller -n',
     );
   const sheet = worksheet(chain, seed, { ...options, names, texts: LANGUAGES[language] });
@@ -162,6 +162,9 @@ function firstSheet(chain: Chain, seed: number, options: SheetChoice): Worksheet
 }
 
 /** Repeats the list as needed to get `count` names. */
-function repeated(names: readonly ExerciseName[], count = names.length): readonly ExerciseName[] {
+function repeatToLength(
+  names: readonly ExerciseName[],
+  count = names.length,
+): readonly ExerciseName[] {
   return Array.from({ length: count }, (_, i) => names[i % names.length]!);
 }

@@ -26,7 +26,7 @@ const CUT_EXAMPLES: readonly HelpExample[] = [
   ['Check the cut through two checkpoints', 'recover cut demo.run p0.1 p1.1'],
 ];
 
-export const declareCut: Declare = (recover, context, answering) => {
+export const declareCut: Declare = (recover, context, toAction) => {
   withExamples(runCommand(recover, 'cut'), CUT_EXAMPLES)
     .summary('check whether a cut is consistent')
     .description(
@@ -42,7 +42,7 @@ export const declareCut: Declare = (recover, context, answering) => {
     .addOption(outputOption())
     .addHelpText('after', CUT_HELP)
     .action(
-      answering(async (file, checkpoints, options) => {
+      toAction(async (file, checkpoints, options) => {
         const named = await readRunFile(context, file, options);
         const through = checkpoints.map((word) => checkpointNamed(named, word));
         assertOnePerProcess(through, checkpoints);
@@ -64,7 +64,7 @@ function assertOnePerProcess(through: readonly Checkpoint[], words: readonly str
 }
 
 /** Limits the number of paths, which are all kept in memory until they are written. */
-const MOST = 100_000;
+const MAX_PATHS = 100_000;
 
 const ZIGZAG_HELP = `
 Exit codes: 0 if there is no such path, 1 if there is one, 2 for invalid input or usage.`;
@@ -77,7 +77,7 @@ const ZIGZAG_EXAMPLES: readonly HelpExample[] = [
   ['Check whether a checkpoint is useless', 'recover zigzag demo.run p0.1 --limit 3'],
 ];
 
-export const declareZigzag: Declare = (recover, context, answering) => {
+export const declareZigzag: Declare = (recover, context, toAction) => {
   withExamples(runCommand(recover, 'zigzag'), ZIGZAG_EXAMPLES)
     .summary('list the zigzag paths between two checkpoints')
     .description(
@@ -87,13 +87,13 @@ export const declareZigzag: Declare = (recover, context, answering) => {
     )
     .argument('<from>', "a checkpoint, such as p0.2 (p0's second checkpoint), or its label")
     .argument('[to]', 'another checkpoint (default: the same one)')
-    .option('--limit <paths>', 'maximum number of paths to list', numberBetween(1, MOST), 100)
+    .option('--limit <paths>', 'maximum number of paths to list', numberBetween(1, MAX_PATHS), 100)
     .addOption(formatOption(FORMATS))
     .addOption(reporterOption().conflicts('format'))
     .addOption(outputOption())
     .addHelpText('after', ZIGZAG_HELP)
     .action(
-      answering(async (file, from, to, options) => {
+      toAction(async (file, from, to, options) => {
         const named = await readRunFile(context, file, options);
         const ends = { from: checkpointNamed(named, from), to: checkpointNamed(named, to ?? from) };
         const search = findZigzagPaths(patternOf(named.run), ends, options.limit);

@@ -13,7 +13,7 @@ import {
 } from '../../report/rollback-recovery/findings.js';
 import {
   fitsText,
-  LONGEST_NAME,
+  MAX_NAME_LENGTH,
   nameRemarks,
   recoveryFigure,
   recoveryPicture,
@@ -24,7 +24,7 @@ import { recover } from '../../rollback-recovery/recovery.js';
 import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { sourceName } from '../framework/input.js';
-import type { Declare, Form } from '../framework/question.js';
+import type { Declare, OutputForm } from '../framework/question.js';
 import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
@@ -47,8 +47,8 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Treat two messages as logged', 'recover line demo.run --crash p0 --logged m3,m5'],
 ];
 
-export const declareLine: Declare = (recoverCommand, context, answering) => {
-  const ofRun = withExamples(runCommand(recoverCommand, 'line', true), EXAMPLES)
+export const declareLine: Declare = (recoverCommand, context, toAction) => {
+  const baseCommand = withExamples(runCommand(recoverCommand, 'line', true), EXAMPLES)
     .summary('find the recovery line after a crash')
     .description(
       'Finds the recovery line: which processes must roll back after a crash, how far, and why.',
@@ -56,31 +56,31 @@ export const declareLine: Declare = (recoverCommand, context, answering) => {
     .option('--crash <processes>', 'crash exactly these processes at the end, such as p1,p2')
     .option('--logged <messages>', 'messages logged by their receivers, such as m3,m5')
     .option('--steps', 'draw one diagram per rollback step');
-  withPicture(ofRun, FORMATS)
+  withPicture(baseCommand, FORMATS)
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
     .action(
-      answering(async (file, options) => {
+      toAction(async (file, options) => {
         const read = await readRunFile(context, file, options);
         const drawn = namingOf(options)?.processes;
         const run = options.crash === undefined ? read : crashedRun(read, options.crash, drawn);
         const findings = findingsOf(run, options.logged);
-        return answerTo(findings, sourceName(file), options);
+        return lineAnswer(findings, sourceName(file), options);
       }),
     );
 };
 
-interface LineOptions extends Form {
+interface LineOptions extends OutputForm {
   readonly format?: (typeof FORMATS)[number];
   readonly output: string;
   readonly steps?: boolean | undefined;
 }
 
-function answerTo(findings: Findings, source: string, options: LineOptions): Answer {
+function lineAnswer(findings: Findings, source: string, options: LineOptions): Answer {
   const { subject, recovery } = findings;
   const isDomino = recovery.extent === 'domino';
   return {
-    outcome: isDomino && givesVerdict(options) ? 'fails' : 'holds',
+    outcome: isDomino && exitsWithVerdict(options) ? 'fails' : 'holds',
     text: (screen) => textWithPicture(findings, options, screen),
     textHasPicture: options.steps === true || fitsText(subject.run),
     // Computed lazily, because the data is larger than the run.
@@ -100,7 +100,7 @@ function answerTo(findings: Findings, source: string, options: LineOptions): Ans
  * Whether the exit code is the verdict. Diagrams, graphs and runs are files that `make` builds, and
  * the build must continue once they are written.
  */
-function givesVerdict(options: LineOptions): boolean {
+function exitsWithVerdict(options: LineOptions): boolean {
   const format = formatOf(FORMATS, options);
   return options.reporter !== 'human' || format === 'text' || format === 'json';
 }
@@ -137,7 +137,7 @@ function pictureOf(
     naming.processes?.[p] !== undefined || (isRenamed && name === `p${p + first}`);
   const drawn = names.map((name, p) => {
     if (isNumbered(name, p)) return `p${p}`;
-    return name.length > LONGEST_NAME ? `p${isRenamed ? p : p + first}` : name;
+    return name.length > MAX_NAME_LENGTH ? `p${isRenamed ? p : p + first}` : name;
   });
   const shown = drawn.map((it, p) => (renameProcesses(it, naming) === names[p] ? names[p]! : it));
   const picture = draw({ run, names: drawn }, recovery, steps);

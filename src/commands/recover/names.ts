@@ -19,7 +19,7 @@ export function crashedRun(
 ): NamedRun {
   const isProcess = (text: string): boolean =>
     findProcess(named, text) !== undefined || drawn.includes(text);
-  const names = named.names.includes(listed) ? [listed] : words(listed, isProcess);
+  const names = named.names.includes(listed) ? [listed] : splitNames(listed, isProcess);
   const processes = names.map((name) => processNamed(named, name, drawn));
   return { ...named, run: withCrashes(named.run, processes) };
 }
@@ -27,7 +27,7 @@ export function crashedRun(
 /** The messages with the listed names, such as `m3,m5`. Several messages can share a name. */
 export function messagesNamed({ run }: NamedRun, listed: string): ReadonlySet<number> {
   const numbers = groupBy(run.messages.keys(), (m) => nameOf(run, m));
-  const found = words(listed, (text) => numbers.has(text)).flatMap((name) => {
+  const found = splitNames(listed, (text) => numbers.has(text)).flatMap((name) => {
     // Diagrams mark control messages with a star.
     const called = numbers.get(name) ?? numbers.get(name.replace(/^\*/, ''));
     if (called === undefined) throw usageError(`the run has no message ${quote(name)}`);
@@ -93,6 +93,6 @@ function findProcess({ names, first = 0 }: NamedRun, name: string): number | und
   ].find((it) => names[it] !== undefined);
 }
 
-function words(listed: string, isName: (text: string) => boolean): readonly string[] {
+function splitNames(listed: string, isName: (text: string) => boolean): readonly string[] {
   return itemsOf(listed, isName).filter((word) => word !== '');
 }

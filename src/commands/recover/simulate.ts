@@ -16,14 +16,14 @@ import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
 import { itemsOf } from '../options/list.js';
-import { numberBetween, wholeNumber } from '../options/number.js';
-import { offering } from '../options/offered.js';
+import { numberBetween, parseWholeNumber } from '../options/number.js';
+import { withCompletions } from '../options/offered.js';
 import { formatOf, formatOption, outputOption } from '../options/output.js';
 import { themeOption } from '../options/picture.js';
 
 const FORMATS = ['text', 'svg', 'json', 'run'] as const;
 
-const ALL = Object.keys(POLICIES) as PolicyName[];
+const ALL_POLICIES = Object.keys(POLICIES) as PolicyName[];
 
 /** Larger simulations do not fit in memory, because they keep a vector per message and process. */
 const [MAX_PROCESSES, MAX_MESSAGES, MAX_CRASHES] = [1000, 1_000_000, 100_000];
@@ -36,7 +36,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Plot the work lost in each crash', 'recover simulate -o policies.svg'],
 ];
 
-export const declareSimulate: Declare = (recover, context, answering) => {
+export const declareSimulate: Declare = (recover, context, toAction) => {
   withExamples(recover.command('simulate'), EXAMPLES)
     .summary('compare checkpointing policies on a random workload')
     .description(
@@ -63,54 +63,57 @@ export const declareSimulate: Declare = (recover, context, answering) => {
       numberBetween(0, MAX_CRASHES),
       100,
     )
-    .option('--seed <number>', 'random seed', wholeNumber, 1)
+    .option('--seed <number>', 'random seed', parseWholeNumber, 1)
     .addOption(formatOption(FORMATS))
     .addOption(themeOption())
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      answering(async ({ policy, theme, ...options }) => {
+      toAction(async ({ policy, theme, ...options }) => {
         const asked = { ...options, policies: policy };
         return formatOf(FORMATS, options) === 'run'
-          ? { outcome: 'holds', documents: { run: () => runOfOne(asked) } }
-          : await compared(context, asked, { theme });
+          ? { outcome: 'holds', documents: { run: () => singlePolicyRun(asked) } }
+          : await comparisonAnswer(context, asked, { theme });
       }),
     );
 };
 
 function policyOption() {
-  const option = new Option('--policy <names>', `policies to compare: ${ALL.join(', ')}`);
-  return offering(option.argParser(policies).default(ALL, 'all'), ALL);
+  const option = new Option('--policy <names>', `policies to compare: ${ALL_POLICIES.join(', ')}`);
+  return withCompletions(
+    option.argParser(parsePolicies).default(ALL_POLICIES, 'all'),
+    ALL_POLICIES,
+  );
 }
 
 /** Parses a list of policies, such as `coordinated,index-based`. */
-function policies(listed: string): PolicyName[] {
+function parsePolicies(listed: string): PolicyName[] {
   return itemsOf(listed).map((name) => {
-    const policy = ALL.find((it) => it === name);
+    const policy = ALL_POLICIES.find((it) => it === name);
     if (policy === undefined) throw new InvalidArgumentError(`Unknown policy ${name}.`);
     return policy;
   });
 }
 
-async function compared(
+async function comparisonAnswer(
   context: Context,
   options: ComparisonOptions,
-  look: SvgOptions,
+  svgOptions: SvgOptions,
 ): Promise<Answer> {
-  const { policies, crashes } = options;
-  const task = { doing: 'tried', unit: 'crashes', total: policies.length * crashes };
+  const { policies: parsePolicies, crashes } = options;
+  const task = { doing: 'tried', unit: 'crashes', total: parsePolicies.length * crashes };
   const results = await perform(context, task, compare(options));
   return {
     outcome: 'holds',
     text: () => comparisonText(results, crashes),
     documents: {
-      svg: () => svg(comparisonPlot(results, crashes), look),
+      svg: () => svg(comparisonPlot(results, crashes), svgOptions),
       json: () => comparisonJson(results, options),
     },
   };
 }
 
-function runOfOne({ policies: [policy, ...others], ...options }: ComparisonOptions): string {
+function singlePolicyRun({ policies: [policy, ...others], ...options }: ComparisonOptions): string {
   if (policy === undefined || others.length > 0)
     throw usageError('--format run requires a single policy', 'choose one with --policy');
   return formatRun(simulate(workload(options), policy).run);

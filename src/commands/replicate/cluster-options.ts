@@ -2,17 +2,17 @@ import { type Command, Option } from '@commander-js/extra-typings';
 import { type Instance, usualInstance } from '../../replication/protocol/instance.js';
 import { BREAKABLE_RULES, type BreakableRule } from '../../replication/protocol/rule.js';
 import { usageError } from '../framework/command-error.js';
-import { numberBetween, wholeNumber } from '../options/number.js';
+import { numberBetween, parseWholeNumber } from '../options/number.js';
 
-export function serversOption(least: number, most: number) {
-  return new Option('--servers <count>', `number of servers (${least} to ${most})`).argParser(
-    numberBetween(least, most),
+export function serversOption(min: number, max: number) {
+  return new Option('--servers <count>', `number of servers (${min} to ${max})`).argParser(
+    numberBetween(min, max),
   );
 }
 
-export function leadersOption(least: number, most: number) {
+export function leadersOption(min: number, max: number) {
   return new Option('--leaders <count>', 'number of servers that can become leader').argParser(
-    numberBetween(least, most),
+    numberBetween(min, max),
   );
 }
 
@@ -46,14 +46,14 @@ export function instanceCommand(replicate: Command, name: string) {
     .addOption(leadersOption(1, MAX_SERVERS))
     .option('--slots <count>', 'maximum number of slots', numberBetween(1, 99))
     .option('--ballots <count>', 'highest ballot a leader may use', numberBetween(1, 99))
-    .option('--crashes <count>', 'maximum number of crashes', wholeNumber)
+    .option('--crashes <count>', 'maximum number of crashes', parseWholeNumber)
     .option(
       '--commands <count>',
       'number of commands per leader (default: one per slot)',
       numberBetween(1, 99),
     )
     .addOption(fillOption())
-    .option('--limit <states>', 'stop after this many states', wholeNumber, 50_000_000)
+    .option('--limit <states>', 'stop after this many states', parseWholeNumber, 50_000_000)
     .option('--no-symmetry', 'disable symmetry reduction for servers that never lead')
     .addHelpText(
       'after',

@@ -1,4 +1,4 @@
-import { duel, type Lasso, LONGEST } from '../../replication/search/duel.js';
+import { duel, type Lasso, MAX_ACTIONS } from '../../replication/search/duel.js';
 import type { Answer } from '../../report/answer.js';
 import { type Drawable, FIGURE_FORMATS } from '../../report/pictures/render.js';
 import { duelRun, duelText } from '../../report/replication/duel.js';
@@ -25,8 +25,8 @@ const EXAMPLES: readonly HelpExample[] = [
 const HELP = `
 Exit codes: 0 schedule found, 2 usage error, 3 no schedule found within --limit.`;
 
-export const declareDuel: Declare = (replicate, context, answering) => {
-  const ofCluster = replicate
+export const declareDuel: Declare = (replicate, context, toAction) => {
+  const baseCommand = replicate
     .command('duel')
     .summary('show a livelock in which leaders pre-empt each other forever')
     .description(
@@ -39,31 +39,31 @@ export const declareDuel: Declare = (replicate, context, answering) => {
     .option(
       '--limit <actions>',
       'give up after this many actions',
-      numberBetween(1, LONGEST),
-      LONGEST,
+      numberBetween(1, MAX_ACTIONS),
+      MAX_ACTIONS,
     )
     .addOption(messagesOption());
-  withPicture(withExamples(ofCluster, EXAMPLES), FORMATS)
+  withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
     .addHelpText('after', HELP)
     .action(
-      answering(async ({ servers, leaders, fill, limit, messages }) => {
+      toAction(async ({ servers, leaders, fill, limit, messages }) => {
         assertLeaders(leaders, servers);
         const cluster = { servers, leaders, slots: undefined, fill, broken: undefined };
         const task = { doing: 'tried', unit: 'actions' };
         const lasso = await perform(context, task, duel(cluster, limit));
-        return lasso === undefined ? noLoop(limit) : answerTo(lasso, { messages });
+        return lasso === undefined ? noLoopAnswer(limit) : duelAnswer(lasso, { messages });
       }),
     );
 };
 
-function answerTo(lasso: Lasso, choice: MessagesChoice): Answer {
+function duelAnswer(lasso: Lasso, choice: MessagesChoice): Answer {
   const picture = (): Drawable =>
     messageFigure(duelRun(lasso), { title: 'Leaders that pre-empt each other' }, choice);
   return { outcome: 'holds', text: () => duelText(lasso, picture()), data: lasso, picture };
 }
 
 /** The answer if the search gives up. An infinite schedule may still exist. */
-function noLoop(actions: number): Answer {
+function noLoopAnswer(actions: number): Answer {
   return {
     outcome: 'incomplete',
     text: () => `incomplete: no loop was found in ${actions} actions.\n`,

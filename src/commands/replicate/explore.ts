@@ -14,7 +14,7 @@ import {
 } from '../../report/replication/exploration.js';
 import { explorationFinding } from '../../report/replication/findings.js';
 import type { MessagesChoice } from '../../report/replication/picture.js';
-import { violationWords } from '../../report/replication/words.js';
+import { violationText } from '../../report/replication/words.js';
 import { jsonDocument } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
@@ -42,8 +42,8 @@ const HELP = `
 
 Exit codes: 0 safe, 1 safety violated, 2 usage error, 3 --limit reached.`;
 
-export const declareExplore: Declare = (replicate, context, answering) => {
-  const ofInstance = instanceCommand(replicate, 'explore')
+export const declareExplore: Declare = (replicate, context, toAction) => {
+  const baseCommand = instanceCommand(replicate, 'explore')
     .summary('model-check the safety of a small instance')
     .description(
       'Checks safety in every reachable state of a small Multi-Paxos instance. The network may ' +
@@ -51,20 +51,24 @@ export const declareExplore: Declare = (replicate, context, answering) => {
         'counterexample.',
     )
     .addOption(messagesOption());
-  withPicture(withExamples(ofInstance, EXAMPLES), FORMATS)
+  withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
     .action(
-      answering(async (options) => {
+      toAction(async (options) => {
         const task = { doing: 'visited', unit: 'states' };
         const exploration = await perform(context, task, explore(instanceOf(options), options));
-        return answerTo(exploration, formatOf(FORMATS, options), options);
+        return explorationAnswer(exploration, formatOf(FORMATS, options), options);
       }),
     );
 };
 
 /** Formats other than text and JSON write the counterexample. */
-function answerTo(exploration: Exploration, format: string, choice: MessagesChoice): Answer {
+function explorationAnswer(
+  exploration: Exploration,
+  format: string,
+  choice: MessagesChoice,
+): Answer {
   const violated = (): Violated => {
     if (isViolated(exploration)) return exploration;
     throw usageError(`no violation was found, so there is nothing to write as ${format}`);
@@ -77,15 +81,18 @@ function answerTo(exploration: Exploration, format: string, choice: MessagesChoi
     findings: [explorationFinding(exploration)],
     picture: () =>
       messageFigure(counterexampleRun(violated()), counterexampleAccount(violated()), choice),
-    documents: { story: () => storyTo(violated()), trace: () => traceTo(violated()) },
+    documents: {
+      story: () => counterexampleStory(violated()),
+      trace: () => counterexampleTrace(violated()),
+    },
   };
 }
 
-function storyTo({ instance, outcome: { actions, violation } }: Violated): string {
-  return jsonDocument(storyOf(instance, actions, `broken: ${violationWords(violation)}`));
+function counterexampleStory({ instance, outcome: { actions, violation } }: Violated): string {
+  return jsonDocument(storyOf(instance, actions, `broken: ${violationText(violation)}`));
 }
 
-function traceTo({ instance, outcome }: Violated): string {
+function counterexampleTrace({ instance, outcome }: Violated): string {
   const { cluster } = instance;
   const { steps } = recordActions(cluster, startOf(instance), outcome.actions);
   const events = steps.flatMap((it) => it.events);

@@ -29,7 +29,7 @@ const EXAMPLES: readonly HelpExample[] = [
 const HELP = `
 Exit codes: 0 live, 1 not live, 2 usage error, 3 --limit reached.`;
 
-export const declareLive: Declare = (replicate, context, answering) => {
+export const declareLive: Declare = (replicate, context, toAction) => {
   withExamples(instanceCommand(replicate, 'live'), EXAMPLES)
     .summary('check that a stable leader decides under every fair schedule')
     .description(
@@ -41,7 +41,7 @@ export const declareLive: Declare = (replicate, context, answering) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      answering(async (options) => {
+      toAction(async (options) => {
         const task = { doing: 'visited', unit: 'states' };
         const liveness = await perform(context, task, stableLeader(instanceOf(options), options));
         return {

@@ -5,7 +5,7 @@ import { schedulesFinding } from '../../report/replication/findings.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
-import { numberBetween, wholeNumber } from '../options/number.js';
+import { numberBetween, parseWholeNumber } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { reporterOption } from '../reporters/report.js';
 import {
@@ -27,7 +27,7 @@ const EXAMPLES: readonly HelpExample[] = [
 const HELP = `
 Exit codes: 0 safe, 1 safety violated, 2 usage error.`;
 
-export const declareSchedules: Declare = (replicate, context, answering) => {
+export const declareSchedules: Declare = (replicate, context, toAction) => {
   withExamples(replicate.command('schedules'), EXAMPLES)
     .summary('run random schedules with message loss and crashes')
     .description(
@@ -35,7 +35,7 @@ export const declareSchedules: Declare = (replicate, context, answering) => {
         'Messages are lost, duplicated and reordered, and servers crash and recover.',
     )
     .option('--count <schedules>', 'number of schedules', numberBetween(1, 10_000_000), 1000)
-    .option('--seed <number>', 'first seed; each further schedule adds 1', wholeNumber, 1)
+    .option('--seed <number>', 'first seed; each further schedule adds 1', parseWholeNumber, 1)
     .addOption(breakOption())
     .addOption(serversOption(1, 20).default(3))
     .addOption(leadersOption(1, 20))
@@ -50,7 +50,7 @@ export const declareSchedules: Declare = (replicate, context, answering) => {
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      answering(async ({ servers, leaders = servers, slots, fill, break: broken, ...options }) => {
+      toAction(async ({ servers, leaders = servers, slots, fill, break: broken, ...options }) => {
         assertLeaders(leaders, servers);
         const cluster = { servers, leaders, slots, fill, broken };
         const task = { doing: 'ran', unit: 'schedules', total: options.count };

@@ -1,10 +1,10 @@
 import { svg } from '../../draw/render/svg.js';
-import { BACK_OFFS, holdContests } from '../../replication/search/backoff.js';
+import { BACK_OFFS, runContests } from '../../replication/search/backoff.js';
 import { contestPlot, contestsText } from '../../report/replication/contests.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
 import type { Declare } from '../framework/question.js';
-import { numberBetween, wholeNumber } from '../options/number.js';
+import { numberBetween, parseWholeNumber } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { themeOption } from '../options/picture.js';
 import { assertLeaders, fillOption, leadersOption, serversOption } from './cluster-options.js';
@@ -19,7 +19,7 @@ const EXAMPLES: readonly HelpExample[] = [
 const HELP = `
 Exit codes: 0 success, 2 usage error.`;
 
-export const declareSimulate: Declare = (replicate, context, answering) => {
+export const declareSimulate: Declare = (replicate, context, toAction) => {
   withExamples(replicate.command('simulate'), EXAMPLES)
     .summary('compare retry strategies for competing leaders')
     .description(
@@ -36,18 +36,18 @@ export const declareSimulate: Declare = (replicate, context, answering) => {
       numberBetween(1, 10_000),
       50,
     )
-    .option('--seed <number>', 'random seed', wholeNumber, 1)
+    .option('--seed <number>', 'random seed', parseWholeNumber, 1)
     .addOption(formatOption(FORMATS))
     .addOption(themeOption())
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(
-      answering(async ({ servers, leaders, fill, theme, ...options }) => {
+      toAction(async ({ servers, leaders, fill, theme, ...options }) => {
         assertLeaders(leaders, servers);
         const cluster = { servers, leaders, slots: undefined, fill, broken: undefined };
         const { trials, horizon, seed } = options;
         const task = { doing: 'simulated', unit: 'trials', total: BACK_OFFS.length * trials };
-        const results = await perform(context, task, holdContests(cluster, options));
+        const results = await perform(context, task, runContests(cluster, options));
         // The first release called this field `patience`.
         const named = results.map((it) => ({ ...it, patience: it.backOff }));
         return {

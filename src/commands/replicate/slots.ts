@@ -3,17 +3,17 @@ import { renameServers } from '../../draw/slots/slot-tables.js';
 import { slotText } from '../../draw/slots/slot-text.js';
 import type { Answer } from '../../report/answer.js';
 import { renameProcesses } from '../../report/pictures/naming.js';
-import { MOST_TABLES, type SlotHistory, slotTables } from '../../report/replication/slot-grid.js';
+import { MAX_TABLES, type SlotHistory, slotTables } from '../../report/replication/slot-grid.js';
 import { slotColours } from '../../report/replication/story.js';
 import { groupedCount, plural } from '../../text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { Form } from '../framework/question.js';
+import type { OutputForm } from '../framework/question.js';
 import { namingOf } from '../options/naming.js';
-import { wholeNumber } from '../options/number.js';
+import { parseWholeNumber } from '../options/number.js';
 
 export function tableOption() {
   return new Option('--table <number>', 'draw only this slot table (numbered from 1)')
-    .argParser(wholeNumber)
+    .argParser(parseWholeNumber)
     .implies({ slots: true });
 }
 
@@ -25,7 +25,7 @@ export function tableOption() {
 export function slotsAnswer(
   history: SlotHistory,
   steps: readonly number[],
-  options: Form & { readonly table?: number | undefined },
+  options: OutputForm & { readonly table?: number | undefined },
 ): Pick<Answer, 'text' | 'textHasPicture' | 'picture'> {
   const tables = slotTables(history, chosenTables(steps, options.table));
   return {
@@ -47,11 +47,11 @@ function chosenTables(all: readonly number[], table: number | undefined): readon
       throw usageError(`there is no table ${table}: ${has}, numbered from 1`);
     return [all[table - 1]!];
   }
-  if (all.length <= MOST_TABLES) return all;
+  if (all.length <= MAX_TABLES) return all;
   throw new CommandError({
     code: 'picture.too-large',
     at: undefined,
-    message: `${has}, but a figure can hold at most ${MOST_TABLES}`,
+    message: `${has}, but a figure can hold at most ${MAX_TABLES}`,
     hint: 'select one with --table',
   });
 }

@@ -16,7 +16,7 @@ import { count, groupedCount } from '../../text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { type InputFile, openFor, sourceName } from '../framework/input.js';
-import type { Declare, Form } from '../framework/question.js';
+import type { Declare, OutputForm } from '../framework/question.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
@@ -40,8 +40,8 @@ const HELP = `
 
 Exit codes: 0 safe, 1 safety violated, 2 invalid input or usage.`;
 
-export const declareStory: Declare = (replicate, context, answering) => {
-  const ofStory = replicate
+export const declareStory: Declare = (replicate, context, toAction) => {
+  const baseCommand = replicate
     .command('story', { isDefault: true })
     .summary('narrate a story file (default)')
     .description(
@@ -62,14 +62,14 @@ export const declareStory: Declare = (replicate, context, answering) => {
       '--outcomes',
       'list the values that can still be chosen, starting from the initial state',
     );
-  withPicture(withExamples(ofStory, EXAMPLES), FORMATS)
+  withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
     .addOption(reporterOption().conflicts('format'))
     .addHelpText('after', HELP)
     .action(
-      answering(async (path, options) => {
-        refuseTextOptions(options);
+      toAction(async (path, options) => {
+        rejectTextOptions(options);
         const played = await playStoryFile(await openFor(context, path, 'replicate'));
-        const answer = answerTo(played, sourceName(path), options);
+        const answer = storyAnswer(played, sourceName(path), options);
         if (!options.slots) return answer;
         const history = (options.steps ? slotsByEvent : slotsByStage)(played.story, played.found);
         return { ...answer, ...slotsAnswer(history, changingSteps(history), options) };
@@ -77,7 +77,7 @@ export const declareStory: Declare = (replicate, context, answering) => {
     );
 };
 
-interface StoryOptions extends Form, MessagesChoice {
+interface StoryOptions extends OutputForm, MessagesChoice {
   readonly format?: (typeof FORMATS)[number];
   readonly output: string;
   readonly steps?: boolean | undefined;
@@ -85,7 +85,7 @@ interface StoryOptions extends Form, MessagesChoice {
   readonly slots?: boolean | undefined;
 }
 
-function refuseTextOptions(options: StoryOptions): void {
+function rejectTextOptions(options: StoryOptions): void {
   const { steps, outcomes, slots, reporter } = options;
   const format = formatOf(FORMATS, options);
   if (slots && format === 'json') throw usageError('--slots cannot be used with JSON output');
@@ -98,7 +98,7 @@ interface PlayedStory {
   readonly found: StoryOutcome;
 }
 
-function answerTo(
+function storyAnswer(
   { story, found }: PlayedStory,
   source: string,
   { steps = false, outcomes = false, messages }: StoryOptions,
@@ -121,17 +121,17 @@ function answerTo(
 /**
  * Maximum number of cells for --steps, which shows every slot at every server after every event.
  */
-const MOST_CELLS = 5_000_000;
+const MAX_CELLS = 5_000_000;
 
 function assertShort({ events, servers }: StoryOutcome): void {
   const slots = Math.max(...servers.map((it) => lastSlot(it.votes)));
-  const told = `${groupedCount(events.length, 'event')} with ${count(slots, 'slot')} each`;
+  const sizeText = `${groupedCount(events.length, 'event')} with ${count(slots, 'slot')} each`;
   const cells = events.length * servers.length * slots;
-  if (cells > MOST_CELLS)
+  if (cells > MAX_CELLS)
     throw new CommandError({
       code: 'story.too-large',
       at: undefined,
-      message: `the story is too large to show step by step (${told})`,
+      message: `the story is too large to show step by step (${sizeText})`,
       hint: 'omit --steps, or use --format json',
     });
 }

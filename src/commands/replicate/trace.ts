@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
-import { refused } from '../../input/diagnostic.js';
-import { judgeTrace } from '../../replication/trace/check.js';
+import { toInvalid } from '../../input/diagnostic.js';
+import { verifyTrace } from '../../replication/trace/check.js';
 import { type RecordedTrace, recordTrace } from '../../replication/trace/recorded-trace.js';
 import type { Answer } from '../../report/answer.js';
 import { FIGURE_FORMATS } from '../../report/pictures/render.js';
@@ -8,13 +8,13 @@ import type { MessagesChoice } from '../../report/replication/picture.js';
 import { changingSteps } from '../../report/replication/slot-grid.js';
 import { traceAnswer } from '../../report/replication/trace-answer.js';
 import { traceSlots } from '../../report/replication/trace-slots.js';
-import { traceEventWords } from '../../report/replication/words.js';
+import { traceEventText } from '../../report/replication/words.js';
 import { CommandError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { openFile } from '../framework/input.js';
 import { otherCommand } from '../framework/other-command.js';
-import type { Declare, Form } from '../framework/question.js';
+import type { Declare, OutputForm } from '../framework/question.js';
 import { withPicture } from '../options/picture.js';
 import { headerIn, headerOption } from '../options/trace.js';
 import { reporterOption } from '../reporters/report.js';
@@ -44,8 +44,8 @@ const MISSING_HEADER_ADVICE = 'use --header if it is in another file, and --pars
 /** The figure formats. Report formats are selected with --reporter. */
 const FORMATS = ['text', ...FIGURE_FORMATS] as const;
 
-export const declareTrace: Declare = (replicate, context, answering) => {
-  const ofTrace = replicate
+export const declareTrace: Declare = (replicate, context, toAction) => {
+  const baseCommand = replicate
     .command('trace')
     .summary('check a log from your own Raft or Multi-Paxos implementation')
     .description(
@@ -57,7 +57,7 @@ export const declareTrace: Declare = (replicate, context, answering) => {
     .option(
       '--parser <regex>',
       'regular expression for text logs, with a named group per field (repeatable)',
-      oneMoreParser,
+      collectParser,
     )
     .addOption(
       new Option('--slots', 'draw the slot table (the default figure for Raft)').conflicts(
@@ -66,18 +66,18 @@ export const declareTrace: Declare = (replicate, context, answering) => {
     )
     .addOption(messagesOption().conflicts('slots'))
     .addOption(reporterOption());
-  withPicture(withExamples(ofTrace, EXAMPLES), FORMATS)
+  withPicture(withExamples(baseCommand, EXAMPLES), FORMATS)
     .addHelpText('after', HELP)
-    .action(answering((path, options) => answerTo(context, path, options)));
+    .action(toAction((path, options) => checkTraceFile(context, path, options)));
 };
 
-interface TraceOptions extends Form, MessagesChoice {
+interface TraceOptions extends OutputForm, MessagesChoice {
   readonly header?: string | undefined;
   readonly parser?: readonly string[] | undefined;
   readonly slots?: boolean | undefined;
 }
 
-async function answerTo(
+async function checkTraceFile(
   context: Context,
   path: string,
   { reporter, header, parser, ...picture }: TraceOptions,
@@ -95,13 +95,13 @@ async function answerTo(
   if (!other && (picture.slots || picture.format !== undefined || picture.output !== '-')) {
     const trace = await recordTrace(file.input, settings);
     if (trace.kind === 'invalid') throw new CommandError(trace.diagnostic, file.name);
-    return { ...drawing(trace, file.name, picture), form: picture };
+    return { ...drawTrace(trace, file.name, picture), form: picture };
   }
-  const verdict = other ? refused(other) : await judgeTrace(file.input, settings);
+  const verdict = other ? toInvalid(other) : await verifyTrace(file.input, settings);
   return { ...traceAnswer(file.name, verdict), form: { reporter } };
 }
 
-function oneMoreParser(source: string, before: readonly string[] = []): readonly string[] {
+function collectParser(source: string, before: readonly string[] = []): readonly string[] {
   try {
     new RegExp(source);
   } catch (error) {
@@ -112,22 +112,22 @@ function oneMoreParser(source: string, before: readonly string[] = []): readonly
 }
 
 /** Maximum number of slides. Only the most recent changes are shown. */
-const MOST_SLIDES = 30;
+const MAX_SLIDES = 30;
 
 /** Draws the events up to the first violation. Throws CommandError. */
-function drawing(trace: RecordedTrace, title: string, options: TraceOptions): Answer {
+function drawTrace(trace: RecordedTrace, title: string, options: TraceOptions): Answer {
   const outcome = trace.verdict.kind === 'accepted' ? 'holds' : 'fails';
   if (options.slots || trace.raft) {
     const history = traceSlots(trace);
     const shown =
       options.format === 'beamer'
-        ? changingSteps(history).slice(-MOST_SLIDES)
+        ? changingSteps(history).slice(-MAX_SLIDES)
         : [history.steps.length - 1];
     return { outcome, ...slotsAnswer(history, shown, options) };
   }
   const hint = 'draw only the first lines of the log, or use --slots';
   const caption =
-    trace.wrong && `The diagram ends before this invalid event: ${traceEventWords(trace.wrong)}.`;
+    trace.wrong && `The diagram ends before this invalid event: ${traceEventText(trace.wrong)}.`;
   const account = { title, caption, names: trace.run.names };
   const figure = messageFigure(trace.recording, account, options, hint);
   return { outcome, picture: () => figure };

@@ -10,7 +10,7 @@ import { sarif } from './sarif.js';
 
 /** All report formats. A format added here is available in every command with `--reporter`. */
 const REPORTERS = {
-  json: ({ data }: Report) => jsonDocument(withEarlierCodes(data)),
+  json: ({ data }: Report) => jsonDocument(withLegacyCodes(data)),
   github,
   sarif,
   junit,
@@ -24,16 +24,16 @@ interface ReportData {
 }
 
 /** Adds to each diagnostic the name that its code had in the first release. */
-function withEarlierCodes(data: ReportData): ReportData {
+function withLegacyCodes(data: ReportData): ReportData {
   const { diagnostics, files } = data;
   return {
     ...data,
-    ...(diagnostics && { diagnostics: diagnostics.map(withEarlierCode) }),
-    ...(files && { files: files.map(withEarlierCodes) }),
+    ...(diagnostics && { diagnostics: diagnostics.map(withLegacyCode) }),
+    ...(files && { files: files.map(withLegacyCodes) }),
   };
 }
 
-function withEarlierCode({ code, ...diagnostic }: Diagnostic): Diagnostic {
+function withLegacyCode({ code, ...diagnostic }: Diagnostic): Diagnostic {
   const earlierCode = EARLIER_CODES.get(code);
   return { code, ...(earlierCode && { earlierCode }), ...diagnostic };
 }

@@ -4,7 +4,7 @@ import { formatWindows } from '../../lower-bound/lying/format.js';
 import type { Impossibility } from '../../refute/solve/evidence.js';
 import type { RoundBounds } from '../../refute/solve/solve.js';
 import type { Answer, Content } from '../../report/answer.js';
-import { chainPicture, LONGEST_STRIP, lemmasOf } from '../../report/pictures/chain-picture.js';
+import { chainPicture, lemmasOf, MAX_STRIP_LINKS } from '../../report/pictures/chain-picture.js';
 import type { Drawable, PictureFormat } from '../../report/pictures/render.js';
 import { visible } from '../../text/escape.js';
 import { runToEnd } from '../../work.js';
@@ -71,6 +71,6 @@ function pictureOf(impossible: Impossibility): Drawable {
   if (impossible.by === 'windows') return ringOf({ proof: impossible.proof, fault: undefined });
   const { chain } = impossible;
   const links = length(chain.derivation);
-  if (links > LONGEST_STRIP) return lemmasOf(chain.derivation);
+  if (links > MAX_STRIP_LINKS) return lemmasOf(chain.derivation);
   return runToEnd(chainPicture(excerpt(chain, 0n, links), 'strip'));
 }

@@ -4,7 +4,7 @@ import { latex } from '../../exercises/latex.js';
 import { fenced, markdown } from '../../exercises/markdown.js';
 import { moodle } from '../../exercises/moodle.js';
 import { unpagedSvg } from '../../exercises/sheet-figure.js';
-import { pictureWords, type SheetStyle, wholeForm } from '../../exercises/sheet-text.js';
+import { pictureLabels, type SheetStyle, wholeForm } from '../../exercises/sheet-text.js';
 import type { Worksheet } from '../../exercises/worksheet.js';
 import { renderPicture } from '../../report/pictures/render.js';
 import type { Files } from '../framework/files.js';
@@ -13,7 +13,7 @@ import type { Reply } from '../framework/question.js';
 export const FORMATS = ['markdown', 'latex', 'html', 'pdf', 'moodle', 'form'] as const;
 export type SheetFormat = (typeof FORMATS)[number];
 
-export const ENDINGS = {
+export const EXTENSIONS = {
   markdown: 'md',
   latex: 'tex',
   html: 'html',
@@ -52,7 +52,7 @@ function markdownFiles(
   style: SheetStyle,
   output: string,
 ): { readonly text: string; readonly pictures: ReadonlyMap<string, string> } {
-  const inPictures = pictureWords(sheets[0]!, style);
+  const inPictures = pictureLabels(sheets[0]!, style);
   const pictures = new Map<string, string>();
   const texts = sheets.map((sheet) =>
     markdown(sheet, style, (picture, exercise) => {

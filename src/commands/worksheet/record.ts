@@ -5,7 +5,7 @@ import { visible } from '../../text/escape.js';
 import { exists, type Files } from '../framework/files.js';
 import type { Reply } from '../framework/question.js';
 import { backUp } from '../grade/outputs.js';
-import { tableIn, unlessInvalid } from '../options/roster.js';
+import { readTableFile, throwIfInvalid } from '../options/roster.js';
 import type { SheetChoice } from '../options/sheet.js';
 
 interface RecordOptions extends SheetChoice {
@@ -35,16 +35,16 @@ export async function recordedRoster(
   const path = recordPath(options);
   const isSource =
     path !== undefined && resolve(files.directory, path) === resolve(files.directory, source);
-  const table = await tableIn(files, source, isSource);
-  const fresh = unlessInvalid(rosterOf(table, variants), source);
+  const table = await readTableFile(files, source, isSource);
+  const fresh = throwIfInvalid(rosterOf(table, variants), source);
   const unchanged = { roster: fresh, path, isContinued: false };
   if (fresh.isSettled || isSource || path === undefined || !(await exists(files, path)))
     return unchanged;
-  const earlier = unlessInvalid(rosterOf(await tableIn(files, path, true), variants), path);
+  const earlier = throwIfInvalid(rosterOf(await readTableFile(files, path, true), variants), path);
   // Asking for fewer variants than were handed out starts over.
   if (earlier.variants > (variants ?? earlier.variants)) return unchanged;
   return {
-    roster: unlessInvalid(rosterOf(table, variants, earlier), source),
+    roster: throwIfInvalid(rosterOf(table, variants, earlier), source),
     path,
     isContinued: true,
   };

@@ -121,6 +121,6 @@ const [MINUS, UPRIGHT] = [
 
 function beadKey(shift: number, strokes: readonly (readonly [number, number])[]): readonly Item[] {
   const at = moved(MIDDLE, shift);
-  const signs = strokes.map(([x, y]) => line(moved(at, -x, -y), moved(at, x, y), 'blank'));
-  return [box(at, 10, 10, 0, 'blank'), ...signs];
+  const strokeLines = strokes.map(([x, y]) => line(moved(at, -x, -y), moved(at, x, y), 'blank'));
+  return [box(at, 10, 10, 0, 'blank'), ...strokeLines];
 }

@@ -17,13 +17,13 @@ import {
 const [HEIGHT, GAP] = [17, 3];
 
 /** The area at the end of a round in which arrowheads meet. */
-const ARRIVALS = { width: 26, height: 24 };
+const ARRIVAL_ZONE = { width: 26, height: 24 };
 
 /** The size of a decision before the last round, which covers the start of the next round. */
 export const EARLY_DECISION = 42;
 
 /** A lost message stops within this last part of its round. */
-const STOPPING = 0.25;
+const STOP_ZONE = 0.25;
 
 /** The places of a board's labels and beads, by handle name. */
 export interface MessageBoxes {
@@ -75,19 +75,19 @@ export function messageBoxes(board: Board, geometry: Geometry): MessageBoxes {
 function labelOf(geometry: Geometry, message: MessageHandle, text: string): Label {
   const spots = spotsOf(message);
   const [from, to] = [geometry.point(spots.from), geometry.point(spots.to)];
-  const arrow = text ? { from, to } : { from: along(from, to, 1 - STOPPING), to: from };
+  const arrow = text ? { from, to } : { from: along(from, to, 1 - STOP_ZONE), to: from };
   const width = Math.max(HEIGHT, measure(text, geometry.metrics.small) + 9);
   return { arrow, width: width + GAP, height: HEIGHT + GAP, frame: 'value' };
 }
 
 /** Where the messages of a round end on each line. */
 function arrivals(geometry: Geometry, round: number, lost: readonly MessageHandle[]): CentredBox[] {
-  const stopping = STOPPING * (geometry.edges[round]! - geometry.edges[round - 1]!);
+  const stopping = STOP_ZONE * (geometry.edges[round]! - geometry.edges[round - 1]!);
   return geometry.diagram.rows.map((_, row) => {
     const misses = lost.some((it) => it.round === round && it.to === row);
-    const width = Math.max(ARRIVALS.width, misses ? stopping : 0);
+    const width = Math.max(ARRIVAL_ZONE.width, misses ? stopping : 0);
     const end = geometry.point({ row, column: round - 1, side: 'end' });
-    return { at: moved(end, 2 - width / 2), width, height: ARRIVALS.height };
+    return { at: moved(end, 2 - width / 2), width, height: ARRIVAL_ZONE.height };
   });
 }
 

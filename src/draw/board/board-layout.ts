@@ -16,7 +16,7 @@ import {
 import { EARLY_DECISION, type MessageBoxes, messageBoxes } from './board-labels.js';
 
 /** A touch within this distance of a handle selects it. */
-const REACH = 24;
+const TOUCH_RADIUS = 24;
 
 const LARGE: Metrics = {
   ...METRICS.full,
@@ -93,11 +93,11 @@ export class BoardLayout {
   nearest(handles: readonly Handle[], touch: Point): Handle | undefined {
     const by = (spotOf: (handle: Handle) => Point): Handle | undefined => {
       const gap = (handle: Handle): number => distance(spotOf(handle), touch);
-      return handles.filter((it) => gap(it) < REACH).sort((a, b) => gap(a) - gap(b))[0];
+      return handles.filter((it) => gap(it) < TOUCH_RADIUS).sort((a, b) => gap(a) - gap(b))[0];
     };
     return (
       by((it) => this.spot(it)) ??
-      by((it) => (it.kind === 'message' ? foot(...this.ends(it), touch) : this.spot(it)))
+      by((it) => (it.kind === 'message' ? projection(...this.ends(it), touch) : this.spot(it)))
     );
   }
 }
@@ -121,7 +121,7 @@ function emptyDiagram({ n, rounds }: Model, byzantine: readonly number[]): Diagr
 }
 
 /** The point on a line that is nearest to the given point. */
-function foot(a: Point, b: Point, { x, y }: Point): Point {
+function projection(a: Point, b: Point, { x, y }: Point): Point {
   const share = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / distance(a, b) ** 2;
   return along(a, b, Math.max(0.1, Math.min(0.95, share)));
 }

@@ -6,17 +6,17 @@ import { BoardLayout } from './board-layout.js';
 const [EM, MARGIN] = [16, 10];
 
 /** How often, and by what factor, the rounds are widened to make room for labels. */
-const [MOST_WIDENINGS, WIDENING] = [10, 1.2];
+const [MAX_WIDENINGS, WIDENING] = [10, 1.2];
 
 /** The size in em that a board needs to keep its handles and labels apart. */
-export function leastSize(board: Board): { readonly width: number; readonly height: number } {
+export function minimumSize(board: Board): { readonly width: number; readonly height: number } {
   const { comparison, handles = [], tampering } = board;
   const { model } = comparison;
   const height = 3 + 4 * model.n;
   const isEarly = comparison.processes.some((p) => earlyRound(board, p) !== undefined);
   const arrows = handles.length > 0 || tampering ? Math.max(6.5, 2 * model.n - 1.5) : 4;
   const round = arrows + (isEarly ? EARLY_DECISION / EM : 0);
-  const widths = Array.from({ length: MOST_WIDENINGS + 1 }, (_, i) =>
+  const widths = Array.from({ length: MAX_WIDENINGS + 1 }, (_, i) =>
     Math.ceil(MARGIN + model.rounds * round * WIDENING ** i),
   );
   const fits = (width: number) => !new BoardLayout(model, EM * width, EM * height, board).isCrowded;

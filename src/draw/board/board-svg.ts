@@ -10,14 +10,14 @@ import { elements } from '../render/svg.js';
 import {
   type Board,
   boardMessages,
-  boardWords,
+  boardText,
   byzantineOn,
   decisionOf,
   earlyRound,
   type Handle,
   handleName,
   lineEnd,
-  messageWords,
+  messageText,
 } from './board.js';
 import { boardDiagram, boardLegend } from './board-diagram.js';
 import { BoardLayout } from './board-layout.js';
@@ -34,7 +34,7 @@ export function boardSvg(board: Board, layout: BoardLayout): string {
   const { width, height, items } = lines(board, layout);
   const picture = tag(
     'g',
-    { role: 'img', 'aria-label': boardWords(board) },
+    { role: 'img', 'aria-label': boardText(board) },
     elements(items, STROKE),
     ...board.comparison.processes.map((p) => {
       const kind = board.wrong?.processes.includes(p) ? 'clash' : 'decided';
@@ -56,7 +56,7 @@ export function boardFigure(shown: Board, title: string): Figure {
     { width, height, items: [...items, ...processes.flatMap((p) => decision(board, layout, p))] },
     legendBlock(boardLegend(board, boardDiagram(board, layout)), width, 13),
   ];
-  return { ...stack(parts, 8, 'centre'), title, description: boardWords(board), stroke: STROKE };
+  return { ...stack(parts, 8, 'centre'), title, description: boardText(board), stroke: STROKE };
 }
 
 function lines(board: Board, layout: BoardLayout): Block {
@@ -82,9 +82,9 @@ function headings(
   { geometry, isWide }: BoardLayout,
 ): readonly Item[] {
   const { crashes } = comparison.second.execution;
-  const isSpent = marks === 'zero' && crashes.length === comparison.model.f;
+  const isBudgetUsed = marks === 'zero' && crashes.length === comparison.model.f;
   const free = geometry.diagram.columns.flatMap((_, k) =>
-    isSpent && crashes.every(({ round }) => round !== k + 1) ? [geometry.endOf(k - 0.5)] : [],
+    isBudgetUsed && crashes.every(({ round }) => round !== k + 1) ? [geometry.endOf(k - 0.5)] : [],
   );
   return [
     note({ x: isWide ? geometry.value(0).x : 30, y: 11 }, 'input'),
@@ -131,11 +131,11 @@ function circle(kind: string, { x, y }: Point, r: number): string {
   return tag('circle', { class: kind, cx: x, cy: y, r });
 }
 
-const BEAD_SIGNS = { change: '', drop: 'm3 7h8', restore: 'm3 7h8m-4-4v8' };
+const BEAD_ICONS = { change: '', drop: 'm3 7h8', restore: 'm3 7h8m-4-4v8' };
 
 /** A message's handle is a square, because discs are values. */
-function bead({ x, y }: Point, action: keyof typeof BEAD_SIGNS): string {
-  return tag('path', { class: 'bead', d: `M${x - 7} ${y - 7}h14v14h-14z${BEAD_SIGNS[action]}` });
+function bead({ x, y }: Point, action: keyof typeof BEAD_ICONS): string {
+  return tag('path', { class: 'bead', d: `M${x - 7} ${y - 7}h14v14h-14z${BEAD_ICONS[action]}` });
 }
 
 function button({ comparison, tampering }: Board, layout: BoardLayout, handle: Handle): string {
@@ -155,9 +155,9 @@ function button({ comparison, tampering }: Board, layout: BoardLayout, handle: H
   if (tampering) {
     const own = tampering(handle);
     const now = own ? ` (now ${own.label ?? 'nothing'})` : '';
-    return named(`Change ${messageWords(handle)}${now}`, own?.label ? '' : bead(spot, 'change'));
+    return named(`Change ${messageText(handle)}${now}`, own?.label ? '' : bead(spot, 'change'));
   }
   return comparison.second.pattern.hears(handle.to, process, handle.round)
-    ? named(`Drop ${messageWords(handle)}`, bead(spot, 'drop'))
-    : named(`Restore ${messageWords(handle)}`, bead(spot, 'restore'));
+    ? named(`Drop ${messageText(handle)}`, bead(spot, 'drop'))
+    : named(`Restore ${messageText(handle)}`, bead(spot, 'restore'));
 }

@@ -140,7 +140,7 @@ function signedEnd({ comparison, marks, wrong, tampering }: Board, p: number): L
 }
 
 /** Describes the board for a screen reader. */
-export function boardWords(board: Board): string {
+export function boardText(board: Board): string {
   const { processes, second } = board.comparison;
   const lines = processes.map((p) => {
     const value = board.decisions[p] === '–' ? 'nothing' : board.decisions[p];
@@ -153,14 +153,14 @@ export function boardWords(board: Board): string {
     return `p${p} has input ${second.execution.inputs[p]}, ${end.filter(Boolean).join(', ')}.`;
   });
   const messages = boardMessages(board);
-  const lost = messages.filter(({ arrives }) => !arrives).map((it) => `Lost: ${messageWords(it)}.`);
+  const lost = messages.filter(({ arrives }) => !arrives).map((it) => `Lost: ${messageText(it)}.`);
   const path = (board.run?.arrows ?? [])
     .filter((it) => board.run?.violation && (it.changed || it.tampered || it.emphasis === 'lit'))
-    .map((it) => messageWords(messageOf(it)));
-  const led = path.length > 0 ? [`Led to the violation: ${path.join(', ')}.`] : [];
-  return [...lines, ...lost, ...led].join(' ');
+    .map((it) => messageText(messageOf(it)));
+  const pathSentences = path.length > 0 ? [`Led to the violation: ${path.join(', ')}.`] : [];
+  return [...lines, ...lost, ...pathSentences].join(' ');
 }
 
-export function messageWords({ process, to, round }: MessageHandle): string {
+export function messageText({ process, to, round }: MessageHandle): string {
   return `p${process}’s round-${round} message to p${to}`;
 }

@@ -63,10 +63,13 @@ function shapes(strip: ChainStrip, width: number, row: number): readonly string[
   const [end, base] = [LEFT + step * executions.length, model.n * row + 5];
   const rows = Array.from({ length: model.n }, (_, p) => {
     const y = (p + 0.5) * row;
-    const outlines = stretches(executions, p).map((indices) => {
+    const outlines = segments(executions, p).map((indices) => {
       const upper = indices.flatMap((i) =>
         [i, i + 1].map(
-          (at): BoardSpot => [LEFT + at * step, y - voice(model, executions[i]!, p) * row * 0.4],
+          (at): BoardSpot => [
+            LEFT + at * step,
+            y - deliveredShare(model, executions[i]!, p) * row * 0.4,
+          ],
         ),
       );
       const lower = upper.map(([x, top]): BoardSpot => [x, 2 * y - top]).reverse();
@@ -89,7 +92,7 @@ function shapes(strip: ChainStrip, width: number, row: number): readonly string[
 }
 
 /** The indexes of the executions, split into groups wherever p's input changes. */
-function stretches(executions: readonly Execution[], p: number): readonly (readonly number[])[] {
+function segments(executions: readonly Execution[], p: number): readonly (readonly number[])[] {
   const found: number[][] = [];
   for (const [i, { inputs }] of executions.entries()) {
     if (inputs[p] !== executions[i - 1]?.inputs[p]) found.push([]);
@@ -98,7 +101,11 @@ function stretches(executions: readonly Execution[], p: number): readonly (reado
   return found;
 }
 
-function voice({ n, rounds }: Model, { crashes, omissions = [] }: Execution, p: number): number {
+function deliveredShare(
+  { n, rounds }: Model,
+  { crashes, omissions = [] }: Execution,
+  p: number,
+): number {
   const all = rounds * (n - 1);
   const crash = crashes.find(({ process }) => process === p);
   const sent = crash ? (crash.round - 1) * (n - 1) + crash.reaches.length : all;

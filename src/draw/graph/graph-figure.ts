@@ -17,16 +17,16 @@ export interface GraphFigureOptions {
 }
 
 /** `INSET` leaves room for the labels of the first and last columns. */
-const [MARGIN, INSET, NARROWEST] = [10, 44, 400];
+const [MARGIN, INSET, MIN_WIDTH] = [10, 44, 400];
 /** The width of the names α^0 and α^n. */
-const NAME = 28;
+const NAME_WIDTH = 28;
 const [FONT, SMALL, LINE] = [14, 12, 16];
 
 /** Draws a similarity graph with α^0 on the left and α^n on the right. */
 export function graphFigure(graph: DrawnGraph, options: GraphFigureOptions = {}): Figure {
   const { title, caption, end } = graph;
-  const width = Math.max(NARROWEST, options.width ?? 900) - 2 * MARGIN;
-  const inset = Math.max(INSET, ...graph.decisions.map((it) => discWidth(it) / 2 + NAME));
+  const width = Math.max(MIN_WIDTH, options.width ?? 900) - 2 * MARGIN;
+  const inset = Math.max(INSET, ...graph.decisions.map((it) => discWidth(it) / 2 + NAME_WIDTH));
   const room = { width: width - 2 * inset, height: 0.42 * width };
   const drawing =
     end.kind === 'connected'
@@ -62,7 +62,7 @@ function connectedBlock(
   chain: readonly ChainNode[],
   room: Room,
 ): Block {
-  const { layout, radius } = placed(component, room);
+  const { layout, radius } = layOutComponent(component, room);
   const points = chain.map(({ node }) => layout.nodes[node]!);
   const column = room.width / Math.max(...component.distances);
   const labels = chainLabels(chain, column, room.height + LINE);
@@ -85,7 +85,7 @@ function disconnectedBlock(
 ): Block {
   const height = 0.75 * tallest;
   const items = [component, other].flatMap((it, side) => {
-    const { layout: own, radius } = placed(it, { width: 0.4 * width, height });
+    const { layout: own, radius } = layOutComponent(it, { width: 0.4 * width, height });
     const mirrored = (points: readonly Point[]) => points.map(({ x, y }) => ({ x: width - x, y }));
     const layout = side === 0 ? own : { nodes: mirrored(own.nodes), views: mirrored(own.views) };
     const start = layout.nodes[it.distances.indexOf(0)]!;
@@ -100,7 +100,10 @@ function disconnectedBlock(
 }
 
 /** Lays out a component. The more nodes it has, the smaller they are. */
-function placed(component: GraphComponent, room: Room): { layout: GraphLayout; radius: number } {
+function layOutComponent(
+  component: GraphComponent,
+  room: Room,
+): { layout: GraphLayout; radius: number } {
   const share = Math.sqrt((room.width * room.height) / component.distances.length);
   const radius = Math.min(3, share / 9);
   return { layout: layOutGraph(component, room, 2.5 * radius), radius };
@@ -132,9 +135,9 @@ function chainItems(points: readonly Point[], radius: number): readonly Item[] {
 function endItems(at: Point, side: number, decisions: DrawnGraph['decisions']): readonly Item[] {
   const name = decisions[side]!;
   const width = discWidth(name);
-  const beside = moved(at, ((side === 0 ? -1 : 1) * (width + NAME)) / 2);
+  const beside = moved(at, ((side === 0 ? -1 : 1) * (width + NAME_WIDTH)) / 2);
   return [
-    box(beside, NAME, 24, 6, 'paper'),
+    box(beside, NAME_WIDTH, 24, 6, 'paper'),
     box(at, width, 22, 11, side === 0 ? 'value' : 'one'),
     text(at, 'middle', name, SMALL, side === 0 ? 'value' : 'inverse'),
     text(beside, 'middle', side === 0 ? 'α^0' : 'α^n', 17, 'name'),

@@ -31,28 +31,29 @@ export function layOutGraph(
   for (const view of views) for (const node of view) node.views.push(view);
   const columns = Array.from({ length: last + 1 }, (): typeof nodes => []);
   for (const [i, node] of nodes.entries()) columns[distances[i]!]!.push(node);
-  const most = Math.max(...columns.map((it) => it.length));
-  const stepOf = ({ length }: readonly Point[]) => height / Math.sqrt(length * most);
+  const maxNodes = Math.max(...columns.map((it) => it.length));
+  const stepOf = ({ length }: readonly Point[]) => height / Math.sqrt(length * maxNodes);
   for (let sweep = 0; sweep < SWEEPS; sweep++)
     for (const column of columns) {
       const shared = new Set(column.flatMap((node) => node.views));
-      const middles = new Map([...shared].map((view) => [view, middle(view)]));
-      const wishOf = ({ views }: (typeof nodes)[number]) => views.map((it) => middles.get(it)!);
-      const wishes = column.map((node) => ({ node, y: middle(wishOf(node)).y }));
-      for (const [i, { node }] of wishes.sort((a, b) => a.y - b.y).entries())
+      const middles = new Map([...shared].map((view) => [view, centroid(view)]));
+      const viewCentresOf = ({ views }: (typeof nodes)[number]) =>
+        views.map((it) => middles.get(it)!);
+      const targets = column.map((node) => ({ node, y: centroid(viewCentresOf(node)).y }));
+      for (const [i, { node }] of targets.sort((a, b) => a.y - b.y).entries())
         node.y = height / 2 + (i - (column.length - 1) / 2) * stepOf(column);
     }
   // In a crowded column, stagger neighbouring nodes horizontally, but keep the columns apart.
   for (const column of columns) {
-    const abreast = Math.ceil(spacing / stepOf(column));
-    const shift = Math.min(spacing, (0.6 * width) / last / abreast);
+    const sideBySide = Math.ceil(spacing / stepOf(column));
+    const shift = Math.min(spacing, (0.6 * width) / last / sideBySide);
     for (const [i, node] of column.sort((a, b) => a.y - b.y).entries())
-      node.x += shift * ((i % abreast) - (abreast - 1) / 2);
+      node.x += shift * ((i % sideBySide) - (sideBySide - 1) / 2);
   }
-  return { nodes: nodes.map(({ x, y }) => ({ x, y })), views: views.map(middle) };
+  return { nodes: nodes.map(({ x, y }) => ({ x, y })), views: views.map(centroid) };
 }
 
-function middle(points: readonly Point[]): Point {
+function centroid(points: readonly Point[]): Point {
   const mean = (axis: 'x' | 'y') => points.reduce((sum, it) => sum + it[axis] / points.length, 0);
   return { x: mean('x'), y: mean('y') };
 }

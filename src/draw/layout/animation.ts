@@ -6,7 +6,7 @@ import { slotWidth } from './cells.js';
 import type { Block, Figure, Item, Point } from './figure.js';
 import { Geometry } from './geometry.js';
 import { box, group, text } from './items.js';
-import { remarks } from './lay-out-picture.js';
+import { footerBlocks } from './lay-out-picture.js';
 import { legendBlock, legendOf } from './legend.js';
 import { METRICS } from './metrics.js';
 import { disc, dot } from './signs.js';
@@ -49,7 +49,7 @@ export interface TimedLayer {
   readonly slide?: number | undefined;
 }
 
-const [MARGIN, GAP, FONT, NARROWEST] = [16, 8, 14, 640];
+const [MARGIN, GAP, FONT, MIN_WIDTH] = [16, 8, 14, 640];
 const DISC = { pill: 9, small: 11 };
 
 /** Lays out each scene above its caption, the decisions along the chain, and the legend. */
@@ -59,11 +59,11 @@ export function layOutAnimation(animation: ChainAnimation, hasLegend = true): An
   const cells = pictures.flatMap((it) => it.cells);
   const sizes = cells.map(({ diagram }) => new Geometry(diagram, METRICS.full));
   const slot = slotWidth(cells, 'full');
-  const width = Math.max(NARROWEST, slot + 2 * Math.max(...sizes.map((it) => it.width)));
+  const width = Math.max(MIN_WIDTH, slot + 2 * Math.max(...sizes.map((it) => it.width)));
   const room = { width, height: 60 + Math.max(...sizes.map((it) => it.height)) };
-  const wordless = pictures.map((it) => ({ ...it, caption: undefined, notes: [] }));
-  const pairs = stepSlides(wordless, room, false).map((pages) => stack(pages, GAP, 'centre'));
-  const words = pictures.map((it) => stack(remarks(it, width, FONT, false), 0, 'centre'));
+  const uncaptioned = pictures.map((it) => ({ ...it, caption: undefined, notes: [] }));
+  const pairs = stepSlides(uncaptioned, room, false).map((pages) => stack(pages, GAP, 'centre'));
+  const words = pictures.map((it) => stack(footerBlocks(it, width, FONT, false), 0, 'centre'));
   const heading = animation.showsTitle ? titleBlock(title, width) : space(0);
   const top = MARGIN + heading.height;
   const wordsTop = top + GAP + Math.max(...pairs.map((it) => it.height));
@@ -71,13 +71,13 @@ export function layOutAnimation(animation: ChainAnimation, hasLegend = true): An
   const track = trackOf(animation, width, trackTop);
   const labelled = cells.map(({ diagram }) => diagram).filter(({ labels }) => labels && hasLegend);
   // The legend names the process whose view is lit, which changes from link to link.
-  const signs = legendOf(
+  const legendEntries = legendOf(
     labelled.map((it) => ({
       ...it,
       rows: it.rows.map((row) => ({ ...row, name: 'the witness' })),
     })),
   );
-  const legend = legendBlock(signs, width, FONT - 3);
+  const legend = legendBlock(legendEntries, width, FONT - 3);
   const centred = (it: Block, y: number) =>
     group(it.items, { x: MARGIN + (width - it.width) / 2, y });
   const layers = scenes.flatMap(({ shown }, from): TimedLayer[] => {

@@ -9,7 +9,7 @@ import { numberPlaces } from './rollback-marks.js';
 import { isBoxed } from './step-box.js';
 
 /** An arrow's label: its name, or its letter at an end that continues in another panel. */
-interface Writing extends Label {
+interface LabelContent extends Label {
   readonly content: string;
   readonly hidden: boolean | undefined;
 }
@@ -22,7 +22,7 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
   const { rows, arrows, marks, violation } = geometry.diagram;
   const repeats = violation ? repeatedLabels(geometry.diagram) : undefined;
   const contents = arrows.map(
-    (it) => (repeats?.has(it) ? undefined : it.label) ?? omissionSign(it, rows),
+    (it) => (repeats?.has(it) ? undefined : it.label) ?? omissionSymbol(it, rows),
   );
   if (arrows.every(({ cut }, i) => contents[i] === undefined && cut === undefined)) return [];
   const { small, dot, cross } = geometry.metrics;
@@ -30,12 +30,14 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
   const stretches = arrows.map((arrow) => {
     return { from: geometry.point(arrow.from), to: geometry.tip(arrow) };
   });
-  const letters = arrows.flatMap(({ letter: content = '', cut, hidden }, i): readonly Writing[] => {
-    if (cut === undefined) return [];
-    const width = Math.max(height, measure(content, small) + small / 2);
-    return [{ arrow: stretches[i]!, content, hidden, near: cut, width, height }];
-  });
-  const names = arrows.flatMap((it, i): readonly Writing[] => {
+  const letters = arrows.flatMap(
+    ({ letter: content = '', cut, hidden }, i): readonly LabelContent[] => {
+      if (cut === undefined) return [];
+      const width = Math.max(height, measure(content, small) + small / 2);
+      return [{ arrow: stretches[i]!, content, hidden, near: cut, width, height }];
+    },
+  );
+  const names = arrows.flatMap((it, i): readonly LabelContent[] => {
     const [content, { cut, hidden, from, tampered }] = [contents[i], it];
     if (content === undefined || cut === 'from') return [];
     const name = { arrow: stretches[i]!, content, hidden, width: measure(content, small), height };
@@ -70,8 +72,8 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
   );
   const namePlaces = placeLabels(names, { boxes: taken, lines, arrows: stretches, marked });
   return [
-    ...letters.flatMap((it, i) => written(it, letterPlaces[i]!, small)),
-    ...names.flatMap((it, i) => written(it, namePlaces[i]!, small)),
+    ...letters.flatMap((it, i) => labelItems(it, letterPlaces[i]!, small)),
+    ...names.flatMap((it, i) => labelItems(it, namePlaces[i]!, small)),
   ];
 }
 
@@ -90,7 +92,7 @@ function repeatedLabels({ arrows, rows }: Diagram): ReadonlySet<Arrow> {
 }
 
 /** Says which end omits a message, if the symbols after the process names allow both. */
-function omissionSign({ from, to, fate, omitted }: Arrow, rows: readonly Row[]) {
+function omissionSymbol({ from, to, fate, omitted }: Arrow, rows: readonly Row[]) {
   if (fate !== 'lost' || !isFault(omitted)) return undefined;
   const [sender, receiver] = [rows[from.row], rows[to.row]];
   const isCrashing = typeof sender?.crash === 'object' && sender.crash.column === from.column;
@@ -101,8 +103,8 @@ function omissionSign({ from, to, fate, omitted }: Arrow, rows: readonly Row[]) 
 }
 
 /** A single letter is circled, and a longer name hides the lines underneath it. */
-function written(
-  { content, hidden, near, frame = 'paper' }: Writing,
+function labelItems(
+  { content, hidden, near, frame = 'paper' }: LabelContent,
   { at, width, height }: CentredBox,
   size: number,
 ): readonly Item[] {
@@ -116,14 +118,14 @@ function written(
 }
 
 /** The line of an arrow. */
-interface Stretch {
+interface Segment {
   readonly from: Point;
   readonly to: Point;
 }
 
 /** A label attached to an arrow. */
 export interface Label {
-  readonly arrow: Stretch;
+  readonly arrow: Segment;
   readonly width: number;
   readonly height: number;
   /** The end to place the label near, or undefined for the middle. */
@@ -137,20 +139,20 @@ export interface Obstacles {
   readonly boxes: readonly CentredBox[];
   /** The y coordinates of horizontal lines. */
   readonly lines: readonly number[];
-  readonly arrows: readonly Stretch[];
+  readonly arrows: readonly Segment[];
   /** The arrows that stand out, which even a framed label avoids. */
-  readonly marked?: readonly Stretch[];
+  readonly marked?: readonly Segment[];
 }
 
 /** Candidate label positions, as fractions of the arrow's length. */
-const ALONG = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18];
+const LABEL_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18];
 const TOWARDS_SENDER = Array.from({ length: 17 }, (_, i) => 1 - 0.05 * i);
 
 /**
  * The maximum fraction of an arrow that its label may hide. Also the maximum label height, relative
  * to the arrow's length.
  */
-const MOST_HIDDEN = 0.25;
+const MAX_HIDDEN = 0.25;
 
 /** The penalties for covering a box or another label, a process line, and another arrow. */
 const [BOX, LINE, ARROW] = [100, 10, 1];
@@ -171,16 +173,16 @@ export function placeLabels(
       .some((other) => overlap({ at, width: width + 3 * height, height: 2 * height }, other));
   return labels.map((label) => {
     const others = (label.frame ? marked : arrows).filter((arrow) => arrow !== label.arrow);
-    const harmOf = (place: CentredBox): number =>
+    const costOf = (place: CentredBox): number =>
       BOX * taken.filter((other) => overlap(place, other)).length +
       LINE * lines.filter((y) => Math.abs(y - place.at.y) <= place.height / 2).length +
       ARROW * others.filter((arrow) => isCrossed(place, arrow)).length +
       ARROW * Number(marked.length > 0 && isNextToLabel(place));
     let [best, least] = [undefined as CentredBox | undefined, Number.POSITIVE_INFINITY];
-    for (const place of placesFor(label)) {
-      const harm = harmOf(place);
-      if (harm < least) [best, least] = [place, harm];
-      if (harm === 0) break;
+    for (const place of candidatesFor(label)) {
+      const cost = costOf(place);
+      if (cost < least) [best, least] = [place, cost];
+      if (cost === 0) break;
     }
     taken.push(best!);
     return best!;
@@ -191,7 +193,7 @@ export function placeLabels(
  * A label near an end goes on the arrow. So do other labels if enough of the arrow stays visible;
  * otherwise they go next to it, or at its source on the other side of the line.
  */
-function* placesFor({ arrow, width, height, near, frame }: Label): Generator<CentredBox> {
+function* candidatesFor({ arrow, width, height, near, frame }: Label): Generator<CentredBox> {
   const { from, to } = arrow;
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
@@ -205,19 +207,19 @@ function* placesFor({ arrow, width, height, near, frame }: Label): Generator<Cen
   const last = Math.max(0.5, 1 - (width / 2 + 1.5 * height) / length);
   if (frame) return yield* TOWARDS_SENDER.map((part) => placeAt(part * last, 0));
   const hidden = Math.min(width / Math.abs(dx), height / Math.abs(dy));
-  const isLong = Math.max(hidden, height / length) <= MOST_HIDDEN;
-  const parts = near === undefined ? ALONG : partsFrom(near, width / length);
+  const isLong = Math.max(hidden, height / length) <= MAX_HIDDEN;
+  const parts = near === undefined ? LABEL_FRACTIONS : fractionsFrom(near, width / length);
   if (isLong || near !== undefined) yield* parts.map((part) => placeAt(part, 0));
   if (near !== undefined) return;
   const sides = isLong ? [0.5, -0.5, 1, -1] : [1, -1];
-  const places = ALONG.flatMap((part) => sides.map((side) => placeAt(part, side)));
+  const places = LABEL_FRACTIONS.flatMap((part) => sides.map((side) => placeAt(part, side)));
   yield* places.filter(({ at }) => (at.y - from.y) * (at.y - to.y) <= 0);
-  const behind = Math.sign(dy) * (height / 2 + 3);
-  yield { at: { x: from.x, y: from.y - behind }, width, height };
+  const offsetY = Math.sign(dy) * (height / 2 + 3);
+  yield { at: { x: from.x, y: from.y - offsetY }, width, height };
 }
 
 /** Positions from one end of an arrow to the other, in steps of half a label. */
-function partsFrom(end: 'from' | 'to', width: number): readonly number[] {
+function fractionsFrom(end: 'from' | 'to', width: number): readonly number[] {
   const parts = Array.from({ length: Math.ceil(2 / width) }, (_, i) => (i * width) / 2);
   return end === 'from' ? parts : parts.map((part) => 1 - part);
 }
@@ -226,7 +228,7 @@ function partsFrom(end: 'from' | 'to', width: number): readonly number[] {
  * A segment misses a box if the box is entirely above, below, left or right of it, or entirely on
  * one side of the line through it.
  */
-function isCrossed({ at, width, height }: CentredBox, { from, to }: Stretch): boolean {
+function isCrossed({ at, width, height }: CentredBox, { from, to }: Segment): boolean {
   const [left, right] = [at.x - width / 2, at.x + width / 2];
   const [top, bottom] = [at.y - height / 2, at.y + height / 2];
   if (Math.max(from.x, to.x) < left || Math.min(from.x, to.x) > right) return false;

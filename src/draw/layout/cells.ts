@@ -5,8 +5,8 @@ import {
   type DrawnRelation,
   type Picture,
   type PictureCell,
-  signOf,
   stagesOf,
+  symbolOf,
 } from '../model/picture.js';
 import { evenFlow, flow, row, space, stack, textBlock } from './arrange.js';
 import type { Block } from './figure.js';
@@ -30,7 +30,7 @@ const SQUEEZED: readonly Metrics[] = [48, 44, 40, 36].map((round) => ({
 }));
 
 /** The maximum ratio of a squeezed round's height to its width. */
-const STEEPEST = 1.6;
+const MAX_SLOPE = 1.6;
 
 /** How far a chain's relation symbols and decisions may extend over their neighbours. */
 const OVERHANG = 6;
@@ -45,7 +45,8 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
   const tight = { ...shape, slot: shape.slot - 2 * OVERHANG };
   const { rows = [], columns = [] } = cells[0]?.diagram ?? {};
   const squeezed = SQUEEZED.filter(
-    (it) => isProof && columns.length === 1 && (rows.length - 1) * it.row <= STEEPEST * it.roundMin,
+    (it) =>
+      isProof && columns.length === 1 && (rows.length - 1) * it.row <= MAX_SLOPE * it.roundMin,
   );
   const layouts = [natural, ...squeezed.map((it) => new RowLayout(tight, it))];
   const fitting = layouts.find((layout) => stages.every((stage) => layout.fits(stage)));
@@ -128,7 +129,7 @@ class RowLayout {
       ...heading.map(({ width }) => width + (isProof ? 2 * OVERHANG : 0)),
     );
     const named = stack([stack([...heading, panels], 3, 'centre'), space(widest)], 0, 'centre');
-    const sign = relation ? this.#sign(relation, panels.height) : space(left);
+    const sign = relation ? this.#relationSymbol(relation, panels.height) : space(left);
     const lead = left + (named.width - foot.width) / 2;
     const carried = { ...carryBlock(cell, Math.min(left, lead), fonts.decision), width: lead };
     return {
@@ -139,7 +140,7 @@ class RowLayout {
   }
 
   /** The relation symbol next to a diagram of this height. */
-  #sign(relation: DrawnRelation, height: number): Block {
+  #relationSymbol(relation: DrawnRelation, height: number): Block {
     const { size, slot, isProof } = this.shape;
     if (!isProof) return relationBlock(relation, size, slot, height);
     const sign = relationBlock(relation, size, slot, FONTS[size].name);
@@ -163,7 +164,7 @@ export function slotWidth(cells: readonly PictureCell[], size: Size): number {
 function relationWidths(relation: DrawnRelation, size: Size): { sign: number; whole: number } {
   const fonts = FONTS[size];
   const sign = 0.9 * fonts.relation;
-  const witness = relation.kind === 'asked' ? 'p0' : signOf(relation).witness;
+  const witness = relation.kind === 'asked' ? 'p0' : symbolOf(relation).witness;
   return { sign, whole: sign + measure(witness, fonts.witness) };
 }
 
@@ -175,7 +176,7 @@ export function relationBlock(
   height: number,
 ): Block {
   const fonts = FONTS[size];
-  const { sign, witness } = signOf(relation);
+  const { sign, witness } = symbolOf(relation);
   const widths = relationWidths(relation, size);
   const x = (width - widths.whole) / 2 - 1 + widths.sign;
   const [y, below] = [height / 2 - 0.2 * fonts.relation, height / 2 + 0.25 * fonts.witness];

@@ -6,10 +6,10 @@ import type { Column, Spot } from './grid.js';
 import type { Metrics } from './metrics.js';
 import { type ColumnRange, panels } from './panels.js';
 import { along, distance, moved } from './plane.js';
-import { boxSize, highestBox, isBoxed } from './step-box.js';
+import { boxSize, isBoxed, maxBoxHeight } from './step-box.js';
 
 /** Diagrams with up to this many rows use the full row height. */
-const ROOMY = 7;
+const MAX_FULL_HEIGHT_ROWS = 7;
 
 /** The coordinates of a diagram's rows, columns and spots. */
 export class Geometry {
@@ -44,10 +44,10 @@ export class Geometry {
   ) {
     const { rows } = diagram;
     const { edge, pad } = metrics;
-    this.rowHeight = rows.length <= ROOMY ? metrics.row : metrics.crowdedRow;
+    this.rowHeight = rows.length <= MAX_FULL_HEIGHT_ROWS ? metrics.row : metrics.crowdedRow;
     this.isHeaded = hasHeader(diagram, metrics);
     this.#step = diagram.isTimed ? metrics.pill : metrics.event;
-    this.#boxHeight = highestBox(diagram, metrics);
+    this.#boxHeight = maxBoxHeight(diagram, metrics);
     let half = Math.max(Math.min(this.rowHeight / 2, 2 * metrics.small), this.#boxHeight / 2);
     for (const it of diagram.isTimed ? diagram.marks : [])
       this.#marks.set(it.at.column, isBoxed(diagram, it) ? boxSize(it, metrics).width : pad / 2);
@@ -60,8 +60,8 @@ export class Geometry {
     this.#losses = lossesOf(diagram);
     this.edges = this.#edgesFrom(this.start + pad / 2 + this.#roomAt('from'));
     this.end = this.edges.at(-1)! + this.#roomAt('to') + pad + this.#lastTextWidth();
-    const signs = rows.some((row) => row.sign) ? 4 * metrics.cross : 0;
-    this.width = this.end + Math.max(signs, metrics.tail) + edge;
+    const symbolWidth = rows.some((row) => row.sign) ? 4 * metrics.cross : 0;
+    this.width = this.end + Math.max(symbolWidth, metrics.tail) + edge;
   }
 
   /** The total width outside the columns. */
@@ -80,14 +80,14 @@ export class Geometry {
   /** Splits the columns into panels that each fit within `width`. */
   panels(width: number): readonly ColumnRange[] {
     const { event } = this.metrics;
-    const underway = this.#underway();
+    const inTransit = this.#inTransit();
     // A diagram that was stretched to this width must fit despite rounding errors.
     const free = width - this.margin + 0.01;
-    const isCut = this.edges.at(-1)! - this.edges[0]! > free && underway.some((it) => it > 0);
+    const isCut = this.edges.at(-1)! - this.edges[0]! > free && inTransit.some((it) => it > 0);
     const room = isCut ? free - event : free;
-    if (!this.diagram.isTimed) return panels(this.edges, underway, room);
+    if (!this.diagram.isTimed) return panels(this.edges, inTransit, room);
     // A box stays in the same panel as the message that causes it.
-    const costs = underway.map((count, i) => count + (this.#marks.has(i) ? underway.length : 0));
+    const costs = inTransit.map((count, i) => count + (this.#marks.has(i) ? inTransit.length : 0));
     return panels(this.edges, costs, room);
   }
 
@@ -98,7 +98,7 @@ export class Geometry {
   }
 
   /** The number of messages in transit at the start of each column. */
-  #underway(): readonly number[] {
+  #inTransit(): readonly number[] {
     const { columns, arrows } = this.diagram;
     const changes = columns.map(() => 0);
     for (const { from, to } of arrows) {
@@ -262,7 +262,7 @@ export class Geometry {
     const slope = roundSlope * (this.diagram.rows.length - 1) * this.rowHeight;
     // Arrows that cross need room for their labels on both sides of the crossing.
     const labels = this.diagram.arrows.map(({ label = '' }) => measure(label, this.metrics.small));
-    const widest = labels.reduce((most, it) => Math.max(most, it), 0);
+    const widest = labels.reduce((max, it) => Math.max(max, it), 0);
     return Math.min(roundMax, Math.max(roundMin, slope, 7 * widest));
   }
 
@@ -329,8 +329,8 @@ export function stretched(
   const height = room.height - (isHeaded ? base.header : base.edge) - base.edge;
   // Tall rows need less than half their height above the first line and below the last.
   const high = (height - 4 * base.small) / Math.max(1, rows.length - 1);
-  const row = within(Math.max(height / rows.length, high), limits.row);
-  const column = within(width, limits.column);
+  const row = clamp(Math.max(height / rows.length, high), limits.row);
+  const column = clamp(width, limits.column);
   return {
     ...base,
     row,
@@ -339,11 +339,11 @@ export function stretched(
     roundMin: column,
     roundMax: column,
     event: column,
-    font: within(0.6 * row, [base.small, base.font]),
+    font: clamp(0.6 * row, [base.small, base.font]),
     pill: Math.min(base.pill, 0.42 * row),
   };
 }
 
-function within(value: number, [least, most]: readonly [number, number]): number {
-  return Math.min(most, Math.max(least, value));
+function clamp(value: number, [min, max]: readonly [number, number]): number {
+  return Math.min(max, Math.max(min, value));
 }

@@ -34,14 +34,14 @@ export interface Grid {
 }
 
 /** If there are more rounds than this, uneventful ones are left out. */
-const MOST_ROUNDS = 16;
+const MAX_ROUNDS = 16;
 
 /**
  * The columns are rounds if all messages and computations have a round, and single events if all
  * events have a time. Otherwise they are causal steps. A run with more than `mostRounds` rounds
  * loses its uneventful ones.
  */
-export function grid(run: Run, mostRounds = MOST_ROUNDS): Grid {
+export function grid(run: Run, mostRounds = MAX_ROUNDS): Grid {
   if (isSynchronous(run)) return roundGrid(run, mostRounds);
   const events = run.events.flat();
   const isTimed = events.length > 0 && events.every((event) => event.time !== undefined);

@@ -41,7 +41,7 @@ export function layOutPicture(picture: Picture, options: SheetOptions = {}): Fig
   const body = stack(cellRows(picture, size, limit), space, 'left');
   const { narrowest, gap } = textStyle(picture.cells);
   const textWidth = Math.max(body.width, Math.min(limit, narrowest));
-  const below = remarks(picture, textWidth, FONTS[size].text, options.legend);
+  const below = footerBlocks(picture, textWidth, FONTS[size].text, options.legend);
   const whole = stack([body, ...below], gap * space, 'centre');
   return {
     title: picture.title,
@@ -60,7 +60,7 @@ function isLarge({ cells }: Picture): boolean {
 }
 
 /** The legend, caption and notes below the diagrams. */
-export function remarks(
+export function footerBlocks(
   { cells, caption, notes }: Picture,
   width: number,
   font: number,
@@ -69,12 +69,12 @@ export function remarks(
   const diagrams = cells.map(({ diagram }) => diagram).filter(({ labels }) => labels);
   const isCarried = cells.some((it) => it.relation && it.diagram.decision?.reason === 'link');
   const between = isCarried && cells.length > 2 ? CHAIN_LEGEND : [];
-  const signs =
+  const legendEntries =
     legend === false ? [] : [...legendOf(diagrams, legend === true ? {} : legend), ...between];
   const { block } = textStyle(cells);
   const blocks = notes.map((note) => block(note, width, font - 1, 'note'));
   return [
-    ...(signs.length === 0 ? [] : [legendBlock(signs, width, font - 1)]),
+    ...(legendEntries.length === 0 ? [] : [legendBlock(legendEntries, width, font - 1)]),
     ...(caption === undefined ? [] : [block(caption, width, font, 'caption')]),
     ...(blocks.length === 0 ? [] : [stack(blocks, 2, 'centre')]),
   ];

@@ -20,7 +20,7 @@ import { slice, withLetters } from './panels.js';
 import { along, moved } from './plane.js';
 import { recoveryLine, rollbackArrows } from './rollback-marks.js';
 import { arrow, bar, contradiction, cross, disc, dot, equality, halo } from './signs.js';
-import { highestBox, isBoxed, stepBox } from './step-box.js';
+import { isBoxed, maxBoxHeight, stepBox } from './step-box.js';
 import { hasValueHeadings, valueHeadings } from './value-headings.js';
 
 /**
@@ -60,7 +60,7 @@ function continuation({ diagram, metrics, width }: Geometry): Block {
 
 export function panelsOf(whole: Diagram, metrics: Metrics, width: number): readonly Geometry[] {
   const diagram = drawnPart(whole);
-  const measures = squeezed(diagram, heightened(diagram, metrics), width);
+  const measures = squeezed(diagram, withTallerRows(diagram, metrics), width);
   const geometry = new Geometry(diagram, measures);
   const panels = geometry.panels(width);
   if (panels.length === 1) return [geometry];
@@ -77,16 +77,22 @@ function withRoomForLetters(panel: Diagram, metrics: Metrics): Metrics {
   const ends = panel.arrows.flatMap((it) =>
     it.cut ? `${it.cut} ${Math.floor(it[it.cut].row)}` : [],
   );
-  const most = Math.max(0, ...[...groupBy(ends, (end) => end).values()].map((it) => it.length));
-  const row = Math.max(metrics.row, highestBox(panel, metrics) + 1.2 * metrics.small * (most + 1));
+  const maxLetters = Math.max(
+    0,
+    ...[...groupBy(ends, (end) => end).values()].map((it) => it.length),
+  );
+  const row = Math.max(
+    metrics.row,
+    maxBoxHeight(panel, metrics) + 1.2 * metrics.small * (maxLetters + 1),
+  );
   return { ...metrics, row, crowdedRow: row };
 }
 
 /** Makes the rows high enough for flat messages, rollback arrows and boxes. */
-function heightened(diagram: Diagram, metrics: Metrics): Metrics {
+function withTallerRows(diagram: Diagram, metrics: Metrics): Metrics {
   const { flat, pill } = metrics;
   const factor = diagram.arrows.some(isFlat) ? flat : diagram.rollbacks ? (1 + flat) / 2 : 1;
-  const least = diagram.isTimed ? highestBox(diagram, metrics) + 2 * pill : 0;
+  const least = diagram.isTimed ? maxBoxHeight(diagram, metrics) + 2 * pill : 0;
   const higher = (row: number): number => Math.max(least, factor * row);
   return { ...metrics, row: higher(metrics.row), crowdedRow: higher(metrics.crowdedRow) };
 }
@@ -108,7 +114,7 @@ function withFittedRounds(diagram: Diagram, usual: Metrics, width: number): Metr
   );
   const round = Math.min(share(width), Math.max(share(natural), roomy));
   const least = diagram.arrows.reduce(
-    (most, { label = '' }) => Math.max(most, measure(label, metrics.small) + 6 * metrics.pill),
+    (max, { label = '' }) => Math.max(max, measure(label, metrics.small) + 6 * metrics.pill),
     0.6 * metrics.roundMin,
   );
   return round >= least ? { ...metrics, roundMin: round, roundMax: round } : metrics;
@@ -140,7 +146,7 @@ export function drawnPart(diagram: Diagram): Diagram {
   const arrows = violation && seen.length === 0 ? diagram.arrows : seen;
   const isTampered = violation !== undefined && arrows.some((it) => it.tampered);
   const isTold = (it: Arrow) => violation && it.label && rows[it.from.row]?.isByzantine;
-  const isFaded = arrows.some(isNews) || hasHalo(diagram) || isTampered;
+  const isFaded = arrows.some(isChangedMessage) || hasHalo(diagram) || isTampered;
   const faded = (it: Arrow): Arrow =>
     it.emphasis === 'plain' && !it.tampered && !isTold(it) ? { ...it, emphasis: 'muted' } : it;
   return {
@@ -184,10 +190,11 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
   };
   const { rows, columns, marks } = diagram;
   const sent = columns.map((): Arrow[] => []);
-  for (const it of diagram.arrows) if (!it.hidden && !isNews(it)) sent[it.from.column]!.push(it);
-  const news = diagram.arrows.filter((it) => !it.hidden && isNews(it));
+  for (const it of diagram.arrows)
+    if (!it.hidden && !isChangedMessage(it)) sent[it.from.column]!.push(it);
+  const news = diagram.arrows.filter((it) => !it.hidden && isChangedMessage(it));
   const lost = diagram.arrows.filter((it) => !it.hidden && it.fate === 'lost' && it.cut !== 'to');
-  const stops = [...groupBy(barred(lost), ({ to }) => to.column).values()];
+  const stops = [...groupBy(onePerBar(lost), ({ to }) => to.column).values()];
   const [name, draw] = isCrowded(diagram) ? ['crowd', messageInCrowd] : ['arrows', message];
   const items = [
     group(rows.flatMap((row, y) => band(geometry, row, y))),
@@ -200,14 +207,14 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
     ...rollbackArrows(geometry),
     layer('marks', marks, mark),
     group(arrowLabels(geometry)),
-    ...stops.map((ends) => layer('bars', ends, stop, barKey)),
+    ...stops.map((ends) => layer('bars', ends, stopItems, barKey)),
     layer('starts', rows, start, (it) => JSON.stringify({ ...it, crash: 0 })),
   ];
   return { width, height, items };
 }
 
 /** True if a message differs from the one in the other execution. */
-export function isNews({ changed, tells = false }: Arrow): boolean {
+export function isChangedMessage({ changed, tells = false }: Arrow): boolean {
   return changed || tells;
 }
 
@@ -263,7 +270,7 @@ function heading(geometry: Geometry, column: Column, i: number): readonly Item[]
 }
 
 export function shownEmphasis(it: Arrow): Emphasis {
-  if (isNews(it) || it.tampered === 'withheld') return 'changed';
+  if (isChangedMessage(it) || it.tampered === 'withheld') return 'changed';
   return it.fate === 'unseen' ? 'plain' : it.emphasis;
 }
 
@@ -291,7 +298,7 @@ function messageInCrowd(geometry: Geometry, it: Arrow): readonly Item[] {
 }
 
 /** One lost message for each bar. A changed message takes precedence. */
-function barred(lost: readonly Arrow[]): readonly Arrow[] {
+function onePerBar(lost: readonly Arrow[]): readonly Arrow[] {
   const bars = groupBy(lost, ({ to }) => `${to.row} ${to.column}`);
   return [...bars.values()].map(
     (all) => all.find((it) => shownEmphasis(it) === 'changed') ?? all[0]!,
@@ -302,7 +309,7 @@ function barKey(it: Arrow): string {
   return `${it.to.row}${it.to.side}${it.to.column}${shownEmphasis(it)}`;
 }
 
-function stop(geometry: Geometry, it: Arrow): readonly Item[] {
+function stopItems(geometry: Geometry, it: Arrow): readonly Item[] {
   return [bar(geometry.tip(it), 1.15 * geometry.metrics.cross, shownEmphasis(it))];
 }
 

@@ -5,14 +5,21 @@ import { measure } from '../model/label.js';
 import { flowedRows, stack } from './arrange.js';
 import type { Block, Item } from './figure.js';
 import { box, group, line, text } from './items.js';
-import { drawnPart, hasHalo, isCrowded, isNews, roleOf, shownEmphasis } from './layout.js';
+import {
+  drawnPart,
+  hasHalo,
+  isChangedMessage,
+  isCrowded,
+  roleOf,
+  shownEmphasis,
+} from './layout.js';
 import { stepNumber } from './rollback-marks.js';
 import { arrow, bar, contradiction, cross, disc, dot, equality, halo, implies } from './signs.js';
 import { isBoxed } from './step-box.js';
 import { hasValueHeadings } from './value-headings.js';
 
 /** The size of a legend symbol. */
-export const KEY = { width: 24, height: 16 } as const;
+export const KEY_SIZE = { width: 24, height: 16 } as const;
 
 export const MIDDLE = { x: 12, y: 8 };
 const LEFT = { x: 1, y: 8 };
@@ -20,7 +27,7 @@ const RIGHT = { x: 22, y: 8 };
 
 const DISC = { pill: 5.5, small: 0 };
 
-const SIGNS = {
+const SYMBOLS = {
   input: ['input', ...disc({ x: 6, y: 8 }, '', DISC), box({ x: 18.5, y: 8 }, 11, 11, 5.5, 'one')],
   message: ['message', arrow(LEFT, RIGHT)],
   control: ['control message', arrow(LEFT, RIGHT, 'plain', 'control')],
@@ -83,13 +90,13 @@ export const CHAIN_LEGEND: readonly LegendEntry[] = [
 export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}): LegendEntry[] {
   const own: LegendWords = {
     forged: forgedWords(diagrams[0]),
-    ...violationWords(diagrams[0]),
+    ...violationText(diagrams[0]),
     ...given,
   };
-  const found = new Set(diagrams.flatMap((it) => [...signsIn(drawnPart(it))]));
+  const found = new Set(diagrams.flatMap((it) => [...symbolsIn(drawnPart(it))]));
   const viewers = diagrams.flatMap(({ rows }) => rows.filter((it) => it.emphasis === 'lit'));
   const names = [...new Set(viewers.map((it) => it.name ?? `p${it.process}`))].join(', ');
-  const entries = Object.entries(SIGNS)
+  const entries = Object.entries(SYMBOLS)
     .filter(([name]) => found.has(name) && own[name] !== '')
     .map(([name, [words, ...items]]) => ({
       items: keyOf(name, diagrams, items),
@@ -102,7 +109,7 @@ export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}):
   return [...entries, ...faults];
 }
 
-function violationWords(diagram: Diagram | undefined): LegendWords {
+function violationText(diagram: Diagram | undefined): LegendWords {
   if (diagram?.violation === undefined) return {};
   const { path, decisions } = diagram.violation;
   // Headings name the inputs and the final decisions, and the other arrows need no explanation.
@@ -134,10 +141,10 @@ function keyOf(
 }
 
 function hasChangedLine({ arrows, rows }: Diagram): boolean {
-  return arrows.some(isNews) || rows.some((it) => it.notices);
+  return arrows.some(isChangedMessage) || rows.some((it) => it.notices);
 }
 
-function signsIn(diagram: Diagram): ReadonlySet<string> {
+function symbolsIn(diagram: Diagram): ReadonlySet<string> {
   const { rows, arrows, rollbacks } = diagram;
   // A box explains itself, unless it stands for a message.
   const marks = diagram.marks.filter((it) => !isBoxed(diagram, it));
@@ -175,9 +182,13 @@ function signsIn(diagram: Diagram): ReadonlySet<string> {
 /** A legend in centred lines of at most `width`. */
 export function legendBlock(entries: readonly LegendEntry[], width: number, size: number): Block {
   const blocks = entries.map(({ items, words }): Block => {
-    const x = items.length === 0 ? 0 : KEY.width + 3;
+    const x = items.length === 0 ? 0 : KEY_SIZE.width + 3;
     const label = text({ x, y: MIDDLE.y }, 'start', words, size, 'note');
-    return { width: x + measure(words, size), height: KEY.height, items: [group(items), label] };
+    return {
+      width: x + measure(words, size),
+      height: KEY_SIZE.height,
+      items: [group(items), label],
+    };
   });
   return stack(flowedRows(blocks, width, size / 2), 2, 'centre');
 }

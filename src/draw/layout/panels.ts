@@ -8,15 +8,15 @@ export type ColumnRange = readonly [from: number, to: number];
 /**
  * Splits the columns into as few panels as possible, each fitting within `room` or consisting of a
  * single column. Given a choice, panels end where the fewest messages are in transit. `edges` holds
- * the start of each column and the end of the last one. `underway` counts the messages in transit
+ * the start of each column and the end of the last one. `inTransit` counts the messages in transit
  * at the start of each column.
  */
 export function panels(
   edges: readonly number[],
-  underway: readonly number[],
+  inTransit: readonly number[],
   room: number,
 ): readonly ColumnRange[] {
-  const count = underway.length;
+  const count = inTransit.length;
   const ends = latestEnds(edges, room);
   const needed = Array<number>(count + 1).fill(0);
   for (let column = count - 1; column >= 0; column--) needed[column] = 1 + needed[ends[column]!]!;
@@ -25,7 +25,7 @@ export function panels(
     const latest = ends[from]!;
     to = latest;
     for (let end = latest - 1; end > from && needed[end] === needed[latest]; end--)
-      if (underway[end]! < underway[to]!) to = end;
+      if (inTransit[end]! < inTransit[to]!) to = end;
     found.push([from, to]);
   }
   return found.length === 0 ? [[0, 0]] : found;
@@ -144,7 +144,7 @@ function crossings(
 ): ReadonlyMap<Arrow, number> {
   const crossing = arrows
     .filter(({ from, to }) => from.column < column && to.column >= column)
-    .map((arrow) => ({ arrow, row: rowAt(isTimed ? lastStretch(arrow) : arrow, column - 0.5) }))
+    .map((arrow) => ({ arrow, row: rowAt(isTimed ? lastSegment(arrow) : arrow, column - 0.5) }))
     .sort((a, b) => a.row - b.row);
   return new Map(
     [...groupBy(crossing, ({ row }) => Math.floor(row))].flatMap(([line, between]) =>
@@ -154,7 +154,7 @@ function crossings(
 }
 
 /** In a timed diagram, a message in transit is always next to its receiver's row. */
-function lastStretch(arrow: Arrow): Arrow {
+function lastSegment(arrow: Arrow): Arrow {
   const { from, to } = arrow;
   return { ...arrow, from: { ...from, row: to.row - Math.sign(to.row - from.row) } };
 }

@@ -1,13 +1,13 @@
 import { grouped } from '../../text/count.js';
 import type { Diagram } from '../model/diagram.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
-import { type Picture, type PictureCell, signOf } from '../model/picture.js';
+import { type Picture, type PictureCell, symbolOf } from '../model/picture.js';
 import { row, space, stack, textBlock } from './arrange.js';
 import { carryBlock, decisionBlock, relationBlock, slotWidth } from './cells.js';
 import type { Block, Figure } from './figure.js';
 import { type Geometry, type Room, stretched } from './geometry.js';
 import { group, text } from './items.js';
-import { remarks, type SheetOptions } from './lay-out-picture.js';
+import { footerBlocks, type SheetOptions } from './lay-out-picture.js';
 import { layOutPanel, panelsOf } from './layout.js';
 import { METRICS, type Metrics } from './metrics.js';
 import { SlidesTooLarge } from './slides-too-large.js';
@@ -25,7 +25,7 @@ const SLIDE: Metrics = {
   cross: 4.2,
   gap: 20,
 };
-const [FONT, GAP, LEAST_ROW] = [12, 2, 16];
+const [FONT, GAP, MIN_ROW_HEIGHT] = [12, 2, 16];
 
 /** Each step of a growing diagram lays out the whole diagram again, so the time is quadratic. */
 const MAX_STEPS = 400;
@@ -60,13 +60,13 @@ export function stepSlides(
   const width = isBeside ? half : room.width;
   const headingOf = (cell: PictureCell): Block => heading(cell, width, isBeside);
   const footOf = (cell: PictureCell): Block => decisionBlock(cell.diagram.decision, width, FONT);
-  const words = steps.map((it) => wordsBlock(it, room.width, legend));
+  const words = steps.map((it) => captionBlock(it, room.width, legend));
   // Each part has the same height in every step, so that the diagrams do not move.
-  const [top, bottom] = [highest(cells.map(headingOf)), highest(words) + GAP];
-  const foot = highest(cells.map(footOf));
+  const [top, bottom] = [maxHeight(cells.map(headingOf)), maxHeight(words) + GAP];
+  const foot = maxHeight(cells.map(footOf));
   const rows = Math.max(...cells.map(({ diagram }) => diagram.rows.length));
   const free = room.height - top - foot;
-  const areWordsApart = SLIDE.header + SLIDE.edge + rows * LEAST_ROW + bottom > free;
+  const areWordsApart = SLIDE.header + SLIDE.edge + rows * MIN_ROW_HEIGHT + bottom > free;
   const height = free - (areWordsApart ? 0 : bottom);
   const draw = (cell: PictureCell): readonly Block[] => {
     const above = { ...headingOf(cell), height: top };
@@ -97,30 +97,42 @@ export function stepSlides(
 }
 
 /** TeX's fonts are narrower than `measure` assumes, so a line holds more text by this factor. */
-const TEX = 1.15;
+const TEX_WIDTH_FACTOR = 1.15;
 
-function wordsBlock(picture: Picture, width: number, legend: SheetOptions['legend']): Block {
-  const signs = remarks({ ...picture, caption: undefined, notes: [] }, width, FONT, legend);
-  const words = stack([...signs, ...remarks(picture, TEX * width, FONT, false)], GAP, 'centre');
+function captionBlock(picture: Picture, width: number, legend: SheetOptions['legend']): Block {
+  const legendBlocks = footerBlocks(
+    { ...picture, caption: undefined, notes: [] },
+    width,
+    FONT,
+    legend,
+  );
+  const words = stack(
+    [...legendBlocks, ...footerBlocks(picture, TEX_WIDTH_FACTOR * width, FONT, false)],
+    GAP,
+    'centre',
+  );
   return { ...words, width, items: [group(words.items, { x: (width - words.width) / 2, y: 0 })] };
 }
 
 /** If an execution is not next to the previous one, its heading shows the relation. */
 function heading({ name, relation }: PictureCell, width: number, isBeside: boolean): Block {
-  const { sign = '', witness = '' } = relation && !isBeside ? signOf(relation) : {};
+  const { sign = '', witness = '' } = relation && !isBeside ? symbolOf(relation) : {};
   const words = `${sign}${witness} ${name ?? ''}`.trim();
   return words ? textBlock(words, width, FONT + 1, 'name') : stack([], 0, 'left');
 }
 
-function highest(blocks: readonly Block[]): number {
+function maxHeight(blocks: readonly Block[]): number {
   return Math.max(...blocks.map((it) => it.height));
 }
 
 /** A diagram's panels. For a growing run, they stop at the panel with the latest visible event. */
 function panels(diagram: Diagram, room: Room): readonly Geometry[] {
-  const longest = Math.max(0, ...diagram.arrows.map(({ label = '' }) => label.length));
-  const least = diagram.columns[0]?.kind === 'event' ? Math.min(40, 8 + 3 * longest) : 60;
-  const metrics = stretched(diagram, SLIDE, room, { row: [LEAST_ROW, 72], column: [least, 220] });
+  const maxLabelLength = Math.max(0, ...diagram.arrows.map(({ label = '' }) => label.length));
+  const least = diagram.columns[0]?.kind === 'event' ? Math.min(40, 8 + 3 * maxLabelLength) : 60;
+  const metrics = stretched(diagram, SLIDE, room, {
+    row: [MIN_ROW_HEIGHT, 72],
+    column: [least, 220],
+  });
   const all = panelsOf(diagram, metrics, room.width);
   const partsOf = ({ arrows, marks }: Diagram) => [...arrows, ...marks];
   if (!partsOf(diagram).some((it) => it.hidden)) return all;
@@ -133,7 +145,7 @@ function panels(diagram: Diagram, room: Room): readonly Geometry[] {
 /** A chain's lemmas as a list, because bars would leave no room for readable titles. */
 export function outlineSlides(outline: ChainOutline, { width, height }: Room): readonly Figure[] {
   const [lines, high] = [outlineLines(outline, 5), 1.4 * FONT];
-  const most = Math.floor(height / high) - 1;
+  const maxLines = Math.floor(height / high) - 1;
   const note = text(
     { x: 0, y: height - high / 2 },
     'start',
@@ -141,9 +153,9 @@ export function outlineSlides(outline: ChainOutline, { width, height }: Room): r
     SLIDE.small,
     'note',
   );
-  return Array.from({ length: Math.ceil(lines.length / most) }, (_, page) => {
+  return Array.from({ length: Math.ceil(lines.length / maxLines) }, (_, page) => {
     const items = lines
-      .slice(page * most, (page + 1) * most)
+      .slice(page * maxLines, (page + 1) * maxLines)
       .flatMap((it, i) => [
         text({ x: FONT * it.path.length, y: (i + 0.5) * high }, 'start', it.title, FONT, 'name'),
         text({ x: width, y: (i + 0.5) * high }, 'end', linkCount(it.length), FONT, 'round'),
@@ -169,7 +181,7 @@ export function frames(picture: Picture): readonly Picture[] {
   if (picture.links && cells.length > 1) return picture.links();
   const [first] = cells;
   if (first !== undefined && cells.length === 1)
-    return grown(first.diagram).map((diagram) => {
+    return prefixes(first.diagram).map((diagram) => {
       const name = first.name === picture.title ? undefined : first.name;
       return { ...picture, cells: [{ ...first, name, diagram }] };
     });
@@ -185,7 +197,7 @@ export function frames(picture: Picture): readonly Picture[] {
 }
 
 /** The prefixes of a run without rounds, one for each column in which something new appears. */
-function grown(diagram: Diagram): readonly Diagram[] {
+function prefixes(diagram: Diagram): readonly Diagram[] {
   if (diagram.columns.some((column) => column.kind !== 'event')) return [diagram];
   const events = [...diagram.arrows.map(({ to }) => to), ...diagram.marks.map(({ at }) => at)];
   const columns = [...new Set(events.map(({ column }) => column))].sort((a, b) => a - b);
@@ -196,11 +208,11 @@ function grown(diagram: Diagram): readonly Diagram[] {
     );
   return columns.length === 0
     ? [diagram]
-    : [...columns.slice(0, -1).map((column) => until(diagram, column)), diagram];
+    : [...columns.slice(0, -1).map((column) => upToColumn(diagram, column)), diagram];
 }
 
 /** The diagram up to a column, showing messages that have arrived by then or never will. */
-function until(diagram: Diagram, last: number): Diagram {
+function upToColumn(diagram: Diagram, last: number): Diagram {
   return {
     ...diagram,
     arrows: diagram.arrows.map((arrow) => ({ ...arrow, hidden: arrow.to.column > last })),

@@ -24,7 +24,7 @@ export function boxSize(
 }
 
 /** The height of a diagram's highest box, or 0 if it has none. */
-export function highestBox(diagram: Diagram, metrics: Metrics): number {
+export function maxBoxHeight(diagram: Diagram, metrics: Metrics): number {
   const boxes = diagram.marks.filter((mark) => isBoxed(diagram, mark));
   return Math.max(0, ...boxes.map((mark) => boxSize(mark, metrics).height));
 }
@@ -49,21 +49,23 @@ export function stepBox(
 }
 
 /** A box with more characters than this per line gets more than two lines. */
-const LONGEST_LINE = 18;
+const MAX_LINE_LENGTH = 18;
 
-/** Wraps a text into `most` lines that are as short as possible. A number stays with its noun. */
+/**
+ * Wraps a text into `maxLines` lines that are as short as possible. A number stays with its noun.
+ */
 export function boxLines(
   content: string,
-  most = Math.max(2, Math.ceil(content.length / LONGEST_LINE)),
+  maxLines = Math.max(2, Math.ceil(content.length / MAX_LINE_LENGTH)),
 ): readonly string[] {
   const words = content.split(/ (?!\d)/);
-  for (let longest = Math.floor(content.length / most); ; longest++) {
+  for (let maxLength = Math.floor(content.length / maxLines); ; maxLength++) {
     const lines: string[] = [];
     for (const word of words) {
       const longer = `${lines.at(-1)} ${word}`;
-      if (lines.length > 0 && longer.length <= longest) lines[lines.length - 1] = longer;
+      if (lines.length > 0 && longer.length <= maxLength) lines[lines.length - 1] = longer;
       else lines.push(word);
     }
-    if (lines.length <= most) return lines;
+    if (lines.length <= maxLines) return lines;
   }
 }

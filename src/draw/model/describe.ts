@@ -8,7 +8,7 @@ import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
 /** More processes than this are counted, not listed. */
-const MOST_LISTED = 6;
+const MAX_LISTED = 6;
 
 /** Describes a run in words, for readers who cannot see the diagram. */
 export function describe(
@@ -30,8 +30,8 @@ export function describe(
   ].join(' ');
 }
 
-export function processWords(all: readonly number[]): string {
-  return all.length > MOST_LISTED ? `${all.length} others` : list(all.map((p) => `p${p}`));
+export function processText(all: readonly number[]): string {
+  return all.length > MAX_LISTED ? `${all.length} others` : list(all.map((p) => `p${p}`));
 }
 
 function valueSentence(run: Run): readonly string[] {
@@ -46,14 +46,14 @@ function eventSentence(process: number, event: Event, lost: readonly number[]): 
   if (event.kind === 'decide') return [`p${process} decides ${event.value}.`];
   if (event.kind !== 'crash') return [];
   const round = event.round === undefined ? '' : ` in round ${event.round}`;
-  return [`p${process} crashes${round}${lossWords(lost)}.`];
+  return [`p${process} crashes${round}${lossText(lost)}.`];
 }
 
-function lossWords(lost: readonly number[]): string {
+function lossText(lost: readonly number[]): string {
   if (lost.length === 0) return '';
-  return lost.length > MOST_LISTED
+  return lost.length > MAX_LISTED
     ? `, and ${lost.length} of its messages are lost`
-    : `, and its message to ${processWords(lost)} is lost`;
+    : `, and its message to ${processText(lost)} is lost`;
 }
 
 /** For each sender, the receivers that miss a message due to its crash and have not crashed. */
@@ -93,7 +93,7 @@ function byzantineSentences(
     ...[...groups.values()].map((group) => {
       const { from, round, tampered } = group[0]!;
       const verb = tampered === 'withheld' ? 'withholds' : isSigned ? 'deviates in' : 'forges';
-      const peers = processWords(group.map(({ to }) => to));
+      const peers = processText(group.map(({ to }) => to));
       return `p${from} ${verb} its round-${round} message to ${peers}.`;
     }),
   ];
@@ -116,10 +116,10 @@ function omissionOf({ from, to, omitted: kind, round }: Message): readonly Omiss
 /** Describes the messages that one process omits in one round. */
 function omissionSentence(omissions: readonly Omission[]): string {
   const { process, kind, round } = omissions[0]!;
-  const peers = processWords(omissions.map(({ peer }) => peer));
+  const peers = processText(omissions.map(({ peer }) => peer));
   if (!isFault(kind)) return `p${process}’s round-${round} message to ${peers} is lost.`;
   const direction = kind === 'send' ? 'to' : 'from';
-  return `p${process} ${omissionWords([kind])} ${direction} ${peers} in round ${round}.`;
+  return `p${process} ${omissionText([kind])} ${direction} ${peers} in round ${round}.`;
 }
 
 /** What a process omits. `changed` is set if it omits something else in the other execution. */
@@ -131,7 +131,7 @@ export interface ShownOmissions {
 }
 
 /** `omits to send and to receive`, or `correct` if there are no omissions. */
-export function omissionWords(kinds: readonly OmissionKind[]): string {
+export function omissionText(kinds: readonly OmissionKind[]): string {
   return kinds.length === 0
     ? 'correct'
     : `omits ${kinds.map((kind) => `to ${kind}`).join(' and ')}`;
@@ -150,7 +150,7 @@ export function omissionLegend(
     diagrams.flatMap(({ rows }) => rows.flatMap((row) => row.omits?.kinds ?? [])),
   );
   const omitting = OMISSION_KINDS.filter((kind) => kinds.has(kind)).map(
-    (kind) => `${OMISSION_SIGNS[kind]} ${omissionWords([kind])}`,
+    (kind) => `${OMISSION_SIGNS[kind]} ${omissionText([kind])}`,
   );
   const hasByzantine = diagrams.some(({ rows }) => rows.some((row) => row.isByzantine));
   return hasByzantine ? [...omitting, `${FORGERY_SIGN} Byzantine`] : omitting;

@@ -158,11 +158,11 @@ export interface DiagramOptions {
 }
 
 /** If there are more messages than this, only the interesting ones are drawn. */
-export const MOST_MESSAGES = 1500;
+export const MAX_MESSAGES = 1500;
 /** Longer text is truncated, and printed in full below the diagram. */
-const LONGEST_TEXT = 16;
+const MAX_TEXT_LENGTH = 16;
 /** The same limit for a mark that wraps its text. */
-const LONGEST_WRAPPED = 160;
+const MAX_WRAPPED_LENGTH = 160;
 
 /** The diagram of a run, synchronous or not. */
 export function diagram(run: Run, options: DiagramOptions = {}): Diagram {
@@ -228,7 +228,7 @@ class DiagramBuilder {
     const { blank, values } = this.options;
     const init = log.find((event) => event.kind === 'init');
     if (values === false || init === undefined) return undefined;
-    return blank ? '' : this.#short(init.value);
+    return blank ? '' : this.#truncate(init.value);
   }
 
   #omissions(process: number): Row['omits'] {
@@ -286,7 +286,7 @@ class DiagramBuilder {
     const emphasis = this.#emphasis(this.#seen.has(message));
     const changed = changes?.messages.has(message) ?? false;
     const isLabelled = labels !== false && label !== undefined && !this.grid.isTimed;
-    const text = isLabelled ? this.#short(label) : undefined;
+    const text = isLabelled ? this.#truncate(label) : undefined;
     const look = { omitted, control, emphasis, changed, label: text, cut: undefined };
     return [{ message, from, to, fate, ...look, ...(tampered && { tampered }) }];
   }
@@ -296,7 +296,7 @@ class DiagramBuilder {
    * round in which their sender crashes.
    */
   interesting(arrows: readonly Arrow[]): readonly Arrow[] {
-    if (arrows.length <= MOST_MESSAGES || this.options.isComplete) return arrows;
+    if (arrows.length <= MAX_MESSAGES || this.options.isComplete) return arrows;
     return arrows.filter(({ message, fate, changed, tampered }) => {
       const { from, round } = this.run.messages[message]!;
       return fate === 'lost' || tampered || changed || this.#crashRounds[from] === round;
@@ -328,21 +328,21 @@ class DiagramBuilder {
   }
 
   #wrapped(text: string): string {
-    return this.#short(
-      text.replace(/\S+/g, (word) => this.#short(word)),
-      LONGEST_WRAPPED,
+    return this.#truncate(
+      text.replace(/\S+/g, (word) => this.#truncate(word)),
+      MAX_WRAPPED_LENGTH,
     );
   }
 
   #textOf(event: Event): string | undefined {
-    if (event.kind === 'decide') return this.#short(event.value);
+    if (event.kind === 'decide') return this.#truncate(event.value);
     if (event.kind !== 'checkpoint' || this.options.labels === false) return undefined;
-    return event.label === undefined ? undefined : this.#short(event.label);
+    return event.label === undefined ? undefined : this.#truncate(event.label);
   }
 
-  #short(text: string, longest = LONGEST_TEXT): string {
-    if (text.length <= longest) return text;
-    const short = `${text.slice(0, longest - 4)}…`;
+  #truncate(text: string, maxLength = MAX_TEXT_LENGTH): string {
+    if (text.length <= maxLength) return text;
+    const short = `${text.slice(0, maxLength - 4)}…`;
     this.fullTexts.push(`${short} in full: ${text}`);
     return short;
   }

@@ -11,10 +11,10 @@ import type { Viewport } from './viewport.js';
 export type ShownMessages = 'all' | 'essential';
 
 /** With this many processes, there are too many messages to spot the ones that matter. */
-const CROWD = 6;
+const MANY_PROCESSES = 6;
 
 export function defaultMessages(n: number): ShownMessages {
-  return n < CROWD ? 'all' : 'essential';
+  return n < MANY_PROCESSES ? 'all' : 'essential';
 }
 
 /** The two executions of a link, and how they are drawn. */
@@ -59,7 +59,7 @@ function earlyDecisionOf(
   return { before: decided, after: decided };
 }
 
-const LEFT_OUT = 'messages unrelated to the change are not shown';
+const OMITTED_NOTE = 'messages unrelated to the change are not shown';
 
 /**
  * Keeps only the marked messages, those that the viewer receives, and those that would reveal the
@@ -80,5 +80,5 @@ function withEssentials(
   const rows = diagram.rows.map((row) =>
     row.process === viewer ? row : { ...row, lit: undefined, emphasis: 'muted' as const },
   );
-  return { ...diagram, rows, arrows, notes: [...diagram.notes, LEFT_OUT] };
+  return { ...diagram, rows, arrows, notes: [...diagram.notes, OMITTED_NOTE] };
 }

@@ -2,7 +2,7 @@ import type { Run } from '../../events/run.js';
 import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
 import { count, plural } from '../../text/count.js';
 import { changes } from './changes.js';
-import { describe, processWords } from './describe.js';
+import { describe, processText } from './describe.js';
 import { type Diagram, type DiagramOptions, diagram, type Row } from './diagram.js';
 import { SILENCED_NOTE, sentBy, silencedIn } from './silenced.js';
 
@@ -96,9 +96,9 @@ export function link(
     { diagram: draw(first, second), name: first.name, relation: undefined },
     { diagram: draw(second, first), name: second.name, relation },
   ];
-  const { sign, witness } = signOf(relation);
+  const { sign, witness } = symbolOf(relation);
   const names = `${first.name ?? 'first'} ${sign}${witness} ${second.name ?? 'second'}`;
-  const caption = `${names}: ${judgement(relation, differ)}`;
+  const caption = `${names}: ${describeRelation(relation, differ)}`;
   const description = `First: ${describe(first.run)} Second: ${describe(second.run)}`;
   return picture(caption, description, cells, caption, options);
 }
@@ -112,7 +112,10 @@ function styled(drawn: Diagram, runs: readonly Run[], { messages }: PictureOptio
   );
 }
 
-function judgement({ kind, witness }: DrawnLink['relation'], differ: readonly number[]): string {
+function describeRelation(
+  { kind, witness }: DrawnLink['relation'],
+  differ: readonly number[],
+): string {
   const name = witness === undefined ? undefined : `p${witness}`;
   if (kind === 'different')
     return name === undefined
@@ -121,7 +124,7 @@ function judgement({ kind, witness }: DrawnLink['relation'], differ: readonly nu
   const same = `${name ?? 'a process'} has the same view`;
   return differ.length === 0
     ? same
-    : `${same}; ${processWords(differ)} ${plural(differ.length, 'does', 'do')} not`;
+    : `${same}; ${processText(differ)} ${plural(differ.length, 'does', 'do')} not`;
 }
 
 /** An execution in a chain, with its relation to the previous one. */
@@ -211,16 +214,16 @@ export type DrawnRelation =
     }
   | { readonly kind: 'asked' };
 
-const SIGNS = { similar: '~', different: '≁', connected: '≈' } as const;
+const SYMBOLS = { similar: '~', different: '≁', connected: '≈' } as const;
 
 /** The symbol between two executions, and the process in its subscript. */
-export function signOf(relation: DrawnRelation): {
+export function symbolOf(relation: DrawnRelation): {
   readonly sign: '~' | '≁' | '≈';
   readonly witness: string;
 } {
   if (relation.kind === 'asked') return { sign: '~', witness: 'p_' };
   return {
-    sign: SIGNS[relation.kind],
+    sign: SYMBOLS[relation.kind],
     witness: relation.witness === undefined ? '' : (relation.name ?? `p${relation.witness}`),
   };
 }

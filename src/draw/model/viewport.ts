@@ -20,13 +20,13 @@ export interface Zoom {
 }
 
 /** Up to this many processes or rounds are all drawn. With more, only some are drawn. */
-const ALL = { processes: 10, rounds: 7 } as const;
-const SOME = { processes: 5, rounds: 3 } as const;
+const SHOW_ALL_LIMIT = { processes: 10, rounds: 7 } as const;
+const PARTIAL_ZOOM = { processes: 5, rounds: 3 } as const;
 
 export function defaultZoom({ n, rounds }: Model): Zoom {
   return {
-    processes: n <= ALL.processes ? n : SOME.processes,
-    rounds: rounds <= ALL.rounds ? rounds : SOME.rounds,
+    processes: n <= SHOW_ALL_LIMIT.processes ? n : PARTIAL_ZOOM.processes,
+    rounds: rounds <= SHOW_ALL_LIMIT.rounds ? rounds : PARTIAL_ZOOM.rounds,
     centre: undefined,
     pinned: [],
   };
@@ -49,7 +49,7 @@ export function viewportOf(comparison: Comparison, zoom: Zoom): Viewport {
 }
 
 /** Whether a viewport contains the witness and everything that the link's explanation mentions. */
-export function holdsLink(
+export function containsLink(
   { processes, from, to }: Viewport,
   { changes, informed, news }: LinkReason,
   witness: number | undefined,

@@ -77,7 +77,7 @@ const [LEFT, MIDDLE, RIGHT] = [
 ];
 
 /** With more ballots than this, colours repeat, and only the boxes name the ballots. */
-const MOST_BALLOTS = 6;
+const MAX_BALLOTS = 6;
 
 /** A key for each symbol that the diagram uses. */
 function legendKeys({ ballots, steps, messages }: PhaseDiagram): readonly Block[] {
@@ -88,7 +88,7 @@ function legendKeys({ ballots, steps, messages }: PhaseDiagram): readonly Block[
     ? arrow(LEFT, RIGHT, 'changed')
     : box(MIDDLE, 22, 12, 3, 'marker');
   const keys = [
-    ...(used.length > MOST_BALLOTS ? [] : used).map((i) =>
+    ...(used.length > MAX_BALLOTS ? [] : used).map((i) =>
       key(`ballot ${ballots[i]} (@${ballots[i]})`, box(MIDDLE, 22, 14, 3, ballotRole(i))),
     ),
     steps.some(({ details }) => details.some((it) => it.isMarked)) &&
@@ -99,7 +99,7 @@ function legendKeys({ ballots, steps, messages }: PhaseDiagram): readonly Block[
     has('crash') && key('crash', cross(MIDDLE, 5)),
     steps.some((it) => it.violates) &&
       key(PHASE_KEYS.violation, contradiction({ at: MIDDLE, width: 22, height: 14 })),
-    used.length > MOST_BALLOTS && key(PHASE_KEYS.ballot),
+    used.length > MAX_BALLOTS && key(PHASE_KEYS.ballot),
   ];
   return keys.filter((it) => it !== false);
 }

@@ -53,8 +53,8 @@ function byShape(narrow: string, wide: string): string {
 }
 
 function frame(title: string, body: string, options = ''): string {
-  const head = [`\\begin{frame}${options}`, `\\frametitle{${tex(title)}}`, '\\centering'];
-  return [...head, body, '\\end{frame}'].join('\n');
+  const header = [`\\begin{frame}${options}`, `\\frametitle{${tex(title)}}`, '\\centering'];
+  return [...header, body, '\\end{frame}'].join('\n');
 }
 
 /** Consecutive frames with one frame number, which look like a single frame. */
@@ -91,15 +91,15 @@ function overlays(
   room: Room,
   options: BeamerOptions,
 ): readonly string[] {
-  const { scale = 1, theme, width: most = '\\linewidth' } = options;
+  const { scale = 1, theme, width: maxWidth = '\\linewidth' } = options;
   const width = Math.max(...figures.map((figure) => figure.width));
   const height = Math.max(...figures.map((figure) => figure.height));
   // TeX cannot measure a very large picture.
-  const fitting = Math.min(1, room.width / width, room.height / height);
-  const length = typeof most === 'number' ? `${most.toFixed(1)}pt` : most;
+  const fitScale = Math.min(1, room.width / width, room.height / height);
+  const length = typeof maxWidth === 'number' ? `${maxWidth.toFixed(1)}pt` : maxWidth;
   return figures.map((figure) => {
     const items = [group(figure.items, { x: (width - figure.width) / 2, y: 0 })];
-    const picture = tikz({ ...figure, width, height, items }, { scale: fitting, theme });
+    const picture = tikz({ ...figure, width, height, items }, { scale: fitScale, theme });
     if (picture.length > ONE_OVERLAY || Math.max(width, height) > MAX_COORDINATE)
       throw new SlidesTooLarge(
         `the figure is too large for a slide: TeX can handle ${ONE_OVERLAY / 1000} kB of TikZ, ` +

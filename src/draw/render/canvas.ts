@@ -55,7 +55,7 @@ export class Canvas {
   }
 
   /** Like `put`, but skips the text if its first cell is occupied. */
-  putBehind(x: number, y: number, text: string): void {
+  putIfEmpty(x: number, y: number, text: string): void {
     if (this.#texts[y]?.[x] === undefined && this.#strokes[y]?.[x] === undefined)
       this.put(x, y, text);
   }
@@ -124,13 +124,13 @@ function overlay<T>(cells: (T | undefined)[][], others: (T | undefined)[][], x: 
  * Latin letters, punctuation, arrows, mathematical symbols and box drawing. None of these combines
  * with a neighbouring character.
  */
-const SINGLE = /^[ -~\u00a0-\u02ff\u2010-\u2027\u2070-\u20cf\u2100-\u2bff]*$/;
+const NON_COMBINING = /^[ -~\u00a0-\u02ff\u2010-\u2027\u2070-\u20cf\u2100-\u2bff]*$/;
 
 let segmenter: Intl.Segmenter | undefined;
 
 /** Splits text into user-perceived characters, so that an accent stays with its letter. */
 export function graphemes(text: string): readonly string[] {
-  if (text.length === 1 || SINGLE.test(text)) return [...text];
+  if (text.length === 1 || NON_COMBINING.test(text)) return [...text];
   // Created lazily, because Node takes over ten milliseconds to build one and few texts need it.
   segmenter ??= new Intl.Segmenter();
   return Array.from(segmenter.segment(text), ({ segment }) => segment);

@@ -22,10 +22,14 @@ const [GAP, NARROWEST] = [7, 8];
 
 /**
  * Lanes for a diagram with rounds. `step` is the distance between adjacent lanes, which grows to
- * fit the sender's labels as `spell` prints them.
+ * fit the sender's labels as `toGlyphs` prints them.
  */
-export function roundLanes(diagram: Diagram, step: number, spell: (text: string) => string): Lanes {
-  const widths = senderLabelWidths(diagram, spell);
+export function roundLanes(
+  diagram: Diagram,
+  step: number,
+  toGlyphs: (text: string) => string,
+): Lanes {
+  const widths = senderLabelWidths(diagram, toGlyphs);
   const edges = [0];
   const lanes = new Map<string, number>();
   const breaks: number[] = [];
@@ -52,8 +56,12 @@ export function roundLanes(diagram: Diagram, step: number, spell: (text: string)
   };
 }
 
-function senderLabelWidths(diagram: Diagram, spell: (text: string) => string) {
-  const arrows = diagram.arrows.map((it) => ({ ...it, to: it.from, label: spell(it.label ?? '') }));
+function senderLabelWidths(diagram: Diagram, toGlyphs: (text: string) => string) {
+  const arrows = diagram.arrows.map((it) => ({
+    ...it,
+    to: it.from,
+    label: toGlyphs(it.label ?? ''),
+  }));
   return labelWidths({ ...diagram, arrows, marks: [] });
 }
 
@@ -100,9 +108,9 @@ export function eventLanes(diagram: Diagram, step: number): Lanes {
  * Lanes for a timed diagram: one for each column, to the right of its box. A message that arrives
  * in the next column stays in its lane.
  */
-export function timedLanes(diagram: Diagram, spell: (text: string) => string): Lanes {
+export function timedLanes(diagram: Diagram, toGlyphs: (text: string) => string): Lanes {
   const boxes = diagram.marks.filter((mark) => isBoxed(diagram, mark));
-  const widths = new Map(boxes.map((it) => [it.at.column, textBox(it, spell).width]));
+  const widths = new Map(boxes.map((it) => [it.at.column, textBox(it, toGlyphs).width]));
   const direct = diagram.arrows.filter((it) => it.to.column === it.from.column + 1);
   const joined = new Set(direct.map(({ to }) => to.column));
   const [x, breaks] = [[] as number[], [0]];
@@ -120,9 +128,9 @@ export function timedLanes(diagram: Diagram, spell: (text: string) => string): L
 /** A box as text: its first half on the process's line, and its second half below. */
 export function textBox(
   { kind, text = '' }: Mark,
-  spell: (text: string) => string,
+  toGlyphs: (text: string) => string,
 ): { readonly lines: readonly string[]; readonly width: number } {
-  const halves = boxLines(spell(text), 2);
+  const halves = boxLines(toGlyphs(text), 2);
   const inner = Math.max(...halves.map((half) => stringWidth(half)));
   const [open, close] = kind === 'decide' ? '[]' : '()';
   const lines = halves.map((it) => open + it + ' '.repeat(inner - stringWidth(it)) + close);

@@ -3,10 +3,10 @@ import { visible } from '../../text/escape.js';
 import type { Column } from '../layout/grid.js';
 import { edgesOf, nodeName, type Ring } from '../layout/ring.js';
 import { decisionPhrases } from '../model/decision.js';
-import { omissionWords } from '../model/describe.js';
+import { omissionText } from '../model/describe.js';
 import { type Arrow, type Diagram, forgedWords, type Mark, type Row } from '../model/diagram.js';
 import { type ChainOutline, linkCount, OPENED_NOTE, outlineLines } from '../model/outline.js';
-import { type Picture, type PictureCell, signOf } from '../model/picture.js';
+import { type Picture, type PictureCell, symbolOf } from '../model/picture.js';
 
 /** A zero-width space, for places where Mermaid requires text. */
 const BLANK = '#8203;';
@@ -53,13 +53,13 @@ function cellLines(
   { name = '', relation, diagram }: PictureCell,
   allProcesses: string,
 ): readonly string[] {
-  const { sign, witness } = relation === undefined ? { sign: '', witness: '' } : signOf(relation);
+  const { sign, witness } = relation === undefined ? { sign: '', witness: '' } : symbolOf(relation);
   const heading = `${sign}${witness} ${name}`.trim();
   return [
     ...(heading === '' ? [] : [note(allProcesses, escapeMermaid(heading))]),
     ...diagram.rows.flatMap((row) => rowLines(row, diagram.violation)),
     ...diagram.columns.flatMap((column, i) => [
-      ...headerWords(column, diagram.roundWord).map((words) => note(allProcesses, words)),
+      ...headerText(column, diagram.roundWord).map((words) => note(allProcesses, words)),
       ...columnLines(diagram, i),
     ]),
     ...(diagram.decision
@@ -68,7 +68,7 @@ function cellLines(
   ];
 }
 
-function headerWords(column: Column, word = 'round'): readonly string[] {
+function headerText(column: Column, word = 'round'): readonly string[] {
   if (column.kind === 'event') return [];
   return column.kind === 'round'
     ? [`${escapeMermaid(word)} ${column.round}`]
@@ -81,7 +81,7 @@ function rowLines(row: Row, violation: Diagram['violation']): readonly string[] 
     note(`p${process}`, isChanged ? `${words} (${markedWord('changed', violation)})` : words);
   return [
     ...(value === undefined ? [] : [about(escapeMermaid(value === '' ? '__' : value), changed)]),
-    ...(omits === undefined ? [] : [about(omissionWords(omits.kinds), omits.changed)]),
+    ...(omits === undefined ? [] : [about(omissionText(omits.kinds), omits.changed)]),
     ...(isByzantine ? [about('Byzantine', false)] : []),
   ];
 }
@@ -94,20 +94,20 @@ function columnLines(diagram: Diagram, column: number): readonly string[] {
     .filter((arrow) => arrow.from.column === column)
     .map((it) => {
       const [from, to] = [nameOf(it.from.row), nameOf(it.to.row)];
-      return `  ${from}${arrowSign(it)}${to}: ${arrowWords(it, diagram)}`;
+      return `  ${from}${arrowSymbol(it)}${to}: ${arrowText(it, diagram)}`;
     });
   const events = marks
     .filter((mark) => mark.at.column === column && (mark.kind !== 'compute' || mark.text))
-    .map((mark) => note(nameOf(mark.at.row), markWords(mark, diagram)));
+    .map((mark) => note(nameOf(mark.at.row), markText(mark, diagram)));
   return [...messages, ...events];
 }
 
-function arrowSign({ fate, tampered }: Arrow): string {
+function arrowSymbol({ fate, tampered }: Arrow): string {
   if (fate === 'received' && tampered) return '-->>';
   return { received: '->>', lost: '--x', unseen: '--)' }[fate];
 }
 
-function arrowWords(arrow: Arrow, diagram: Diagram): string {
+function arrowText(arrow: Arrow, diagram: Diagram): string {
   const { violation } = diagram;
   const { label, fate, omitted, tampered, emphasis, changed } = arrow;
   const loss = isFault(omitted) ? `not ${{ send: 'sent', receive: 'received' }[omitted]}` : 'lost';
@@ -123,8 +123,8 @@ function arrowWords(arrow: Arrow, diagram: Diagram): string {
 }
 
 /** A counterexample has its own words for the marked messages. */
-function markedWord(usual: string, violation: Diagram['violation']): string {
-  return violation ? escapeMermaid(violation.path) : usual;
+function markedWord(fallback: string, violation: Diagram['violation']): string {
+  return violation ? escapeMermaid(violation.path) : fallback;
 }
 
 const VERBS = {
@@ -134,7 +134,7 @@ const VERBS = {
   checkpoint: 'checkpoint',
 };
 
-function markWords(mark: Mark, { violation, isTimed }: Diagram): string {
+function markText(mark: Mark, { violation, isTimed }: Diagram): string {
   const { kind, text, changed, isWrong } = mark;
   if (isTimed && text !== undefined) return escapeMermaid(text);
   const value = text === undefined ? '' : ` ${escapeMermaid(text)}`;

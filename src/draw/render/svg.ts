@@ -39,10 +39,10 @@ export function layeredSvg(
 ): string {
   const id = fingerprint(figure.title + figure.description);
   const [width, height] = [Math.ceil(figure.width), Math.ceil(figure.height)];
-  const paper = box({ x: width / 2, y: height / 2 }, width, height, 0, 'paper');
+  const background = box({ x: width / 2, y: height / 2 }, width, height, 0, 'paper');
   const writer = new Writer(figure.stroke);
   const [body, ...others] = writer.bodies([
-    [paper, ...figure.items],
+    [background, ...figure.items],
     ...layers.map((it) => it.items),
   ]);
   const sheet = [style([...writer.samples.values()], figure.stroke, theme), ...rules];
@@ -65,20 +65,20 @@ export function layeredSvg(
 
 /** Renders items as page elements that use the page's colours. All text is escaped. */
 export function elements(items: readonly Item[], stroke = 1, origin = ORIGIN): string {
-  const dress = (item: SimpleItem) => `class="${lookName(item)}"${pageLook(item, stroke)}`;
+  const styleOf = (item: SimpleItem) => `class="${lookName(item)}"${pageLook(item, stroke)}`;
   return items
     .map((item) =>
       item.kind === 'group'
         ? elements(item.items, stroke, sum(origin, item.at))
-        : element(item, origin, { stroke, dress }),
+        : element(item, origin, { stroke, styleOf }),
     )
     .join('');
 }
 
-/** `dress` returns the attributes that style an item. */
+/** `styleOf` returns the attributes that style an item. */
 interface Pen {
   readonly stroke: number;
-  dress(item: SimpleItem): string;
+  styleOf(item: SimpleItem): string;
 }
 
 /** A part of a group: an element rendered in the group's coordinates, or a nested group. */
@@ -100,7 +100,7 @@ class Writer implements Pen {
 
   constructor(readonly stroke: number) {}
 
-  dress(item: SimpleItem): string {
+  styleOf(item: SimpleItem): string {
     const name = lookName(item);
     this.samples.set(item.kind + name, item);
     return `class="${name}"`;
@@ -172,7 +172,7 @@ function use({ id }: SharedGroup, at: Point): string {
 /** Renders an item with its origin at `origin`. */
 function element(item: SimpleItem, origin: Point, pen: Pen): string {
   if (item.kind === 'line') return lineElement(item, origin, pen);
-  const kind = pen.dress(item);
+  const kind = pen.styleOf(item);
   const at = sum(origin, item.at);
   if (item.kind === 'text') return textElement(item, kind, at);
   if (item.kind === 'box') return boxElement(item, kind, at);
@@ -185,7 +185,7 @@ function element(item: SimpleItem, origin: Point, pen: Pen): string {
 function lineElement(item: LineItem, origin: Point, pen: Pen): string {
   const way = (...points: readonly Point[]) =>
     `M${points.map((it) => point(sum(origin, it))).join('L')}`;
-  const path = (it: LineItem, d: string) => `<path ${pen.dress(it)} d="${d}"/>`;
+  const path = (it: LineItem, d: string) => `<path ${pen.styleOf(it)} d="${d}"/>`;
   if (!item.head) return path(item, way(item.from, item.to));
   const corners = arrowHead(item, pen.stroke);
   const [shaft, head] = [way(item.from, corners[0]!), `${way(...corners)}z`];

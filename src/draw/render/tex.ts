@@ -66,7 +66,7 @@ function escapeTex(text: string): string {
   return text.normalize('NFC').replace(/[^A-Za-z0-9 .,:;!?()[\]*+/=@]/gu, (character) => {
     if (SPECIAL[character] !== undefined) return SPECIAL[character];
     if (MATH[character] !== undefined) return `$${MATH[character]}$`;
-    return KNOWN.test(character) ? character : substitute(character);
+    return SUPPORTED.test(character) ? character : substitute(character);
   });
 }
 
@@ -74,7 +74,7 @@ function escapeTex(text: string): string {
  * The characters that LaTeX has read as UTF-8 since 2018 and has in its default font: quotation
  * marks, and the Latin-1 and Latin Extended-A letters except those with an ogonek and a few others.
  */
-const KNOWN = /[À-ÏÑ-ÖØ-Ýß-ïñ-öø-ýÿ-ăĆ-ďĒ-ėĚ-ĥĨ-ĭİ-ķĹ-ľŁ-ňŌ-ťŨ-űŴ-žȘ-țẞ¡¿‘’“”]/u;
+const SUPPORTED = /[À-ÏÑ-ÖØ-Ýß-ïñ-öø-ýÿ-ăĆ-ďĒ-ėĚ-ĥĨ-ĭİ-ķĹ-ľŁ-ňŌ-ťŨ-űŴ-žȘ-țẞ¡¿‘’“”]/u;
 
 /** Reduces a letter to at most one of its accents. Other characters become code points. */
 function substitute(character: string): string {
@@ -83,7 +83,7 @@ function substitute(character: string): string {
   if (MATH[letter] !== undefined) return `$${MATH[letter]}$`;
   if (!/[A-Za-z]/.test(letter)) return `\\texttt{${codePoint(character)}}`;
   return (
-    marks.map((mark) => (letter + mark).normalize('NFC')).find((it) => KNOWN.test(it)) ?? letter
+    marks.map((mark) => (letter + mark).normalize('NFC')).find((it) => SUPPORTED.test(it)) ?? letter
   );
 }
 

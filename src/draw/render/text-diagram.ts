@@ -176,7 +176,7 @@ export class TextDiagram {
     const [from, to] = [this.#y(arrow.from.row), this.#y(arrow.to.row)];
     const rows = new Set(this.diagram.rows.map((_, y) => this.#y(y)));
     for (let y = Math.min(from, to) + 1; y < Math.max(from, to); y++)
-      if (!rows.has(y)) this.#canvas.putBehind(x, y, this.glyphs.dashed);
+      if (!rows.has(y)) this.#canvas.putIfEmpty(x, y, this.glyphs.dashed);
   }
 
   #arrowEnds(arrow: Arrow): void {
@@ -209,13 +209,13 @@ export class TextDiagram {
         this.#canvas.put(x - width, this.#y(at.row) + i, line);
       return;
     }
-    const signs = {
+    const symbols = {
       crash: glyphs.crash + markOf(mark, glyphs),
       compute: glyphs.compute,
       decide: `[${mark.isWrong ? '!' : ''}${glyphs.text(text)}]`,
       checkpoint: glyphs.checkpoint + glyphs.text(text),
     };
-    this.#canvas.put(x, this.#y(at.row), signs[kind]);
+    this.#canvas.put(x, this.#y(at.row), symbols[kind]);
   }
 }
 

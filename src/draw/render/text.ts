@@ -10,7 +10,7 @@ import {
   type OutlineLine,
   outlineLines,
 } from '../model/outline.js';
-import { type Picture, type PictureCell, signOf, stagesOf } from '../model/picture.js';
+import { type Picture, type PictureCell, stagesOf, symbolOf } from '../model/picture.js';
 import { Canvas } from './canvas.js';
 import { ASCII, type Glyphs, UNICODE } from './glyphs.js';
 import { type TextBlock, TextDiagram } from './text-diagram.js';
@@ -29,7 +29,7 @@ export interface TextOptions {
 const GAP = 2;
 
 /** A diagram's name may always use this width, even if the diagram is narrower. */
-const NARROWEST_NAME = 16;
+const MIN_NAME_WIDTH = 16;
 
 /** Renders a picture as plain text, followed by its legend and notes. */
 export function text(picture: Picture, options: TextOptions = {}): string {
@@ -38,16 +38,16 @@ export function text(picture: Picture, options: TextOptions = {}): string {
   const wrap = picture.isChain ? evenFlow : flow;
   const rows = stagesOf(picture.cells)
     .map((stage) => stage.map((cell) => cellBlock(cell, glyphs, width)))
-    .flatMap((blocks) => wrap(blocks, width, GAP).map((row) => beside(row).lines()));
+    .flatMap((blocks) => wrap(blocks, width, GAP).map((row) => sideBySide(row).lines()));
   const notes = [
     ...(picture.caption === undefined ? [] : [picture.caption]),
     ...picture.notes.map((note) => `(${note})`),
   ];
   const diagrams = picture.cells.map((cell) => cell.diagram);
-  const signs = options.legend === false ? [] : textLegend(diagrams, glyphs);
+  const legend = options.legend === false ? [] : textLegend(diagrams, glyphs);
   const remarks = [
     ...notes.flatMap((note) => wrapped(wordsOf(glyphs.text(note)), ' ', width)),
-    ...wrapped(signs.map(glyphs.text), '   ', width),
+    ...wrapped(legend.map(glyphs.text), '   ', width),
   ];
   const paragraphs = [...rows, ...(remarks.length === 0 ? [] : [remarks])];
   const lines = paragraphs.flatMap((it, i) => (i === 0 ? it : ['', ...it]));
@@ -67,7 +67,7 @@ function cellBlock(
   const room = width - sign.length;
   const panels = new TextDiagram(diagram, glyphs, room).panels();
   const panelWidth = Math.max(...panels.map((panel) => panel.width));
-  const nameWidth = Math.min(room, Math.max(panelWidth, NARROWEST_NAME));
+  const nameWidth = Math.min(room, Math.max(panelWidth, MIN_NAME_WIDTH));
   const heading = name === undefined ? [] : wrapped(wordsOf(glyphs.text(name)), ' ', nameWidth);
   const { decision } = diagram;
   const foot = decision ? wrapped(decisionPhrases(decision).map(glyphs.text), ' ', nameWidth) : [];
@@ -92,12 +92,12 @@ function cellBlock(
 }
 
 function relationText(relation: NonNullable<PictureCell['relation']>, glyphs: Glyphs): string {
-  const { sign, witness } = signOf(relation);
+  const { sign, witness } = symbolOf(relation);
   return `${glyphs.text(sign)}${witness} `;
 }
 
 /** Arranges blocks in a row, aligned at the bottom. */
-function beside(blocks: readonly TextBlock[]): Canvas {
+function sideBySide(blocks: readonly TextBlock[]): Canvas {
   const canvas = new Canvas();
   const height = Math.max(...blocks.map((block) => block.height));
   let x = 0;
@@ -134,7 +134,7 @@ function wrapped(words: readonly string[], space: string, width: number): readon
 }
 
 /** Deeper levels would not fit on a line. */
-const DEPTH = 10;
+const MAX_DEPTH = 10;
 
 /** Renders a chain's lemmas as an indented list, with the number of links in each. */
 export function textOutline(
@@ -142,8 +142,8 @@ export function textOutline(
   { width = 80, ascii = false }: TextOptions = {},
 ): string {
   const glyphs = ascii ? ASCII : UNICODE;
-  const lines = outlineLines(outline, DEPTH);
-  const isDeeper = lines.some((line) => line.path.length === DEPTH && line.length > 1n);
+  const lines = outlineLines(outline, MAX_DEPTH);
+  const isDeeper = lines.some((line) => line.path.length === MAX_DEPTH && line.length > 1n);
   const rows = lines.map(({ title, length, path }, i) => ({
     title: branch(path) + glyphs.text(title),
     number: glyphs.text(i === 0 ? linkCount(length) : abbreviated(length)),
@@ -156,7 +156,7 @@ export function textOutline(
     }),
     '',
     `(${OPENED_NOTE})`,
-    ...(isDeeper ? [`(levels below the ${DEPTH}th are not shown)`] : []),
+    ...(isDeeper ? [`(levels below the ${MAX_DEPTH}th are not shown)`] : []),
   ];
   return `${text.map(glyphs.line).join('\n')}\n`;
 }

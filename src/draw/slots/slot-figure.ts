@@ -85,18 +85,18 @@ interface SizedColumn {
 function tableBlocks(all: SlotTables, room: number): readonly Block[] {
   const rows = all.tables.flatMap((table) => table.rows);
   const left = Math.max(
-    widest([all.words.slot, ...rows.map((it) => it.standing)], SMALL),
-    widest(all.servers, LARGE) + LINE,
+    maxWidth([all.words.slot, ...rows.map((it) => it.standing)], SMALL),
+    maxWidth(all.servers, LARGE) + LINE,
   );
   const columns = all.columns.map((name, index) => {
     const labels = rows.flatMap(({ cells }) => labelsOf(cells[index]!));
-    return { index, width: Math.max(CELL.width, widest([name, ...labels], SMALL) + 6) };
+    return { index, width: Math.max(CELL.width, maxWidth([name, ...labels], SMALL) + 6) };
   });
   const panels = columns.length === 0 ? [[]] : flow(columns, room - left - 2 * GAP, GAP);
   const bodies = all.tables.map((table) => panels.map((it) => panel(all, table, it, left)));
   const limit = Math.max(Math.min(CAPTION, room), ...bodies[0]!.map((it) => it.width));
   const captions = all.tables.map(({ caption }) => (caption ? lines(caption, limit, LARGE) : []));
-  const width = Math.max(limit, widest(captions.flat(), LARGE));
+  const width = Math.max(limit, maxWidth(captions.flat(), LARGE));
   const height = LINE * Math.max(...captions.map((it) => it.length));
   return captions.map((caption, i) => {
     const items = caption.map((it, line) =>
@@ -106,7 +106,7 @@ function tableBlocks(all: SlotTables, room: number): readonly Block[] {
   });
 }
 
-function widest(labels: readonly string[], size: number): number {
+function maxWidth(labels: readonly string[], size: number): number {
   return [...new Set(labels)].reduce((most, it) => Math.max(most, measure(it, size)), 0);
 }
 

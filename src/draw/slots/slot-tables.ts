@@ -64,7 +64,7 @@ export function slotLegend({ tables, words }: SlotTables): readonly [SlotCell, s
 const isBroken = (row: SlotRow): boolean => row.isBroken;
 
 /** Describes a cell for readers who cannot see it. */
-export function cellWords({ kind, value, ballot, mark }: SlotCell, words: SlotWords): string {
+export function cellText({ kind, value, ballot, mark }: SlotCell, words: SlotWords): string {
   const state = { ...words, unknown: 'empty', omitted: 'not shown' }[kind];
   const parts = [value, state, ballot && `${words.ballot} ${ballot}`, mark && MARKS[mark]];
   return parts.filter(Boolean).join(', ');
@@ -73,7 +73,7 @@ export function cellWords({ kind, value, ballot, mark }: SlotCell, words: SlotWo
 export function describeSlots({ tables, servers, columns, words }: SlotTables): string {
   const rowWords = ({ cells }: SlotRow, server: number): string =>
     `${servers[server]}: ` +
-    list(cells.map((it, i) => `${words.slot} ${columns[i]} (${cellWords(it, words)})`));
+    list(cells.map((it, i) => `${words.slot} ${columns[i]} (${cellText(it, words)})`));
   return tables.flatMap(({ caption, rows }) => [caption, ...rows.map(rowWords)]).join('. ');
 }
 

@@ -16,8 +16,8 @@ export function slotText(all: SlotTables, options: SlotTextOptions = {}): string
   const wrapped = (text: string) => (visible(text).match(line) ?? []).join('\n');
   const tables = all.tables.map((it) => `${wrapped(it.caption)}\n${tableText(all, it, options)}`);
   const keys = slotLegend(all).map(([cell, words]) => {
-    const sign = cell.mark ? SIGNS[cell.mark] : cellText({ ...cell, value: 'v' });
-    return visible(cell.kind === 'omitted' ? words : `${sign} ${words}`);
+    const symbol = cell.mark ? SYMBOLS[cell.mark] : cellText({ ...cell, value: 'v' });
+    return visible(cell.kind === 'omitted' ? words : `${symbol} ${words}`);
   });
   if (all.tables.some(({ asked }) => asked.length > 0)) keys.push('? asked');
   return `${[...tables, keys.join('   ')].join('\n')}\n`;
@@ -29,7 +29,7 @@ export function tableText(
   { rows, asked }: SlotTable,
   { width = 80, paint = (text) => text }: SlotTextOptions = {},
 ): string {
-  const named = rows.map(({ isBroken }, i) => servers[i] + (isBroken ? SIGNS.broken : ''));
+  const named = rows.map(({ isBroken }, i) => servers[i] + (isBroken ? SYMBOLS.broken : ''));
   const names = column([words.slot, ...named]);
   const slots = columns.map((name, i) =>
     column(
@@ -56,11 +56,11 @@ function column(texts: readonly string[], paint = (text: string, _line: number) 
   return { width, lines: shown.map((it, i) => paint(it, i) + ' '.repeat(width - widths[i]!)) };
 }
 
-const SIGNS = { new: '*', broken: '×' } as const;
+const SYMBOLS = { new: '*', broken: '×' } as const;
 
 function cellText({ kind, value, ballot, mark }: SlotCell): string {
   const entry = [value, ballot && `@${ballot}`].filter(Boolean).join(' ');
   const executed = entry ? `[${entry}]✓` : '✓';
   const texts = { unknown: '-', omitted: '…', accepted: entry, chosen: `[${entry}]`, executed };
-  return texts[kind] + (mark ? SIGNS[mark] : '');
+  return texts[kind] + (mark ? SYMBOLS[mark] : '');
 }

@@ -24,6 +24,6 @@ export interface TreeNode {
 }
 
 /** A node as one line of text. */
-export function nodeWords({ lines, valence }: TreeNode): string {
+export function nodeText({ lines, valence }: TreeNode): string {
   return `${lines.join('; ')}: ${valence}`;
 }

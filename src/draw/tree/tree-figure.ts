@@ -3,7 +3,7 @@ import type { Block, Figure, Item, Point, Role } from '../layout/figure.js';
 import { box, text } from '../layout/items.js';
 import { arrow } from '../layout/signs.js';
 import { measure } from '../model/label.js';
-import { type ConfigurationTree, nodeWords, type TreeNode } from './configuration-tree.js';
+import { type ConfigurationTree, nodeText, type TreeNode } from './configuration-tree.js';
 
 const [MARGIN, NAMES, LINE, FONT, SMALL] = [16, 64, 16, 12.5, 10.5];
 /** The gaps between initial configurations, between siblings, and between levels. */
@@ -39,7 +39,7 @@ export function treeSlides(tree: ConfigurationTree, width: number): readonly Fig
 function figureOf({ title, caption, levels }: ConfigurationTree, blocks: readonly Block[]): Figure {
   const body = stack(blocks, 0, 'left');
   const words = caption === '' ? [] : [textBlock(caption, body.width, 13, 'caption')];
-  const rows = levels.map(({ name, nodes }) => `${name}: ${nodes.map(nodeWords).join(', ')}.`);
+  const rows = levels.map(({ name, nodes }) => `${name}: ${nodes.map(nodeText).join(', ')}.`);
   return {
     title,
     description: [caption, ...rows].join(' '),

@@ -1,7 +1,7 @@
 import { COLOURS } from '../layout/looks.js';
 import { ASCII, UNICODE } from '../render/glyphs.js';
 import { accessible, escapeMermaid } from '../render/mermaid.js';
-import { type ConfigurationTree, nodeWords } from './configuration-tree.js';
+import { type ConfigurationTree, nodeText } from './configuration-tree.js';
 
 /** The tree as an indented list. The followed node comes last, so that its children are next. */
 export function treeText({ caption, levels, relation }: ConfigurationTree, ascii: boolean): string {
@@ -12,7 +12,7 @@ export function treeText({ caption, levels, relation }: ConfigurationTree, ascii
       ...nodes.filter((_, i) => i === followed),
     ];
     return ordered.map((node, i) => {
-      const words = glyphs.text(nodeWords(node));
+      const words = glyphs.text(nodeText(node));
       if (level === 0) return words;
       const branch = glyphs.line(i === nodes.length - 1 ? '└─' : '├─');
       return `${'   '.repeat(level - 1)}${branch} ${name}, ${words}`;

@@ -4,7 +4,7 @@ import type { Located } from '../../input/located.js';
 import { count } from '../../text/count.js';
 import type { RunFault } from '../fault.js';
 import type { Message, Run } from '../run.js';
-import { complete, type RunResult, refuseRun } from './result.js';
+import { complete, type RunResult, rejectRun } from './result.js';
 import { runSchema } from './schema.js';
 import { MAX_PROCESSES } from './text.js';
 
@@ -37,10 +37,10 @@ export function readJson(bytes: Uint8Array): RunResult {
     events,
     messages: messages.map((message) => ({ ...message, lost: message.lost ?? false })),
   };
-  return refuseRun(run, (fault) => placeOf(fault, run, json)) ?? complete(run, names);
+  return rejectRun(run, (fault) => positionOf(fault, run, json)) ?? complete(run, names);
 }
 
-function placeOf(fault: RunFault, run: Run, json: Located): Position {
+function positionOf(fault: RunFault, run: Run, json: Located): Position {
   if (fault.code === 'run.empty') return json.at(['events']);
   if (fault.at !== 'message') {
     const event = ['events', fault.at.process, fault.at.index];

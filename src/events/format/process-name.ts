@@ -1,27 +1,27 @@
-import { asMeant } from '../../text/lookalike.js';
+import { normalizeLine } from '../../text/lookalike.js';
 
 /** A process name that can be written without a number, as in `Pi:` and `a!Pi`. */
 export const PROCESS_NAME = /[\p{L}\p{N}][\p{L}\p{M}\p{N}_.-]*/u;
 
 /** Whether a name is a process number in some spelling, such as `p1`, `P1` or `p₁`. */
 export function isProcessNumber(name: string): boolean {
-  return /^p\d+$/.test(asMeant(name, () => undefined));
+  return /^p\d+$/.test(normalizeLine(name, () => undefined));
 }
 
 /** The start of a process's line. `number` is undefined if the line has only a name. */
-export interface Head {
+export interface LinePrefix {
   readonly number: number | undefined;
   readonly name: string;
   readonly length: number;
 }
 
 /** Parses the start of a line, such as `p0:`, `p0 bank:` or `bank:`. */
-export function headOf(text: string): Head | undefined {
-  return numberedHead(text) ?? namedHead(text);
+export function prefixOf(text: string): LinePrefix | undefined {
+  return numberedPrefix(text) ?? namedPrefix(text);
 }
 
 /** The colon after a name must be followed by whitespace, so that a name may contain a port. */
-function numberedHead(text: string): Head | undefined {
+function numberedPrefix(text: string): LinePrefix | undefined {
   const match = /^\s*p(\d{1,15})[ \t]*(:?)/.exec(text);
   if (match === null) return undefined;
   const [start, digits, colon] = match;
@@ -33,10 +33,10 @@ function numberedHead(text: string): Head | undefined {
   return { number, name, length: start.length + end + 1 };
 }
 
-const NAMED_HEAD = new RegExp(String.raw`^\s*(${PROCESS_NAME.source})[ \t]*:`, 'u');
+const NAMED_PREFIX = new RegExp(String.raw`^\s*(${PROCESS_NAME.source})[ \t]*:`, 'u');
 
-function namedHead(text: string): Head | undefined {
-  const [start = '', name] = NAMED_HEAD.exec(text) ?? [];
+function namedPrefix(text: string): LinePrefix | undefined {
+  const [start = '', name] = NAMED_PREFIX.exec(text) ?? [];
   if (name === undefined || isProcessNumber(name)) return undefined;
   return { number: undefined, name, length: start.length };
 }

@@ -1,6 +1,6 @@
 import { readableText } from '../../input/bytes.js';
 import { decode } from '../../input/encoding.js';
-import { withoutFrame, withoutSpecialSpaces } from '../../input/frame.js';
+import { withoutSpecialSpaces, withoutWrappers } from '../../input/frame.js';
 import type { TextSource } from '../../input/input.js';
 import { read, WholeReader } from '../../input/reader.js';
 import { TextReader } from '../../input/text-reader.js';
@@ -12,7 +12,7 @@ import { RunGrammar } from './text.js';
 /**
  * Maximum size of a JSON run or a log, which must fit in memory. Text runs may have any length.
  */
-const LIMIT = 256 * 1024 * 1024;
+const MAX_BYTES = 256 * 1024 * 1024;
 
 /**
  * Reads a run from text, JSON or exported spans. With `log`, reads a vector-clock log instead.
@@ -31,18 +31,18 @@ function readRaw(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
     }
     if (log) {
       const { readLog } = await import('./log/read-log.js');
-      return new WholeReader(LIMIT, (bytes) => {
+      return new WholeReader(MAX_BYTES, (bytes) => {
         const decoded = decode(bytes, { line: 1, column: 1 }, reading);
         if (decoded.kind === 'invalid') return decoded;
         // A user who supplies a pattern knows what the log contains.
         const text = log.parser
           ? decoded.text
-          : withoutFrame(withoutSpecialSpaces(decoded.text, reading), reading);
+          : withoutWrappers(withoutSpecialSpaces(decoded.text, reading), reading);
         return readLog(text, log, reading);
       });
     }
     return isJson
-      ? new WholeReader(LIMIT, (await import('./json.js')).readJson)
+      ? new WholeReader(MAX_BYTES, (await import('./json.js')).readJson)
       : new TextReader(new RunGrammar(), undefined, reading);
   });
 }

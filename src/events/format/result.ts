@@ -3,7 +3,7 @@ import { range } from '../../text/count.js';
 import { type RunFault, runFault } from '../fault.js';
 import { type NamedRun, nameOf } from '../named-run.js';
 import type { Run } from '../run.js';
-import { firstOf } from './notes.js';
+import { listFirst } from './notes.js';
 
 /** A run that was read from a file. */
 export interface ReadRun extends NamedRun {
@@ -25,7 +25,7 @@ type Naming = number | readonly string[];
  * Reports a malformed run at the error's location in the file.
  * `naming` is the number of the first process, or the names if the file has no numbers.
  */
-export function refuseRun(
+export function rejectRun(
   run: Run,
   placeOf: (fault: RunFault) => Position,
   naming: Naming = 0,
@@ -41,7 +41,7 @@ export function blamedEvent<T>(fault: RunFault, events: readonly (readonly T[])[
   return events[fault.at.process]?.[fault.at.index];
 }
 
-const OWN_NAME = 'give each message a unique name';
+const UNIQUE_NAME_HINT = 'give each message a unique name';
 
 function explain(fault: RunFault, run: Run, naming: Naming): [message: string, hint?: string] {
   if (fault.code === 'run.empty')
@@ -64,7 +64,7 @@ function explain(fault: RunFault, run: Run, naming: Naming): [message: string, h
       const all =
         typeof naming === 'number'
           ? range('process', naming, events.length - 1 + naming)
-          : `the run defines only ${firstOf(naming)}`;
+          : `the run defines only ${listFirst(naming)}`;
       return [`${name} has a sender or receiver that does not exist: ${all}`];
     }
     case 'run.to-itself':
@@ -80,15 +80,15 @@ function explain(fault: RunFault, run: Run, naming: Naming): [message: string, h
     case 'run.received-though-lost':
       return [`${who} receives ${name}, which is lost`];
     case 'run.sent-twice':
-      return [`${name} is sent twice, first by ${p(fault.first.process)}`, OWN_NAME];
+      return [`${name} is sent twice, first by ${p(fault.first.process)}`, UNIQUE_NAME_HINT];
     case 'run.received-twice':
-      return [`${name} is received twice, first by ${p(fault.first.process)}`, OWN_NAME];
+      return [`${name} is received twice, first by ${p(fault.first.process)}`, UNIQUE_NAME_HINT];
     case 'run.cycle':
-      return [`${who} cannot receive ${name} yet: ${circle(fault.cycle.map(p))}`];
+      return [`${who} cannot receive ${name} yet: ${formatCycle(fault.cycle.map(p))}`];
   }
 }
 
-function circle(cycle: readonly string[]): string {
+function formatCycle(cycle: readonly string[]): string {
   const [first, ...others] = cycle.length > 6 ? [...cycle.slice(0, 5), '…'] : cycle;
   return `${first} waits for ${[...others, first].join(', which waits for ')}`;
 }

@@ -1,12 +1,12 @@
 import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
 import type { TextLine } from '../../input/lines.js';
-import type { Meant, TextGrammar } from '../../input/text-reader.js';
+import type { Normalizer, TextGrammar } from '../../input/text-reader.js';
 import { quote } from '../../text/json.js';
-import { hasOtherSigns } from '../../text/lookalike.js';
+import { mayHaveLookalikes } from '../../text/lookalike.js';
 import type { RunFault } from '../fault.js';
 import type { Event, EventPosition, Message, Run } from '../run.js';
-import { type Head, headOf } from './process-name.js';
-import { complete, type RunResult, refuseRun } from './result.js';
+import { type LinePrefix, prefixOf } from './process-name.js';
+import { complete, type RunResult, rejectRun } from './result.js';
 import { type EventToken, tokens } from './token.js';
 
 /** Maximum number of processes in a run. A larger number is assumed to be a typo. */
@@ -40,27 +40,27 @@ export class RunGrammar implements TextGrammar<RunResult> {
   /** The receivers that are given by name. Their lines may come later. */
   readonly #receivers = new Map<number, string>();
   /** The start of the first line, which decides whether lines have numbers. */
-  #firstHead: Head | undefined;
+  #firstPrefix: LinePrefix | undefined;
   readonly #events: Event[][] = [];
   readonly #messages: Draft[] = [];
   readonly #numbers = new Map<string, number>();
 
   /** Names may contain any character, so a line that parses is left unchanged. */
-  line(line: TextLine, meant: Meant): Invalid | undefined {
-    const isMeant = !hasOtherSigns(line.text) || isReadable(line.text);
-    return this.#take((isMeant ? undefined : meant(line)) ?? line);
+  line(line: TextLine, normalize: Normalizer): Invalid | undefined {
+    const isLiteral = !mayHaveLookalikes(line.text) || isReadable(line.text);
+    return this.#take((isLiteral ? undefined : normalize(line)) ?? line);
   }
 
   #take({ text, indent, number: line }: TextLine): Invalid | undefined {
     const at = { line, column: indent + 1 };
-    const head = headOf(text);
-    if (head === undefined) return notAProcess(text.slice(indent), at);
-    this.#firstHead ??= head;
-    if ((head.number === undefined) !== (this.#firstHead.number === undefined))
-      return partlyNumbered(head.number === undefined ? head : this.#firstHead, at);
-    const { name } = head;
-    const process = head.number ?? this.#processes.get(name) ?? this.#lines.length;
-    const who = head.number === undefined ? name : `p${process}`;
+    const prefix = prefixOf(text);
+    if (prefix === undefined) return notAProcess(text.slice(indent), at);
+    this.#firstPrefix ??= prefix;
+    if ((prefix.number === undefined) !== (this.#firstPrefix.number === undefined))
+      return partlyNumbered(prefix.number === undefined ? prefix : this.#firstPrefix, at);
+    const { name } = prefix;
+    const process = prefix.number ?? this.#processes.get(name) ?? this.#lines.length;
+    const who = prefix.number === undefined ? name : `p${process}`;
     if (process >= MAX_PROCESSES)
       return invalid('run.processes', at, `${who}: a run has at most ${MAX_PROCESSES} processes`);
     if (this.#lines[process] !== undefined)
@@ -73,7 +73,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
       return invalid('run.name-twice', at, `another process is already named ${quote(name)}`);
     this.#processes.set(name, process);
     this.#names[process] = name;
-    this.#lines[process] = { text, line, start: head.length };
+    this.#lines[process] = { text, line, start: prefix.length };
     return this.#read(process);
   }
 
@@ -93,9 +93,10 @@ export class RunGrammar implements TextGrammar<RunResult> {
       this.#messages[message]!.to = this.#processes.get(name) ?? MAX_PROCESSES + first;
     if (first === 1) this.#countFromZero();
     const run: Run = { events: this.#events, messages: this.#messages };
-    const naming = this.#firstHead?.number === undefined ? this.#names : first;
-    const error = refuseRun(run, (it) => this.#place(it) ?? end, naming) ?? this.#unaddressed();
-    const placeOf = (event: EventPosition): Position => this.#placeOf(event);
+    const naming = this.#firstPrefix?.number === undefined ? this.#names : first;
+    const error =
+      rejectRun(run, (it) => this.#faultPosition(it) ?? end, naming) ?? this.#unaddressed();
+    const placeOf = (event: EventPosition): Position => this.#positionOf(event);
     const counting = first === 1 && {
       first,
       notes: ['there is no p0, so processes are numbered from 1'],
@@ -164,30 +165,30 @@ export class RunGrammar implements TextGrammar<RunResult> {
     const name = [...this.#numbers.keys()][number];
     return invalid(
       'run.no-receiver',
-      this.#placeOfMessage(number),
+      this.#messagePosition(number),
       `no process receives ${name}`,
       `name the receiver: ${name}!p1, or ${name}!-p1 if it is lost`,
     );
   }
 
-  #place(fault: RunFault): Position | undefined {
+  #faultPosition(fault: RunFault): Position | undefined {
     if (fault.code === 'run.empty') return undefined;
-    if (fault.at !== 'message') return this.#placeOf(fault.at);
-    const at = this.#placeOfMessage(fault.message);
+    if (fault.at !== 'message') return this.#positionOf(fault.at);
+    const at = this.#messagePosition(fault.message);
     if (fault.code !== 'run.process-range') return at;
     const { from, lost } = this.#messages[fault.message]!;
     const { text } = this.#lines[from]!;
     return { ...at, column: text.indexOf('!', at.column) + (lost ? 3 : 2) };
   }
 
-  #placeOfMessage(message: number): Position {
+  #messagePosition(message: number): Position {
     const process = this.#messages[message]!.from;
     const isSent = (event: Event) => event.kind === 'send' && event.message === message;
-    return this.#placeOf({ process, index: this.#events[process]!.findIndex(isSent) });
+    return this.#positionOf({ process, index: this.#events[process]!.findIndex(isSent) });
   }
 
   /** Rescans the line, because positions are needed only for errors. */
-  #placeOf({ process, index }: EventPosition): Position {
+  #positionOf({ process, index }: EventPosition): Position {
     const { text, line, start } = this.#lines[process] as Line;
     this.#columns[process] ??= Array.from(tokens(text, start), ({ column }) => column);
     return { line, column: this.#columns[process][index] ?? 1 };
@@ -195,13 +196,13 @@ export class RunGrammar implements TextGrammar<RunResult> {
 }
 
 function isReadable(text: string): boolean {
-  const head = headOf(text);
-  if (head === undefined) return false;
-  for (const { token } of tokens(text, head.length)) if (token === undefined) return false;
+  const prefix = prefixOf(text);
+  if (prefix === undefined) return false;
+  for (const { token } of tokens(text, prefix.length)) if (token === undefined) return false;
   return true;
 }
 
-function partlyNumbered({ name }: Head, at: Position): Invalid {
+function partlyNumbered({ name }: LinePrefix, at: Position): Invalid {
   return invalid(
     'format.syntax',
     at,

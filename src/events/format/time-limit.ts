@@ -3,21 +3,18 @@ import { once } from '../../collections/lazy.js';
 import { type Invalid, invalid, type Position } from '../../input/diagnostic.js';
 
 /** A user's regular expression did not finish its search from `offset` on. */
-class ExpressionHangs extends Error {
+class RegExpTimeout extends Error {
   constructor(readonly offset: number) {
     super('a regular expression timed out');
   }
 }
 
 /** Returns the result of `read`, or an error at the position where it timed out. */
-export function unlessHanging<T>(
-  placeOf: (offset: number) => Position,
-  read: () => T,
-): T | Invalid {
+export function catchTimeout<T>(placeOf: (offset: number) => Position, read: () => T): T | Invalid {
   try {
     return read();
   } catch (error) {
-    if (!(error instanceof ExpressionHangs)) throw error;
+    if (!(error instanceof RegExpTimeout)) throw error;
     return invalid(
       'log.expression',
       placeOf(error.offset),
@@ -30,16 +27,16 @@ export function unlessHanging<T>(
 /**
  * Runs work that uses a user's regular expressions, which may backtrack catastrophically. V8 aborts
  * it after 5 seconds, plus 1 second per million `characters`. Browsers cannot enforce this limit.
- * @throws ExpressionHangs with the offset that the work has `reached`
+ * @throws RegExpTimeout with the offset that the work has `reached`
  */
-export function withinTime<T>(characters: number, work: () => T, reached = () => 0): T {
+export function withTimeLimit<T>(characters: number, work: () => T, reached = () => 0): T {
   if (Script === undefined) return work();
   const timeout = 5000 + Math.ceil(characters / 1000);
   try {
     return new Script('work()').runInContext(Object.assign(context(), { work }), { timeout });
   } catch (error) {
-    const isLate = Object(error).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT';
-    throw isLate ? new ExpressionHangs(reached()) : error;
+    const isTimeout = Object(error).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT';
+    throw isTimeout ? new RegExpTimeout(reached()) : error;
   } finally {
     context()['work'] = undefined;
   }
@@ -48,7 +45,7 @@ export function withinTime<T>(characters: number, work: () => T, reached = () =>
 const context = once(() => createContext());
 
 /** The time limit restarts after this many matches or milliseconds. Each restart needs a thread. */
-const [MOST_MATCHES, SLICE] = [4096, 100];
+const [MAX_MATCHES, SLICE] = [4096, 100];
 
 /** Searches each item under its own time limit. `characters` is an upper bound on item length. */
 export function searchEach<T>(
@@ -63,7 +60,7 @@ export function searchEach<T>(
     for (; next < items.length && Date.now() < until; next++) search(items[next]!);
   };
   const reached = () => offsetOf(items[next] ?? items.at(-1)!);
-  while (next < items.length) withinTime(characters, slice, reached);
+  while (next < items.length) withTimeLimit(characters, slice, reached);
 }
 
 /**
@@ -84,8 +81,8 @@ export function* timed(
       if (done) break;
       found.push(value);
       reached = value.index + value[0].length;
-    } while (found.length < MOST_MATCHES && Date.now() < until);
+    } while (found.length < MAX_MATCHES && Date.now() < until);
     return found;
   };
-  while (!isOver) yield* withinTime(end - reached, slice, () => reached);
+  while (!isOver) yield* withTimeLimit(end - reached, slice, () => reached);
 }

@@ -13,15 +13,16 @@ export function formatRun(run: Run, processes: readonly string[] = []): string {
     if (event.kind !== 'send' && event.kind !== 'receive') return formatEvent(event);
     const m = event.message;
     return (
-      names[m] + (event.kind === 'send' ? `!${address(run.messages[m]!, received.has(m))}` : '?')
+      names[m] +
+      (event.kind === 'send' ? `!${destination(run.messages[m]!, received.has(m))}` : '?')
     );
   };
-  const lines = run.events.map((log, p) => [headOf(p, processes[p]), ...log.map(word)].join(' '));
+  const lines = run.events.map((log, p) => [prefixOf(p, processes[p]), ...log.map(word)].join(' '));
   return [firstLine('run'), ...lines, ''].join('\n');
 }
 
 /** The start of a process's line, including its name if it has one. */
-function headOf(process: number, name = ''): string {
+function prefixOf(process: number, name = ''): string {
   const written = name.replace(/[#\r\n]|:(?=\s|$)/gu, '_').trim();
   return written === `p${process}` || written === '' ? `p${process}:` : `p${process} ${written}:`;
 }
@@ -53,7 +54,7 @@ function numbered(
 }
 
 /** The text after the `!` of a send. */
-function address(message: Message, isReceived: boolean): string {
+function destination(message: Message, isReceived: boolean): string {
   const round = roundOf(message);
   return isReceived ? round : `${message.lost ? '-' : ''}p${message.to}${round}`;
 }

@@ -31,7 +31,7 @@ export async function answersIn(
 }
 
 /** The other files that the student may have meant, one at a time. */
-export async function* rivalsIn(
+export async function* alternativesIn(
   files: readonly NamedFile[],
   part: string,
   answers: readonly CandidateFile[],
@@ -45,15 +45,15 @@ export async function* rivalsIn(
 }
 
 /** The files that may contain a missing answer. That includes a printout and unfamiliar code. */
-export async function hidingPlaces(
+export async function possibleAnswerFiles(
   files: readonly NamedFile[],
   part: string,
 ): Promise<readonly NamedFile[]> {
   const places = [];
   for (const file of unclaimed(files, part)) {
     const candidate = await candidateOf(file);
-    const isBeside = TEST_FILE.test(file.name) || /^(?:readme|licen[cs]e)\b/i.test(file.name);
-    if (isBeside ? couldBeAnswer(candidate, part) : !isBlank(candidate)) places.push(file);
+    const isAuxiliary = TEST_FILE.test(file.name) || /^(?:readme|licen[cs]e)\b/i.test(file.name);
+    if (isAuxiliary ? couldBeAnswer(candidate, part) : !isBlank(candidate)) places.push(file);
   }
   return places;
 }
@@ -67,18 +67,18 @@ function unclaimed(files: readonly NamedFile[], part: string): readonly NamedFil
   return files.filter(
     (file) =>
       (file.part ?? part) === part ||
-      [file.origin?.name, file.origin?.unnumberedName].some((name) => isCalled(name, part)),
+      [file.origin?.name, file.origin?.unnumberedName].some((name) => matchesPartName(name, part)),
   );
 }
 
-function isCalled(name: string | undefined, part: string): boolean {
+function matchesPartName(name: string | undefined, part: string): boolean {
   const plain = (text: string): string => text.replace(/[-_. ]/g, '').toLowerCase();
   return name !== undefined && plain(name.replace(/\.\w+$/, '')) === plain(part);
 }
 
 function couldBeAnswer({ file, text, unreadable }: CandidateFile, part: string): boolean {
   const isRunnable = SOURCE_FILE.test(file.name);
-  if (!isRunnable && isCalled(file.name, part) && !/\.(?:pyc|json|csv)$/i.test(file.name))
+  if (!isRunnable && matchesPartName(file.name, part) && !/\.(?:pyc|json|csv)$/i.test(file.name))
     return true;
   return unreadable ? !DOCUMENT.test(file.name) : mayBeAlgorithm(file, text);
 }
@@ -93,8 +93,8 @@ function latest(files: readonly NamedFile[]): readonly NamedFile[] {
 
 function nearestToTop(files: readonly NamedFile[]): readonly NamedFile[] {
   const depthOf = ({ place }: NamedFile): number => place.split('/').length;
-  const least = Math.min(...files.map(depthOf));
-  return files.filter((file) => depthOf(file) === least);
+  const minDepth = Math.min(...files.map(depthOf));
+  return files.filter((file) => depthOf(file) === minDepth);
 }
 
 /** More files than this are not tested for one part. */

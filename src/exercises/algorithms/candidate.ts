@@ -3,11 +3,11 @@ import type { Diagnostic } from '../../input/diagnostic.js';
 import { quote } from '../../text/json.js';
 import type { AlgorithmTask } from '../grading/assignment.js';
 import { hasFault, type Marking, type TestResult } from '../grading/grade.js';
-import { MOST_TEXT_MIB, tooLarge } from '../handed-in/read-files.js';
+import { MAX_TEXT_MIB, tooLarge } from '../handed-in/read-files.js';
 import { type NamedFile, SOURCE_FILE } from '../handed-in/submission.js';
 import { sumOf } from '../points.js';
 import { type CandidateFile, MAX_CANDIDATES } from './answer-files.js';
-import { leftOpen } from './open-causes.js';
+import { markForReview } from './open-causes.js';
 import { programOf, type StudentProgram } from './program.js';
 import { importerOfBundled } from './source-scan.js';
 
@@ -56,7 +56,7 @@ export async function testCandidate(
     label,
     marking,
     status: marking.status,
-    mostCredit: mostCreditOf(marking.tests, part),
+    mostCredit: maxCreditOf(marking.tests, part),
     others,
     isHelper: file.part === undefined && hasFault(marking, 'algorithm.shape'),
   });
@@ -66,7 +66,7 @@ export async function testCandidate(
   if (tests.length > 0) return [resultOf(markingOf(tests, part, text), others)];
   if (others.length > MAX_CANDIDATES) {
     const message = `the file has ${others.length} algorithms`;
-    return [resultOf(leftOpen('which-file', 'submission.twice', message))];
+    return [resultOf(markForReview('which-file', 'submission.twice', message))];
   }
   const all: TestedCandidate[] = [];
   for (const name of others)
@@ -79,20 +79,20 @@ async function runnable(
   { file, unreadable }: CandidateFile,
   files: readonly NamedFile[],
 ): Promise<StudentProgram | Marking> {
-  if (unreadable) return unread(unreadable);
+  if (unreadable) return unreadableMarking(unreadable);
   if (!SOURCE_FILE.test(file.name))
-    return leftOpen('which-file', 'submission.missing', `${quote(file.name)} cannot be run`);
+    return markForReview('which-file', 'submission.missing', `${quote(file.name)} cannot be run`);
   const program = await programOf(file, files);
-  if (program === undefined) return unread(tooLarge(`${MOST_TEXT_MIB} MiB`).diagnostic);
+  if (program === undefined) return unreadableMarking(tooLarge(`${MAX_TEXT_MIB} MiB`).diagnostic);
   const sources = [...program.files].filter(([path]) => SOURCE_FILE.test(path));
   const texts = new Map(sources.map(([path, bytes]) => [path, readableText(bytes)]));
   const importer = importerOfBundled(program.main, texts);
   if (importer === undefined) return program;
   const message = `${quote(importer)} imports sameview's bundled algorithms`;
-  return leftOpen('bundled', 'submission.bundled', message);
+  return markForReview('bundled', 'submission.bundled', message);
 }
 
-function unread(diagnostic: Diagnostic): Marking {
+function unreadableMarking(diagnostic: Diagnostic): Marking {
   return { status: 'open', faults: () => [diagnostic] };
 }
 
@@ -115,7 +115,7 @@ function markingOf(tests: readonly TestResult[], part: AlgorithmTask, text: stri
   };
 }
 
-function mostCreditOf(tests: Marking['tests'], { isPartial }: AlgorithmTask): number {
+function maxCreditOf(tests: Marking['tests'], { isPartial }: AlgorithmTask): number {
   const failed = withStatus(tests ?? [], 'wrong');
   if (failed.length === 0) return 1;
   return isPartial ? 1 - weightOf(failed) / weightOf(tests!) : 0;

@@ -7,7 +7,7 @@ import type { Assumption } from '../../refute/algorithm/assumption.js';
 import type { AlgorithmFault, Unjudged } from '../../refute/algorithm/fault.js';
 import type { Judgement, NotFound, Proven } from '../../refute/plan/refutation.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
-import type { OpenCause } from './open-causes.js';
+import type { ReviewReason } from './open-causes.js';
 
 /** How one test of a student's program ended. `stopped` means that it was ended from outside. */
 export type TestRun =
@@ -16,7 +16,7 @@ export type TestRun =
   | { readonly kind: 'stopped'; readonly rounds?: number | undefined };
 
 /** What is known about a run besides its result. */
-export interface RunCircumstances {
+export interface RunContext {
   readonly isPython: boolean;
   /** True if the algorithm was stopped in the same way again while no other test was running. */
   readonly isRepeated: boolean;
@@ -25,16 +25,12 @@ export interface RunCircumstances {
 export type Evidence =
   | { readonly status: 'right' }
   | { readonly status: 'wrong'; readonly rounds?: number }
-  | { readonly status: 'open'; readonly cause: OpenCause; readonly assumption?: Assumption };
+  | { readonly status: 'open'; readonly cause: ReviewReason; readonly assumption?: Assumption };
 
 const [RIGHT, WRONG] = [{ status: 'right' }, { status: 'wrong' }] as const;
 
 /** The grade that a run supports. `rounds` is set if the algorithm takes too many. */
-export function evidenceOf(
-  test: AlgorithmTest,
-  run: TestRun,
-  circumstances: RunCircumstances,
-): Evidence {
+export function evidenceOf(test: AlgorithmTest, run: TestRun, circumstances: RunContext): Evidence {
   const rounds = 'model' in run ? run.model.rounds : run.kind === 'stopped' && run.rounds;
   if (rounds && rounds > (test.maxRounds ?? rounds)) return { status: 'wrong', rounds };
   switch (run.kind) {
@@ -42,15 +38,15 @@ export function evidenceOf(
       // `refute` has already replayed the counterexample.
       return WRONG;
     case 'faulty':
-      return isStudentsError(run.fault, circumstances) ? WRONG : open(causeOf(run.fault));
+      return isStudentsError(run.fault, circumstances) ? WRONG : needsReview(causeOf(run.fault));
     case 'stopped':
-      return open('incomplete');
+      return needsReview('incomplete');
     default:
       return withoutCounterexample(run, test);
   }
 }
 
-function isStudentsError(fault: AlgorithmFault, { isPython, isRepeated }: RunCircumstances) {
+function isStudentsError(fault: AlgorithmFault, { isPython, isRepeated }: RunContext) {
   switch (fault.code) {
     case 'algorithm.size':
     case 'algorithm.rounds':
@@ -80,7 +76,7 @@ const NOT_AVAILABLE = new RegExp(
     'Cannot find (?:module|package))\\b',
 );
 
-function causeOf(fault: AlgorithmFault): OpenCause {
+function causeOf(fault: AlgorithmFault): ReviewReason {
   switch (fault.code) {
     case 'algorithm.property':
     case 'execution.message':
@@ -107,12 +103,12 @@ function causeOf(fault: AlgorithmFault): OpenCause {
 function withoutCounterexample(run: Proven | NotFound, { accept }: AlgorithmTest): Evidence {
   if (run.kind === 'not-found') {
     if (accept.includes('unproven')) return RIGHT;
-    return open(run.sideEffects?.changes === undefined ? 'incomplete' : 'side-effect');
+    return needsReview(run.sideEffects?.changes === undefined ? 'incomplete' : 'side-effect');
   }
   const assumption = run.assumptions?.find(({ kind }) => !accept.includes(kind));
   return assumption ? { status: 'open', cause: 'assumption', assumption } : RIGHT;
 }
 
-function open(cause: OpenCause): Evidence {
+function needsReview(cause: ReviewReason): Evidence {
   return { status: 'open', cause };
 }

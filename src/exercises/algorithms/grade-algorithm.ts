@@ -1,20 +1,20 @@
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import type { AlgorithmTask } from '../grading/assignment.js';
-import { type Grade, type Marking, marked } from '../grading/grade.js';
-import { MOST_FILES, tooLarge } from '../handed-in/read-files.js';
+import { type Grade, type Marking, simpleMarking } from '../grading/grade.js';
+import { MAX_FILES, tooLarge } from '../handed-in/read-files.js';
 import type { PartNames } from '../handed-in/sections.js';
 import type { NamedFile } from '../handed-in/submission.js';
 import {
+  alternativesIn,
   answersIn,
   type CandidateFile,
-  hidingPlaces,
   isBlank,
   MAX_CANDIDATES,
-  rivalsIn,
+  possibleAnswerFiles,
 } from './answer-files.js';
 import { type AlgorithmTester, type TestedCandidate, testCandidate } from './candidate.js';
-import { leftOpen } from './open-causes.js';
+import { markForReview } from './open-causes.js';
 import { currentFiles } from './uploads.js';
 
 /**
@@ -27,12 +27,13 @@ export async function gradeAlgorithm(
   names: PartNames,
   runTests: AlgorithmTester,
 ): Promise<Grade> {
-  if (submitted.length > MOST_FILES)
-    return { part, status: 'open', faults: () => [tooLarge(`${MOST_FILES} files`).diagnostic] };
+  if (submitted.length > MAX_FILES)
+    return { part, status: 'open', faults: () => [tooLarge(`${MAX_FILES} files`).diagnostic] };
   const files = currentFiles(submitted, names);
   const answers = (await answersIn(files, part.name)).filter((it) => !isBlank(it));
-  if (answers.length === 0) return { part, ...(await missing(files, part.name)) };
-  if (answers.length > MAX_CANDIDATES) return { part, ...ambiguous(part, answers.map(placeOf)) };
+  if (answers.length === 0) return { part, ...(await markMissing(files, part.name)) };
+  if (answers.length > MAX_CANDIDATES)
+    return { part, ...markAmbiguous(part, answers.map(placeOf)) };
   const test = (candidate: CandidateFile, choice?: string) =>
     testCandidate({ ...candidate, choice }, { files, part, runTests });
   const tested: TestedCandidate[] = [];
@@ -40,30 +41,32 @@ export async function gradeAlgorithm(
   const [first] = tested as [TestedCandidate];
   const labels = tested.map(({ label }) => label);
   if (tested.some((it) => it.status !== first.status || it.mostCredit !== first.mostCredit))
-    return { part, ...ambiguous(part, labels) };
+    return { part, ...markAmbiguous(part, labels) };
   const grade = { ...first.marking, part, file: first.file.path, graded: first.label };
-  const rivals = rivalsOf(tested, rivalsIn(files, part.name, answers), test);
-  const doubt = first.status === 'wrong' && (await doubtAbout(first, rivals));
-  if (!doubt) return grade;
-  const open = leftOpen('which-file', 'submission.twice', doubt);
+  const alternatives = alternativesOf(tested, alternativesIn(files, part.name, answers), test);
+  const reviewReason = first.status === 'wrong' && (await reviewReasonFor(first, alternatives));
+  if (!reviewReason) return grade;
+  const open = markForReview('which-file', 'submission.twice', reviewReason);
   return { ...grade, ...open, faults: (hints) => [...open.faults(hints), ...grade.faults(hints)] };
 }
 
 /** The other algorithms in the answer's file, and then those in other files, tested on demand. */
-async function* rivalsOf(
+async function* alternativesOf(
   answers: readonly TestedCandidate[],
   files: AsyncIterable<CandidateFile>,
   test: (candidate: CandidateFile, choice?: string) => Promise<readonly TestedCandidate[]>,
 ): AsyncGenerator<TestedCandidate> {
-  async function* besides(all: readonly TestedCandidate[]): AsyncGenerator<TestedCandidate> {
+  async function* otherCandidates(
+    all: readonly TestedCandidate[],
+  ): AsyncGenerator<TestedCandidate> {
     for (const tested of all) for (const name of tested.others) yield* await test(tested, name);
   }
-  yield* besides(answers);
+  yield* otherCandidates(answers);
   for await (const file of files) {
     if (answers.some((it) => isCopy(it, file))) continue;
     const tested = await test(file);
     yield* tested;
-    yield* besides(tested);
+    yield* otherCandidates(tested);
   }
 }
 
@@ -74,13 +77,13 @@ function isCopy(one: CandidateFile, other: CandidateFile): boolean {
 }
 
 /** Why a wrong answer may not be the one that the student meant. */
-async function doubtAbout(
+async function reviewReasonFor(
   answer: TestedCandidate,
-  rivals: AsyncIterable<TestedCandidate>,
+  alternatives: AsyncIterable<TestedCandidate>,
 ): Promise<string | undefined> {
   const start = `${quote(answer.label)} loses points, but`;
   let tried = 0;
-  for await (const { label, status, mostCredit, isHelper } of rivals) {
+  for await (const { label, status, mostCredit, isHelper } of alternatives) {
     if (mostCredit > answer.mostCredit && !isHelper)
       return `${start} ${quote(label)} ${status === 'open' ? 'may do' : 'does'} better`;
     if (++tried === MAX_CANDIDATES) return `${start} there are too many other files to test`;
@@ -88,18 +91,18 @@ async function doubtAbout(
   return undefined;
 }
 
-async function missing(files: readonly NamedFile[], name: string): Promise<Marking> {
-  const places = (await hidingPlaces(files, name)).map(({ place }) => place);
+async function markMissing(files: readonly NamedFile[], name: string): Promise<Marking> {
+  const places = (await possibleAnswerFiles(files, name)).map(({ place }) => place);
   const message = `${name} was not submitted`;
   const hint = `name the file ${name}.py, ${name}.ts or ${name}.js`;
-  if (places.length === 0) return marked('wrong', 'submission.missing', message, hint);
-  const doubt = `${message}, unless it is in ${namesOf(places)}`;
-  return leftOpen('which-file', 'submission.missing', doubt, hint);
+  if (places.length === 0) return simpleMarking('wrong', 'submission.missing', message, hint);
+  const reviewReason = `${message}, unless it is in ${namesOf(places)}`;
+  return markForReview('which-file', 'submission.missing', reviewReason, hint);
 }
 
-function ambiguous({ name }: AlgorithmTask, labels: readonly string[]): Marking {
+function markAmbiguous({ name }: AlgorithmTask, labels: readonly string[]): Marking {
   const message = `${name} was submitted more than once: ${namesOf(labels)}`;
-  return leftOpen('which-file', 'submission.twice', message);
+  return markForReview('which-file', 'submission.twice', message);
 }
 
 function placeOf({ file }: CandidateFile): string {

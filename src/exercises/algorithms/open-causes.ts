@@ -1,8 +1,8 @@
 import type { Code } from '../../input/codes.js';
-import { type Marking, marked, type ReviewCause } from '../grading/grade.js';
+import { type Marking, type ReviewCause, simpleMarking } from '../grading/grade.js';
 
 /** Why an algorithm stays open, what the instructor can do, and what its author can do. */
-export const OPEN_CAUSES = {
+export const REVIEW_REASONS = {
   import: {
     title: 'the file fails while it is imported',
     action: 'install what it needs, or remove the code that fails, and grade again',
@@ -59,20 +59,20 @@ export const OPEN_CAUSES = {
   },
 } as const satisfies Readonly<Record<string, ReviewCause & { readonly hint: string }>>;
 
-export type OpenCause = keyof typeof OPEN_CAUSES;
+export type ReviewReason = keyof typeof REVIEW_REASONS;
 
 /** The part of a cause that the instructor reads. */
-export function reviewOf(cause: OpenCause): ReviewCause {
-  const { title, action } = OPEN_CAUSES[cause];
+export function reviewOf(cause: ReviewReason): ReviewCause {
+  const { title, action } = REVIEW_REASONS[cause];
   return { title, action };
 }
 
 /** An answer that stays open for one reason. */
-export function leftOpen(
-  cause: OpenCause,
+export function markForReview(
+  cause: ReviewReason,
   code: Code,
   message: string,
-  hint: string = OPEN_CAUSES[cause].hint,
+  hint: string = REVIEW_REASONS[cause].hint,
 ): Marking {
-  return { ...marked('open', code, message, hint), review: reviewOf(cause) };
+  return { ...simpleMarking('open', code, message, hint), review: reviewOf(cause) };
 }

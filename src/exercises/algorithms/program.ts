@@ -1,4 +1,4 @@
-import { MOST_TEXT_MIB } from '../handed-in/read-files.js';
+import { MAX_TEXT_MIB } from '../handed-in/read-files.js';
 import { type NamedFile, SOURCE_FILE } from '../handed-in/submission.js';
 import { DOCUMENT } from './source-scan.js';
 
@@ -22,12 +22,12 @@ export async function programOf(
 ): Promise<StudentProgram | undefined> {
   const files = new Map<string, Uint8Array>();
   let size = 0;
-  for (const file of inOrderOfNeed(main, submitted)) {
+  for (const file of sortByPriority(main, submitted)) {
     const path = pathOf(file);
     const read = files.has(path) ? undefined : await file.read();
     if (read?.kind !== 'bytes') continue;
     size += read.bytes.length;
-    if (size > MOST_TEXT_MIB * 2 ** 20)
+    if (size > MAX_TEXT_MIB * 2 ** 20)
       return SOURCE_FILE.test(path) ? undefined : { main: pathOf(main), files };
     files.set(path, read.bytes);
     // A name such as data-1.txt may be the student's own, and not the platform's.
@@ -38,7 +38,7 @@ export async function programOf(
 }
 
 /** If two submissions of one student have the same file, the one next to `main` comes first. */
-function inOrderOfNeed(main: NamedFile, files: readonly NamedFile[]): readonly NamedFile[] {
+function sortByPriority(main: NamedFile, files: readonly NamedFile[]): readonly NamedFile[] {
   const rootOf = ({ path, place }: NamedFile): string =>
     path.split('/').slice(0, -place.split('/').length).join('/');
   const rankOf = (file: NamedFile): number => {

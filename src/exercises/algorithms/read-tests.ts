@@ -1,10 +1,10 @@
-import { type Invalid, invalid, refused } from '../../input/diagnostic.js';
+import { type Invalid, invalid, toInvalid } from '../../input/diagnostic.js';
 import type { Located } from '../../input/located.js';
 import { deadlineFault, modelFault, type Path } from '../../kernel/model/model.js';
 import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import { modelWith } from '../../refute/algorithm/judged-model.js';
-import { DEMANDS } from '../../refute/algorithm/property.js';
+import { STANDARD_PROPERTIES } from '../../refute/algorithm/property.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';
 import type { Method } from '../../refute/plan/request.js';
 import { quote } from '../../text/json.js';
@@ -36,7 +36,7 @@ export function testsOf(
     const at = (...field: Path) => json.at([...path, 'tests', i, ...field]);
     const model = modelWith(data, data.rounds ?? 0);
     const fault = modelFault(model) ?? deadlineFault(data.deadline, model.failures);
-    if (fault) return refused({ code: fault.code, at: at(), ...explainModelFault(fault, model) });
+    if (fault) return toInvalid({ code: fault.code, at: at(), ...explainModelFault(fault, model) });
     const [field, message] = conflictIn(data, rules) ?? [];
     if (field && message) return invalid('format.schema', at(field), message);
   }
@@ -48,7 +48,9 @@ function conflictIn(
   rules: string | undefined,
 ): readonly [keyof TestData, string] | undefined {
   const { rounds, maxRounds, method, properties = [] } = data;
-  const custom = properties.find((name) => name !== 'all' && !DEMANDS.some((it) => it === name));
+  const custom = properties.find(
+    (name) => name !== 'all' && !STANDARD_PROPERTIES.some((it) => it === name),
+  );
   const requirements: readonly (readonly [keyof TestData, boolean, string])[] = [
     ['maxRounds', rounds === undefined || maxRounds === undefined, 'cannot be used with "rounds"'],
     ['forge', isByzantine(data), 'requires Byzantine failures'],
@@ -69,7 +71,7 @@ function testOf(data: TestData): AlgorithmTest {
   const { method, limit, seed, maxRounds, weight = 1, accept = [], ...others } = data;
   const { timeout = 10, totalTimeout = 120, memory = 1024, ...setting } = others;
   const properties = setting.properties?.flatMap((name): readonly string[] =>
-    name === 'all' ? DEMANDS : [name],
+    name === 'all' ? STANDARD_PROPERTIES : [name],
   );
   const search: Method | undefined =
     method && (method === 'random' ? { kind: method, limit, seed } : { kind: method, limit });

@@ -8,7 +8,7 @@ import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
 import type { NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
 import { render } from '../../report/pictures/render.js';
-import { againLine, type Repetition, repetitionOf } from '../../report/refute/again.js';
+import { type Reproduction, reproduceLine, reproductionOf } from '../../report/refute/again.js';
 import { assumptionSentences } from '../../report/refute/assumptions.js';
 import { faultDiagnostic } from '../../report/refute/fault.js';
 import { executionFigure } from '../../report/refute/figure.js';
@@ -18,20 +18,23 @@ import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
 import type { TestResult } from '../grading/grade.js';
-import { type Evidence, evidenceOf, type RunCircumstances, type TestRun } from './evidence.js';
-import { OPEN_CAUSES, reviewOf } from './open-causes.js';
+import { type Evidence, evidenceOf, type RunContext, type TestRun } from './evidence.js';
+import { REVIEW_REASONS, reviewOf } from './open-causes.js';
 
 /** Where a program was run, and the command line that repeats one of its executions. */
-export interface TestPlace extends RunCircumstances {
+export interface TestContext extends RunContext {
   readonly directory: string;
-  readonly again: (repetition: Repetition, flags?: { isPiped: boolean; isTraced: true }) => string;
+  readonly again: (
+    reproduction: Reproduction,
+    flags?: { isPiped: boolean; isTraced: true },
+  ) => string;
 }
 
 /**
  * A test's grade, and its explanation for the student. Students cannot change a test's options, so
  * the explanation suggests none.
  */
-export function resultOf(test: AlgorithmTest, run: TestRun, place: TestPlace): TestResult {
+export function resultOf(test: AlgorithmTest, run: TestRun, place: TestContext): TestResult {
   const { n, f } = test.setting;
   const evidence = evidenceOf(test, run, place);
   const result = {
@@ -47,7 +50,7 @@ export function resultOf(test: AlgorithmTest, run: TestRun, place: TestPlace): T
   return {
     ...result,
     ...explained,
-    diagnostic: { hint: OPEN_CAUSES[cause].hint, ...explained.diagnostic },
+    diagnostic: { hint: REVIEW_REASONS[cause].hint, ...explained.diagnostic },
     review: { title: assumption ? `${title} (${assumption.kind})` : title, action },
   };
 }
@@ -60,7 +63,7 @@ function explanationOf(
   test: AlgorithmTest,
   run: TestRun,
   evidence: Evidence,
-  place: TestPlace,
+  place: TestContext,
 ): Explanation {
   if ('rounds' in evidence) {
     const failure = `takes ${count(evidence.rounds, 'round')}`;
@@ -75,21 +78,21 @@ function explanationOf(
     case 'stopped':
       return unproven(`the search did not finish in ${test.limits.totalTimeout} s`);
     default:
-      return explainDoubt(run, 'assumption' in evidence ? evidence.assumption : undefined);
+      return explainUnproven(run, 'assumption' in evidence ? evidence.assumption : undefined);
   }
 }
 
 function explainCounterexample(
   { setting }: AlgorithmTest,
   refuted: Refuted,
-  { again }: TestPlace,
+  { again }: TestContext,
 ): Explanation {
   const { tested: _tested, suggestions = [], ...rest } = refuted;
-  const shown = { ...rest, suggestions: suggestions.filter((it) => ABOUT_CODE.includes(it)) };
+  const shown = { ...rest, suggestions: suggestions.filter((it) => CODE_SUGGESTIONS.includes(it)) };
   const { counterexample } = refuted.shrunk;
   const { violation, ...outcome } = counterexample;
   const command = (found: Refuted, isPiped: boolean): string =>
-    again(repetitionOf(setting, found), { isPiped, isTraced: true });
+    again(reproductionOf(setting, found), { isPiped, isTraced: true });
   const violates = `violates ${brokenProperty(violation)}`;
   const message = `the algorithm ${violates}: ${explainViolation(counterexample)}`;
   // Without `sent`, the execution is too large to draw.
@@ -97,18 +100,18 @@ function explainCounterexample(
   return {
     diagnostic: diagnosticOf('algorithm.refuted', undefined, message),
     failure: `${violates} in ${quotedExecution(outcome.execution)}`,
-    report: renderJudgement(shown, PLAIN, { remark: (found) => againLine(command, found) }),
+    report: renderJudgement(shown, PLAIN, { remark: (found) => reproduceLine(command, found) }),
     figure: picture && { title: picture.title, svg: render(picture, { format: 'svg' }) },
   };
 }
 
 /** The suggestions that ask for a change of the code. */
-const ABOUT_CODE: Refuted['suggestions'] & {} = ['own-message', 'empty-signatures'];
+const CODE_SUGGESTIONS: Refuted['suggestions'] & {} = ['own-message', 'empty-signatures'];
 
 function explainFault(
   { setting }: AlgorithmTest,
   fault: AlgorithmFault,
-  { directory, again }: TestPlace,
+  { directory, again }: TestContext,
 ): Explanation {
   const { details = [], ...bare } = fault;
   const { code, message, hint } = diagnose(bare);
@@ -149,7 +152,7 @@ function withoutFolder(directory: string, explanation: Explanation): Explanation
   ) as Explanation;
 }
 
-function explainDoubt(run: Proven | NotFound, assumption: Assumption | undefined): Explanation {
+function explainUnproven(run: Proven | NotFound, assumption: Assumption | undefined): Explanation {
   if (assumption === undefined) {
     const { changes } = run.sideEffects ?? {};
     const reason = changes ? `the algorithm changes ${changes}` : 'the search is incomplete';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../collections/groups.js';
-import { folded } from '../class/student.js';
+import { foldCase } from '../class/student.js';
 import type { PartNames } from '../handed-in/sections.js';
 import { type NamedFile, SOURCE_FILE } from '../handed-in/submission.js';
 
@@ -9,9 +9,9 @@ import { type NamedFile, SOURCE_FILE } from '../handed-in/submission.js';
  */
 export function currentFiles(files: readonly NamedFile[], names: PartNames): readonly NamedFile[] {
   const restored = files.map((file) => withoutSuffix(file, files, names));
-  const versions = groupBy(restored, ({ place }) => folded(place));
+  const versions = groupBy(restored, ({ place }) => foldCase(place));
   return restored.filter(
-    (file) => !versions.get(folded(file.place))!.some((other) => isLater(other, file)),
+    (file) => !versions.get(foldCase(file.place))!.some((other) => isLater(other, file)),
   );
 }
 

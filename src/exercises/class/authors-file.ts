@@ -3,11 +3,11 @@ import { quote } from '../../text/json.js';
 import type { Submission } from '../handed-in/submission.js';
 import { finderOf } from './matching.js';
 import type { Roster } from './roster.js';
-import { folded, type Student } from './student.js';
+import { foldCase, type Student } from './student.js';
 import { cellOf, rowFault, type SavedRow, type SavedTable } from './table.js';
 
 /** The instructor's decisions on who wrote a submission. Undefined means no one on the roster. */
-export type SettledAuthors = ReadonlyMap<Submission, Student | undefined>;
+export type AuthorOverrides = ReadonlyMap<Submission, Student | undefined>;
 
 /** A table with the columns `submission` and `student`, whose students are on the roster. */
 export interface AuthorsFile {
@@ -24,14 +24,18 @@ interface AuthorEntry {
 const NO_ONE = '-';
 
 export function authorsFileOf(
-  { rows: [head, ...rows] }: SavedTable,
+  { rows: [header, ...rows] }: SavedTable,
   roster: Roster,
 ): AuthorsFile | Invalid {
   const [submission = -1, student = -1] = ['submission', 'student'].map((name) =>
-    head?.cells.findIndex((cell) => folded(cell.trim()) === name),
+    header?.cells.findIndex((cell) => foldCase(cell.trim()) === name),
   );
   if (submission < 0 || student < 0)
-    return rowFault(head, 'a column is missing', 'start with the header row "submission,student"');
+    return rowFault(
+      header,
+      'a column is missing',
+      'start with the header row "submission,student"',
+    );
   const find = finderOf(roster.students);
   const entries: AuthorEntry[] = [];
   for (const row of rows) {
@@ -52,16 +56,16 @@ export function authorsFileOf(
  * Finds each entry's submission by the name that the report shows, or else by a folder or file name
  * in its paths. An entry that fits no submission or several is skipped with a warning.
  */
-export function settledBy(
+export function authorOverridesFrom(
   { entries }: AuthorsFile,
   submissions: readonly Submission[],
-): { readonly settled: SettledAuthors; readonly warnings: readonly string[] } {
+): { readonly settled: AuthorOverrides; readonly warnings: readonly string[] } {
   const byKey = indexOf(submissions);
   const settled = new Map<Submission, Student | undefined>();
   const warnings: string[] = [];
   for (const { row, submission, student } of entries) {
     const fits = ['name', 'path'].flatMap(
-      (kind) => byKey.get(folded(`${kind} ${submission}`)) ?? [],
+      (kind) => byKey.get(foldCase(`${kind} ${submission}`)) ?? [],
     );
     const [only] = fits.find(({ size }) => size === 1) ?? [];
     const skip = (why: string): number =>
@@ -79,7 +83,7 @@ export function settledBy(
 function indexOf(submissions: readonly Submission[]): ReadonlyMap<string, ReadonlySet<Submission>> {
   const byKey = new Map<string, Set<Submission>>();
   const add = (key: string, submission: Submission): void => {
-    byKey.set(folded(key), (byKey.get(folded(key)) ?? new Set()).add(submission));
+    byKey.set(foldCase(key), (byKey.get(foldCase(key)) ?? new Set()).add(submission));
   };
   for (const submission of submissions) {
     add(`name ${submission.student.name}`, submission);

@@ -38,7 +38,7 @@ export async function readDownload(
 ): Promise<Download> {
   const { recognised } = setting;
   for (const { download: layout } of Object.values<LearningPlatform>(PLATFORMS)) {
-    const read = layout && (await attributed(files, setting, layout));
+    const read = layout && (await matchLayout(files, setting, layout));
     if (!read) continue;
     const isCertain = !layout.isAmbiguous || read.files.some((it) => it.origin?.isShared);
     if (isCertain || !recognised || recognised(read.files) >= recognised(files)) return read;
@@ -52,7 +52,7 @@ type Fields = Readonly<
 >;
 
 /** Undefined if the files do not have this layout. */
-async function attributed(
+async function matchLayout(
   all: readonly SubmittedFile[],
   { root, title }: DownloadSetting,
   layout: DownloadLayout,
@@ -67,7 +67,7 @@ async function attributed(
   if (layout.isAmbiguous && !isPlausible(all, fieldsOf, layout)) return undefined;
   const authorOf = ({ label = '', id = '' }: Fields): Student => layout.author(label, id);
   const teams = membersByTeam(entries, authorOf);
-  const { isWanted, isClear, warnings } = assignmentAmong(entries, title);
+  const { isWanted, isClear, warnings } = selectAssignment(entries, title);
   const files = all.flatMap((file): readonly SubmittedFile[] => {
     const fields = fieldsOf(file);
     if (generated.has(file) || layout.ignored?.test(pathOf(file))) return [];
@@ -80,7 +80,7 @@ async function attributed(
     return (teams.get(team) ?? authors.get(label) ?? [authorOf(fields)]).map((author) => ({
       ...file,
       time: isClear ? (seconds ?? file.time) : undefined,
-      origin: { author: shown(author), ...names, ...order, isShared: team !== undefined },
+      origin: { author: sanitizeStudent(author), ...names, ...order, isShared: team !== undefined },
     }));
   });
   return { files, warnings };
@@ -109,7 +109,7 @@ function membersByTeam(
  * Selects the assignment with this title, if a download has several. If none has it, all files
  * count, but it is not clear which of them is the latest attempt.
  */
-function assignmentAmong(entries: readonly Fields[], title: string) {
+function selectAssignment(entries: readonly Fields[], title: string) {
   const found = [...new Set(entries.flatMap(({ assignment }) => assignment ?? []))];
   const own = found.filter((name) => wordsOf(name).join() === wordsOf(title).join());
   const isClear = found.length <= 1 || own.length === 1;
@@ -134,7 +134,7 @@ async function manifestsIn(
   const depthOf = (it: SubmittedFile) => it.path.split('/').length;
   const found = files.filter((it) => manifest?.path.test(pathOf(it)));
   // A deeper file with a manifest's name is a student's upload.
-  const top = found.reduce((least, it) => Math.min(least, depthOf(it)), Number.POSITIVE_INFINITY);
+  const top = found.reduce((min, it) => Math.min(min, depthOf(it)), Number.POSITIVE_INFINITY);
   for (const file of found.filter((it) => depthOf(it) === top)) {
     const read = await file.read();
     if (manifest === undefined || read.kind === 'invalid') continue;
@@ -183,7 +183,7 @@ function isInOneFolder(
   );
 }
 
-function shown({ name, number, logins, ...ids }: Student): Student {
+function sanitizeStudent({ name, number, logins, ...ids }: Student): Student {
   return {
     name: visible(name).trim() || '?',
     ...ids,

@@ -1,5 +1,5 @@
 import { groupBy } from '../../collections/groups.js';
-import { folded, type Student } from './student.js';
+import { foldCase, type Student } from './student.js';
 import { type StudentIndex, spellingsOf, wordsOf } from './student-index.js';
 
 export type Clue = 'name' | 'number' | 'login' | 'platform ID' | 'authors file';
@@ -23,26 +23,26 @@ export function labelMatcher<S extends Student>(
   labels: readonly string[],
   title: string,
 ): (label: string) => AuthorMatch<S> {
-  const prefixes = labels.flatMap((it) => endingsIn(it, index).slice(0, 1));
+  const prefixes = labels.flatMap((it) => loginSuffixesIn(it, index).slice(0, 1));
   const sharing = groupBy(prefixes, (it) => it.before.join());
   const words = groupBy(
     labels.flatMap((it) => [...new Set(wordsOf(it))]),
     (it) => it,
   );
   const usage: LabelUsage = {
-    start: commonStart(labels.map(wordsOf)),
+    start: commonPrefix(labels.map(wordsOf)),
     title: wordsOf(title),
     isAlone: labels.length <= 1,
     isSharedPrefix: (prefix) =>
-      (sharing.get(prefix.join())?.length ?? 0) >= (labels.length === 2 ? 2 : FEWEST_SHARING),
+      (sharing.get(prefix.join())?.length ?? 0) >= (labels.length === 2 ? 2 : MIN_SHARING),
     isCommonWord: (word) =>
-      (words.get(word)?.length ?? 0) >= Math.max(FEWEST_SHARING, 0.8 * labels.length),
+      (words.get(word)?.length ?? 0) >= Math.max(MIN_SHARING, 0.8 * labels.length),
   };
   return (label) => wholeMatch(label, index) ?? partialMatch(label, index, usage);
 }
 
 /** The longest sequence of words that most labels, and at least two, begin with. */
-function commonStart(labels: readonly (readonly string[])[]): readonly string[] {
+function commonPrefix(labels: readonly (readonly string[])[]): readonly string[] {
   const start: string[] = [];
   for (let sharing = labels; ; ) {
     const groups = groupBy(sharing, (words) => words[start.length]);
@@ -65,10 +65,10 @@ interface LabelUsage {
   readonly isCommonWord: (word: string) => boolean;
 }
 
-const FEWEST_SHARING = 3;
+const MIN_SHARING = 3;
 
 /** Maximum number of words at the end of a label that are searched for a name or a login. */
-const MOST_WORDS = 12;
+const MAX_WORDS = 12;
 
 /** A last word that marks a prefix as an assignment's name, as in `homework-3`. */
 const ASSIGNMENT =
@@ -82,9 +82,9 @@ function wholeMatch<S extends Student>(
   index: StudentIndex<S>,
 ): AuthorMatch<S> | undefined {
   const words = wordsOf(label);
-  if (words.length > MOST_WORDS && index.named(label).length === 0) return undefined;
+  if (words.length > MAX_WORDS && index.named(label).length === 0) return undefined;
   const both = words
-    .slice(0, MOST_WORDS)
+    .slice(0, MAX_WORDS)
     .flatMap((_, i) =>
       index
         .withIdWords(words.slice(i))
@@ -100,7 +100,7 @@ function wholeMatch<S extends Student>(
     ...both,
   ]);
   const student = fits.size === 1 ? [...fits][0] : undefined;
-  const isNumber = student?.number !== undefined && words.includes(folded(student.number));
+  const isNumber = student?.number !== undefined && words.includes(foldCase(student.number));
   const isName = student !== undefined && index.named(label).includes(student);
   return { student, candidates, clue: isName ? 'name' : isNumber ? 'number' : 'login' };
 }
@@ -125,13 +125,13 @@ function partialMatch<S extends Student>(
   index: StudentIndex<S>,
   usage: LabelUsage,
 ): AuthorMatch<S> {
-  const named = namesIn(wordsOf(label).slice(-MOST_WORDS), index);
-  const endings = endingsIn(label, index);
+  const named = namesIn(wordsOf(label).slice(-MAX_WORDS), index);
+  const suffixes = loginSuffixesIn(label, index);
   const numbers = numbersIn(label, index).filter((it) => !usage.isCommonWord(it.id[0]!));
   const isUncontested = (mention: Mention<S>, words: readonly string[]) =>
     (named.length === 0 || named.includes(mention.student)) &&
-    !words.some((it) => pointsElsewhere(it, mention.student, index));
-  const byLogin = endings.filter((it) => {
+    !words.some((it) => matchesOthersOnly(it, mention.student, index));
+  const byLogin = suffixes.filter((it) => {
     // A login that is part of a name does not tell namesakes apart.
     if (named.length > 1 && named.some((student) => isPartOfName({ ...it, student }))) return false;
     if (/^\d{4,}$/.test(it.id.join())) return false;
@@ -145,30 +145,34 @@ function partialMatch<S extends Student>(
     if (!isUncontested(it, words)) return false;
     if (named.length > 0 && !isYear) return true;
     // `10003-lee` has one student's number and another's login, even if both are called Lee.
-    if (endings.some(({ student }) => student !== it.student)) return false;
+    if (suffixes.some(({ student }) => student !== it.student)) return false;
     // A number that may be a year counts only next to a name that fits no one else.
-    return !isYear || named.length === 1 || words.some((word) => pointedTo(word, index).size === 1);
+    return (
+      !isYear ||
+      named.length === 1 ||
+      words.some((word) => studentsMatching(word, index).size === 1)
+    );
   });
   // A longer login competes with its own suffix, even if something else contradicts it.
-  const longest = byLogin.length > 0 && byNumber.length === 0 ? endings.slice(0, 1) : [];
+  const longest = byLogin.length > 0 && byNumber.length === 0 ? suffixes.slice(0, 1) : [];
   const fits = [...byLogin, ...byNumber, ...longest];
   const students = new Set(fits.map((it) => it.student));
-  const candidates = [...new Set([...named, ...[...endings, ...numbers].map((it) => it.student)])];
+  const candidates = [...new Set([...named, ...[...suffixes, ...numbers].map((it) => it.student)])];
   const clue = byNumber.length > 0 ? 'number' : 'login';
   return { student: students.size === 1 ? [...students][0] : undefined, candidates, clue };
 }
 
 /** True if a word belongs to the name or an identifier of other students only. */
-function pointsElsewhere<S extends Student>(
+function matchesOthersOnly<S extends Student>(
   word: string,
   student: S,
   index: StudentIndex<S>,
 ): boolean {
-  const students = pointedTo(word, index);
+  const students = studentsMatching(word, index);
   return students.size > 0 && !students.has(student);
 }
 
-function pointedTo<S extends Student>(word: string, index: StudentIndex<S>): ReadonlySet<S> {
+function studentsMatching<S extends Student>(word: string, index: StudentIndex<S>): ReadonlySet<S> {
   if (word.length < 2 || (ASSIGNMENT.test(word) && !/^\d{4}$/.test(word))) return new Set();
   const ids = [word, ...(word.match(/\d{4,}/g) ?? [])].flatMap((it) => index.withIdWords([it]));
   return new Set([...index.withWord(word), ...index.named(word), ...ids]);
@@ -200,16 +204,16 @@ function isPartOfName({ student, id }: Mention<Student>): boolean {
 }
 
 /** The logins that a label ends in, longest first. A word after a space is a family name. */
-function endingsIn<S extends Student>(
+function loginSuffixesIn<S extends Student>(
   label: string,
   index: StudentIndex<S>,
 ): readonly Mention<S>[] {
-  const words = label.includes(' ') ? [] : wordsOf(label).slice(-MOST_WORDS);
+  const words = label.includes(' ') ? [] : wordsOf(label).slice(-MAX_WORDS);
   return words.flatMap((_, i) => {
     const [before, id] = [words.slice(0, i), words.slice(i)];
     const all = index.withIdWords(id);
     const literal = all.filter((it) =>
-      it.logins?.some((login) => folded(label).endsWith(folded(login))),
+      it.logins?.some((login) => foldCase(label).endsWith(foldCase(login))),
     );
     return (literal.length > 0 ? literal : all).map((student) => ({
       student,
@@ -224,7 +228,7 @@ function numbersIn<S extends Student>(
   label: string,
   index: StudentIndex<S>,
 ): readonly Mention<S>[] {
-  const words = wordsOf(label).slice(-4 * MOST_WORDS);
+  const words = wordsOf(label).slice(-4 * MAX_WORDS);
   return words.flatMap((word, i) =>
     (word.match(/\d{4,}/g) ?? []).flatMap((number) => {
       const before = [...words.slice(0, i), ...wordsOf(word.replace(number, ' '))];

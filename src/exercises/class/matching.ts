@@ -34,22 +34,22 @@ export function matcherOf<S extends Student>(
     return {
       ...match,
       student: match.student && !isRuledOut(match.student, author) ? match.student : undefined,
-      similar: possible([...new Set(resembling(words, index))]),
+      similar: possible([...new Set(similarStudents(words, index))]),
     };
   };
 }
 
 /** Maximum number of words in a login that is looked for inside a name. */
-const LOGIN_WORDS = 4;
+const MAX_LOGIN_WORDS = 4;
 
 /** A second repository is called `homework-3-alove-1`, so a login may be anywhere. */
-function resembling<S extends Student>(
+function similarStudents<S extends Student>(
   words: readonly string[],
   index: StudentIndex<S>,
 ): readonly S[] {
   return words.flatMap((word, from) => {
     if (/^\d+$/.test(word)) return [];
-    const runs = words.slice(from, from + LOGIN_WORDS).map((_, i, all) => all.slice(0, i + 1));
+    const runs = words.slice(from, from + MAX_LOGIN_WORDS).map((_, i, all) => all.slice(0, i + 1));
     const named = /^\D{2}/.test(word) ? index.withWord(word) : [];
     return [...named, ...runs.flatMap((run) => index.withIdWords(run))];
   });

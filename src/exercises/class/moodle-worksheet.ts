@@ -23,14 +23,14 @@ export interface MoodleWorksheet {
  * last time (Moodle, mod/assign/gradingtable.php).
  */
 export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
-  const [head, ...rows] = table.rows;
+  const [header, ...rows] = table.rows;
   const hint = 'use the file from "Download grading worksheet" in Moodle';
   const other = rows.find((it) => participantIn(cellOf(it, 0)) === undefined);
-  if (head === undefined || rows.length === 0 || other)
+  if (header === undefined || rows.length === 0 || other)
     return rowFault(other, 'expected a row that begins with a Moodle participant ID', hint);
-  const uneven = rows.find((it) => it.cells.length !== head.cells.length);
-  if (uneven) return rowFault(uneven, `expected ${head.cells.length} cells, as in the header`);
-  const columns = head.cells.map((_, i) => rows.map((it) => cellOf(it, i)));
+  const uneven = rows.find((it) => it.cells.length !== header.cells.length);
+  if (uneven) return rowFault(uneven, `expected ${header.cells.length} cells, as in the header`);
+  const columns = header.cells.map((_, i) => rows.map((it) => cellOf(it, i)));
   const gradeColumn = columns.findLastIndex(
     (cells, i) =>
       cells.every(isGrade) &&
@@ -39,7 +39,7 @@ export function moodleWorksheet(table: SavedTable): MoodleWorksheet | Invalid {
   );
   if (gradeColumn < 0)
     return rowFault(
-      head,
+      header,
       'the grade, maximum grade and last modified columns are missing',
       `${hint}; the grade type must be points, not a scale`,
     );

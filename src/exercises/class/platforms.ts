@@ -122,7 +122,7 @@ export const PLATFORMS = {
       author: (label) => ({
         name: label.slice(0, label.lastIndexOf('_')).replace('_', ', ').replaceAll('_', ' '),
         participant: undefined,
-        logins: suffixes(label, 2),
+        logins: loginSuffixes(label, 2),
       }),
       isAmbiguous: true,
     },
@@ -132,7 +132,7 @@ export const PLATFORMS = {
     download: {
       path: /\/(?<label>[^/]+)_attempt_(?<time>\d{4}(?:-\d\d){5})(?:_(?<file>[^/]*)|\.txt)$/,
       author: (label) => {
-        const logins = suffixes(label, 1);
+        const logins = loginSuffixes(label, 1);
         return { name: logins[0] ?? label, participant: undefined, logins };
       },
       seconds: (time) => {
@@ -182,7 +182,7 @@ export const PLATFORMS = {
 } as const satisfies Readonly<Record<string, LearningPlatform>>;
 
 /** The possible logins at the end of a label, shortest first, since a login can contain `_`. */
-function suffixes(label: string, skipped: number): readonly string[] {
+function loginSuffixes(label: string, skipped: number): readonly string[] {
   const pieces = label.split('_').slice(skipped).slice(-4);
   return pieces.map((_, i) => pieces.slice(-1 - i).join('_'));
 }

@@ -14,7 +14,7 @@ import {
 import type { Student } from './student.js';
 import {
   cellOf,
-  MOST_STUDENTS,
+  MAX_STUDENTS,
   rowFault,
   type SavedRow,
   type SavedTable,
@@ -47,18 +47,20 @@ export function rosterOf(
 ): Roster | Invalid {
   const moodle = moodleWorksheet(table);
   const ofMoodle = moodle.kind === 'worksheet' ? moodle.students : undefined;
-  const start = ofMoodle ? 0 : table.rows.findIndex(isHead);
-  const head = table.rows[start];
-  if (head === undefined)
+  const start = ofMoodle ? 0 : table.rows.findIndex(isHeader);
+  const headerRow = table.rows[start];
+  if (headerRow === undefined)
     return rowFault(
       table.rows[0],
       'the roster has no "name" column',
       'add a header row, such as "name,number"',
     );
   const layout = layoutOf(table.rows.slice(start));
-  const rows = table.rows.slice(start + 1).filter((it) => isStudent(it, head));
+  const rows = table.rows.slice(start + 1).filter((it) => isStudent(it, headerRow));
   // Moodle's first column is called "ID", but does not hold a student number.
-  const fields = head.cells.map((it, i) => (ofMoodle && i === 0 ? undefined : fieldOf(it, layout)));
+  const fields = headerRow.cells.map((it, i) =>
+    ofMoodle && i === 0 ? undefined : fieldOf(it, layout),
+  );
   const all = rows.map((row, i) => ({
     ...entryOf(withoutPrefixes(row, layout), fields, table.separator),
     ...ofMoodle?.[i],
@@ -66,7 +68,7 @@ export function rosterOf(
   const isEnrolled = (it: Student): boolean =>
     it.number !== undefined || !layout?.otherRows?.test(it.name);
   const entries = all.filter(isEnrolled);
-  if (entries.length === 0) return rowFault(head, 'there are no students below this header');
+  if (entries.length === 0) return rowFault(headerRow, 'there are no students below this header');
   const fault = firstFault(entries, fields.length);
   if (fault) return fault;
   const findEarlier = finderOf(earlier?.students ?? []);
@@ -110,7 +112,7 @@ const FIELDS = new Map<string, RosterField>([
   ['participant', 'participant'],
   ...Object.values(LANGUAGES)
     .flatMap((it) => Object.entries(it.columns))
-    .flatMap(([field, heads]) => heads.map((it) => [it, field as RosterField] as const)),
+    .flatMap(([field, headers]) => headers.map((it) => [it, field as RosterField] as const)),
 ]);
 
 function fieldOf(header: string, layout?: RosterLayout): RosterField | undefined {
@@ -132,14 +134,15 @@ export function layoutOf([header, ...rows]: readonly SavedRow[]): RosterLayout |
     .find((it) => it?.signatures.some((all) => all.every((key) => keys.includes(key))));
 }
 
-function isHead({ cells }: SavedRow): boolean {
+function isHeader({ cells }: SavedRow): boolean {
   return cells.map((it) => fieldOf(it)).some((it) => it === 'name' || it === 'last');
 }
 
 /** False for a repeated header, and for a spreadsheet's total row. */
-function isStudent(row: SavedRow, head: SavedRow): boolean {
+function isStudent(row: SavedRow, headerRow: SavedRow): boolean {
   return (
-    row.cells.join() !== head.cells.join() && !/^(?:total|summe|gesamt):?$/i.test(cellOf(row, 0))
+    row.cells.join() !== headerRow.cells.join() &&
+    !/^(?:total|summe|gesamt):?$/i.test(cellOf(row, 0))
   );
 }
 
@@ -191,11 +194,11 @@ function firstFault(
       );
     if (name === '' || name.length > 200)
       return rowFault(row, 'expected a name of 1 to 200 characters');
-    if (!/^[1-9]\d*$/.test(variant) || Number(variant) > MOST_STUDENTS)
+    if (!/^[1-9]\d*$/.test(variant) || Number(variant) > MAX_STUDENTS)
       return rowFault(
         row,
         `${quote(variant)} is not a variant`,
-        `write a letter, or 1 to ${MOST_STUDENTS}`,
+        `write a letter, or 1 to ${MAX_STUDENTS}`,
       );
     if (/^\d[.,]\d+E\+\d+$/i.test(number ?? ''))
       return rowFault(row, `${quote(number)} may have lost digits`, 'format the column as text');

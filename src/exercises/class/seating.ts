@@ -1,6 +1,6 @@
 import { groupBy } from '../../collections/groups.js';
 import type { Submission } from '../handed-in/submission.js';
-import type { SettledAuthors } from './authors-file.js';
+import type { AuthorOverrides } from './authors-file.js';
 import type { Clue } from './label-match.js';
 import { isRuledOut, matcherOf, type RosterMatch } from './matching.js';
 import type { Roster } from './roster.js';
@@ -29,10 +29,10 @@ interface Claim extends RosterMatch<Student> {
 }
 
 /** Every student on the roster, with or without files, and then the unmatched submissions. */
-export function seated(
+export function assignSubmissions(
   submissions: readonly Submission[],
   roster: Roster,
-  { settled = new Map(), title }: { settled?: SettledAuthors | undefined; title: string },
+  { settled = new Map(), title }: { settled?: AuthorOverrides | undefined; title: string },
 ): readonly Seat[] {
   const { students } = roster;
   const claims = claimsOf(submissions, roster, title).map((claim): Claim => {
@@ -52,7 +52,7 @@ export function seated(
   const unmatched = claims.filter((it) => !matched.has(it));
   const suspected = new Set(unmatched.flatMap(candidatesOf));
   // Unless it is a tie between known students, a submission could be from anyone who seems absent.
-  const anonymous = unmatched.filter((it) => it.candidates.length < 2 && !isSettled(it));
+  const anonymous = unmatched.filter((it) => it.candidates.length < 2 && !isFromAuthorsFile(it));
   // A team's folder does not name the members who uploaded nothing.
   const hasTeams = submissions.some(({ files }) => files.some(({ origin }) => origin?.isShared));
   const listed = students.map((student, i) => {
@@ -85,7 +85,7 @@ export function seated(
  * How many students the submissions can be traced to. A tie between students counts if a platform
  * named the author, since that confirms the platform's layout.
  */
-export function recognisedIn(submissions: readonly Submission[], roster: Roster): number {
+export function countRecognised(submissions: readonly Submission[], roster: Roster): number {
   const students = claimsOf(submissions, roster).flatMap(({ student, candidates, submission }) =>
     student ? [student] : submission.files[0]?.origin ? candidates : [],
   );
@@ -105,7 +105,7 @@ function claimsOf(
   return submissions.map((submission) => ({ submission, ...match(submission.student) }));
 }
 
-function isSettled({ clue }: Claim): boolean {
+function isFromAuthorsFile({ clue }: Claim): boolean {
   return clue === 'authors file';
 }
 
@@ -119,5 +119,7 @@ function undisputed(claims: readonly Claim[]): readonly Claim[] {
     ({ submission: { student: it } }) =>
       it.participant ?? it.account ?? it.user ?? it.logins?.[0] ?? it.number ?? [],
   );
-  return new Set(users).size > 1 ? claims.filter((it) => it.isById || isSettled(it)) : claims;
+  return new Set(users).size > 1
+    ? claims.filter((it) => it.isById || isFromAuthorsFile(it))
+    : claims;
 }

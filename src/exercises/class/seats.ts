@@ -6,10 +6,10 @@ import {
   singleSubmission,
   submissionsIn,
 } from '../handed-in/submission.js';
-import { type AuthorsFile, settledBy } from './authors-file.js';
+import { type AuthorsFile, authorOverridesFrom } from './authors-file.js';
 import { readDownload } from './download.js';
 import type { Roster } from './roster.js';
-import { recognisedIn, type Seat, seated } from './seating.js';
+import { assignSubmissions, countRecognised, type Seat } from './seating.js';
 
 /** A class's files, and what is known about their authors. */
 export interface ClassFiles {
@@ -31,8 +31,8 @@ export async function seatsOf(
   const { roster, authors } = given;
   const { submissions, warnings: found } = await submissionsOf(given, title, parts);
   if (roster === undefined) return { seats: submissions, warnings: found };
-  const { settled, warnings = [] } = authors ? settledBy(authors, submissions) : {};
-  const seats = seated(submissions, roster, { settled, title });
+  const { settled, warnings = [] } = authors ? authorOverridesFrom(authors, submissions) : {};
+  const seats = assignSubmissions(submissions, roster, { settled, title });
   const advice = seats.some((it) => it.mayHaveMore)
     ? [seats.some((it) => it.isUnlisted) ? UNMATCHED : IN_TEAMS]
     : [];
@@ -48,7 +48,7 @@ async function submissionsOf(
   const download = await readDownload(files, {
     root: name,
     title,
-    recognised: roster && ((read) => recognisedIn(submissionsIn(read, parts, name), roster)),
+    recognised: roster && ((read) => countRecognised(submissionsIn(read, parts, name), roster)),
   });
   const submissions = submissionsIn(download.files, parts, name);
   const advice = roster === undefined && isOneProject(submissions, name) ? [ONE_PROJECT] : [];

@@ -1,5 +1,5 @@
 import { addToGroup } from '../../collections/groups.js';
-import { folded, type Student } from './student.js';
+import { foldCase, type Student } from './student.js';
 
 /** Looks up the students of a class by name, by part of a name, or by an identifier. */
 export class StudentIndex<S extends Student> {
@@ -12,40 +12,40 @@ export class StudentIndex<S extends Student> {
 
   /** The students with this full name, in any word order and any spelling of accents. */
   named(name: string): readonly S[] {
-    return this.#having(spellingsOf(name).map((it) => `name ${it.toSorted().join()}`));
+    return this.#withKeys(spellingsOf(name).map((it) => `name ${it.toSorted().join()}`));
   }
 
   /** The students whose name contains this word. */
   withWord(word: string): readonly S[] {
-    return this.#having([`word ${word}`]);
+    return this.#withKeys([`word ${word}`]);
   }
 
   /** The students whose number, login or account consists of these words. */
   withIdWords(words: readonly string[]): readonly S[] {
-    return this.#having([`words ${words.join()}`]);
+    return this.#withKeys([`words ${words.join()}`]);
   }
 
   /** The students with exactly this number or login. A login also matches an email's local part. */
   withId(id: string): readonly S[] {
-    const [whole, local] = [folded(id), folded(id).split('@')[0]!];
-    const exact = this.#having([`id ${whole}`]);
+    const [whole, local] = [foldCase(id), foldCase(id).split('@')[0]!];
+    const exact = this.#withKeys([`id ${whole}`]);
     if (exact.length > 0) return exact;
-    return this.#having([whole === local ? `local ${local}` : `id ${local}`]);
+    return this.#withKeys([whole === local ? `local ${local}` : `id ${local}`]);
   }
 
   /** The students who have the same platform ID as this student. */
   withPlatformId(student: Student): readonly S[] {
-    return this.#having(platformKeysOf(student));
+    return this.#withKeys(platformKeysOf(student));
   }
 
-  #having(keys: readonly string[]): readonly S[] {
+  #withKeys(keys: readonly string[]): readonly S[] {
     return [...new Set(keys.flatMap((it) => this.#students.get(it) ?? []))];
   }
 }
 
 function keysOf(student: Student): readonly string[] {
   const { name, number, account, logins = [] } = student;
-  const ids = [...(number ? [number] : []), ...logins].map(folded);
+  const ids = [...(number ? [number] : []), ...logins].map(foldCase);
   const locals = ids.map((it) => it.split('@')[0]!);
   return [
     ...platformKeysOf(student),
@@ -74,7 +74,7 @@ const UMLAUTS: Readonly<Record<string, string>> = { ä: 'ae', ö: 'oe', ü: 'ue'
 
 /** The words of a name, once with ü as ue and once with ü as u. */
 export function spellingsOf(name: string): readonly (readonly string[])[] {
-  const spellings = [folded(name).replace(/[äöü]/g, (it) => UMLAUTS[it]!), name];
+  const spellings = [foldCase(name).replace(/[äöü]/g, (it) => UMLAUTS[it]!), name];
   return spellings.map(wordsOf).filter((it) => it.length > 0);
 }
 

@@ -18,12 +18,14 @@ export interface Student {
  * Returns portable, unique file names. Moodle's feedback upload reads the participant ID after the
  * first underscore.
  */
-export function fileNames(students: readonly Student[], what: string, ending: string) {
+export function fileNames(students: readonly Student[], what: string, suffix: string) {
   const taken = new Set<string>();
-  const namesakes = groupBy(students, (it) => folded(it.name));
+  const namesakes = groupBy(students, (it) => foldCase(it.name));
   return students.map(({ name, participant, account, number, logins }) => {
     const id =
-      !participant && namesakes.get(folded(name))!.length > 1 && (number ?? logins?.[0] ?? account);
+      !participant &&
+      namesakes.get(foldCase(name))!.length > 1 &&
+      (number ?? logins?.[0] ?? account);
     const plain = (id ? `${name} ${id}` : name)
       .replace(/[/\\:*?"<>|]/g, '-')
       .replace(/^[.~\s]+/, '');
@@ -36,13 +38,13 @@ export function fileNames(students: readonly Student[], what: string, ending: st
       ? `${own.replaceAll('_', ' ')}_${participant}_assignsubmission_file_${what}`
       : own;
     let free = base;
-    for (let i = 2; taken.has(folded(free)); i++) free = `${base} (${i})`;
-    taken.add(folded(free));
-    return `${free}.${ending}`;
+    for (let i = 2; taken.has(foldCase(free)); i++) free = `${base} (${i})`;
+    taken.add(foldCase(free));
+    return `${free}.${suffix}`;
   });
 }
 
 /** Some file systems ignore case and Unicode normalisation when comparing names. */
-export function folded(name: string): string {
+export function foldCase(name: string): string {
   return name.normalize().toLowerCase();
 }

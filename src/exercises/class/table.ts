@@ -1,8 +1,8 @@
 import { type Invalid, invalid } from '../../input/diagnostic.js';
-import { withoutFrame } from '../../input/frame.js';
+import { withoutWrappers } from '../../input/frame.js';
 import { Reading } from '../../input/reading.js';
 import { withoutFormulas } from '../../text/escape.js';
-import { notText, savedText } from './saved-text.js';
+import { decodeSavedText, notText } from './saved-text.js';
 
 /** A CSV file, without its empty rows. */
 export interface SavedTable {
@@ -18,16 +18,16 @@ export interface SavedRow {
 }
 
 /** Maximum class size. */
-export const MOST_STUDENTS = 5000;
+export const MAX_STUDENTS = 5000;
 
 /** Maximum number of rows, including empty ones. */
-const MOST_ROWS = 3 * MOST_STUDENTS;
+const MAX_ROWS = 3 * MAX_STUDENTS;
 
 /** Reads a table as spreadsheets save it: with commas, semicolons or tabs, in any encoding. */
 export async function readTable(bytes: Uint8Array): Promise<SavedTable | Invalid> {
-  const saved = notText(bytes, 'CSV') ?? (await savedText(bytes, new Reading()));
+  const saved = notText(bytes, 'CSV') ?? (await decodeSavedText(bytes, new Reading()));
   if (saved.kind === 'invalid') return saved;
-  const text = withoutFrame(saved.text, new Reading()).replace(/^sep=.$/im, '');
+  const text = withoutWrappers(saved.text, new Reading()).replace(/^sep=.$/im, '');
   const separator = separatorOf(text);
   // This build also runs in the playground.
   const { parse, CsvError } = await import('csv-parse/browser/esm/sync');
@@ -35,13 +35,13 @@ export async function readTable(bytes: Uint8Array): Promise<SavedTable | Invalid
   let count = 0;
   const next = () => ({ line: (rows.at(-1)?.line ?? 0) + 1, column: 1 });
   try {
-    parse(withoutEmptyEnd(text), {
+    parse(withoutTrailingEmptyRows(text), {
       delimiter: separator,
       record_delimiter: '\n',
       relax_column_count: true,
       relax_quotes: true,
       skip_empty_lines: true,
-      to: MOST_ROWS,
+      to: MAX_ROWS,
       on_record: (cells: string[], { lines }) => {
         count++;
         if (cells.some((it) => it.trim() !== '')) rows.push({ line: lines, cells });
@@ -52,13 +52,13 @@ export async function readTable(bytes: Uint8Array): Promise<SavedTable | Invalid
     if (!(error instanceof CsvError)) throw error;
     return invalid('format.syntax', next(), 'a quotation mark in this row is never closed');
   }
-  return rows.length > MOST_STUDENTS + 1 || count === MOST_ROWS
-    ? invalid('format.too-long', next(), `a table is limited to ${MOST_STUDENTS} students`)
+  return rows.length > MAX_STUDENTS + 1 || count === MAX_ROWS
+    ? invalid('format.too-long', next(), `a table is limited to ${MAX_STUDENTS} students`)
     : { kind: 'table', separator, rows };
 }
 
 /** A spreadsheet may save a million empty rows below a table. */
-function withoutEmptyEnd(text: string): string {
+function withoutTrailingEmptyRows(text: string): string {
   let end = text.length;
   while (end > 0 && ',;\t\n '.includes(text[end - 1]!)) end--;
   return text.slice(0, text.indexOf('\n', end) + 1);
@@ -67,9 +67,9 @@ function withoutEmptyEnd(text: string): string {
 /** The separator that most lines contain outside quotes. Names and numbers have commas too. */
 function separatorOf(text: string): string {
   const lines = text.replace(/"[^"]*"/g, '').split('\n', 100);
-  const signs = ['\t', ';', '|', ','];
-  const counts = signs.map((sign) => lines.filter((it) => it.includes(sign)).length);
-  return signs.find((_, i) => counts[i]! > Math.max(...counts) / 2) ?? ',';
+  const separators = ['\t', ';', '|', ','];
+  const counts = separators.map((candidate) => lines.filter((it) => it.includes(candidate)).length);
+  return separators.find((_, i) => counts[i]! > Math.max(...counts) / 2) ?? ',';
 }
 
 /** Rejects a table because of one of its rows. */

@@ -18,7 +18,7 @@ export interface SheetVariants {
 }
 
 /** Gives up on finding a new exercise after this many consecutive duplicates. */
-const TRIES = 40;
+const MAX_TRIES = 40;
 
 /**
  * Generates variants of a worksheet. No two share an exercise unless the exercises run out. A
@@ -58,7 +58,7 @@ function newExercise(
   source: ExerciseSource,
   taken: Set<string>,
 ): Exercise | undefined {
-  for (let i = 0; i < TRIES; i++) {
+  for (let i = 0; i < MAX_TRIES; i++) {
     const exercise = EXERCISES[name].make(source);
     if (exercise === undefined || taken.has(exercise.given)) continue;
     taken.add(exercise.given);

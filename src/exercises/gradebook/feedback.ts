@@ -4,15 +4,15 @@ import type { Assignment } from '../grading/assignment.js';
 import {
   diagnosticsFor,
   type Grade,
-  mostPoints,
-  openGrades,
+  gradesToReview,
+  maxPoints,
   pointsOf,
   type StudentGrades,
   totalOf,
 } from '../grading/grade.js';
 
 /** Maximum number of errors shown per answer; later ones are often consequences. */
-const MOST_SHOWN = 5;
+const MAX_SHOWN = 5;
 
 interface Block {
   /** The text of a figure is its description. */
@@ -88,7 +88,7 @@ export function linesHtml(text: string): string {
 }
 
 /** The first error in each answer, one per line. */
-export function remarks(assignment: Assignment, { grades }: StudentGrades): string {
+export function firstErrors(assignment: Assignment, { grades }: StudentGrades): string {
   const lines = grades.flatMap((it) => {
     const [first] = diagnosticsFor(it, assignment.hints);
     if (first === undefined) return [];
@@ -103,10 +103,10 @@ type Audience = Assignment & { readonly isBrief?: true };
 function blocksOf(assignment: Audience, own: StudentGrades): readonly Block[] {
   const { earned, changed } = assignment.texts.feedback;
   const { total, comment = '' } = own.override ?? {};
-  const open = openGrades(own);
+  const open = gradesToReview(own);
   return [
     ...paragraphs(
-      earned(totalOf(own), mostPoints(assignment)),
+      earned(totalOf(own), maxPoints(assignment)),
       total !== undefined && changed,
       ...comment.split('\n'),
     ),
@@ -151,7 +151,7 @@ function testReports({ tests = [] }: Grade, { texts }: Assignment): readonly Blo
 function faults(grade: Grade, assignment: Assignment): readonly Block[] {
   const { place, more } = assignment.texts.feedback;
   const all = diagnosticsFor(grade, assignment.hints);
-  const shown = all.slice(0, MOST_SHOWN).map(
+  const shown = all.slice(0, MAX_SHOWN).map(
     (it, i): Block => ({
       kind: 'item',
       text: (it.at ? `${place(it.at.line, it.at.column)}: ` : '') + messageOf(it, assignment),

@@ -2,7 +2,7 @@ import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { finderOf } from '../class/matching.js';
 import type { Student } from '../class/student.js';
-import { type Gradebook, mostPoints, type StudentGrades, totalOf } from '../grading/grade.js';
+import { type Gradebook, maxPoints, type StudentGrades, totalOf } from '../grading/grade.js';
 import { pointsIn } from '../points.js';
 import { feedbackHtml } from './feedback.js';
 import type { PlatformGradebook } from './platform-gradebook.js';
@@ -28,7 +28,10 @@ export function fillGradebook(sheet: PlatformGradebook, { assignment, students }
     const own = owners.get(sheet.students[i]);
     const total = own && totalOf(own);
     if (own === undefined || total === undefined || cells[gradeColumn] === EXCUSED) return cells;
-    const graded = cells.with(gradeColumn, scaled(total / (mostPoints(assignment) || 1), maximum));
+    const graded = cells.with(
+      gradeColumn,
+      scaledGrade(total / (maxPoints(assignment) || 1), maximum),
+    );
     return feedbackColumn ? graded.with(feedbackColumn, feedbackHtml(assignment, own)) : graded;
   });
   const filled = rows.filter((it, i) => it !== sheet.rows[i]!.cells).length;
@@ -55,7 +58,9 @@ function hasOverride({ grades, override }: StudentGrades): boolean {
 }
 
 /** A fraction of the maximum grade, in the same number format. */
-function scaled(share: number, maximum: string): string {
-  const [, sign = '.', decimals = ''] = /([.,])(\d{1,5})/.exec(maximum) ?? [];
-  return (share * pointsIn(maximum)!).toFixed(Math.max(2, decimals.length)).replace('.', sign);
+function scaledGrade(share: number, maximum: string): string {
+  const [, decimalSeparator = '.', decimals = ''] = /([.,])(\d{1,5})/.exec(maximum) ?? [];
+  return (share * pointsIn(maximum)!)
+    .toFixed(Math.max(2, decimals.length))
+    .replace('.', decimalSeparator);
 }

@@ -8,7 +8,7 @@ import {
   computedPoints,
   type Gradebook,
   knownSum,
-  mostPoints,
+  maxPoints,
   pointsOf,
   type StudentGrades,
   totalOf,
@@ -16,10 +16,10 @@ import {
 import { htmlText } from '../handed-in/attempt.js';
 import { pointsIn } from '../points.js';
 import { checkDigits } from '../salted-seed.js';
-import { linesHtml, remarks } from './feedback.js';
+import { firstErrors, linesHtml } from './feedback.js';
 
 /** The first columns match Moodle's English grading worksheet. */
-const HEADS = {
+const HEADERS = {
   identifier: 'Identifier',
   name: 'Full name',
   total: 'Grade',
@@ -29,7 +29,7 @@ const HEADS = {
 } as const;
 
 /** The column that distinguishes manual edits from computed values. */
-const COMPUTED = 'Computed (do not edit)';
+const COMPUTED_COLUMN = 'Computed (do not edit)';
 
 /** The gradebook for scripts and for Moodle, which expects HTML comments. One row per student. */
 export function gradebookCsv(book: Gradebook): string {
@@ -50,14 +50,19 @@ function rowsOf(
   forMoodle: (comment: string) => string,
 ) {
   const parts = assignment.parts.map((it) => it.name);
-  const head = [...Object.values(HEADS), ...parts, ...(isTracked ? [COMPUTED] : []), ...ownColumns];
+  const header = [
+    ...Object.values(HEADERS),
+    ...parts,
+    ...(isTracked ? [COMPUTED_COLUMN] : []),
+    ...ownColumns,
+  ];
   const rows = students.map((it) => {
-    const comment = it.override?.comment ?? remarks(assignment, it);
+    const comment = it.override?.comment ?? firstErrors(assignment, it);
     return [
       identifierOf(it.student),
       it.student.name,
       totalOf(it) ?? '',
-      mostPoints(assignment),
+      maxPoints(assignment),
       '',
       it.student.participant ? forMoodle(comment) : comment,
       ...parts.map((_, i) => pointsOf(it.grades[i]!) ?? ''),
@@ -65,7 +70,7 @@ function rowsOf(
       ...ownColumns.map((_, i) => it.override?.cells[i] ?? ''),
     ];
   });
-  return [head, ...rows];
+  return [header, ...rows];
 }
 
 function identifierOf({ participant, account, number, logins }: Student): string {
@@ -76,51 +81,52 @@ function identifierOf({ participant, account, number, logins }: Student): string
 function computedCell(assignment: Assignment, own: StudentGrades): string {
   const parts = assignment.parts.map((_, i) => computedPoints(own.grades[i]!) ?? '?');
   const sum = knownSum(own.grades.map(pointsOf)) ?? '?';
-  return `sum ${sum}: ${parts.join(' ')} ${commentMark(remarks(assignment, own))}`;
+  return `sum ${sum}: ${parts.join(' ')} ${commentHash(firstErrors(assignment, own))}`;
 }
 
 /** Hashes a comment, ignoring whitespace and characters that a spreadsheet may change. */
-function commentMark(comment: string): string {
+function commentHash(comment: string): string {
   const text = visibleLines(comment).normalize();
   return `#${checkDigits(text.replace(/[^!->@-~]/g, ''), 8)}`;
 }
 
 /** Returns a row's cell by column header, or undefined if there is no such column. */
-type Cells = (head: string) => string | undefined;
+type Cells = (header: string) => string | undefined;
 
 /**
- * Applies the manual edits in a grade table: the cells that differ from its `COMPUTED` column or,
- * without that column, from the current results.
+ * Applies the manual edits in a grade table: the cells that differ from its `COMPUTED_COLUMN`
+ * column or, without that column, from the current results.
  */
 export function withOverrides(
   book: Gradebook,
-  { rows: [head, ...rows] }: SavedTable,
+  { rows: [header, ...rows] }: SavedTable,
 ): Gradebook | Invalid {
   const { assignment } = book;
-  const heads =
-    head?.cells.map((_, i) => cellOf(head, i).replace(/^(?:full )?name$/i, HEADS.name)) ?? [];
-  const changeable = [HEADS.total, HEADS.comment, ...assignment.parts.map((it) => it.name)];
-  if (!heads.includes(HEADS.name) || !heads.some((it) => changeable.includes(it)))
+  const headers =
+    header?.cells.map((_, i) => cellOf(header, i).replace(/^(?:full )?name$/i, HEADERS.name)) ?? [];
+  const changeable = [HEADERS.total, HEADERS.comment, ...assignment.parts.map((it) => it.name)];
+  if (!headers.includes(HEADERS.name) || !headers.some((it) => changeable.includes(it)))
     return rowFault(
-      head,
-      `expected a "${HEADS.name}" column, and a column for "${HEADS.total}" or a part`,
+      header,
+      `expected a "${HEADERS.name}" column, and a column for "${HEADERS.total}" or a part`,
       'use the table written by -o',
     );
-  const known = [...Object.values(HEADS), COMPUTED, ...changeable];
-  const own = heads.flatMap((it, i) => (known.includes(it) ? [] : [i]));
+  const known = [...Object.values(HEADERS), COMPUTED_COLUMN, ...changeable];
+  const own = headers.flatMap((it, i) => (known.includes(it) ? [] : [i]));
   const find = rowFinder(book);
   const changed = new Map<StudentGrades, StudentGrades>();
   for (const row of rows) {
-    const cells: Cells = (it) => (heads.includes(it) ? cellOf(row, heads.indexOf(it)) : undefined);
+    const cells: Cells = (it) =>
+      headers.includes(it) ? cellOf(row, headers.indexOf(it)) : undefined;
     const student = find(cells);
-    const computed = cells(COMPUTED) || (student && computedCell(assignment, student));
+    const computed = cells(COMPUTED_COLUMN) || (student && computedCell(assignment, student));
     const fault = cellFault(row, cells, assignment);
     if (fault) return fault;
     const { parts, ...override } = {
       ...changesIn(cells, computed, assignment),
       cells: own.map((i) => cellOf(row, i)),
     };
-    const name = quote(cells(HEADS.name));
+    const name = quote(cells(HEADERS.name));
     if (student === undefined && isUntouched(parts, override)) continue;
     if (student === undefined)
       return rowFault(
@@ -133,7 +139,7 @@ export function withOverrides(
     changed.set(student, { ...student, grades, override });
   }
   const students = book.students.map((it) => changed.get(it) ?? it);
-  return { ...book, students, ownColumns: own.map((i) => heads[i]!) };
+  return { ...book, students, ownColumns: own.map((i) => headers[i]!) };
 }
 
 /** Finds a student by name, or by identifier if the name is shared or garbled. */
@@ -154,14 +160,14 @@ function rowFinder({ students }: Gradebook): (cells: Cells) => StudentGrades | u
     ]))
       index.set(key, index.has(key) ? undefined : it);
   return (cells) =>
-    keysOf(cells(HEADS.name), cells(HEADS.identifier))
+    keysOf(cells(HEADERS.name), cells(HEADERS.identifier))
       .map((it) => index.get(it))
       .find(Boolean);
 }
 
 function cellFault(row: SavedRow, cells: Cells, assignment: Assignment): Invalid | undefined {
   const { parts } = assignment;
-  const computed = cells(COMPUTED);
+  const computed = cells(COMPUTED_COLUMN);
   if (computed && !new RegExp(`^sum \\S+:(?: \\S+){${parts.length}} #\\d+$`).test(computed))
     return rowFault(
       row,
@@ -170,7 +176,7 @@ function cellFault(row: SavedRow, cells: Cells, assignment: Assignment): Invalid
     );
   for (const { name, points } of [
     ...parts,
-    { name: HEADS.total, points: mostPoints(assignment) },
+    { name: HEADERS.total, points: maxPoints(assignment) },
   ]) {
     const cell = cells(name);
     if (cell && (pointsIn(cell) ?? Number.POSITIVE_INFINITY) > points)
@@ -186,12 +192,12 @@ function cellFault(row: SavedRow, cells: Cells, assignment: Assignment): Invalid
 function changesIn(cells: Cells, computed: string | undefined, { parts }: Assignment) {
   const [, sum = '', ...before] = computed?.split(/:? /) ?? [];
   const written = parts.map((it) => pointsIn(cells(it.name) ?? ''));
-  const total = pointsIn(cells(HEADS.total) ?? '');
-  const comment = plainComment(cells(HEADS.comment) ?? '', cells(HEADS.identifier));
+  const total = pointsIn(cells(HEADERS.total) ?? '');
+  const comment = plainComment(cells(HEADERS.comment) ?? '', cells(HEADERS.identifier));
   return {
     parts: written.map((it, i) => (it === pointsIn(before[i] ?? '') ? undefined : it)),
     total: total === pointsIn(sum) || total === knownSum(written) ? undefined : total,
-    comment: comment === '' || commentMark(comment) === before.at(-1) ? undefined : comment,
+    comment: comment === '' || commentHash(comment) === before.at(-1) ? undefined : comment,
   };
 }
 

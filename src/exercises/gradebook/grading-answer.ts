@@ -12,22 +12,22 @@ import {
   diagnosticsFor,
   type Grade,
   type Gradebook,
-  mostPoints,
-  openGrades,
+  gradesToReview,
+  maxPoints,
   pointsOf,
   type StudentGrades,
 } from '../grading/grade.js';
 import { sumOf } from '../points.js';
 import { feedbackText } from './feedback.js';
-import { gradebookData, openCauses, summaryOf } from './summary.js';
+import { gradebookData, reviewGroups, summaryOf } from './summary.js';
 
 type Rows = readonly (readonly Cell[])[];
 
 /** Maximum number of mistake types shown in the report. */
-const MOST_MISTAKES = 5;
+const MAX_MISTAKES = 5;
 
 /** Maximum number of possible authors shown for an unmatched submission. */
-const MOST_CANDIDATES = 3;
+const MAX_CANDIDATES = 3;
 
 /** Reports a class's grades. `folder` contains the submissions, and `why` lists the matches. */
 export function gradingAnswer(book: Gradebook, folder: string, { why = false } = {}): Answer {
@@ -67,7 +67,7 @@ function totalAsOneStudent({ assignment, students, folderName }: Gradebook): num
     const grades = own?.file === undefined ? students.map((it) => it.grades[i]!) : [own];
     return Math.max(...grades.map((grade) => pointsOf(grade) ?? 0));
   });
-  return Math.min(sumOf(points), mostPoints(assignment));
+  return Math.min(sumOf(points), maxPoints(assignment));
 }
 
 function reportOf(book: Gradebook, style: Style, why: boolean): string {
@@ -76,14 +76,14 @@ function reportOf(book: Gradebook, style: Style, why: boolean): string {
   const names = (all: readonly StudentGrades[]) => all.map((it) => [it.student.name]);
   const sections: Readonly<Record<string, Rows>> = {
     ...(present.length > 1 && summaryRows(book)),
-    'Manual overrides': students.flatMap((it) => overrideRows(it, mostPoints(assignment))),
+    'Manual overrides': students.flatMap((it) => overrideRows(it, maxPoints(assignment))),
     'Matched submissions': why ? students.flatMap(matchRows) : [],
-    'No submission': names(students.filter((it) => it.isAbsent && openGrades(it).length === 0)),
+    'No submission': names(students.filter((it) => it.isAbsent && gradesToReview(it).length === 0)),
     'Not on the roster': students.filter((it) => it.isUnlisted).map(unlistedRow),
     'Needs review': students.flatMap((it) =>
-      openGrades(it).flatMap((grade) => (grade.review ? [] : [openRow(it.student, grade)])),
+      gradesToReview(it).flatMap((grade) => (grade.review ? [] : [reviewRow(it.student, grade)])),
     ),
-    'Algorithms that need review, by cause': openCauses(book).flatMap((it) => [
+    'Algorithms that need review, by cause': reviewGroups(book).flatMap((it) => [
       [`${it.students.length}×`, it.part, it.title],
       ['', '', list(it.students)],
       ['', '', `To settle: ${it.action}.`],
@@ -107,7 +107,7 @@ function matchRows({ student, matches = [] }: StudentGrades): Rows {
 
 function unlistedRow({ student, candidates = [] }: StudentGrades): readonly Cell[] {
   const names = candidates
-    .slice(0, MOST_CANDIDATES)
+    .slice(0, MAX_CANDIDATES)
     .map(({ name, number }) => (number ? `${name} (${number})` : name));
   const others = candidates.length - names.length;
   const all = list(others > 0 ? [...names, count(others, 'other')] : names, 'or');
@@ -118,7 +118,7 @@ function verdictOf(everyone: readonly StudentGrades[]): string {
   const students = everyone.filter((it) => !it.isAbsent);
   const grades = students.flatMap((it) => it.grades);
   const right = grades.filter((it) => it.status === 'right').length;
-  const open = everyone.flatMap(openGrades).length;
+  const open = everyone.flatMap(gradesToReview).length;
   const all = `${count(grades.length, 'submission')} from ${count(students.length, 'student')}`;
   const left = open > 0 ? ` ${count(open, 'needs', 'need')} review.` : '';
   return `Graded ${all}: ${right} correct.${left}`;
@@ -129,8 +129,8 @@ function row(student: Student, grade: Grade): readonly Cell[] {
   const points = pointsOf(grade);
   const verdict = override !== undefined ? 'set' : status === 'wrong' && points ? 'partly' : status;
   return [
-    shortened(student.name),
-    shortened(part?.name ?? visible(file?.split('/').at(-1) ?? '?')),
+    truncateName(student.name),
+    truncateName(part?.name ?? visible(file?.split('/').at(-1) ?? '?')),
     verdict === 'right' || verdict === 'wrong'
       ? { words: verdict, meaning: verdict === 'right' ? 'good' : 'bad' }
       : verdict,
@@ -144,12 +144,12 @@ function row(student: Student, grade: Grade): readonly Cell[] {
   ];
 }
 
-function openRow(student: Student, grade: Grade): readonly Cell[] {
+function reviewRow(student: Student, grade: Grade): readonly Cell[] {
   const file = grade.file?.split('/').at(-1) ?? '';
   return [
-    shortened(student.name),
+    truncateName(student.name),
     grade.part?.name ?? '',
-    shortened(visible(file)),
+    truncateName(visible(file)),
     reasonOf(grade),
   ];
 }
@@ -162,15 +162,15 @@ function reasonOf({ faults, status }: Grade): string {
   return visible(at ? `${at.line}:${at.column}: ${message}` : message);
 }
 
-function overrideRows({ student, grades, override }: StudentGrades, most: number): Rows {
+function overrideRows({ student, grades, override }: StudentGrades, maxTotal: number): Rows {
   const changes = [
     ...grades
       .filter((it) => it.override !== undefined)
       .map((it) => `${it.part?.name} ${it.override} instead of ${computedPoints(it) ?? '?'}`),
-    ...(override?.total === undefined ? [] : [`total ${override.total} of ${most}`]),
+    ...(override?.total === undefined ? [] : [`total ${override.total} of ${maxTotal}`]),
     ...(override?.comment === undefined ? [] : ['a comment']),
   ];
-  return changes.length > 0 ? [[shortened(student.name), changes.join(', ')]] : [];
+  return changes.length > 0 ? [[truncateName(student.name), changes.join(', ')]] : [];
 }
 
 function summaryRows(book: Gradebook): Readonly<Record<string, Rows>> {
@@ -184,7 +184,7 @@ function summaryRows(book: Gradebook): Readonly<Record<string, Rows>> {
     ]),
     'Most frequent mistakes': mistakes
       .filter(({ part }) => !equalFailures.some((it) => it.part === part))
-      .slice(0, MOST_MISTAKES)
+      .slice(0, MAX_MISTAKES)
       .map((it) => [`${it.students}×`, it.part, it.mistake]),
     'Algorithms that fail in the same way': equalFailures.flatMap((it) => [
       [`${it.students.length}×`, it.part, visible(it.failure)],
@@ -195,7 +195,7 @@ function summaryRows(book: Gradebook): Readonly<Record<string, Rows>> {
 }
 
 /** Truncates a long name so that it does not push the other columns off the screen. */
-function shortened(name: string): string {
+function truncateName(name: string): string {
   const characters = [...name];
   return characters.length > 32 ? `${characters.slice(0, 31).join('')}…` : name;
 }

@@ -9,7 +9,7 @@ type Rows = readonly (readonly string[])[];
  * counts as typed if it differs from `baseline`, which the last run computed. Also returns the
  * affected students' names.
  */
-export function withHandEdits(
+export function withManualEdits(
   sheet: PlatformGradebook,
   rows: Rows,
   edited: SavedTable,

@@ -4,7 +4,7 @@ import { list } from '../../text/list.js';
 import { moodleWorksheet } from '../class/moodle-worksheet.js';
 import { PLATFORMS } from '../class/platforms.js';
 import { layoutOf, rosterOf } from '../class/roster.js';
-import { folded, type Student } from '../class/student.js';
+import { foldCase, type Student } from '../class/student.js';
 import { cellOf, rowFault, type SavedRow, type SavedTable, tableFile } from '../class/table.js';
 import { pointsIn } from '../points.js';
 
@@ -62,7 +62,7 @@ function canvasGradebook(table: SavedTable, title: string): PlatformGradebook | 
   const students = table.rows.map((it) => byAccount.get(cellOf(it, idColumn)));
   const all = headers.flatMap((it, i) => (i > section && ASSIGNMENT_ID.test(it) ? [i] : []));
   const titled = all.filter((i) =>
-    [headers[i]!, headers[i]!.replace(ASSIGNMENT_ID, '')].map(folded).includes(folded(title)),
+    [headers[i]!, headers[i]!.replace(ASSIGNMENT_ID, '')].map(foldCase).includes(foldCase(title)),
   );
   const isUngraded = (i: number) =>
     table.rows.every((it, row) => !students[row] || cellOf(it, i) === '');

@@ -3,8 +3,8 @@ import { CODES } from '../../input/codes.js';
 import {
   type Grade,
   type Gradebook,
-  mostPoints,
-  openGrades,
+  gradesToReview,
+  maxPoints,
   pointsOf,
   totalOf,
 } from '../grading/grade.js';
@@ -15,7 +15,7 @@ export function gradebookData(book: Gradebook): object {
   const { assignment, students, warnings } = book;
   return {
     assignment: assignment.title,
-    points: mostPoints(assignment),
+    points: maxPoints(assignment),
     students: students.map((it) => ({
       name: it.student.name,
       participant: it.student.participant,
@@ -28,7 +28,7 @@ export function gradebookData(book: Gradebook): object {
       points: totalOf(it) ?? null,
       submissions: it.grades.map(submissionData),
     })),
-    summary: { ...summaryOf(book), openCauses: openCauses(book) },
+    summary: { ...summaryOf(book), openCauses: reviewGroups(book) },
     warnings,
   };
 }
@@ -72,39 +72,41 @@ export function summaryOf({ assignment, students }: Gradebook) {
     entries: entries.filter((it) => it.grade.status === 'wrong'),
   }));
   return {
-    parts: parts.map(({ entries, ...part }) => ({ ...part, ...figuresOf(entries) })),
+    parts: parts.map(({ entries, ...part }) => ({ ...part, ...pointStatistics(entries) })),
     mistakes: wrong
       .flatMap(({ part, entries }) =>
-        grouped(entries, mistakesOf).map(([mistake, who]) => ({
+        groupStudents(entries, mistakesOf).map(([mistake, authors]) => ({
           part,
           mistake,
-          students: who.length,
+          students: authors.length,
         })),
       )
       .sort((a, b) => b.students - a.students),
     /** The students whose algorithms fail a test in the same way. */
     equalFailures: wrong
       .flatMap(({ part, entries }) =>
-        grouped(entries, (it) => (it.tests ? mistakesOf(it) : [])).map(([failure, who]) => ({
-          part,
-          failure,
-          students: who,
-        })),
+        groupStudents(entries, (it) => (it.tests ? mistakesOf(it) : [])).map(
+          ([failure, authors]) => ({
+            part,
+            failure,
+            students: authors,
+          }),
+        ),
       )
       .sort((a, b) => b.students.length - a.students.length),
     /** Correct answers are often identical, so only identical wrong ones are of interest. */
     equalWrongAnswers: wrong.flatMap(({ part, entries }) =>
-      grouped(entries, (it) => (it.content ? [it.content] : [])).flatMap(([, who]) =>
-        who.length > 1 ? [{ part, students: who }] : [],
+      groupStudents(entries, (it) => (it.content ? [it.content] : [])).flatMap(([, authors]) =>
+        authors.length > 1 ? [{ part, students: authors }] : [],
       ),
     ),
   };
 }
 
 /** The students whose algorithms need review for the same reason, the largest group first. */
-export function openCauses({ students }: Gradebook) {
+export function reviewGroups({ students }: Gradebook) {
   const open = students.flatMap((own) =>
-    openGrades(own).flatMap(({ part, review }) =>
+    gradesToReview(own).flatMap(({ part, review }) =>
       review ? [{ part: part!.name, ...review, student: own.student.name }] : [],
     ),
   );
@@ -116,7 +118,7 @@ export function openCauses({ students }: Gradebook) {
     .sort((a, b) => b.students.length - a.students.length);
 }
 
-function figuresOf(entries: readonly Entry[]) {
+function pointStatistics(entries: readonly Entry[]) {
   const points = entries.flatMap((it) => pointsOf(it.grade) ?? []);
   return {
     mean: points.length === 0 ? null : Number((sumOf(points) / points.length).toFixed(2)),
@@ -131,7 +133,7 @@ function mistakesOf({ mistakes, faults }: Grade): readonly string[] {
 }
 
 /** The students for each key. */
-function grouped(entries: readonly Entry[], keysOf: (grade: Grade) => readonly string[]) {
+function groupStudents(entries: readonly Entry[], keysOf: (grade: Grade) => readonly string[]) {
   const groups = new Map<string, string[]>();
   for (const { student, grade } of entries)
     for (const key of new Set(keysOf(grade))) addToGroup(groups, key, student);

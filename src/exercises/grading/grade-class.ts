@@ -9,12 +9,18 @@ import { type ClassFiles, seatsOf } from '../class/seats.js';
 import { PartNames } from '../handed-in/sections.js';
 import { type NamedFile, SOURCE_FILE } from '../handed-in/submission.js';
 import { type Assignment, isAlgorithmTask, type Part, type TextPart } from './assignment.js';
-import { type Grade, type Gradebook, hasFault, marked, type StudentGrades } from './grade.js';
+import {
+  type Grade,
+  type Gradebook,
+  hasFault,
+  type StudentGrades,
+  simpleMarking,
+} from './grade.js';
 import { gradeStudent } from './grade-student.js';
 import { onlyChains } from './sheet-assignment.js';
 
 /** A class's submissions. */
-export interface HandedIn extends ClassFiles {
+export interface ClassSubmissions extends ClassFiles {
   readonly reading: () => Reading;
   /** Required if the assignment has an algorithm. */
   readonly runTests?: AlgorithmTester | undefined;
@@ -27,12 +33,12 @@ export interface HandedIn extends ClassFiles {
 /** Grades every student and yields progress. A bad file never stops the run. */
 export async function* gradeClass(
   assignment: Assignment,
-  handedIn: HandedIn,
+  submissions: ClassSubmissions,
 ): AsyncWork<Gradebook> {
   const { parts, variants = [parts] } = assignment;
   const names = new PartNames(parts.map((it) => it.name));
   const students: StudentGrades[] = [];
-  const { seats, warnings } = await seatsOf(handedIn, assignment.title, names);
+  const { seats, warnings } = await seatsOf(submissions, assignment.title, names);
   const gradeSeat = async ({
     files,
     mayHaveMore = false,
@@ -40,18 +46,19 @@ export async function* gradeClass(
   }: Seat): Promise<StudentGrades> => {
     const sheet = variants.length === 1 ? parts : variants[(seat.variant ?? 0) - 1];
     const grades = sheet
-      ? await gradeParts(files, sheet, names, handedIn)
+      ? await gradeParts(files, sheet, names, submissions)
       : parts.map(unknownSheet);
     return {
       ...seat,
-      grades: grades.map((it) => unlessUnmatched(it, mayHaveMore)),
+      grades: grades.map((it) => reviewIfUnmatched(it, mayHaveMore)),
       isAbsent: files.length === 0,
     };
   };
-  handedIn.onSeated?.(seats.length);
-  for (const graded of inParallel(seats, handedIn.jobs ?? 1, gradeSeat))
+  submissions.onSeated?.(seats.length);
+  for (const graded of inParallel(seats, submissions.jobs ?? 1, gradeSeat))
     yield students.push(await graded);
-  if (wasOnPaper(assignment, students)) return yield* gradeClass(onlyChains(assignment), handedIn);
+  if (wasOnPaper(assignment, students))
+    return yield* gradeClass(onlyChains(assignment), submissions);
   students.sort(
     ({ student: a }, { student: b }) => Number(a.name > b.name) - Number(a.name < b.name),
   );
@@ -59,9 +66,9 @@ export async function* gradeClass(
     assignment,
     students,
     warnings: [...(assignment.warnings ?? []), ...warnings],
-    folderName: handedIn.name,
+    folderName: submissions.name,
   };
-  return assignment.variants ? withOtherSheets(book, variants.length > 1) : book;
+  return assignment.variants ? reviewOtherSheets(book, variants.length > 1) : book;
 }
 
 /** Source files belong to the algorithms, and are not searched for the other answers. */
@@ -69,7 +76,7 @@ async function gradeParts(
   files: readonly NamedFile[],
   parts: readonly Part[],
   names: PartNames,
-  { reading, runTests }: HandedIn,
+  { reading, runTests }: ClassSubmissions,
 ): Promise<readonly Grade[]> {
   const written = parts.filter((part): part is TextPart => !isAlgorithmTask(part));
   const texts =
@@ -85,18 +92,18 @@ async function gradeParts(
 }
 
 /** No answer loses points while a better one may be in a submission that was credited to no one. */
-function unlessUnmatched(grade: Grade, mayHaveMore: boolean): Grade {
+function reviewIfUnmatched(grade: Grade, mayHaveMore: boolean): Grade {
   const { part, status } = grade;
   if (!mayHaveMore || status !== 'wrong' || part === undefined) return grade;
   const what = hasFault(grade, 'submission.missing') ? part.name : `another answer to ${part.name}`;
   // Students read this message, so it does not name the other submission.
   const message = `${what} may be in a submission that was not matched to a student`;
-  return { part, file: grade.file, ...marked('open', 'submission.missing', message) };
+  return { part, file: grade.file, ...simpleMarking('open', 'submission.missing', message) };
 }
 
 function unknownSheet(part: Part): Grade {
   const message = 'the roster does not say which variant this student received';
-  return { part, ...marked('open', 'submission.other-sheet', message) };
+  return { part, ...simpleMarking('open', 'submission.other-sheet', message) };
 }
 
 /** Edition 1 worksheets had no forms for short answers, and are still graded that way. */
@@ -113,7 +120,7 @@ function wasOnPaper(
  * Leaves answers to a different worksheet open if the mistake may be the instructor's: most of the
  * class has them, or a student may have received the wrong variant.
  */
-function withOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
+function reviewOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
   const isElsewhere = (it: Grade) =>
     hasFault(it, 'claim.start', 'claim.model', 'submission.other-sheet');
   const parts = book.assignment.parts.flatMap(({ name }, i) => {

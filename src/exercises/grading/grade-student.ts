@@ -5,10 +5,10 @@ import { list } from '../../text/list.js';
 import { type Attempt, isNewer, newest } from '../handed-in/attempt.js';
 import { readFiles } from '../handed-in/read-files.js';
 import { ALL_ANSWERS, type PartNames } from '../handed-in/sections.js';
-import { doubtfulLine, hasNotation, type SkippedLine } from '../handed-in/skipped-lines.js';
+import { hasNotation, relevantSkippedLine, type SkippedLine } from '../handed-in/skipped-lines.js';
 import type { NamedFile } from '../handed-in/submission.js';
 import type { TextPart } from './assignment.js';
-import { type Grade, hasFault, type Marking, marked } from './grade.js';
+import { type Grade, hasFault, type Marking, simpleMarking } from './grade.js';
 import { markChain } from './mark-chain.js';
 import { markForm } from './mark-form.js';
 
@@ -26,8 +26,12 @@ export async function gradeStudent(
 ): Promise<readonly Grade[]> {
   const read = await readFiles(files, task.names, task.reading);
   if (read.kind === 'invalid')
-    return task.parts.map((part) => ({ part, status: 'open', faults: always([read.diagnostic]) }));
-  const all = await withParts(read.attempts, task);
+    return task.parts.map((part) => ({
+      part,
+      status: 'open',
+      faults: fixedFaults([read.diagnostic]),
+    }));
+  const all = await assignParts(read.attempts, task);
   const loose = all.filter((it) => !task.parts.some(({ name }) => name === it.part));
   const fragments = all.filter((it) => it.mayBeFragment);
   const answered = new Map<TextPart, Grade>();
@@ -46,37 +50,42 @@ export async function gradeStudent(
   );
   const grades = task.parts.map((part) => {
     const headed = all.filter((it) => it.headed?.includes(part.name));
-    return answered.get(part) ?? missing(part, [...loose, ...headed, ...unclear]);
+    return answered.get(part) ?? missingGrade(part, [...loose, ...headed, ...unclear]);
   });
   const strays = new Set(loose.map((it) => it.file).filter((it) => /\.chain$/i.test(it.name)));
-  return [...grades, ...[...strays].map((it) => stray(it, task.parts))].map(detached);
+  return [...grades, ...[...strays].map((it) => strayFileGrade(it, task.parts))].map(
+    detachFromFile,
+  );
 }
 
 /**
  * Copies what a grade says about a file. Closures and substrings would keep the whole file in
  * memory until the last student is graded.
  */
-function detached(grade: Grade): Grade {
+function detachFromFile(grade: Grade): Grade {
   const [few, all] = structuredClone([grade.faults('few'), grade.faults('all')] as const);
-  return { ...grade, faults: always(few, all), content: structuredClone(grade.content) };
+  return { ...grade, faults: fixedFaults(few, all), content: structuredClone(grade.content) };
 }
 
-function always(few: readonly Diagnostic[], all = few): Marking['faults'] {
+function fixedFaults(few: readonly Diagnostic[], all = few): Marking['faults'] {
   return (hints) => (hints === 'all' ? all : few);
 }
 
 /** Repository files that are not answers. */
-const BESIDE = /^(?:readme|license)\b/i;
+const NON_ANSWER_FILE = /^(?:readme|license)\b/i;
 
-async function withParts(
+async function assignParts(
   attempts: readonly Attempt[],
   task: StudentTask,
 ): Promise<readonly Attempt[]> {
   const all: Attempt[] = [];
   for (const it of attempts) {
-    const isBeside = BESIDE.test(it.file.name) || it.text.includes('"sameview/assignment"');
-    if (isBeside && !it.isAnswer && it.file.part === undefined) continue;
-    all.push(it.isAnswer && it.part === undefined ? { ...it, ...(await fitting(it, task)) } : it);
+    const isNonAnswer =
+      NON_ANSWER_FILE.test(it.file.name) || it.text.includes('"sameview/assignment"');
+    if (isNonAnswer && !it.isAnswer && it.file.part === undefined) continue;
+    all.push(
+      it.isAnswer && it.part === undefined ? { ...it, ...(await matchToPart(it, task)) } : it,
+    );
   }
   return all;
 }
@@ -85,7 +94,7 @@ async function withParts(
  * Matches an unnamed chain to the only part that it solves, or else the only part whose start it
  * shares.
  */
-async function fitting(
+async function matchToPart(
   attempt: Attempt,
   { parts, reading }: StudentTask,
 ): Promise<Pick<Attempt, 'part' | 'mayBeFragment'>> {
@@ -105,7 +114,7 @@ async function fitting(
 }
 
 /** Prefers files that are named as the worksheet asks over drafts with other names. */
-function preferred(attempts: readonly Attempt[]): readonly Attempt[] {
+function preferredAttempts(attempts: readonly Attempt[]): readonly Attempt[] {
   const called = attempts.filter(
     ({ file, part }) => (part && file.part === part) || ALL_ANSWERS.test(file.name),
   );
@@ -118,23 +127,23 @@ async function gradeOf(
   part: TextPart,
   task: StudentTask,
 ): Promise<Grade> {
-  const attempts = preferred(found);
+  const attempts = preferredAttempts(found);
   const answers = attempts.some((it) => it.isAnswer)
     ? attempts.filter((it) => it.isAnswer)
     : attempts;
   const attempt = newest(answers);
-  if (attempt === undefined) return twice(part, answers);
-  if (attempt.fault) return unreadable(part, attempt);
+  if (attempt === undefined) return duplicateGrade(part, answers);
+  if (attempt.fault) return unreadableGrade(part, attempt);
   const { file } = attempt;
   const reading = task.reading();
   const read = await markingOf(attempt, part, reading, task);
-  const marking = unlessSkipped(read, attempt, fragments, part);
+  const marking = reviewIfLineSkipped(read, attempt, fragments, part);
   if (marking.status === 'wrong') {
     const damaged = loose.find((it) => it.fault?.code === 'file.unreadable');
-    if (damaged) return unreadable(part, damaged);
-    const beside = UNFILLED.test(attempt.text) ? loose : [];
-    const rivals = await rivalsOf(attempt, [...found, ...beside], part, task);
-    if (rivals.length > 0) return twice(part, [attempt, ...rivals]);
+    if (damaged) return unreadableGrade(part, damaged);
+    const possibleScans = UNFILLED.test(attempt.text) ? loose : [];
+    const alternatives = await alternativesOf(attempt, [...found, ...possibleScans], part, task);
+    if (alternatives.length > 0) return duplicateGrade(part, [attempt, ...alternatives]);
   }
   const notes = [
     ...fileNotes(attempt, attempts, part),
@@ -151,7 +160,7 @@ async function gradeOf(
 }
 
 /** Leaves a wrong answer open if a line that was skipped may belong to it. */
-function unlessSkipped(
+function reviewIfLineSkipped(
   marking: Marking,
   attempt: Attempt,
   fragments: readonly Attempt[],
@@ -162,8 +171,8 @@ function unlessSkipped(
   // A link that lacks its ~ splits a chain in two.
   const rest = fragments.filter((it) => it.file === file && it !== attempt).map(firstLine);
   const line = marking.isIncomplete
-    ? doubtfulLine([...skipped, ...rest], part.name, firstLine(attempt).number)
-    : doubtfulLine(skipped, part.name);
+    ? relevantSkippedLine([...skipped, ...rest], part.name, firstLine(attempt).number)
+    : relevantSkippedLine(skipped, part.name);
   if (line === undefined) return marking;
   const unread = diagnosticOf(
     'answer.unclear',
@@ -171,7 +180,7 @@ function unlessSkipped(
     `${quote(line.text)} could not be read, and may be part of the answer`,
     'write it in the notation of the form, or start the line with # if it is a comment',
   );
-  return { ...marking, status: 'open', faults: always([unread]), content: undefined };
+  return { ...marking, status: 'open', faults: fixedFaults([unread]), content: undefined };
 }
 
 /** The line where an answer begins, below any title. */
@@ -187,19 +196,20 @@ const UNFILLED = /^[^#\n]*\?/m;
 /**
  * Answers that the student may have intended instead of a wrong one: correct or unreadable ones.
  */
-async function rivalsOf(
+async function alternativesOf(
   wrong: Attempt,
   all: readonly Attempt[],
   part: TextPart,
   task: StudentTask,
 ): Promise<readonly Attempt[]> {
-  const rivals: Attempt[] = [];
+  const alternatives: Attempt[] = [];
   for (const it of all) {
     if (it === wrong || isNewer(wrong, it)) continue;
     const marking = it.isAnswer ? await markingOf(it, part, task.reading(), task) : undefined;
-    if (it.fault || (marking ? marking.status !== 'wrong' : hasNotation(it.text))) rivals.push(it);
+    if (it.fault || (marking ? marking.status !== 'wrong' : hasNotation(it.text)))
+      alternatives.push(it);
   }
-  return rivals;
+  return alternatives;
 }
 
 async function markingOf(
@@ -214,7 +224,7 @@ async function markingOf(
   if (marking.status !== 'wrong' || !isOtherClaim || marking.share) return marking;
   for (const other of task.parts)
     if ('demands' in other && (await markChain(attempt, other, task.reading())).status === 'right')
-      return marked('wrong', 'submission.other-part', `this is an answer to ${other.name}`);
+      return simpleMarking('wrong', 'submission.other-part', `this is an answer to ${other.name}`);
   return marking;
 }
 
@@ -231,25 +241,28 @@ function fileNotes(attempt: Attempt, all: readonly Attempt[], part: TextPart): r
   return [`${namesOf([attempt], all)} ${why}, not ${namesOf(others, all)}`];
 }
 
-function unreadable(part: TextPart, { file, fault }: Attempt): Grade {
-  return { part, file: file.path, status: 'open', faults: always([fault!]) };
+function unreadableGrade(part: TextPart, { file, fault }: Attempt): Grade {
+  return { part, file: file.path, status: 'open', faults: fixedFaults([fault!]) };
 }
 
-function twice(part: TextPart, attempts: readonly Attempt[]): Grade {
+function duplicateGrade(part: TextPart, attempts: readonly Attempt[]): Grade {
   const message = `${part.name} was submitted ${attempts.length} times: ${namesOf(attempts)}`;
-  return { part, ...marked('open', 'submission.twice', message, 'submit only one file per part') };
+  return {
+    part,
+    ...simpleMarking('open', 'submission.twice', message, 'submit only one file per part'),
+  };
 }
 
 /** A missing answer stays open if it may be in an unreadable file or folder. */
-function missing(part: TextPart, loose: readonly Attempt[]): Grade {
+function missingGrade(part: TextPart, loose: readonly Attempt[]): Grade {
   const closed = loose.find((it) => it.file.path.endsWith('/'));
-  if (closed) return unreadable(part, closed);
+  if (closed) return unreadableGrade(part, closed);
   const message = `${part.name} was not submitted`;
-  if (loose.length === 0) return { part, ...marked('wrong', 'submission.missing', message) };
+  if (loose.length === 0) return { part, ...simpleMarking('wrong', 'submission.missing', message) };
   const reason = loose.length === 1 && loose[0]!.fault ? `: ${loose[0]!.fault.message}` : '';
   return {
     part,
-    ...marked(
+    ...simpleMarking(
       'open',
       'submission.missing',
       `${message}, unless it is in ${namesOf(loose)}${reason}`,
@@ -257,10 +270,14 @@ function missing(part: TextPart, loose: readonly Attempt[]): Grade {
   };
 }
 
-function stray({ name, path }: NamedFile, parts: readonly TextPart[]): Grade {
+function strayFileGrade({ name, path }: NamedFile, parts: readonly TextPart[]): Grade {
   const message = `the name ${quote(name)} does not match any part`;
   const hint = `the parts are ${list(parts.map((it) => it.name))}`;
-  return { part: undefined, file: path, ...marked('wrong', 'submission.part', message, hint) };
+  return {
+    part: undefined,
+    file: path,
+    ...simpleMarking('wrong', 'submission.part', message, hint),
+  };
 }
 
 /** Lists a few file names, including the folder where two files in `all` have the same name. */
@@ -273,8 +290,8 @@ function namesOf(attempts: readonly Attempt[], all = attempts): string {
   return list(files.length > 4 ? [...names, `${files.length - 4} more`] : names);
 }
 
-const LONGEST_PATH = 60;
+const MAX_PATH_LENGTH = 60;
 
 function shortPath(path: string): string {
-  return path.length > LONGEST_PATH ? `…${path.slice(-LONGEST_PATH)}` : path;
+  return path.length > MAX_PATH_LENGTH ? `…${path.slice(-MAX_PATH_LENGTH)}` : path;
 }

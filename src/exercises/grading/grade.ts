@@ -68,7 +68,12 @@ export interface Grade extends Marking {
 }
 
 /** A result with a single diagnostic that has no location. */
-export function marked(status: Marking['status'], code: Code, message: string, hint?: string) {
+export function simpleMarking(
+  status: Marking['status'],
+  code: Code,
+  message: string,
+  hint?: string,
+) {
   return { status, faults: () => [diagnosticOf(code, undefined, message, hint)] };
 }
 
@@ -137,7 +142,7 @@ export interface StudentGrades {
 }
 
 /** The maximum points for an assignment. */
-export function mostPoints({ parts }: Assignment): number {
+export function maxPoints({ parts }: Assignment): number {
   return sumOf(parts.map((it) => it.points));
 }
 
@@ -151,6 +156,6 @@ export function knownSum(points: readonly (number | undefined)[]): number | unde
 }
 
 /** The answers that still need manual review. */
-export function openGrades({ grades, override }: StudentGrades): readonly Grade[] {
+export function gradesToReview({ grades, override }: StudentGrades): readonly Grade[] {
   return override?.total === undefined ? grades.filter((it) => pointsOf(it) === undefined) : [];
 }

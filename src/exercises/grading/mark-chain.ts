@@ -20,9 +20,9 @@ import { hasSameMessages, isSame } from '../../lower-bound/chain/same-execution.
 import { exerciseConclusion } from '../../report/chain/conclusion.js';
 import { count } from '../../text/count.js';
 import type { Attempt } from '../handed-in/attempt.js';
-import { LONGEST_TEXT } from '../handed-in/sections.js';
+import { MAX_TEXT_LENGTH } from '../handed-in/sections.js';
 import type { ChainTask } from './assignment.js';
-import { type Marking, marked } from './grade.js';
+import { type Marking, simpleMarking } from './grade.js';
 
 /** Grades a chain with the checker. An unreadable chain is left for manual review. */
 export async function markChain(
@@ -31,34 +31,36 @@ export async function markChain(
   reading: Reading,
 ): Promise<Marking> {
   // Diagnosing every line of a long text that is not a chain would slow down grading.
-  const wantsAll = isAnswer || text.length <= LONGEST_TEXT;
-  const judged = await judgeChain(await openInput([bytes], reading), demands, wantsAll);
-  if (judged.kind === 'accepted') {
-    const { links } = judged.verdict;
+  const wantsAll = isAnswer || text.length <= MAX_TEXT_LENGTH;
+  const checkResult = await judgeChain(await openInput([bytes], reading), demands, wantsAll);
+  if (checkResult.kind === 'accepted') {
+    const { links } = checkResult.verdict;
     return {
       status: 'right',
       faults: () => [],
       tally: { unit: 'links', right: links, of: links },
-      proven: exerciseConclusion(judged.verdict),
-      content: contentOf(text),
+      proven: exerciseConclusion(checkResult.verdict),
+      content: contentHash(text),
     };
   }
-  const { model, right, links } = judged;
-  const codes = judged.faults.map(codeOf);
+  const { model, right, links } = checkResult;
+  const codes = checkResult.faults.map(codeOf);
   if (mayLackMinimum && codes.every((it) => it === 'claim.links'))
     return { ...tooShort(demands), tally: { unit: 'links', right, of: links } };
-  const isOpen = !reading.isStrict && isUnreadable(judged, text);
+  const isOpen = !reading.isStrict && isUnreadable(checkResult, text);
   const earned =
     isPartial && !isOpen && model && !codes.some((it) => OTHER_TASK.test(it))
-      ? ownLinks(await stepsIn(text, model, reading), model, demands)
+      ? creditedLinks(await stepsIn(text, model, reading), model, demands)
       : undefined;
   return {
     status: isOpen ? 'open' : 'wrong',
-    faults: (hints) => explainFaults(judged, demands, hints),
+    faults: (hints) => explainFaults(checkResult, demands, hints),
     tally: { unit: 'links', right, of: links, ...earned },
     isIncomplete: codes.every((it) => INCOMPLETE.test(it)),
     share: earned && earned.right < earned.of ? earned.right / earned.of : 0,
-    content: judged.faults.some((it) => it.kind === 'unreadable') ? undefined : contentOf(text),
+    content: checkResult.faults.some((it) => it.kind === 'unreadable')
+      ? undefined
+      : contentHash(text),
   };
 }
 
@@ -74,7 +76,7 @@ function tooShort({ links = 0 }: ChainDemands): Marking {
   const message =
     `the chain is valid, but has fewer than ${count(links, 'link')}; grade with --edition 2 if ` +
     'the worksheet asks for that length, or with --edition 1 if it does not';
-  return marked('open', 'claim.links', message);
+  return simpleMarking('open', 'claim.links', message);
 }
 
 /** A leftover question mark counts as unanswered, not as unreadable. */
@@ -110,7 +112,7 @@ async function stepsIn(text: string, model: Model, reading: Reading): Promise<re
 }
 
 /** Hashes the executions and witnesses, ignoring layout. A JSON chain is hashed in full. */
-function contentOf(text: string): string {
+function contentHash(text: string): string {
   const lines = text.replace(/#.*|>/g, '').split('\n');
   const plain = lines.map((it) => plainNotation(it).replace(/\s/g, ''));
   const chain = plain.filter((it) => /^(?:[~\d]|[,:-]?p\d)/.test(it));
@@ -122,7 +124,7 @@ function contentOf(text: string): string {
  * Counts the links that earn credit: valid links that reach a new execution between the required
  * endpoints. Returns undefined for a chain that solves a different task.
  */
-function ownLinks(steps: readonly Step[], model: Model, demands: ChainDemands) {
+function creditedLinks(steps: readonly Step[], model: Model, demands: ChainDemands) {
   const { executions, claim, links = 1, mostLinks = steps.length } = demands;
   const { to = claim === 'bound' ? { inputs: Array(model.n).fill(1), crashes: [] } : undefined } =
     demands;
@@ -140,8 +142,10 @@ function ownLinks(steps: readonly Step[], model: Model, demands: ChainDemands) {
       : !seen.has(formatExecution(step.execution)) &&
         !hasSameMessages(before.execution, step.execution, model.rounds);
     const compared = similarity(model, before.execution, step.execution);
-    const able = compared.kind === 'compared' ? compared.witnesses : [];
-    return isOwn && able.some((p) => p === (step.witness ?? (demands.witnesses ? -1 : p)));
+    const validWitnesses = compared.kind === 'compared' ? compared.witnesses : [];
+    return (
+      isOwn && validWitnesses.some((p) => p === (step.witness ?? (demands.witnesses ? -1 : p)))
+    );
   });
   return { right: right.length, of: Math.max(steps.length - 1, executions ? mostLinks : links) };
 }

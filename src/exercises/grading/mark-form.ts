@@ -5,12 +5,12 @@ import type { Reading } from '../../input/reading.js';
 import type { Hints } from '../../lower-bound/chain/explain-fault.js';
 import { renameProcesses } from '../../report/pictures/naming.js';
 import { quote } from '../../text/json.js';
-import { asMeant } from '../../text/lookalike.js';
-import { answerWords, isRight, lineLabel, type Question, shiftChoice } from '../exercise.js';
-import { FORM_LINE, isProse, LONGEST_TEXT } from '../handed-in/sections.js';
+import { normalizeLine } from '../../text/lookalike.js';
+import { answerText, isCorrectAnswer, lineLabel, type Question, shiftChoice } from '../exercise.js';
+import { FORM_LINE, isProse, MAX_TEXT_LENGTH } from '../handed-in/sections.js';
 import { LANGUAGES } from '../texts/languages.js';
 import type { FormTask } from './assignment.js';
-import { type Marking, marked } from './grade.js';
+import { type Marking, simpleMarking } from './grade.js';
 
 /** The text after a label on the form. */
 interface Entry {
@@ -22,22 +22,26 @@ interface Entry {
 /** Grades a form. A line that cannot be interpreted leaves it for manual review. */
 export function markForm(text: string, part: FormTask, reading: Reading): Marking {
   const { number, code, questions } = part;
-  if (text.length > LONGEST_TEXT)
-    return marked('open', 'format.too-long', `a form is limited to ${LONGEST_TEXT} characters`);
+  if (text.length > MAX_TEXT_LENGTH)
+    return simpleMarking(
+      'open',
+      'format.too-long',
+      `a form is limited to ${MAX_TEXT_LENGTH} characters`,
+    );
   const entries = entriesIn(text, number, reading);
   if (entries.size === 0)
-    return marked('open', 'answer.unclear', `expected a line such as "${number}a: …"`);
+    return simpleMarking('open', 'answer.unclear', `expected a line such as "${number}a: …"`);
   const other = entries.get(`${number}code`)?.find((it) => it.written !== code);
   const isMixed = once(() => hasProse(text));
   const lines = questions.map((question, i) => {
     const label = lineLabel(number, i);
     return { question, label, ...lineOf(question, entries.get(label) ?? [], part.first, isMixed) };
   });
-  const wrong = lines.filter(({ question, named }) => !named || !isRight(question, named));
+  const wrong = lines.filter(({ question, named }) => !named || !isCorrectAnswer(question, named));
   const tally = { unit: 'lines', right: lines.length - wrong.length, of: lines.length } as const;
   if (other) {
     const message = `the form has the code ${quote(other.written)}, but this worksheet has ${code}`;
-    return { ...marked('open', 'submission.other-sheet', message), tally };
+    return { ...simpleMarking('open', 'submission.other-sheet', message), tally };
   }
   return {
     status: wrong.some((it) => !it.named) ? 'open' : wrong.length > 0 ? 'wrong' : 'right',
@@ -61,10 +65,10 @@ function entriesIn(text: string, number: number, reading: Reading): Map<string, 
     if (line === '') continue;
     const [own = '', comment = ''] = line.split('#', 2);
     const notes: string[] = [];
-    const meant = reading.isStrict ? own : asMeant(own, (_, note) => notes.push(note));
-    const [, exercise, letter = '', rest = ''] = FORM_LINE.exec(meant) ?? [];
+    const normalised = reading.isStrict ? own : normalizeLine(own, (_, note) => notes.push(note));
+    const [, exercise, letter = '', rest = ''] = FORM_LINE.exec(normalised) ?? [];
     if (Number(exercise) !== number) continue;
-    const at = { line: i + 1, column: meant.length - rest.trimStart().length + 1 };
+    const at = { line: i + 1, column: normalised.length - rest.trimStart().length + 1 };
     for (const note of notes) reading.note(at, note);
     const label = `${number}${letter.toLowerCase()}`;
     addToGroup(entries, label, { at, written: rest.trim().replace(/^\?\s*/, ''), comment });
@@ -73,7 +77,7 @@ function entriesIn(text: string, number: number, reading: Reading): Map<string, 
 }
 
 function hasProse(text: string): boolean {
-  const lines = asMeant(text, () => undefined).split('\n');
+  const lines = normalizeLine(text, () => undefined).split('\n');
   return lines.some((it) => isProse(it.trim()));
 }
 
@@ -92,7 +96,7 @@ function lineOf(
 ): Line {
   const filled = entries.filter((it) => it.written !== '');
   if (filled.length === 0) {
-    const hasRemark = entries.some((it) => !isPrinted(it.comment.trim(), question));
+    const hasRemark = entries.some((it) => !isPrintedQuestion(it.comment.trim(), question));
     return { entry: entries[0], named: mayBeElsewhere() || hasRemark ? undefined : [] };
   }
   const [named, ...others] = filled.map((it) => choicesIn(it.written, question, first));
@@ -102,7 +106,7 @@ function lineOf(
 }
 
 /** True if a comment is the form's own question, in its current or an earlier wording. */
-function isPrinted(comment: string, { text }: Question): boolean {
+function isPrintedQuestion(comment: string, { text }: Question): boolean {
   const earlier = text
     .replace(/^Who (does \S+ hear) from/, 'Whom $1')
     .replace('restarts from', 'goes on from');
@@ -115,24 +119,24 @@ function faultOf(
   hints: Hints,
 ): Diagnostic {
   const { wrong, blank, unclear, solution, elsewhere } = texts.feedback;
-  const answer = solution(answerWords(question, texts, first));
+  const answer = solution(answerText(question, texts, first));
   const reason = question.reason ? `. ${renameProcesses(question.reason, { first })}` : '';
-  const nudge = hints === 'few' && named?.length ? question.hint : undefined;
-  const hint = hints === 'all' ? answer + reason : nudge;
+  const questionHint = hints === 'few' && named?.length ? question.hint : undefined;
+  const hint = hints === 'all' ? answer + reason : questionHint;
   const message = entry?.written
     ? (named ? wrong : unclear)(label, quote(entry.written))
     : (named ? blank : elsewhere)(label);
   return diagnosticOf(named ? 'answer.wrong' : 'answer.unclear', entry?.at, message, hint);
 }
 
-const ALL = Object.values(LANGUAGES);
-const BETWEEN = new Set(['', ...ALL.flatMap((it) => [it.and, it.or])]);
-const WORDS = ALL.flatMap((it) => Object.entries(it.words)).flatMap(([choice, words]) =>
+const ALL_LANGUAGES = Object.values(LANGUAGES);
+const FILLER_WORDS = new Set(['', ...ALL_LANGUAGES.flatMap((it) => [it.and, it.or])]);
+const WORDS = ALL_LANGUAGES.flatMap((it) => Object.entries(it.words)).flatMap(([choice, words]) =>
   words.map((word) => ({ choice, word: word.toLowerCase() })),
 );
 
 /** Maximum length of a short answer. */
-const LONGEST = 200;
+const MAX_ANSWER_LENGTH = 200;
 
 /**
  * The choices that an answer names, sorted: `p1, p2`, `P2 und p1` and `{p1; p2}` are the same.
@@ -143,7 +147,7 @@ export function choicesIn(
   { choices, both }: Question,
   first = 0,
 ): readonly string[] | undefined {
-  if (written.length > LONGEST) return undefined;
+  if (written.length > MAX_ANSWER_LENGTH) return undefined;
   const words = written
     .normalize()
     .toLowerCase()
@@ -151,7 +155,7 @@ export function choicesIn(
     .replace(/\bno[ _]op\b/g, 'no-op')
     .replace(/\b(\d|bi)[ _-]*valent\b/g, (_, it) => (it === 'bi' ? 'bivalent' : `${it}-valent`))
     .split(/[\s,;&+/(){}[\]]|\.(?!\d)/)
-    .filter((it) => !BETWEEN.has(it));
+    .filter((it) => !FILLER_WORDS.has(it));
   const named = words.map((it) => choiceOf(shiftChoice(it, -first), choices));
   if (named.length === 0 || !named.every((it) => it !== undefined)) return undefined;
   const isBoth = both !== undefined && choices.every((it) => it === both || named.includes(it));

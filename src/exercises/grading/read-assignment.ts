@@ -1,7 +1,7 @@
-import { type Invalid, invalid, refused } from '../../input/diagnostic.js';
+import { type Invalid, invalid, toInvalid } from '../../input/diagnostic.js';
 import { documentReader } from '../../input/document.js';
 import type { Chunks } from '../../input/input.js';
-import { LONGEST } from '../../input/lines.js';
+import { MAX_LINE_BYTES } from '../../input/lines.js';
 import type { Located } from '../../input/located.js';
 import { read, WholeReader } from '../../input/reader.js';
 import type { Claim } from '../../kernel/chain/verdict.js';
@@ -44,7 +44,7 @@ const readDocument = documentReader('assignment', assignmentSchema);
 
 /** Reads an instructor's assignment file. Rejects endpoints that no chain can have. */
 export function readAssignment(chunks: Chunks): Promise<Assignment | Invalid> {
-  return read<Assignment | Invalid>(chunks, () => new WholeReader(LONGEST, parseAssignment));
+  return read<Assignment | Invalid>(chunks, () => new WholeReader(MAX_LINE_BYTES, parseAssignment));
 }
 
 function parseAssignment(bytes: Uint8Array): Assignment | Invalid {
@@ -107,20 +107,20 @@ function partOf(data: PartData, json: Located, path: Path): Part | Invalid {
   const model = { ...data.model, ...(problem && { problem }) };
   const fault = modelFault(model);
   if (fault)
-    return refused({
+    return toInvalid({
       code: fault.code,
       at: json.at([...path, ...(fault.path[0] === 'deadline' ? [] : ['model']), ...fault.path]),
       ...explainModelFault(fault, model),
     });
-  const from = endOf(data.from, model, json, [...path, 'from']);
+  const from = parseEndpoint(data.from, model, json, [...path, 'from']);
   if (from && 'kind' in from) return from;
-  const to = endOf(data.to, model, json, [...path, 'to']);
+  const to = parseEndpoint(data.to, model, json, [...path, 'to']);
   if (to && 'kind' in to) return to;
   const demands = { model, claim, from, to, witnesses, links };
   return { name, points, isPartial: data.partial, demands };
 }
 
-function endOf(
+function parseEndpoint(
   text: string | undefined,
   model: Model,
   json: Located,
@@ -132,12 +132,12 @@ function endOf(
   if (notation.kind === 'parsed') {
     const fault = new PackedExecution(model).load(notation.execution);
     return fault
-      ? refused({ code: fault.code, at, ...explainExecutionFault(fault, model) })
+      ? toInvalid({ code: fault.code, at, ...explainExecutionFault(fault, model) })
       : notation.execution;
   }
   const { fault } = notation;
   if (fault.kind === 'execution')
-    return refused({ code: fault.fault.code, at, ...explainExecutionFault(fault.fault, model) });
+    return toInvalid({ code: fault.fault.code, at, ...explainExecutionFault(fault.fault, model) });
   const { message, hint } = unexpected(fault, text, at, 'write it as in "0000 p0@1-p3"');
   return invalid('format.syntax', at, message, hint);
 }

@@ -1,5 +1,5 @@
 import { list } from '../../text/list.js';
-import { formCode, isDivisible } from '../exercise.js';
+import { allowsPartialCredit, formCode } from '../exercise.js';
 import type { Worksheet } from '../worksheet.js';
 import type { Assignment, Part } from './assignment.js';
 
@@ -16,7 +16,7 @@ function partsOf({ exercises, points, isPartial, texts, first }: Worksheet): rea
     const part = {
       name: `answer${i + 1}`,
       points: points[i]!,
-      isPartial: isPartial && isDivisible(exercise),
+      isPartial: isPartial && allowsPartialCredit(exercise),
     };
     return chain
       ? { ...part, demands: chain.demands }

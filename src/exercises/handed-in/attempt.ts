@@ -2,8 +2,8 @@ import { decodeHTML } from 'entities/lib/decode.js';
 import { bytesOf, readableText } from '../../input/bytes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
-import { notText, savedText } from '../class/saved-text.js';
-import { LONGEST_TEXT, type PartNames, sectionsOf } from './sections.js';
+import { decodeSavedText, notText } from '../class/saved-text.js';
+import { MAX_TEXT_LENGTH, type PartNames, sectionsOf } from './sections.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';
 import type { NamedFile } from './submission.js';
 
@@ -52,7 +52,7 @@ export async function attemptsIn(
 
 /** The first line with notation above a chain's header, which the reader skips as a title. */
 function titlesIn(text: string): readonly SkippedLine[] {
-  const header = text.slice(0, LONGEST_TEXT).search(/^[^\w#\n]*sameview\/chain/im);
+  const header = text.slice(0, MAX_TEXT_LENGTH).search(/^[^\w#\n]*sameview\/chain/im);
   const lines = text.slice(0, Math.max(0, header)).replace(/#.*/g, '').split('\n');
   const index = lines.findIndex(hasNotation);
   return index < 0 ? [] : [{ number: index + 1, text: lines[index]!.trim(), parts: undefined }];
@@ -63,7 +63,7 @@ async function wholeFile(file: NamedFile, reading: Reading): Promise<Attempt> {
   const read = await file.read();
   if (read.kind === 'invalid') return { ...empty, fault: read.diagnostic };
   const { bytes } = read;
-  const saved = notText(bytes, 'plain text') ?? (await savedText(bytes, reading));
+  const saved = notText(bytes, 'plain text') ?? (await decodeSavedText(bytes, reading));
   if (saved.kind === 'invalid') {
     // The comments of a chain may be in any encoding.
     const text = readableText(bytes);
@@ -85,12 +85,14 @@ async function wholeFile(file: NamedFile, reading: Reading): Promise<Attempt> {
 const EMPTY = diagnosticOf('format.syntax', { line: 1, column: 1 }, 'the input is empty');
 
 /** Zip timestamps have two-second resolution, and archiving a class also takes some time. */
-const SAME_TIME = 2;
+const TIME_TOLERANCE = 2;
 
 type Dated = Pick<Attempt, 'file' | 'text'>;
 
 export function isNewer({ file: one }: Dated, { file: other }: Dated): boolean {
-  return one.time !== undefined && other.time !== undefined && one.time > other.time + SAME_TIME;
+  return (
+    one.time !== undefined && other.time !== undefined && one.time > other.time + TIME_TOLERANCE
+  );
 }
 
 /**
@@ -111,7 +113,7 @@ const SEPARATORS = [
   [/^\/?(?:br|p|div|pre|li|tr|h[1-6])$/, '\n'],
   [/^\/t[dh]$/, ' '],
 ] as const;
-const UNSEEN = /^(?:style|script|title|del|s|strike)$/;
+const HIDDEN_TAGS = /^(?:style|script|title|del|s|strike)$/;
 
 /** Converts HTML from a rich-text editor to plain text, dropping hidden and struck-out content. */
 export function htmlText(html: string): string {
@@ -123,7 +125,7 @@ export function htmlText(html: string): string {
     const tag = name?.toLowerCase();
     if (unseen) unseen = tag === `/${unseen}` ? undefined : unseen;
     else if (tag === undefined) pieces.push(piece.startsWith('<!--') ? '' : decodeHTML(piece));
-    else if (UNSEEN.test(tag)) unseen = tag;
+    else if (HIDDEN_TAGS.test(tag)) unseen = tag;
     else pieces.push(SEPARATORS.find(([tags]) => tags.test(tag))?.[1] ?? '');
   }
   const lines = pieces.join('').replaceAll('\u00a0', ' ').split('\n');

@@ -6,10 +6,10 @@ import type { PartNames } from './sections.js';
 import type { NamedFile } from './submission.js';
 
 /** Maximum number of files in one student's submission. */
-export const MOST_FILES = 1000;
+export const MAX_FILES = 1000;
 
 /** Maximum size of one student's text. Images and other binary files are not kept in memory. */
-export const MOST_TEXT_MIB = 16;
+export const MAX_TEXT_MIB = 16;
 
 /** Reads one student's files, and stops as soon as they exceed a limit. */
 export async function readFiles(
@@ -17,14 +17,14 @@ export async function readFiles(
   names: PartNames,
   reading: () => Reading,
 ): Promise<{ readonly kind: 'read'; readonly attempts: readonly Attempt[] } | Invalid> {
-  if (files.length > MOST_FILES) return tooLarge(`${grouped(MOST_FILES)} files`);
+  if (files.length > MAX_FILES) return tooLarge(`${grouped(MAX_FILES)} files`);
   const attempts: Attempt[] = [];
   let bytes = 0;
   for (const file of files) {
     const found = await attemptsIn(file, names, reading());
     // Each answer in a text has its own copy of some lines, so the file's size is not enough.
     for (const it of found) bytes += it.bytes.length;
-    if (bytes > MOST_TEXT_MIB * 2 ** 20) return tooLarge(`${MOST_TEXT_MIB} MiB of text`);
+    if (bytes > MAX_TEXT_MIB * 2 ** 20) return tooLarge(`${MAX_TEXT_MIB} MiB of text`);
     attempts.push(...found);
   }
   return { kind: 'read', attempts };

@@ -1,5 +1,5 @@
 import { plainNotation, wrapSeparator } from '../../lower-bound/chain/format/markup.js';
-import { asMeant } from '../../text/lookalike.js';
+import { normalizeLine } from '../../text/lookalike.js';
 import { LANGUAGES } from '../texts/languages.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';
 
@@ -22,8 +22,8 @@ const CHAIN_LINES = [/^sameview\/chain/i, /^n\s*=\s*\d/i, /^[0-2]{2,}\s*(?:p\d|[
 const FIRST_EXECUTION = 2;
 
 /** Texts that exceed these limits are not split. */
-export const LONGEST_TEXT = 1 << 16;
-const MOST_CHAINS = 100;
+export const MAX_TEXT_LENGTH = 1 << 16;
+const MAX_CHAINS = 100;
 
 interface Block {
   readonly part: string | undefined;
@@ -43,17 +43,17 @@ const UNSPLIT: SplitText = { sections: [], skipped: [] };
 
 /** Splits a text into answers, which may be surrounded by headings and greetings. */
 export function sectionsOf(text: string, names: PartNames): SplitText {
-  if (text.length > LONGEST_TEXT) return UNSPLIT;
+  if (text.length > MAX_TEXT_LENGTH) return UNSPLIT;
   const lines = text.split('\n');
-  const meant = lines.map((it) => asMeant(it, () => undefined).replace(/^[>\s]+/, ''));
-  const owners = meant.map((it) => Number(FORM_LINE.exec(it)?.[1] ?? 0));
+  const normalised = lines.map((it) => normalizeLine(it, () => undefined).replace(/^[>\s]+/, ''));
+  const owners = normalised.map((it) => Number(FORM_LINE.exec(it)?.[1] ?? 0));
   const numbers = new Set(owners.filter(Boolean));
   // Keep the prose around the form, because an answer may have ended up there.
-  const prose = meant.map((it) => isProse(it) && names.inHeading(it) === undefined);
+  const prose = normalised.map((it) => isProse(it) && names.inHeading(it) === undefined);
   const form = (number: number) =>
     lines.map((it, i) => (prose[i] || owners[i] === number ? it : '')).join('\n');
-  const chains = chainsIn(meant, names);
-  if (chains.length > MOST_CHAINS) return UNSPLIT;
+  const chains = chainsIn(normalised, names);
+  if (chains.length > MAX_CHAINS) return UNSPLIT;
   const sections = [
     ...chains.map(({ part, from, to }) => ({
       part,
@@ -68,7 +68,10 @@ export function sectionsOf(text: string, names: PartNames): SplitText {
       ? !chains.some((it) => it.part === `answer${owners[i]}`)
       : chains.some(({ from, to }) => from <= i && i <= to);
   // A text without sections is read as a whole, which only skips lines that look like comments.
-  return { sections, skipped: skippedIn(meant, sections.length > 0 ? isRead : () => true, names) };
+  return {
+    sections,
+    skipped: skippedIn(normalised, sections.length > 0 ? isRead : () => true, names),
+  };
 }
 
 function skippedIn(
@@ -106,12 +109,12 @@ function chainsIn(lines: readonly string[], names: PartNames): readonly Block[] 
       heading = FORM_LINE.test(line) ? undefined : (names.inHeading(line) ?? heading);
       continue;
     }
-    const goesOn = isWrapped || continues(last, stage, heading);
-    if (last && goesOn) Object.assign(last, { to: i, stage });
+    const isContinuation = isWrapped || continues(last, stage, heading);
+    if (last && isContinuation) Object.assign(last, { to: i, stage });
     else blocks.push({ part: heading, from: i, to: i, stage });
     heading = undefined;
   }
-  return joined(blocks).filter((it) => it.to > it.from);
+  return joinStrayExecutions(blocks).filter((it) => it.to > it.from);
 }
 
 /** A link always continues a chain. Other lines do if they come in order, with no heading. */
@@ -120,7 +123,7 @@ function continues(last: Block | undefined, stage: number, heading: string | und
 }
 
 /** Treats a single execution right below a chain as a link that lacks its ~. */
-function joined(blocks: readonly Block[]): readonly Block[] {
+function joinStrayExecutions(blocks: readonly Block[]): readonly Block[] {
   const chains: Block[] = [];
   for (const it of blocks) {
     const last = chains.at(-1);
@@ -181,8 +184,8 @@ export const ALL_ANSWERS = new RegExp(
 /** `answer1` may be written `Answer 1`, `answer_01` or `Aufgabe1`. */
 function spellings(name: string): string {
   const pieces = name.match(/[a-z]+|\d+/gi) ?? [];
-  const spelled = pieces.map((it) => (it === 'answer' ? ANSWER : it.replace(/^(?=\d)/, '0?')));
-  return spelled.join('[-_. ]{0,3}');
+  const patterns = pieces.map((it) => (it === 'answer' ? ANSWER : it.replace(/^(?=\d)/, '0?')));
+  return patterns.join('[-_. ]{0,3}');
 }
 
 function trimmed(text: string): string {

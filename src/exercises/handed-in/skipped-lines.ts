@@ -1,4 +1,4 @@
-import { asMeant } from '../../text/lookalike.js';
+import { normalizeLine } from '../../text/lookalike.js';
 
 /** A line that is not a comment, and that was not read as part of any answer. */
 export interface SkippedLine {
@@ -15,7 +15,7 @@ const NOTATION =
 
 /** True if a text looks like it holds part of an answer, unlike a greeting or a name. */
 export function hasNotation(text: string): boolean {
-  return NOTATION.test(asMeant(text, () => undefined));
+  return NOTATION.test(normalizeLine(text, () => undefined));
 }
 
 /**
@@ -23,7 +23,7 @@ export function hasNotation(text: string): boolean {
  * incomplete, the rest may be in words, so any text below its first line counts.
  * @param incompleteFrom the first line of an answer that is incomplete
  */
-export function doubtfulLine(
+export function relevantSkippedLine(
   skipped: readonly SkippedLine[],
   part: string,
   incompleteFrom = Number.POSITIVE_INFINITY,

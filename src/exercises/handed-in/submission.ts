@@ -60,22 +60,23 @@ export function submissionsIn(
   names: PartNames,
   whole: string,
 ): readonly Submission[] {
-  const all = unwrapped(
-    files.map((it) => placed(it, names)),
+  const all = stripWrapperFolders(
+    files.map((it) => parsePath(it, names)),
     whole,
   );
   const isOwn = all.some((it) => ownerOf(it) === '');
-  const answering = new Set(all.filter(isNamedAfterPart).map(ownerOf));
-  const isPackage = (it: Placed) => SOURCE_FILE.test(it.file.name) && !answering.has(ownerOf(it));
-  const isBeside = (it: Placed): boolean => {
+  const toAction = new Set(all.filter(isNamedAfterPart).map(ownerOf));
+  const isPackage = (it: ParsedPath) =>
+    SOURCE_FILE.test(it.file.name) && !toAction.has(ownerOf(it));
+  const isAuxiliary = (it: ParsedPath): boolean => {
     const isInProject = it.folders.length > 0 ? it.before !== '' : TEST_FILE.test(it.file.name);
     return isOwn && (isLoose(it) || (isInProject && isPackage(it)));
   };
-  const authorOf = (it: Placed) =>
-    it.participant ?? studentOf(isBeside(it) ? whole : ownerOf(it) || whole);
+  const authorOf = (it: ParsedPath) =>
+    it.participant ?? studentOf(isAuxiliary(it) ? whole : ownerOf(it) || whole);
   return [...groupBy(all, (it) => JSON.stringify(authorOf(it))).values()].map((own) => ({
     student: authorOf(own[0]!),
-    files: own.map((it) => (it.participant || isBeside(it) ? it.file : withoutOwner(it))),
+    files: own.map((it) => (it.participant || isAuxiliary(it) ? it.file : withoutOwner(it))),
   }));
 }
 
@@ -85,7 +86,7 @@ export function singleSubmission(
   names: PartNames,
   whole: string,
 ): Submission {
-  return { student: studentOf(whole), files: files.map((it) => placed(it, names).file) };
+  return { student: studentOf(whole), files: files.map((it) => parsePath(it, names).file) };
 }
 
 /** True if the students of a "class" are probably the files and folders of one project. */
@@ -93,7 +94,9 @@ export function isOneProject(submissions: readonly Submission[], whole: string):
   const names = submissions.map(({ student }) => student.name);
   if (names.length < 2 || submissions.some(({ files }) => files[0]?.origin)) return false;
   const folders = names.filter((name) => PROJECT_FOLDER.test(name));
-  return (names.includes(whole) && names.length <= MANY) || folders.length >= names.length / 2;
+  return (
+    (names.includes(whole) && names.length <= CLASS_THRESHOLD) || folders.length >= names.length / 2
+  );
 }
 
 const PROJECT_FOLDER = /^(?:src|lib|tests?|docs?|old|backups?|experiments?|starter|report)$/i;
@@ -105,18 +108,18 @@ export const SOURCE_FILE = /\.(?:py|[cm]?[jt]s)$/i;
 export const TEST_FILE = /^(?:conf)?tests?[-_.]|[-_.](?:test|spec)\.\w+$/i;
 
 /** Removes the folder or the prefix that names the student from a file's place. */
-function withoutOwner({ file, folders, before }: Placed): NamedFile {
+function withoutOwner({ file, folders, before }: ParsedPath): NamedFile {
   if (folders.length > 0) return { ...file, place: [...folders.slice(1), file.name].join('/') };
   const hasPrefix = file.part !== undefined && before !== '';
   const place = hasPrefix ? file.name.slice(before.length).replace(/^[-_. ]+/, '') : file.name;
   return { ...file, place };
 }
 
-function isNamedAfterPart({ file, before }: Placed): boolean {
+function isNamedAfterPart({ file, before }: ParsedPath): boolean {
   return file.part !== undefined && before === '';
 }
 
-interface Placed {
+interface ParsedPath {
   readonly file: NamedFile;
   readonly folders: readonly string[];
   /** The file name's prefix before the part name. */
@@ -124,7 +127,7 @@ interface Placed {
   readonly participant: Student | undefined;
 }
 
-function placed(file: SubmittedFile, names: PartNames): Placed {
+function parsePath(file: SubmittedFile, names: PartNames): ParsedPath {
   const pieces = file.path.normalize('NFC').split('/');
   const {
     author: participant,
@@ -140,48 +143,54 @@ function placed(file: SubmittedFile, names: PartNames): Placed {
   };
 }
 
-function ownerOf({ participant, folders, before }: Placed): string {
+function ownerOf({ participant, folders, before }: ParsedPath): string {
   return participant?.name ?? folders[0] ?? before;
 }
 
 /** Maximum number of wrapper folders around a class. */
-const MOST_AROUND = 8;
+const MAX_AROUND = 8;
 
 /** Strips wrapper folders around the whole class, and drops the instructor's spreadsheets. */
-function unwrapped(files: readonly Placed[], whole: string, depth = 0): readonly Placed[] {
+function stripWrapperFolders(
+  files: readonly ParsedPath[],
+  whole: string,
+  depth = 0,
+): readonly ParsedPath[] {
   const all = files.filter((it) => !isLoose(it) || !/\.(?:csv|xlsx)$/i.test(it.file.name));
-  const [beside, below] = [all.filter(isLoose), all.filter((it) => !isLoose(it))];
-  const top = below[0]?.folders[0];
-  if (top === undefined || depth === MOST_AROUND || below.some((it) => it.folders[0] !== top))
+  const [looseFiles, otherFiles] = [all.filter(isLoose), all.filter((it) => !isLoose(it))];
+  const top = otherFiles[0]?.folders[0];
+  if (top === undefined || depth === MAX_AROUND || otherFiles.some((it) => it.folders[0] !== top))
     return all;
-  const inner = unwrapped(
-    below.map((it) => ({ ...it, folders: it.folders.slice(1) })),
+  const inner = stripWrapperFolders(
+    otherFiles.map((it) => ({ ...it, folders: it.folders.slice(1) })),
     whole,
     depth + 1,
   );
-  return isClass(inner, top === whole) ? [...beside, ...inner] : all;
+  return isClass(inner, top === whole) ? [...looseFiles, ...inner] : all;
 }
 
-function isLoose({ folders, file, participant }: Placed): boolean {
+function isLoose({ folders, file, participant }: ParsedPath): boolean {
   return folders.length === 0 && file.part === undefined && participant === undefined;
 }
 
 /** One student seldom has this many files or folders of one kind. */
-const MANY = 4;
+const CLASS_THRESHOLD = 4;
 
 /**
  * In a class, two students answer the same part, whereas one student's folder has unprefixed
  * answers or each part once. An archive named after its only folder, as macOS's "Compress" creates,
  * also suggests a class.
  */
-function isClass(files: readonly Placed[], isCompressed: boolean): boolean {
+function isClass(files: readonly ParsedPath[], isCompressed: boolean): boolean {
   const hasOwn = files.some((it) => ownerOf(it) === '');
   const kinds = new Map<string, Set<string>>();
   const isShared = files.some((it) => {
     const kind = isLoose(it) ? '' : (it.file.part ?? it.file.name);
     const owners = kinds.get(kind) ?? new Set();
     kinds.set(kind, owners.add(ownerOf(it)));
-    return kind === '' ? !hasOwn && owners.size >= MANY : owners.size >= (hasOwn ? MANY : 2);
+    return kind === ''
+      ? !hasOwn && owners.size >= CLASS_THRESHOLD
+      : owners.size >= (hasOwn ? CLASS_THRESHOLD : 2);
   });
   return isShared || (isCompressed && !hasOwn && new Set(files.map(ownerOf)).size > 1);
 }

@@ -111,7 +111,7 @@ export const de: SheetTexts = {
   },
   example: 'Zum Beispiel diese Kette.',
   undrawn: 'Was gegeben ist, steht nur in der Vorlage unten: Zeichnen Sie es zuerst.',
-  noWitness: (p, all) => `p${p} ${reasonWords(all[p]!)}.`,
+  noWitness: (p, all) => `p${p} ${reasonText(all[p]!)}.`,
   witness: {
     title: 'Wer merkt nichts?',
     task:
@@ -171,9 +171,9 @@ export const de: SheetTexts = {
   },
   shorter: {
     title: 'Geht es kürzer?',
-    task: (links, most) =>
+    task: (links, max) =>
       `Diese Kette hat ${links} Schritte. Finden Sie eine mit denselben Enden und höchstens ` +
-      `${count(most, 'Schritt', 'Schritten')}. Schreiben Sie sie mit einem Zeugen für jeden ` +
+      `${count(max, 'Schritt', 'Schritten')}. Schreiben Sie sie mit einem Zeugen für jeden ` +
       'Schritt auf.',
   },
   view: {
@@ -300,8 +300,8 @@ export const de: SheetTexts = {
       `${f > 1 ? `bis zu ${f} Eingaben fehlen` : 'eine Eingabe fehlt'}.`,
   },
   feedback: {
-    earned: (points, most) =>
-      `${points ?? '?'} von ${count(most, 'Punkt', 'Punkten')}`.replaceAll('.', ','),
+    earned: (points, max) =>
+      `${points ?? '?'} von ${count(max, 'Punkt', 'Punkten')}`.replaceAll('.', ','),
     right: () => 'Richtig.',
     links: (right, all) => `Richtige Schritte: ${right} von ${all}.`,
     lines: (right, all) => `Richtige Zeilen: ${right} von ${all}.`,
@@ -348,7 +348,7 @@ const SIDES = {
   both: 'in beiden Ausführungen',
 };
 
-function reasonWords({ faulty, difference }: ProcessComparison): string {
+function reasonText({ faulty, difference }: ProcessComparison): string {
   if (faulty) return `stürzt ${SIDES[faulty]} ab`;
   if (difference === undefined) return 'sieht in beiden dasselbe';
   const { cause, round } = difference;

@@ -2,7 +2,7 @@ import type { LegendWords } from '../../draw/layout/legend.js';
 import type { Code } from '../../input/codes.js';
 import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Model } from '../../kernel/model/model.js';
-import { explainStanding, standingWords } from '../../lower-bound/chain/explain-standing.js';
+import { explainStanding, standingText } from '../../lower-bound/chain/explain-standing.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
@@ -105,7 +105,7 @@ export const en = {
   example: 'One possible answer:',
   undrawn: 'No diagram is given, so start by drawing one from the form below.',
   noWitness: (p: number, all: readonly ProcessComparison[]) =>
-    `p${p} ${all[p]!.faulty ? standingWords(all[p]!) : explainStanding(p, all)}.`,
+    `p${p} ${all[p]!.faulty ? standingText(all[p]!) : explainStanding(p, all)}.`,
   witness: {
     title: 'Name the witnesses',
     task:
@@ -164,9 +164,9 @@ export const en = {
   },
   shorter: {
     title: 'Find a shorter chain',
-    task: (links: number, most: number) =>
+    task: (links: number, max: number) =>
       `This chain has ${links} links. Find one with the same endpoints and at most ` +
-      `${count(most, 'link')}. Write it down, with a witness for each link.`,
+      `${count(max, 'link')}. Write it down, with a witness for each link.`,
   },
   view: {
     title: 'Determine the views',
@@ -293,8 +293,8 @@ export const en = {
       `changes the decision.`,
   },
   feedback: {
-    earned: (points: number | undefined, most: number) =>
-      `${points ?? '?'} of ${count(most, 'point')}`,
+    earned: (points: number | undefined, max: number) =>
+      `${points ?? '?'} of ${count(max, 'point')}`,
     /** `proven` is what the checker concludes, in English. */
     right: (proven: string | undefined): string => (proven ? `Correct: ${proven}` : 'Correct.'),
     links: (right: number, all: number) =>

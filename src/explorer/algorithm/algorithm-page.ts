@@ -23,7 +23,7 @@ import { SearchControls } from './search-controls.js';
 import type { ShownRun } from './shown-run.js';
 import { ValenceLine } from './valence-line.js';
 
-const HOW: Readonly<Record<string, string>> = {
+const INSTRUCTIONS: Readonly<Record<string, string>> = {
   byzantine:
     'Pick the Byzantine processes, then click their messages to change them. You can also ' +
     'choose from the menus in the table, or type any message into the execution.',
@@ -31,8 +31,9 @@ const HOW: Readonly<Record<string, string>> = {
     'Click a message to crash or revive its sender, or an input to change it. A crash loses ' +
     'all messages of the round.',
 };
-const USUAL_HOW = 'Click a message to drop or deliver it, or an input to change it.';
-const RECORDED_HOW = 'This execution is a recording. You can step through it, but not change it.';
+const DEFAULT_INSTRUCTIONS = 'Click a message to drop or deliver it, or an input to change it.';
+const RECORDED_INSTRUCTIONS =
+  'This execution is a recording. You can step through it, but not change it.';
 
 /** Shows an algorithm in one execution. The reader can edit it, unless it is a recording. */
 export class AlgorithmPage {
@@ -94,7 +95,9 @@ export class AlgorithmPage {
   /** The board comes right after the verdict, so that a phone shows both without scrolling. */
   #main(): HTMLElement {
     const { model, preface } = this.subject;
-    const how = this.#runner ? (HOW[failuresName(model)] ?? USUAL_HOW) : RECORDED_HOW;
+    const how = this.#runner
+      ? (INSTRUCTIONS[failuresName(model)] ?? DEFAULT_INSTRUCTIONS)
+      : RECORDED_INSTRUCTIONS;
     const controls = h(
       'div',
       { class: 'actions row' },
@@ -128,7 +131,7 @@ export class AlgorithmPage {
       : given;
     this.place = place;
     this.#shown = undefined;
-    this.tell('');
+    this.showNotice('');
     this.#notation.value = formatExecution(place.execution);
     const show = (shown: ShownRun): void => {
       if (opensOn === 'violation' && shown.violation)
@@ -145,7 +148,7 @@ export class AlgorithmPage {
   }
 
   /** Shows a notice next to the buttons, and stops any running search. */
-  tell(words: string): void {
+  showNotice(words: string): void {
     this.#search?.stop();
     this.#notice.textContent = words;
   }
@@ -211,7 +214,7 @@ export class AlgorithmPage {
 
   #edit(wanted: Execution | string, round = this.place.round): void {
     const execution = typeof wanted === 'string' ? wanted : inModel(wanted, this.subject.model);
-    if (typeof execution === 'string') this.tell(`Not possible: ${execution}.`);
+    if (typeof execution === 'string') this.showNotice(`Not possible: ${execution}.`);
     else this.#go({ ...this.place, execution, round });
   }
 

@@ -1,13 +1,13 @@
 import { type Board, earlyRound, type Handle, handleName } from '../../draw/board/board.js';
 import { EARLY_DECISION } from '../../draw/board/board-labels.js';
 import type { BoardLayout } from '../../draw/board/board-layout.js';
-import { leastSize } from '../../draw/board/board-size.js';
+import { minimumSize } from '../../draw/board/board-size.js';
 import { BoardView } from '../browser/board-view.js';
 import { h, set } from '../browser/dom.js';
 import { pinnedColumn } from './pinned-column.js';
 
 /** The width of the pinned decisions with their margin, in the board's units. */
-const DECISIONS = 76;
+const DECISIONS_WIDTH = 76;
 
 /**
  * A board in a frame that scrolls sideways. It keeps the current round in view, between the inputs
@@ -41,7 +41,7 @@ export class BoardFrame {
   }
 
   show(board: Board): void {
-    const { width, height } = leastSize(board);
+    const { width, height } = minimumSize(board);
     this.#board = board;
     Object.assign(this.#view.element.style, {
       minWidth: `${width}em`,
@@ -60,10 +60,10 @@ export class BoardFrame {
     this.#scrolledFor = state;
     const { edges, width } = geometry;
     const scale = this.#view.element.clientWidth / width;
-    const most = scale * (edges[Math.max(0, round - 1)]! - edges[0]!);
+    const max = scale * (edges[Math.max(0, round - 1)]! - edges[0]!);
     const decides = board.comparison.processes.some((p) => earlyRound(board, p) === round);
     const end = edges[round]! + (decides ? EARLY_DECISION : 0);
-    const least = scale * (end + DECISIONS) - element.clientWidth;
-    element.scrollLeft = Math.max(least, Math.min(most, element.scrollLeft));
+    const min = scale * (end + DECISIONS_WIDTH) - element.clientWidth;
+    element.scrollLeft = Math.max(min, Math.min(max, element.scrollLeft));
   }
 }

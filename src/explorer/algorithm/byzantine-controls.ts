@@ -20,7 +20,7 @@ import { shortened } from './shortened.js';
 import type { ShownRun } from './shown-run.js';
 
 /** The maximum number of characters of a message in a menu. */
-const LONGEST_OPTION = 80;
+const MAX_OPTION_LENGTH = 80;
 
 /** Lets the reader pick the Byzantine processes and choose their messages. */
 export class ByzantineControls {
@@ -100,7 +100,7 @@ export class ByzantineControls {
     const honest = this.#labelOf(this.#honestAt(slot) ?? NO_MESSAGE);
     const options = choices.map((it) => {
       const words = it === undefined ? `honest: ${honest}` : this.#labelOf(it);
-      return h('option', { selected: it === current }, shortened(words, LONGEST_OPTION));
+      return h('option', { selected: it === current }, shortened(words, MAX_OPTION_LENGTH));
     });
     const onchange = () => this.onEdit(this.#with(slot, choices[list.selectedIndex]));
     const name = { id: `reach-${from}-${to}`, 'aria-label': `p${from}’s message to p${to}` };
@@ -110,8 +110,8 @@ export class ByzantineControls {
 
   /** Includes a message that the reader has typed. */
   #choicesAt(slot: MessageSlot): readonly ForgeryChoice[] {
-    const usual = choicesFor(this.#honestAt(slot), this.#knownAt(slot));
-    return [...new Set([...usual, choiceAt(this.#run, slot)])];
+    const standard = choicesFor(this.#honestAt(slot), this.#knownAt(slot));
+    return [...new Set([...standard, choiceAt(this.#run, slot)])];
   }
 
   #addLabels(labels: MessageLabels): void {

@@ -4,10 +4,10 @@ import { isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { withCleanCrashes } from '../../lower-bound/failures/clean-crash.js';
 import {
   crashRound,
-  delivering,
   endsOf,
   lossAt,
   type MessageSlot,
+  withDelivered,
 } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
@@ -46,7 +46,7 @@ export function withMessageToggled(run: Execution, slot: MessageSlot, model: Mod
     const revived = withRevived(run, slot.from, model);
     return lossAt(run, slot) ? revived : withCrash(revived, slot.from, slot.round);
   }
-  if (lossAt(run, slot)) return withoutIdleFailures(delivering(run, slot), slot);
+  if (lossAt(run, slot)) return withoutIdleFailures(withDelivered(run, slot), slot);
   const { from, to, round } = slot;
   const { lossOf } = failuresOf(model);
   const faulty = faultyIn(run);

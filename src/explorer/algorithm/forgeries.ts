@@ -4,7 +4,7 @@ import { NO_MESSAGE } from '../../lower-bound/chain/forgery-notation.js';
 import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import { lossAt, type MessageSlot } from '../../lower-bound/failures/delivery.js';
 import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
-import { forgeryTo, tidyForgeries } from '../../refute/adversary/byzantine/forgery.js';
+import { forgeryTo, normalizeForgeries } from '../../refute/adversary/byzantine/forgery.js';
 
 /* What a click does to a Byzantine execution. The result may have too many Byzantine processes. */
 
@@ -80,5 +80,5 @@ function rebuilt(
       return forgeryTo(from, i + 1, peers, textTo);
     }),
   );
-  return withFailures(inputs, [], tidyForgeries({ inputs, crashes: [], omissions }));
+  return withFailures(inputs, [], normalizeForgeries({ inputs, crashes: [], omissions }));
 }

@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { declaredMessages } from '../../refute/adversary/byzantine/declared-messages.js';
 import { randomAttacks } from '../../refute/adversary/byzantine/random-attacks.js';
-import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { copyMessage } from '../../refute/algorithm/message.js';
 import { readMessage, shownMessage, writeMessage } from '../../refute/runtime/message-text.js';
 import type { Simulator } from '../../refute/runtime/simulator/simulator.js';
@@ -19,7 +19,7 @@ export type MessageLabels = ReadonlyMap<string, string>;
 const SAMPLE = { executions: 200, characters: 1_000_000 };
 
 /** The maximum number of messages in a menu. */
-const MOST_OFFERED = 40;
+const MAX_OFFERED = 40;
 
 /** What the algorithm would send to each receiver in an execution, before anything is forged. */
 export function honestMessages(
@@ -52,7 +52,7 @@ export function knownMessages(simulator: Simulator): MessageTable<readonly strin
       found[round]![from]!,
     ];
     characters += text.length;
-    if (texts.size < MOST_OFFERED) texts.add(text);
+    if (texts.size < MAX_OFFERED) texts.add(text);
   };
   try {
     for (let round = 1; round < found.length; round++)
@@ -64,7 +64,7 @@ export function knownMessages(simulator: Simulator): MessageTable<readonly strin
         sent: (from, round, _, message) => note(from, round, message),
       });
   } catch (error) {
-    if (!(error instanceof NoAnswer)) throw error;
+    if (!(error instanceof AlgorithmFaultError)) throw error;
   }
   const { compare } = new Intl.Collator('en', { numeric: true });
   return found.map((senders) => senders.map((texts) => [...texts].sort(compare)));

@@ -22,7 +22,7 @@ const TIPPING_POINT = '#tour=tipping-point';
 
 const subject: AlgorithmSubject = JSON.parse(embeddedText('front'));
 const chainScript = embeddedText('behind');
-const untouched = document.documentElement.cloneNode(true) as HTMLElement;
+const originalDocument = document.documentElement.cloneNode(true) as HTMLElement;
 const start = {
   execution: readRun(subject.start, subject.model) as Execution,
   round: 0,
@@ -66,7 +66,7 @@ function follow(): void {
     const place = hash ? allowedPlace(hash) : undefined;
     if (typeof place === 'object') page.open(place);
     else page.open(start, 'violation');
-    if (typeof place === 'string') page.tell(place);
+    if (typeof place === 'string') page.showNotice(place);
   }
 }
 
@@ -90,7 +90,7 @@ function toChain(event: Event): void {
 function showChain(script: string): void {
   if (showsChain) return;
   showsChain = true;
-  page.tell('');
+  page.showNotice('');
   page.element.remove();
   // Going back reloads the page, which is not allowed in the playground's frame.
   const hidden = location.protocol === 'blob:';
@@ -102,6 +102,9 @@ function showChain(script: string): void {
 }
 
 function saveCopy(): void {
-  untouched.querySelector('body')!.dataset['start'] = hashOf(page.place);
-  save('run.html', new Blob([`<!DOCTYPE html>\n${untouched.outerHTML}`], { type: 'text/html' }));
+  originalDocument.querySelector('body')!.dataset['start'] = hashOf(page.place);
+  save(
+    'run.html',
+    new Blob([`<!DOCTYPE html>\n${originalDocument.outerHTML}`], { type: 'text/html' }),
+  );
 }

@@ -13,7 +13,7 @@ import type { Demands } from '../../refute/algorithm/property.js';
 import type { ShownRun } from './shown-run.js';
 
 /** The largest model whose board is still readable and clickable. */
-export const MOST_EXPLORED = { n: 10, rounds: 60 };
+export const MAX_EXPLORED = { n: 10, rounds: 60 };
 
 /** The data embedded in an algorithm's page, with the code to run or a recording. */
 export interface AlgorithmSubject {

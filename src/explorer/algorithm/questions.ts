@@ -6,15 +6,15 @@ import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { COINS, withCoin } from '../../refute/algorithm/coin.js';
 import { describeAtLength } from '../../refute/algorithm/describe.js';
 import { diagnose } from '../../refute/algorithm/diagnose.js';
-import { failureAfter, MOST_AFTER } from '../../refute/failure-after.js';
-import { refuting } from '../../refute/refute.js';
+import { failureAfter, MAX_AFTER } from '../../refute/failure-after.js';
+import { refuteInSteps } from '../../refute/refute.js';
 import { replay } from '../../refute/replay.js';
 import { adapted } from '../../refute/runtime/guarded.js';
 import { languageOf } from '../../refute/runtime/language.js';
 import { Simulator } from '../../refute/runtime/simulator/simulator.js';
 import { trace } from '../../refute/runtime/simulator/trace.js';
-import { findingValences } from '../../refute/valence/valence.js';
-import { coinWords, searchScope } from '../../report/refute/judgement.js';
+import { valenceInSteps } from '../../refute/valence/valence.js';
+import { coinText, searchScope } from '../../report/refute/judgement.js';
 import { grouped } from '../../text/count.js';
 import type { Work } from '../../work.js';
 import { failedRun } from './failed-run.js';
@@ -26,7 +26,7 @@ import {
   type MessageTable,
 } from './messages.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
-import { searchWords } from './search-words.js';
+import { describeSearch } from './search-words.js';
 import { type ShownRun, shownRun } from './shown-run.js';
 
 /** The valences that the page shows for an execution. */
@@ -38,7 +38,7 @@ export interface ShownValences {
 }
 
 /** Valences are recomputed after every edit, so this is lower than the command's limit. */
-const MOST_CONFIGURATIONS = 50_000;
+const MAX_CONFIGURATIONS = 50_000;
 
 /** A search's result message, and the position to jump to. */
 interface SearchReply {
@@ -93,14 +93,14 @@ function* valences(
   { model, demands }: AlgorithmSubject,
   { execution, coin }: RunPlace,
 ): Work<ShownValences | string> {
-  const request = { ...model, execution, coin, limit: MOST_CONFIGURATIONS };
-  const result = yield* findingValences(adapted(algorithm, { ...demands, ...model }), request);
+  const request = { ...model, execution, coin, limit: MAX_CONFIGURATIONS };
+  const result = yield* valenceInSteps(adapted(algorithm, { ...demands, ...model }), request);
   switch (result.kind) {
     case 'valences':
       return { along: result.along!.map((it) => it.valence), longest: result.adversary.length - 1 };
     case 'no-valences':
       return result.because === 'limit'
-        ? `the model has more than ${grouped(MOST_CONFIGURATIONS)} configurations`
+        ? `the model has more than ${grouped(MAX_CONFIGURATIONS)} configurations`
         : 'it is unavailable with Byzantine failures';
     case 'faulty':
       return diagnose(result.fault).message;
@@ -121,13 +121,13 @@ function* fromHere(
   const found = yield* failureAfter(simulator, problemFor(simulator, demands), execution, round);
   const past = round === 0 ? 'has these inputs' : `matches this one up to round ${round}`;
   if (found === 'none') {
-    const none = `No execution that ${past} fails${coinWords(coin === undefined ? {} : { coin })}.`;
+    const none = `No execution that ${past} fails${coinText(coin === undefined ? {} : { coin })}.`;
     return { words: [none, ...messagesTried(algorithm, model)].join(' ') };
   }
   if (found === 'limit' && isByzantine(model))
     return { words: 'There are too many executions to search, and none in a random sample fails.' };
   if (found === 'limit')
-    return { words: `No counterexample in the first ${grouped(MOST_AFTER)} executions.` };
+    return { words: `No counterexample in the first ${grouped(MAX_AFTER)} executions.` };
   const words = `Found a counterexample that ${past}.`;
   return { words, place: yield* atViolation(algorithm, subject, { execution: found, coin }) };
 }
@@ -137,7 +137,7 @@ function* anywhere(
   subject: AlgorithmSubject,
   _: RunPlace,
 ): Work<SearchReply> {
-  const result = yield* refuting(algorithm, { ...subject.demands, ...subject.model });
+  const result = yield* refuteInSteps(algorithm, { ...subject.demands, ...subject.model });
   const words = 'Found a counterexample.';
   switch (result.kind) {
     case 'refuted': {
@@ -146,7 +146,7 @@ function* anywhere(
     }
     case 'proven':
     case 'not-found':
-      return { words: searchWords(result) };
+      return { words: describeSearch(result) };
     case 'faulty': {
       const { fault } = result;
       if (fault.code !== 'algorithm.threw') return { words: diagnose(fault).message };

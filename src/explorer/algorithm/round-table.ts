@@ -6,11 +6,11 @@ import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
 import { textButton } from '../browser/controls.js';
-import { type Child, fill, h, headRow } from '../browser/dom.js';
+import { type Child, fill, h, headerRow } from '../browser/dom.js';
 import type { ByzantineControls } from './byzantine-controls.js';
 import { withCrash, withMessageToggled, withNextInput, withRevived } from './edits.js';
 
-const HEADS = ['Process', 'Sends', 'Receives', 'New state', 'Decides'];
+const HEADERS = ['Process', 'Sends', 'Receives', 'New state', 'Decides'];
 
 const MARK = '←';
 
@@ -24,7 +24,7 @@ interface TableEntry {
 export class RoundTable {
   readonly #body = h('tbody');
   readonly #opened = new Set<string>();
-  readonly #heads: readonly string[];
+  readonly #headers: readonly string[];
   readonly element: HTMLElement;
   readonly legend = h('p', { class: 'how' }, `${MARK} marks what led to the violation.`);
 
@@ -35,8 +35,8 @@ export class RoundTable {
     readonly byzantine?: ByzantineControls,
   ) {
     const controls = byzantine ? ['Change'] : ['Reaches', 'Change'];
-    this.#heads = [...HEADS, ...(onEdit ? controls : [])];
-    this.element = h('table', {}, h('thead', {}, headRow(this.#heads)), this.#body);
+    this.#headers = [...HEADERS, ...(onEdit ? controls : [])];
+    this.element = h('table', {}, h('thead', {}, headerRow(this.#headers)), this.#body);
     this.legend.hidden = true;
   }
 
@@ -55,7 +55,7 @@ export class RoundTable {
       ].map((entries, column) => entries.map((it, i) => this.#entry(it, `${p} ${column} ${i}`)));
       const controls = this.onEdit ? this.#controls(run, p, round, sends) : [];
       const all = [...cells, ...controls].map((it, i) =>
-        h('td', { 'data-head': this.#heads[i + 1] }, it),
+        h('td', { 'data-head': this.#headers[i + 1] }, it),
       );
       return h('tr', {}, h('th', { scope: 'row' }, `p${p}`), all);
     });

@@ -15,7 +15,7 @@ import { shortened } from './shortened.js';
 import type { ShownRun } from './shown-run.js';
 
 /** The maximum number of characters of a message on the board. */
-const LONGEST_LABEL = 9;
+const MAX_LABEL_LENGTH = 9;
 
 /** The board of an algorithm's run, without handles. It shows the diagram of the run's figure. */
 export function runBoard(model: Model, execution: Execution, shown: ShownRun): Board {
@@ -27,7 +27,7 @@ export function runBoard(model: Model, execution: Execution, shown: ShownRun): B
   const tampering = (it: MessageHandle): Tampering | undefined => {
     if (!faulty.has(it.process)) return undefined;
     const [text, tampered] = [texts.get(handleName(it)), arrows.get(handleName(it))?.tampered];
-    const label = text && tampered !== 'withheld' ? shortened(text, LONGEST_LABEL) : undefined;
+    const label = text && tampered !== 'withheld' ? shortened(text, MAX_LABEL_LENGTH) : undefined;
     return { label, tampered };
   };
   const delivered = withForgeriesDelivered(execution);

@@ -20,13 +20,13 @@ export type RunnerReply<Answer = AnswerTo<PageQuestion>> =
 
 /** Answers one of the page's questions at a time. A new question cancels the previous one. */
 export interface AlgorithmRunner {
-  /** `hear` gets any number of progress reports, and then one answer or error. */
+  /** `onReply` gets any number of progress reports, and then one answer or error. */
   ask<Q extends PageQuestion>(
     question: Q,
     place: RunPlace,
-    hear: (reply: RunnerReply<AnswerTo<Q>>) => void,
+    onReply: (reply: RunnerReply<AnswerTo<Q>>) => void,
   ): void;
-  /** Cancels the current question, whose `hear` is then not called again. */
+  /** Cancels the current question, whose `onReply` is then not called again. */
   stop(): void;
 }
 

@@ -2,17 +2,17 @@ import { isByzantine } from '../../lower-bound/failures/adversary.js';
 import type { NotFound, Proven } from '../../refute/plan/refutation.js';
 import { assumptionSentences } from '../../report/refute/assumptions.js';
 import {
-  lookedWords,
-  missingWords,
+  missingText,
   propertyNames,
+  searchedText,
   searchScope,
 } from '../../report/refute/judgement.js';
 import { sideEffectWords } from '../../report/refute/side-effects.js';
 
 /** What the page says about a search of all executions that found no counterexample. */
-export function searchWords(result: Proven | NotFound): string {
+export function describeSearch(result: Proven | NotFound): string {
   if (result.kind === 'not-found')
-    return `The properties hold ${lookedWords(result)}. ${missingWords(result)}`;
+    return `The properties hold ${searchedText(result)}. ${missingText(result)}`;
   return [
     `Proven: every ${result.forgeries ? 'searched ' : ''}execution satisfies ` +
       `${propertyNames(result.problem)}.`,

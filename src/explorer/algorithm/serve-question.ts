@@ -4,7 +4,7 @@ import { isSameview } from '../../isolation/load/modules.js';
 import { type Algorithm, always, sometimes } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
 import { diagnose } from '../../refute/algorithm/diagnose.js';
-import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { guarded } from '../../refute/runtime/guarded.js';
 import { assertModule } from './assert.js';
@@ -17,11 +17,11 @@ declare const MODULES: readonly ModuleFactory[];
 
 const REPORT_EVERY_MS = 200;
 
-const say: (reply: RunnerReply) => void = self.postMessage.bind(self);
+const post: (reply: RunnerReply) => void = self.postMessage.bind(self);
 
 /** Runs the algorithm in this worker, and posts the progress and the answer to the page. */
 export function serveQuestion(request: RunnerRequest): void {
-  say(replyTo(request, () => algorithmOf(request.subject)));
+  post(replyTo(request, () => algorithmOf(request.subject)));
 }
 
 /** Answers a question about the algorithm that `load` returns, and posts the progress. */
@@ -30,10 +30,10 @@ export function replyTo(request: RunnerRequest, load: () => Algorithm): RunnerRe
   try {
     const work = QUESTIONS[question](guarded(load()), subject, place);
     let step = work.next();
-    for (let [steps, told] = [0, Date.now()]; !step.done; steps++, step = work.next()) {
-      if (Date.now() - told < REPORT_EVERY_MS) continue;
-      told = Date.now();
-      say({ steps });
+    for (let [steps, reportedAt] = [0, Date.now()]; !step.done; steps++, step = work.next()) {
+      if (Date.now() - reportedAt < REPORT_EVERY_MS) continue;
+      reportedAt = Date.now();
+      post({ steps });
     }
     return { answer: step.value };
   } catch (error) {
@@ -42,7 +42,9 @@ export function replyTo(request: RunnerRequest, load: () => Algorithm): RunnerRe
 }
 
 export function errorReply(error: unknown): RunnerReply {
-  return { error: error instanceof NoAnswer ? diagnose(error.fault).message : describe(error) };
+  return {
+    error: error instanceof AlgorithmFaultError ? diagnose(error.fault).message : describe(error),
+  };
 }
 
 function algorithmOf({ reference, exported, modules }: AlgorithmSubject): Algorithm {

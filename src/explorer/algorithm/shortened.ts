@@ -1,5 +1,7 @@
-/** A text on one line, cut to at most `most` characters. */
-export function shortened(text: string, most: number): string {
+/** A text on one line, cut to at most `maxLength` characters. */
+export function shortened(text: string, maxLength: number): string {
   const characters = [...text.replace(/\s+/g, ' ')];
-  return (characters.length > most ? [...characters.slice(0, most - 1), '…'] : characters).join('');
+  return (
+    characters.length > maxLength ? [...characters.slice(0, maxLength - 1), '…'] : characters
+  ).join('');
 }

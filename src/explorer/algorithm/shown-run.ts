@@ -1,7 +1,7 @@
 import type { Diagram } from '../../draw/model/diagram.js';
 import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
-import { type Counterexample, involved } from '../../refute/algorithm/property.js';
+import { type Counterexample, involvedProcesses } from '../../refute/algorithm/property.js';
 import { explainViolation } from '../../refute/explanation.js';
 import type { Replayed } from '../../refute/replay.js';
 import type { TracedRound } from '../../refute/runtime/simulator/trace.js';
@@ -72,7 +72,7 @@ function causingRound(found: Counterexample, { model, trace = [] }: Replayed): n
       marks?.receives.some((from) => lossAt(execution, { from, to, round })),
     ),
   );
-  const rounds = involved(violation).map((p) => decisions[p]?.round ?? model.rounds);
+  const rounds = involvedProcesses(violation).map((p) => decisions[p]?.round ?? model.rounds);
   return failing?.round ?? Math.min(model.rounds, ...rounds);
 }
 

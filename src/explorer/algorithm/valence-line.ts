@@ -68,10 +68,10 @@ function meaning(values: readonly Value[]): string {
 }
 
 /** Compares the reader with the best adversary. Each number is a last bivalent round, or −1. */
-function score(kept: number, longest: number): string {
-  if (longest < 0) return 'No initial configuration is bivalent.';
-  if (longest === 0) return 'No execution is still bivalent after round 1.';
-  if (kept === longest)
+function score(kept: number, best: number): string {
+  if (best < 0) return 'No initial configuration is bivalent.';
+  if (best === 0) return 'No execution is still bivalent after round 1.';
+  if (kept === best)
     return `This execution stays bivalent as long as possible: through round ${kept}.`;
-  return `Can you keep an execution bivalent through round ${longest}?`;
+  return `Can you keep an execution bivalent through round ${best}?`;
 }

@@ -14,7 +14,7 @@ const SEARCHES: readonly PageQuestion[] = ['fromHere', 'anywhere'];
  * a new one, so an infinite loop cannot freeze the page and no module state carries over.
  */
 export class WorkerRunner implements AlgorithmRunner {
-  readonly #address: string;
+  readonly #url: string;
   #worker: Worker | undefined;
   #timer: number | undefined;
 
@@ -26,24 +26,24 @@ export class WorkerRunner implements AlgorithmRunner {
       ({ code }) => `function(module,exports,require){${code}\n}`,
     );
     const parts = [`const MODULES=[${functions.join(',\n')}];\n`, script];
-    this.#address = URL.createObjectURL(new Blob(parts, { type: 'text/javascript' }));
+    this.#url = URL.createObjectURL(new Blob(parts, { type: 'text/javascript' }));
   }
 
   /** A search goes on until it is stopped. Every other request has a time limit. */
   ask<Q extends PageQuestion>(
     question: Q,
     place: RunPlace,
-    hear: (reply: RunnerReply<AnswerTo<Q>>) => void,
+    onReply: (reply: RunnerReply<AnswerTo<Q>>) => void,
   ): void {
     this.stop();
     const { subject } = this;
-    const end: typeof hear = (reply) => {
+    const end: typeof onReply = (reply) => {
       this.stop();
-      hear(reply);
+      onReply(reply);
     };
-    const worker = new Worker(this.#address);
+    const worker = new Worker(this.#url);
     this.#worker = worker;
-    worker.onmessage = ({ data }) => ('steps' in data ? hear : end)(data);
+    worker.onmessage = ({ data }) => ('steps' in data ? onReply : end)(data);
     worker.onerror = ({ message }) => end({ error: message });
     worker.postMessage({ question, subject, place } satisfies RunnerRequest);
     const error = `it did not finish within ${subject.timeout} s`;

@@ -1,10 +1,10 @@
 /** The minimum time between URL updates in milliseconds, because browsers rate-limit them. */
-const PAUSE = 150;
+const THROTTLE_MS = 150;
 
 /**
  * How a move is recorded in the history: `write` for a step, `push` for a jump that Back undoes.
  */
-export type Movement = 'write' | 'push';
+export type HistoryMode = 'write' | 'push';
 
 /** The URL fragment. It records the reader's position and works in any copy of the page. */
 export class AddressBar {
@@ -25,7 +25,7 @@ export class AddressBar {
   write(hash: string): void {
     this.#latest = hash;
     window.clearTimeout(this.#timer);
-    this.#timer = window.setTimeout(() => this.#replace(), PAUSE);
+    this.#timer = window.setTimeout(() => this.#replace(), THROTTLE_MS);
   }
 
   /** Records a jump as a new history entry, so that Back returns to the previous position. */

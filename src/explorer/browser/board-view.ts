@@ -14,8 +14,8 @@ export class BoardView {
   readonly element = h('div', {
     class: 'board',
     onclick: (event: MouseEvent) => this.onTouch?.(this.#nearest(event) ?? nameOf(event.target)),
-    onpointermove: (event: PointerEvent) => this.#light(this.#nearest(event)),
-    onpointerleave: () => this.#light(undefined),
+    onpointermove: (event: PointerEvent) => this.#highlight(this.#nearest(event)),
+    onpointerleave: () => this.#highlight(undefined),
     onkeydown: onKeys({
       ...arrowKeys((by) => {
         const buttons = this.#buttons();
@@ -56,7 +56,7 @@ export class BoardView {
     const { element } = this;
     if (this.#board === undefined || element.clientWidth === 0) return;
     const focused = nameOf(document.activeElement);
-    this.#layout = layoutOf(this.#board, ...roomIn(element));
+    this.#layout = layoutOf(this.#board, ...sizeOf(element));
     element.innerHTML = boardSvg(this.#board, this.#layout);
     const { cue } = this.#board;
     const label = cue ? cueSvg(cue, this.#layout) : '';
@@ -88,7 +88,7 @@ export class BoardView {
     return handle && handleName(handle);
   }
 
-  #light(name: string | undefined): void {
+  #highlight(name: string | undefined): void {
     for (const it of this.#buttons()) set(it, 'data-near', nameOf(it) === name);
     set(this.element, 'data-near', name !== undefined);
   }
@@ -120,7 +120,7 @@ function nameOf(target: EventTarget | null): string | undefined {
 }
 
 /** An element's size normalised to a 16-pixel font, so that diagrams scale with the text. */
-export function roomIn(element: HTMLElement): readonly [width: number, height: number] {
+export function sizeOf(element: HTMLElement): readonly [width: number, height: number] {
   const scale = Number.parseFloat(getComputedStyle(element).fontSize) / 16;
   return [element.clientWidth / scale, element.clientHeight / scale];
 }

@@ -1,15 +1,15 @@
 import { linkCount } from '../../draw/model/outline.js';
 import { count } from '../../text/count.js';
-import { formatAddress, type PageAddress, parseAddress } from '../address.js';
+import { formatFragment, type PageFragment, parseFragment } from '../address.js';
 import { embeddedChain, refutedIn, rejectionOf } from '../embedded-chain.js';
 import { type ComparedLink, ComparedLinks, type IndexedChain } from '../indexed-chain.js';
 import { hasLesson } from '../lesson/scenes.js';
-import { clamp, positionWords } from '../position.js';
+import { clamp, positionText } from '../position.js';
 import type { ChainSubject, PageRejection } from '../subject/subject.js';
-import type { AddressBar, Movement } from './address-bar.js';
+import type { AddressBar, HistoryMode } from './address-bar.js';
 import { each, fill, h, label, set } from './dom.js';
 import { listenTo, presenterKeys } from './keys.js';
-import { LinkView, LONGEST_NAME } from './link-view.js';
+import { LinkView, MAX_NAME_LENGTH } from './link-view.js';
 import { OutlinePanel } from './outline-panel.js';
 import { header, type Mode, mainPane } from './page-frame.js';
 import { type ChainContext, type Panel, type ShownLink, Tabs } from './panel.js';
@@ -36,7 +36,7 @@ export class ChainPage implements Mode, ChainContext {
   readonly #linkView = new LinkView();
   readonly #linkTitle = h('h2', { class: 'link-title' });
   /** A summary above the diagrams, for layouts that put the explanation below them. */
-  readonly #gist = h('p', { class: 'gist' });
+  readonly #summary = h('p', { class: 'gist' });
   readonly #announcement = h('p', { class: 'hidden', role: 'status' });
   /** Selects the process whose view is highlighted. */
   readonly #viewer: HTMLSelectElement = h('select', {
@@ -53,17 +53,17 @@ export class ChainPage implements Mode, ChainContext {
   );
   /** The browser tab's title. Other modes set their own. */
   readonly #title: string;
-  #address: PageAddress;
+  #fragment: PageFragment;
 
   constructor(
     readonly subject: ChainSubject,
-    readonly addressBar: Pick<AddressBar, 'read' | Movement>,
+    readonly addressBar: Pick<AddressBar, 'read' | HistoryMode>,
   ) {
     this.chain = embeddedChain(subject);
     this.#links = new ComparedLinks(this.chain);
-    this.#address = { link: this.#opened() };
+    this.#fragment = { link: this.#initialLink() };
     const { lemmas, model } = this.chain;
-    const goToLink = (link: bigint, how?: Movement): void => this.go({ link }, how);
+    const goToLink = (link: bigint, how?: HistoryMode): void => this.go({ link }, how);
     this.#bar = new PositionBar(this.#track(), goToLink);
     this.#outline = lemmas && new OutlinePanel(lemmas, goToLink);
     const isTextbook = subject.kind === 'generated' && subject.strategy === 'textbook';
@@ -78,33 +78,33 @@ export class ChainPage implements Mode, ChainContext {
     listenTo(this.element, {
       ...this.#bar.keys,
       w: () => this.go({ process: undefined }),
-      v: () => this.go({ tab: this.#address.tab === 'process' ? undefined : 'process' }),
+      v: () => this.go({ tab: this.#fragment.tab === 'process' ? undefined : 'process' }),
       // Presentation mode shows only the animation and one sentence.
       ...presenterKeys(this.element, (isPresented) => isPresented && this.go({ tab: 'motion' })),
     });
   }
 
   get link(): bigint {
-    return this.#address.link;
+    return this.#fragment.link;
   }
 
   /** A URL without a link number keeps the current link. */
   follow(): void {
     document.title = this.#title;
-    const { link = this.link, process, tab } = parseAddress(this.addressBar.read());
+    const { link = this.link, process, tab } = parseFragment(this.addressBar.read());
     this.#show({ link, process, tab });
   }
 
   readonly go: ChainContext['go'] = (to, how = 'push') => {
-    this.#show({ ...this.#address, ...to });
-    this.addressBar[how](formatAddress(this.#address));
+    this.#show({ ...this.#fragment, ...to });
+    this.addressBar[how](formatFragment(this.#fragment));
   };
 
   /**
    * The initial link. A rejected chain opens at its invalid link, or else at the last accepted
    * execution.
    */
-  #opened(): bigint {
+  #initialLink(): bigint {
     const { first, last } = this.#links.range;
     const rejection = rejectionOf(this.subject);
     return rejection ? BigInt(rejection.link ?? last) : first;
@@ -132,13 +132,13 @@ export class ChainPage implements Mode, ChainContext {
   }
 
   get #panel(): Panel {
-    return this.#tabs.panels.find(({ name }) => name === this.#address.tab) ?? this.#linkView;
+    return this.#tabs.panels.find(({ name }) => name === this.#fragment.tab) ?? this.#linkView;
   }
 
   #build(): HTMLElement {
     const { subject } = this;
-    const head = [this.#linkTitle, this.#tabs.element, this.#viewerLabel];
-    const main = mainPane(head, this.#gist, this.#tabs.elements, this.#announcement);
+    const headerItems = [this.#linkTitle, this.#tabs.element, this.#viewerLabel];
+    const main = mainPane(headerItems, this.#summary, this.#tabs.elements, this.#announcement);
     const kind = this.#outline === undefined ? 'columns bare' : 'columns';
     const columns = h('div', { class: kind }, this.#outline?.element, main, this.#reason.element);
     return h(
@@ -151,7 +151,7 @@ export class ChainPage implements Mode, ChainContext {
         facts: factsOf(subject, this.chain.last),
         help: 'chain',
         picture: () => ({
-          name: `link-${positionWords(this.link).replaceAll(',', '').replace('…', '--')}`,
+          name: `link-${positionText(this.link).replaceAll(',', '').replace('…', '--')}`,
           figure: this.#panel.figure?.() ?? this.#linkView.figure(),
         }),
         hasLesson: subject.kind === 'generated' && hasLesson(subject.model),
@@ -161,13 +161,13 @@ export class ChainPage implements Mode, ChainContext {
   }
 
   /** Shows the requested position, or the nearest one that exists. */
-  #show(asked: PageAddress): void {
+  #show(asked: PageFragment): void {
     const link = clamp(asked.link, this.#links.range);
     const process = (asked.process ?? 0) < this.chain.model.n ? asked.process : undefined;
-    this.#address = { ...asked, link, process };
+    this.#fragment = { ...asked, link, process };
     const [shown, panel] = [this.#shownLink(this.#links.at(link), process), this.#panel];
-    this.#showHead(shown, panel);
-    fill(this.#gist, panel === this.#linkView ? label(linkSentence(shown)) : undefined);
+    this.#showHeader(shown, panel);
+    fill(this.#summary, panel === this.#linkView ? label(linkSentence(shown)) : undefined);
     // Always draw both executions, so that they are ready for their tab and the download menu.
     this.#linkView.show(shown);
     if (panel !== this.#linkView) panel.show(shown);
@@ -187,12 +187,12 @@ export class ChainPage implements Mode, ChainContext {
     };
   }
 
-  #showHead({ before, after, process }: ShownLink, panel: Panel): void {
+  #showHeader({ before, after, process }: ShownLink, panel: Panel): void {
     const { index, name = '' } = after;
-    const words = `Link ${positionWords(index)}`;
+    const words = `Link ${positionText(index)}`;
     fill(this.#linkTitle, label(before.index === index ? 'The only execution' : words));
     set(this.#linkTitle, 'title', String(index));
-    this.#announcement.textContent = `${words} ${name.length <= LONGEST_NAME ? name : ''}`;
+    this.#announcement.textContent = `${words} ${name.length <= MAX_NAME_LENGTH ? name : ''}`;
     this.#viewer.selectedIndex = process === undefined ? 0 : process + 1;
     this.#tabs.show(panel);
     set(this.#viewerLabel, 'hidden', !panel.hasViewer);

@@ -15,7 +15,7 @@ export function h<Tag extends keyof HTMLElementTagNameMap>(
   attributes: DomAttributes = {},
   ...children: readonly Child[]
 ): HTMLElementTagNameMap[Tag] {
-  return built(document.createElement(tag), attributes, children);
+  return populate(document.createElement(tag), attributes, children);
 }
 
 /** Like `h`, but creates an SVG element. */
@@ -24,10 +24,18 @@ export function svgElement<Tag extends keyof SVGElementTagNameMap>(
   attributes: DomAttributes = {},
   ...children: readonly Child[]
 ): SVGElementTagNameMap[Tag] {
-  return built(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+  return populate(
+    document.createElementNS('http://www.w3.org/2000/svg', tag),
+    attributes,
+    children,
+  );
 }
 
-function built<E extends HTMLElement | SVGElement>(it: E, all: DomAttributes, children: Child): E {
+function populate<E extends HTMLElement | SVGElement>(
+  it: E,
+  all: DomAttributes,
+  children: Child,
+): E {
   for (const [name, value] of Object.entries(all)) {
     if (typeof value === 'function') it.addEventListener(name.slice(2), value as EventListener);
     // The content security policy forbids the style attribute, but not the property.
@@ -88,8 +96,8 @@ export function each(tag: keyof HTMLElementTagNameMap, contents: readonly Child[
 }
 
 /** A table's header row. */
-export function headRow(heads: readonly Child[]): HTMLElement {
-  return h('tr', {}, ...heads.map((it) => h('th', { scope: 'col' }, it)));
+export function headerRow(headers: readonly Child[]): HTMLElement {
+  return h('tr', {}, ...headers.map((it) => h('th', { scope: 'col' }, it)));
 }
 
 /** Renders text with subscripts and superscripts, as in α_1^0, p2 and 10^6. */

@@ -22,7 +22,7 @@ const FORMATS: Readonly<Record<string, (name: string, figure: Figure) => void>> 
       `${name}.tex`,
       new Blob([tikz(figure, { standalone: true })], { type: 'application/x-tex' }),
     ),
-  PNG: (name, figure) => void savePixels(`${name}.png`, figure),
+  PNG: (name, figure) => void savePng(`${name}.png`, figure),
 };
 
 /** The menu that saves the current figure as a file. */
@@ -58,7 +58,7 @@ export function save(name: string, content: Blob): void {
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
 
-async function savePixels(name: string, figure: Figure): Promise<void> {
+async function savePng(name: string, figure: Figure): Promise<void> {
   const url = URL.createObjectURL(svgBlob(svg(figure, { scale: RESOLUTION })));
   try {
     const image = new Image();

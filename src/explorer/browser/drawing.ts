@@ -1,16 +1,21 @@
 import type { Block } from '../../draw/layout/figure.js';
 import { layOut } from '../../draw/layout/layout.js';
-import { KEY, type LegendEntry, type LegendWords, legendOf } from '../../draw/layout/legend.js';
+import {
+  KEY_SIZE,
+  type LegendEntry,
+  type LegendWords,
+  legendOf,
+} from '../../draw/layout/legend.js';
 import { METRICS } from '../../draw/layout/metrics.js';
 import type { Diagram } from '../../draw/model/diagram.js';
 import { elements } from '../../draw/render/svg.js';
 import { type DomAttributes, fill, h, path, svgElement } from './dom.js';
 
 /** How much a diagram may be scaled to fit into the page. */
-export const [SMALLEST, LARGEST] = [0.92, 1.4];
+export const [MIN_SCALE, MAX_SCALE] = [0.92, 1.4];
 
 /** Legend labels that also suit a run in progress, as shown on a page. */
-const WORDS: LegendWords = { kept: 'not rolled back', cut: 'current states' };
+const LEGEND_LABELS: LegendWords = { kept: 'not rolled back', cut: 'current states' };
 
 /** A diagram with its legend. It is redrawn whenever the available space changes. */
 export class Drawing {
@@ -19,7 +24,7 @@ export class Drawing {
   readonly element = h('div', {}, this.#panels, this.#legend);
   #redraw: (() => void) | undefined;
 
-  /** A diagram that would have to shrink below `SMALLEST` is split into several panels. */
+  /** A diagram that would have to shrink below `MIN_SCALE` is split into several panels. */
   constructor() {
     new ResizeObserver(() => requestAnimationFrame(() => this.#redraw?.())).observe(this.element);
   }
@@ -29,11 +34,11 @@ export class Drawing {
     this.#redraw = room ? undefined : () => this.show(diagram, description);
     const width = room ?? this.element.clientWidth;
     if (width === 0) return;
-    const panels = layOut(diagram, METRICS.full, width / SMALLEST);
-    const fitting = width / Math.max(...panels.map((it) => it.width));
-    const scale = Math.min(LARGEST, Math.max(SMALLEST, fitting));
+    const panels = layOut(diagram, METRICS.full, width / MIN_SCALE);
+    const fitScale = width / Math.max(...panels.map((it) => it.width));
+    const scale = Math.min(MAX_SCALE, Math.max(MIN_SCALE, fitScale));
     fill(this.#panels, panelElements(panels, description, scale));
-    fill(this.#legend, legendOf([diagram], WORDS).map(legendItem));
+    fill(this.#legend, legendOf([diagram], LEGEND_LABELS).map(legendItem));
   }
 }
 
@@ -49,19 +54,19 @@ export function legendList(...items: readonly HTMLElement[]): HTMLElement {
 }
 
 export function legendItem({ items, words }: LegendEntry): HTMLElement {
-  const sign = blockElement({ ...KEY, items }, 1, { 'aria-hidden': 'true' });
-  return h('li', {}, items.length === 0 ? undefined : sign, words);
+  const symbol = blockElement({ ...KEY_SIZE, items }, 1, { 'aria-hidden': 'true' });
+  return h('li', {}, items.length === 0 ? undefined : symbol, words);
 }
 
 /** A legend for a diagram of CSS-styled paths. `words` maps each class to its label. */
 export function pathLegend(shape: string, words: Readonly<Record<string, string>>): HTMLElement {
   const items = Object.entries(words).map(([kind, meaning]) => {
-    const sign = svgElement(
+    const symbol = svgElement(
       'svg',
       { viewBox: '0 0 24 16', 'aria-hidden': 'true' },
       path(kind, shape),
     );
-    return h('li', {}, sign, meaning);
+    return h('li', {}, symbol, meaning);
   });
   return legendList(...items);
 }

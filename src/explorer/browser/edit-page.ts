@@ -1,4 +1,4 @@
-import type { Editor, Remark } from '../../editor/editor.js';
+import type { Editor, ErrorMark } from '../../editor/editor.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { rejectionOf } from '../embedded-chain.js';
 import type { ChainSubject, GivenChain } from '../subject/subject.js';
@@ -9,7 +9,7 @@ import { editorParts } from './embedded.js';
 import { type Mode, modeLink } from './page-frame.js';
 
 /** The delay between the last keystroke and checking the chain, in milliseconds. */
-const PAUSE = 250;
+const DEBOUNCE_MS = 250;
 
 /** The line number of execution 0 in the text. */
 const FIRST_LINE = 4;
@@ -19,7 +19,7 @@ export class EditPage implements Mode {
   readonly element = h('div', { class: 'mode edit' });
   readonly #parts = editorParts();
   readonly #editor: Editor;
-  readonly #remark = h('p', { class: 'remark', role: 'status' });
+  readonly #status = h('p', { class: 'remark', role: 'status' });
   readonly #result = h('div', { class: 'edited' });
   #page: ChainPage | undefined;
   #timer: number | undefined;
@@ -37,7 +37,7 @@ export class EditPage implements Mode {
       { class: 'source', 'aria-label': 'Your chain' },
       h('p', {}, 'The chain is checked as you type.', modeLink('proof', 'Done')),
       this.#editor.element,
-      this.#remark,
+      this.#status,
     );
     this.element.append(source, this.#result);
   }
@@ -57,7 +57,7 @@ export class EditPage implements Mode {
     this.#timer = window.setTimeout(() => {
       this.addressBar.write(`#edit=${this.#parts.packText(text)}`);
       void this.#check(text);
-    }, PAUSE);
+    }, DEBOUNCE_MS);
   }
 
   /** If the text cannot be displayed as a chain, the previous page stays in place. */
@@ -75,9 +75,9 @@ export class EditPage implements Mode {
   }
 
   #show(fault: Diagnostic | undefined): void {
-    const remark = fault && remarkOf(fault);
+    const remark = fault && errorMarkOf(fault);
     this.#editor.mark(remark === undefined ? [] : [remark]);
-    fill(this.#remark, remark === undefined ? '' : `Line ${remark.line}: ${remark.message}`);
+    fill(this.#status, remark === undefined ? '' : `Line ${remark.line}: ${remark.message}`);
     set(this.#result, 'data-old', remark !== undefined && this.#page !== undefined);
   }
 
@@ -92,7 +92,7 @@ export class EditPage implements Mode {
   }
 }
 
-function remarkOf({ at = { line: 1, column: 1 }, code, message, hint }: Diagnostic): Remark {
+function errorMarkOf({ at = { line: 1, column: 1 }, code, message, hint }: Diagnostic): ErrorMark {
   const words = `${code}: ${message}`;
   return { ...at, message: hint === undefined ? words : `${words}. Hint: ${hint}` };
 }

@@ -4,10 +4,10 @@ import { layOut } from '../../draw/layout/layout.js';
 import { legendOf } from '../../draw/layout/legend.js';
 import type { Diagram } from '../../draw/model/diagram.js';
 import { defaultMessages, linkDiagrams } from '../../draw/model/link-diagrams.js';
-import { type DrawnRelation, picture, signOf } from '../../draw/model/picture.js';
+import { type DrawnRelation, picture, symbolOf } from '../../draw/model/picture.js';
 import {
+  containsLink,
   defaultZoom,
-  holdsLink,
   type Viewport,
   viewportOf,
   type Zoom,
@@ -15,17 +15,17 @@ import {
 import type { NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { executionSummary, shortNotation } from '../../lower-bound/link/execution-summary.js';
 import { arrange } from '../pair-arrangement.js';
-import { positionWords } from '../position.js';
+import { positionText } from '../position.js';
 import { fill, h, label, set } from './dom.js';
 import { legendItem, legendList, panelElements } from './drawing.js';
 import type { Panel, ShownLink } from './panel.js';
 import { Minimap, ZoomControls } from './zoom-controls.js';
 
 /** Longer execution names appear only in the explanation. */
-export const LONGEST_NAME = 24;
+export const MAX_NAME_LENGTH = 24;
 
 /** The height in pixels of the legend below the diagrams, and also of the notes. */
-const NOTES = 34;
+const NOTES_HEIGHT = 34;
 
 /**
  * The space-time diagrams of both executions of a link, with their differences marked. If there are
@@ -48,7 +48,7 @@ export class LinkView implements Panel {
   readonly #messages = h('label', { class: 'messages' }, this.#allMessages, 'show all messages');
   #zoom: Zoom | undefined;
   #shown: ShownLink | undefined;
-  #kept: { readonly key: string; readonly viewport: Viewport } | undefined;
+  #cachedViewport: { readonly key: string; readonly viewport: Viewport } | undefined;
   #room: { readonly width: number; readonly height: number } | undefined;
 
   constructor() {
@@ -77,7 +77,7 @@ export class LinkView implements Panel {
   figure(): Figure {
     const { before, after } = this.#link;
     const [first, second] = this.#diagrams(this.#viewport());
-    const names = [before, after].map(({ index }) => `execution ${positionWords(index)}`);
+    const names = [before, after].map(({ index }) => `execution ${positionText(index)}`);
     const cells = [
       { diagram: first, name: names[0], relation: undefined },
       { diagram: second, name: names[1], relation: this.#relationOf() },
@@ -98,7 +98,7 @@ export class LinkView implements Panel {
     const { top, width } = this.element.getBoundingClientRect();
     // In a narrow window the page scrolls, and in a wide window the pane does.
     const start = top + pane.scrollTop + window.scrollY;
-    const height = bar.getBoundingClientRect().top - start - NOTES;
+    const height = bar.getBoundingClientRect().top - start - NOTES_HEIGHT;
     if (this.#room?.width === width && this.#room.height === height) return;
     this.#room = { width, height };
     this.#draw();
@@ -110,7 +110,7 @@ export class LinkView implements Panel {
     const { before, after } = this.#shown;
     const viewport = this.#viewport();
     const diagrams = this.#diagrams(viewport);
-    const height = this.#room.height - (diagrams[1].notes.length > 0 ? NOTES : 0);
+    const height = this.#room.height - (diagrams[1].notes.length > 0 ? NOTES_HEIGHT : 0);
     const { isBeside, width, scale, metrics } = arrange(diagrams[0], { ...this.#room, height });
     set(this.#pair, 'data-beside', isBeside);
     for (const [i, step] of [before, after].entries()) {
@@ -138,19 +138,19 @@ export class LinkView implements Panel {
     const zoom = this.#currentZoom();
     const pinned = process === undefined ? zoom.pinned : [process, ...zoom.pinned];
     const key = JSON.stringify({ ...zoom, pinned });
-    const kept = this.#kept;
-    if (kept?.key === key && holdsLink(kept.viewport, reason, witness)) return kept.viewport;
+    const kept = this.#cachedViewport;
+    if (kept?.key === key && containsLink(kept.viewport, reason, witness)) return kept.viewport;
     const wanted = witness === undefined ? pinned : [...pinned, witness];
     const viewport = viewportOf(comparison, { ...zoom, pinned: wanted });
-    this.#kept = { key, viewport };
+    this.#cachedViewport = { key, viewport };
     return viewport;
   }
 
   #diagrams(viewport: Viewport): readonly [Diagram, Diagram] {
     const { comparison, reason, process, witness, decisions } = this.#link;
-    const usual = defaultMessages(comparison.model.n);
-    const messages = this.#allMessages.checked ? 'all' : usual;
-    set(this.#messages, 'hidden', usual === 'all');
+    const defaults = defaultMessages(comparison.model.n);
+    const messages = this.#allMessages.checked ? 'all' : defaults;
+    set(this.#messages, 'hidden', defaults === 'all');
     const viewer = process ?? witness;
     return linkDiagrams({ comparison, reason, viewer, viewport, messages, decisions });
   }
@@ -186,7 +186,7 @@ export class LinkView implements Panel {
 
   #showRelation(): void {
     const relation = this.#relationOf();
-    const { sign, witness } = signOf(relation);
+    const { sign, witness } = symbolOf(relation);
     set(this.#relation, 'class', `relation ${relation.kind}`);
     fill(
       this.#relation,
@@ -197,8 +197,8 @@ export class LinkView implements Panel {
 }
 
 function captionOf({ index, execution, name }: NumberedStep): readonly Node[] {
-  const short = name !== undefined && name.length <= LONGEST_NAME ? ` ${name}` : '';
-  const title = label(`execution ${positionWords(index)}${short}`);
+  const short = name !== undefined && name.length <= MAX_NAME_LENGTH ? ` ${name}` : '';
+  const title = label(`execution ${positionText(index)}${short}`);
   const summary = executionSummary(execution);
   const isNotation = shortNotation(execution) !== undefined;
   return [
@@ -208,6 +208,6 @@ function captionOf({ index, execution, name }: NumberedStep): readonly Node[] {
 }
 
 function describe({ index, execution }: NumberedStep): string {
-  const number = positionWords(index);
+  const number = positionText(index);
   return `Space-time diagram of execution ${number}: ${executionSummary(execution)}`;
 }

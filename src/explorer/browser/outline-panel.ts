@@ -8,7 +8,7 @@ import { KeyedList } from './keyed-list.js';
 import { type Keys, onKeys } from './keys.js';
 
 /** Deeper levels are not indented further. */
-const MOST_INDENTED = 6;
+const MAX_INDENTED = 6;
 
 /** The chain's lemmas as a tree, expanded along the path to the current link. */
 export class OutlinePanel {
@@ -83,7 +83,7 @@ export class OutlinePanel {
       'data-id': idOf(line),
       'aria-level': line.level,
       class: `line ${line.kind}`,
-      style: `--level: ${Math.min(line.level - 1, MOST_INDENTED)}`,
+      style: `--level: ${Math.min(line.level - 1, MAX_INDENTED)}`,
       onclick: () => this.#choose(line),
     });
     if (line.kind === 'part') this.#fillPart(item, line);
@@ -104,11 +104,11 @@ export class OutlinePanel {
     set(item, 'aria-current', isHere ? 'true' : undefined);
     if (current === 'within') item.classList.add('within');
     const title = h('span', { class: 'title' }, label(line.title));
-    fill(item, this.#twist(line), title, expanded === undefined ? undefined : lengthLabel(line));
+    fill(item, this.#expander(line), title, expanded === undefined ? undefined : lengthLabel(line));
   }
 
   /** The toggle that expands and collapses a part. A single link has no toggle. */
-  #twist(line: LemmaLine): HTMLElement {
+  #expander(line: LemmaLine): HTMLElement {
     const { expanded } = line;
     const onclick = (event: Event): void => {
       if (expanded === undefined) return;
@@ -116,8 +116,8 @@ export class OutlinePanel {
       this.#focused = idOf(line);
       this.#toggle(line, !expanded);
     };
-    const sign = expanded === undefined ? '·' : expanded ? '▾' : '▸';
-    return h('span', { class: 'twist', 'aria-hidden': 'true', onclick }, sign);
+    const symbol = expanded === undefined ? '·' : expanded ? '▾' : '▸';
+    return h('span', { class: 'twist', 'aria-hidden': 'true', onclick }, symbol);
   }
 
   /** Goes to the first link of a part, or lists the parts that were left out. */

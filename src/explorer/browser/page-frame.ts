@@ -63,8 +63,13 @@ export function header({ title, verdict, facts, help, picture, hasLesson }: Head
 }
 
 /** The centre pane, which holds the diagrams. */
-export function mainPane(head: Child, ...content: readonly Child[]): HTMLElement {
-  return h('main', { id: 'stage', tabindex: -1 }, h('div', { class: 'head row' }, head), content);
+export function mainPane(headerContent: Child, ...content: readonly Child[]): HTMLElement {
+  return h(
+    'main',
+    { id: 'stage', tabindex: -1 },
+    h('div', { class: 'head row' }, headerContent),
+    content,
+  );
 }
 
 /** A hyperlink to another mode of the page. */

@@ -1,4 +1,4 @@
-import { currentAddress, modeOf } from '../address.js';
+import { currentFragment, modeOf } from '../address.js';
 import { refutedIn } from '../embedded-chain.js';
 import { hasLesson } from '../lesson/scenes.js';
 import type { ChainSubject } from '../subject/subject.js';
@@ -19,7 +19,7 @@ else open();
 function open(): void {
   const subject = openPage();
   if ('steps' in subject) return;
-  const addressBar = new AddressBar((hash) => currentAddress(hash, caughtAt(subject)));
+  const addressBar = new AddressBar((hash) => currentFragment(hash, failureHash(subject)));
   const builders = modesOf(subject, addressBar);
   const start = subject.kind === 'generated' ? subject.opensOn : undefined;
   const built = new Map<string, Mode>();
@@ -38,17 +38,18 @@ function modesOf(subject: ChainSubject, addressBar: AddressBar): Record<string, 
   let page: ChainPage | undefined;
   const links = [modeLink('proof', 'Full proof')];
   const algorithm = refutedIn(subject);
-  if (algorithm) links.push(modeLink(caughtAt(subject)!.slice(1), `Where ${algorithm.name} fails`));
-  const teaches = subject.kind === 'generated' && hasLesson(subject.model);
+  if (algorithm)
+    links.push(modeLink(failureHash(subject)!.slice(1), `Where ${algorithm.name} fails`));
+  const offersLesson = subject.kind === 'generated' && hasLesson(subject.model);
   return {
-    ...(teaches && { lesson: () => new LessonPage(addressBar, links) }),
+    ...(offersLesson && { lesson: () => new LessonPage(addressBar, links) }),
     proof: () => (page = new ChainPage(subject, addressBar)),
     ...(hasEditor() && { edit: () => new EditPage(subject, addressBar, () => page?.link) }),
   };
 }
 
 /** The URL fragment that shows where the page's algorithm fails. */
-function caughtAt(subject: ChainSubject): string | undefined {
+function failureHash(subject: ChainSubject): string | undefined {
   if (subject.kind !== 'generated' || subject.algorithm === undefined) return undefined;
   const { tipping } = subject.algorithm;
   return tipping === undefined ? '#tab=counterexample' : `#link=${tipping.link}`;

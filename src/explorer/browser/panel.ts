@@ -1,9 +1,9 @@
 import type { Figure } from '../../draw/layout/figure.js';
 import type { Decisions } from '../../draw/model/execution-diagram.js';
-import type { PageAddress } from '../address.js';
+import type { PageFragment } from '../address.js';
 import type { ComparedLink, IndexedChain } from '../indexed-chain.js';
 import type { ChainSubject } from '../subject/subject.js';
-import type { Movement } from './address-bar.js';
+import type { HistoryMode } from './address-bar.js';
 import { textButton } from './controls.js';
 import { fill, h, set } from './dom.js';
 import { arrowKeys, onKeys } from './keys.js';
@@ -38,7 +38,7 @@ export interface ChainContext {
   /**
    * Navigates to a position, keeping omitted fields unchanged. Back undoes a jump (the default).
    */
-  readonly go: (to: Partial<PageAddress>, how?: Movement) => void;
+  readonly go: (to: Partial<PageFragment>, how?: HistoryMode) => void;
 }
 
 /** A row of tabs and their panels. One panel is visible at a time. */

@@ -1,6 +1,6 @@
 import { abbreviated } from '../../text/count.js';
 import { clamp, type Milestone, parsePosition } from '../position.js';
-import type { Movement } from './address-bar.js';
+import type { HistoryMode } from './address-bar.js';
 import { button, icon, menu, textButton } from './controls.js';
 import { h, label, set } from './dom.js';
 import { arrowKeys, type Keys } from './keys.js';
@@ -25,9 +25,9 @@ export class PositionBar {
 
   constructor(
     readonly track: Track,
-    readonly onGo: (position: bigint, how: Movement) => void,
+    readonly onGo: (position: bigint, how: HistoryMode) => void,
   ) {
-    const go = (position: bigint, how?: Movement): void => this.#go(position, how);
+    const go = (position: bigint, how?: HistoryMode): void => this.#go(position, how);
     this.#position = track.first;
     this.#slider = new Slider(track, go);
     this.#jump = new JumpForm(track, go);
@@ -83,10 +83,10 @@ export class PositionBar {
   get keys(): Keys {
     return {
       ...arrowKeys((by) => this.#step(BigInt(by))),
-      ShiftArrowLeft: () => this.#leap(-1),
-      ShiftArrowRight: () => this.#leap(1),
-      PageUp: () => this.#leap(-1),
-      PageDown: () => this.#leap(1),
+      ShiftArrowLeft: () => this.#toMilestone(-1),
+      ShiftArrowRight: () => this.#toMilestone(1),
+      PageUp: () => this.#toMilestone(-1),
+      PageDown: () => this.#toMilestone(1),
       Home: () => this.#go(this.track.first),
       End: () => this.#go(this.track.last),
       ' ': () => this.#player.toggle(),
@@ -94,7 +94,7 @@ export class PositionBar {
     };
   }
 
-  #go(position: bigint, how: Movement = 'push'): void {
+  #go(position: bigint, how: HistoryMode = 'push'): void {
     this.onGo(clamp(position, this.track), how);
   }
 
@@ -103,7 +103,7 @@ export class PositionBar {
   }
 
   /** Jumps to the next or previous milestone, or by 5% of the track if there is none. */
-  #leap(direction: 1 | -1): void {
+  #toMilestone(direction: 1 | -1): void {
     const { milestones, first, last } = this.track;
     const positions = milestones.map(({ index }) => clamp(index, this.track));
     const found =

@@ -1,12 +1,12 @@
-import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
+import { changeSentences, propagationSentences } from '../../lower-bound/link/reason-sentences.js';
 import { whyWitnessIn } from '../../lower-bound/problem/deadline-witness.js';
 import { processNames } from '../../text/list.js';
 import type { ChainPart } from '../chain-part.js';
-import { positionWords } from '../position.js';
+import { positionText } from '../position.js';
 import { type ProcessGroup, processGroups } from '../process-groups.js';
 import { purposeOf, recursionAt } from '../purpose.js';
 import { brokenConclusion, conclusion } from '../views/decisions.js';
-import { endWords } from '../views/spread.js';
+import { endText } from '../views/spread.js';
 import { sidePane, textButton } from './controls.js';
 import { fill, h, label } from './dom.js';
 import { KeyedList } from './keyed-list.js';
@@ -14,10 +14,10 @@ import type { ShownLink } from './panel.js';
 import { explained } from './views/glossary-panel.js';
 
 /** The maximum group size at which each process gets its own button. */
-const MOST_BUTTONS = 14;
+const MAX_BUTTONS = 14;
 
 /** Names whose path has more lemmas than this are shortened. */
-const MOST_LEMMAS = 8;
+const MAX_LEMMAS = 8;
 
 /** A process group as displayed. `chosen` is the process whose view is highlighted. */
 interface ShownGroup extends ProcessGroup {
@@ -43,21 +43,21 @@ export class ReasonPanel {
     const chosen = process ?? witness;
     const groups = processGroups(comparison).map((group) => ({ ...group, chosen }));
     fill(this.#list, ...this.#groups.of(groups));
-    const follows = fault === undefined ? conclusionOf(link) : faultWords(fault);
+    const follows = fault === undefined ? conclusionOf(link) : faultText(fault);
     fill(
       this.#body,
       h('p', { class: 'change' }, label(changeSentences(reason).join(' '))),
-      paragraph(newsSentences(reason)),
+      paragraph(propagationSentences(reason)),
       follows,
       this.lemmas && purposeBox(this.lemmas, link),
       this.#list,
-      after.name === undefined ? undefined : nameWords(after.name),
+      after.name === undefined ? undefined : nameText(after.name),
     );
   }
 
   #group({ role, processes, words, chosen }: ShownGroup): HTMLElement {
     const names =
-      processes.length <= MOST_BUTTONS
+      processes.length <= MAX_BUTTONS
         ? h('span', { class: 'who' }, ...processes.map((p) => this.#button(p, p === chosen)))
         : h('span', {}, label(processNames(processes)));
     return h('li', { class: role }, names, h('div', { class: 'minor' }, label(words)));
@@ -77,7 +77,7 @@ function purposeBox(lemmas: ChainPart, { after, comparison }: ShownLink): HTMLEl
   const purpose = purposeOf(lemmas, after.index);
   if (purpose === undefined) return undefined;
   const levels = recursionAt(lemmas, after.index);
-  const shown = levels.length > MOST_LEMMAS ? [levels[0], '…', ...levels.slice(-3)] : levels;
+  const shown = levels.length > MAX_LEMMAS ? [levels[0], '…', ...levels.slice(-3)] : levels;
   return h(
     'div',
     { class: 'purpose' },
@@ -97,30 +97,30 @@ function paragraph(sentences: readonly string[]): HTMLElement | undefined {
 
 function conclusionOf({ before, after, comparison, witness, decisions }: ShownLink): HTMLElement {
   if (witness === undefined || comparison.witnesses.length === 0)
-    return faultWords(endWords(comparison));
+    return faultText(endText(comparison));
   const why = comparison.standings[witness]?.faulty
     ? 'is faulty'
     : 'can distinguish the executions';
   if (!comparison.witnesses.includes(witness))
-    return faultWords(`p${witness} is not a witness, because it ${why}.`);
+    return faultText(`p${witness} is not a witness, because it ${why}.`);
   if (decisions === undefined)
     return h('p', {}, explained(whyWitnessIn(comparison, witness) ?? conclusion(witness)));
-  const [first, second] = [before, after].map(({ index }) => `execution ${positionWords(index)}`);
+  const [first, second] = [before, after].map(({ index }) => `execution ${positionText(index)}`);
   const words = brokenConclusion(comparison, witness, [
     { name: first!, decisions: decisions.before },
     { name: second!, decisions: decisions.after },
   ]);
-  return faultWords(words);
+  return faultText(words);
 }
 
-function faultWords(words: string): HTMLElement {
+function faultText(words: string): HTMLElement {
   return h('p', { class: 'fault' }, label(words));
 }
 
 /** Shows an execution's name. The middle of a long lemma path is hidden until expanded. */
-function nameWords(name: string): HTMLElement {
+function nameText(name: string): HTMLElement {
   const lemmas = name.split(' · ');
-  if (lemmas.length <= MOST_LEMMAS)
+  if (lemmas.length <= MAX_LEMMAS)
     return h('p', { class: 'place minor' }, 'This is ', label(name), '.');
   const more = `… ${lemmas.length - 6} more …`;
   const short = [...lemmas.slice(0, 3), more, ...lemmas.slice(-3)].join(' · ');

@@ -1,8 +1,8 @@
 import { abbreviated } from '../../text/count.js';
 import type { Milestone, PositionRange } from '../position.js';
-import { clamp, positionAt, positionWords, shareBefore } from '../position.js';
+import { clamp, positionAt, positionText, shareBefore } from '../position.js';
 import type { DecisionSample } from '../subject/subject.js';
-import type { Movement } from './address-bar.js';
+import type { HistoryMode } from './address-bar.js';
 import { h, label, set } from './dom.js';
 
 /** The positions on the position bar. `noun` says whether they are links or steps. */
@@ -17,7 +17,7 @@ export interface Track extends PositionRange {
 }
 
 /** The maximum number of milestones labelled below the slider. */
-const MOST_NAMES = 12;
+const MAX_NAMES = 12;
 
 /** The slider: the whole track, and a thumb at the current position. */
 export class Slider {
@@ -29,7 +29,7 @@ export class Slider {
 
   constructor(
     readonly track: Track,
-    readonly onGo: (position: bigint, how: Movement) => void,
+    readonly onGo: (position: bigint, how: HistoryMode) => void,
   ) {
     this.#scale = scaleOf(track);
     this.element = h(
@@ -61,7 +61,7 @@ export class Slider {
     set(
       this.element,
       'aria-valuetext',
-      `${noun} ${positionWords(position)} of ${abbreviated(last)}`,
+      `${noun} ${positionText(position)} of ${abbreviated(last)}`,
     );
   }
 
@@ -84,7 +84,7 @@ export class Slider {
 /** Marks the milestones. If there are many, only some are labelled, always including the last. */
 function milestoneMarks(track: Track): readonly HTMLElement[] {
   const { milestones } = track;
-  const every = Math.ceil(milestones.length / MOST_NAMES);
+  const every = Math.ceil(milestones.length / MAX_NAMES);
   const last = milestones.length - 1;
   return milestones.map(({ index, name }, i) => {
     const isFree = i === 0 || last - i >= every / 2;

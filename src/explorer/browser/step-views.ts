@@ -7,7 +7,7 @@ import { list } from '../../text/list.js';
 import type { AnnotatedRun, RingSubject } from '../subject/subject.js';
 import { stepDiagram } from '../views/step-diagram.js';
 import { type Child, each, fill, h, label } from './dom.js';
-import { blockElement, SMALLEST } from './drawing.js';
+import { blockElement, MIN_SCALE } from './drawing.js';
 import { explained } from './views/glossary-panel.js';
 import { Dominoes, RunDrawing } from './views/run-drawing.js';
 import { SlotView } from './views/slot-table.js';
@@ -36,7 +36,7 @@ export function runView(subject: AnnotatedRun): StepView {
     ],
     show: (step) => dominoes.show(step),
     draw(step, room) {
-      width = room / SMALLEST + MARGINS;
+      width = room / MIN_SCALE + MARGINS;
       slots?.show(step, room);
       if (hasDiagram) drawing.show(step, room);
     },

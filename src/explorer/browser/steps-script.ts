@@ -1,7 +1,7 @@
-import { formatAddress, parseAddress } from '../address.js';
+import { formatFragment, parseFragment } from '../address.js';
 import { clamp } from '../position.js';
 import type { SteppedSubject } from '../subject/subject.js';
-import { AddressBar, type Movement } from './address-bar.js';
+import { AddressBar, type HistoryMode } from './address-bar.js';
 import { textButton } from './controls.js';
 import { each, fill, h, label, set } from './dom.js';
 import { listenTo } from './keys.js';
@@ -49,11 +49,11 @@ function showSteps({ title, file, verdict, steps }: SteppedSubject, view: StepVi
   );
   listenTo(main, bar.keys);
   new ResizeObserver(draw).observe(main);
-  addressBar.follow(() => show(clamp(parseAddress(addressBar.read()).link ?? 0n, range)));
+  addressBar.follow(() => show(clamp(parseFragment(addressBar.read()).link ?? 0n, range)));
 
-  function go(step: bigint, how: Movement = 'push'): void {
+  function go(step: bigint, how: HistoryMode = 'push'): void {
     show(step);
-    addressBar[how](formatAddress({ link: step }));
+    addressBar[how](formatFragment({ link: step }));
   }
 
   function show(step: bigint): void {

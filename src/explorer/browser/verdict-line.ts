@@ -5,7 +5,7 @@ import type { ChainSubject, GivenChain, VerdictWords } from '../subject/subject.
 import { fill, h, label, set } from './dom.js';
 
 /** Milliseconds to wait before checking, so that the check does not delay the first diagram. */
-const AFTER_FIRST_PICTURE = 400;
+const CHECK_DELAY_MS = 400;
 
 /**
  * The verdict on a chain: what it proves, or why it is rejected. Unless the chain was rejected, the
@@ -20,13 +20,13 @@ export function verdictLine(subject: ChainSubject): HTMLElement {
   const show = (progress: CheckProgress): void => {
     set(check, 'data-done', progress.isDone);
     if (progress.fault !== undefined) set(line, 'data-tone', 'bad');
-    fill(check, label(progressWords(progress)));
+    fill(check, label(progressText(progress)));
   };
-  setTimeout(() => startCheck(subject, show), AFTER_FIRST_PICTURE);
+  setTimeout(() => startCheck(subject, show), CHECK_DELAY_MS);
   return line;
 }
 
-function progressWords({ checked, of, isWhole, isDone, fault }: CheckProgress): string {
+function progressText({ checked, of, isWhole, isDone, fault }: CheckProgress): string {
   const [done, all] = [abbreviated(BigInt(checked)), abbreviated(BigInt(of))];
   if (fault !== undefined) return `✗ Link ${fault} is invalid.`;
   if (isWhole && isDone) {

@@ -10,7 +10,7 @@ import { fill, h, path, pointIn, svgElement } from './dom.js';
 import { pathLegend } from './drawing.js';
 
 /** The maximum numbers of rounds and processes drawn at once. */
-const [MOST_ROUNDS, MOST_PROCESSES] = [16, 30];
+const [MAX_ROUNDS, MAX_PROCESSES] = [16, 30];
 
 /** Buttons that choose which rounds, and how many processes, are drawn. */
 export class ZoomControls {
@@ -36,19 +36,19 @@ export class ZoomControls {
   #roundControls(comparison: Comparison, zoom: Zoom, { from, to }: Viewport) {
     const { rounds } = comparison.model;
     const centre = zoom.centre ?? firstDifference(comparison);
-    const most = Math.min(MOST_ROUNDS, rounds);
+    const max = Math.min(MAX_ROUNDS, rounds);
     return [
       h('span', {}, `Rounds ${from} to ${to} of ${rounds}`),
       this.#button('previous', 'Earlier rounds', { ...zoom, centre: Math.max(1, centre - 2) }),
       this.#button('next', 'Later rounds', { ...zoom, centre: Math.min(rounds, centre + 2) }),
       this.#button('minus', 'Fewer rounds', { ...zoom, rounds: Math.max(2, zoom.rounds - 1) }),
-      this.#button('plus', 'More rounds', { ...zoom, rounds: Math.min(most, zoom.rounds + 1) }),
+      this.#button('plus', 'More rounds', { ...zoom, rounds: Math.min(max, zoom.rounds + 1) }),
     ];
   }
 
   #processControls({ model }: Comparison, zoom: Zoom, viewport: Viewport) {
-    const most = Math.min(MOST_PROCESSES, model.n);
-    const [fewer, more] = [Math.max(4, zoom.processes - 2), Math.min(most, zoom.processes + 2)];
+    const max = Math.min(MAX_PROCESSES, model.n);
+    const [fewer, more] = [Math.max(4, zoom.processes - 2), Math.min(max, zoom.processes + 2)];
     return [
       h('span', {}, `${viewport.processes.length} of ${model.n} processes`),
       this.#button('minus', 'Fewer processes', { ...zoom, processes: fewer }),
@@ -56,8 +56,8 @@ export class ZoomControls {
     ];
   }
 
-  #button(sign: IconName, name: string, zoom: Zoom): HTMLElement {
-    return button(icon(sign), name, () => this.onZoom(zoom));
+  #button(iconName: IconName, name: string, zoom: Zoom): HTMLElement {
+    return button(icon(iconName), name, () => this.onZoom(zoom));
   }
 }
 
@@ -98,7 +98,7 @@ export class Minimap {
     fill(
       this.#map,
       path('alive', processes.map((p) => bar(p, 0, lastRound(second, p, rounds))).join('')),
-      path('parted', processes.map((p) => partedBar(comparison, p)).join('')),
+      path('parted', processes.map((p) => differenceBar(comparison, p)).join('')),
       path('witness', witness === undefined ? '' : bar(witness, 0, rounds)),
       path('viewport', drawn.map((p) => bar(p, from - 1, to)).join('')),
     );
@@ -119,7 +119,7 @@ function lastRound({ crashOf }: ComparedExecution, process: number, rounds: numb
  * A bar from the round in which a process first sees a difference to the last round in which it is
  * alive. A difference in inputs is shown in round 1.
  */
-function partedBar(comparison: Comparison, process: number): string {
+function differenceBar(comparison: Comparison, process: number): string {
   const { model, first, second, hasParted } = comparison;
   const last = Math.min(...[first, second].map((it) => lastRound(it, process, model.rounds)));
   for (let round = 0; round <= last; round++)

@@ -2,14 +2,14 @@ import { type Board, type Handle, handleName } from '../../draw/board/board.js';
 import { type Execution, isUnanimous } from '../../kernel/model/execution.js';
 import { isSame } from '../../lower-bound/chain/same-execution.js';
 import { compare } from '../../lower-bound/link/comparison.js';
-import { moved } from './move.js';
-import { type BoardPair, chainBoard, contradictionPair, type LoneBoard, pairOf } from './pair.js';
-import type { Play, Puzzle, Scene, SceneReply, Solutions } from './scene.js';
+import { applyMove } from './move.js';
+import { type BoardPair, chainBoard, contradictionPair, pairOf, type SingleBoard } from './pair.js';
+import type { Puzzle, PuzzleState, Scene, SceneReply, Solutions } from './scene.js';
 import { SCENES } from './scenes.js';
 
 /** The rules that all puzzles share. An action is `undo`, or the name of a handle. */
 export class Game {
-  readonly start: Play;
+  readonly start: PuzzleState;
 
   /** `given` holds the moves that solve the puzzle that this one continues. */
   constructor(
@@ -17,7 +17,7 @@ export class Game {
     readonly given: readonly Handle[],
   ) {
     const { model, start, task } = puzzle;
-    const empty: Play = {
+    const empty: PuzzleState = {
       runs: [start],
       moves: [],
       run: start,
@@ -34,32 +34,32 @@ export class Game {
     this.start = { ...play, comparison: compare(model, play.run, play.run) };
   }
 
-  replay(actions: readonly string[]): Play {
+  replay(actions: readonly string[]): PuzzleState {
     return actions.reduce((play, action) => this.act(play, action), this.start);
   }
 
   /** Solves the puzzle by following the hints. */
-  solved(): Play {
+  solved(): PuzzleState {
     let play = this.start;
     while (!play.isDone) play = this.act(play, this.hint(play));
     return play;
   }
 
-  hint(play: Play): string {
+  hint(play: PuzzleState): string {
     return this.mustUndo(play) ? 'undo' : handleName(this.puzzle.hint(play));
   }
 
-  mustUndo({ isBroken, isDone }: Play): boolean {
+  mustUndo({ isBroken, isDone }: PuzzleState): boolean {
     return isBroken && !isDone && !this.puzzle.insists;
   }
 
   /** An action that the board does not offer changes nothing. */
-  act(play: Play, action: string): Play {
+  act(play: PuzzleState, action: string): PuzzleState {
     if (action === 'undo') return this.#undo(play);
     const move = this.#handles(play).find((it) => handleName(it) === action);
     if (move === undefined) return play;
     const { model, whenForbidden } = this.puzzle;
-    const next = moved(model, play.run, move);
+    const next = applyMove(model, play.run, move);
     if (next === undefined && !this.mustUndo(play))
       return replied({ ...play, isRefused: true, film: [] }, whenForbidden!(play, move));
     if (!play.isBroken) return this.#move(play, move);
@@ -69,7 +69,7 @@ export class Game {
   }
 
   /** The board of the current execution. */
-  board(play: Play): Board {
+  board(play: PuzzleState): Board {
     const { comparison, run, isBroken } = play;
     const { model, draw, board } = this.puzzle;
     return {
@@ -82,12 +82,12 @@ export class Game {
   }
 
   /** Only for a puzzle that has `alone`. */
-  lone(play: Play): LoneBoard {
+  lone(play: PuzzleState): SingleBoard {
     const board = this.board(play);
     return { board, caption: this.puzzle.alone!, outcome: undefined, ...outcomeOf(play, board) };
   }
 
-  pair(play: Play): BoardPair {
+  pair(play: PuzzleState): BoardPair {
     const { model, start, draw, isWholeChain } = this.puzzle;
     const { run, comparison, isDone, moves } = play;
     if (isDone && isWholeChain) return contradictionPair(model, start, run, moves.length);
@@ -112,23 +112,23 @@ export class Game {
     return isUnanimous(start, 0) ? 'by validity' : 'by assumption';
   }
 
-  #handles(play: Play): readonly Handle[] {
+  #handles(play: PuzzleState): readonly Handle[] {
     return play.isDone ? [] : this.puzzle.handles(play);
   }
 
-  #move(play: Play, move: Handle): Play {
+  #move(play: PuzzleState, move: Handle): PuzzleState {
     const { shortcut, reply } = this.puzzle;
-    const film: Play[] = [];
+    const frames: PuzzleState[] = [];
     for (const small of shortcut?.(move, this.given) ?? [move])
-      film.push(this.#step(film.at(-1) ?? play, small));
-    const next = { ...film.pop()!, film, previous: play, isRefused: false };
+      frames.push(this.#step(frames.at(-1) ?? play, small));
+    const next = { ...frames.pop()!, film: frames, previous: play, isRefused: false };
     return replied(next, reply(next, move));
   }
 
-  #step(play: Play, move: Handle): Play {
+  #step(play: PuzzleState, move: Handle): PuzzleState {
     if (move.kind === 'decision') return play;
     const { model, isFree } = this.puzzle;
-    const run = moved(model, play.run, move)!;
+    const run = applyMove(model, play.run, move)!;
     const next = { ...play, run, comparison: compare(model, play.run, run) };
     if (!isFree && next.comparison.witnesses.length === 0)
       return { ...next, isBroken: true, mistakes: play.mistakes + 1 };
@@ -138,27 +138,27 @@ export class Game {
       : { ...next, runs: play.runs.slice(0, known + 1), moves: play.moves.slice(0, known) };
   }
 
-  #undo(play: Play): Play {
+  #undo(play: PuzzleState): PuzzleState {
     if (play.previous === undefined) return this.start;
     const back = { ...play.previous, isRefused: false, film: [] };
     if (!play.isBroken) return back;
-    const wiser = { ...back, mistakes: play.mistakes };
-    return { ...wiser, words: this.puzzle.retry?.(wiser) ?? back.words };
+    const undone = { ...back, mistakes: play.mistakes };
+    return { ...undone, words: this.puzzle.retry?.(undone) ?? back.words };
   }
 }
 
 /** The reader is the adversary, so correct processes that disagree are a win. */
 function outcomeOf(
-  { isBroken }: Play,
+  { isBroken }: PuzzleState,
   { decisions, comparison }: Board,
-): Omit<LoneBoard, 'board'> | undefined {
+): Omit<SingleBoard, 'board'> | undefined {
   if (isBroken) return { outcome: 'mistake', caption: 'Current execution: there is no witness' };
   const decided = new Set(decisions.filter((_, p) => !comparison.second.crashOf(p)));
   if (decided.size < 2) return undefined;
   return { outcome: 'win', caption: 'You win: the processes disagree' };
 }
 
-function replied(play: Play, reply: SceneReply): Play {
+function replied(play: PuzzleState, reply: SceneReply): PuzzleState {
   return typeof reply === 'string'
     ? { ...play, words: reply }
     : { ...play, words: reply.done, isDone: true };
@@ -201,7 +201,7 @@ export class LessonProgress {
     return new Game(puzzle, puzzle.continues ? this.solutions(puzzle.continues) : []);
   }
 
-  play(puzzle: Puzzle): Play {
+  play(puzzle: Puzzle): PuzzleState {
     return this.game(puzzle).replay(this.actions(puzzle));
   }
 

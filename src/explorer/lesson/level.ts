@@ -3,7 +3,7 @@ import { at, type Chain } from '../../lower-bound/chain/chain.js';
 import { ChainPart } from '../chain-part.js';
 import { claimOf, claimProof, claimTitle, type LevelClaim } from './claim.js';
 import { type BoardPair, chainBoard, pairOf } from './pair.js';
-import { newsOf, stillZero } from './step-words.js';
+import { describeSpread, stillZero } from './step-words.js';
 
 /** One level of the textbook chain's recursion: the whole chain, a sub-proof or a single link. */
 export class ProofLevel {
@@ -90,6 +90,6 @@ export class ProofLevel {
   words(): string {
     if (!this.isLink) return claimProof(this.claim, this.chain.model);
     const { comparison } = this.pair().after;
-    return `${stillZero(comparison)} ${newsOf(comparison)}`;
+    return `${stillZero(comparison)} ${describeSpread(comparison)}`;
   }
 }

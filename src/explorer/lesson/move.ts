@@ -6,16 +6,17 @@ import type { Model } from '../../kernel/model/model.js';
  * The execution after a tap, which flips an input or drops or restores a message. Undefined if that
  * needs more failures than the model allows.
  */
-export function moved(model: Model, run: Execution, move: Handle): Execution | undefined {
+export function applyMove(model: Model, run: Execution, move: Handle): Execution | undefined {
   const { inputs } = run;
   const { process } = move;
   if (move.kind === 'input') return { ...run, inputs: inputs.with(process, 1 - inputs[process]!) };
   if (move.kind !== 'message') return run;
-  const next = model.failures === 'message-loss' ? byLoss(run, move) : byCrash(model, run, move);
+  const next =
+    model.failures === 'message-loss' ? applyLoss(run, move) : applyCrash(model, run, move);
   return failureCount(next) > model.f ? undefined : next;
 }
 
-function byLoss(run: Execution, move: MessageHandle): Execution {
+function applyLoss(run: Execution, move: MessageHandle): Execution {
   const { process, round, to } = move;
   const { omissions = [] } = run;
   const others = omissions.filter(
@@ -26,7 +27,7 @@ function byLoss(run: Execution, move: MessageHandle): Execution {
 }
 
 /** A crash that loses no message moves to the next round, or is removed after the last round. */
-function byCrash({ rounds }: Model, run: Execution, move: MessageHandle): Execution {
+function applyCrash({ rounds }: Model, run: Execution, move: MessageHandle): Execution {
   const { process, round } = move;
   const reaches = messagesOf(run, process, round)
     .filter((it) => isSent(run, it) !== (it.to === move.to))

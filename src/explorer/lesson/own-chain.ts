@@ -12,7 +12,7 @@ import {
 import { PATH_NAMES } from '../../lower-bound/chain/name.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { compare } from '../../lower-bound/link/comparison.js';
-import { moved, renamed } from './move.js';
+import { applyMove, renamed } from './move.js';
 
 /** A list of moves, some of which are grouped into lemmas. */
 export type MovePlan = readonly (Handle | MovePlan)[];
@@ -26,7 +26,7 @@ export function ownChain(model: Model, turn: MovePlan): Chain {
   let run = start;
   const link = (move: Handle): Link => {
     const before = run;
-    run = moved(model, before, move)!;
+    run = applyMove(model, before, move)!;
     const receiver = move.kind === 'message' ? move.to : undefined;
     const changes = changesBetween(before, run).map((it) =>
       it.kind === 'crash' ? { ...it, receiver } : it,

@@ -18,7 +18,7 @@ export interface BoardPair {
 }
 
 /** The only execution of a scene that compares nothing. */
-export interface LoneBoard {
+export interface SingleBoard {
   readonly board: Board;
   readonly caption: string;
   readonly outcome: BoardOutcome;

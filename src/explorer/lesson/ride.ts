@@ -4,14 +4,14 @@ import { count, grouped } from '../../text/count.js';
 import { type IndexedChain, indexChain } from '../indexed-chain.js';
 import { purposeOf } from '../purpose.js';
 import { type BoardPair, chainBoard, contradictionPair, endsPair, pairOf } from './pair.js';
-import { firstToNotice, newsOf, stillZero } from './step-words.js';
+import { describeSpread, firstToNotice, stillZero } from './step-words.js';
 import { viewsTable } from './views.js';
 
 /**
  * A whole chain, with two executions and a sentence for each position. Position 0 shows its two
  * ends, 1 to `steps` are the links, and `end` is the contradiction.
  */
-export class ChainRide {
+export class ChainWalkthrough {
   readonly steps: number;
   readonly end: number;
   readonly strip: ChainStrip;
@@ -55,7 +55,7 @@ export class ChainRide {
       return `${stillZero(comparison)} But every input is now 1! Step on to compare the ends.`;
     const isLate = firstToNotice(comparison)?.round === model.rounds;
     const purpose = isLate ? purposeOf(lemmas!, BigInt(step)) : undefined;
-    return `${stillZero(comparison)} ${purpose ?? newsOf(comparison)}`;
+    return `${stillZero(comparison)} ${purpose ?? describeSpread(comparison)}`;
   }
 
   #run(step: number) {

@@ -5,7 +5,7 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import type { Comparison } from '../../lower-bound/link/comparison.js';
 
 /** One screen of the lesson. */
-export type Scene = Puzzle | Ride | Nesting;
+export type Scene = Puzzle | Walkthrough | RecursionScene;
 
 interface SceneWords {
   /** The scene's name in the URL. */
@@ -21,14 +21,14 @@ interface SceneWords {
 export type Solutions = (puzzle: Puzzle) => readonly Handle[];
 
 /** A scene in which the reader carries the decision 0 along a whole chain. */
-export interface Ride extends SceneWords {
+export interface Walkthrough extends SceneWords {
   /** The first instruction. */
   readonly task: string;
   readonly chain: (solutions: Solutions) => Chain;
 }
 
 /** A scene in which the reader opens the recursion of a textbook chain, one level at a time. */
-export interface Nesting extends SceneWords {
+export interface RecursionScene extends SceneWords {
   readonly textbook: () => Chain;
 }
 
@@ -50,29 +50,29 @@ export interface Puzzle extends SceneWords {
   readonly alone?: string;
   /** The execution to reach. If it is set, the reader's chain is drawn as it grows towards it. */
   readonly goal?: Execution;
-  readonly handles: (play: Play) => readonly Handle[];
+  readonly handles: (play: PuzzleState) => readonly Handle[];
   /** Expands one tap into several moves; `given` is the solution to the previous puzzle. */
   readonly shortcut?: (move: Handle, given: readonly Handle[]) => readonly Handle[];
-  readonly reply: (play: Play, move: Handle) => SceneReply;
+  readonly reply: (play: PuzzleState, move: Handle) => SceneReply;
   /** The reply to a move that exceeds the failure limit. */
-  readonly whenForbidden?: (play: Play, move: Handle) => SceneReply;
+  readonly whenForbidden?: (play: PuzzleState, move: Handle) => SceneReply;
   /** The text to show after a step is undone. Defaults to the text shown before that step. */
-  readonly retry?: (play: Play) => string;
+  readonly retry?: (play: PuzzleState) => string;
   /** A move towards the goal. A board that marks a handle must mark this one. */
-  readonly hint: (play: Play) => Handle;
+  readonly hint: (play: PuzzleState) => Handle;
   /** The textbook's solution, if the hints lead to a shorter one. */
   readonly solution?: readonly Handle[];
   /** Overrides for both boards, in a scene whose executions do not form a chain. */
   readonly draw?: (run: Execution, model: Model) => Partial<Board>;
   /** Overrides for the board of the current execution. */
-  readonly board?: (play: Play) => Partial<Board>;
+  readonly board?: (play: PuzzleState) => Partial<Board>;
 }
 
 /** A sentence to show. The `done` form also ends the scene. */
 export type SceneReply = string | { readonly done: string };
 
 /** The state of a puzzle. */
-export interface Play {
+export interface PuzzleState {
   /** The chain so far, without cycles. `moves[i]` leads from `runs[i]` to `runs[i + 1]`. */
   readonly runs: readonly Execution[];
   readonly moves: readonly Handle[];
@@ -87,7 +87,7 @@ export interface Play {
   readonly mistakes: number;
   readonly words: string;
   /** The state that Undo restores. */
-  readonly previous: Play | undefined;
+  readonly previous: PuzzleState | undefined;
   /** The intermediate steps of a shortcut that led to this state. */
-  readonly film: readonly Play[];
+  readonly film: readonly PuzzleState[];
 }

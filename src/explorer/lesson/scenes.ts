@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { textbook } from '../../lower-bound/chain/textbook.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import type { Nesting, Ride, Scene } from './scene.js';
+import type { RecursionScene, Scene, Walkthrough } from './scene.js';
 import { breakIt, enough } from './scenes/flooding.js';
 import { generals } from './scenes/generals.js';
 import { contradiction, firstValue, validity, witness } from './scenes/one-crash.js';
@@ -9,7 +9,7 @@ import { opening } from './scenes/opening.js';
 import { secondRound } from './scenes/second-round.js';
 import { shortcut, trick, wholeChain } from './scenes/two-crashes.js';
 
-export const ENDING: Ride = {
+export const ENDING: Walkthrough = {
   name: 'end',
   title: 'The theorem and your proof',
   task:
@@ -39,7 +39,7 @@ export const SCENES: readonly Scene[] = [
 ];
 
 /** Textbook chains for models too large to solve by hand. */
-export const LARGER: readonly Nesting[] = [3, 4].map((f) => ({
+export const LARGER: readonly RecursionScene[] = [3, 4].map((f) => ({
   name: `crashes-${f}`,
   title: `Bonus: ${f} crashes, ${f} rounds`,
   lead: [
@@ -58,7 +58,7 @@ export const LARGER: readonly Nesting[] = [3, 4].map((f) => ({
 export const BONUS: readonly Scene[] = [generals, ...LARGER];
 
 /** The names and numbers that earlier URLs used, with the scenes that have that content. */
-const RELEASED: readonly (readonly [name: string, scene: Scene])[] = [
+const OLD_NAMES: readonly (readonly [name: string, scene: Scene])[] = [
   ['validity', validity],
   ['noticed', witness],
   ['witness', witness],
@@ -79,7 +79,7 @@ const RELEASED: readonly (readonly [name: string, scene: Scene])[] = [
 export function sceneNamed(name: string): Scene | undefined {
   return (
     [...SCENES, ...BONUS].find((it) => it.name === name) ??
-    RELEASED.find(([old], i) => old === name || i + 1 === Number(name))?.[1]
+    OLD_NAMES.find(([old], i) => old === name || i + 1 === Number(name))?.[1]
   );
 }
 

@@ -6,13 +6,13 @@ import { list } from '../../text/list.js';
 /* Sentences that describe a step. Like the diagram, they derive from the kernel's comparison. */
 
 /** `p1 sees`, `p1 and p2 see`. */
-export function subjectAnd(processes: readonly number[], verb: string): string {
+export function withVerb(processes: readonly number[], verb: string): string {
   return `${names(processes)} ${plural(processes.length, `${verb}s`, verb)}`;
 }
 
 export function stillZero({ witnesses }: Comparison): string {
-  const have = plural(witnesses.length, 'has an unchanged view', 'have unchanged views');
-  return `${names(witnesses)} ${have}, so all still decide 0.`;
+  const verbPhrase = plural(witnesses.length, 'has an unchanged view', 'have unchanged views');
+  return `${names(witnesses)} ${verbPhrase}, so all still decide 0.`;
 }
 
 /** The process that notices a step first, and after which round. */
@@ -23,7 +23,7 @@ export function firstToNotice({ standings }: Comparison) {
 }
 
 /** Who notices a step first, and whom it tells. */
-export function newsOf(comparison: Comparison): string {
+export function describeSpread(comparison: Comparison): string {
   const { model, standings, witnesses, second } = comparison;
   const first = firstToNotice(comparison);
   if (first === undefined) return 'No process notices.';
@@ -34,11 +34,13 @@ export function newsOf(comparison: Comparison): string {
         `round-${round} message`
       : `p${process} now has input ${second.execution.inputs[process]}`;
   if (round === model.rounds) return `${event}, too late to tell anyone.`;
-  const told = standings
+  const informed = standings
     .filter(({ difference }) => difference?.cause.kind === 'told' && difference.round === round + 1)
     .map((it) => it.process);
-  if (told.length === 0) return `${event}, but cannot tell anyone.`;
-  return `${event}, ${witnesses.length > 0 ? 'but can tell only' : 'and tells'} ${names(told)}.`;
+  if (informed.length === 0) return `${event}, but cannot tell anyone.`;
+  return (
+    `${event}, ${witnesses.length > 0 ? 'but can tell only' : 'and tells'} ` + `${names(informed)}.`
+  );
 }
 
 /** The name α^i of an execution in a whole chain. An execution with a crash has no such name. */

@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { compare } from '../../lower-bound/link/comparison.js';
-import type { Play, Puzzle } from './scene.js';
+import type { Puzzle, PuzzleState } from './scene.js';
 import { alphaName } from './step-words.js';
 
 /** One execution in the overview of a short chain. */
@@ -25,7 +25,10 @@ export function chainTrail(chain: Chain, position: number): readonly TrailStop[]
 }
 
 /** The reader's chain so far, followed by the puzzle's goal until the chain reaches it. */
-export function ownTrail({ model, goal }: Puzzle, { runs, isDone }: Play): readonly TrailStop[] {
+export function ownTrail(
+  { model, goal }: Puzzle,
+  { runs, isDone }: PuzzleState,
+): readonly TrailStop[] {
   const stops = runs.map(
     (run, i): TrailStop => ({
       run,

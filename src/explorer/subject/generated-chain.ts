@@ -17,7 +17,7 @@ import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { brokenProperty, explainRefutation, explainViolation } from '../../refute/explanation.js';
 import type { Refuted } from '../../refute/plan/refutation.js';
 import { impossibility } from '../../report/chain/conclusion.js';
-import { sentence } from '../../text/sentence.js';
+import { capitalize } from '../../text/sentence.js';
 import { LimitReached, runToEnd } from '../../work.js';
 import type { ExecutionGraph, GeneratedChain, RefutedAlgorithm } from './subject.js';
 
@@ -31,7 +31,7 @@ export function generatedChainSubject(
     kind: 'generated',
     strategy,
     model,
-    theorem: sentence(impossibility(model)),
+    theorem: capitalize(impossibility(model)),
     algorithm: refuted && refutedAlgorithm(refuted),
     graph: executionGraph(STRATEGIES[strategy](model)),
   };
@@ -76,14 +76,14 @@ function decisionsOf({ decisions }: Outcome): Decisions {
  * Limits on the graph. More states take too long to enumerate, more nodes blur together in the
  * diagram, and more links are too hard to follow.
  */
-const [MOST_STATES, MOST_NODES, MOST_LINKS] = [60_000, 3000, 10_000n];
+const [MAX_STATES, MAX_NODES, MAX_LINKS] = [60_000, 3000, 10_000n];
 
 /** The executions connected to α^0, with the chain's path through them. Undefined if too many. */
 function executionGraph(chain: Chain): ExecutionGraph | undefined {
   const { model, derivation } = chain;
-  if (model.n > 6 || model.rounds === 0 || length(derivation) > MOST_LINKS) return undefined;
+  if (model.n > 6 || model.rounds === 0 || length(derivation) > MAX_LINKS) return undefined;
   try {
-    return connectedPart(runToEnd(similarityGraph(model, undefined, MOST_STATES)), chain);
+    return connectedPart(runToEnd(similarityGraph(model, undefined, MAX_STATES)), chain);
   } catch (error) {
     if (error instanceof LimitReached) return undefined;
     throw error;
@@ -92,7 +92,7 @@ function executionGraph(chain: Chain): ExecutionGraph | undefined {
 
 function connectedPart(graph: SimilarityGraph, chain: Chain): ExecutionGraph | undefined {
   const { nodeOf, views, distances } = componentAround(graph, graph.zero);
-  if (nodeOf.size > MOST_NODES) return undefined;
+  if (nodeOf.size > MAX_NODES) return undefined;
   const executions = [...stepsFrom(chain)].map(({ execution }) => execution);
   const shortest = shortestPath(graph, distancesFrom(graph, graph.zero), graph.one) ?? [];
   return {

@@ -15,11 +15,11 @@ import { readChain } from '../../lower-bound/chain/format/read.js';
 import type { ChainSink, ReadResult } from '../../lower-bound/chain/format/result.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
-import { aboutValidity, conclusion } from '../../report/chain/conclusion.js';
+import { conclusion, validityRemarks } from '../../report/chain/conclusion.js';
 import { refused, type SubjectResult, type VerdictWords } from './subject.js';
 
 /** The maximum number of executions on a page, and their maximum total length in characters. */
-const [MOST, MOST_CHARACTERS] = [20_000, 6_000_000];
+const [MAX_KEPT, MAX_CHARACTERS] = [20_000, 6_000_000];
 
 /**
  * Builds the page subject for a user-written chain, checking the chain while reading it. A rejected
@@ -53,7 +53,7 @@ export async function givenChainSubject(
   };
 }
 
-/** Checks executions as they are read, and keeps the first and last `MOST` of them. */
+/** Checks executions as they are read, and keeps the first and last `MAX_KEPT` of them. */
 class Collector implements ChainSink {
   readonly firsts: Step[] = [];
   readonly #ring: Step[] = [];
@@ -70,14 +70,14 @@ class Collector implements ChainSink {
   execution(execution: Execution, witness: number | undefined): Path | undefined {
     const fault = this.checker?.push(execution, witness)?.fault;
     if (fault?.code.startsWith('execution.')) return fault.path;
-    if (this.count < MOST) this.firsts.push({ execution, witness });
-    this.#ring[this.count % MOST] = { execution, witness };
+    if (this.count < MAX_KEPT) this.firsts.push({ execution, witness });
+    this.#ring[this.count % MAX_KEPT] = { execution, witness };
     this.count++;
     return fault?.path;
   }
 
   get lasts(): readonly Step[] {
-    const start = this.count % MOST;
+    const start = this.count % MAX_KEPT;
     return [...this.#ring.slice(start), ...this.#ring.slice(0, start)];
   }
 }
@@ -110,7 +110,7 @@ function verdictOf(file: string, fault: Diagnostic | undefined, checker: Checker
   if (fault === undefined && verdict.kind === 'accepted')
     return {
       kind: 'accepted',
-      words: [...conclusion(verdict), ...(verdict.model.problem ? aboutValidity(verdict) : [])],
+      words: [...conclusion(verdict), ...(verdict.model.problem ? validityRemarks(verdict) : [])],
     };
   if (fault === undefined) throw new Error('a chain is rejected without a reason');
   const place = fault.at === undefined ? file : `${file}:${fault.at.line}:${fault.at.column}`;
@@ -134,7 +134,7 @@ function onPage(steps: readonly Step[]) {
   for (const { execution, witness } of steps) {
     const text = formatExecution(execution);
     characters += text.length;
-    if (characters > MOST_CHARACTERS && shown.length > 2) break;
+    if (characters > MAX_CHARACTERS && shown.length > 2) break;
     shown.push({ text, witness });
   }
   return shown;

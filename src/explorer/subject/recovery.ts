@@ -1,20 +1,16 @@
-import { MOST_MESSAGES as MOST_DRAWN_MESSAGES } from '../../draw/model/diagram.js';
+import { MAX_MESSAGES as MAX_DRAWN_MESSAGES } from '../../draw/model/diagram.js';
 import { type NamedRun, nameOf } from '../../events/named-run.js';
 import {
-  LONGEST_NAME,
-  labelled,
+  MAX_NAME_LENGTH,
   nameRemarks,
   recoveryStages,
+  withMessageLabels,
 } from '../../report/rollback-recovery/picture.js';
-import {
-  checkpointList,
-  EXTENT_WORDS,
-  verdictWords,
-} from '../../report/rollback-recovery/words.js';
+import { checkpointList, EXTENT_WORDS, verdictText } from '../../report/rollback-recovery/words.js';
 import { uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { type Recovery, recover } from '../../rollback-recovery/recovery.js';
 import { grouped, groupedCount } from '../../text/count.js';
-import { sentence } from '../../text/sentence.js';
+import { capitalize } from '../../text/sentence.js';
 import { type RunStep, runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
 /** Builds the page subject for a run's recovery. The steps show the run, then each rollback. */
@@ -22,16 +18,15 @@ export function recoverySubject(subject: NamedRun, file: string): SubjectResult 
   const recovery = recover(subject.run);
   const { extent, steps } = recovery;
   const { length: messages } = subject.run.messages;
-  if (steps.length > MOST_STEPS || messages > MOST_MESSAGES)
-    return tooLarge(steps.length, messages);
-  const verdict = { tone: TONES[extent], words: sentence(verdictWords(subject, recovery)) };
-  const isNamed = subject.first || subject.names.every(({ length }) => length <= LONGEST_NAME);
+  if (steps.length > MAX_STEPS || messages > MAX_MESSAGES) return tooLarge(steps.length, messages);
+  const verdict = { tone: TONES[extent], words: capitalize(verdictText(subject, recovery)) };
+  const isNamed = subject.first || subject.names.every(({ length }) => length <= MAX_NAME_LENGTH);
   const names = isNamed ? subject.names : undefined;
   return runSubject({
     file,
     title: `Recovery: ${EXTENT_WORDS[extent]}`,
     verdict,
-    run: labelled(subject.run),
+    run: withMessageLabels(subject.run),
     names,
     steps: stepsOf(subject, recovery),
     remarks: [
@@ -43,19 +38,19 @@ export function recoverySubject(subject: NamedRun, file: string): SubjectResult 
 }
 
 /** Above these limits, each step on the page takes seconds. */
-const [MOST_STEPS, MOST_MESSAGES] = [1000, 5000];
+const [MAX_STEPS, MAX_MESSAGES] = [1000, 5000];
 
 function tooLarge(steps: number, messages: number): SubjectResult {
   return tooLargeForPage(
     `cannot show ${groupedCount(messages, 'message')} and ${groupedCount(steps, 'rollback')}: ` +
-      `the limits are ${grouped(MOST_MESSAGES)} and ${grouped(MOST_STEPS)}`,
+      `the limits are ${grouped(MAX_MESSAGES)} and ${grouped(MAX_STEPS)}`,
     'use "sameview recover", whose text and JSON output have no size limit',
   );
 }
 
 /** Adds a remark if the diagrams omit messages. */
 function messageRemarks({ run }: NamedRun): readonly string[] {
-  return run.messages.length <= MOST_DRAWN_MESSAGES
+  return run.messages.length <= MAX_DRAWN_MESSAGES
     ? []
     : [
         `The run has ${groupedCount(run.messages.length, 'message')}. Each step shows only its ` +
@@ -69,16 +64,16 @@ const TONES = { none: 'good', contained: 'good', propagated: 'neutral', domino: 
 function stepsOf(subject: NamedRun, recovery: Recovery): readonly RunStep[] {
   const stages = recoveryStages(subject, recovery);
   return stages.flatMap(({ kept, orphan, description }, i): readonly RunStep[] => {
-    const fall = { words: description, kept, blamed: orphan };
-    if (orphan === undefined) return [fall];
+    const rollbackStep = { words: description, kept, blamed: orphan };
+    if (orphan === undefined) return [rollbackStep];
     return [
-      { words: orphanWords(subject, orphan), kept: stages[i - 1]!.kept, blamed: orphan },
-      fall,
+      { words: orphanText(subject, orphan), kept: stages[i - 1]!.kept, blamed: orphan },
+      rollbackStep,
     ];
   });
 }
 
-function orphanWords({ run, names }: NamedRun, orphan: number): string {
+function orphanText({ run, names }: NamedRun, orphan: number): string {
   const { from, to } = run.messages[orphan]!;
   const reason = `${names[to]} has received it, but ${names[from]} has rolled back the send`;
   return `${nameOf(run, orphan)} is an orphan: ${reason}`;

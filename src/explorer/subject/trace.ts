@@ -6,15 +6,15 @@ import type { SlotStep } from '../../report/replication/slot-grid.js';
 import { slotsByEvent } from '../../report/replication/story-slots.js';
 import { traceConclusion } from '../../report/replication/trace-answer.js';
 import { traceSlots } from '../../report/replication/trace-slots.js';
-import { SAFETY_WORDS, violationWords } from '../../report/replication/words.js';
+import { SAFETY_WORDS, violationText } from '../../report/replication/words.js';
 import { count, grouped, plural } from '../../text/count.js';
-import { sentence } from '../../text/sentence.js';
+import { capitalize } from '../../text/sentence.js';
 import type { AnnotatedRun, RunStep } from './subject.js';
 import { runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
 /** Builds the page subject for a replication log, with one step per event up to any violation. */
 export function traceSubject(trace: RecordedTrace, file: string): SubjectResult {
-  if (trace.steps.length > MOST_STEPS) return tooLong(trace.steps.length);
+  if (trace.steps.length > MAX_STEPS) return tooLong(trace.steps.length);
   const { run, names } = trace.run;
   const { title, words, steps } = traceSlots(trace);
   const lengths = trace.steps.map(({ kept }) => kept);
@@ -36,7 +36,7 @@ const GUESSED =
 
 function verdictOf(verdict: RecordedTrace['verdict']): AnnotatedRun['verdict'] {
   return verdict.kind === 'accepted'
-    ? { tone: 'good', words: sentence(traceConclusion(verdict)[0]!) }
+    ? { tone: 'good', words: capitalize(traceConclusion(verdict)[0]!) }
     : { tone: 'bad', words: `Line ${verdict.diagnostic.at?.line}: ${verdict.diagnostic.message}` };
 }
 
@@ -48,7 +48,7 @@ export function replicationSubject(
   { story, found }: { readonly story: Story; readonly found: StoryOutcome },
   file: string,
 ): SubjectResult {
-  if (found.events.length > MOST_STEPS) return tooLong(found.events.length);
+  if (found.events.length > MAX_STEPS) return tooLong(found.events.length);
   return runSubject({
     file,
     title: story.title ?? 'State machine replication',
@@ -67,7 +67,7 @@ const LEGEND = 'Events up to this step are highlighted.';
 
 function storyVerdict({ violation, underway }: StoryOutcome): AnnotatedRun['verdict'] {
   if (violation !== undefined)
-    return { tone: 'bad', words: `Violated: ${violationWords(violation)}.` };
+    return { tone: 'bad', words: `Violated: ${violationText(violation)}.` };
   const rest =
     underway.length === 0
       ? 'No message is'
@@ -86,9 +86,9 @@ function logSteps(
 }
 
 /** A page with more steps opens too slowly. */
-const MOST_STEPS = 5000;
+const MAX_STEPS = 5000;
 
 function tooLong(steps: number): SubjectResult {
-  const message = `a page cannot show ${grouped(steps)} steps: the limit is ${grouped(MOST_STEPS)}`;
+  const message = `a page cannot show ${grouped(steps)} steps: the limit is ${grouped(MAX_STEPS)}`;
   return tooLargeForPage(message, 'truncate the file after the part you want to see');
 }

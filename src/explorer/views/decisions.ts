@@ -20,10 +20,10 @@ export function forcedDecisions(
   end: 'first' | 'last' | undefined,
 ): ShownDecisions {
   const decisions = inputs.map(() => choice);
-  const demanded = end === undefined ? choice : end === 'first' ? '0' : '1';
-  if (demanded === choice) return { decisions };
+  const required = end === undefined ? choice : end === 'first' ? '0' : '1';
+  if (required === choice) return { decisions };
   const processes = [...inputs.keys()];
-  return { decisions, wrong: { processes, demanded } };
+  return { decisions, wrong: { processes, demanded: required } };
 }
 
 /** What an algorithm decides in execution `index` of the chain, as far as that is known. */
@@ -87,14 +87,17 @@ export function brokenConclusion(
   [before, after]: readonly [DecidedExecution, DecidedExecution],
 ): string {
   const decided = before.decisions[witness]?.value;
-  const breaches = [...breachesOf(first, before, witness), ...breachesOf(second, after, witness)];
+  const violations = [
+    ...describeViolations(first, before, witness),
+    ...describeViolations(second, after, witness),
+  ];
   const same = `p${witness} is correct in both and has the same view`;
   if (decided === undefined) return `${same}, but it never decides, which violates termination.`;
-  return [`${same}, so it decides ${decided} in both.`, ...breaches].join(' ');
+  return [`${same}, so it decides ${decided} in both.`, ...violations].join(' ');
 }
 
 /** Describes the processes that are correct in an execution but do not agree with the witness. */
-function breachesOf(
+function describeViolations(
   { pattern }: ComparedExecution,
   { name, decisions }: DecidedExecution,
   witness: number,

@@ -4,7 +4,7 @@ import { comparedRows, executionDiagram, lastRoundOf } from '../../draw/model/ex
 import type { Viewport } from '../../draw/model/viewport.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { standingWords } from '../../lower-bound/chain/explain-standing.js';
+import { standingText } from '../../lower-bound/chain/explain-standing.js';
 import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
 import { marksOf } from '../../lower-bound/link/link-marks.js';
 import { silenceAfter } from '../../lower-bound/link/link-reason.js';
@@ -13,7 +13,7 @@ import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 
 /** The maximum number of reasons given for one round. */
-const MOST_REASONS = 3;
+const MAX_REASONS = 3;
 
 /**
  * Whether a process can distinguish the executions at the end of a round (0 is the start). A
@@ -50,7 +50,7 @@ export function spreadDiagram(comparison: Comparison, round: number, viewport: V
 /**
  * Describes which processes can distinguish the executions after a round, why, and which go silent.
  */
-export function spreadWords(comparison: Comparison, round: number): string {
+export function spreadText(comparison: Comparison, round: number): string {
   const { processes, standings } = comparison;
   const known = processes.filter((p) => isInformed(comparison, p, round));
   const when = round === 0 ? 'At the start' : `After round ${round}`;
@@ -60,31 +60,31 @@ export function spreadWords(comparison: Comparison, round: number): string {
   return [
     `${when}, ${who} can distinguish the executions.`,
     ...reasons(comparison, fresh),
-    ...silenceWords(comparison, known, round),
+    ...silenceText(comparison, known, round),
   ].join(' ');
 }
 
 /** Processes that learn of the difference from the same sender share one sentence. */
 function reasons({ standings }: Comparison, processes: readonly number[]): readonly string[] {
-  const told = new Map<number, number[]>();
+  const bySender = new Map<number, number[]>();
   const sentences: string[] = [];
   for (const process of processes) {
     const standing = standings[process]!;
     const cause = standing.difference?.cause;
     if (cause?.kind !== 'told')
-      sentences.push(`p${process} ${standingWords({ ...standing, faulty: undefined })}.`);
-    else told.set(cause.sender, [...(told.get(cause.sender) ?? []), process]);
+      sentences.push(`p${process} ${standingText({ ...standing, faulty: undefined })}.`);
+    else bySender.set(cause.sender, [...(bySender.get(cause.sender) ?? []), process]);
   }
-  for (const [sender, receivers] of told)
+  for (const [sender, receivers] of bySender)
     sentences.push(
       `${processNames(receivers)} ${plural(receivers.length, 'learns', 'learn')} it ` +
         `from p${sender}.`,
     );
-  return sentences.slice(0, MOST_REASONS);
+  return sentences.slice(0, MAX_REASONS);
 }
 
 /** The proof's idea: processes that know the difference are silent, so that it does not spread. */
-function silenceWords(
+function silenceText(
   comparison: Comparison,
   known: readonly number[],
   round: number,
@@ -100,14 +100,14 @@ function silenceWords(
 }
 
 /** A title that says whether the difference stays hidden from a potential witness. */
-export function hidingWords({ witnesses }: Comparison): string {
+export function hidingText({ witnesses }: Comparison): string {
   return witnesses.length === 0
     ? 'The change does not stay hidden'
     : `In this link, the change stays hidden from p${witnesses[0]}`;
 }
 
 /** Describes the outcome after the last round. */
-export function endWords(comparison: Comparison): string {
+export function endText(comparison: Comparison): string {
   const { witnesses } = comparison;
   const early = whyWitnessIn(comparison, witnesses[0]);
   if (early !== undefined) return early;

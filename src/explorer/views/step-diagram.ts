@@ -95,6 +95,9 @@ export function sweepingLine(from: Diagram, to: Diagram, share: number): Line {
 }
 
 /** Whether a step rolls back events that the previous step keeps, so that a domino falls. */
-export function isFall(before: readonly number[] | undefined, kept: readonly number[]): boolean {
+export function isRollback(
+  before: readonly number[] | undefined,
+  kept: readonly number[],
+): boolean {
   return before !== undefined && kept.some((count, p) => count < before[p]!);
 }

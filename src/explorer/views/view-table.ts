@@ -41,7 +41,8 @@ export function viewRows(
     const [inFirst, inSecond] = senders.map((rounds) => rounds[round - 1]);
     const row = viewRow(comparison, process, round, inFirst, inSecond);
     const before = rows.at(-1);
-    if (before !== undefined && isAlike(before, row)) rows.splice(-1, 1, { ...before, to: round });
+    if (before !== undefined && isSameRow(before, row))
+      rows.splice(-1, 1, { ...before, to: round });
     else rows.push(row);
   }
   return rows;
@@ -91,7 +92,7 @@ function statusOf({ hasParted }: Comparison, process: number, round: number): Vi
   return hasParted(process, round) ? 'parts' : 'same';
 }
 
-function isAlike(a: ViewRow, b: ViewRow): boolean {
+function isSameRow(a: ViewRow, b: ViewRow): boolean {
   return (
     a.status !== 'parts' &&
     a.status === b.status &&

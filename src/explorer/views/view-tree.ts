@@ -26,18 +26,18 @@ export interface ViewNode {
  * expanded first.
  */
 export function viewTree(comparison: Comparison, process: number, room: number): ViewNode {
-  const root = seed(comparison, process, lastRound(comparison, process), 'both');
+  const root = pendingNode(comparison, process, lastRound(comparison, process), 'both');
   const queue = root.round === 0 ? [] : [root];
   let leaves = 1;
   while (queue.length > 0) {
-    const next = nextSeed(queue);
+    const next = nextPending(queue);
     const parts = partsOf(comparison, next);
     if (leaves + parts.length - 1 > room) continue;
     leaves += parts.length - 1;
     next.parts = parts;
     queue.push(...parts.filter(({ round }) => round > 0));
   }
-  return grown(comparison, root);
+  return toViewNode(comparison, root);
 }
 
 /** The last round that a process completes in both executions. */
@@ -47,42 +47,47 @@ function lastRound({ model, first, second }: Comparison, process: number): numbe
 }
 
 /** A node that has not been expanded yet. */
-interface Seed extends Pick<ViewNode, 'process' | 'round' | 'side' | 'differs'> {
-  parts?: readonly Seed[];
+interface PendingNode extends Pick<ViewNode, 'process' | 'round' | 'side' | 'differs'> {
+  parts?: readonly PendingNode[];
 }
 
-function seed(
+function pendingNode(
   { hasParted }: Comparison,
   process: number,
   round: number,
   side: ViewNode['side'],
-): Seed {
+): PendingNode {
   return { process, round, side, differs: side === 'both' && hasParted(process, round) };
 }
 
 /** Picks nodes that differ first, then those closest to the root. */
-function nextSeed(queue: Seed[]): Seed {
+function nextPending(queue: PendingNode[]): PendingNode {
   const found = queue.findIndex(({ differs }) => differs);
   return queue.splice(Math.max(0, found), 1)[0]!;
 }
 
-function partsOf(comparison: Comparison, { process, round, side }: Seed): readonly Seed[] {
+function partsOf(
+  comparison: Comparison,
+  { process, round, side }: PendingNode,
+): readonly PendingNode[] {
   const heard = viewRows(comparison, process, round).at(-1)?.heard ?? [];
   return [
-    seed(comparison, process, round - 1, side),
+    pendingNode(comparison, process, round - 1, side),
     ...heard
       .filter((it) => side === 'both' || it.side === 'both' || it.side === side)
-      .map((it) => seed(comparison, it.process, round - 1, side === 'both' ? it.side : side)),
+      .map((it) =>
+        pendingNode(comparison, it.process, round - 1, side === 'both' ? it.side : side),
+      ),
   ];
 }
 
-function grown(comparison: Comparison, { parts, ...node }: Seed): ViewNode {
+function toViewNode(comparison: Comparison, { parts, ...node }: PendingNode): ViewNode {
   const { first, second } = comparison;
   const [a, b] = [first, second].map(({ execution }) => execution.inputs[node.process]!);
   return {
     ...node,
     inputs: node.round === 0 ? [a!, b!] : undefined,
-    parts: parts?.map((part) => grown(comparison, part)) ?? [],
+    parts: parts?.map((part) => toViewNode(comparison, part)) ?? [],
     isFolded: node.round > 0 && parts === undefined,
   };
 }

@@ -3,7 +3,7 @@ import type { Call } from '../../refute/algorithm/fault.js';
 import type { SearchProgress } from '../../refute/algorithm/limits.js';
 import { type CurrentCall, Recorder } from '../../refute/runtime/recorder.js';
 import { DEFAULT_OPTIONS } from '../external/options.js';
-import { judge, watchBuiltIns } from '../job/judge.js';
+import { runJob, watchBuiltIns } from '../job/judge.js';
 import { largestModel, type Task, type TaskResult } from '../job/task.js';
 import { loadTask } from '../load/load-task.js';
 import { place } from './place.js';
@@ -20,38 +20,38 @@ export interface AlgorithmInput {
 
 /**
  * A message from the worker. `started` means that sameview has loaded, `paused` that it is loading
- * more, and `begun` reports progress.
+ * more, and `progress` reports progress.
  */
 export type AlgorithmMessage =
   | { readonly kind: 'started' | 'paused' }
   | {
-      readonly kind: 'begun';
-      readonly begun: SearchProgress;
+      readonly kind: 'progress';
+      readonly searched: SearchProgress;
       readonly current: CurrentCall | undefined;
     }
   | { readonly kind: 'printed'; readonly text: string }
   | { readonly kind: 'answer'; readonly answer: TaskResult };
 
 /** Bound before any user code can replace it. */
-export const say: (message: AlgorithmMessage) => void = self.postMessage.bind(self);
+export const post: (message: AlgorithmMessage) => void = self.postMessage.bind(self);
 
 /** Checks one algorithm in this worker and reports the result. */
 export async function serveAlgorithm(input: AlgorithmInput): Promise<void> {
   place.files = input.files;
   for (const name of ['log', 'info', 'warn', 'error', 'debug'] as const)
     console[name] = (...words) =>
-      say({ kind: 'printed', text: `${words.map(String).join(' ')}\n` });
-  say({ kind: 'answer', answer: await performTask(input) });
+      post({ kind: 'printed', text: `${words.map(String).join(' ')}\n` });
+  post({ kind: 'answer', answer: await performTask(input) });
 }
 
 /** Loads the algorithm and runs the job, while reporting progress. */
 export async function performTask({ task, timeout }: AlgorithmInput): Promise<TaskResult> {
   const { job } = task;
-  say({ kind: 'started' });
+  post({ kind: 'started' });
   const changedBuiltIn = watchBuiltIns();
   const { cells } = Recorder.sized(largestModel(job));
-  const recorder = new TellingRecorder(cells, (begun, current) =>
-    say({ kind: 'begun', begun, current }),
+  const recorder = new ReportingRecorder(cells, (searched, current) =>
+    post({ kind: 'progress', searched, current }),
   );
   const loaded = await loadTask(task, new Map(), {
     ...DEFAULT_OPTIONS,
@@ -60,58 +60,61 @@ export async function performTask({ task, timeout }: AlgorithmInput): Promise<Ta
     isSearch: job.kind !== 'replay',
     keepAlive: () => recorder.keepAlive(),
   });
-  return judge(loaded, job, recorder, changedBuiltIn);
+  return runJob(loaded, job, recorder, changedBuiltIn);
 }
 
 /** Number of initial calls to report individually, since most infinite loops occur early. */
-const FIRST = 2000;
+const FIRST_CALLS_REPORTED = 2000;
 
 /** Milliseconds between later progress reports. */
-const INTERVAL = 50;
+const REPORT_INTERVAL_MS = 50;
 
-type Tell = (begun: SearchProgress, current: CurrentCall | undefined) => void;
+type OnProgress = (searched: SearchProgress, current: CurrentCall | undefined) => void;
 
 /**
  * Reports the simulator's progress to another thread. A page has no shared memory and messages are
  * expensive, so later calls are not reported individually.
  */
-class TellingRecorder extends Recorder {
-  #told = 0;
-  #last = 0;
+class ReportingRecorder extends Recorder {
+  #reportCount = 0;
+  #lastReportTime = 0;
 
   constructor(
     cells: Int32Array,
-    readonly tell: Tell,
+    readonly onProgress: OnProgress,
   ) {
     super(cells);
   }
 
   override begin(execution: Execution): void {
     super.begin(execution);
-    this.#tellNowAndThen();
+    this.#reportIfDue();
   }
 
   override beginState(): void {
     super.beginState();
-    this.#tellNowAndThen();
+    this.#reportIfDue();
   }
 
   override enter(called: Call['function'], process: number, round: number): void {
     super.enter(called, process, round);
-    if (this.#told >= FIRST) return;
-    this.#told++;
-    this.tell(this.begun, this.current);
+    if (this.#reportCount >= FIRST_CALLS_REPORTED) return;
+    this.#reportCount++;
+    this.onProgress(this.begun, this.current);
   }
 
   /** Restarts the supervisor's time limit, while the algorithm's loader enforces its own. */
   keepAlive(): void {
     const now = performance.now();
-    if (now - this.#last < INTERVAL) return;
-    this.#last = now;
-    this.tell(this.begun, this.#told < FIRST ? this.current : undefined);
+    if (now - this.#lastReportTime < REPORT_INTERVAL_MS) return;
+    this.#lastReportTime = now;
+    this.onProgress(
+      this.begun,
+      this.#reportCount < FIRST_CALLS_REPORTED ? this.current : undefined,
+    );
   }
 
-  #tellNowAndThen(): void {
-    if (this.#told >= FIRST) this.keepAlive();
+  #reportIfDue(): void {
+    if (this.#reportCount >= FIRST_CALLS_REPORTED) this.keepAlive();
   }
 }

@@ -17,8 +17,8 @@ export async function importModule(path: string, directory: string): Promise<Exp
 
 /** Each module runs once, even with circular imports. */
 function load(id: string, directory: string, known: Map<string, { exports: Exports }>): Exports {
-  const ours = PACKAGES[id];
-  if (ours !== undefined) return ours;
+  const ownPackage = PACKAGES[id];
+  if (ownPackage !== undefined) return ownPackage;
   const file = fileOf(id);
   const before = known.get(file);
   if (before !== undefined) return before.exports;
@@ -26,7 +26,7 @@ function load(id: string, directory: string, known: Map<string, { exports: Expor
   known.set(file, module);
   const near = (name: string) =>
     load(name.startsWith('.') ? join(dirname(file), name) : name, directory, known);
-  const code = locatedCode(file, relative(directory, file));
+  const code = codeWithLocation(file, relative(directory, file));
   new Function('module', 'exports', 'require', code)(module, module.exports, near);
   return module.exports;
 }
@@ -35,7 +35,7 @@ function load(id: string, directory: string, known: Map<string, { exports: Expor
 const HEADER_LINES = 2;
 
 /** Translates a file so that its errors point to their line. `name` is what the user calls it. */
-function locatedCode(file: string, name: string): string {
+function codeWithLocation(file: string, name: string): string {
   sourceLines.set(file, (line) => line - HEADER_LINES);
   sourcePlaces.set(file, (generated) => {
     const line = generated - HEADER_LINES;
@@ -43,7 +43,7 @@ function locatedCode(file: string, name: string): string {
     return { file: name, line, column: Math.max(0, text.search(/\S/)) + 1 };
   });
   try {
-    return translated(file);
+    return transpile(file);
   } catch (error) {
     const { loc, message } = error as Error & { loc?: { line: number; column: number } };
     if (loc === undefined) throw error;
@@ -63,11 +63,11 @@ function fileOf(id: string): string {
 export function moduleReader(): ModuleReader {
   const find = (name: string, from: string) =>
     fileOf(name.startsWith('.') ? join(dirname(from), name) : name);
-  return { find, toCommonJs: translated };
+  return { find, toCommonJs: transpile };
 }
 
 /** Strips the types and wraps the code as a CommonJS function. */
-function translated(file: string): string {
+function transpile(file: string): string {
   const { code } = transform(readableText(place.files.get(file)!), {
     transforms: ['typescript', 'imports'],
     filePath: file,

@@ -1,7 +1,7 @@
 import type { Limits } from '../../refute/algorithm/limits.js';
 import type { CurrentCall } from '../../refute/runtime/recorder.js';
 import { performConfirmed } from '../job/confirm.js';
-import { stopped, type Task, type TaskResult } from '../job/task.js';
+import { stoppedFault, type Task, type TaskResult } from '../job/task.js';
 import { isPython } from '../load/modules.js';
 import { timeLimit } from '../stopwatch.js';
 import type { AlgorithmInput, AlgorithmMessage } from './algorithm-worker.js';
@@ -12,43 +12,44 @@ export async function performInWorker(task: Task, limits: Limits): Promise<TaskR
   return performConfirmed(task, limits, performInThread);
 }
 
-const LOOK_EVERY_MS = 50;
+const POLL_INTERVAL_MS = 50;
 
 /** Runs a task in a new worker, which reloads the module, and then terminates the worker. */
 async function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
   // A page opened from a file may not load its own script URL here.
-  const address = URL.createObjectURL(new Blob([place.script]));
+  const url = URL.createObjectURL(new Blob([place.script]));
   const python = isPython(task.reference) ? place.python : undefined;
-  const worker = python ? new Worker(python.worker, { type: 'module' }) : new Worker(address);
+  const worker = python ? new Worker(python.worker, { type: 'module' }) : new Worker(url);
   try {
-    return await answerOf(worker, task, limits);
+    return await awaitResult(worker, task, limits);
   } finally {
     worker.terminate();
-    URL.revokeObjectURL(address);
+    URL.revokeObjectURL(url);
   }
 }
 
 /** The first result wins. Until then, the algorithm's time limit applies. */
-function answerOf(worker: Worker, task: Task, limits: Limits): Promise<TaskResult> {
+function awaitResult(worker: Worker, task: Task, limits: Limits): Promise<TaskResult> {
   const { timeout, log, progress, signal } = limits;
   let last: CurrentCall | undefined;
   // A replay repeats its execution to check it, which would repeat what the algorithm prints.
-  let isRepetition = false;
+  let isRerun = false;
   // Our own start-up time does not count towards the limit.
-  let isLate: (() => boolean) | undefined;
+  let hasTimedOut: (() => boolean) | undefined;
   return new Promise((resolve, reject) => {
     const timer = setInterval(() => {
-      if (isLate?.()) resolve(stopped('algorithm.time', last ?? {}));
-    }, LOOK_EVERY_MS);
+      if (hasTimedOut?.()) resolve(stoppedFault('algorithm.time', last ?? {}));
+    }, POLL_INTERVAL_MS);
     signal?.addEventListener('abort', () => reject(signal.reason));
-    worker.onerror = ({ message }) => resolve(stopped('algorithm.exited', last ?? {}, message));
+    worker.onerror = ({ message }) =>
+      resolve(stoppedFault('algorithm.exited', last ?? {}, message));
     worker.onmessage = ({ data }: MessageEvent<AlgorithmMessage>) => {
-      isLate = data.kind === 'paused' ? undefined : timeLimit(timeout);
-      if (data.kind === 'printed' && !isRepetition) log?.(data.text);
-      else if (data.kind === 'begun') {
+      hasTimedOut = data.kind === 'paused' ? undefined : timeLimit(timeout);
+      if (data.kind === 'printed' && !isRerun) log?.(data.text);
+      else if (data.kind === 'progress') {
         last = data.current;
-        isRepetition = task.job.kind === 'replay' && data.begun.executions > 1;
-        progress?.(data.begun);
+        isRerun = task.job.kind === 'replay' && data.searched.executions > 1;
+        progress?.(data.searched);
       } else if (data.kind === 'answer') {
         clearInterval(timer);
         resolve(data.answer);

@@ -2,7 +2,7 @@ import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import type { ExternalOptions } from '../external/options.js';
 import type { PythonAssets } from './python-assets.js';
 
-interface WorkerPlace {
+interface WorkerContext {
   /** The files by path. */
   files: ReadonlyMap<string, Uint8Array>;
   /** The worker's own script. */
@@ -14,7 +14,7 @@ interface WorkerPlace {
 }
 
 /** The worker's start-up data. */
-export const place: WorkerPlace = { files: new Map(), script: '' };
+export const place: WorkerContext = { files: new Map(), script: '' };
 
 /** File access for the algorithm loader, which uses absolute paths. */
 export function existsSync(path: string): boolean {

@@ -1,4 +1,4 @@
-import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { isPython } from '../load/modules.js';
 import type { Platform } from '../platform.js';
 import { importModule, moduleReader } from './import-module.js';
@@ -22,6 +22,6 @@ export const platform: Platform = {
     if (isPython(reference) && place.loadPython)
       return place.loadPython(reference, directory, options);
     const words = isPython(reference) ? NO_PYTHON : NO_PROGRAMS;
-    throw new NoAnswer({ code: 'algorithm.unloadable', ...words });
+    throw new AlgorithmFaultError({ code: 'algorithm.unloadable', ...words });
   },
 };

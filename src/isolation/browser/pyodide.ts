@@ -56,38 +56,38 @@ export async function startPyodide(
   const driver = pyodide.pyimport('sameview_driver.embedded');
   return ({ onOutput, keepAlive }) => {
     onLine = (line) => onOutput(`${line}\n`);
-    let isLate: (() => boolean) | undefined;
+    let hasTimedOut: (() => boolean) | undefined;
     let onCall: ((number: number) => void) | undefined;
     let reply: string | undefined;
     const beginCall = (number: number): void => {
-      isLate = timeLimit(timeout);
+      hasTimedOut = timeLimit(timeout);
       onCall?.(number);
     };
     const answer = driver.start(beginCall, (json) => {
-      [reply, isLate] = [json, undefined];
+      [reply, hasTimedOut] = [json, undefined];
     });
     // Python polls this for signals. Another thread could only set it through shared memory, which
     // needs HTTP headers that a static host does not send.
     pyodide.setInterruptBuffer({
       get 0(): number {
-        if (isLate?.()) {
-          isLate = undefined;
+        if (hasTimedOut?.()) {
+          hasTimedOut = undefined;
           return SIGINT;
         }
-        if (isLate) keepAlive?.();
+        if (hasTimedOut) keepAlive?.();
         return 0;
       },
       set 0(_: number) {},
     });
     return {
       exchange(request, listener) {
-        [reply, isLate, onCall] = [undefined, timeLimit(timeout), listener];
+        [reply, hasTimedOut, onCall] = [undefined, timeLimit(timeout), listener];
         try {
           answer(request);
           return reply!;
         } catch (error) {
           // At the time limit, the driver replies and then exits.
-          return reply ?? exited(error);
+          return reply ?? exitFault(error);
         }
       },
       // The interpreter ends with its worker.
@@ -119,7 +119,7 @@ async function load(
   });
 }
 
-function exited(error: unknown): AlgorithmFault {
+function exitFault(error: unknown): AlgorithmFault {
   const { status, message } = Object(error) as { status?: number; message?: string };
   const words = status === undefined ? `crashed (${message})` : `exited with code ${status}`;
   return {

@@ -1,7 +1,7 @@
 import { describe } from '../../refute/algorithm/describe.js';
-import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { loadPython } from '../external/python.js';
-import { MOST_INTERPRETERS } from '../external/python-apart.js';
+import { MAX_INTERPRETERS } from '../external/python-apart.js';
 import type { PythonHost } from '../external/python-host.js';
 import { OTHER_HASH_SEEDS } from '../external/python-plain.js';
 import { readReference } from '../load/reference.js';
@@ -22,7 +22,7 @@ export interface PythonObserver {
  * A search is synchronous, but an interpreter starts asynchronously. So if the job asks for one
  * that is not ready, for another hash seed or for a process of its own, its result is discarded,
  * and it runs again with more interpreters. The result is therefore checked as it is in Node.
- * @throws NoAnswer if Python cannot start
+ * @throws AlgorithmFaultError if Python cannot start
  */
 export async function withPython<T>(
   setup: PyodideSetup,
@@ -30,7 +30,7 @@ export async function withPython<T>(
   job: () => Promise<T>,
 ): Promise<T> {
   place.files = setup.files;
-  const printer = withoutRepetition(observer.print);
+  const printer = skipRepeatedOutput(observer.print);
   for (const seeds = [0]; ; ) {
     observer.pause();
     const ready = await interpretersFor(setup, seeds);
@@ -40,9 +40,12 @@ export async function withPython<T>(
       const start: PythonHost['start'] = (seed, onOutput) => {
         const index = ready.findIndex((it) => it.seed === seed);
         if (index >= 0) return ready.splice(index, 1)[0]!.take({ ...options, onOutput });
-        const hosts = Math.min(options.size.n, MOST_INTERPRETERS);
+        const hosts = Math.min(options.size.n, MAX_INTERPRETERS);
         missing ??= seed === 0 ? Array.from({ length: hosts }, () => 0) : OTHER_HASH_SEEDS;
-        throw new NoAnswer({ code: 'algorithm.unloadable', reason: 'no interpreter is ready' });
+        throw new AlgorithmFaultError({
+          code: 'algorithm.unloadable',
+          reason: 'no interpreter is ready',
+        });
       };
       const host = { isFile: existsSync, start, print };
       return loadPython(readReference(reference, directory), directory, options, host);
@@ -59,7 +62,7 @@ async function interpretersFor(setup: PyodideSetup, seeds: readonly number[]) {
       seeds.map(async (seed) => ({ seed, take: await startPyodide(setup, seed) })),
     );
   } catch (error) {
-    throw new NoAnswer({
+    throw new AlgorithmFaultError({
       code: 'algorithm.unloadable',
       reason: `cannot start Python in this browser: ${describe(error)}`,
       hint: 'use a recent browser, or install sameview',
@@ -68,7 +71,7 @@ async function interpretersFor(setup: PyodideSetup, seeds: readonly number[]) {
 }
 
 /** Gives each attempt a function that skips the output that an earlier attempt has printed. */
-function withoutRepetition(print: (text: string) => void): () => (text: string) => void {
+function skipRepeatedOutput(print: (text: string) => void): () => (text: string) => void {
   let shown = 0;
   return () => {
     let position = 0;

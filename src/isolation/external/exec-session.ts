@@ -1,12 +1,12 @@
 import { safeSnippet } from '../../refute/algorithm/describe.js';
-import { NoAnswer, type ProgramFault } from '../../refute/algorithm/fault.js';
+import { AlgorithmFaultError, type ProgramFault } from '../../refute/algorithm/fault.js';
 import { timeLimit } from '../stopwatch.js';
 import { isMissingCommand } from './missing-command.js';
 import type { ExternalOptions } from './options.js';
 import {
-  exitWords,
-  LONGEST_PROGRAM_LINE,
-  type NoLine,
+  exitText,
+  MAX_PROGRAM_LINE_LENGTH,
+  type NoLineReason,
   Program,
   type ProgramExit,
 } from './program.js';
@@ -19,22 +19,22 @@ import {
 } from './protocol.js';
 
 /** Maximum number of exchanged lines that an error shows. */
-const SHOWN = 20;
+const MAX_SHOWN_LINES = 20;
 /** How long a late program gets to answer after all, before and after its input is closed. */
 const FLUSH_MS = 1000;
 /** Maximum number of blank lines in a row. */
-const MOST_BLANK = 10_000;
+const MAX_BLANK = 10_000;
 
 /** A program that speaks the line protocol. Any error stops it for good. */
 export class ExecSession {
   readonly #program: Program;
   readonly #isMissing: (code: number) => boolean;
   /** The commands (>) and lines of output (<) since the last reset, and those of the one before. */
-  #exchanged: string[] = [];
-  #previous: readonly string[] = [];
-  #isLate = (): boolean => true;
+  #transcript: string[] = [];
+  #previousTranscript: readonly string[] = [];
+  #hasTimedOut = (): boolean => true;
   #greeting: readonly GreetingOption[] | undefined;
-  #fatal: NoAnswer | undefined;
+  #fatal: AlgorithmFaultError | undefined;
   /** The number of calls of `write`. */
   writes = 0;
 
@@ -66,17 +66,18 @@ export class ExecSession {
 
   /**
    * Reads the answer to a command that has been written.
-   * @throws NoAnswer
+   * @throws AlgorithmFaultError
    */
   readTurn(command: string, n: number): ProgramTurn {
-    this.#isLate = timeLimit(this.options.timeout);
+    this.#hasTimedOut = timeLimit(this.options.timeout);
     const isReset = !command.startsWith('round');
     try {
-      if (this.#greeting === undefined) this.#greeting = parseGreeting(this.#line(command));
-      else if (isReset) [this.#previous, this.#exchanged] = [this.#exchanged, []];
-      this.#exchanged.push(`>${command}`);
+      if (this.#greeting === undefined) this.#greeting = parseGreeting(this.#readLine(command));
+      else if (isReset) [this.#previousTranscript, this.#transcript] = [this.#transcript, []];
+      this.#transcript.push(`>${command}`);
       const turn = new ProgramTurn(n, isReset && this.declares('byzantine'));
-      for (let line = this.#line(); line.trim() !== 'end'; line = this.#line()) turn.add(line);
+      for (let line = this.#readLine(); line.trim() !== 'end'; line = this.#readLine())
+        turn.add(line);
       return turn;
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
@@ -85,20 +86,20 @@ export class ExecSession {
   }
 
   /** Stops the program. A fault without details gets the last exchanged lines. */
-  fail(fault: ProgramFault & { readonly details?: readonly string[] }): NoAnswer {
+  fail(fault: ProgramFault & { readonly details?: readonly string[] }): AlgorithmFaultError {
     this.#program.stop('process');
     // An unanswered reset says little without the lines that came before it.
-    const context = this.#exchanged.length === 1 ? this.#previous : [];
-    const lines = [...context, ...this.#exchanged].flatMap((it) =>
+    const context = this.#transcript.length === 1 ? this.#previousTranscript : [];
+    const lines = [...context, ...this.#transcript].flatMap((it) =>
       it
         .slice(1)
         .trimEnd()
         .split('\n')
         .map((line) => `  ${it[0]} ${safeSnippet(() => line, 200)}`),
     );
-    if (lines.length > SHOWN) lines.splice(1, lines.length - SHOWN + 1, '  …');
-    const head = 'Last lines exchanged (> to the program, < from the program):';
-    this.#fatal = new NoAnswer({ details: [head, ...lines], ...fault });
+    if (lines.length > MAX_SHOWN_LINES) lines.splice(1, lines.length - MAX_SHOWN_LINES + 1, '  …');
+    const heading = 'Last lines exchanged (> to the program, < from the program):';
+    this.#fatal = new AlgorithmFaultError({ details: [heading, ...lines], ...fault });
     return this.#fatal;
   }
 
@@ -106,24 +107,24 @@ export class ExecSession {
    * The next line that is not blank.
    * @param unanswered a command that is not yet listed as exchanged
    */
-  #line(unanswered?: string): string {
-    for (let blank = 0; blank < MOST_BLANK; blank++) {
-      const read = this.#program.read(this.#isLate);
+  #readLine(unanswered?: string): string {
+    for (let blank = 0; blank < MAX_BLANK; blank++) {
+      const read = this.#program.read(this.#hasTimedOut);
       if (typeof read === 'string') {
-        if (unanswered !== undefined) this.#exchanged.push(`>${unanswered}`);
-        throw this.#silence(read);
+        if (unanswered !== undefined) this.#transcript.push(`>${unanswered}`);
+        throw this.#noOutputError(read);
       }
       if (read.line.trim() === '') continue;
-      this.#exchanged.push(`<${read.line}`);
+      this.#transcript.push(`<${read.line}`);
       return read.line;
     }
     throw new ProtocolError(
-      `the program printed ${MOST_BLANK} blank lines in a row`,
+      `the program printed ${MAX_BLANK} blank lines in a row`,
       'check for an infinite loop, and stop when the input ends',
     );
   }
 
-  #silence(why: NoLine): ProtocolError {
+  #noOutputError(why: NoLineReason): ProtocolError {
     const { exit, unfinished } = this.#program;
     if (why === 'not-utf-8')
       return new ProtocolError(
@@ -132,10 +133,10 @@ export class ExecSession {
       );
     if (why === 'too-long')
       return new ProtocolError(
-        `the program printed a line of more than ${LONGEST_PROGRAM_LINE} characters`,
+        `the program printed a line of more than ${MAX_PROGRAM_LINE_LENGTH} characters`,
         'end each line with a line break',
       );
-    if (unfinished !== '') this.#exchanged.push(`<${unfinished}`);
+    if (unfinished !== '') this.#transcript.push(`<${unfinished}`);
     const hasGreeted = this.#greeting !== undefined;
     if (exit && !hasGreeted && this.#isMissing(exit.code ?? 0))
       return new ProtocolError(
@@ -144,32 +145,32 @@ export class ExecSession {
           'such as "java FloodSet.java" or "./floodset"',
       );
     if (exit) return exitError(exit, hasGreeted);
-    const late = `within ${this.options.timeout / 1000} s`;
+    const timeLimitText = `within ${this.options.timeout / 1000} s`;
     if (unfinished !== '')
       return new ProtocolError(
-        `the program did not finish its last line ${late}`,
+        `the program did not finish its last line ${timeLimitText}`,
         'end each line with a line break, then flush standard output',
       );
     if (this.#finishesTurn())
       return new ProtocolError(
-        `the program answered, but not ${late}`,
+        `the program answered, but not ${timeLimitText}`,
         'raise --timeout, which includes the time to start the program',
       );
     // Output that only appears after the end of the input was probably stuck in a buffer.
     this.#program.stop('input');
     if (this.#finishesTurn())
       return new ProtocolError(
-        `the program did not answer ${late}, and probably forgot to flush its output`,
+        `the program did not answer ${timeLimitText}, and probably forgot to flush its output`,
         'flush after "end", for example with fflush(stdout) or System.out.flush(); ' +
           'if it does, raise --timeout',
       );
     if (this.#greeting === undefined)
       return new ProtocolError(
-        `the program printed nothing ${late}`,
+        `the program printed nothing ${timeLimitText}`,
         `print "sameview ${PROTOCOL_VERSION}" first, or raise --timeout if it starts slowly`,
       );
     return new ProtocolError(
-      `the program did not finish its turn ${late}`,
+      `the program did not finish its turn ${timeLimitText}`,
       'print "end" and flush after each command, use only one input reader (such as a Scanner), ' +
         'and check for an infinite loop',
     );
@@ -177,9 +178,9 @@ export class ExecSession {
 
   /** Whether the program prints "end" after a short wait. */
   #finishesTurn(): boolean {
-    const isLate = timeLimit(FLUSH_MS);
+    const hasTimedOut = timeLimit(FLUSH_MS);
     for (;;) {
-      const read = this.#program.read(isLate);
+      const read = this.#program.read(hasTimedOut);
       if (typeof read === 'string') return false;
       if (read.line.trim() === 'end') return true;
     }
@@ -187,7 +188,7 @@ export class ExecSession {
 }
 
 function exitError(exit: ProgramExit, hasGreeted: boolean): ProtocolError {
-  const how = exitWords(exit);
+  const how = exitText(exit);
   if (!hasGreeted)
     return new ProtocolError(
       `the program ${how} before it printed "sameview ${PROTOCOL_VERSION}"`,

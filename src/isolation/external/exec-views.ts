@@ -1,6 +1,6 @@
 import { safeSnippet } from '../../refute/algorithm/describe.js';
 import type { ExecSession } from './exec-session.js';
-import { brief, type PlayedProcess, type ProgramTurn, resetCommand } from './protocol.js';
+import { type PlayedProcess, type ProgramTurn, quoteStart, resetCommand } from './protocol.js';
 
 /** One way to reach a view: a command, sent in the previous view. */
 interface ViewOrigin {
@@ -20,7 +20,7 @@ interface CachedView {
 type ViewPath = readonly { readonly command: string; readonly view: CachedView }[];
 
 /** Data that survives a reset builds up quickly, so only this many views are checked for it. */
-const CHECKED_FOR_LEFTOVERS = 256;
+const MAX_RESET_CHECKS = 256;
 
 /**
  * Numbers a program's views. A program cannot be copied, so it usually reaches a new view by
@@ -93,8 +93,8 @@ export class ViewCache {
    */
   #isNext(session: ExecSession, round: number, { before }: ViewOrigin): boolean {
     const latest = this.#latest.get(session);
-    const isThere = latest?.view === before && latest?.writes === session.writes;
-    return !this.merges && isThere && !Number.isInteger(Math.log2(round));
+    const isInPreviousView = latest?.view === before && latest?.writes === session.writes;
+    return !this.merges && isInPreviousView && !Number.isInteger(Math.log2(round));
   }
 
   #continue(session: ExecSession, process: PlayedProcess, origin: ViewOrigin): CachedView {
@@ -116,7 +116,7 @@ export class ViewCache {
     const past = pathTo(before);
     const earliest = this.#earliest[round];
     const isChecked =
-      this.#byCommand.size < CHECKED_FOR_LEFTOVERS &&
+      this.#byCommand.size < MAX_RESET_CHECKS &&
       earliest &&
       this.sessionOf(earliest.process) === session;
     const old = isChecked ? pathTo(earliest) : [];
@@ -171,7 +171,10 @@ export class ViewCache {
       if (text === view.turn.text) continue;
       const [then, now] = [view.turn.text.split('\n'), text.split('\n')];
       const i = then.findIndex((line, k) => line !== now[k]);
-      return { index, answers: [then[i], now[i]].map((it) => brief(it || 'end')).join(' and ') };
+      return {
+        index,
+        answers: [then[i], now[i]].map((it) => quoteStart(it || 'end')).join(' and '),
+      };
     }
     return undefined;
   }

@@ -11,12 +11,12 @@ import { forAnyProblem, type ProblemSetup } from './problem-setup.js';
 import { LINE_TEXT, type PlayedProcess, roundCommand } from './protocol.js';
 
 /** In a single execution, this many processes get their own instance of the program. */
-const MOST_INSTANCES = 16;
+const MAX_INSTANCES = 16;
 
 /**
  * Starts a program that speaks the line protocol, and presents it as an algorithm. A state is the
  * number of a view.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function loadProgram(
   command: string,
@@ -30,7 +30,7 @@ export function loadProgram(
   views.reset({ p: 0, ...options.size, input: 0 });
   const instances: ExecSession[] = [];
   const ownSession = ({ problem: _, ...process }: PlayedProcess): ExecSession => {
-    const index = process.p % MOST_INSTANCES;
+    const index = process.p % MAX_INSTANCES;
     if (instances[index]) return instances[index];
     const own = start();
     instances[index] = own;
@@ -83,11 +83,11 @@ function adapterOf(
 }
 
 /** A program's messages are opaque, so they can only be forged as a whole. */
-const LINES: MessageStructure = {
+const OPAQUE_MESSAGES: MessageStructure = {
   open: (line) => ({ kind: 'leaf', identity: String(line), text: LINE_TEXT.write(String(line)) }),
 };
 
-const PROGRAM = { messages: LINES, callCost: COST.programCall, batched: undefined };
+const PROGRAM = { messages: OPAQUE_MESSAGES, callCost: COST.programCall, batched: undefined };
 
 function setupOf(
   session: ExecSession,

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { quote } from '../../text/json.js';
 import { timeLimit } from '../stopwatch.js';
 import type { ExternalOptions } from './options.js';
@@ -25,7 +25,7 @@ const BOOTSTRAP = [
   'main()',
 ].join('; ');
 /** The time that an interpreter gets to start, regardless of the algorithm's limit. */
-const START_MS = 20_000;
+const START_TIMEOUT_MS = 20_000;
 
 /** The commands to try, in order: the active virtual or conda environment, then the PATH. */
 export function pythonCandidates(env: NodeJS.ProcessEnv, platform: string): readonly string[] {
@@ -44,7 +44,7 @@ export function pythonCandidates(env: NodeJS.ProcessEnv, platform: string): read
 /**
  * Starts the driver in the first interpreter that works and is recent enough. That skips the
  * placeholder on Windows that only points to the Microsoft Store.
- * @throws NoAnswer if there is none
+ * @throws AlgorithmFaultError if there is none
  */
 export function startPython(directory: string, options: ExternalOptions, hashSeed = 0): Program {
   const { python, timeout, memory, keepAlive } = options;
@@ -61,7 +61,7 @@ export function startPython(directory: string, options: ExternalOptions, hashSee
     const [major, minor] = versionOf(program);
     if (major === 3 && minor! >= 9) {
       // Importing the driver is slow on a cold disk, and must not use up the algorithm's time.
-      program.read(timeLimit(START_MS));
+      program.read(timeLimit(START_TIMEOUT_MS));
       return program;
     }
     program.stop('process');
@@ -70,7 +70,7 @@ export function startPython(directory: string, options: ExternalOptions, hashSee
   const missing = python
     ? `cannot start the Python interpreter ${quote(python)}`
     : `cannot find Python (tried ${candidates.join(', ')})`;
-  throw new NoAnswer({
+  throw new AlgorithmFaultError({
     code: 'algorithm.unloadable',
     reason: tooOld === undefined ? missing : `${tooOld}, which is too old`,
     hint: 'install Python 3.9 or later, or give the path of an interpreter with --python',
@@ -79,8 +79,12 @@ export function startPython(directory: string, options: ExternalOptions, hashSee
 
 /** Skips anything that a wrapper script prints first. Empty if the program is not Python. */
 function versionOf(program: Program): readonly number[] {
-  const isLate = timeLimit(START_MS);
-  for (let read = program.read(isLate); typeof read !== 'string'; read = program.read(isLate)) {
+  const hasTimedOut = timeLimit(START_TIMEOUT_MS);
+  for (
+    let read = program.read(hasTimedOut);
+    typeof read !== 'string';
+    read = program.read(hasTimedOut)
+  ) {
     const version = /^sameview (\d+)\.(\d+)$/.exec(read.line);
     if (version) return version.slice(1).map(Number);
   }

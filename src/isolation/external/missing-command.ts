@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 
 /** Where a shell command was started. */
-export interface ShellPlace {
+export interface ShellContext {
   readonly cwd: string;
   readonly platform: NodeJS.Platform;
   readonly env: NodeJS.ProcessEnv;
@@ -13,7 +13,7 @@ export interface ShellPlace {
  * 9009 or with 1. Programs that fail also exit with 1, so that code counts only if there is no file
  * that cmd.exe could have run. Its error message is no help, because Windows translates it.
  */
-export function isMissingCommand(command: string, code: number, place: ShellPlace): boolean {
+export function isMissingCommand(command: string, code: number, place: ShellContext): boolean {
   if (NOT_FOUND.includes(code)) return true;
   if (place.platform !== 'win32' || code !== 1) return false;
   const [, quoted, plain] = SIMPLE_COMMAND.exec(command) ?? [];
@@ -36,7 +36,7 @@ const BUILT_IN = new RegExp(
 );
 
 /** Searches like cmd.exe: in the working directory and the PATH, with each executable extension. */
-function isOnPath(name: string, { cwd, env }: ShellPlace): boolean {
+function isOnPath(name: string, { cwd, env }: ShellContext): boolean {
   const path = name.replaceAll('\\', '/');
   const folders = path.includes('/') ? [] : (env['PATH'] ?? '').replaceAll('"', '').split(';');
   const extensions = ['', ...(env['PATHEXT'] ?? '.COM;.EXE;.BAT;.CMD').split(';')];

@@ -5,7 +5,7 @@ import {
   receiveMessageOnPort,
   Worker,
 } from 'node:worker_threads';
-import { endGroup } from '../node/end-processes.js';
+import { killGroup } from '../node/end-processes.js';
 
 /** How to start a child process. */
 export interface ProgramLaunch {
@@ -40,7 +40,7 @@ export interface RelayInput {
   readonly pid: Int32Array;
 }
 
-export type RelayOrder = string | { readonly stop: 'input' | 'process' };
+export type RelayCommand = string | { readonly stop: 'input' | 'process' };
 
 export interface RelayMessage {
   readonly stdout?: string;
@@ -51,15 +51,15 @@ export interface RelayMessage {
 }
 
 /** Why there is no next line. */
-export type NoLine = 'timeout' | 'exit' | 'too-long' | 'not-utf-8';
+export type NoLineReason = 'timeout' | 'exit' | 'too-long' | 'not-utf-8';
 
 const RELAY = createRequire(import.meta.url).resolve('#program-relay');
 /** Maximum number of characters in a line. */
-export const LONGEST_PROGRAM_LINE = 1 << 24;
+export const MAX_PROGRAM_LINE_LENGTH = 1 << 24;
 const WAKE_EVERY_MS = 50;
 
-const abandoned = new FinalizationRegistry<MessagePort>((port) =>
-  port.postMessage({ stop: 'process' } satisfies RelayOrder),
+const cleanupRegistry = new FinalizationRegistry<MessagePort>((port) =>
+  port.postMessage({ stop: 'process' } satisfies RelayCommand),
 );
 
 /**
@@ -96,7 +96,7 @@ export class Program {
     };
     new Worker(RELAY, { workerData, transferList: [port], execArgv: [] }).unref();
     this.#port = port1;
-    abandoned.register(this, port1);
+    cleanupRegistry.register(this, port1);
   }
 
   write(text: string): void {
@@ -105,20 +105,20 @@ export class Program {
 
   stop(stop: 'input' | 'process'): void {
     // Node may exit before the relay gets the order.
-    if (stop === 'process') endProgram(this.#pid);
-    this.#port.postMessage({ stop } satisfies RelayOrder);
+    if (stop === 'process') killProgram(this.#pid);
+    this.#port.postMessage({ stop } satisfies RelayCommand);
   }
 
   /**
    * The next line of output, without its line break.
-   * @param isLate from `timeLimit`
+   * @param hasTimedOut from `timeLimit`
    */
-  read(isLate: () => boolean): { readonly line: string } | NoLine {
+  read(hasTimedOut: () => boolean): { readonly line: string } | NoLineReason {
     while (this.#next === this.#lines.length) {
-      if (this.unfinished.length > LONGEST_PROGRAM_LINE) return 'too-long';
+      if (this.unfinished.length > MAX_PROGRAM_LINE_LENGTH) return 'too-long';
       if (this.#isInvalid) return 'not-utf-8';
       if (this.exit) return 'exit';
-      if (isLate()) return 'timeout';
+      if (hasTimedOut()) return 'timeout';
       this.#receive();
     }
     return { line: this.#lines[this.#next++]!.replace(/\r$/, '') };
@@ -144,20 +144,20 @@ export class Program {
 }
 
 /** Kills the process in `RelayInput.pid` and its descendants, at most once. */
-export function endProgram(pid: Int32Array): void {
+export function killProgram(pid: Int32Array): void {
   const leader = Atomics.exchange(pid, 0, 0);
-  if (leader !== 0) endGroup(leader);
+  if (leader !== 0) killGroup(leader);
 }
 
 /** Rewrites `./mine` as `.\mine` in command position, where cmd.exe reads a slash as an option. */
-export function forCmd(command: string): string {
+export function toCmdSyntax(command: string): string {
   return command.replace(/"[^"]*"|(?<=(?:^|[&|])\s*)[\w.-]+\/[^\s&|"]*/g, (word) =>
     word.startsWith('"') ? word : word.replaceAll('/', '\\'),
   );
 }
 
 /** Describes an exit, as in "exited with code 1". */
-export function exitWords({ code, signal, error }: ProgramExit): string {
+export function exitText({ code, signal, error }: ProgramExit): string {
   if (error !== undefined) return `could not be started (${error})`;
   return signal ? `was killed by ${signal}` : `exited with code ${code}`;
 }

@@ -66,7 +66,7 @@ export function parseGreeting(line: string): readonly GreetingOption[] {
   const hint = `print "sameview ${PROTOCOL_VERSION}" first, and other output to standard error`;
   throw new ProtocolError(
     version === undefined
-      ? `the program's first line is ${brief(line)}, which is not the greeting`
+      ? `the program's first line is ${quoteStart(line)}, which is not the greeting`
       : `the program uses protocol version ${version}, which is not supported`,
     hint,
   );
@@ -99,12 +99,13 @@ export class ProgramTurn {
     const [word, rest] = splitWord(line);
     if (word === 'send') this.#send(...splitWord(rest));
     else if (word === 'byzantine') this.#addByzantine(...splitWord(rest));
-    else if (word === 'state') this.state = only(word, this.state, rest);
-    else if (word === 'rounds') this.rounds = only(word, this.rounds, numberIn(word, rest));
-    else if (word === 'decide') this.decision = only(word, this.decision, numberIn(word, rest));
+    else if (word === 'state') this.state = requireOnce(word, this.state, rest);
+    else if (word === 'rounds') this.rounds = requireOnce(word, this.rounds, numberIn(word, rest));
+    else if (word === 'decide')
+      this.decision = requireOnce(word, this.decision, numberIn(word, rest));
     else
       throw new ProtocolError(
-        `the program printed ${brief(line)}, which is not part of the protocol`,
+        `the program printed ${quoteStart(line)}, which is not part of the protocol`,
         word.startsWith('end')
           ? 'print "end" on a line of its own, with a line break after it'
           : 'start each line with rounds, send, decide, state or end, and print other output to ' +
@@ -121,7 +122,7 @@ export class ProgramTurn {
       );
     if (!/^(all|[1-9]\d*)$/.test(round))
       throw new ProtocolError(
-        `the program printed ${brief(round)} after "byzantine", which is not a round`,
+        `the program printed ${quoteStart(round)} after "byzantine", which is not a round`,
         'write "byzantine ROUND MESSAGE" or "byzantine all MESSAGE"',
       );
     this.byzantine.push({ round: round === 'all' ? round : Number(round), message });
@@ -131,10 +132,10 @@ export class ProgramTurn {
     const to = receiver === 'all' ? receiver : Number(receiver);
     if (to !== 'all' && !(/^\d+$/.test(receiver) && to < this.n))
       throw new ProtocolError(
-        `the program sends to ${brief(receiver)}, which is not a process`,
+        `the program sends to ${quoteStart(receiver)}, which is not a process`,
         `write "send all MESSAGE", or "send TO MESSAGE" with TO from 0 to ${this.n - 1}`,
       );
-    this.#messages.set(to, only(`send ${to}`, this.#messages.get(to), message));
+    this.#messages.set(to, requireOnce(`send ${to}`, this.#messages.get(to), message));
   }
 }
 
@@ -145,7 +146,7 @@ function splitWord(text: string): readonly [string, string] {
   return end < 0 ? [trimmed, ''] : [trimmed.slice(0, end), trimmed.slice(end + 1)];
 }
 
-function only<T>(word: string, before: T | undefined, value: T): T {
+function requireOnce<T>(word: string, before: T | undefined, value: T): T {
   if (before === undefined) return value;
   throw new ProtocolError(
     `the program printed "${word}" twice in one turn`,
@@ -157,12 +158,12 @@ function numberIn(word: string, text: string): number {
   if (/^\s*\d{1,15}\s*$/.test(text)) return Number(text);
   const none = word === 'decide' ? ', or leave the line out if there is no decision yet' : '';
   throw new ProtocolError(
-    `the program printed ${brief(text)} after "${word}", which is not a non-negative integer`,
+    `the program printed ${quoteStart(text)} after "${word}", which is not a non-negative integer`,
     `write a line such as "${word} 1"${none}`,
   );
 }
 
 /** Quotes the start of a line for an error message. */
-export function brief(text: string): string {
+export function quoteStart(text: string): string {
   return quote(text.length > 60 ? `${text.slice(0, 60)}…` : text);
 }

@@ -41,10 +41,10 @@ function setupOf(
   const request = (method: string, given: readonly unknown[]) =>
     [method, { k, values }, ...given] as const;
   const askOnce = <T>(method: string, given: readonly unknown[]) =>
-    session.askOnce<T>(`${method} ${k} ${values} ${given}`, () => request(method, given));
+    session.requestCached<T>(`${method} ${k} ${values} ${given}`, () => request(method, given));
   return {
-    rounds: (...size) => fromPython(session.ask(request('rounds', size)), 'None') as number,
-    supportsSize: (...size) => session.ask(request('supports_size', size)),
+    rounds: (...size) => fromPython(session.request(request('rounds', size)), 'None') as number,
+    supportsSize: (...size) => session.request(request('supports_size', size)),
     init: (...given) => ({ id: askOnce(init, given.slice(0, usesCoin ? 5 : 4)) }),
     ...(addsMessages && { byzantineMessages: (...given) => askOnce('byzantine_messages', given) }),
   };
@@ -52,7 +52,7 @@ function setupOf(
 
 function messageTextOf(session: PythonSession): NonNullable<Algorithm['messageText']> {
   const ask = <T>(method: string, given: unknown) =>
-    session.askOnce<T>(`${method} ${given}`, () => [method, given]);
+    session.requestCached<T>(`${method} ${given}`, () => [method, given]);
   return {
     write: (id) => ask('write_message', id),
     read(text) {
@@ -66,7 +66,7 @@ function messageTextOf(session: PythonSession): NonNullable<Algorithm['messageTe
 /** Parts of messages are numbered like messages. See `parts.py`. */
 export function messageStructureOf({ session, found }: LoadedClass): MessageStructure {
   const ask = <T>(...request: readonly [string, ...unknown[]]) =>
-    session.askOnce<T>(JSON.stringify(request), () => request);
+    session.requestCached<T>(JSON.stringify(request), () => request);
   return {
     open: (id) => ask('open_message', id),
     builder: {
@@ -84,7 +84,7 @@ function predicatesOf(
 ): Pick<Algorithm<PythonState>, 'properties' | 'checks'> {
   const holds = (...request: readonly [string, string, object]) =>
     fromPython(
-      session.askOnce(JSON.stringify(request), () => ['holds', ...request]),
+      session.requestCached(JSON.stringify(request), () => ['holds', ...request]),
       'None',
     ) as boolean | string;
   const property =

@@ -1,8 +1,8 @@
 import type { Algorithm, ForProblem, ProblemParameters } from '../../refute/algorithm/algorithm.js';
-import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 
 /** This many processes get their own interpreter. Any others share those. */
-export const MOST_INTERPRETERS = 16;
+export const MAX_INTERPRETERS = 16;
 
 interface HostedState {
   readonly host: Algorithm;
@@ -14,7 +14,7 @@ interface HostedState {
  * Messages travel as text.
  * @param main is the algorithm whose messages the caller sees
  * @param start loads the algorithm in a new interpreter
- * @param onTextless is called if a message has no text, before the step throws NoAnswer
+ * @param onTextless is called if a message has no text, before the step throws AlgorithmFaultError
  */
 export function inOwnInterpreters(
   main: Algorithm,
@@ -22,24 +22,29 @@ export function inOwnInterpreters(
   onTextless: () => void,
 ): Algorithm<HostedState> {
   const hosts: Algorithm[] = [];
-  const carried = (message: unknown, from: Algorithm, to: Algorithm): unknown => {
+  const transferMessage = (message: unknown, from: Algorithm, to: Algorithm): unknown => {
     try {
       return message === undefined
         ? message
         : to.messageText!.read(from.messageText!.write(message));
     } catch (error) {
-      const isTextless = error instanceof NoAnswer && error.fault.code === 'algorithm.shape';
+      const isTextless =
+        error instanceof AlgorithmFaultError && error.fault.code === 'algorithm.shape';
       if (!isTextless && !(error instanceof SyntaxError)) throw error;
       onTextless();
       const reason = 'a message cannot be passed to another interpreter';
-      throw new NoAnswer({ code: 'algorithm.not-comparable', reason, needsPlainRuns: true });
+      throw new AlgorithmFaultError({
+        code: 'algorithm.not-comparable',
+        reason,
+        needsPlainRuns: true,
+      });
     }
   };
   const initFor =
     (problem: ProblemParameters): Algorithm<HostedState>['init'] =>
     (p, ...rest) => {
-      hosts[p % MOST_INTERPRETERS] ??= start();
-      const host = hosts[p % MOST_INTERPRETERS]!;
+      hosts[p % MAX_INTERPRETERS] ??= start();
+      const host = hosts[p % MAX_INTERPRETERS]!;
       return { host, state: (host.forProblem as ForProblem)(problem).init!(p, ...rest) };
     };
   return {
@@ -48,11 +53,11 @@ export function inOwnInterpreters(
       ...(main.forProblem as ForProblem)(problem),
       init: initFor(problem),
     }),
-    send: ({ host, state }, round, to) => carried(host.send(state, round, to), host, main),
+    send: ({ host, state }, round, to) => transferMessage(host.send(state, round, to), host, main),
     receive({ host, state }, round, inbox) {
       const own = inbox.map(({ from, message }) => ({
         from,
-        message: carried(message, main, host),
+        message: transferMessage(message, main, host),
       }));
       return { host, state: host.receive(state, round, own) };
     },

@@ -7,7 +7,7 @@ export interface PythonHost {
   /**
    * Starts a new interpreter with this `PYTHONHASHSEED`.
    * @param onOutput receives any output that bypasses `sys.stdout` and `sys.stderr`
-   * @throws NoAnswer
+   * @throws AlgorithmFaultError
    */
   start(hashSeed: number, onOutput: (text: string) => void): PythonInterpreter;
   /** Shows the algorithm's output to the user. */

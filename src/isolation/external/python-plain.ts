@@ -29,8 +29,8 @@ export function plainProgramOf(
   const { session, found } = loaded;
   const another = (hashSeed: number): LoadedClass => {
     const other = start(hashSeed);
-    other.session.ask(['prepare', false]);
-    other.session.ask(['plain.is_available']);
+    other.session.request(['prepare', false]);
+    other.session.request(['plain.is_available']);
     return other;
   };
   const host = (): Algorithm => {
@@ -38,34 +38,35 @@ export function plainProgramOf(
     other.session.isQuiet = false;
     return plainAdapterOf(other);
   };
-  const isAvailable = once(() => session.ask<boolean>(['plain.is_available']));
+  const isAvailable = once(() => session.request<boolean>(['plain.is_available']));
   // A search makes too many runs to start interpreters, and a check must see all the states.
-  let isApart =
+  let isPerProcess =
     !session.options.isSearch &&
     found.assumptions.some(({ kind }) => kind === 'library') &&
     found.always.length + found.sometimes.length === 0;
   const onTextless = (): void => {
-    isApart = false;
+    isPerProcess = false;
   };
   return {
     algorithm() {
       if (!isAvailable()) return undefined;
-      const together = plainAdapterOf(loaded);
-      if (isApart) return registered(loaded, inOwnInterpreters(together, host, onTextless));
-      return registered(loaded, together, playerOf(loaded) as PlayHistories);
+      const sharedAdapter = plainAdapterOf(loaded);
+      if (isPerProcess)
+        return registerAdapter(loaded, inOwnInterpreters(sharedAdapter, host, onTextless));
+      return registerAdapter(loaded, sharedAdapter, playerOf(loaded) as PlayHistories);
     },
     cost: PLAIN_COST,
     isSameMessage: (...both) =>
-      session.askOnce(`order ${both}`, () => ['differ_only_in_order', ...both]),
+      session.requestCached(`order ${both}`, () => ['differ_only_in_order', ...both]),
     varyingVariable: () =>
-      (isAvailable() && session.ask<string | null>(['plain.varying'])) || undefined,
+      (isAvailable() && session.request<string | null>(['plain.varying'])) || undefined,
     *variants() {
       const assumption = { kind: 'hash-seed', subject: 'PYTHONHASHSEED' } as const;
-      const isPossible = session.ask(['may_depend_on_hash_seed', session.copiesStates]);
+      const isPossible = session.request(['may_depend_on_hash_seed', session.copiesStates]);
       for (const seed of isPossible && isAvailable() ? OTHER_HASH_SEEDS : []) {
         const other = another(seed);
         try {
-          const algorithm = registered(other, plainAdapterOf(other));
+          const algorithm = registerAdapter(other, plainAdapterOf(other));
           yield { algorithm, name: `PYTHONHASHSEED=${seed}`, assumption };
         } finally {
           other.session.stop();
@@ -75,7 +76,7 @@ export function plainProgramOf(
   };
 }
 
-function registered(
+function registerAdapter(
   loaded: LoadedClass,
   adapter: Algorithm,
   playHistories?: PlayHistories,
@@ -97,8 +98,8 @@ function plainAdapterOf(loaded: LoadedClass): Algorithm {
 }
 
 /** The reply to `plain.play` for one history. The decision is its result and round. */
-type Played = readonly [
-  sent: readonly Sent[1][],
+type PlayReply = readonly [
+  sent: readonly SendReply[1][],
   decision: readonly [unknown, number] | null,
   size: number,
 ];
@@ -110,7 +111,7 @@ function playerOf({ session }: LoadedClass): PlayHistories<PythonState, number> 
       inboxes.map((inbox) => inbox.map(({ from, message }) => [from, message])),
     ]);
     return session
-      .ask<readonly (Played | null)[]>(['plain.play', rounds, data], onStart)
+      .request<readonly (PlayReply | null)[]>(['plain.play', rounds, data], onStart)
       .map((it) => {
         if (it === null) return undefined;
         const [sent, decision, size] = it;
@@ -124,7 +125,7 @@ function playerOf({ session }: LoadedClass): PlayHistories<PythonState, number> 
 }
 
 /** The reply to `plain.send`: the message to each process, or false in the sender's own place. */
-type Sent = readonly [after: number, messages: readonly (number | null | false)[]];
+type SendReply = readonly [after: number, messages: readonly (number | null | false)[]];
 
 /**
  * The steps of a Python class in plain runs. A state stands for a real object and its history. See
@@ -134,13 +135,13 @@ function plainStepsOf(
   session: PythonSession,
 ): Pick<Algorithm<PythonState, number>, 'send' | 'receive' | 'decide'> {
   const ask = <T>(...request: readonly [string, ...unknown[]]): T =>
-    session.askOnce<T>(JSON.stringify(request), () => request);
+    session.requestCached<T>(JSON.stringify(request), () => request);
   const step = (state: PythonState, method: string, ...rest: readonly unknown[]): unknown => {
     const [after, result] = ask<StepResult>(`plain.${method}`, state.id, ...rest);
     state.id = after;
     return fromPython(result);
   };
-  let sending: { readonly id: number; readonly sent: Sent } | undefined;
+  let sending: { readonly id: number; readonly sent: SendReply } | undefined;
   return {
     // One request makes the calls for all receivers, which every caller asks for in turn.
     send(state, round, to) {

@@ -3,7 +3,7 @@ import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import { timeLimit } from '../stopwatch.js';
 import { startPython } from './find-python.js';
 import type { ExternalOptions } from './options.js';
-import { exitWords, type NoLine, type Program } from './program.js';
+import { exitText, type NoLineReason, type Program } from './program.js';
 import type { PythonHost, PythonInterpreter } from './python-host.js';
 
 /** The driver enforces the time limit itself, unless a C function holds the interpreter's lock. */
@@ -37,9 +37,9 @@ function interpreterIn(program: Program, { timeout }: ExternalOptions): PythonIn
   };
 }
 
-function faultOf({ exit }: Program, why: NoLine): AlgorithmFault {
+function faultOf({ exit }: Program, why: NoLineReason): AlgorithmFault {
   const where = { execution: undefined, call: undefined };
   if (why === 'timeout') return { code: 'algorithm.time', ...where };
   if (!exit || exit.signal === 'SIGKILL') return { code: 'algorithm.memory', ...where };
-  return { code: 'algorithm.exited', ...where, error: `Python ${exitWords(exit)}` };
+  return { code: 'algorithm.exited', ...where, error: `Python ${exitText(exit)}` };
 }

@@ -2,11 +2,11 @@ import type { SourcePlace } from '../../refute/algorithm/describe.js';
 import { safeSnippet, ThrownByAlgorithm } from '../../refute/algorithm/describe.js';
 import {
   type AlgorithmFault,
-  NoAnswer,
+  AlgorithmFaultError,
   type ShapeFault,
   type UnloadableFault,
 } from '../../refute/algorithm/fault.js';
-import { NotData } from '../../refute/algorithm/message.js';
+import { NotPlainData } from '../../refute/algorithm/message.js';
 import type { ExternalOptions } from './options.js';
 import type { PythonHost, PythonInterpreter } from './python-host.js';
 
@@ -45,11 +45,12 @@ interface PythonFailure {
 }
 
 /** A larger cache is cleared. A Map holds at most 2^24 entries. */
-const MOST_CACHED = 1 << 21;
+const MAX_CACHED = 1 << 21;
 
 /** Maximum number of printed lines to show during a search. */
-const MOST_LINES = 20;
-const HIDDEN = '(Further output is hidden. "sameview run" shows all output of one execution.)\n';
+const MAX_LINES = 20;
+const OUTPUT_HIDDEN_NOTE =
+  '(Further output is hidden. "sameview run" shows all output of one execution.)\n';
 
 /** A Python interpreter that runs the driver, with a cache of its replies. */
 export class PythonSession {
@@ -62,9 +63,9 @@ export class PythonSession {
   /** False once a state could not be copied. */
   copiesStates = true;
   /** Set once the interpreter cannot be used any more. */
-  #fatal: NoAnswer | undefined;
+  #fatal: AlgorithmFaultError | undefined;
 
-  /** @throws NoAnswer if there is no interpreter */
+  /** @throws AlgorithmFaultError if there is no interpreter */
   constructor(
     host: PythonHost,
     readonly options: ExternalOptions,
@@ -76,37 +77,37 @@ export class PythonSession {
 
   /**
    * @param onCall is told when each call of a batch begins. The time limit then starts again
-   * @throws ThrownByAlgorithm, NotData or NoAnswer
+   * @throws ThrownByAlgorithm, NotPlainData or AlgorithmFaultError
    */
-  ask<T>(request: PythonRequest, onCall?: (number: number) => void): T {
+  request<T>(request: PythonRequest, onCall?: (number: number) => void): T {
     return this.#resultOf(this.#exchange(request, onCall), true);
   }
 
   /**
-   * Like `ask`, but only the first request with this key reaches Python. Outside a search, its
+   * Like `request`, but only the first request with this key reaches Python. Outside a search, its
    * output is repeated, so that `print` shows every call of the execution.
    */
-  askOnce<T>(key: string, request: () => PythonRequest): T {
+  requestCached<T>(key: string, request: () => PythonRequest): T {
     const known = this.#replies.get(key);
     if (known) return this.#resultOf(known, !this.options.isSearch);
-    if (this.#replies.size === MOST_CACHED) this.#replies.clear();
+    if (this.#replies.size === MAX_CACHED) this.#replies.clear();
     const reply = this.#exchange(request());
     this.#replies.set(key, reply);
     return this.#resultOf(reply, true);
   }
 
-  /** The result of an earlier `askOnce`, or undefined if there was none or it failed. */
+  /** The result of an earlier `requestCached`, or undefined if there was none or it failed. */
   known<T>(key: string): T | undefined {
     return this.#replies.get(key)?.value as T | undefined;
   }
 
-  /** Stores a result from a batch, as if `askOnce` had received it. */
-  remember(key: string, value: unknown): void {
-    if (this.#replies.size === MOST_CACHED) this.#replies.clear();
+  /** Stores a result from a batch, as if `requestCached` had received it. */
+  cacheResult(key: string, value: unknown): void {
+    if (this.#replies.size === MAX_CACHED) this.#replies.clear();
     this.#replies.set(key, { value, printed: '' });
   }
 
-  forget(): void {
+  clearCache(): void {
     this.#replies.clear();
   }
 
@@ -117,7 +118,7 @@ export class PythonSession {
   #exchange(request: PythonRequest, onCall?: (number: number) => void): PythonReply {
     if (this.#fatal) throw this.#fatal;
     const reply = this.#interpreter.exchange(JSON.stringify(request), onCall);
-    if (typeof reply !== 'string') throw this.#end(reply);
+    if (typeof reply !== 'string') throw this.#fail(reply);
     return JSON.parse(reply) as PythonReply;
   }
 
@@ -133,11 +134,11 @@ export class PythonSession {
         throw new ThrownByAlgorithm(reason, stack, details, place);
       }
       case 'message':
-        throw new NotData(reason, hint);
+        throw new NotPlainData(reason, hint);
       case 'not-comparable':
         this.copiesStates = false;
         // Plain runs copy no states, so the interpreter is still of use.
-        throw new NoAnswer({
+        throw new AlgorithmFaultError({
           code: 'algorithm.not-comparable',
           reason,
           hint,
@@ -145,7 +146,7 @@ export class PythonSession {
         });
       case 'time':
       case 'memory':
-        throw this.#end({
+        throw this.#fail({
           code: `algorithm.${kind}`,
           execution: undefined,
           call: undefined,
@@ -153,23 +154,25 @@ export class PythonSession {
           place,
         });
       default:
-        throw this.#end({ code: `algorithm.${kind}`, reason, hint, details, place, ...facts });
+        throw this.#fail({ code: `algorithm.${kind}`, reason, hint, details, place, ...facts });
     }
   }
 
   /** A search interleaves calls from many executions, so its output would only bury the verdict. */
   #print(text: string): void {
-    const room = this.options.isSearch ? MOST_LINES - this.#printedLines : Number.POSITIVE_INFINITY;
+    const room = this.options.isSearch ? MAX_LINES - this.#printedLines : Number.POSITIVE_INFINITY;
     if (room < 0 || this.isQuiet) return;
     const lines = text.split(/(?<=\n)/);
     this.#printedLines += lines.length;
-    this.#host.print(lines.slice(0, room).join('') + (lines.length > room ? HIDDEN : ''));
+    this.#host.print(
+      lines.slice(0, room).join('') + (lines.length > room ? OUTPUT_HIDDEN_NOTE : ''),
+    );
   }
 
-  #end(fault: AlgorithmFault): NoAnswer {
+  #fail(fault: AlgorithmFault): AlgorithmFaultError {
     this.stop();
-    this.forget();
-    this.#fatal = new NoAnswer(fault);
+    this.clearCache();
+    this.#fatal = new AlgorithmFaultError(fault);
     return this.#fatal;
   }
 }

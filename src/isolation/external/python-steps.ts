@@ -1,6 +1,6 @@
 import type { Algorithm, Received } from '../../refute/algorithm/algorithm.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
-import { Described } from '../../refute/algorithm/describe.js';
+import { ForeignValue } from '../../refute/algorithm/describe.js';
 import type { BatchedSteps, ReceiveBatch, SendBatch } from '../../refute/runtime/batch.js';
 import type { ProblemSetup } from './problem-setup.js';
 import type { PythonSession } from './python-session.js';
@@ -43,13 +43,13 @@ export function stepsOf(
   const { name, early, usesCoin } = found;
   const step = (state: PythonState, key: string, method: string, ...rest: readonly unknown[]) => {
     const { id } = state;
-    const [after, result] = session.askOnce<StepResult>(key, () => [method, id, ...rest]);
+    const [after, result] = session.requestCached<StepResult>(key, () => [method, id, ...rest]);
     state.id = after;
     if (method === 'send' && after !== id) noteChange();
     return fromPython(result) as number | undefined;
   };
   const show = (kind: 'state' | 'message', id: number) =>
-    session.askOnce<string>(`show ${kind} ${id}`, () => ['show', kind, id]);
+    session.requestCached<string>(`show ${kind} ${id}`, () => ['show', kind, id]);
   return {
     name,
     early,
@@ -103,8 +103,10 @@ function prepareSends(
     const asked = [...new Map(unknown.map((it) => [it.id, it])).values()];
     const request = ['send_all', round, asked.map(({ id }) => [id, to])] as const;
     const results =
-      asked.length === 0 ? [] : session.ask<StepResult[]>(request, (i) => onCall(asked[i]!.step));
-    for (const [i, result] of results.entries()) session.remember(keyOf(asked[i]!), result);
+      asked.length === 0
+        ? []
+        : session.request<StepResult[]>(request, (i) => onCall(asked[i]!.step));
+    for (const [i, result] of results.entries()) session.cacheResult(keyOf(asked[i]!), result);
     senders = senders.flatMap((it) => {
       const id = it.process === to ? it.id : session.known<StepResult>(keyOf(it))?.[0];
       return id === undefined ? [] : { ...it, id };
@@ -122,7 +124,7 @@ function receiveAll(
     isAsked,
     ...inboxData(found, inbox),
   ]);
-  const results = session.ask<readonly (StepResult | null)[]>(
+  const results = session.request<readonly (StepResult | null)[]>(
     ['receive_all', round, keepsStates, data],
     (call) => onCall(call >> 1, call % 2 === 0 ? 'receive' : 'decide'),
   );
@@ -136,8 +138,8 @@ function receiveAll(
  * @param none how to describe None, where it is not a valid result
  */
 export function fromPython(value: unknown, none?: string): unknown {
-  if (value === null) return none && new Described(none);
+  if (value === null) return none && new ForeignValue(none);
   if (typeof value !== 'object') return value;
   const { repr, text } = value as { readonly repr: string; readonly text?: string };
-  return new Described(repr, text);
+  return new ForeignValue(repr, text);
 }

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
-import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { guardedExternal } from '../../refute/runtime/guarded.js';
 import type { SideEffects } from '../../refute/runtime/side-effects.js';
 import { COST } from '../../refute/runtime/work-meter.js';
@@ -15,7 +15,7 @@ import { batchedStepsOf, type PythonClass, stepsOf } from './python-steps.js';
 /**
  * Loads a Python class as an algorithm. States and messages stay in Python, which gives equal ones
  * the same number, so the searches merge them like any others.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function loadPython(
   { path, name }: Reference,
@@ -25,11 +25,11 @@ export function loadPython(
 ): Algorithm {
   const file = resolve(directory, path);
   if (!host.isFile(file))
-    throw new NoAnswer({ code: 'algorithm.unloadable', reason: 'no such file' });
+    throw new AlgorithmFaultError({ code: 'algorithm.unloadable', reason: 'no such file' });
   const start = (hashSeed: number, isQuiet = true): LoadedClass => {
     const session = new PythonSession(host, options, hashSeed);
     session.isQuiet = isQuiet;
-    return { session, found: session.ask<PythonClass>(['load', file, name]) };
+    return { session, found: session.request<PythonClass>(['load', file, name]) };
   };
   const loaded = start(0, false);
   const { session, found } = loaded;
@@ -49,8 +49,8 @@ export function loadPython(
     code: {
       kind: 'external',
       prepare({ assumeStateless }) {
-        session.forget();
-        session.ask(['prepare', !assumeStateless]);
+        session.clearCache();
+        session.request(['prepare', !assumeStateless]);
         effects = assumeStateless ? { unchecked: 'waived' } : effectsOf(found);
         return effects;
       },

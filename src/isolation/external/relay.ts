@@ -3,27 +3,27 @@ import type { Readable } from 'node:stream';
 import { TextDecoder } from 'node:util';
 import { workerData } from 'node:worker_threads';
 import {
-  endProgram,
-  forCmd,
+  killProgram,
   type ProgramExit,
+  type RelayCommand,
   type RelayInput,
   type RelayMessage,
-  type RelayOrder,
+  toCmdSyntax,
 } from './program.js';
 import { spawnGuarded } from './spawn-guarded.js';
 
 /* The thread that owns a child process on behalf of `Program`, whose own thread blocks. */
 
 /** Maximum number of characters of standard error to forward, and to keep for an error message. */
-const [MOST_FORWARDED, MOST_KEPT] = [1 << 20, 1 << 12];
+const [MAX_FORWARDED, MAX_KEPT] = [1 << 20, 1 << 12];
 /** A program with this many unread characters has to wait, so endless output takes no memory. */
-const MOST_UNREAD = 1 << 22;
+const MAX_UNREAD = 1 << 22;
 /** How long to wait for the output of a process whose children keep its pipes open. */
 const LINGER_MS = 200;
 
 /** Waking up for every line of progress would cost more than the calls that those lines report. */
-const GATHER_MS = 1;
-const asleep = new Int32Array(new SharedArrayBuffer(4));
+const BATCH_DELAY_MS = 1;
+const sleepCell = new Int32Array(new SharedArrayBuffer(4));
 
 const {
   launch: { progress, isStrict = false, ...launch },
@@ -40,35 +40,41 @@ function post(message: RelayMessage): void {
   Atomics.notify(posted, 0);
 }
 
-function end(how: Omit<ProgramExit, 'stderr'>): void {
+function postExit(how: Omit<ProgramExit, 'stderr'>): void {
   post({ exit: { ...how, stderr } });
 }
 
 /** Windows has no process groups to guard. */
 function spawnOnWindows(): ChildProcessWithoutNullStreams {
   const { command, args, ...options } = launch;
-  return spawn(options.shell ? forCmd(command) : command, args, { ...options, windowsHide: true });
+  return spawn(options.shell ? toCmdSyntax(command) : command, args, {
+    ...options,
+    windowsHide: true,
+  });
 }
 
 function forwardOutput(output: Readable): void {
   // Replacing invalid bytes would make different messages equal.
   const decoder = new TextDecoder('utf-8', { fatal: isStrict, ignoreBOM: true });
   const resume = (): void => {
-    if (Atomics.load(unread, 0) < MOST_UNREAD) output.resume();
-    else setTimeout(resume, GATHER_MS).unref();
+    if (Atomics.load(unread, 0) < MAX_UNREAD) output.resume();
+    else setTimeout(resume, BATCH_DELAY_MS).unref();
   };
   output.on('data', (bytes: Buffer) => {
-    const message = decoded(decoder, bytes);
+    const message = decodeChunk(decoder, bytes);
     const before = Atomics.add(unread, 0, message.stdout.length);
     post(message);
-    if (progress?.test(message.stdout.slice(-2))) Atomics.wait(asleep, 0, 0, GATHER_MS);
-    if (before < MOST_UNREAD) return;
+    if (progress?.test(message.stdout.slice(-2))) Atomics.wait(sleepCell, 0, 0, BATCH_DELAY_MS);
+    if (before < MAX_UNREAD) return;
     output.pause();
     resume();
   });
 }
 
-function decoded(decoder: TextDecoder, bytes: Buffer): RelayMessage & { readonly stdout: string } {
+function decodeChunk(
+  decoder: TextDecoder,
+  bytes: Buffer,
+): RelayMessage & { readonly stdout: string } {
   try {
     return { stdout: decoder.decode(bytes, { stream: true }) };
   } catch (error) {
@@ -81,21 +87,21 @@ function start(): void {
   const child = process.platform === 'win32' ? spawnOnWindows() : spawnGuarded(launch);
   Atomics.store(pid, 0, child.pid ?? 0);
   child.on('exit', () => Atomics.store(pid, 0, 0));
-  child.on('error', (error) => end({ error: error.message }));
-  child.on('close', (code, signal) => end({ code, signal }));
-  child.on('exit', (code, signal) => setTimeout(end, LINGER_MS, { code, signal }));
+  child.on('error', (error) => postExit({ error: error.message }));
+  child.on('close', (code, signal) => postExit({ code, signal }));
+  child.on('exit', (code, signal) => setTimeout(postExit, LINGER_MS, { code, signal }));
   child.stdin.on('error', () => undefined);
   forwardOutput(child.stdout);
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    stderr = (stderr + text).slice(-MOST_KEPT);
-    if (forwarded < MOST_FORWARDED) post({ stderr: text });
+    stderr = (stderr + text).slice(-MAX_KEPT);
+    if (forwarded < MAX_FORWARDED) post({ stderr: text });
     forwarded += text.length;
   });
-  port.on('message', (order: RelayOrder) => {
+  port.on('message', (order: RelayCommand) => {
     if (typeof order === 'string') child.stdin.write(order);
     else if (order.stop === 'input') child.stdin.end();
     else {
-      endProgram(pid);
+      killProgram(pid);
       for (const stream of child.stdio) stream?.destroy();
       port.close();
     }
@@ -106,5 +112,5 @@ try {
   start();
 } catch (error) {
   // Node throws for some commands that cannot be started, and emits an error for others.
-  end({ error: (error as Error).message });
+  postExit({ error: (error as Error).message });
 }

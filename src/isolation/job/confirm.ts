@@ -19,15 +19,15 @@ export async function performConfirmed(
   const answer = await perform(task, limits);
   if (task.isBundled || isRepeatable(task, answer)) return answer;
   const executions = answer.kind === 'refuted' ? answer.runs : 0;
-  const begun = { executions, states: 0, unit: 'executions', isFound: true } as const;
-  const quiet = { ...limits, progress: () => limits.progress?.(begun), log: () => undefined };
+  const progress = { executions, states: 0, unit: 'executions', isFound: true } as const;
+  const quiet = { ...limits, progress: () => limits.progress?.(progress), log: () => undefined };
   for (const { outcomes, ...judged } of claimsIn(answer))
     for (const outcome of outcomes) {
       const { execution } = outcome;
       const setting = settingOf(task.job.setting, judged);
-      const again = await perform({ ...task, job: { kind: 'replay', execution, setting } }, quiet);
-      if (again.kind !== 'replayed') return again;
-      const fault = nondeterminism(outcome, { ...again.outcome, execution });
+      const rerun = await perform({ ...task, job: { kind: 'replay', execution, setting } }, quiet);
+      if (rerun.kind !== 'replayed') return rerun;
+      const fault = nondeterminism(outcome, { ...rerun.outcome, execution });
       if (fault) return { kind: 'faulty', fault };
     }
   return answer;

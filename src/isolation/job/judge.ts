@@ -1,20 +1,20 @@
 import { inspect, types } from 'node:util';
-import { checkingForms } from '../../refute/adversary/byzantine/ill-formed.js';
+import { checkForms } from '../../refute/adversary/byzantine/ill-formed.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { describe } from '../../refute/algorithm/describe.js';
-import { NoAnswer, type StoppedFault } from '../../refute/algorithm/fault.js';
-import { tryingMalformed } from '../../refute/counterexample/malformed.js';
-import { refuting } from '../../refute/refute.js';
-import { replaying } from '../../refute/replay.js';
+import { AlgorithmFaultError, type StoppedFault } from '../../refute/algorithm/fault.js';
+import { tryMalformed } from '../../refute/counterexample/malformed.js';
+import { refuteInSteps } from '../../refute/refute.js';
+import { replayInSteps } from '../../refute/replay.js';
 import { languageOf } from '../../refute/runtime/language.js';
 import type { Recorder } from '../../refute/runtime/recorder.js';
-import { findingValences } from '../../refute/valence/valence.js';
+import { valenceInSteps } from '../../refute/valence/valence.js';
 import { runToEnd, type Work } from '../../work.js';
 import type { Loaded } from '../load/load.js';
 import {
   type JobResult,
   type ModuleContents,
-  stopped,
+  stoppedFault,
   type Task,
   type TaskResult,
 } from './task.js';
@@ -23,57 +23,57 @@ import {
  * Checks a loaded algorithm in the thread in which its module ran. The result cannot be trusted if
  * the module modified a built-in, which `changedBuiltIn` detects.
  */
-export function judge(
+export function runJob(
   it: Loaded,
   job: Task['job'],
   recorder: Recorder,
   changedBuiltIn: () => string | undefined,
 ): TaskResult {
-  const verdict = changedFault(changedBuiltIn()) ?? judgeLoaded(it, job, recorder);
+  const verdict = changedFault(changedBuiltIn()) ?? runLoadedJob(it, job, recorder);
   return changedFault(changedBuiltIn()) ?? verdict;
 }
 
 /** Runs a job in this thread, in steps. */
-export function performing(
+export function jobSteps(
   algorithm: Algorithm,
   job: Task['job'],
   recorder?: Recorder,
 ): Work<JobResult> {
   switch (job.kind) {
     case 'refute':
-      return refuting(algorithm, job.setting, recorder);
+      return refuteInSteps(algorithm, job.setting, recorder);
     case 'load':
-      return listing(algorithm);
+      return listModuleContents(algorithm);
     case 'malformed':
-      return tryingMalformed(algorithm, job.setting, recorder);
+      return tryMalformed(algorithm, job.setting, recorder);
     case 'valence':
-      return findingValences(algorithm, job.setting, recorder);
+      return valenceInSteps(algorithm, job.setting, recorder);
     case 'replay':
-      return replaying(algorithm, job.execution, job.setting, recorder);
+      return replayInSteps(algorithm, job.execution, job.setting, recorder);
     case 'ill-formed':
-      return checkingForms(algorithm, job.execution, job.setting, recorder);
+      return checkForms(algorithm, job.execution, job.setting, recorder);
   }
 }
 
-function* listing(algorithm: Algorithm): Work<ModuleContents> {
+function* listModuleContents(algorithm: Algorithm): Work<ModuleContents> {
   yield 0;
   return { kind: 'contents', others: languageOf(algorithm).tested?.others ?? [] };
 }
 
-function judgeLoaded(it: Loaded, job: Task['job'], recorder: Recorder): TaskResult {
+function runLoadedJob(it: Loaded, job: Task['job'], recorder: Recorder): TaskResult {
   if (it.kind === 'faulty') return it;
   try {
-    return located(runToEnd(performing(it.algorithm, job, recorder)), recorder);
+    return withExecution(runToEnd(jobSteps(it.algorithm, job, recorder)), recorder);
   } catch (error) {
-    if (error instanceof NoAnswer) return { kind: 'faulty', fault: error.fault };
+    if (error instanceof AlgorithmFaultError) return { kind: 'faulty', fault: error.fault };
     // sameview only throws Errors, so anything else came from a trap in the algorithm.
     if (types.isNativeError(error)) return { kind: 'bug', error: inspect(error) };
-    return stopped('algorithm.exited', recorder, describe(error));
+    return stoppedFault('algorithm.exited', recorder, describe(error));
   }
 }
 
 /** The loader that stops another process does not know which execution was running. */
-function located(result: JobResult, { execution, call }: Recorder): TaskResult {
+function withExecution(result: JobResult, { execution, call }: Recorder): TaskResult {
   if (result.kind !== 'faulty' || !('call' in result.fault) || result.fault.call) return result;
   return { ...result, fault: { ...(result.fault as StoppedFault), execution, call } };
 }
@@ -85,7 +85,7 @@ function changedFault(name: string | undefined): TaskResult | undefined {
 }
 
 /** The built-ins that sameview relies on while it checks an algorithm. */
-const NAMES = [
+const BUILT_IN_NAMES = [
   'Object',
   'Function',
   'Array',
@@ -145,7 +145,7 @@ export function watchBuiltIns(): () => string | undefined {
 
 function* owners(): Generator<readonly [string, object]> {
   const known: Readonly<Record<string, unknown>> = globalThis;
-  for (const name of NAMES) {
+  for (const name of BUILT_IN_NAMES) {
     const owner = known[name] as (object & { readonly prototype?: object }) | undefined;
     // A web page has no SharedArrayBuffer.
     if (owner === undefined) continue;

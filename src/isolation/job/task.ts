@@ -5,7 +5,7 @@ import type { FormCheck } from '../../refute/adversary/byzantine/ill-formed.js';
 import type { StoppedFault, Unjudged } from '../../refute/algorithm/fault.js';
 import { modelWith, type Setting } from '../../refute/algorithm/judged-model.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
-import type { MalformedTry } from '../../refute/counterexample/malformed.js';
+import type { MalformedResult } from '../../refute/counterexample/malformed.js';
 import type { Refutation } from '../../refute/plan/refutation.js';
 import type { Request } from '../../refute/plan/request.js';
 import type { Replay, ReplaySetting } from '../../refute/replay.js';
@@ -38,7 +38,7 @@ export type JobResult =
   | Refutation
   | Replay
   | ValenceResult
-  | MalformedTry
+  | MalformedResult
   | FormCheck
   | ModuleContents;
 
@@ -70,7 +70,7 @@ export type ThreadMessage =
   | { readonly kind: 'written' };
 
 /** The fault for an algorithm that was stopped or exited, located at its last known call. */
-export function stopped(
+export function stoppedFault(
   code: StoppedFault['code'],
   { execution, call }: { readonly [Part in keyof CurrentCall]?: CurrentCall[Part] | undefined },
   error?: string,
@@ -85,7 +85,7 @@ export function stopped(
 const LARGE_SEARCH = 100_000;
 
 /** Adds the search's progress to a result that says that a large search ran out of memory. */
-export function withSearchBlamed(result: TaskResult, { begun, activity }: Recorder): TaskResult {
+export function withSearchProgress(result: TaskResult, { begun, activity }: Recorder): TaskResult {
   if (result.kind !== 'faulty' || result.fault.code !== 'algorithm.memory') return result;
   // The count of steps wraps around.
   const isLarge = begun.unit === 'states' && Math.abs(activity) >= LARGE_SEARCH;

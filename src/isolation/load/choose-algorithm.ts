@@ -12,11 +12,11 @@ export type Choice =
   | { readonly algorithm: Algorithm }
   | { readonly reason: string; readonly hint: string; readonly choices?: readonly string[] };
 
-const WHAT_TO_WRITE =
+const EXPORT_HINT =
   `write export default { name: 'mine', ${FUNCTIONS.join(', ')} }, ` +
   'or export these functions individually';
 
-const CHECKS_BESIDE: Choice = {
+const MISPLACED_CHECKS: Choice = {
   reason: 'the module exports "checks", but its algorithm has none',
   hint: 'add them to the algorithm with { …, checks }, or set checks: [] to ignore them',
 };
@@ -29,11 +29,11 @@ const CHECKS_BESIDE: Choice = {
 export function chooseAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
   const choice = findAlgorithm(module, name, path);
   const hasNoChecks = 'algorithm' in choice && choice.algorithm.checks === undefined;
-  return hasNoChecks && exportsChecks(module) ? CHECKS_BESIDE : choice;
+  return hasNoChecks && exportsChecks(module) ? MISPLACED_CHECKS : choice;
 }
 
 /** The export that holds the chosen algorithm and, unless the user named it, the other ones. */
-export function testedIn(
+export function testedExport(
   module: Exports,
   chosen: Algorithm,
   { path, name }: Reference,
@@ -59,14 +59,14 @@ function exportsOf(module: Exports): Exports {
 function exportsChecks(module: Exports): boolean {
   // Unless the default export is itself an algorithm, it holds the CommonJS exports.
   const { init, checks } = Object(module['default']);
-  const beside: unknown = module['checks'] ?? (init === undefined ? checks : undefined);
-  return [beside, ...Object.values(Object(beside))].some(isCheck);
+  const exportedChecks: unknown = module['checks'] ?? (init === undefined ? checks : undefined);
+  return [exportedChecks, ...Object.values(Object(exportedChecks))].some(isCheck);
 }
 
 function findAlgorithm(module: Exports, name: string | undefined, path: string): Choice {
   const all = exportsOf(module);
   const algorithms = Object.keys(all).filter((it) => isAlgorithm(all[it]));
-  if (name !== undefined) return exportCalled(name, all, algorithms);
+  if (name !== undefined) return exportNamed(name, all, algorithms);
   const main = module['default'] ?? module['algorithm'] ?? all;
   const named =
     typeof main === 'object' ? { name: basename(path).replace(/\.\w+$/, ''), ...main } : main;
@@ -77,14 +77,14 @@ function findAlgorithm(module: Exports, name: string | undefined, path: string):
       ? `the module does not export an algorithm: ${shapeFault(named)}`
       : `the module exports several algorithms: ${list(algorithms)}`;
   const hint =
-    algorithms.length === 0 ? WHAT_TO_WRITE : `choose one, for example ${path}#${algorithms[0]}`;
+    algorithms.length === 0 ? EXPORT_HINT : `choose one, for example ${path}#${algorithms[0]}`;
   return { reason, hint, ...(algorithms.length > 0 && { choices: algorithms }) };
 }
 
-function exportCalled(name: string, all: Exports, algorithms: readonly string[]): Choice {
+function exportNamed(name: string, all: Exports, algorithms: readonly string[]): Choice {
   const it = all[name];
   if (isAlgorithm(it)) return { algorithm: it };
-  const hint = algorithms.length === 0 ? WHAT_TO_WRITE : `use ${list(algorithms, 'or')}`;
+  const hint = algorithms.length === 0 ? EXPORT_HINT : `use ${list(algorithms, 'or')}`;
   if (it === undefined) return { reason: `the module has no export named ${quote(name)}`, hint };
   return { reason: `${quote(name)} is not an algorithm: ${shapeFault(it)}`, hint };
 }

@@ -3,7 +3,7 @@ import type { Unjudged } from '../../refute/algorithm/fault.js';
 import { rulesFault, type TestRules, withRules } from '../../refute/runtime/rules.js';
 import type { ExternalOptions } from '../external/options.js';
 import type { Task } from '../job/task.js';
-import { type Loaded, loadWith, unloadable } from './load.js';
+import { type Loaded, loadWith, unloadableFault } from './load.js';
 import type { Translations } from './modules.js';
 
 /** Loads a task's algorithm, and applies the task's rules to it. */
@@ -34,6 +34,6 @@ async function loadRules(
     if (reason === undefined) return { properties, byzantineMessages };
     return { kind: 'faulty', fault: { code: 'algorithm.shape', reason, hint: HINT } };
   } catch (error) {
-    return { kind: 'faulty', fault: unloadable(error, file) };
+    return { kind: 'faulty', fault: unloadableFault(error, file) };
   }
 }

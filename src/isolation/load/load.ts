@@ -3,13 +3,17 @@ import { platform } from '#platform';
 import { once } from '../../collections/lazy.js';
 import type { Algorithm } from '../../refute/algorithm/algorithm.js';
 import { describe, placeOf, safeSnippet } from '../../refute/algorithm/describe.js';
-import { type AlgorithmFault, NoAnswer, type Unjudged } from '../../refute/algorithm/fault.js';
+import {
+  type AlgorithmFault,
+  AlgorithmFaultError,
+  type Unjudged,
+} from '../../refute/algorithm/fault.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { guarded } from '../../refute/runtime/guarded.js';
 import { closest } from '../../text/closest.js';
 import { quote } from '../../text/json.js';
 import { DEFAULT_OPTIONS, type ExternalOptions } from '../external/options.js';
-import { chooseAlgorithm, testedIn } from './choose-algorithm.js';
+import { chooseAlgorithm, testedExport } from './choose-algorithm.js';
 import { isExternal, isFile, type Translations } from './modules.js';
 import { readReference, sourceOf } from './reference.js';
 
@@ -48,7 +52,9 @@ export async function loadWith(
     };
   } catch (error) {
     const fault =
-      error instanceof NoAnswer ? error.fault : unloadable(error, sourceOf(reference, directory));
+      error instanceof AlgorithmFaultError
+        ? error.fault
+        : unloadableFault(error, sourceOf(reference, directory));
     return { kind: 'faulty', fault };
   }
 }
@@ -77,11 +83,11 @@ async function load(
       algorithm: wrap(
         choice.algorithm,
         instancesOf(path, name, directory),
-        testedIn(module, choice.algorithm, { path, name }),
+        testedExport(module, choice.algorithm, { path, name }),
       ),
     };
   } catch (error) {
-    return { kind: 'faulty', fault: unloadable(error, sourceOf(reference, directory)) };
+    return { kind: 'faulty', fault: unloadableFault(error, sourceOf(reference, directory)) };
   }
 }
 
@@ -102,7 +108,7 @@ function instancesOf(
 }
 
 /** A bare name may be a typo, so the hint lists the bundled algorithms. */
-export function unloadable(error: unknown, path: string): AlgorithmFault {
+export function unloadableFault(error: unknown, path: string): AlgorithmFault {
   const code = 'algorithm.unloadable';
   const reason = reasonOf(error);
   const place = placeOf(error);
@@ -114,12 +120,12 @@ export function unloadable(error: unknown, path: string): AlgorithmFault {
   if (isFile(path) || !/^Cannot find (module|package) /.test(reason) || !reason.includes(path))
     return { code, reason };
   const names = [...bundled.keys()];
-  const meant = closest(path, names);
+  const suggestion = closest(path, names);
   return {
     code,
     reason: `cannot find an algorithm or package named ${quote(path)}`,
     hint:
-      `${meant === undefined ? '' : `did you mean ${meant}? `}` +
+      `${suggestion === undefined ? '' : `did you mean ${suggestion}? `}` +
       'for a file, write a path such as ./mine.py or ./mine.ts; ' +
       `the bundled algorithms are ${names.join(', ')}`,
   };

@@ -4,16 +4,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 /**
  * The environment variable that marks an algorithm's child processes. Its value is unique per run.
  */
-export const MARK = 'SAMEVIEW_RUN';
+export const MARKER_VARIABLE = 'SAMEVIEW_RUN';
 
 /** Killed processes take a moment to exit, and some never do. */
-const MOST_ATTEMPTS = 20;
+const MAX_ATTEMPTS = 20;
 
 /** A full path, because Windows would first look in the current folder, which may be untrusted. */
 const TASKKILL = `${process.env['SystemRoot'] ?? 'C:\\Windows'}\\System32\\taskkill.exe`;
 
 /** Kills a process and its process group. */
-export function endGroup(leader: number): void {
+export function killGroup(leader: number): void {
   const isWindows = process.platform === 'win32';
   // Windows has no process groups, but taskkill follows the tree of child processes.
   if (isWindows)
@@ -21,22 +21,22 @@ export function endGroup(leader: number): void {
       stdio: 'ignore',
       windowsHide: true,
     });
-  end(isWindows ? leader : -leader);
+  kill(isWindows ? leader : -leader);
 }
 
 /**
- * Kills every other process whose environment has this value of `MARK`, including those that left
- * the process group. This relies on /proc, so it only works on Linux.
+ * Kills every other process whose environment has this value of `MARKER_VARIABLE`, including those
+ * that left the process group. This relies on /proc, so it only works on Linux.
  */
-export function endMarked(mark: string): void {
-  for (let attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+export function killMarked(mark: string): void {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const marked = runningProcesses().filter((pid) => environmentOf(pid).includes(mark));
     if (marked.length === 0) return;
-    marked.forEach(end);
+    marked.forEach(kill);
   }
 }
 
-function end(target: number): void {
+function kill(target: number): void {
   try {
     process.kill(target, 'SIGKILL');
   } catch {

@@ -11,13 +11,13 @@ export interface HostInput {
 }
 
 /** The file descriptor for reports. Standard output belongs to the algorithm. */
-export const REPORTS = 3;
+export const REPORT_FD = 3;
 
 /** What the algorithm's process reports to its parent. */
 export type HostReport =
   | {
       readonly kind: 'progress';
-      readonly begun: SearchProgress;
+      readonly searched: SearchProgress;
       readonly current: CurrentCall | undefined;
     }
   | { readonly kind: 'printed'; readonly text: string }

@@ -11,11 +11,17 @@ import type { Limits } from '../../refute/algorithm/limits.js';
 import { type CurrentCall, Recorder } from '../../refute/runtime/recorder.js';
 import { performConfirmed } from '../job/confirm.js';
 import type { Task, TaskResult, ThreadMessage, WorkerInput } from '../job/task.js';
-import { largestModel, stopped, withSearchBlamed } from '../job/task.js';
+import { largestModel, stoppedFault, withSearchProgress } from '../job/task.js';
 import type { Translations } from '../load/modules.js';
 import { Stopwatch } from '../stopwatch.js';
-import { endGroup, endMarked, MARK } from './end-processes.js';
-import { type HostInput, type HostReport, hostLine, REPORTS, readHostLine } from './host-report.js';
+import { killGroup, killMarked, MARKER_VARIABLE } from './end-processes.js';
+import {
+  type HostInput,
+  type HostReport,
+  hostLine,
+  REPORT_FD,
+  readHostLine,
+} from './host-report.js';
 
 /*
  * The watchdog: the main thread of the child process that own-process.ts starts. The algorithm runs
@@ -24,19 +30,19 @@ import { type HostInput, type HostReport, hostLine, REPORTS, readHostLine } from
 
 const WORKER = createRequire(import.meta.url).resolve('#refute-worker');
 
-const LOOK_EVERY_MS = 20;
+const POLL_INTERVAL_MS = 20;
 
 /** A report holds a whole execution, so reports are throttled. */
-const LOOKS_PER_REPORT = 3;
+const POLLS_PER_REPORT = 3;
 
 /**
  * Size of the young generation in MiB. Young objects are mostly messages, and leaving room for a
  * whole execution avoids most collections.
  */
-const YOUNG = 192;
+const YOUNG_GENERATION_MIB = 192;
 
 /** Memory for the thread itself, in MiB. */
-const THREAD = 64;
+const THREAD_OVERHEAD_MIB = 64;
 
 /** Transpiled sources, cached for the next thread because transpiling dominates start-up. */
 const translations: Translations = new Map();
@@ -44,7 +50,7 @@ const translations: Translations = new Map();
 /** The most recent call to the algorithm that the watchdog has seen. */
 let current: CurrentCall | undefined;
 
-const mark = process.env[MARK];
+const mark = process.env[MARKER_VARIABLE];
 
 let input = '';
 process.stdin
@@ -54,18 +60,18 @@ process.stdin
     if (text.endsWith('\n')) void serve(readHostLine<HostInput>(input)!);
   })
   // The parent has exited, so nothing else would stop this process.
-  .on('close', endAll);
+  .on('close', killAll);
 
 /** Kills this process and every process that the algorithm started. */
-function endAll(): void {
-  if (mark !== undefined) endMarked(mark);
-  endGroup(process.pid);
+function killAll(): void {
+  if (mark !== undefined) killMarked(mark);
+  killGroup(process.pid);
 }
 
 async function serve({ task, timeout, memory }: HostInput): Promise<void> {
-  const tell = (report: HostReport) => {
+  const sendReport = (report: HostReport) => {
     try {
-      writeSync(REPORTS, hostLine(report));
+      writeSync(REPORT_FD, hostLine(report));
     } catch {
       // The algorithm closed the pipe, so no report can be sent any more.
       process.kill(process.pid, 'SIGTERM');
@@ -74,13 +80,13 @@ async function serve({ task, timeout, memory }: HostInput): Promise<void> {
   const limits: Limits = {
     timeout,
     memory,
-    log: (text) => tell({ kind: 'printed', text }),
-    progress: (begun) => tell({ kind: 'progress', begun, current }),
+    log: (text) => sendReport({ kind: 'printed', text }),
+    progress: (searched) => sendReport({ kind: 'progress', searched, current }),
   };
   const answer = await performConfirmed(task, limits, performInThread).catch(
     (error: Error): TaskResult => ({ kind: 'bug', error: String(error.stack) }),
   );
-  tell({ kind: 'answer', answer });
+  sendReport({ kind: 'answer', answer });
 }
 
 /** Runs a task in a new thread. If the thread exceeds a limit, it ends with this process. */
@@ -97,61 +103,69 @@ function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
       translations,
     } satisfies WorkerInput,
     transferList: [port],
-    resourceLimits: { maxOldGenerationSizeMb: limits.memory, maxYoungGenerationSizeMb: YOUNG },
+    resourceLimits: {
+      maxOldGenerationSizeMb: limits.memory,
+      maxYoungGenerationSizeMb: YOUNG_GENERATION_MIB,
+    },
     stdout: true,
     stderr: true,
     execArgv: [],
   });
   for (const output of [worker.stdout, worker.stderr])
     output.on('data', (text: Buffer) => limits.log?.(String(text)));
-  const result = Promise.race([answerOf(worker, port1, recorder), watch(worker, recorder, limits)]);
-  return result.then((it) => withSearchBlamed(it, recorder));
+  const result = Promise.race([
+    awaitResult(worker, port1, recorder),
+    watchLimits(worker, recorder, limits),
+  ]);
+  return result.then((it) => withSearchProgress(it, recorder));
 }
 
 /** The first result wins. Messages that the module posts go to another port and are ignored. */
-function answerOf(worker: Worker, port: MessagePort, recorder: Recorder): Promise<TaskResult> {
+function awaitResult(worker: Worker, port: MessagePort, recorder: Recorder): Promise<TaskResult> {
   let answer: TaskResult | undefined;
   let failure: TaskResult | undefined;
-  const hear = (message: ThreadMessage): void => {
+  const onMessage = (message: ThreadMessage): void => {
     if (message.kind === 'answer') answer ??= message.answer;
     else if (message.kind === 'translated')
       for (const [source, code] of message.translations) translations.set(source, code);
     else void worker.terminate();
   };
-  port.on('message', hear);
+  port.on('message', onMessage);
   worker.on('error', (error?: { readonly code?: string }) => {
     failure ??=
       error?.code === 'ERR_WORKER_OUT_OF_MEMORY'
-        ? stopped('algorithm.memory', recorder)
-        : stopped('algorithm.exited', recorder, describe(error));
+        ? stoppedFault('algorithm.memory', recorder)
+        : stoppedFault('algorithm.exited', recorder, describe(error));
   });
   return new Promise((resolve) =>
     worker.once('exit', () => {
       // A thread can end before its last messages arrive.
       for (let rest = receiveMessageOnPort(port); rest; rest = receiveMessageOnPort(port))
-        hear(rest.message);
+        onMessage(rest.message);
       // The thread's output has arrived by now, and is forwarded before the result.
-      setImmediate(resolve, answer ?? failure ?? stopped('algorithm.exited', recorder));
+      setImmediate(resolve, answer ?? failure ?? stoppedFault('algorithm.exited', recorder));
     }),
   );
 }
 
 /** Resolves when an execution exceeds the time limit or the process exceeds the memory limit. */
-function watch(worker: Worker, recorder: Recorder, limits: Limits): Promise<TaskResult> {
-  const mostBytes = process.memoryUsage.rss() + (limits.memory + YOUNG + THREAD) * 2 ** 20;
+function watchLimits(worker: Worker, recorder: Recorder, limits: Limits): Promise<TaskResult> {
+  const maxBytes =
+    process.memoryUsage.rss() +
+    (limits.memory + YOUNG_GENERATION_MIB + THREAD_OVERHEAD_MIB) * 2 ** 20;
   const idle = new Stopwatch();
-  let [looks, activity] = [0, 0];
+  let [polls, activity] = [0, 0];
   return new Promise((resolve) => {
     const timer = setInterval(() => {
       if (recorder.activity !== activity) idle.restart();
       activity = recorder.activity;
-      if (idle.read() > limits.timeout) resolve(stopped('algorithm.time', recorder));
-      if (process.memoryUsage.rss() > mostBytes)
-        resolve(stopped('algorithm.memory', recorder.current ?? {}));
-      if (++looks % LOOKS_PER_REPORT !== 0) return;
+      if (idle.read() > limits.timeout) resolve(stoppedFault('algorithm.time', recorder));
+      if (process.memoryUsage.rss() > maxBytes)
+        resolve(stoppedFault('algorithm.memory', recorder.current ?? {}));
+      if (++polls % POLLS_PER_REPORT !== 0) return;
       current = recorder.current ?? current;
       limits.progress?.(recorder.begun);
-    }, LOOK_EVERY_MS);
+    }, POLL_INTERVAL_MS);
     worker.once('exit', () => clearInterval(timer));
   });
 }

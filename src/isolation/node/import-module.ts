@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { types } from 'node:util';
 import { compileFunction } from 'node:vm';
 import type { Jiti, JitiOptions } from 'jiti';
-import { INSTANCE, sourceLines } from '../../refute/algorithm/describe.js';
+import { INSTANCE_SUFFIX, sourceLines } from '../../refute/algorithm/describe.js';
 import type { ModuleFactory } from '../load/link.js';
 import { runModules } from '../load/link.js';
 import { type Exports, isFile, type Translations } from '../load/modules.js';
@@ -37,7 +37,7 @@ async function importNatively(file: string | undefined): Promise<Exports | undef
   try {
     return (await nativeImport(pathToFileURL(file).href)) as Exports;
   } catch (error) {
-    if (isAboutFormat(error)) return undefined;
+    if (isModuleFormatError(error)) return undefined;
     throw error;
   }
 }
@@ -52,7 +52,7 @@ function importWithoutTypes(file: string | undefined): Exports | undefined {
 }
 
 /** Whether Node rejected the module before running it. */
-function isAboutFormat(error: unknown): boolean {
+function isModuleFormatError(error: unknown): boolean {
   // With loader hooks, errors are reconstructed from another thread, so they are not native.
   if (!(types.isNativeError(error) || error instanceof Error)) return false;
   return error instanceof SyntaxError || 'code' in error || /ES module scope/.test(error.message);
@@ -66,12 +66,18 @@ async function importByJiti(
   const translator = jitiFor(id, directory);
   const jiti = createJiti(directory, {
     ...translator.options,
-    alias: ownEntries(resolve(directory, id)),
-    transform(its) {
-      const key = JSON.stringify([its.filename, its.async, its.source]);
-      const code = translations.get(key) ?? translator.transform(its);
+    alias: entryPointAliases(resolve(directory, id)),
+    transform(transformOptions) {
+      const key = JSON.stringify([
+        transformOptions.filename,
+        transformOptions.async,
+        transformOptions.source,
+      ]);
+      const code = translations.get(key) ?? translator.transform(transformOptions);
       translations.set(key, code);
-      sourceLines.set(its.filename ?? '', (line, column) => sourceLine(code, line, column));
+      sourceLines.set(transformOptions.filename ?? '', (line, column) =>
+        sourceLine(code, line, column),
+      );
       return { code };
     },
   });
@@ -113,7 +119,7 @@ function createJiti(directory: string, options: JitiOptions): Jiti {
  * Maps `sameview/refute` and the other entry points to this installation, unless `file` can resolve
  * its own copy of sameview.
  */
-function ownEntries(file: string): Record<string, string> {
+function entryPointAliases(file: string): Record<string, string> {
   const folders = createRequire(file).resolve.paths('sameview') ?? [];
   if (folders.some((folder) => existsSync(join(folder, 'sameview')))) return {};
   const { exports } = require('sameview/package.json') as { readonly exports: object };
@@ -136,7 +142,7 @@ export function moduleReader(id: string, directory: string): ModuleReader {
         interopDefault: true,
         ts: /\.[cm]?tsx?$/.test(filename),
       });
-      sourceLines.set(filename + INSTANCE, (line, column) => sourceLine(code, line, column));
+      sourceLines.set(filename + INSTANCE_SUFFIX, (line, column) => sourceLine(code, line, column));
       const isStrict = [undefined, packageOf(id)].includes(packageOf(filename));
       return (isStrict ? "'use strict';" : '') + code.replace(SOURCE_MAP, '');
     },

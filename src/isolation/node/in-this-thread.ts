@@ -6,11 +6,11 @@ import type { Limits } from '../../refute/algorithm/limits.js';
 import { moduleCodeOf } from '../../refute/runtime/language.js';
 import { Recorder } from '../../refute/runtime/recorder.js';
 import type { Work } from '../../work.js';
-import { performing } from '../job/judge.js';
-import { type JobResult, largestModel, stopped, type Task } from '../job/task.js';
+import { jobSteps } from '../job/judge.js';
+import { type JobResult, largestModel, stoppedFault, type Task } from '../job/task.js';
 
 /** Milliseconds of work before yielding to timers. */
-const SLICE = 20;
+const SLICE_MS = 20;
 
 /** Uses uptime because a test may have mocked the other clocks and the timers. */
 const now = () => process.uptime() * 1000;
@@ -23,13 +23,13 @@ export async function performInThisThread(
   algorithm: Algorithm,
   job: Task['job'],
   limits: Limits,
-  patience = limits.timeout,
+  sliceTimeout = limits.timeout,
   mayBeSuspended = true,
 ): Promise<JobResult> {
   const recorder = new TimedRecorder(Recorder.sized(largestModel(job)).cells);
-  const work = performing(algorithm, job, recorder);
-  const [script, context] = [new Script('slice()'), createContext({ slice: () => slice(work) })];
-  const timeout = Math.min(Math.ceil(1.25 * patience) + SLICE, 2 ** 31);
+  const work = jobSteps(algorithm, job, recorder);
+  const [script, context] = [new Script('slice()'), createContext({ slice: () => runSlice(work) })];
+  const timeout = Math.min(Math.ceil(1.25 * sliceTimeout) + SLICE_MS, 2 ** 31);
   // A child process has its own time limit, and an interrupt would leave its reply unread.
   const options = moduleCodeOf(algorithm) ? { timeout } : {};
   let cpu = process.cpuUsage();
@@ -46,15 +46,16 @@ export async function performInThisThread(
     // A slice that used little processor time was either suspended or waiting, so try once more.
     const { user, system } = process.cpuUsage(cpu);
     if (mayBeSuspended && (user + system) / 1000 < timeout / 4)
-      return performInThisThread(algorithm, job, limits, patience, false);
-    if (now() - recorder.lastActive >= limits.timeout) return stopped('algorithm.time', recorder);
+      return performInThisThread(algorithm, job, limits, sliceTimeout, false);
+    if (now() - recorder.lastActive >= limits.timeout)
+      return stoppedFault('algorithm.time', recorder);
     // The slice ran long because of many executions. It cannot be resumed, so restart the job.
     return performInThisThread(algorithm, job, limits, 4 * timeout, mayBeSuspended);
   }
 }
 
-function slice<T>(work: Work<T>): T | undefined {
-  for (const end = now() + SLICE; now() < end; ) {
+function runSlice<T>(work: Work<T>): T | undefined {
+  for (const end = now() + SLICE_MS; now() < end; ) {
     const step = work.next();
     if (step.done) return step.value;
   }

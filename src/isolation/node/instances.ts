@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
-import { INSTANCE } from '../../refute/algorithm/describe.js';
+import { INSTANCE_SUFFIX } from '../../refute/algorithm/describe.js';
 import { type ModuleFactory, runModules } from '../load/link.js';
 import { moduleGraph, type TranslatedModule } from '../load/module-graph.js';
 import { type Exports, isSameview } from '../load/modules.js';
@@ -12,15 +12,16 @@ import { selfContainedFile } from './self-contained.js';
 const PARAMETERS = ['module', 'exports', 'require', '__filename', '__dirname'];
 
 /** Packages get instances too if all their files together are this small, in bytes. */
-const SMALL_PACKAGES = 32_000;
+const MAX_PACKAGE_BYTES = 32_000;
 
 /**
  * Compiles a module and its imports once, and returns a function that runs them afresh. Large
  * packages other than the module's own are loaded only once.
  */
 export function instantiator(path: string, directory: string): () => Exports {
-  const modules = selfContained(resolve(directory, path)) ?? transpiled(path, directory);
-  const factories = modules.map(compiled);
+  const modules =
+    selfContainedModules(resolve(directory, path)) ?? transpileModules(path, directory);
+  const factories = modules.map(compileModule);
   const packages = new Map<string, unknown>();
   const external = (name: string, from: string): unknown => {
     const key = `${name}\0${from}`;
@@ -31,12 +32,12 @@ export function instantiator(path: string, directory: string): () => Exports {
   return () => silently(() => runModules(modules, factories, external));
 }
 
-function selfContained(file: string): readonly TranslatedModule[] | undefined {
+function selfContainedModules(file: string): readonly TranslatedModule[] | undefined {
   const code = selfContainedFile(file);
   return code === undefined ? undefined : [{ file, code, imports: {} }];
 }
 
-function transpiled(path: string, directory: string): readonly TranslatedModule[] {
+function transpileModules(path: string, directory: string): readonly TranslatedModule[] {
   let root: string | undefined;
   let bytes = 0;
   const isOwn = (file: string): boolean => {
@@ -44,17 +45,17 @@ function transpiled(path: string, directory: string): readonly TranslatedModule[
     return [undefined, packageOf(root)].includes(packageOf(file));
   };
   const isSmall = (file: string): boolean => {
-    if (!isOwn(file)) bytes += file.endsWith('.node') ? SMALL_PACKAGES : statSync(file).size;
-    return bytes < SMALL_PACKAGES;
+    if (!isOwn(file)) bytes += file.endsWith('.node') ? MAX_PACKAGE_BYTES : statSync(file).size;
+    return bytes < MAX_PACKAGE_BYTES;
   };
   const whole = moduleGraph({ moduleReader }, path, directory, isSmall);
   const { modules } =
-    bytes < SMALL_PACKAGES ? whole : moduleGraph({ moduleReader }, path, directory, isOwn);
+    bytes < MAX_PACKAGE_BYTES ? whole : moduleGraph({ moduleReader }, path, directory, isOwn);
   return modules;
 }
 
-function compiled({ file, code }: TranslatedModule): ModuleFactory {
-  const run = compileFunction(code, PARAMETERS, { filename: file + INSTANCE });
+function compileModule({ file, code }: TranslatedModule): ModuleFactory {
+  const run = compileFunction(code, PARAMETERS, { filename: file + INSTANCE_SUFFIX });
   return (module, exports, require) =>
     void run.call(exports, module, exports, require, file, dirname(file));
 }

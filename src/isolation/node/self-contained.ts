@@ -8,7 +8,7 @@ type Edit = readonly [start: number, end: number, text: string];
 type Binding = readonly [name: string, variable: string];
 
 /** TypeScript that is more than JavaScript with types, which needs the full transpiler. */
-const BEYOND_TYPES = /\b(namespace|module|enum|declare|accessor|using)\s+[\w$'"]|@\w/;
+const NON_ERASABLE_SYNTAX = /\b(namespace|module|enum|declare|accessor|using)\s+[\w$'"]|@\w/;
 
 /**
  * The CommonJS form of a JavaScript or TypeScript file that imports nothing but types. Returns
@@ -24,7 +24,7 @@ export function selfContainedFile(file: string): string | undefined {
 
 /** Removes the types, and keeps the lines. Undefined if that is not enough, or not possible. */
 function withoutTypes(source: string): string | undefined {
-  if (BEYOND_TYPES.test(source)) return undefined;
+  if (NON_ERASABLE_SYNTAX.test(source)) return undefined;
   const { transform }: typeof import('sucrase') = createRequire(import.meta.url)('#type-stripper');
   try {
     return transform(source, { transforms: ['typescript'], disableESTransforms: true }).code;

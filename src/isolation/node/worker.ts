@@ -1,6 +1,6 @@
 import { workerData } from 'node:worker_threads';
 import { Recorder } from '../../refute/runtime/recorder.js';
-import { judge, watchBuiltIns } from '../job/judge.js';
+import { runJob, watchBuiltIns } from '../job/judge.js';
 import type { ThreadMessage, WorkerInput } from '../job/task.js';
 import { loadTask } from '../load/load-task.js';
 
@@ -14,7 +14,7 @@ import { loadTask } from '../load/load-task.js';
 
 const { task, limits, cells, port, translations } = workerData as WorkerInput;
 for (const key of Object.keys(workerData)) Reflect.deleteProperty(workerData, key);
-const say: (message: ThreadMessage) => void = port.postMessage.bind(port);
+const post: (message: ThreadMessage) => void = port.postMessage.bind(port);
 const changedBuiltIn = watchBuiltIns();
 
 // The build makes a script of this file, and a script cannot use top-level await.
@@ -29,13 +29,13 @@ async function serve(): Promise<void> {
     isSearch: task.job.kind !== 'replay',
     keepAlive: () => recorder.noteStep(),
   });
-  say({ kind: 'translated', translations });
-  say({ kind: 'answer', answer: judge(loaded, task.job, recorder, changedBuiltIn) });
-  await Promise.all([written(process.stdout), written(process.stderr)]);
-  say({ kind: 'written' });
+  post({ kind: 'translated', translations });
+  post({ kind: 'answer', answer: runJob(loaded, task.job, recorder, changedBuiltIn) });
+  await Promise.all([outputFlushed(process.stdout), outputFlushed(process.stderr)]);
+  post({ kind: 'written' });
 }
 
 /** Resolves once everything that the code printed has been read. */
-function written(output: NodeJS.WriteStream): Promise<void> {
+function outputFlushed(output: NodeJS.WriteStream): Promise<void> {
   return new Promise((resolve) => output.write('', () => resolve()));
 }

@@ -3,7 +3,7 @@ import { isWithin, type Model } from '../model/model.js';
 import { PackedExecution } from '../model/packed-execution.js';
 import { Difference } from './difference.js';
 import { areForcedApart, forcedValue } from './problem.js';
-import { standingsOf } from './standing.js';
+import { compareEach } from './standing.js';
 import {
   assertClaim,
   type Claim,
@@ -102,7 +102,7 @@ export class Checker {
     if (witness !== undefined) return this.#witnessFault(witness);
     this.#difference.propagate(this.#before, this.#after);
     if (this.#difference.witness(this.#before, this.#after) !== undefined) return undefined;
-    const standings = standingsOf(this.#before, this.#after);
+    const standings = compareEach(this.#before, this.#after);
     const hasWitness = standings.some((it) => it.witness);
     return hasWitness ? undefined : { code: 'link.no-witness', path: [], standings };
   }
@@ -115,7 +115,7 @@ export class Checker {
     const isFaulty = before.isFaulty(witness) || after.isFaulty(witness);
     if (!isFaulty) this.#difference.propagate(before, after, witness);
     if (!isFaulty && !this.#difference.has(witness)) return undefined;
-    const standings = standingsOf(before, after);
+    const standings = compareEach(before, after);
     if (standings[witness]!.witness) return undefined;
     const code = isFaulty ? 'link.witness-faulty' : 'link.view-differs';
     return { code, path: ['witness'], witness, standings };

@@ -1,7 +1,7 @@
 import type { Execution, ExecutionFault } from '../model/execution.js';
 import type { Model } from '../model/model.js';
 import { PackedExecution } from '../model/packed-execution.js';
-import { type ProcessComparison, type Side, standingsOf } from './standing.js';
+import { compareEach, type ProcessComparison, type Side } from './standing.js';
 
 export type Similarity =
   | {
@@ -23,7 +23,7 @@ export function similarity(model: Model, first: Execution, second: Execution): S
   if (firstFault) return { kind: 'invalid', side: 'first', fault: firstFault };
   const secondFault = b.load(second);
   if (secondFault) return { kind: 'invalid', side: 'second', fault: secondFault };
-  const standings = standingsOf(a, b);
+  const standings = compareEach(a, b);
   const witnesses = standings.filter((it) => it.witness).map((it) => it.process);
   return { kind: 'compared', standings, witnesses };
 }

@@ -35,7 +35,7 @@ export interface ProcessComparison {
 }
 
 /** Compares every process across two executions of the same model, starting with p0. */
-export function standingsOf(a: PackedExecution, b: PackedExecution): readonly ProcessComparison[] {
+export function compareEach(a: PackedExecution, b: PackedExecution): readonly ProcessComparison[] {
   return firstDifferences(a, b).map((difference, process) => {
     const [first, second] = [a.isFaulty(process), b.isFaulty(process)];
     const faulty = first && second ? 'both' : first ? 'first' : second ? 'second' : undefined;

@@ -44,7 +44,7 @@ export function windowProofFault(proof: WindowProof): WindowFault | undefined {
   const last = windows.length - 1;
   return (
     firstFault(doubles, (index) => rangeFault(proof, index)) ??
-    firstFault(doubles, (index) => hearingFault(proof, index)) ??
+    firstFault(doubles, (index) => sendersFault(proof, index)) ??
     firstFault(windows, (index) => windowFault(proof, index)) ??
     endFault(proof, 0, 0) ??
     endFault(proof, last, 1)
@@ -71,7 +71,7 @@ function rangeFault({ n, doubles }: WindowProof, index: number): WindowFault | u
   return isBelow(process, n) && isBelow(input, 2) ? undefined : { code: 'double.range', index };
 }
 
-function hearingFault({ n, doubles }: WindowProof, index: number): WindowFault | undefined {
+function sendersFault({ n, doubles }: WindowProof, index: number): WindowFault | undefined {
   const known = new Set([doubles[index]!.process]);
   for (const [item, heard] of doubles[index]!.hears.entries()) {
     if (!isBelow(heard, doubles.length)) return { code: 'double.unknown', index, item };

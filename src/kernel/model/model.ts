@@ -90,8 +90,8 @@ export interface ModelFault {
 export function modelFault(model: Model): ModelFault | undefined {
   const { n, f, rounds, failures = 'crash', values = 2 } = model;
   if (!isWithin(n, 1, MAX_PROCESSES)) return { code: 'model.processes', path: ['n'], found: n };
-  const most = failures === 'message-loss' ? n * (n - 1) : n;
-  if (!isWithin(f, 0, most)) return { code: 'model.faulty', path: ['f'], found: f };
+  const maxF = failures === 'message-loss' ? n * (n - 1) : n;
+  if (!isWithin(f, 0, maxF)) return { code: 'model.faulty', path: ['f'], found: f };
   if (!isWithin(rounds, 0, MAX_ROUNDS))
     return { code: 'model.rounds', path: ['rounds'], found: rounds };
   if (!Object.keys(OMISSIONS).includes(failures))

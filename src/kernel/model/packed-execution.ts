@@ -143,11 +143,11 @@ export class PackedExecution {
   firstChange(other: PackedExecution, p: number): number {
     const loss = Math.min(this.#firstLoss[p]!, other.#firstLoss[p]!);
     const mine = this.#crashRound[p]!;
-    const its = other.#crashRound[p]!;
-    return mine === its && this.#crashesAlike(other, p) ? loss : Math.min(mine, its, loss);
+    const theirs = other.#crashRound[p]!;
+    return mine === theirs && this.#sameCrash(other, p) ? loss : Math.min(mine, theirs, loss);
   }
 
-  #crashesAlike(other: PackedExecution, p: number): boolean {
+  #sameCrash(other: PackedExecution, p: number): boolean {
     for (let i = p * this.#words; i < (p + 1) * this.#words; i++)
       if (this.#reached[i] !== other.#reached[i]) return false;
     return true;
@@ -190,17 +190,17 @@ export class PackedExecution {
       for (let rest = this.faulty[w]! & ~seen[w]!; rest !== 0; rest &= rest - 1)
         this.#clear(lowest(rest, w));
     }
-    const most = failures && CRASHES_AT_ONCE[failures];
-    return most === undefined ? undefined : this.#roundTaken(crashes, most);
+    const limit = failures && CRASHES_AT_ONCE[failures];
+    return limit === undefined ? undefined : this.#roundTaken(crashes, limit);
   }
 
-  #roundTaken(crashes: readonly Crash[], most: number): ExecutionFault | undefined {
+  #roundTaken(crashes: readonly Crash[], limit: number): ExecutionFault | undefined {
     const counts = new Map<number, number>();
     for (const [i, { process }] of crashes.entries()) {
       const round = this.#crashRound[process]!;
       const before = counts.get(round) ?? 0;
       const path = ['crashes', i, 'round'];
-      if (before === most) return { code: 'execution.crash-round-taken', path, process, round };
+      if (before === limit) return { code: 'execution.crash-round-taken', path, process, round };
       counts.set(round, before + 1);
     }
     return undefined;

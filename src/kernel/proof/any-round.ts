@@ -23,20 +23,20 @@ export function keyInAnyRound(
   const choose = (selection: ProcessSelection<number>): void => {
     if ('count' in selection) key.push(value(selection.count));
   };
-  const isAlike = (it: Statement<number>): boolean => {
+  const isShiftable = (it: Statement<number>): boolean => {
     if (it.kind === 'if') {
       const answer = holds(value(it.left), it.relation, value(it.right));
       key.push(answer);
-      return (answer ? it.then : it.otherwise).every(isAlike);
+      return (answer ? it.then : it.otherwise).every(isShiftable);
     }
     if (it.kind === 'use') {
       key.push(...it.numbers.map(value));
       return moves(it.round) && endsMove(lemmas[it.lemma], it.round.constant);
     }
     if (it.kind === 'for') choose(it.of);
-    if ('body' in it) return it.body.every(isAlike);
+    if ('body' in it) return it.body.every(isShiftable);
     if ('receivers' in it) choose(it.receivers);
     return it.kind !== 'propose' && moves(it.round);
   };
-  return endsMove(lemma, 0) && lemma.body.every(isAlike) ? `${key}` : undefined;
+  return endsMove(lemma, 0) && lemma.body.every(isShiftable) ? `${key}` : undefined;
 }

@@ -30,7 +30,7 @@ const MAX_NUMBER = 1000;
  * extra step per `WORK_PER_STEP` units of work. A new case uses memory, so it costs
  * `STEPS_PER_CASE`.
  */
-const [MOST_STEPS, MOST_STEPS_IN_CASE] = [40_000_000, 4_000_000];
+const [MAX_STEPS, MAX_STEPS_IN_CASE] = [40_000_000, 4_000_000];
 const [WORK_PER_STEP, STEPS_PER_CASE] = [64, 20];
 
 const ONE = { constant: 1, plus: [], minus: [] } as const;
@@ -93,7 +93,7 @@ export class ProofChecker {
     readonly proof: Proof<number>,
     { n, f, rounds }: Model,
     readonly claim?: Claim,
-    readonly most = MOST_STEPS,
+    readonly most = MAX_STEPS,
   ) {
     this.model = { n, f, rounds };
     const fault = modelFault(this.model);
@@ -136,7 +136,7 @@ export class ProofChecker {
     const top = this.#path.at(-1);
     if (top === undefined) return this.#verdict();
     this.#case = top;
-    if (top.uses === undefined) return this.#examine(top);
+    if (top.uses === undefined) return this.#checkOrReuse(top);
     const use = top.uses.at(-1);
     if (use === undefined) this.#path.pop();
     else if (use.used.uses === undefined) this.#path.push(use.used);
@@ -149,14 +149,14 @@ export class ProofChecker {
   }
 
   /** Checks a case, unless an equivalent case was already checked for another round. */
-  #examine(checked: CheckedCase): Verdict {
+  #checkOrReuse(checked: CheckedCase): Verdict {
     const { lemma, alive, round, numbers } = checked;
     const { n, f, rounds } = this.model;
     this.#stepsBefore = this.#steps;
     this.#numbers = [n, f, rounds, alive, round, ...numbers];
     const key = lemma && keyInAnyRound(lemma, this.proof, this.#numbers);
     const example = key === undefined ? undefined : this.#examples.get(key);
-    if (example !== undefined) return this.#repeat(checked, example);
+    if (example !== undefined) return this.#reuse(checked, example);
     this.#uses.clear();
     const verdict = this.#check(checked);
     checked.uses = [...this.#uses.values()];
@@ -165,7 +165,7 @@ export class ProofChecker {
   }
 
   /** Reuses the result of an equivalent case from another round. */
-  #repeat(checked: CheckedCase, { round, links, uses }: CheckedCase): Verdict {
+  #reuse(checked: CheckedCase, { round, links, uses }: CheckedCase): Verdict {
     checked.links = links;
     const later = checked.round - round;
     checked.uses = uses!.map(({ used, part, times }) => ({
@@ -199,7 +199,7 @@ export class ProofChecker {
   }
 
   #limit(): Verdict {
-    const isOver = this.#steps > this.most || this.#steps - this.#stepsBefore > MOST_STEPS_IN_CASE;
+    const isOver = this.#steps > this.most || this.#steps - this.#stepsBefore > MAX_STEPS_IN_CASE;
     return isOver ? { kind: 'too-long', case: this.#case } : undefined;
   }
 
@@ -283,8 +283,8 @@ export class ProofChecker {
     const crashed = processes.find((p) => this.#failures.until(p) < round);
     if (crashed !== undefined) return this.#fault('proof.crashed', use, [crashed], round);
     const numbers = use.numbers.map((it) => evaluate(it, this.#numbers));
-    const bad = numbers.find((it) => !isWithin(it, 0, MAX_NUMBER));
-    if (bad !== undefined) return this.#fault('proof.number', use, [], bad);
+    const invalid = numbers.find((it) => !isWithin(it, 0, MAX_NUMBER));
+    if (invalid !== undefined) return this.#fault('proof.number', use, [], invalid);
     const [living, dead]: [number[], number[]] = [[], []];
     for (const p of this.#failures.faulty)
       (processes.includes(p) || !this.#failures.isSilentFrom(p, round) ? living : dead).push(p);

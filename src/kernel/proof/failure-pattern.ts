@@ -121,10 +121,10 @@ export class FailurePattern {
    * @lemma L1
    */
   spread(differ: ProcessSet, members: number[], round: number): number {
-    let looks = 0;
+    let work = 0;
     for (let k = round + 1; k <= this.rounds; k++) {
       let isOver = true;
-      looks += members.length;
+      work += members.length;
       for (let i = 0, known = members.length; i < known; i++) {
         const until = this.#until[members[i]!]!;
         if (until < k) continue;
@@ -134,7 +134,7 @@ export class FailurePattern {
       }
       if (isOver) break;
     }
-    return looks;
+    return work;
   }
 
   #addReached(p: number, differ: ProcessSet, members: number[]): void {

@@ -10,7 +10,7 @@ import {
   modelFault,
   type Path,
 } from '../../kernel/model/model.js';
-import { type ChainDemands, claimOf, type DemandFault, otherModel } from './demands.js';
+import { type ChainDemands, claimOf, type DemandFault, modelMismatch } from './demands.js';
 import { readChain } from './format/read.js';
 import {
   type ChainSink,
@@ -51,7 +51,7 @@ export interface FaultyChain {
 }
 
 /** Maximum number of faults to keep. More would not help the reader. */
-const MOST_KEPT = 100;
+const MAX_KEPT = 100;
 
 /**
  * Checks a chain while reading it. The kernel checks the links, and this function checks the other
@@ -72,21 +72,21 @@ export async function judgeChain(
 export class ChainJudge implements ChainSink {
   readonly ignoresNames = true;
   readonly #faults: ChainFault[] = [];
-  #more = 0;
+  #omittedFaults = 0;
   /** If the model is not the required one, nothing else is worth checking. */
   #isOtherModel = false;
   #checker: Checker | undefined;
   /** The number of executions so far, including invalid ones. */
   #count = 0;
-  #right = 0;
+  #validLinks = 0;
   /** The number of links between distinct executions. */
-  #different = 0;
+  #distinctLinks = 0;
   #last: Execution | undefined;
   #start: Execution | undefined;
   /** Whether `append` has replaced the checker that knew the first execution. */
   #isAppended = false;
   /** The fault in the last execution, held until its position is known. */
-  #found: ((at: Position) => ChainFault) | undefined;
+  #pendingFault: ((at: Position) => ChainFault) | undefined;
 
   constructor(
     readonly demands: ChainDemands,
@@ -107,7 +107,7 @@ export class ChainJudge implements ChainSink {
 
   model(model: Model, at: (path: Path) => Position): void {
     this.#checker = new Checker(model, this.demands.claim);
-    const fault = otherModel(model, this.demands);
+    const fault = modelMismatch(model, this.demands);
     if (fault === undefined) return;
     this.#add({ kind: 'demand', at: at(fault.path), fault });
     this.#isOtherModel = true;
@@ -126,12 +126,12 @@ export class ChainJudge implements ChainSink {
     if (index === 0) this.#start = execution;
     const fault = this.#demandFault(execution, witness, index);
     if (fault) {
-      this.#found = (at) => ({ kind: 'demand', at, fault });
+      this.#pendingFault = (at) => ({ kind: 'demand', at, fault });
       return fault.path;
     }
-    if (isLinked) this.#right++;
+    if (isLinked) this.#validLinks++;
     if (this.demands.links !== undefined && before && !this.#isSame(before, execution))
-      this.#different++;
+      this.#distinctLinks++;
     return undefined;
   }
 
@@ -141,14 +141,14 @@ export class ChainJudge implements ChainSink {
    */
   append({ start, end, links }: Accepted): boolean {
     const { demands, checker } = this;
-    if (demands.executions || this.#different < (demands.links ?? 0)) return false;
+    if (demands.executions || this.#distinctLinks < (demands.links ?? 0)) return false;
     if (checker.count === 0 || !this.#last || !this.#isSame(this.#last, start)) return false;
     this.#isAppended = true;
     this.#checker = new Checker(checker.model);
     this.#checker.push(end);
     this.#last = end;
     this.#count += links;
-    this.#right += links;
+    this.#validLinks += links;
     return true;
   }
 
@@ -165,8 +165,8 @@ export class ChainJudge implements ChainSink {
     cause?: InvalidExecution,
   ): boolean {
     if (unreadable && this.all && !this.isOver) this.#skip(unreadable, cause);
-    if (this.#found) this.#add(this.#found(at));
-    this.#found = undefined;
+    if (this.#pendingFault) this.#add(this.#pendingFault(at));
+    this.#pendingFault = undefined;
     return this.all && !this.isOver;
   }
 
@@ -195,9 +195,9 @@ export class ChainJudge implements ChainSink {
       kind: 'faulty',
       model: this.#checker?.model,
       faults: [first, ...others],
-      more: this.#more,
+      more: this.#omittedFaults,
       links: Math.max(0, this.#count - 1),
-      right: this.#right,
+      right: this.#validLinks,
     };
   }
 
@@ -230,8 +230,8 @@ export class ChainJudge implements ChainSink {
   }
 
   #add(fault: ChainFault): void {
-    if (this.#faults.length < MOST_KEPT) this.#faults.push(fault);
-    else this.#more++;
+    if (this.#faults.length < MAX_KEPT) this.#faults.push(fault);
+    else this.#omittedFaults++;
   }
 
   /** Restarts checking at this execution, if it is valid in the model. */
@@ -239,7 +239,7 @@ export class ChainJudge implements ChainSink {
     const { model } = this.checker;
     this.#checker = new Checker(model);
     if (this.#checker.push(execution) !== undefined) this.#checker = new Checker(model);
-    this.#found = (at) => ({ kind: 'rejected', at, rejected });
+    this.#pendingFault = (at) => ({ kind: 'rejected', at, rejected });
     return rejected.fault.path;
   }
 
@@ -284,8 +284,8 @@ export class ChainJudge implements ChainSink {
     const index = this.#count - 1;
     if (lastMessages && found && !hasSameMessages(found, lastMessages, rounds))
       return { code: 'claim.execution', path: [], index, wanted: undefined, found };
-    if (links !== undefined && this.#different < links)
-      return { code: 'claim.links', path: [], found: this.#different };
+    if (links !== undefined && this.#distinctLinks < links)
+      return { code: 'claim.links', path: [], found: this.#distinctLinks };
     return mostLinks !== undefined && index > mostLinks
       ? { code: 'claim.links', path: [], found: index }
       : undefined;

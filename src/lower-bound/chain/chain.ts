@@ -167,7 +167,7 @@ export class Walk {
     let left = links;
     for (let frame = this.#frames.at(-1); frame !== undefined; frame = this.#frames.at(-1)) {
       left = skipParts(frame, left);
-      for (const change of passed(frame)) this.#apply(change);
+      for (const change of changesSoFar(frame)) this.#apply(change);
       if (left === 0n) return;
       this.#enter(frame.parts.at(frame.next++)!);
     }
@@ -200,9 +200,9 @@ function skipParts(frame: WalkLevel, links: bigint): bigint {
     const part = linksOf(parts, frame.next);
     if (part > left) return left;
     // Most parts are as long as their neighbours, so one division saves many subtractions.
-    const most = part === 0n ? 1 : Math.min(Number(left / part), parts.length - frame.next);
+    const maxParts = part === 0n ? 1 : Math.min(Number(left / part), parts.length - frame.next);
     let count = 1;
-    while (count < most && linksOf(parts, frame.next + count) === part) count++;
+    while (count < maxParts && linksOf(parts, frame.next + count) === part) count++;
     left -= BigInt(count) * part;
     frame.next += count;
   }
@@ -210,7 +210,7 @@ function skipParts(frame: WalkLevel, links: bigint): bigint {
 }
 
 /** The net change from the start of a derivation up to its next part. */
-function passed({ derivation, parts, next }: WalkLevel): readonly Change[] {
+function changesSoFar({ derivation, parts, next }: WalkLevel): readonly Change[] {
   if (next === 0) return [];
   const isBack = derivation.kind === 'reversal';
   const { until } = isBack ? derivation.of : (derivation as Lemma);

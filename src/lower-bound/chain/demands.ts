@@ -63,7 +63,7 @@ export function claimOf(model: Model, start: Execution, end: Execution): Claim {
 }
 
 /** Finds the first field in which the model differs from the required one. */
-export function otherModel(found: Model, demands: ChainDemands): DemandFault | undefined {
+export function modelMismatch(found: Model, demands: ChainDemands): DemandFault | undefined {
   const [own, asked] = [withDefaults(found), withDefaults(requiredOf(found, demands))];
   const key = KEYS.find((it) => asked[it] !== undefined && asked[it] !== own[it]);
   return key && { code: 'claim.model', path: [key], key, found };
@@ -96,18 +96,18 @@ export function explainDemand(fault: DemandFault, demands: ChainDemands, first =
       return { message: `the chain ${verb} at ${found}, not at ${wanted}` };
     }
     case 'claim.execution':
-      return { message: executionWords(fault.index, fault.found, fault.wanted, first) };
+      return { message: executionText(fault.index, fault.found, fault.wanted, first) };
     case 'claim.witness':
       return {
         message: `link ${fault.link} does not name its witness`,
         hint: `after the ~, name a process with the same view in both, as in "~p${first + 1}"`,
       };
     case 'claim.links':
-      return { message: linksWords(fault.found, demands) };
+      return { message: linksText(fault.found, demands) };
   }
 }
 
-function executionWords(
+function executionText(
   index: number,
   found: Execution,
   wanted: Execution | undefined,
@@ -120,7 +120,7 @@ function executionWords(
     : `${name} is ${briefExecution(found, first)}, not ${briefExecution(wanted, first)}`;
 }
 
-function linksWords(found: number, { links = 0, mostLinks = 0 }: ChainDemands): string {
+function linksText(found: number, { links = 0, mostLinks = 0 }: ChainDemands): string {
   return found < links
     ? `the chain has ${count(found, 'link')} between different executions, ` +
         `but at least ${links} ${plural(links, 'is', 'are')} required`

@@ -130,7 +130,7 @@ function receiverTitle(
   from: Crash | undefined,
   to: Crash | undefined,
 ): string {
-  return isLess(from, to)
+  return removesMessages(from, to)
     ? messageTitle('lose', process, receiver, to!.round)
     : messageTitle('restore', process, receiver, from!.round);
 }
@@ -167,7 +167,7 @@ function receivers(
 }
 
 /** Whether replacing one crash with the other removes messages. */
-function isLess(from: Crash | undefined, to: Crash | undefined): boolean {
+function removesMessages(from: Crash | undefined, to: Crash | undefined): boolean {
   if (from === undefined || to === undefined) return from === undefined;
   return (
     to.round < from.round || (to.round === from.round && to.reaches.length < from.reaches.length)
@@ -188,15 +188,15 @@ export function partsOf(derivation: Derivation): Parts {
 
 /** Concatenates two lists of parts. */
 export function inSequence(first: Parts, second: Parts): Parts {
-  const there = (i: number): readonly [Parts, number] =>
+  const locate = (i: number): readonly [Parts, number] =>
     i < first.length ? [first, i] : [second, i - first.length];
   return {
     length: first.length + second.length,
     at: (i) => {
-      const [parts, place] = there(i);
+      const [parts, place] = locate(i);
       return parts.at(place);
     },
-    links: (i) => linksOf(...there(i)),
+    links: (i) => linksOf(...locate(i)),
   };
 }
 

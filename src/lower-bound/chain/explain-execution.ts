@@ -99,16 +99,16 @@ export function explainExecutionFault(
           fault.found > MAX_PROCESSES
             ? `${count(fault.found, 'input')}, but the limit is ${MAX_PROCESSES} processes`
             : `${count(fault.found, 'input')} for n=${count(model?.n ?? 0, 'process')}`,
-        hint: `write one digit (${valuesWords(model)}) per process, starting with p${first}`,
+        hint: `write one digit (${valuesText(model)}) per process, starting with p${first}`,
       };
     case 'execution.input-value':
-      return { message: `p${fault.process + first}'s input must be ${valuesWords(model)}` };
+      return { message: `p${fault.process + first}'s input must be ${valuesText(model)}` };
     case 'execution.process-range':
-      return { message: `there is no p${fault.found + first}${processesWords(first, model)}` };
+      return { message: `there is no p${fault.found + first}${processesText(first, model)}` };
     case 'execution.round-range':
       return {
         message:
-          `${failureWords(fault, first, model)} in round ` +
+          `${failureText(fault, first, model)} in round ` +
           `${fault.found}, but ${range('round', 1, model?.rounds ?? 0)}`,
       };
     case 'execution.crashed-twice':
@@ -146,7 +146,7 @@ export function explainExecutionFault(
     }
     case 'execution.omission-kind':
       return {
-        message: `${omissionWords(fault, first)}, but ${allowedFailures(first, model)}`,
+        message: `${omissionText(fault, first)}, but ${allowedFailures(first, model)}`,
         hint: `set failures to ${kindsThatOmit(fault.kind).join(' or ')}`,
       };
     case 'execution.omits-twice':
@@ -175,7 +175,7 @@ export function explainExecutionFault(
   }
 }
 
-function failureWords(
+function failureText(
   fault: ExecutionFault & { process: number },
   first: number,
   model: Partial<Model> = {},
@@ -187,7 +187,7 @@ function failureWords(
     : `p${fault.process + first}'s messages are lost`;
 }
 
-function omissionWords(
+function omissionText(
   { process, kind }: { process: number; kind: OmissionKind },
   first: number,
 ): string {
@@ -206,11 +206,11 @@ function allowedFailures(first: number, model: Partial<Model> = {}): string {
   return `in this model ${kind.allowsNumbered?.(first) ?? kind.allows}`;
 }
 
-function valuesWords({ values = 2 }: Partial<Model> = {}): string {
+function valuesText({ values = 2 }: Partial<Model> = {}): string {
   return values === 2 ? '0 or 1' : `0 to ${values - 1}`;
 }
 
-function processesWords(first: number, { n }: Partial<Model> = {}): string {
+function processesText(first: number, { n }: Partial<Model> = {}): string {
   return n === undefined ? '' : `: ${range('process', first, first + n - 1)}`;
 }
 
@@ -221,11 +221,11 @@ function isCrash({ path }: ExecutionFault): boolean {
 function crashRoundTaken(name: string, round: number, model: Partial<Model> = {}): Explanation {
   // The caller may omit the failure type.
   const { mostAtOnce } = failuresOf(model);
-  const most = Number.isFinite(mostAtOnce) ? mostAtOnce : 1;
-  const others = most === 1 ? 'does another process' : `do ${most} others`;
+  const limit = Number.isFinite(mostAtOnce) ? mostAtOnce : 1;
+  const others = limit === 1 ? 'does another process' : `do ${limit} others`;
   const message =
     `${name} crashes in round ${round}, and so ${others}, but in this model ` +
-    `${crashesAtMost(most)} in each round`;
+    `${crashesAtMost(limit)} in each round`;
   if (round === 1) return { message };
   const hint =
     `if the crash reaches no process, write ${name}@${round - 1}- instead, an equivalent ` +

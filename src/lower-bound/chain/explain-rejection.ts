@@ -7,11 +7,11 @@ import { list } from '../../text/list.js';
 import { hasMoreWitnesses, whyNoWitness } from '../problem/deadline-witness.js';
 import { whyForced, whyNotForced } from '../problem/words.js';
 import { type Explanation, explainExecution } from './explain-execution.js';
-import { differenceStory, sideName, standingWords } from './explain-standing.js';
+import { describePropagation, sideName, standingText } from './explain-standing.js';
 import { briefExecution } from './notation.js';
 
 /** Maximum number of processes to list in a message. */
-const MOST_SHOWN = 6;
+const MAX_SHOWN = 6;
 
 /**
  * Why a chain was rejected: the execution, the link, the process, and where its views differ.
@@ -42,7 +42,9 @@ export function explainClaimFault(
   const name = nameOf(execution, first);
   if (problem && execution) {
     const verb = code === 'claim.start' ? 'starts' : 'ends';
-    return { message: `the chain ${verb} at ${name}, ${endWords(model, execution, first)}` };
+    return {
+      message: `the chain ${verb} at ${name}, ${describeWrongEnd(model, execution, first)}`,
+    };
   }
   switch (code) {
     case 'chain.empty':
@@ -58,7 +60,7 @@ export function explainClaimFault(
 }
 
 /** Why an execution cannot be the second end of a chain for a problem, or either end. */
-export function endWords(model: Model, end: Execution, first: number): string {
+export function describeWrongEnd(model: Model, end: Execution, first: number): string {
   const why = whyForced(model, end, first);
   const { validity } = model.problem!;
   return why === undefined
@@ -91,7 +93,7 @@ export function explainLinkFault(
 ): Explanation {
   if (executions && 'standings' in fault && hasMoreWitnesses(model)) {
     const { standings } = fault;
-    const shown = 'witness' in fault ? [standings[fault.witness]!] : standings.slice(0, MOST_SHOWN);
+    const shown = 'witness' in fault ? [standings[fault.witness]!] : standings.slice(0, MAX_SHOWN);
     const message = shown.map((it) => whyNoWitness(model, executions, it, first)).join('; ');
     return { message, hint: witnessHint(standings, first) ?? NO_WITNESS };
   }
@@ -123,7 +125,7 @@ export function explainLinkFault(
     }
     case 'link.view-differs': {
       const { standings } = fault;
-      const story = differenceStory(fault.witness, standings, first, executions);
+      const story = describePropagation(fault.witness, standings, first, executions);
       return {
         message: `${linkHeadline(fault, first)}: ${story}`,
         hint: silenceHint(standings, model, first) ?? witnessHint(standings, first) ?? NO_WITNESS,
@@ -156,14 +158,14 @@ function silenceHint(
   model: Model,
   first: number,
 ): string | undefined {
-  const [teller, another] = standings.filter(
+  const [informer, another] = standings.filter(
     (it) => it.difference && it.difference.cause.kind !== 'told',
   );
-  if (another || teller?.difference?.cause.kind !== 'only') return undefined;
-  const correct = standings.filter((it) => it !== teller && it.faulty === undefined);
+  if (another || informer?.difference?.cause.kind !== 'only') return undefined;
+  const correct = standings.filter((it) => it !== informer && it.faulty === undefined);
   const mayCrash = (model.failures ?? 'crash') === 'crash' && model.n - correct.length <= model.f;
   if (!mayCrash || correct.length === 0 || correct.some((it) => it.witness)) return undefined;
-  const [name, { round }] = [`p${teller.process + first}`, teller.difference];
+  const [name, { round }] = [`p${informer.process + first}`, informer.difference];
   return (
     `silence ${name} in round ${round + 1} first, so that it cannot pass on what it notices in ` +
     `round ${round}`
@@ -174,7 +176,7 @@ function silenceHint(
 function witnessHint(standings: readonly ProcessComparison[], first: number): string | undefined {
   const witnesses = standings.filter((it) => it.witness).map((it) => `p${it.process + first}`);
   if (witnesses.length === 0) return undefined;
-  const advice = `use ${list(witnesses.slice(0, MOST_SHOWN), 'or')} as the witness`;
+  const advice = `use ${list(witnesses.slice(0, MAX_SHOWN), 'or')} as the witness`;
   const changed = standings.find((it) => it.difference?.cause.kind === 'input');
   const isUnaware = standings.every((it) => !it.witness || !(it.faulty ?? it.difference));
   return changed && isUnaware && witnesses.length === 1
@@ -185,8 +187,8 @@ function witnessHint(standings: readonly ProcessComparison[], first: number): st
 /** Why each process is not a witness. */
 function reasons(standings: readonly ProcessComparison[], first: number): string {
   const shown = standings
-    .slice(0, MOST_SHOWN)
-    .map((standing) => `p${standing.process + first} ${standingWords(standing, first)}`);
-  const more = standings.length - MOST_SHOWN;
+    .slice(0, MAX_SHOWN)
+    .map((standing) => `p${standing.process + first} ${standingText(standing, first)}`);
+  const more = standings.length - MAX_SHOWN;
   return [...shown, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
 }

@@ -4,7 +4,7 @@ import { plural } from '../../text/count.js';
 import { omittedBy } from '../failures/omissions.js';
 
 /** Maximum number of steps to show in full. A longer explanation shows only its ends. */
-const LONGEST = 4;
+const MAX_STEPS = 4;
 
 /**
  * Explains why a process can distinguish two executions, or says that it cannot. The phrase follows
@@ -18,9 +18,9 @@ export function explainStanding(
 ): string {
   const steps = traceBack(process, standings).map(
     ({ process: p, difference }) =>
-      (p === process ? '' : `p${p + first} `) + differenceWords(difference, first),
+      (p === process ? '' : `p${p + first} `) + differenceText(difference, first),
   );
-  if (steps.length <= LONGEST) return steps.join(' because ');
+  if (steps.length <= MAX_STEPS) return steps.join(' because ');
   const skipped = `and so on through ${steps.length - 3} more processes`;
   return `${steps[0]} because ${steps[1]}, ${skipped}, because ${steps.at(-1)}`;
 }
@@ -29,7 +29,7 @@ export function explainStanding(
  * Describes how a difference reaches a process, starting from its cause: `p0's input changes from 0
  * to 1, and p1 receives p0's round-1 message`. The values are included if `executions` is given.
  */
-export function differenceStory(
+export function describePropagation(
   process: number,
   standings: readonly ProcessComparison[],
   first: number,
@@ -39,14 +39,14 @@ export function differenceStory(
     const name = `p${p + first}`;
     if (difference?.cause.kind === 'told')
       return `${name} ${receives(difference.cause.sender + first, difference.round)}`;
-    if (difference?.cause.kind !== 'input') return `${name} ${differenceWords(difference, first)}`;
+    if (difference?.cause.kind !== 'input') return `${name} ${differenceText(difference, first)}`;
     const values = executions && ` from ${executions[0].inputs[p]} to ${executions[1].inputs[p]}`;
     return `${name}'s input changes${values ?? ''}`;
   });
   const [last, ...earlier] = steps;
   const skipped = `the difference passes through ${steps.length - 3} more processes`;
   const before =
-    steps.length > LONGEST ? [steps.at(-1), steps.at(-2), skipped] : earlier.toReversed();
+    steps.length > MAX_STEPS ? [steps.at(-1), steps.at(-2), skipped] : earlier.toReversed();
   return before.length === 0 ? last! : `${before.join(', ')}, and ${last}`;
 }
 
@@ -62,11 +62,11 @@ function traceBack(
 }
 
 /** Whether and why a process is a witness of a link, as a phrase that follows its name. */
-export function standingWords({ faulty, difference }: ProcessComparison, first = 0): string {
-  return faulty ? `is faulty in ${sideName(faulty)}` : differenceWords(difference, first);
+export function standingText({ faulty, difference }: ProcessComparison, first = 0): string {
+  return faulty ? `is faulty in ${sideName(faulty)}` : differenceText(difference, first);
 }
 
-function differenceWords(difference: FirstDifference | undefined, first: number): string {
+function differenceText(difference: FirstDifference | undefined, first: number): string {
   if (difference === undefined) return 'has the same view in both';
   const { cause, round } = difference;
   switch (cause.kind) {
@@ -92,15 +92,15 @@ export function sideName(side: Side | 'both'): string {
  * second execution`. Empty if it is correct. The verbs agree with `subjects`, the number of
  * processes described.
  */
-export function faultyWords(
+export function faultyText(
   process: number,
   first: Execution,
   second: Execution,
   subjects = 1,
 ): string {
   const [one, two] = [
-    failingWords(process, first, subjects),
-    failingWords(process, second, subjects),
+    failingText(process, first, subjects),
+    failingText(process, second, subjects),
   ];
   if (one === two) return one === '' ? '' : `${one} in ${sideName('both')}`;
   const sides = [
@@ -111,17 +111,17 @@ export function faultyWords(
 }
 
 /** What a process omits, such as `omits to send and to receive`. Empty if it omits nothing. */
-export function omittingWords(process: number, execution: Execution, subjects = 1): string {
+export function omittingText(process: number, execution: Execution, subjects = 1): string {
   const kinds = omittedBy(process, execution);
   return kinds.length === 0
     ? ''
     : `${plural(subjects, 'omits', 'omit')} to ${kinds.join(' and to ')}`;
 }
 
-function failingWords(process: number, execution: Execution, subjects: number): string {
+function failingText(process: number, execution: Execution, subjects: number): string {
   const hasCrashed = execution.crashes.some((it) => it.process === process);
   const crash = hasCrashed ? plural(subjects, 'crashes', 'crash') : '';
-  return [crash, omittingWords(process, execution, subjects)]
+  return [crash, omittingText(process, execution, subjects)]
     .filter((words) => words !== '')
     .join(' and ');
 }

@@ -12,8 +12,8 @@ export const NO_MESSAGE = 'nothing';
 
 export function formatForgery(forgery: Forgery, n: number, first: number): string {
   const { process, round, peers, forged } = forgery;
-  const head = `p${process + first}${FORGERY_SIGN}`;
-  if (peers.length === 0) return head;
+  const prefix = `p${process + first}${FORGERY_SIGN}`;
+  if (peers.length === 0) return prefix;
   const groups = new Map<string, string[]>();
   for (const to of peers.toSorted((a, b) => a - b)) {
     const message = forged?.[to] ?? NO_MESSAGE;
@@ -21,8 +21,8 @@ export function formatForgery(forgery: Forgery, n: number, first: number): strin
     groups.get(message)!.push(`p${to + first}`);
   }
   if (groups.size === 1 && peers.length === n - 1)
-    return `${head}${round}=${[...groups.keys()][0]}`;
-  return `${head}${round}:${[...groups].map(([message, names]) => `${names}=${message}`)}`;
+    return `${prefix}${round}=${[...groups.keys()][0]}`;
+  return `${prefix}${round}:${[...groups].map(([message, names]) => `${names}=${message}`)}`;
 }
 
 /** The source of a pattern for a string in single or double quotes. */
@@ -34,7 +34,7 @@ const TOKEN = new RegExp(`${QUOTED}|[^"']`, 'sy');
 const PASTED = new RegExp(String.raw`(${QUOTED})|[^\0-\x7f\p{L}]|\p{L}(?=\p{N})`, 'gsu');
 
 /** Replaces the look-alike characters that a word processor or PDF leaves outside plain quotes. */
-export function withPlainSigns(text: string): string {
+export function withPlainCharacters(text: string): string {
   return text.replace(PASTED, (found, quoted: string | undefined) => {
     if (quoted !== undefined) return quoted;
     if ('∗⋆✱⁎'.includes(found)) return FORGERY_SIGN;

@@ -24,27 +24,27 @@ export type Notation =
 
 /**
  * Formats an execution, such as `0000 p0@1-p3` (docs/reference/notation.md).
- * @param most the maximum number of crashes, and of omissions, to write
+ * @param maxFailures the maximum number of crashes, and of omissions, to write
  */
-export function formatExecution(execution: Execution, most?: number): string {
-  return formatNumbered(execution, 0, most);
+export function formatExecution(execution: Execution, maxFailures?: number): string {
+  return formatNumbered(execution, 0, maxFailures);
 }
 
 /** Like `formatExecution`, but numbers processes from `first`. Message text is left as it is. */
 export function formatNumbered(
   { inputs, crashes, omissions = [] }: Execution,
   first: number,
-  most?: number,
+  maxFailures?: number,
 ): string {
   const n = inputs.length;
   const parts = [
     ...crashes
       .toSorted((a, b) => a.process - b.process)
-      .slice(0, most)
+      .slice(0, maxFailures)
       .map((crash) => formatCrash(crash, n, first)),
     ...omissions
       .toSorted(compareOmissions)
-      .slice(0, most)
+      .slice(0, maxFailures)
       .map((omission) => formatOmission(omission, n, first)),
   ];
   return [inputs.join(''), ...parts].join(' ');
@@ -61,7 +61,7 @@ export function formatOmission(omission: Omission, n: number, first = 0): string
   return `p${process + first}${OMISSION_SIGNS[kind]}${round}${formatPeers(reached, peers, first)}`;
 }
 
-const SIGN = new RegExp(FAILURE_SIGN, 'y');
+const FAILURE_MARKER = new RegExp(FAILURE_SIGN, 'y');
 
 export function compareOmissions(a: Omission, b: Omission): number {
   return (
@@ -179,7 +179,7 @@ class Parser {
     if (process === undefined) return this.#expected(this.#example);
     if (this.readsForgeries && this.text[this.#at] === FORGERY_SIGN)
       return this.#forgery(process, n, at, omissions);
-    const sign = this.#peek(SIGN);
+    const sign = this.#peek(FAILURE_MARKER);
     if (sign === undefined)
       return this.#expected(
         this.readsForgeries ? '"*" and a round' : '"@" and the round of the crash',
@@ -187,7 +187,7 @@ class Parser {
     const path = sign === '@' ? ['crashes', crashes.length] : ['omissions', omissions.length];
     this.#markAt(at, path);
     this.#mark(...path, 'kind');
-    this.#take(SIGN);
+    this.#take(FAILURE_MARKER);
     this.#mark(...path, 'round');
     const digits = this.#take(/\d+/y);
     if (digits === undefined) return this.#expected('a round number');
@@ -221,17 +221,17 @@ class Parser {
     if (digits === undefined) return undefined;
     this.#markAt(roundAt, [...path, 'round']);
     const forgery = all[index] as ParsedForgery;
-    if (!this.#take(/:/y)) return this.#tell(forgery, others([], process, n), path);
+    if (!this.#take(/:/y)) return this.#forgedMessage(forgery, others([], process, n), path);
     do {
       const named = this.#named([...path, 'peers'], true, forgery.peers.length);
-      const stop = 'kind' in named ? named : this.#tell(forgery, named, path);
+      const stop = 'kind' in named ? named : this.#forgedMessage(forgery, named, path);
       if (stop) return stop;
     } while (this.#comma());
     return undefined;
   }
 
   /** Parses `=` and the message that these receivers get. */
-  #tell({ peers, forged }: ParsedForgery, receivers: readonly number[], path: Path) {
+  #forgedMessage({ peers, forged }: ParsedForgery, receivers: readonly number[], path: Path) {
     const at = this.#at;
     const message = this.#message();
     if (typeof message !== 'string') return message;
@@ -354,12 +354,12 @@ function columnOf({ text, offset, first, readsForgeries }: Parser, path: Path): 
 }
 
 /** Maximum length of an execution in a message, and the minimum length of one failure. */
-const [LONGEST, SHORTEST_WORD] = [160, 4];
+const [MAX_LENGTH, MIN_WORD_LENGTH] = [160, 4];
 
 /** Formats an execution for a message, truncating it if it is very long. */
 export function briefExecution(execution: Execution, first = 0): string {
-  const text = formatNumbered(execution, first, LONGEST / SHORTEST_WORD);
-  return text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;
+  const text = formatNumbered(execution, first, MAX_LENGTH / MIN_WORD_LENGTH);
+  return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
 }
 
 /** Formats an execution for a sentence. Only forged messages, which can be huge, are truncated. */

@@ -4,7 +4,7 @@ import { count } from '../../text/count.js';
 import { failuresName } from '../failures/adversary.js';
 import type { Bound } from '../failures/failure-kind.js';
 import { failuresOf } from '../failures/failure-kinds.js';
-import { modelWords } from './variant.js';
+import { describeModel } from './variant.js';
 
 /**
  * The maximum number of rounds for which the theorem holds, or a negative number if it never does
@@ -16,30 +16,36 @@ export function provableRounds(model: Model): number {
 
 /** Explains why the model has no chain from α^0 to α^n. Returns undefined if it has one. */
 export function notProvable(model: Model): Diagnostic | undefined {
-  const words = modelWords({ ...model, failures: failuresName(model) as Failures });
+  const words = describeModel({ ...model, failures: failuresName(model) as Failures });
   return beyondBound(failuresOf(model).consensus, model, `chain for ${words}`, 2);
 }
 
-/** Explains why no `proof` exists. The task needs communication only from `fewest` processes up. */
+/**
+ * Explains why no `proof` exists. The task needs communication only from `minProcesses` processes
+ * up.
+ */
 export function beyondBound<M extends Model>(
   bound: Bound<M>,
   model: M,
   proof: string,
-  fewest: number,
+  minProcesses: number,
 ): Diagnostic | undefined {
   const { n, f, rounds } = model;
-  const most = bound.most(model);
-  if (rounds <= most) return undefined;
+  const maxRounds = bound.most(model);
+  if (rounds <= maxRounds) return undefined;
   const message = `there is no ${proof}: ${bound.reason(model)}`;
   const hint =
-    most < 0
-      ? `use at least ${fewest} processes`
-      : `for n=${n} and f=${f}, use at most ${count(most, 'round')}`;
+    maxRounds < 0
+      ? `use at least ${minProcesses} processes`
+      : `for n=${n} and f=${f}, use at most ${count(maxRounds, 'round')}`;
   return { code: 'bound.not-provable', at: undefined, message, hint };
 }
 
 /** Explains why a strategy cannot build a chain that exists. Returns undefined if it can. */
-export function unbuilt(strategy: 'textbook' | 'short', model: Model): Diagnostic | undefined {
+export function whyNotBuildable(
+  strategy: 'textbook' | 'short',
+  model: Model,
+): Diagnostic | undefined {
   const kind = failuresOf(model);
   const message = kind.unbuilt(strategy, model);
   if (message === undefined) return undefined;

@@ -9,7 +9,7 @@ import { formatExecution } from './notation.js';
 export function isSame(one: Execution, other: Execution, rounds: number): boolean {
   return (
     one === other ||
-    formatExecution(plainlyTold(one, rounds)) === formatExecution(plainlyTold(other, rounds))
+    formatExecution(canonical(one, rounds)) === formatExecution(canonical(other, rounds))
   );
 }
 
@@ -21,7 +21,7 @@ export function hasSameMessages(one: Execution, other: Execution, rounds: number
   return isSame(withoutLateCrashes(one, rounds), withoutLateCrashes(other, rounds), rounds);
 }
 
-function plainlyTold(execution: Execution, rounds: number): Execution {
+function canonical(execution: Execution, rounds: number): Execution {
   const crashes = execution.crashes.map((crash) =>
     reachesAll(crash, execution) && crash.round < rounds
       ? { ...crash, round: crash.round + 1, reaches: [] }

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain } from './chain.js';
-import { notProvable, unbuilt } from './provable.js';
+import { notProvable, whyNotBuildable } from './provable.js';
 import { short } from './short/short.js';
 import { textbook } from './textbook.js';
 
@@ -20,5 +20,7 @@ export const STRATEGY_NAMES = Object.keys(STRATEGIES) as readonly Strategy[];
 
 /** Explains why a strategy cannot build a chain in this model. Returns undefined if it can. */
 export function notBuilt(strategy: Strategy | 'shortest', model: Model): Diagnostic | undefined {
-  return notProvable(model) ?? (strategy === 'shortest' ? undefined : unbuilt(strategy, model));
+  return (
+    notProvable(model) ?? (strategy === 'shortest' ? undefined : whyNotBuildable(strategy, model))
+  );
 }

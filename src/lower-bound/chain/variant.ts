@@ -38,6 +38,6 @@ export function modelText(model: Model, separator = ' '): string {
 }
 
 /** Formats a model for use in a sentence: `n=4, f=2, rounds=2`. */
-export function modelWords(model: Model): string {
+export function describeModel(model: Model): string {
   return modelText(model, ', ');
 }

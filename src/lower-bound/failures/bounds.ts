@@ -5,7 +5,7 @@ import type { Bound } from './failure-kind.js';
 
 /** Consensus with crash failures. */
 export const CRASHES: Bound<Model> = {
-  most: mostForConsensus,
+  most: maxConsensusRounds,
   reason: (model) =>
     reasonForConsensus(
       model,
@@ -19,7 +19,7 @@ export const CRASHES: Bound<Model> = {
  * failure models).
  */
 export const OMISSIONS: Bound<Model> = {
-  most: mostForConsensus,
+  most: maxConsensusRounds,
   reason: (model) =>
     reasonForConsensus(
       model,
@@ -31,7 +31,7 @@ export const OMISSIONS: Bound<Model> = {
 
 /** Consensus with Byzantine failures, as far as a chain can prove it. */
 export const BYZANTINE: Bound<Model> = {
-  most: mostForConsensus,
+  most: maxConsensusRounds,
   reason(model) {
     const { n, f } = model;
     if (n === 1) return CRASHES.reason(model);
@@ -49,7 +49,7 @@ export const CRASH_IS_BYZANTINE =
   'A Byzantine process can act as if it had crashed, so the chain for crashes applies.';
 
 /** A chain exists exactly for rounds ≤ min(f, n−2) (docs/explanation/lower-bound.md). */
-function mostForConsensus({ n, f }: Model): number {
+function maxConsensusRounds({ n, f }: Model): number {
   return Math.min(f, n - 2);
 }
 
@@ -67,7 +67,7 @@ function reasonForConsensus({ n, f, rounds }: Model, solved: string, few: string
  * k-set agreement with crash failures, for 2 ≤ k < n. A proof exists for rounds ≤ ⌊min(f, n−k−1)/k⌋
  * (Chaudhuri, Herlihy, Lynch and Tuttle 2000).
  */
-export const CRASHES_IN_SET_AGREEMENT = setAgreement(mostForSetAgreement, (model) => {
+export const CRASHES_IN_SET_AGREEMENT = setAgreement(maxSetAgreementRounds, (model) => {
   const { n, f, agreement } = model;
   const why =
     `some round has fewer than ${agreement} crashes, after which the processes hold at ` +
@@ -82,7 +82,7 @@ export const CRASHES_IN_SET_AGREEMENT = setAgreement(mostForSetAgreement, (model
 });
 
 export const OMISSIONS_IN_SET_AGREEMENT = setAgreement(
-  mostForSetAgreement,
+  maxSetAgreementRounds,
   (model) => `this construction uses only crashes, and with crashes ${enoughRounds(model)} enough`,
 );
 
@@ -101,8 +101,8 @@ export function withFewCrashes(
   return { most: (it) => boundOf(it).most(it), reason: (it) => boundOf(it).reason(it) };
 }
 
-export function crashesAtMost(most: number): string {
-  return most === 1 ? 'at most one process crashes' : `at most ${most} processes crash`;
+export function crashesAtMost(limit: number): string {
+  return limit === 1 ? 'at most one process crashes' : `at most ${limit} processes crash`;
 }
 
 /** A k-set agreement bound for n > k. With n ≤ k, no rounds are needed. */
@@ -122,10 +122,10 @@ export function setAgreement(
   };
 }
 
-function mostForSetAgreement({ n, f, agreement }: SetAgreementModel): number {
+function maxSetAgreementRounds({ n, f, agreement }: SetAgreementModel): number {
   return Math.max(0, Math.floor(Math.min(f, n - agreement - 1) / agreement));
 }
 
 function enoughRounds(model: SetAgreementModel): string {
-  return count(mostForSetAgreement(model) + 1, 'round is', 'rounds are');
+  return count(maxSetAgreementRounds(model) + 1, 'round is', 'rounds are');
 }

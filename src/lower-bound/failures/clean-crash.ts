@@ -44,7 +44,7 @@ function allOrNone({ faulty, must, may }: RoundOutcome): readonly RoundOutcome[]
 /** Makes each crash reach all other processes if it reaches most of its audience, or else none. */
 export function withCleanCrashes(execution: Execution): Execution {
   const crashes = execution.crashes.map((crash) => {
-    const { reached, missed } = audienceOf(execution, crash);
+    const { reached, missed } = receiversOf(execution, crash);
     const others = [...execution.inputs.keys()].filter((p) => p !== crash.process);
     return { ...crash, reaches: reached.length > missed.length ? others : [] };
   });
@@ -53,7 +53,7 @@ export function withCleanCrashes(execution: Execution): Execution {
 
 function uncleanCrash(execution: Execution): UncleanCrash | undefined {
   for (const [i, crash] of execution.crashes.entries()) {
-    const audience = audienceOf(execution, crash);
+    const audience = receiversOf(execution, crash);
     const [reached, missed] = [audience.reached[0], audience.missed[0]];
     if (reached === undefined || missed === undefined) continue;
     const { process, round } = crash;
@@ -64,9 +64,9 @@ function uncleanCrash(execution: Execution): UncleanCrash | undefined {
 }
 
 /** Splits the processes that take a step in the round of a crash. No others can notice it. */
-function audienceOf({ inputs, crashes }: Execution, { round, reaches }: Crash) {
-  const gone = new Set(crashes.filter((it) => it.round <= round).map((it) => it.process));
-  const audience = [...inputs.keys()].filter((p) => !gone.has(p));
+function receiversOf({ inputs, crashes }: Execution, { round, reaches }: Crash) {
+  const crashed = new Set(crashes.filter((it) => it.round <= round).map((it) => it.process));
+  const audience = [...inputs.keys()].filter((p) => !crashed.has(p));
   const listed = new Set(reaches);
   return {
     reached: audience.filter((p) => listed.has(p)),

@@ -34,7 +34,7 @@ export function lossAt(
 }
 
 /** Returns the execution with this message delivered. The same processes stay faulty. */
-export function delivering(
+export function withDelivered(
   { inputs, crashes, omissions = [] }: Execution,
   slot: MessageSlot,
 ): Execution {
@@ -48,8 +48,8 @@ export function delivering(
     ),
     omissions.map((it) => {
       const [process, peer] = endsOf(it.kind, slot);
-      const isIts = it.process === process && it.round === round;
-      return isIts ? { ...it, peers: it.peers.filter((p) => p !== peer) } : it;
+      const isMatch = it.process === process && it.round === round;
+      return isMatch ? { ...it, peers: it.peers.filter((p) => p !== peer) } : it;
     }),
   );
 }

@@ -123,8 +123,8 @@ function faultyProcesses(
   };
 }
 
-function firstOfEachRound(crashes: readonly Crash[], most: number): readonly Crash[] {
+function firstOfEachRound(crashes: readonly Crash[], maxPerRound: number): readonly Crash[] {
   const isBefore = (crash: Crash, i: number): boolean =>
-    crashes.slice(0, i).filter(({ round }) => round === crash.round).length < most;
+    crashes.slice(0, i).filter(({ round }) => round === crash.round).length < maxPerRound;
   return crashes.filter(isBefore);
 }

@@ -79,7 +79,7 @@ function allowed({ inputs, omissions = [] }: Execution, { f }: Model): Execution
     left.set(omission.round, room - peers.length);
     return { ...omission, peers };
   });
-  return losing(inputs, kept);
+  return withLosses(inputs, kept);
 }
 
 /** Each set of at most f lost messages is a separate outcome. */
@@ -107,10 +107,10 @@ function execution({ inputs, rounds }: History): Execution {
       return { process, round: i + 1, kind: 'network', peers };
     }),
   );
-  return losing(inputs, omissions);
+  return withLosses(inputs, omissions);
 }
 
-function losing(inputs: Execution['inputs'], all: readonly Omission[]): Execution {
+function withLosses(inputs: Execution['inputs'], all: readonly Omission[]): Execution {
   const omissions = all.filter(({ peers }) => peers.length > 0);
   return withFailures(inputs, [], omissions);
 }

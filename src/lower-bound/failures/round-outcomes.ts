@@ -18,8 +18,8 @@ export function roundOutcomes(
   return subsetsOf(fullSet(n) & ~faulty)
     .filter((failing) => sizeOf(failing) <= mostAtOnce && sizeOf(failing | faulty) <= f)
     .flatMap((failing) =>
-      stopping(kinds, failing | faulty, situation).map((crashing) =>
-        waysWith(kinds, failing | faulty, crashing, situation),
+      crashSets(kinds, failing | faulty, situation).map((crashing) =>
+        outcomeWith(kinds, failing | faulty, crashing, situation),
       ),
     );
 }
@@ -29,30 +29,30 @@ export function roundOutcomes(
  * send from then on, so there are no crashes where send omissions are allowed. What faulty
  * processes receive in the last round does not matter, so all of them crash in it.
  */
-function stopping(
+function crashSets(
   kinds: readonly OmissionKind[],
   failed: number,
   { stopped, isLast }: FailedSoFar,
 ): readonly number[] {
   if (kinds.includes('send')) return [0];
-  const still = failed & ~stopped;
-  return kinds.length === 0 || isLast ? [still] : subsetsOf(still);
+  const faultyRunning = failed & ~stopped;
+  return kinds.length === 0 || isLast ? [faultyRunning] : subsetsOf(faultyRunning);
 }
 
-function waysWith(
+function outcomeWith(
   kinds: readonly OmissionKind[],
   failed: number,
   crashing: number,
   { n, stopped, isLast }: FailedSoFar,
 ): RoundOutcome {
-  const going = fullSet(n) & ~stopped & ~crashing;
-  const senders = crashing | (kinds.includes('send') ? failed & going : 0);
+  const running = fullSet(n) & ~stopped & ~crashing;
+  const senders = crashing | (kinds.includes('send') ? failed & running : 0);
   const may = Array.from({ length: n }, (_, p) => {
     const isFaulty = (failed >>> p) & 1;
-    if (((going >>> p) & 1) === 0 || (isLast && isFaulty)) return 0;
-    return (senders | (isFaulty && kinds.includes('receive') ? going : 0)) & ~(1 << p);
+    if (((running >>> p) & 1) === 0 || (isLast && isFaulty)) return 0;
+    return (senders | (isFaulty && kinds.includes('receive') ? running : 0)) & ~(1 << p);
   });
-  const must = may.map((some, p) => ((going >>> p) & 1 ? going & ~some : 0));
+  const must = may.map((some, p) => ((running >>> p) & 1 ? running & ~some : 0));
   return { faulty: failed, must, may };
 }
 
@@ -68,8 +68,8 @@ export function executionOf(kinds: readonly OmissionKind[], history: History): E
   const crashes = crashesOf(history).filter(
     (crash) => !isIdle(crash, history) || lost.every(({ process }) => process !== crash.process),
   );
-  const told = new Set([...crashes, ...lost].map(({ process }) => process));
-  const idle = membersOf(history.rounds.at(-1)?.faulty ?? 0).filter((p) => !told.has(p));
+  const withFailure = new Set([...crashes, ...lost].map(({ process }) => process));
+  const idle = membersOf(history.rounds.at(-1)?.faulty ?? 0).filter((p) => !withFailure.has(p));
   const [round, kind] = [history.rounds.length, kinds[0] ?? 'send'] as const;
   const marks = idle.map((process) => ({ process, round, kind, peers: [] }));
   return withFailures(history.inputs, crashes, [...lost, ...marks]);
@@ -95,13 +95,13 @@ function isIdle({ process, round }: Crash, { rounds }: History): boolean {
 
 function omissionsOf(kinds: readonly OmissionKind[], { rounds }: History): readonly Omission[] {
   return rounds.flatMap(({ faulty, heard }, i) => {
-    const going = heard.flatMap((set, p) => (set === 0 ? [] : [p]));
-    const lost = going.flatMap((to) =>
-      going.filter((from) => ((heard[to]! >>> from) & 1) === 0).map((from) => ({ from, to })),
+    const running = heard.flatMap((set, p) => (set === 0 ? [] : [p]));
+    const lost = running.flatMap((to) =>
+      running.filter((from) => ((heard[to]! >>> from) & 1) === 0).map((from) => ({ from, to })),
     );
     const isSenders = ({ from }: { from: number }): boolean =>
       kinds.includes('send') && ((faulty >>> from) & 1) === 1;
-    return going.flatMap((process): Omission[] => {
+    return running.flatMap((process): Omission[] => {
       const unsent = lost.filter((it) => it.from === process && isSenders(it)).map(({ to }) => to);
       const unheard = lost
         .filter((it) => it.to === process && !isSenders(it))

@@ -5,22 +5,22 @@ import { formatExecution } from '../chain/notation.js';
 import { faultyIn } from '../failures/omissions.js';
 
 /** Maximum number of processes, and of characters, at which the notation is readable. */
-const [MOST_PROCESSES, MOST_CHARACTERS] = [24, 96];
+const [MAX_PROCESSES, MAX_CHARACTERS] = [24, 96];
 
 /** A one-line summary of an execution: its notation if that is short, and prose otherwise. */
 export function executionSummary(execution: Execution): string {
-  return shortNotation(execution) ?? `${inputWords(execution)}; ${failureWords(execution)}`;
+  return shortNotation(execution) ?? `${inputText(execution)}; ${failureText(execution)}`;
 }
 
 /** Returns the notation of an execution, or undefined if it would be too long to read. */
 export function shortNotation(execution: Execution): string | undefined {
-  if (execution.inputs.length > MOST_PROCESSES) return undefined;
+  if (execution.inputs.length > MAX_PROCESSES) return undefined;
   const notation = formatExecution(execution);
-  return notation.length <= MOST_CHARACTERS ? notation : undefined;
+  return notation.length <= MAX_CHARACTERS ? notation : undefined;
 }
 
 /** Lists the processes that have each input, except for the smallest input. */
-function inputWords({ inputs }: Execution): string {
+function inputText({ inputs }: Execution): string {
   const values = [...new Set(inputs)].sort((a, b) => b - a);
   const smallest = values.pop();
   if (values.length === 0) return `all inputs are ${smallest}`;
@@ -31,7 +31,7 @@ function inputWords({ inputs }: Execution): string {
   return `${groups.join(', ')}, ${smallest} for the others`;
 }
 
-function failureWords(execution: Execution): string {
+function failureText(execution: Execution): string {
   const { inputs, omissions = [] } = execution;
   const count = faultyIn(execution).size;
   const lost = omissions.reduce((sum, { peers }) => sum + peers.length, 0);

@@ -71,12 +71,12 @@ export interface LinkReason {
 }
 
 export function linkReason(comparison: Comparison): LinkReason {
-  const news = comparison.standings.flatMap((it) => newsOf(it, comparison));
-  const told = new Set(news.map(({ to }) => to));
+  const news = comparison.standings.flatMap((it) => relayTo(it, comparison));
+  const indirect = new Set(news.map(({ to }) => to));
   return {
     changes: comparison.processes.flatMap((p) => changesOf(p, comparison)),
     informed: comparison.standings.flatMap(({ process, difference }) => {
-      if (difference === undefined || told.has(process)) return [];
+      if (difference === undefined || indirect.has(process)) return [];
       const since = difference.round;
       return [{ process, since, silence: silenceAfter(since, process, comparison) }];
     }),
@@ -153,18 +153,18 @@ function isReceived({ pattern }: ComparedExecution, { from, to, round }: Message
  * A message that `process` receives in both executions, in the round in which its views first
  * differ, from a sender whose views already differ.
  */
-function newsOf(
+function relayTo(
   { process, difference }: ProcessComparison,
   { standings, first, second }: Comparison,
 ): readonly MessageSlot[] {
   if (difference === undefined) return [];
   const { round } = difference;
-  const teller = standings.find((it) => {
+  const informer = standings.find((it) => {
     const message = { from: it.process, to: process, round };
     const hasNews = it.difference !== undefined && it.difference.round < round;
     return hasNews && isReceived(first, message) && isReceived(second, message);
   });
-  return teller === undefined ? [] : [{ from: teller.process, to: process, round }];
+  return informer === undefined ? [] : [{ from: informer.process, to: process, round }];
 }
 
 /**

@@ -6,46 +6,48 @@ import { isFault } from '../failures/omissions.js';
 import type { Informed, LinkChange, LinkReason } from './link-reason.js';
 
 /** Maximum number of sentences to show. */
-const MOST = 12;
+const MAX_SENTENCES = 12;
 
 /** Describes each change in the second execution in one sentence. A long list is truncated. */
 export function changeSentences({ changes }: LinkReason): readonly string[] {
   if (changes.length === 0) return ['No process could notice the change.'];
-  return shortened(changes.map(changeWords), 'changes');
+  return shortened(changes.map(changeText), 'changes');
 }
 
 /** Says which processes notice a change, and either which others learn of it or why none do. */
-export function newsSentences({ informed, news }: LinkReason): readonly string[] {
+export function propagationSentences({ informed, news }: LinkReason): readonly string[] {
   const groups = groupsOf(informed, (it) => `${it.since} ${it.silence}`);
   const isOnly = groups.length === 1 && news.length === 0;
-  const noticing = groups.flatMap((group) => noticeWords(group, isOnly));
-  return shortened([...noticing, ...tellingWords(news)], 'sentences');
+  const noticing = groups.flatMap((group) => noticeText(group, isOnly));
+  return shortened([...noticing, ...relaySentences(news)], 'sentences');
 }
 
 function shortened(sentences: readonly string[], noun: string): readonly string[] {
-  const more = sentences.length - MOST;
-  return more <= 1 ? sentences : [...sentences.slice(0, MOST), `And ${more} more ${noun}.`];
+  const more = sentences.length - MAX_SENTENCES;
+  return more <= 1
+    ? sentences
+    : [...sentences.slice(0, MAX_SENTENCES), `And ${more} more ${noun}.`];
 }
 
-function changeWords(change: LinkChange): string {
+function changeText(change: LinkChange): string {
   const name = `p${change.process}`;
   switch (change.kind) {
     case 'input':
       return `${name} has input ${change.after} instead of ${change.before}.`;
     case 'messages':
-      return `${messageWords(change)}.`;
+      return `${messageText(change)}.`;
     case 'crash':
-      return `${name} ${crashChangeWords(change)}.`;
+      return `${name} ${crashChangeText(change)}.`;
     case 'fault':
-      return `${name} ${faultWords(change.isFaulty)}, but this changes no message.`;
+      return `${name} ${faultText(change.isFaulty)}, but this changes no message.`;
   }
 }
 
-function faultWords(isFaulty: boolean): string {
+function faultText(isFaulty: boolean): string {
   return isFaulty ? 'fails' : 'no longer fails';
 }
 
-function messageWords({
+function messageText({
   process,
   cause,
   isLost,
@@ -64,21 +66,21 @@ function messageWords({
     : `${subject} ${isLost ? 'are lost' : 'get through again'}`;
 }
 
-function crashChangeWords({ before, after }: Extract<LinkChange, { kind: 'crash' }>): string {
+function crashChangeText({ before, after }: Extract<LinkChange, { kind: 'crash' }>): string {
   if (after === undefined) return 'no longer crashes';
   return before === undefined
-    ? crashWords(after)
-    : `${crashWords(after)}; previously it ${crashWords(before)}`;
+    ? crashText(after)
+    : `${crashText(after)}; previously it ${crashText(before)}`;
 }
 
-function crashWords({ round, reaches }: Crash): string {
+function crashText({ round, reaches }: Crash): string {
   return reaches.length === 0
     ? `is silent from round ${round} onwards`
     : `crashes in round ${round}, reaching ${processNames(reaches)}`;
 }
 
 /** Says that these processes notice a change and, if they are not heard afterwards, why. */
-function noticeWords(group: readonly Informed[], isOnly: boolean): readonly string[] {
+function noticeText(group: readonly Informed[], isOnly: boolean): readonly string[] {
   const { since, silence } = group[0]!;
   const names = processNames(group.map((it) => it.process));
   const be = (one: string, many: string): string => plural(group.length, one, many);
@@ -103,7 +105,7 @@ function noticeWords(group: readonly Informed[], isOnly: boolean): readonly stri
 }
 
 /** Processes that learn of a change from the same sender in the same round share a sentence. */
-function tellingWords(news: readonly MessageSlot[]): readonly string[] {
+function relaySentences(news: readonly MessageSlot[]): readonly string[] {
   const inOrder = news.toSorted((a, b) => a.round - b.round);
   return groupsOf(inOrder, (it) => `${it.round} ${it.from}`).map((group) => {
     const { from, round } = group[0]!;

@@ -4,7 +4,7 @@ import { processNames } from '../../text/list.js';
 import type { NamedWindows } from './construction.js';
 
 /** Names the processes that have no double in a window, as in "p0 is Byzantine". */
-export function liarWords({ n, doubles }: WindowProof, members: readonly number[]): string {
+export function describeByzantine({ n, doubles }: WindowProof, members: readonly number[]): string {
   const correct = new Set(members.map((it) => doubles[it]!.process));
   const byzantine = Array.from({ length: n }, (_, p) => p).filter((p) => !correct.has(p));
   if (byzantine.length === 0) return 'no process is Byzantine';

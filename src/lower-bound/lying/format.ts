@@ -10,13 +10,13 @@ import type { ModelGrammar, ModelLine } from '../../input/header.js';
 import type { TextSource } from '../../input/input.js';
 import type { TextLine } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
-import { type Meant, type TextGrammar, TextReader } from '../../input/text-reader.js';
+import { type Normalizer, type TextGrammar, TextReader } from '../../input/text-reader.js';
 import { type WindowFault, windowProofFault } from '../../kernel/lying/checker.js';
 import { quote } from '../../text/json.js';
 import { lookalikeIn } from '../../text/lookalike.js';
 import { modelDiagnostic } from '../chain/explain-execution.js';
 import type { NamedWindows } from './construction.js';
-import { explainWindowFault, liarWords } from './explain.js';
+import { describeByzantine, explainWindowFault } from './explain.js';
 
 /** A parsed and checked proof. `fault` is the diagnostic if the kernel rejects it. */
 export interface CheckedWindows {
@@ -26,11 +26,11 @@ export interface CheckedWindows {
 }
 
 /** The hexagon for 1,000 processes is 14 MB, and checking one window takes n² steps. */
-const [MOST_BYTES, MOST_WINDOWS] = [32 << 20, 1000];
+const [MAX_BYTES, MAX_WINDOWS] = [32 << 20, 1000];
 
 /** Reads a file in the format `sameview/windows`, and checks the proof in it. */
 export function checkWindows(chunks: TextSource): Promise<CheckedWindows | Invalid> {
-  return read(chunks, ({ reading }) => new TextReader(new WindowsGrammar(), MOST_BYTES, reading));
+  return read(chunks, ({ reading }) => new TextReader(new WindowsGrammar(), MAX_BYTES, reading));
 }
 
 /** Serialises a proof in the `sameview/windows` format. */
@@ -41,7 +41,7 @@ export function formatWindows(proof: NamedWindows): string {
     `${firstLine('windows')}\nn=${n} f=${f}\n`,
     ...doubles.map(({ hears }, i) => `${names[i]} hears ${named(hears)}`),
     '',
-    ...windows.map((it) => `${named(it)}  # ${liarWords(proof, it)}`),
+    ...windows.map((it) => `${named(it)}  # ${describeByzantine(proof, it)}`),
     '',
   ].join('\n');
 }
@@ -69,22 +69,22 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
     return modelDiagnostic({ ...this.#model, rounds: 0 }, line.at);
   }
 
-  line(written: TextLine, meant: Meant): Invalid | undefined {
-    const line = meant(written) ?? written;
+  line(written: TextLine, normalize: Normalizer): Invalid | undefined {
+    const line = normalize(written) ?? written;
     const words = wordsOf(line);
     const [name = '', verb] = words;
     const wrong = words.findIndex((it, i) => !NAME.test(it) && !(i === 1 && it === 'hears'));
     if (wrong >= 0) {
       const found = words[wrong]!;
       const message = lookalikeIn(found)?.message ?? `expected a double, found ${quote(found)}`;
-      return invalid('format.syntax', placeOf(line, wrong), message, HINT);
+      return invalid('format.syntax', positionOf(line, wrong), message, HINT);
     }
     if (verb === 'hears') return this.#declare(name, line);
-    if (this.#windows.push(line) <= MOST_WINDOWS) return undefined;
+    if (this.#windows.push(line) <= MAX_WINDOWS) return undefined;
     return invalid(
       'format.too-long',
-      placeOf(line),
-      `a proof can have at most ${MOST_WINDOWS} windows`,
+      positionOf(line),
+      `a proof can have at most ${MAX_WINDOWS} windows`,
     );
   }
 
@@ -99,14 +99,14 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
     const found = windowProofFault(proof);
     const fault =
       found &&
-      diagnosticOf(found.code, this.#placeOf(found) ?? end, ...explainWindowFault(found, proof));
+      diagnosticOf(found.code, this.#positionOf(found) ?? end, ...explainWindowFault(found, proof));
     return { kind: 'windows', proof, fault };
   }
 
   #declare(name: string, line: TextLine): Invalid | undefined {
     if (this.#indexes.has(name)) {
       const hint = 'add a letter to distinguish doubles with the same input: p1=0 and p1=0b';
-      return invalid('format.duplicate-key', placeOf(line), `${name} is declared twice`, hint);
+      return invalid('format.duplicate-key', positionOf(line), `${name} is declared twice`, hint);
     }
     this.#indexes.set(name, this.#doubles.push(line) - 1);
     return undefined;
@@ -118,12 +118,12 @@ class WindowsGrammar implements TextGrammar<CheckedWindows> {
     return this.#indexes.get(name)!;
   };
 
-  #placeOf(fault: WindowFault): Position | undefined {
+  #positionOf(fault: WindowFault): Position | undefined {
     const [lines, first] = fault.code.startsWith('double.')
       ? [this.#doubles, 2]
       : [this.#windows, 0];
     const line = lines[fault.index];
-    return line && placeOf(line, 'item' in fault ? first + fault.item : 0);
+    return line && positionOf(line, 'item' in fault ? first + fault.item : 0);
   }
 }
 
@@ -131,7 +131,7 @@ function wordsOf({ text }: TextLine): readonly string[] {
   return text.match(WORDS) ?? [];
 }
 
-function placeOf({ text, number }: TextLine, word = 0): Position {
+function positionOf({ text, number }: TextLine, word = 0): Position {
   let before = word;
   for (const { index } of text.matchAll(WORDS))
     if (before-- === 0) return { line: number, column: index + 1 };

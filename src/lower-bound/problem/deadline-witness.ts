@@ -20,7 +20,7 @@ export function hasMoreWitnesses({ problem }: Model): boolean {
  * The round by which a process has decided, because of an execution in which it is correct.
  * Undefined if it is faulty in both.
  */
-function dueIn({ rounds, problem }: Model, pair: Pair, process: number) {
+function deadlineOf({ rounds, problem }: Model, pair: Pair, process: number) {
   const due = pair.flatMap((execution, i) => {
     const faulty = faultyIn(execution);
     const round = deadlineWith(problem?.deadline, faulty.size, rounds);
@@ -37,7 +37,7 @@ export function earlyDecision(
   pair: Pair,
   { process, witness, faulty, difference }: ProcessComparison,
 ): number | undefined {
-  return witness && (faulty ?? difference) ? dueIn(model, pair, process)!.round : undefined;
+  return witness && (faulty ?? difference) ? deadlineOf(model, pair, process)!.round : undefined;
 }
 
 /** Why such a witness counts, in sentences. Undefined for any other process. */
@@ -48,7 +48,7 @@ export function whyWitness(
   first = 0,
 ): string | undefined {
   if (earlyDecision(model, pair, standing) === undefined) return undefined;
-  const { round, here, there, other } = dueIn(model, pair, standing.process)!;
+  const { round, here, there, other } = deadlineOf(model, pair, standing.process)!;
   const name = `p${standing.process + first}`;
   const decides =
     `${name} must decide by round ${round} in ${here}. It has the same view in ${there} until ` +
@@ -67,7 +67,7 @@ export function whyNoWitness(
   first = 0,
 ): string {
   const name = `p${process + first}`;
-  const due = dueIn(model, pair, process);
+  const due = deadlineOf(model, pair, process);
   if (due === undefined) return `${name} is faulty in both executions, so it need not decide`;
   const { round, here, there, other } = due;
   if (faulty && !model.problem?.uniform)

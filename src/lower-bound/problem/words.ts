@@ -16,11 +16,11 @@ export function problemName({ values = 2, problem }: Model): string {
 
 /** A deadline as a clause that continues a sentence. Empty if there is none. */
 export function deadlineClause(problem: Pick<AgreementProblem, 'deadline'> | undefined): string {
-  return problem?.deadline ? `, if it must decide ${deadlineWords(problem.deadline)}` : '';
+  return problem?.deadline ? `, if it must decide ${deadlineText(problem.deadline)}` : '';
 }
 
 /** Such as `by round 1 without failures and by round 2 with 1 failure`. */
-export function deadlineWords(deadline: readonly number[]): string {
+export function deadlineText(deadline: readonly number[]): string {
   const phrases = deadline.flatMap((round, faulty) => {
     if (deadline[faulty + 1] === round) return [];
     const most = deadline[faulty - 1] === round ? 'up to ' : '';

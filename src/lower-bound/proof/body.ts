@@ -82,12 +82,12 @@ export class Body {
     names: readonly number[],
     failing: readonly Crash[],
     statements: readonly Statement<number>[],
-    back: boolean,
+    isUndo: boolean,
   ): readonly BodyStep[] {
     this.#names.splice(0, this.#names.length, ...names);
     this.#failing = failing;
     this.#steps = [];
-    this.#go(statements, back);
+    this.#run(statements, isUndo);
     return this.#steps;
   }
 
@@ -95,20 +95,20 @@ export class Body {
     return this.#failing.find((crash) => crash.process === process);
   }
 
-  #go(statements: readonly Statement<number>[], back: boolean): void {
-    for (const statement of back ? statements.toReversed() : statements)
-      this.#follow(statement, back);
+  #run(statements: readonly Statement<number>[], isUndo: boolean): void {
+    for (const statement of isUndo ? statements.toReversed() : statements)
+      this.#runStatement(statement, isUndo);
   }
 
-  #follow(statement: Statement<number>, back: boolean): void {
-    if (statement.kind === 'use') this.#use(statement, back);
-    else if (statement.kind === 'propose') this.#propose(statement, back);
-    else if (statement.kind === 'undo') this.#go(statement.body, !back);
-    else if (statement.kind === 'if') this.#go(this.#branch(statement), back);
+  #runStatement(statement: Statement<number>, isUndo: boolean): void {
+    if (statement.kind === 'use') this.#use(statement, isUndo);
+    else if (statement.kind === 'propose') this.#propose(statement, isUndo);
+    else if (statement.kind === 'undo') this.#run(statement.body, !isUndo);
+    else if (statement.kind === 'if') this.#run(this.#branch(statement), isUndo);
     else if (statement.kind === 'let')
-      this.#named(this.#others().at(statement.end === 'lowest' ? 0 : -1)!, statement.body, back);
-    else if (statement.kind === 'for') this.#loop(statement, back);
-    else this.#send(statement, (statement.kind === 'restore') === back);
+      this.#named(this.#others().at(statement.end === 'lowest' ? 0 : -1)!, statement.body, isUndo);
+    else if (statement.kind === 'for') this.#loop(statement, isUndo);
+    else this.#send(statement, (statement.kind === 'restore') === isUndo);
   }
 
   #branch(condition: Condition<number>): readonly Statement<number>[] {
@@ -116,69 +116,73 @@ export class Body {
     return holds(this.#number(left), relation, this.#number(right)) ? then : otherwise;
   }
 
-  #propose(link: Proposal<number>, back: boolean): void {
+  #propose(link: Proposal<number>, isUndo: boolean): void {
     const process = this.#names[link.process]!;
-    const to = back === (link.value === 1) ? 0 : 1;
+    const to = isUndo === (link.value === 1) ? 0 : 1;
     const change: Change = { kind: 'input', process, from: 1 - to, to };
     this.#link(change, this.#witness(link.witness, 0, [process], process), [change]);
   }
 
-  #loop({ of, first, body }: Loop<number>, back: boolean): void {
+  #loop({ of, first, body }: Loop<number>, isUndo: boolean): void {
     const range = this.#selection(of);
     const outer = [...this.#names];
     const done = this.#steps;
-    for (const process of (first === 'lowest') === back ? range.toReversed() : range) {
+    for (const process of (first === 'lowest') === isUndo ? range.toReversed() : range) {
       const from = this.#failing;
       // An iteration's steps are recomputed on demand, since keeping them would take gigabytes.
-      const steps = () => this.#stepsFrom([...outer, process], from, body, back);
+      const steps = () => this.#stepsFrom([...outer, process], from, body, isUndo);
       const inside = steps();
       this.#steps = done;
-      this.#did({ kind: 'turn', process, from, steps }, linksOf(inside), proposalsIn(inside));
+      this.#record({ kind: 'turn', process, from, steps }, linksOf(inside), proposalsIn(inside));
     }
     this.#names.splice(0, this.#names.length, ...outer);
   }
 
-  #named(p: number, body: readonly Statement<number>[], back: boolean): void {
+  #named(p: number, body: readonly Statement<number>[], isUndo: boolean): void {
     this.#names.push(p);
-    this.#go(body, back);
+    this.#run(body, isUndo);
     this.#names.pop();
   }
 
-  #use(use: LemmaUse<number>, back: boolean): void {
+  #use(use: LemmaUse<number>, isUndo: boolean): void {
     const lemma = this.proof.lemmas[use.lemma]!;
     const processes = use.processes.map((name) => this.#names[name]!);
     const round = this.#number(use.round);
     const isSilent = (crash: Crash): boolean =>
       crash.round < round || (crash.round === round && crash.reaches.length === 0);
-    const gone = this.#failing.filter(
+    const crashed = this.#failing.filter(
       (crash) => isSilent(crash) && !processes.includes(crash.process),
     );
-    const alive = this.#aliveWithout(gone);
+    const alive = this.#aliveWithout(crashed);
     const numbers = use.numbers.map((it) => this.#number(it));
     const applied = { lemma, processes, round, numbers, alive };
-    this.#failing = [...gone, ...crashesOf(back ? lemma.from : lemma.to, applied, this.model)];
-    this.#did({ kind: 'use', applied, back }, this.lengthOf(applied));
+    this.#failing = [...crashed, ...crashesOf(isUndo ? lemma.from : lemma.to, applied, this.model)];
+    this.#record({ kind: 'use', applied, back: isUndo }, this.lengthOf(applied));
   }
 
   #link(change: Change, witness: number, proposals: readonly Change[] = []): void {
-    this.#did({ kind: 'link', link: { kind: 'link', changes: [change], witness } }, 1n, proposals);
+    this.#record(
+      { kind: 'link', link: { kind: 'link', changes: [change], witness } },
+      1n,
+      proposals,
+    );
   }
 
-  #did(action: BodyAction, links: bigint, proposals: readonly Change[] = []): void {
+  #record(action: BodyAction, links: bigint, proposals: readonly Change[] = []): void {
     if (links > 0n) this.#steps.push({ action, links, failing: this.#failing, proposals });
   }
 
-  #send(link: Messages<number>, isLess: boolean): void {
+  #send(link: Messages<number>, isRemoval: boolean): void {
     const process = this.#names[link.sender]!;
     const round = this.#number(link.round);
     const receivers = this.#selection(link.receivers);
     const from = this.#crashOf(process);
     const alive = this.#othersIn(round, process);
     const reached = from?.round === round ? from.reaches : alive;
-    const reaches = isLess
+    const reaches = isRemoval
       ? reached.filter((q) => !receivers.includes(q))
       : this.#aliveAmong(new Set([...reached, ...receivers]));
-    const isWhole = !isLess && alive.every((q) => reaches.includes(q));
+    const isWhole = !isRemoval && alive.every((q) => reaches.includes(q));
     const to = isWhole ? this.#silent(process, round + 1) : { process, round, reaches };
     const others = this.#failing.filter((crash) => crash !== from);
     this.#failing = to === undefined ? others : [...others, to];
@@ -194,9 +198,9 @@ export class Body {
   }
 
   /** Cached, because most lemma uses in a body have the same dead processes. */
-  #aliveWithout(gone: readonly Crash[]): readonly number[] {
-    const key = gone.map(({ process }) => process).join();
-    const alive = this.#alive.get(key) ?? without(this.applied.alive, gone);
+  #aliveWithout(crashed: readonly Crash[]): readonly number[] {
+    const key = crashed.map(({ process }) => process).join();
+    const alive = this.#alive.get(key) ?? without(this.applied.alive, crashed);
     this.#alive.set(key, alive);
     return alive;
   }
@@ -249,8 +253,8 @@ export class Body {
 
   /** The processes other than `process` that are alive at the start of `round`. */
   #othersIn(round: number, process: number): readonly number[] {
-    const gone = this.#failing.filter((crash) => crash.round < round);
-    return without(this.applied.alive, [{ process }, ...gone]);
+    const crashed = this.#failing.filter((crash) => crash.round < round);
+    return without(this.applied.alive, [{ process }, ...crashed]);
   }
 
   #selection(selection: ProcessSelection<number>): readonly number[] {
@@ -281,11 +285,11 @@ export function proposalsIn(steps: readonly BodyStep[]): readonly Change[] {
 
 function without(
   processes: readonly number[],
-  gone: readonly { readonly process: number }[],
+  crashed: readonly { readonly process: number }[],
 ): readonly number[] {
-  return gone.length === 0
+  return crashed.length === 0
     ? processes
-    : processes.filter((p) => !gone.some(({ process }) => process === p));
+    : processes.filter((p) => !crashed.some(({ process }) => process === p));
 }
 
 function numbersOf(
@@ -325,7 +329,9 @@ export function crashesOf(
   ): readonly number[] {
     if (!but && reaches.length === 0) return [];
     const named = reaches.map((name) => applied.processes[name]!);
-    const gone = but ? ends.filter((end) => end.round < round) : [];
-    return without(applied.alive, [{ process }, ...gone]).filter((q) => named.includes(q) !== but);
+    const crashed = but ? ends.filter((end) => end.round < round) : [];
+    return without(applied.alive, [{ process }, ...crashed]).filter(
+      (q) => named.includes(q) !== but,
+    );
   }
 }

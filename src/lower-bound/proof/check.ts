@@ -91,7 +91,7 @@ function explain(
   proof: Proof<string>,
   model: Model,
 ): Explanation {
-  const names = fault.processes.map((p) => called(p, fault, context));
+  const names = fault.processes.map((p) => processLabel(p, fault, context));
   const [first = '', second = ''] = names;
   const round = fault.found;
   switch (fault.code) {
@@ -101,7 +101,7 @@ function explain(
       return {
         message:
           `the lemma must end with "${failures(lemmaOf(fault, proof)?.to ?? [])}", ` +
-          `but ${failingWords(names)}`,
+          `but ${failingText(names)}`,
         hint: 'make the body produce exactly the failures listed in "to", and undo all others',
       };
     case 'proof.circular':
@@ -177,12 +177,12 @@ function wrongStart(
   const end = used && failures(isUndone ? used.to : used.from);
   const lemma = isUndone ? `undoing ${used?.name}` : `using ${used?.name}`;
   return {
-    message: `${lemma} requires "${end}", but from round ${found} on, ${failingWords(names)}`,
+    message: `${lemma} requires "${end}", but from round ${found} on, ${failingText(names)}`,
   };
 }
 
 /** The expected process may be the one that fails, but in the wrong way. */
-function failingWords(names: readonly string[]): string {
+function failingText(names: readonly string[]): string {
   return names.length === 0
     ? 'nobody fails'
     : `${list(names)} ${plural(names.length, 'fails', 'fail')} (possibly in a different way)`;
@@ -198,7 +198,7 @@ function badRound({ part, case: { round }, found }: ProofFault, { rounds }: Mode
   );
 }
 
-function called(process: number, { named }: ProofFault, { names }: Context): string {
+function processLabel(process: number, { named }: ProofFault, { names }: Context): string {
   return names[named.indexOf(process)] ?? 'another process';
 }
 

@@ -53,7 +53,7 @@ class Expansion {
   theorem(): Lemma {
     const alive = Array.from({ length: this.#model.n }, (_, p) => p);
     const applied = { lemma: undefined, processes: [], round: 1, numbers: [], alive };
-    return this.#stretch('α^0 to the end', [], this.#stepsOf(applied));
+    return this.#sequence('α^0 to the end', [], this.#stepsOf(applied));
   }
 
   #stepsOf(applied: AppliedLemma): readonly BodyStep[] {
@@ -61,7 +61,7 @@ class Expansion {
   }
 
   /** A named sequence of steps. `from` lists the failures before them. */
-  #stretch(title: string, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
+  #sequence(title: string, from: readonly Crash[], steps: readonly BodyStep[]): Lemma {
     const until = (i: number) => changesOf(from, steps.slice(0, i));
     const parts = this.#partsOf(steps);
     return {
@@ -86,17 +86,17 @@ class Expansion {
 
   #derivation(action: BodyAction): Derivation {
     if (action.kind === 'link') return action.link;
-    if (action.kind === 'turn') return this.#turn(action);
+    if (action.kind === 'turn') return this.#iteration(action);
     const lemma = this.#lemma(action.applied);
     return action.back ? reverse(lemma) : lemma;
   }
 
   /** An iteration with several parts becomes one part, named after its link if it has one. */
-  #turn({ process, from, steps }: LoopTurn): Derivation {
+  #iteration({ process, from, steps }: LoopTurn): Derivation {
     const inside = steps();
     if (inside.length === 1) return this.#derivation(inside[0]!.action);
     const link = inside.map(({ action }) => action).find((action) => action.kind === 'link')?.link;
-    return this.#stretch(link === undefined ? `p${process}` : title(link), from, inside);
+    return this.#sequence(link === undefined ? `p${process}` : title(link), from, inside);
   }
 
   #lemma(applied: AppliedLemma): Lemma {

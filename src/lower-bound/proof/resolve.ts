@@ -12,10 +12,10 @@ import type {
 import { count } from '../../text/count.js';
 
 /** The built-in numbers. In a lemma, they are followed by its round and its numeric parameters. */
-const NUMBERS = ['n', 'f', 'rounds', 'alive'];
+const BUILT_IN_NUMBERS = ['n', 'f', 'rounds', 'alive'];
 
 /** A name resolution error and its path. It never escapes this file. */
-class Misfit extends Error {
+class ResolveError extends Error {
   constructor(
     readonly code: Code,
     readonly path: Path,
@@ -27,7 +27,7 @@ class Misfit extends Error {
 
 export type Resolved =
   | { readonly kind: 'resolved'; readonly proof: Proof<number> }
-  | { readonly kind: 'invalid'; readonly fault: Misfit };
+  | { readonly kind: 'invalid'; readonly fault: ResolveError };
 
 /** Resolves each name to a lemma, a process in scope, or a number. */
 export function resolve({ lemmas, theorem }: Proof<string>): Resolved {
@@ -38,7 +38,7 @@ export function resolve({ lemmas, theorem }: Proof<string>): Resolved {
       proof: { lemmas: resolved, theorem: new Scope(lemmas, false).block(theorem, ['theorem']) },
     };
   } catch (error) {
-    if (error instanceof Misfit) return { kind: 'invalid', fault: error };
+    if (error instanceof ResolveError) return { kind: 'invalid', fault: error };
     throw error;
   }
 }
@@ -50,7 +50,11 @@ function resolveLemma(
 ): ProofLemma<number> {
   const first = lemmas.findIndex((it) => it.name === lemma.name);
   if (first < Number(path[1]))
-    throw new Misfit('proof.name-twice', [...path, 'name'], `lemma ${lemma.name} is defined twice`);
+    throw new ResolveError(
+      'proof.name-twice',
+      [...path, 'name'],
+      `lemma ${lemma.name} is defined twice`,
+    );
   const scope = new Scope(lemmas, true);
   lemma.processes.forEach((name, i) => void scope.nameProcess(name, [...path, 'processes', i]));
   scope.nameNumber(lemma.round, [...path, 'round']);
@@ -63,7 +67,7 @@ function resolveLemma(
 /** The names in scope. Each resolves to its index in the list. */
 class Scope {
   readonly #processes: string[] = [];
-  readonly #numbers = [...NUMBERS];
+  readonly #numbers = [...BUILT_IN_NUMBERS];
 
   constructor(
     readonly lemmas: readonly ProofLemma<string>[],
@@ -71,44 +75,44 @@ class Scope {
   ) {}
 
   nameProcess(name: string, path: Path): void {
-    this.#mustBeNew(name, path);
+    this.#requireNew(name, path);
     this.#processes.push(name);
   }
 
   nameNumber(name: string, path: Path): void {
-    this.#mustBeNew(name, path);
+    this.#requireNew(name, path);
     this.#numbers.push(name);
   }
 
-  #mustBeNew(name: string, path: Path): void {
-    if (NUMBERS.includes(name))
-      throw new Misfit(
+  #requireNew(name: string, path: Path): void {
+    if (BUILT_IN_NUMBERS.includes(name))
+      throw new ResolveError(
         'proof.name-twice',
         path,
         `${name} is a built-in number and cannot be redefined`,
       );
     if (this.#processes.includes(name) || this.#numbers.includes(name))
-      throw new Misfit('proof.name-twice', path, `${name} is already defined`);
+      throw new ResolveError('proof.name-twice', path, `${name} is already defined`);
   }
 
   clauses(clauses: readonly Clause<string>[], path: Path): Clause<number>[] {
     return clauses.map((clause, i) => {
       const here = [...path, i];
       if (clauses.findIndex((it) => it.process === clause.process) < i)
-        throw new Misfit(
+        throw new ResolveError(
           'proof.failure',
           [...here, 'process'],
           `the failure of ${clause.process} is described twice`,
         );
       if (clause.but && clause.reaches.length === 0)
-        throw new Misfit(
+        throw new ResolveError(
           'proof.failure',
           here,
           'write a process that reaches all others as silent from the next round',
         );
       const process = this.#process(clause.process, [...here, 'process']);
       const reaches = this.#processList(clause.reaches, [...here, 'reaches']);
-      mustBeOthers(clause.reaches, clause.process, [...here, 'reaches']);
+      requireOthers(clause.reaches, clause.process, [...here, 'reaches']);
       return { ...clause, process, round: this.#sum(clause.round, [...here, 'round']), reaches };
     });
   }
@@ -116,7 +120,7 @@ class Scope {
   block(statements: readonly Statement<string>[], path: Path): Statement<number>[] {
     const after = statements.findIndex(({ kind }) => kind === 'let') + 1;
     if (after > 0 && after < statements.length)
-      throw new Misfit(
+      throw new ResolveError(
         'proof.after-let',
         [...path, after],
         'statements that follow "let" must be inside its body',
@@ -133,21 +137,25 @@ class Scope {
         const sender = this.#process(statement.sender, [...path, 'sender']);
         const receivers = this.#selection(statement.receivers, [...path, 'receivers']);
         const named = statement.receivers.kind === 'named' ? statement.receivers.processes : [];
-        mustBeOthers(named, statement.sender, [...path, 'receivers', 'processes']);
+        requireOthers(named, statement.sender, [...path, 'receivers', 'processes']);
         const round = this.#sum(statement.round, [...path, 'round']);
         const witness = this.#witness(statement.witness, path);
         return { ...statement, sender, receivers, round, witness };
       }
       case 'propose': {
         if (this.isLemma)
-          throw new Misfit('proof.input-in-lemma', path, 'only the theorem can change an input');
+          throw new ResolveError(
+            'proof.input-in-lemma',
+            path,
+            'only the theorem can change an input',
+          );
         const process = this.#process(statement.process, [...path, 'process']);
         return { ...statement, process, witness: this.#witness(statement.witness, path) };
       }
       case 'for': {
         const of = this.#selection(statement.of, [...path, 'of']);
         if (of.kind === 'named')
-          throw new Misfit(
+          throw new ResolveError(
             'proof.name-twice',
             [...path, 'of'],
             '"for" cannot iterate over processes that already have names',
@@ -183,12 +191,16 @@ class Scope {
     const index = this.lemmas.findIndex((it) => it.name === use.lemma);
     const lemma = this.lemmas[index];
     if (lemma === undefined)
-      throw new Misfit('proof.unknown-name', [...path, 'lemma'], `unknown lemma ${use.lemma}`);
+      throw new ResolveError(
+        'proof.unknown-name',
+        [...path, 'lemma'],
+        `unknown lemma ${use.lemma}`,
+      );
     if (
       lemma.processes.length !== use.processes.length ||
       lemma.numbers.length !== use.numbers.length
     )
-      throw new Misfit(
+      throw new ResolveError(
         'proof.arguments',
         [...path, 'lemma'],
         `${lemma.name} takes ${parameters(lemma)}, but was given ${counts(use)}`,
@@ -216,7 +228,7 @@ class Scope {
   #processList(names: readonly string[], path: Path): number[] {
     return names.map((name, i) => {
       if (names.indexOf(name) < i)
-        throw new Misfit(
+        throw new ResolveError(
           'proof.same-process',
           [...path, i],
           `${name} is listed twice, but the processes must be distinct`,
@@ -229,8 +241,12 @@ class Scope {
     const index = this.#processes.indexOf(name);
     if (index >= 0) return index;
     if (this.#numbers.includes(name))
-      throw new Misfit('proof.unknown-name', path, `expected a process, but ${name} is a number`);
-    throw new Misfit('proof.unknown-name', path, `unknown process ${name}`);
+      throw new ResolveError(
+        'proof.unknown-name',
+        path,
+        `expected a process, but ${name} is a number`,
+      );
+    throw new ResolveError('proof.unknown-name', path, `unknown process ${name}`);
   }
 
   #sum({ constant, plus, minus }: Sum<string>, path: Path): Sum<number> {
@@ -242,15 +258,19 @@ class Scope {
     const index = this.#numbers.indexOf(name);
     if (index >= 0) return index;
     if (this.#processes.includes(name))
-      throw new Misfit('proof.unknown-name', path, `expected a number, but ${name} is a process`);
-    throw new Misfit('proof.unknown-name', path, `unknown number ${name}`);
+      throw new ResolveError(
+        'proof.unknown-name',
+        path,
+        `expected a number, but ${name} is a process`,
+      );
+    throw new ResolveError('proof.unknown-name', path, `unknown number ${name}`);
   }
 }
 
-function mustBeOthers(receivers: readonly string[], sender: string, path: Path): void {
+function requireOthers(receivers: readonly string[], sender: string, path: Path): void {
   const itself = receivers.indexOf(sender);
   if (itself >= 0)
-    throw new Misfit(
+    throw new ResolveError(
       'proof.to-itself',
       [...path, itself],
       `${sender} cannot send a message to itself`,

@@ -18,18 +18,18 @@ export interface Staircase {
 }
 
 /** Maximum number of original links that one new link may replace. */
-const REACH = 64;
+const MAX_SPAN = 64;
 
 /**
- * Picks as few executions of a chain as possible such that each link has at most `most` unfit
+ * Picks as few executions of a chain as possible such that each link has at most `maxUnfit` unfit
  * processes. Supports up to 31 processes, since a set is one word.
  */
-export function* coarsenChain(chain: Chain, most: number): Work<Staircase> {
+export function* coarsenChain(chain: Chain, maxUnfit: number): Work<Staircase> {
   const executions = Array.from(stepsFrom(chain), ({ execution }) => execution);
-  const compare = comparison(chain.model);
-  const places = yield* fewest(
+  const compare = nonWitnesses(chain.model);
+  const places = yield* shortestPath(
     executions.length,
-    (from, to) => sizeOf(compare(executions[from]!, executions[to]!)) <= most,
+    (from, to) => sizeOf(compare(executions[from]!, executions[to]!)) <= maxUnfit,
   );
   const steps = places.map((i) => executions[i]!);
   return {
@@ -40,7 +40,7 @@ export function* coarsenChain(chain: Chain, most: number): Work<Staircase> {
 }
 
 /** The processes that cannot witness that two executions are similar. */
-function comparison(model: Model): (one: Execution, other: Execution) => number {
+function nonWitnesses(model: Model): (one: Execution, other: Execution) => number {
   const [a, b, difference] = [
     new PackedExecution(model),
     new PackedExecution(model),
@@ -56,13 +56,13 @@ function comparison(model: Model): (one: Execution, other: Execution) => number 
 }
 
 /** A shortest path from 0 to `count` − 1 that uses only allowed steps of bounded length. */
-function* fewest(
+function* shortestPath(
   count: number,
   isAllowed: (from: number, to: number) => boolean,
 ): Work<readonly number[]> {
   const [distance, before] = [[0], [-1]];
   for (let to = 1; to < count; to++) {
-    const from = nearest(distance, to, isAllowed);
+    const from = predecessor(distance, to, isAllowed);
     if (from === undefined) throw new Error('a chain that this model has no room for');
     distance.push(distance[from]! + 1);
     before.push(from);
@@ -74,13 +74,13 @@ function* fewest(
 }
 
 /** The predecessor of `to` on a shortest path. */
-function nearest(
+function predecessor(
   distance: readonly number[],
   to: number,
   isAllowed: (from: number, to: number) => boolean,
 ): number | undefined {
   let best: number | undefined;
-  for (let from = to - 1; from >= Math.max(0, to - REACH); from--) {
+  for (let from = to - 1; from >= Math.max(0, to - MAX_SPAN); from--) {
     if ((best === undefined || distance[from]! < distance[best]!) && isAllowed(from, to))
       best = from;
   }

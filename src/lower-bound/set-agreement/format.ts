@@ -1,10 +1,10 @@
-import { type Diagnostic, invalid, type Position, refused } from '../../input/diagnostic.js';
+import { type Diagnostic, invalid, type Position, toInvalid } from '../../input/diagnostic.js';
 import { firstLine } from '../../input/format.js';
 import type { ModelGrammar, ModelLine } from '../../input/header.js';
 import type { Chunks } from '../../input/input.js';
 import type { TextLine } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
-import { type Meant, type TextGrammar, TextReader } from '../../input/text-reader.js';
+import { type Normalizer, type TextGrammar, TextReader } from '../../input/text-reader.js';
 import type { Path } from '../../kernel/model/model.js';
 import {
   type SetAgreementModel,
@@ -13,7 +13,7 @@ import {
 import type { Simplex } from '../../kernel/set-agreement/verdict.js';
 import type { ReadResult } from '../chain/format/result.js';
 import { unexpected } from '../chain/format/syntax-hint.js';
-import { modelOfLine, readAsMeant } from '../chain/format/text.js';
+import { modelOfLine, readNormalized } from '../chain/format/text.js';
 import { formatExecution, type NotationFault, parseExecution } from '../chain/notation.js';
 import { explainSetAgreementModelFault, explainSimplicesFault } from './explain.js';
 import { setAgreementModelText } from './provable.js';
@@ -27,7 +27,7 @@ export function readSimplices(chunks: Chunks, sink: SimplexSink): Promise<ReadRe
 }
 
 /** The lines before the first simplex. */
-export function simplicesHead(model: SetAgreementModel): string {
+export function simplicesHeader(model: SetAgreementModel): string {
   return `${firstLine('simplices')}\n${setAgreementModelText(model)}\n\n`;
 }
 
@@ -81,24 +81,24 @@ class SimplicesGrammar implements TextGrammar<ReadResult> {
     return undefined;
   }
 
-  line(line: TextLine, meant: Meant): ReadResult | undefined {
-    return readAsMeant(line, meant, (it) => this.#read(it));
+  line(line: TextLine, normalize: Normalizer): ReadResult | undefined {
+    return readNormalized(line, normalize, (it) => this.#read(it));
   }
 
   #read({ text, indent, number: line }: TextLine): ReadResult | undefined {
     const at = { line, column: indent + 1 };
-    const [head = '', names = ''] = /^(p\d+(?:,p\d+)*)[ \t]+/.exec(text.slice(indent)) ?? [];
-    if (head === '')
+    const [prefix = '', names = ''] = /^(p\d+(?:,p\d+)*)[ \t]+/.exec(text.slice(indent)) ?? [];
+    if (prefix === '')
       return invalid(
         'format.syntax',
         at,
         'expected a process list such as "p0,p1,p2", followed by an execution',
         HINT,
       );
-    const start = indent + head.length;
+    const start = indent + prefix.length;
     const notation = parseExecution(text.slice(start), start, this.#model?.n);
     if (notation.kind === 'invalid')
-      return refused(this.#notationFault(notation.fault, text, line));
+      return toInvalid(this.#notationFault(notation.fault, text, line));
     const processes = names.split(',').map((name) => Number(name.slice(1)));
     const path = this.sink.simplex({ execution: notation.execution, processes }, at);
     this.#last = at;

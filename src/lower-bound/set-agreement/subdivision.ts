@@ -26,8 +26,8 @@ const LIMITS = { processes: 31, links: 40_000, orders: 1e10, simplices: 3_000_00
  * @throws LimitReached if the proof would be too large
  */
 export function* subdivision(model: SetAgreementModel): Work<readonly Simplex[]> {
-  if (model.rounds === 0) return [unheard(model)];
-  const stairs = yield* stairsOf(model);
+  if (model.rounds === 0) return [withoutRounds(model)];
+  const stairs = yield* staircaseOf(model);
   const views = new Views();
   const pattern = new PackedExecution(executionModel(model));
   const kept = new Map<string, Simplex>();
@@ -46,7 +46,7 @@ export function* subdivision(model: SetAgreementModel): Work<readonly Simplex[]>
 }
 
 /** With no rounds, each process knows only its own input, so k + 1 distinct inputs suffice. */
-function unheard({ n, agreement }: SetAgreementModel): Simplex {
+function withoutRounds({ n, agreement }: SetAgreementModel): Simplex {
   const inputs = Array.from({ length: n }, (_, p) => (p <= agreement ? p : 0));
   return {
     execution: { inputs, crashes: [] },
@@ -55,7 +55,7 @@ function unheard({ n, agreement }: SetAgreementModel): Simplex {
 }
 
 /** A chain in which any k links have a common witness. */
-function* stairsOf({ n, rounds, agreement }: SetAgreementModel): Work<Staircase> {
+function* staircaseOf({ n, rounds, agreement }: SetAgreementModel): Work<Staircase> {
   if (n > LIMITS.processes)
     throw new LimitReached(`n=${n} exceeds the limit of ${LIMITS.processes} processes`);
   const chain = textbook({ n, f: rounds, rounds });
@@ -146,8 +146,8 @@ class Triangulation {
 
   *#points(coordinate: number, point: number[]): Generator<readonly number[]> {
     if (coordinate === this.#isGrown.length) return yield point;
-    const most = coordinate === 0 ? this.#top : point[coordinate - 1]!;
-    for (let x = 0; x <= most; x++) {
+    const max = coordinate === 0 ? this.#top : point[coordinate - 1]!;
+    for (let x = 0; x <= max; x++) {
       point[coordinate] = x;
       yield* this.#points(coordinate + 1, point);
     }
@@ -202,12 +202,12 @@ function merge(executions: readonly Execution[]): Execution {
   const inputs = first.inputs.map((_, p) => executions.reduce((sum, it) => sum + it.inputs[p]!, 0));
   const crashes = new Map<number, Crash>();
   for (const crash of executions.flatMap((it) => it.crashes))
-    crashes.set(crash.process, both(crashes.get(crash.process), crash));
+    crashes.set(crash.process, mergeCrashes(crashes.get(crash.process), crash));
   return { inputs, crashes: [...crashes.values()].sort((a, b) => a.process - b.process) };
 }
 
 /** The crash that loses every message that either crash loses. */
-function both(one: Crash | undefined, other: Crash): Crash {
+function mergeCrashes(one: Crash | undefined, other: Crash): Crash {
   if (one === undefined || other.round < one.round) return other;
   if (one.round < other.round) return one;
   return { ...one, reaches: one.reaches.filter((q) => other.reaches.includes(q)) };

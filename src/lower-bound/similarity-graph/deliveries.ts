@@ -10,7 +10,7 @@ import type {
 
 /** Caches the possible outcomes of a round for each situation, and lists them on demand. */
 export class Deliveries {
-  readonly #ways = new Map<number, readonly RoundOutcome[]>();
+  readonly #outcomes = new Map<number, readonly RoundOutcome[]>();
   readonly #deliveries = new Map<number, readonly Delivery[]>();
 
   constructor(
@@ -22,17 +22,17 @@ export class Deliveries {
   ways(faulty: number, stopped: number, isLast: boolean): readonly RoundOutcome[] {
     const { n, f } = this.model;
     const situation = { n, f, faulty, stopped, isLast };
-    return remembered(this.#ways, situation, () => this.failures.ways(situation));
+    return cached(this.#outcomes, situation, () => this.failures.ways(situation));
   }
 
   /** @throws LimitReached if there are too many, since each leads to a distinct state */
   each(faulty: number, stopped: number, isLast: boolean): readonly Delivery[] {
-    return remembered(
+    return cached(
       this.#deliveries,
       { n: this.model.n, f: this.model.f, faulty, stopped, isLast },
       () => {
         const ways = this.ways(faulty, stopped, isLast);
-        if (ways.reduce((sum, it) => sum + sizeOfWays(it), 0) > this.limit)
+        if (ways.reduce((sum, it) => sum + deliveryCount(it), 0) > this.limit)
           throw new LimitReached();
         return ways.flatMap(deliveriesOf);
       },
@@ -41,7 +41,7 @@ export class Deliveries {
 }
 
 /** Caches a value per failure state, which is encoded as a number that is unique within a model. */
-function remembered<T>(
+function cached<T>(
   known: Map<number, T>,
   { n, faulty, stopped, isLast }: FailedSoFar,
   make: () => T,
@@ -55,7 +55,7 @@ function remembered<T>(
 }
 
 /** The number of deliveries in this set of outcomes. */
-export function sizeOfWays({ may }: RoundOutcome): number {
+export function deliveryCount({ may }: RoundOutcome): number {
   return may.reduce((product, some) => product * 2 ** sizeOf(some), 1);
 }
 

@@ -9,7 +9,7 @@ import { Deliveries } from './deliveries.js';
 export const NONE = -1;
 
 /** The number of states to add between progress reports. */
-const PIECE = 1 << 12;
+const PROGRESS_INTERVAL = 1 << 12;
 
 /**
  * One round's level of the tree of all executions. Executions with the same views and the same
@@ -155,7 +155,7 @@ class Round implements Level {
       while (this.#filled.length > 0) this.#known[this.#filled.pop()!] = NONE;
       for (let i = 0; i < deliveries.length; i++) {
         this.#follow(state, i, deliveries[i]!);
-        if (entered++ % PIECE > 0) continue;
+        if (entered++ % PROGRESS_INTERVAL > 0) continue;
         if (this.states.size > limit) throw new LimitReached();
         const done = this.round - 1 + (state + i / deliveries.length) / before.states.size;
         yield* this.#reserve(done / rounds);
@@ -167,7 +167,8 @@ class Round implements Level {
   /** Reserves space for everything added before the next step. */
   *#reserve(done: number): Work<void> {
     yield done;
-    for (const rows of [this.states, this.views]) for (const _ of rows.reserve(PIECE)) yield done;
+    for (const rows of [this.states, this.views])
+      for (const _ of rows.reserve(PROGRESS_INTERVAL)) yield done;
   }
 
   #follow(state: number, number: number, delivery: Delivery): void {

@@ -8,12 +8,12 @@ import type { SimilarityGraph } from './similarity-graph.js';
 export function facetOf({ tree }: SimilarityGraph, execution: Execution): number {
   const { model, views, facets } = tree;
   const processes = Array.from({ length: model.n }, (_, p) => p);
-  const told = processes.map((p) => heard(model, execution, p));
+  const heardBy = processes.map((p) => heard(model, execution, p));
   let seen = processes.map((p) => viewOfInput(model, p, execution.inputs[p]!));
   for (const [round, level] of views.entries()) {
     const before = seen;
     seen = processes.map((p) => {
-      const senders = told[p]?.[round];
+      const senders = heardBy[p]?.[round];
       if (senders === undefined) return NONE;
       const row = before.map((view, q) => (q === p || senders.includes(q) ? view : NONE));
       return level.find(Int32Array.of(...row, p)) ?? NONE;

@@ -25,14 +25,17 @@ const [FACET_BYTES, VIEW_BYTES] = [80, 20];
 /** One round of an execution in a chain takes about as much memory as this many facets. */
 const ROUND_WEIGHT = 8;
 
-export function estimateListed(model: Model): { readonly states: number; readonly bytes: number } {
+export function estimateEnumerated(model: Model): {
+  readonly states: number;
+  readonly bytes: number;
+} {
   const states = statesInTree(model, failuresOf(model))!;
   return { states, bytes: states * (FACET_BYTES + VIEW_BYTES * model.n) };
 }
 
-export function* surveyListed(
+export function* surveyEnumerated(
   model: Model,
-  isFarWanted: boolean,
+  needsEccentricity: boolean,
   limit: number,
 ): Work<PseudosphereSurvey> {
   const graph = yield* similarityGraph(model, failuresOf(model), limit);
@@ -51,7 +54,7 @@ export function* surveyListed(
     own: { facets: own(facetCount, (x) => x), views: own(viewCount, (v) => facets[first[v]!]!) },
     shortest: distances[one] === NONE ? undefined : distances[one],
     shortestUnanimous: distances[one] === NONE ? undefined : shortestUnanimous(graph),
-    eccentricity: isFarWanted ? distances.reduce((most, it) => Math.max(most, it)) : undefined,
+    eccentricity: needsEccentricity ? distances.reduce((max, it) => Math.max(max, it)) : undefined,
     kept: { states: tree.levels.at(-1)!.states.size, views: viewCount },
   };
 }
@@ -71,7 +74,10 @@ function shortestUnanimous(graph: SimilarityGraph): number {
   );
 }
 
-export function* shortestListed(model: Model, limit: number): Work<readonly Step[] | undefined> {
+export function* shortestEnumerated(
+  model: Model,
+  limit: number,
+): Work<readonly Step[] | undefined> {
   const failures = failuresOf(model);
   const graph = yield* similarityGraph(model, failures, limit);
   const distances = distancesFrom(graph, graph.zero);

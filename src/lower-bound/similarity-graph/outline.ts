@@ -134,7 +134,7 @@ function facetOrbits(graph: SimilarityGraph): UnionFind {
     const renamed = renamedViews(tree, p);
     for (let x = 0; x < facetCount; x++) {
       for (let q = 0; q < n; q++)
-        image[exchanged(q, p)] = views[x * n + q] === NONE ? NONE : renamed[views[x * n + q]!]!;
+        image[swapped(q, p)] = views[x * n + q] === NONE ? NONE : renamed[views[x * n + q]!]!;
       orbits.union(x, tree.facets.states.find(image) ?? x);
     }
   }
@@ -145,7 +145,7 @@ function facetOrbits(graph: SimilarityGraph): UnionFind {
 function renamedViews({ model, views }: ExecutionTree, p: number): Int32Array {
   const { n, values = 2 } = model;
   const ofInput = (view: number): number =>
-    viewOfInput(model, exchanged(Math.floor(view / values), p), view % values);
+    viewOfInput(model, swapped(Math.floor(view / values), p), view % values);
   let renamed = Int32Array.from({ length: values * n }, (_, view) => ofInput(view));
   const image = new Int32Array(n + 1);
   for (const level of views) {
@@ -153,14 +153,14 @@ function renamedViews({ model, views }: ExecutionTree, p: number): Int32Array {
     renamed = new Int32Array(level.size);
     for (let v = 0; v < level.size; v++) {
       for (let q = 0; q < n; q++)
-        image[exchanged(q, p)] = level.cell(v, q) === NONE ? NONE : before[level.cell(v, q)]!;
-      image[n] = exchanged(level.cell(v, n), p);
+        image[swapped(q, p)] = level.cell(v, q) === NONE ? NONE : before[level.cell(v, q)]!;
+      image[n] = swapped(level.cell(v, n), p);
       renamed[v] = level.find(image) ?? NONE;
     }
   }
   return renamed;
 }
 
-function exchanged(q: number, p: number): number {
+function swapped(q: number, p: number): number {
   return q === p ? p - 1 : q === p - 1 ? p : q;
 }

@@ -26,18 +26,18 @@ interface Unanimous {
 export function ruleOf(graph: SimilarityGraph): Rule {
   const components = componentsOf(graph);
   const knowing = knownValues(graph.tree);
-  const demanded = new Map<number, Unanimous>();
+  const required = new Map<number, Unanimous>();
   for (let value = 0; value < (graph.tree.model.values ?? 2); value++) {
     for (const [component, facet] of unanimousFacets(graph, components, knowing, value)) {
-      const other = demanded.get(component);
+      const other = required.get(component);
       if (other !== undefined) return { kind: 'impossible', ends: [other, { facet, value }] };
-      demanded.set(component, { facet, value });
+      required.set(component, { facet, value });
     }
   }
   const common = commonValues(graph, components, knowing);
   const decisions = Uint8Array.from(knowing, (_, view) => {
     const component = components.find(graph.facets[graph.first[view]!]!);
-    return demanded.get(component)?.value ?? membersOf(common[component]!)[0] ?? 0;
+    return required.get(component)?.value ?? membersOf(common[component]!)[0] ?? 0;
   });
   return { kind: 'rule', decisions };
 }

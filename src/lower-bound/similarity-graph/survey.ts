@@ -6,7 +6,7 @@ import { isBinaryCrashModel } from '../chain/variant.js';
 import { failuresName } from '../failures/adversary.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import { allPropose } from '../failures/omissions.js';
-import { estimateListed, shortestListed, surveyListed } from './listed.js';
+import { estimateEnumerated, shortestEnumerated, surveyEnumerated } from './listed.js';
 import { estimate as estimatePseudospheres } from './pseudospheres/pseudospheres.js';
 import { shortestByPseudospheres, surveyPseudospheres } from './pseudospheres/survey.js';
 import {
@@ -29,8 +29,8 @@ import { shortestChain } from './quotient/shortest.js';
 import { States } from './quotient/states.js';
 
 /** With more processes, there are too many renamings to list or too many sets to number. */
-export const MOST_RENAMED = 9;
-export const MOST_PROCESSES = 20;
+export const MAX_RENAMED = 9;
+export const MAX_PROCESSES = 20;
 
 /** The size of a similarity graph. */
 export interface Sizes {
@@ -82,8 +82,8 @@ function sizesByFormula(model: Model): Sizes {
 }
 
 /** Whether the search can use symmetry, which requires crash failures and binary inputs. */
-export function canBeRenamed(model: Model): boolean {
-  return isBinaryCrashModel(model) && (model.n <= MOST_RENAMED || model.rounds <= 1);
+export function canUseSymmetry(model: Model): boolean {
+  return isBinaryCrashModel(model) && (model.n <= MAX_RENAMED || model.rounds <= 1);
 }
 
 /** Estimates the number of states and bytes that a search needs, without running it. */
@@ -93,15 +93,15 @@ export function estimate(
 ): { readonly states: number; readonly bytes: number } {
   if (isTrivial(model)) return { states: 0, bytes: 0 };
   if (!isBinaryCrashModel(model)) return searchFor(model).estimate(model);
-  const least = leastOf(model);
+  const minSize = minStateSize(model);
   const counts = stateCounts(model, model.rounds - 1).map(
     (count) => Number(count) / (isRenamed ? factorial(model.n) : 1),
   );
   const total = (weigh: (size: number) => number): number =>
-    counts.reduce((all, count, size) => (size > least ? all + count * weigh(size) : all), 0);
+    counts.reduce((all, count, size) => (size > minSize ? all + count * weigh(size) : all), 0);
   const links = total((size) => size);
-  const small = Math.min(counts[least]!, (least + 1) * counts[least + 1]!);
-  const views = links + small * least;
+  const small = Math.min(counts[minSize]!, (minSize + 1) * counts[minSize + 1]!);
+  const views = links + small * minSize;
   const states = total(() => 1) + small;
   return {
     states: Math.ceil(states),
@@ -113,18 +113,18 @@ export function estimate(
  * The search lists pairs of faulty sets that can be adjacent in a chain. For large f, their number
  * grows as 4^n.
  */
-function pairsOfTurns(model: Model): number {
+function faultySetPairs(model: Model): number {
   const { n } = model;
   let sets = 0n;
-  for (let crashes = 0; crashes <= n - leastOf(model); crashes++) sets += binomial(n, crashes);
+  for (let crashes = 0; crashes <= n - minStateSize(model); crashes++) sets += binomial(n, crashes);
   return Number(sets) ** 2 * n;
 }
 
-const MOST_PAIRS = 1e8;
+const MAX_PAIRS = 1e8;
 const STATE_BYTES = 40;
 const VIEW_BYTES = 7;
 
-function leastOf({ n, f }: Model): number {
+function minStateSize({ n, f }: Model): number {
   return Math.max(n - f, 2);
 }
 
@@ -133,11 +133,11 @@ function leastOf({ n, f }: Model): number {
  * can stay correct while a third crashes.
  */
 function isTrivial(model: Model): boolean {
-  return model.rounds === 0 || (isBinaryCrashModel(model) && leastOf(model) >= model.n);
+  return model.rounds === 0 || (isBinaryCrashModel(model) && minStateSize(model) >= model.n);
 }
 
 /**
- * Computes the statistics of the whole graph, for up to MOST_PROCESSES processes.
+ * Computes the statistics of the whole graph, for up to MAX_PROCESSES processes.
  * @throws LimitReached if the limit is exceeded
  */
 export function* survey(model: Model, options: SurveyOptions = {}): Work<Survey> {
@@ -163,7 +163,10 @@ export function* survey(model: Model, options: SurveyOptions = {}): Work<Survey>
     shortest,
     shortestUnanimous: shortest && (yield* scaleProgress(search.shortestUnanimous(), 0.99, 1)),
     eccentricity,
-    kept: { states: states.last.big + states.last.small, views: search.distances.length },
+    kept: {
+      states: states.last.largerCount + states.last.minimalCount,
+      views: search.distances.length,
+    },
   };
 }
 
@@ -196,7 +199,7 @@ function searchFor(model: Model) {
         survey: surveyPseudospheres,
         shortest: shortestByPseudospheres,
       }
-    : { estimate: estimateListed, survey: surveyListed, shortest: shortestListed };
+    : { estimate: estimateEnumerated, survey: surveyEnumerated, shortest: shortestEnumerated };
 }
 
 function* otherSurvey(
@@ -209,8 +212,8 @@ function* otherSurvey(
 }
 
 function statesOf(model: Model, options: SurveyOptions): States {
-  const { isRenamed = canBeRenamed(model), limit = Number.POSITIVE_INFINITY } = options;
-  if (estimate(model, isRenamed).states > limit || pairsOfTurns(model) > MOST_PAIRS)
+  const { isRenamed = canUseSymmetry(model), limit = Number.POSITIVE_INFINITY } = options;
+  if (estimate(model, isRenamed).states > limit || faultySetPairs(model) > MAX_PAIRS)
     throw new LimitReached();
   return new States(model, isRenamed, limit);
 }
@@ -224,7 +227,7 @@ function trivialSurvey(model: Model, options: SurveyOptions): Survey {
   return {
     ...sizes,
     model,
-    isRenamed: options.isRenamed ?? canBeRenamed(model),
+    isRenamed: options.isRenamed ?? canUseSymmetry(model),
     components: rounds === 0 ? (isJoined ? 1n : sizes.facets) : unjoinedComponents(model),
     own: { facets: own.facets, views: own.views },
     shortest: isJoined ? 2 : undefined,

@@ -4,7 +4,7 @@ import type { PyodideSetup } from '../../isolation/browser/pyodide.js';
 import { withPython } from '../../isolation/browser/with-python.js';
 import { DEFAULT_OPTIONS } from '../../isolation/external/options.js';
 import { loadWith } from '../../isolation/load/load.js';
-import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import type { QuestionMessage } from './runners.js';
 
 const ALIVE_EVERY_MS = 100;
@@ -39,7 +39,7 @@ async function answerTo(
   const options = { ...DEFAULT_OPTIONS, timeout, size: model, isSearch, keepAlive };
   const loaded = await loadWith(reference, directory, new Map(), options);
   return replyTo(request, () => {
-    if (loaded.kind === 'faulty') throw new NoAnswer(loaded.fault);
+    if (loaded.kind === 'faulty') throw new AlgorithmFaultError(loaded.fault);
     return loaded.algorithm;
   });
 }

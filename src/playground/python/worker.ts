@@ -1,15 +1,19 @@
 import type { RunnerRequest } from '../../explorer/algorithm/runner.js';
-import { type AlgorithmInput, performTask, say } from '../../isolation/browser/algorithm-worker.js';
+import {
+  type AlgorithmInput,
+  performTask,
+  post,
+} from '../../isolation/browser/algorithm-worker.js';
 import { withPython } from '../../isolation/browser/with-python.js';
 import type { TaskResult } from '../../isolation/job/task.js';
-import { NoAnswer } from '../../refute/algorithm/fault.js';
+import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import type { QuestionSetup } from './runners.js';
 import { servePythonQuestion } from './serve-question.js';
 
 /* The script for the workers that run Python. Each handles one task, or one question of a page. */
 
 self.onmessage = async ({ data }: MessageEvent<AlgorithmInput | QuestionSetup>) => {
-  if ('task' in data) return say({ kind: 'answer', answer: await resultOf(data) });
+  if ('task' in data) return post({ kind: 'answer', answer: await resultOf(data) });
   const request = new Promise<RunnerRequest>((resolve) => {
     self.onmessage = (next) => resolve(next.data);
   });
@@ -20,13 +24,13 @@ async function resultOf(input: AlgorithmInput): Promise<TaskResult> {
   const { task, files, timeout, python } = input;
   const setup = { assets: python!, files, directory: task.directory, timeout };
   const observer = {
-    print: (text: string) => say({ kind: 'printed', text }),
-    pause: () => say({ kind: 'paused' }),
+    print: (text: string) => post({ kind: 'printed', text }),
+    pause: () => post({ kind: 'paused' }),
   };
   try {
     return await withPython(setup, observer, () => performTask(input));
   } catch (error) {
-    if (error instanceof NoAnswer) return { kind: 'faulty', fault: error.fault };
+    if (error instanceof AlgorithmFaultError) return { kind: 'faulty', fault: error.fault };
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-import { type Child, h, headRow } from '../../explorer/browser/dom.js';
+import { type Child, h, headerRow } from '../../explorer/browser/dom.js';
 import type { TracedRound, TracedStep } from '../../refute/runtime/simulator/trace.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
 import { messageTexts } from '../../report/refute/trace.js';
@@ -11,7 +11,7 @@ export function traceTable(rounds: readonly TracedRound[]): HTMLElement {
     const heading = h('tr', {}, h('th', { scope: 'rowgroup', colspan: HEADS.length }, title));
     return h('tbody', {}, heading, ...steps.map((step) => rowOf(step, n)));
   });
-  return h('table', {}, h('thead', {}, headRow(HEADS)), bodies);
+  return h('table', {}, h('thead', {}, headerRow(HEADS)), bodies);
 }
 
 const HEADS = ['p', 'Sends', 'Receives', 'State', 'Decides'];

@@ -1,5 +1,5 @@
 import { GrowingBuffer } from '../../input/bytes.js';
-import { decode, inUtf8 } from '../../input/encoding.js';
+import { decode, toUtf8 } from '../../input/encoding.js';
 import { Reading } from '../../input/reading.js';
 
 /** The editor and the browser's storage are not meant for more. */
@@ -14,7 +14,7 @@ export async function textsOf(files: readonly File[]): Promise<Record<string, st
     const reading = new Reading(false);
     const buffer = new GrowingBuffer();
     const bytes = new Uint8Array(await file.arrayBuffer());
-    for await (const chunk of inUtf8([bytes], reading)) buffer.add(chunk);
+    for await (const chunk of toUtf8([bytes], reading)) buffer.add(chunk);
     const decoded = decode(buffer.bytes, { line: 1, column: 1 }, reading);
     if (decoded.kind !== 'text') return `Cannot open ${file.name}, because it is not a text file.`;
     texts.push([file.name, decoded.text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')]);

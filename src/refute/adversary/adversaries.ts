@@ -26,7 +26,7 @@ export function adversaryOf(model: Model): AdversaryRules {
 
 /**
  * An endless, seeded stream of random executions of the simulator's model.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function sampledExecutions(simulator: Simulator, seed: number): Generator<Execution, never> {
   return adversaryOf(simulator.model).sample(simulator, seed);

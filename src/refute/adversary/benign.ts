@@ -21,7 +21,11 @@ const NOT_BYZANTINE = 'Byzantine failures were not tried; use --failures byzanti
  * Its executions are enumerated and searched from the same `fates`.
  * @param assumptions what a proof assumes about the failures, in sentences
  */
-export function benign(model: Model, fates: Fates, assumptions: readonly string[]): AdversaryRules {
+export function benignAdversary(
+  model: Model,
+  fates: Fates,
+  assumptions: readonly string[],
+): AdversaryRules {
   return {
     validate: (execution) => executionFault(model, execution),
     sample: (_, seed) => randomExecutions(model, seed),
@@ -35,12 +39,12 @@ export function benign(model: Model, fates: Fates, assumptions: readonly string[
     caveats: () => ({
       search: [NOT_BYZANTINE],
       proof: [...(model.f === 0 ? NO_FAILURES : assumptions), NOT_BYZANTINE],
-      brief: [briefWords(model)],
+      brief: [briefText(model)],
     }),
   };
 }
 
-function briefWords(model: Model): string {
+function briefText(model: Model): string {
   const network = failuresOf(model).blamesProcesses
     ? 'Messages between correct processes always arrive'
     : 'Processes never crash';

@@ -1,9 +1,9 @@
 import type { Model } from '../../kernel/model/model.js';
 import { crashesAtMost } from '../../lower-bound/failures/bounds.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { benign, RELIABLE } from './benign.js';
+import { benignAdversary, RELIABLE } from './benign.js';
 import { canonicalExecutions, countCanonical } from './executions/canonical.js';
-import { CRASHES_MIDWAY, type ProcessFate, UNHARMED } from './fate.js';
+import { CRASHES_MIDWAY, type ProcessFate, STAYS_CORRECT } from './fate.js';
 import type { AdversaryRules } from './rules.js';
 
 /** Crashes with no limit per round. Canonical executions suffice only for these. */
@@ -21,7 +21,7 @@ export function crashAdversary(model: Model): AdversaryRules {
 /** Crashes with the limit per round that the model's failure kind sets. */
 export function limitedCrashAdversary(model: Model): AdversaryRules {
   const { mostAtOnce } = failuresOf(model);
-  return benign(model, () => [UNHARMED, CRASHES_MIDWAY], [
+  return benignAdversary(model, () => [STAYS_CORRECT, CRASHES_MIDWAY], [
     'In this model, a faulty process may crash, even partway through sending.',
     ...(Number.isFinite(mostAtOnce) ? [`In each round, ${crashesAtMost(mostAtOnce)}.`] : []),
     RELIABLE,
@@ -30,11 +30,11 @@ export function limitedCrashAdversary(model: Model): AdversaryRules {
 
 export function cleanCrashAdversary(model: Model): AdversaryRules {
   const fates: readonly ProcessFate[] = [
-    UNHARMED,
+    STAYS_CORRECT,
     { status: 'crashed', delivers: 'all' },
     { status: 'crashed', delivers: 'none' },
   ];
-  return benign(model, () => fates, [
+  return benignAdversary(model, () => fates, [
     "In this model, a crashing process's last messages reach all processes or none.",
     RELIABLE,
   ]);

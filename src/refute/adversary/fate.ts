@@ -26,7 +26,7 @@ export type Fates = (
   round: number,
 ) => readonly ProcessFate[];
 
-export const UNHARMED: ProcessFate = { status: 'correct', delivers: 'all' };
+export const STAYS_CORRECT: ProcessFate = { status: 'correct', delivers: 'all' };
 export const CRASHES_MIDWAY: ProcessFate = { status: 'crashed', delivers: 'some' };
 const STAYS_CRASHED: ProcessFate = { status: 'crashed', delivers: 'none' };
 

@@ -1,8 +1,8 @@
 import type { Model } from '../../kernel/model/model.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { count } from '../../text/count.js';
-import { benign, NEVER_CORRUPTED, RELIABLE } from './benign.js';
-import { CRASHES_MIDWAY, type ProcessFate, UNHARMED } from './fate.js';
+import { benignAdversary, NEVER_CORRUPTED, RELIABLE } from './benign.js';
+import { CRASHES_MIDWAY, type ProcessFate, STAYS_CORRECT } from './fate.js';
 import type { AdversaryRules } from './rules.js';
 
 /** Faulty processes crash or have omissions. The failure kind says whether they miss messages. */
@@ -13,16 +13,20 @@ export function omissionAdversary(model: Model): AdversaryRules {
     delivers: omits.includes('send') ? 'some' : 'all',
   };
   const faulty = [omitting, CRASHES_MIDWAY];
-  return benign(model, (status) => (status === 'correct' ? [UNHARMED, ...faulty] : faulty), [
-    'In this model, a faulty process may crash, even partway through sending, or fail to ' +
-      `${omits.join(' or ')} any message.`,
-    RELIABLE,
-  ]);
+  return benignAdversary(
+    model,
+    (status) => (status === 'correct' ? [STAYS_CORRECT, ...faulty] : faulty),
+    [
+      'In this model, a faulty process may crash, even partway through sending, or fail to ' +
+        `${omits.join(' or ')} any message.`,
+      RELIABLE,
+    ],
+  );
 }
 
 /** No process fails. The failure kind says how many messages the network may lose per round. */
 export function messageLossAdversary(model: Model): AdversaryRules {
-  return benign(model, () => [UNHARMED], [
+  return benignAdversary(model, () => [STAYS_CORRECT], [
     `In this model, the network may lose up to ${count(model.f, 'message')} per round.`,
     `Processes never crash. ${NEVER_CORRUPTED}`,
   ]);

@@ -1,12 +1,12 @@
 import type { Algorithm, Predicate } from '../algorithm/algorithm.js';
-import { answerOf, NoAnswer } from '../algorithm/fault.js';
+import { AlgorithmFaultError, evaluateProperty } from '../algorithm/fault.js';
 import type { Demands } from '../algorithm/property.js';
 import {
   CONSENSUS,
-  DEMANDS,
   nameOfProperty,
   type OwnProperty,
   type Problem,
+  STANDARD_PROPERTIES,
   type Validity,
 } from '../algorithm/property.js';
 import { checksOf, propertyOfCheck } from '../runtime/simulator/invariant.js';
@@ -21,14 +21,19 @@ export interface NamedProblem {
   readonly deadline?: readonly number[];
 }
 
-export function named({ properties, agreement, validity, deadline }: Problem): NamedProblem {
+export function toNamedProblem({
+  properties,
+  agreement,
+  validity,
+  deadline,
+}: Problem): NamedProblem {
   const names = properties.map(nameOfProperty);
   return { properties: names, agreement, validity, ...(deadline && { deadline }) };
 }
 
 /**
  * The requested properties, plus the invariants of the simulator's algorithm.
- * @throws NoAnswer if a requested property does not exist
+ * @throws AlgorithmFaultError if a requested property does not exist
  */
 export function problemFor(
   simulator: Simulator,
@@ -45,15 +50,15 @@ export function problemFor(
   const implied = [uniform ? 'uniform' : [], deadline ? 'termination' : []].flat();
   const asked = [...properties, ...implied.filter((name) => !properties.includes(name))]
     .filter((name) => invariants.every((it) => it.name !== name))
-    .map((name) => DEMANDS.find((it) => it === name) ?? ownProperty(algorithm, name));
-  const brought = invariants.map((it) => propertyOfCheck(it, simulator));
+    .map((name) => STANDARD_PROPERTIES.find((it) => it === name) ?? ownProperty(algorithm, name));
+  const invariantProperties = invariants.map((it) => propertyOfCheck(it, simulator));
   const { defaults } = adversaryOf(simulator.model);
   return {
     ...defaults,
     ...(validity && { validity }),
     ...(deadline && { deadline, ignoresEarlyDecisions: !algorithm.early }),
     agreement,
-    properties: [...asked, ...brought],
+    properties: [...asked, ...invariantProperties],
   };
 }
 
@@ -62,11 +67,15 @@ function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty 
     throw new TypeError('"properties" takes names; put always and sometimes in "checks"');
   const holds = Object.hasOwn(properties, name) ? properties[name] : undefined;
   if (holds === undefined)
-    throw new NoAnswer({ code: 'algorithm.property', name, known: Object.keys(properties) });
+    throw new AlgorithmFaultError({
+      code: 'algorithm.property',
+      name,
+      known: Object.keys(properties),
+    });
   const ask: Predicate = ({ inputs, decisions, isCorrect, ...rest }) => {
     // The property gets copies, because it may modify them (by sorting, for example).
     const lists = { inputs: [...inputs], decisions: [...decisions], isCorrect: [...isCorrect] };
-    return answerOf(name, () => holds({ ...rest, ...lists }));
+    return evaluateProperty(name, () => holds({ ...rest, ...lists }));
   };
   return { name, holds: ask };
 }

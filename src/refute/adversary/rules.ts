@@ -17,7 +17,7 @@ export interface AdversaryRules {
   validate(execution: Execution): AlgorithmExecutionFault | undefined;
   /**
    * An endless, seeded stream of random executions. It may run the algorithm.
-   * @throws NoAnswer
+   * @throws AlgorithmFaultError
    */
   sample(simulator: Simulator, seed: number): Generator<Execution, never>;
   /** Every execution. Missing if the executions depend on the algorithm. */
@@ -36,7 +36,7 @@ export interface AdversaryRules {
   /**
    * Present if no number of rounds is enough for consensus. It applies the impossibility proof to
    * an algorithm, and returns a counterexample that the simulator has confirmed.
-   * @throws NoAnswer
+   * @throws AlgorithmFaultError
    */
   readonly impossibility?: (
     simulator: Simulator,
@@ -55,7 +55,7 @@ export interface ForgingRules {
   readonly isSigned: boolean;
   /**
    * What a process can send in addition to the messages of a search's `Repertoire`.
-   * @throws NoAnswer
+   * @throws AlgorithmFaultError
    */
   declared(algorithm: Algorithm, process: number, round: number): readonly unknown[];
 }

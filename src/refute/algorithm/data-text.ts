@@ -1,4 +1,8 @@
-import { NO_MESSAGE, QUOTED, withPlainSigns } from '../../lower-bound/chain/forgery-notation.js';
+import {
+  NO_MESSAGE,
+  QUOTED,
+  withPlainCharacters,
+} from '../../lower-bound/chain/forgery-notation.js';
 import { quote } from '../../text/json.js';
 import { MAX_DEPTH } from './message.js';
 
@@ -20,12 +24,12 @@ const CONSTANTS = new Map<string, unknown>([
 export function writeData(data: unknown): string {
   if (typeof data === 'string') {
     const isBare = /^[a-z_]\w*$/i.test(data) && !CONSTANTS.has(data) && data !== NO_MESSAGE;
-    return isBare ? data : quoted(data);
+    return isBare ? data : quoteString(data);
   }
   if (typeof data === 'bigint') return `${data}n`;
   if (typeof data !== 'object' || data === null) return Object.is(data, -0) ? '-0' : String(data);
   if (Array.isArray(data)) return writeArray(data);
-  const keyOf = (key: string) => (/^\w+$/.test(key) ? key : quoted(key));
+  const keyOf = (key: string) => (/^\w+$/.test(key) ? key : quoteString(key));
   return `{${Object.entries(data).map(([key, part]) => `${keyOf(key)}:${writeData(part)}`)}}`;
 }
 
@@ -40,7 +44,7 @@ const TOKEN = new RegExp(String.raw`${QUOTED}|[^\s"'[\]{},:]+|\S`, 'gs');
 
 /** @throws SyntaxError */
 export function readData(text: string): unknown {
-  const tokens: string[] = (withPlainSigns(text).match(TOKEN) ?? []).reverse();
+  const tokens: string[] = (withPlainCharacters(text).match(TOKEN) ?? []).reverse();
   const unexpected = (token = tokens.at(-1)) =>
     new SyntaxError(token === undefined ? 'it ends too early' : `unexpected ${quote(token)}`);
   const skip = (token: string) => tokens.at(-1) === token && tokens.pop() !== undefined;
@@ -58,31 +62,33 @@ export function readData(text: string): unknown {
     return all;
   };
   const field = (depth: number): [string, unknown] => {
-    const key = unquoted(word());
+    const key = unquoteString(word());
     if (!skip(':')) throw unexpected();
     return [key, value(depth)];
   };
   const value = (depth: number): unknown => {
     if (depth > MAX_DEPTH) throw new SyntaxError('it is nested too deeply');
     if (skip('[')) return items(']', () => value(depth + 1));
-    return skip('{') ? Object.fromEntries(items('}', () => field(depth + 1))) : primitive(word());
+    return skip('{')
+      ? Object.fromEntries(items('}', () => field(depth + 1)))
+      : parsePrimitive(word());
   };
   const data = value(0);
   if (tokens.length > 0) throw unexpected();
   return data;
 }
 
-function primitive(word: string): unknown {
+function parsePrimitive(word: string): unknown {
   if (CONSTANTS.has(word)) return CONSTANTS.get(word);
   if (/^-?\d+n$/.test(word)) return BigInt(word.slice(0, -1));
-  return /^-?\d+(\.\d+)?(e[-+]?\d+)?$/.test(word) ? Number(word) : unquoted(word);
+  return /^-?\d+(\.\d+)?(e[-+]?\d+)?$/.test(word) ? Number(word) : unquoteString(word);
 }
 
 /**
  * Writes a string in single quotes. It escapes the characters that cmd or PowerShell would change
  * even in a quoted argument, and those that are invisible.
  */
-function quoted(text: string): string {
+function quoteString(text: string): string {
   const code = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
   const escaped = text
     .replace(/['\\]/g, '\\$&')
@@ -92,7 +98,7 @@ function quoted(text: string): string {
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' };
 
-function unquoted(word: string): string {
+function unquoteString(word: string): string {
   if (/^["']/.test(word))
     return word
       .slice(1, -1)
@@ -100,7 +106,7 @@ function unquoted(word: string): string {
         code ? String.fromCharCode(Number.parseInt(code, 16)) : (ESCAPES[it] ?? it),
       );
   // Such a word is more likely a slip, as in "p1=0;p2=1", than a string.
-  const slip = /[=;*()]/.exec(word);
-  if (slip) throw new SyntaxError(`unexpected ${quote(slip[0])} outside quotes`);
+  const badCharacter = /[=;*()]/.exec(word);
+  if (badCharacter) throw new SyntaxError(`unexpected ${quote(badCharacter[0])} outside quotes`);
   return word;
 }

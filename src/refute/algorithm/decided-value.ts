@@ -2,8 +2,8 @@ import type { Value } from '../../kernel/model/execution.js';
 import { isWithin, type Model } from '../../kernel/model/model.js';
 import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
 import { writeData } from './data-text.js';
-import { Described, safeSnippet } from './describe.js';
-import { copyMessage, NotData } from './message.js';
+import { ForeignValue, safeSnippet } from './describe.js';
+import { copyMessage, NotPlainData } from './message.js';
 
 /*
  * In a broadcast or with a custom property, a decision may be any data that a message may be. It
@@ -20,11 +20,11 @@ export function isValue(value: unknown, { values = 2 }: Model): value is Value {
 export function decidedValue(answer: unknown, model: AlgorithmModel): Value | undefined {
   if (isValue(answer, model)) return Math.abs(answer);
   if (model.customProperty === undefined && !model.isBroadcast) return undefined;
-  const source = answer instanceof Described ? answer.source : undefined;
+  const source = answer instanceof ForeignValue ? answer.source : undefined;
   try {
     return normalized(copyMessage(source === undefined ? answer : { $text: source })) as Value;
   } catch (error) {
-    if (error instanceof NotData) return undefined;
+    if (error instanceof NotPlainData) return undefined;
     throw error;
   }
 }
@@ -43,12 +43,12 @@ export function valueKey(value: unknown): string {
 }
 
 /** Maximum number of characters of a decision to show. */
-const LONGEST = 60;
+const MAX_TEXT_LENGTH = 60;
 
 /** A decided value on one line, or `otherwise` if there is none. */
 export function valueText(value: unknown, otherwise = 'nothing'): string {
   if (value === undefined) return otherwise;
   // A value from another language is stored as its text.
   const { $text } = Object(value);
-  return safeSnippet(() => (typeof $text === 'string' ? $text : writeData(value)), LONGEST);
+  return safeSnippet(() => (typeof $text === 'string' ? $text : writeData(value)), MAX_TEXT_LENGTH);
 }

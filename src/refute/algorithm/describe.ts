@@ -23,7 +23,7 @@ export class ThrownByAlgorithm extends Misbehaviour {
 }
 
 /** Stands for a value in another language, of which only a description is available. */
-export class Described {
+export class ForeignValue {
   /** @param source an expression for the value, if it has one and can therefore be a decision */
   constructor(
     readonly text: string,
@@ -32,7 +32,7 @@ export class Described {
 }
 
 /** One of the algorithm's functions returned a promise. */
-export class GivesPromise extends ThrownByAlgorithm {}
+export class ReturnedPromise extends ThrownByAlgorithm {}
 
 /** Maximum depth and array length to show for a large value. */
 const [BRIEF, FULL] = [
@@ -66,7 +66,7 @@ export function describeAtLength(value: unknown): string {
 }
 
 function inspected(value: unknown, detail: InspectOptions): string {
-  if (value instanceof Described) return value.text;
+  if (value instanceof ForeignValue) return value.text;
   return inspect(value, {
     compact: true,
     breakLength: Number.POSITIVE_INFINITY,
@@ -76,7 +76,7 @@ function inspected(value: unknown, detail: InspectOptions): string {
   });
 }
 
-const MOST_FRAMES = 10;
+const MAX_FRAMES = 10;
 
 /** For each transpiled file, maps a position in the generated code to its source line. */
 export const sourceLines = new Map<string, (line: number, column: number) => number>();
@@ -96,15 +96,17 @@ export function placeOf(error: unknown): SourcePlace | undefined {
 }
 
 /** Follows the file name in stack frames of a module's extra instance, whose lines may differ. */
-export const INSTANCE = '?instance';
+export const INSTANCE_SUFFIX = '?instance';
 
 /** The stack frames of `error` above the first frame in the file that created `here`. */
 export function framesAbove(error: unknown, here: Error): readonly string[] {
   try {
-    const ours = fileOf(framesOf(here)[0] ?? '');
-    const frames = framesOf(error as Error).slice(0, MOST_FRAMES);
-    const end = frames.findIndex((it) => fileOf(it) === ours);
-    return frames.slice(0, end < 0 ? undefined : end).map((it) => safeSnippet(() => plain(it)));
+    const ownFile = fileOf(framesOf(here)[0] ?? '');
+    const frames = framesOf(error as Error).slice(0, MAX_FRAMES);
+    const end = frames.findIndex((it) => fileOf(it) === ownFile);
+    return frames
+      .slice(0, end < 0 ? undefined : end)
+      .map((it) => safeSnippet(() => cleanFrame(it)));
   } catch {
     // Anything can be thrown, including null or an object whose getters throw.
     return [];
@@ -119,23 +121,23 @@ function fileOf(frame: string): string {
   return frame.replace(/^.*? \(|:\d+:\d+\)?$/g, '');
 }
 
-function plain(frame: string): string {
+function cleanFrame(frame: string): string {
   const lineOf = sourceLines.get(fileOf(frame)) ?? ((line: number) => line);
   return frame
     .replace(/^(Object|Module)\./, '')
-    .replace(INSTANCE, '')
+    .replace(INSTANCE_SUFFIX, '')
     .replace(/(\d+):(\d+)(?=\)?$)/, (_, line, column) => `${lineOf(+line, +column)}`)
     .replace(/file:\/\/(?:\/(?=[A-Z]:))?(\S+)/i, (_, path: string) => decodeURIComponent(path));
 }
 
 /** Maximum number of characters of user text to show. */
-const LONGEST = 500;
+const MAX_SNIPPET_LENGTH = 500;
 
 /** Shortens user text to one line. Producing the text may run user code, which may throw. */
-export function safeSnippet(text: () => string, longest = LONGEST): string {
+export function safeSnippet(text: () => string, maxLength = MAX_SNIPPET_LENGTH): string {
   try {
     const whole = text();
-    return visible(whole.length > longest ? `${whole.slice(0, longest)}…` : whole);
+    return visible(whole.length > maxLength ? `${whole.slice(0, maxLength)}…` : whole);
   } catch {
     return 'an unprintable value';
   }

@@ -8,7 +8,7 @@ import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import type { AlgorithmFault, Call, NotDeterministicFault, StoppedFault } from './fault.js';
 import type { SearchProgress } from './limits.js';
-import { DEMANDS } from './property.js';
+import { STANDARD_PROPERTIES } from './property.js';
 
 /** Describes why an algorithm cannot be checked: what it did, in which call and execution. */
 export function diagnose(fault: AlgorithmFault): Diagnostic {
@@ -28,8 +28,10 @@ export function diagnoseNumbered(fault: AlgorithmFault, first: number): Diagnost
 }
 
 function messageOf(fault: AlgorithmFault, first: number): string {
-  const did = ({ call, execution }: { call: Call; execution: Execution }, action: string) =>
-    `${show(call, first)} ${action} ${where(execution, first)}`;
+  const describeAction = (
+    { call, execution }: { call: Call; execution: Execution },
+    action: string,
+  ) => `${callText(call, first)} ${action} ${inExecution(execution, first)}`;
   switch (fault.code) {
     case 'algorithm.unloadable':
     case 'algorithm.shape':
@@ -53,16 +55,16 @@ function messageOf(fault: AlgorithmFault, first: number): string {
     case 'algorithm.not-comparable':
       return `executions of this algorithm cannot be merged because ${fault.reason}`;
     case 'algorithm.threw':
-      return did(fault, `threw ${fault.error}`);
+      return describeAction(fault, `threw ${fault.error}`);
     case 'algorithm.async':
-      return did(fault, 'returned a promise');
+      return describeAction(fault, 'returned a promise');
     case 'algorithm.inbox-changed':
-      return did(fault, 'modified its inbox');
+      return describeAction(fault, 'modified its inbox');
     case 'algorithm.message':
     case 'algorithm.signature':
-      return did(fault, `returned ${fault.reason}`);
+      return describeAction(fault, `returned ${fault.reason}`);
     case 'algorithm.decision':
-      return did(fault, `returned ${fault.found}`);
+      return describeAction(fault, `returned ${fault.found}`);
     case 'algorithm.not-deterministic':
       return notDeterministic(fault, first);
     case 'algorithm.time':
@@ -110,9 +112,9 @@ const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
 
 /** @param own the algorithm's custom properties */
 function propertyHint(name: string, own: readonly string[]): string {
-  const known = [...DEMANDS, ...own];
-  const meant = closest(name, known);
-  if (meant !== undefined) return `did you mean ${quote(meant)}?`;
+  const known = [...STANDARD_PROPERTIES, ...own];
+  const suggestion = closest(name, known);
+  if (suggestion !== undefined) return `did you mean ${quote(suggestion)}?`;
   return `use ${list(known, 'or')}, or add a custom property to the algorithm's "properties"`;
 }
 
@@ -121,8 +123,9 @@ function notDeterministic(fault: NotDeterministicFault, first: number): string {
   const [one, two] = decisions;
   const name = `p${process + first}`;
   return execution === other
-    ? `${name} decided ${one} ${where(execution, first)}, but ${two} when it was repeated`
-    : `${name} decided ${one} ${where(execution, first)} but ${two} ${where(other, first)}, ` +
+    ? `${name} decided ${one} ${inExecution(execution, first)}, but ${two} when it was repeated`
+    : `${name} decided ${one} ${inExecution(execution, first)} ` +
+        `but ${two} ${inExecution(other, first)}, ` +
         'although it has the same view in both';
 }
 
@@ -134,14 +137,16 @@ function searchOutOfMemory({ states, round }: SearchProgress): string {
 /** A module that exits abruptly may have got further than it reported. */
 function stoppedAt({ code, execution, call }: StoppedFault, first: number): string {
   if (call !== undefined)
-    return show(call, first) + (execution === undefined ? '' : ` ${where(execution, first)}`);
+    return (
+      callText(call, first) + (execution === undefined ? '' : ` ${inExecution(execution, first)}`)
+    );
   return code === 'algorithm.time' ? 'loading the module' : 'loading or first calling the module';
 }
 
-function show({ function: name, process, round }: Call, first: number): string {
+function callText({ function: name, process, round }: Call, first: number): string {
   return `${name} for p${process + first}${round === 0 ? '' : ` in round ${round}`}`;
 }
 
-function where(execution: Execution, first: number): string {
+function inExecution(execution: Execution, first: number): string {
   return `in execution ${quotedExecution(execution, first)}`;
 }

@@ -191,43 +191,43 @@ export interface StoppedFault {
 }
 
 /** Aborts a search because the algorithm or one of its custom properties broke the rules. */
-export class NoAnswer extends Error {
+export class AlgorithmFaultError extends Error {
   constructor(readonly fault: AlgorithmFault) {
     super(fault.code);
   }
 }
 
-/** The outcome of an execution. @throws NoAnswer if the algorithm misbehaved in it */
+/** The outcome of an execution. @throws AlgorithmFaultError if the algorithm misbehaved in it */
 export function outcomeOf(trial: (Outcome & { readonly kind: 'ran' }) | Unjudged): Outcome {
-  if (trial.kind === 'faulty') throw new NoAnswer(trial.fault);
+  if (trial.kind === 'faulty') throw new AlgorithmFaultError(trial.fault);
   return { execution: trial.execution, decisions: trial.decisions };
 }
 
 /** The result of a search, or the fault that aborted it. */
-export function* answered<T>(search: Work<T>): Work<T | Unjudged> {
+export function* catchFault<T>(search: Work<T>): Work<T | Unjudged> {
   try {
     return yield* search;
   } catch (error) {
-    if (error instanceof NoAnswer) return { kind: 'faulty', fault: error.fault };
+    if (error instanceof AlgorithmFaultError) return { kind: 'faulty', fault: error.fault };
     throw error;
   }
 }
 
 /**
  * Evaluates the custom property called `name`.
- * @throws NoAnswer unless it returns a boolean or a string
+ * @throws AlgorithmFaultError unless it returns a boolean or a string
  */
-export function answerOf(name: string, ask: () => unknown): boolean | string {
+export function evaluateProperty(name: string, ask: () => unknown): boolean | string {
   let answer: unknown;
   try {
     answer = ask();
   } catch (error) {
-    if (error instanceof NoAnswer) throw error;
+    if (error instanceof AlgorithmFaultError) throw error;
     const details = error instanceof ThrownByAlgorithm && {
       details: error.details,
       place: error.place,
     };
-    throw new NoAnswer({
+    throw new AlgorithmFaultError({
       code: 'algorithm.property',
       name,
       found: `threw ${describe(error)}`,
@@ -237,5 +237,9 @@ export function answerOf(name: string, ask: () => unknown): boolean | string {
   if (typeof answer === 'boolean' || typeof answer === 'string') return answer;
   // The promise is not awaited, so an unhandled rejection would end the process.
   if (types.isPromise(answer)) answer.catch(() => undefined);
-  throw new NoAnswer({ code: 'algorithm.property', name, found: `returned ${describe(answer)}` });
+  throw new AlgorithmFaultError({
+    code: 'algorithm.property',
+    name,
+    found: `returned ${describe(answer)}`,
+  });
 }

@@ -16,9 +16,9 @@ import {
   isByzantine,
 } from '../../lower-bound/failures/adversary.js';
 import type { Algorithm } from './algorithm.js';
-import { describe, GivesPromise, safeSnippet } from './describe.js';
-import { type AlgorithmFault, NoAnswer, type Unjudged } from './fault.js';
-import { DEMANDS, type Validity } from './property.js';
+import { describe, ReturnedPromise, safeSnippet } from './describe.js';
+import { type AlgorithmFault, AlgorithmFaultError, type Unjudged } from './fault.js';
+import { STANDARD_PROPERTIES, type Validity } from './property.js';
 
 /** n, f or the number of rounds is out of range. */
 export interface NoModel {
@@ -66,7 +66,7 @@ export function modelOf(
   setting: Setting & Selection,
 ): AlgorithmModel | NoModel | Unjudged {
   const { adversary, ...plain } = modelWith(setting, setting.rounds ?? 0);
-  const isCustom = (name: string) => !DEMANDS.some((it) => it === name);
+  const isCustom = (name: string) => !STANDARD_PROPERTIES.some((it) => it === name);
   const { customProperty = setting.properties?.find(isCustom) } = setting;
   const model = {
     ...normalizeModel(plain),
@@ -106,7 +106,7 @@ function sizeFault(algorithm: Algorithm, { n, f }: Model): AlgorithmFault | unde
       typeof answer === 'string' ? ` because it requires ${safeSnippet(() => answer)}` : '';
     return { code, reason: `${algorithm.name} does not support n=${n}, f=${f}${needs}` };
   } catch (error) {
-    if (error instanceof NoAnswer) return error.fault;
+    if (error instanceof AlgorithmFaultError) return error.fault;
     return { code, reason: `supportsSize(${n}, ${f}) throws ${describe(error)}` };
   }
 }
@@ -118,9 +118,9 @@ function ownRounds(algorithm: Algorithm, n: number, f: number): number | Algorit
       ? found
       : { code: 'algorithm.rounds', found: describe(found) };
   } catch (error) {
-    if (error instanceof NoAnswer) return error.fault;
+    if (error instanceof AlgorithmFaultError) return error.fault;
     const found =
-      error instanceof GivesPromise ? error.message : `an exception: ${describe(error)}`;
+      error instanceof ReturnedPromise ? error.message : `an exception: ${describe(error)}`;
     return { code: 'algorithm.rounds', found };
   }
 }

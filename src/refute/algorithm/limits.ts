@@ -33,7 +33,7 @@ export interface Limits {
   /** Receives whatever the code prints. */
   readonly log?: (text: string) => void;
   /** Called periodically with the progress so far. */
-  readonly progress?: (begun: SearchProgress) => void;
+  readonly progress?: (progress: SearchProgress) => void;
   /** Aborts the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }

@@ -1,7 +1,7 @@
 import { Misbehaviour, ThrownWhileReading } from './misbehaviour.js';
 
 /** Thrown for a value that cannot be sent. The error message gives the reason. */
-export class NotData extends Misbehaviour {
+export class NotPlainData extends Misbehaviour {
   constructor(
     reason: string,
     readonly hint?: string,
@@ -15,8 +15,8 @@ export const MAX_DEPTH = 1000;
 /**
  * A frozen deep copy of a message. As on a network, it shares no object with anything that a
  * process already has, even if the message relays what its sender received.
- * @throws NotData if it contains anything other than null, booleans, numbers, strings, undefined,
- * and arrays and plain objects of these
+ * @throws NotPlainData if it contains anything other than null, booleans, numbers, strings,
+ * undefined, and arrays and plain objects of these
  */
 export function copyMessage(message: unknown): unknown {
   try {
@@ -33,10 +33,10 @@ export function readingError(error: unknown): Misbehaviour {
 
 function copyData(message: unknown, depth: number): unknown {
   if (typeof message === 'function' || typeof message === 'symbol')
-    throw new NotData(`a ${typeof message}`);
+    throw new NotPlainData(`a ${typeof message}`);
   if (typeof message !== 'object' || message === null) return message;
   if (depth > MAX_DEPTH)
-    throw new NotData('data that is circular or nested more than 1000 levels deep');
+    throw new NotPlainData('data that is circular or nested more than 1000 levels deep');
   return Object.freeze(copyParts(message, depth + 1));
 }
 
@@ -44,7 +44,7 @@ function copyParts(message: object, depth: number): object {
   // This `map` creates an array in our own realm, whichever realm the message comes from.
   if (Array.isArray(message))
     return Array.prototype.map.call(message, (part) => copyData(part, depth));
-  if (!isPlainObject(message)) throw new NotData(nameOf(message));
+  if (!isPlainObject(message)) throw new NotPlainData(nameOf(message));
   return Object.fromEntries(
     Object.entries(message).map(([key, part]) => [key, copyData(part, depth)]),
   );
@@ -57,20 +57,20 @@ function copyParts(message: object, depth: number): object {
 export function isPlainObject(object: object): boolean {
   const prototype: object | null = Object.getPrototypeOf(object);
   if (prototype === Object.prototype || prototype === null) return true;
-  const made: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
+  const creator: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
   return (
-    typeof made === 'function' &&
-    made.prototype === prototype &&
-    sourceOf(made) === sourceOf(Object)
+    typeof creator === 'function' &&
+    creator.prototype === prototype &&
+    sourceOf(creator) === sourceOf(Object)
   );
 }
 
-const sourceOf = (made: unknown): string => Function.prototype.toString.call(made);
+const sourceOf = (creator: unknown): string => Function.prototype.toString.call(creator);
 
 function nameOf(message: object): string {
-  const made: unknown = message.constructor;
-  return typeof made === 'function' && made !== Object && made.name !== ''
-    ? `a ${made.name}`
+  const creator: unknown = message.constructor;
+  return typeof creator === 'function' && creator !== Object && creator.name !== ''
+    ? `a ${creator.name}`
     : 'an object with a prototype';
 }
 

@@ -12,7 +12,7 @@ export class InboxChanged extends Misbehaviour {
 }
 
 /** `decide` returned something that is not a decision. The message describes that value. */
-export class NoDecision extends Misbehaviour {}
+export class InvalidDecisionError extends Misbehaviour {}
 
 /** A getter or trap in a message threw `thrown`. */
 export class ThrownWhileReading extends Misbehaviour {
@@ -22,7 +22,7 @@ export class ThrownWhileReading extends Misbehaviour {
 }
 
 /** Makes a call, and returns how the algorithm misbehaved in it. Other exceptions pass. */
-export function misbehaviourOf(call: () => void): Misbehaviour | undefined {
+export function catchMisbehaviour(call: () => void): Misbehaviour | undefined {
   try {
     call();
     return undefined;

@@ -29,7 +29,12 @@ export interface RoundInvariant {
 }
 
 /** The standard properties, in the order in which they are checked. */
-export const DEMANDS: readonly Demand[] = ['agreement', 'validity', 'termination', 'uniform'];
+export const STANDARD_PROPERTIES: readonly Demand[] = [
+  'agreement',
+  'validity',
+  'termination',
+  'uniform',
+];
 
 export { VALIDITIES } from '../../kernel/model/model.js';
 export type { Validity };
@@ -123,7 +128,7 @@ export function violationIn(
     const violation =
       typeof property === 'string'
         ? VIOLATIONS[property](summary, problem, decisions)
-        : (ownViolation(summary, property) ??
+        : (customViolation(summary, property) ??
           (execution && property.invariant?.violationIn(execution)));
     if (violation) return violation;
   }
@@ -183,7 +188,7 @@ const VIOLATIONS: Readonly<
 function disagreement(
   { decisions }: Summary,
   property: 'agreement' | 'uniform',
-  most: number,
+  maxValues: number,
   counts: (process: number) => boolean,
 ): Violation | undefined {
   const deciding = new Map<Value | string, number>();
@@ -192,11 +197,11 @@ function disagreement(
     const key = typeof value === 'number' ? value : writeData(value);
     if (!deciding.has(key)) deciding.set(key, p);
   }
-  if (deciding.size <= most) return undefined;
-  return { property, processes: [...deciding.values()].slice(0, most + 1) };
+  if (deciding.size <= maxValues) return undefined;
+  return { property, processes: [...deciding.values()].slice(0, maxValues + 1) };
 }
 
-function ownViolation(summary: Summary, { name, holds }: OwnProperty): Violation | undefined {
+function customViolation(summary: Summary, { name, holds }: OwnProperty): Violation | undefined {
   const answer = holds(summary);
   if (answer === true) return undefined;
   return { property: 'own', name, reason: typeof answer === 'string' ? answer : undefined };
@@ -214,12 +219,12 @@ export function summaryOf({ execution, decisions }: Outcome): Summary {
 }
 
 /** The processes that neither crash nor omit messages, in increasing order. */
-export function correct(outcome: Outcome): readonly number[] {
+export function correctProcesses(outcome: Outcome): readonly number[] {
   return summaryOf(outcome).isCorrect.flatMap((isCorrect, p) => (isCorrect ? [p] : []));
 }
 
 /** The processes whose decisions cause a violation. */
-export function involved(violation: Violation): readonly number[] {
+export function involvedProcesses(violation: Violation): readonly number[] {
   if (violation.property === 'own') return [];
   return 'process' in violation ? [violation.process] : violation.processes;
 }

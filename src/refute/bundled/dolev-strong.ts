@@ -45,7 +45,7 @@ function withChains(
     receive({ p, accepted: before }, round, inbox) {
       const [accepted, relays]: [Value[], Signed[]] = [[...before], []];
       for (const chain of inbox.flatMap(({ message }) => (Array.isArray(message) ? message : []))) {
-        const { value, signers } = opened(chain);
+        const { value, signers } = unwrapChain(chain);
         const isValid = signers[0] === 0 && isEnough(new Set(signers).size, round);
         if (!isValid || value === undefined || accepted.includes(value) || accepted.length > 1)
           continue;
@@ -68,7 +68,10 @@ function withChains(
 }
 
 /** A chain's signers, innermost first, and its value unless that is malformed. */
-function opened(chain: unknown): { readonly value: Value | undefined; readonly signers: number[] } {
+function unwrapChain(chain: unknown): {
+  readonly value: Value | undefined;
+  readonly signers: number[];
+} {
   const signers: number[] = [];
   let value = chain;
   for (; isSigned(value); value = value.value) signers.unshift(value.signer);

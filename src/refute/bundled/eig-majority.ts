@@ -13,7 +13,7 @@ interface State {
   readonly leaves: string;
 }
 
-const MOST_LEAVES = 200_000;
+const MAX_LEAVES = 200_000;
 
 /**
  * Exponential information gathering for binary consensus with n > 3f and Byzantine failures. In
@@ -26,7 +26,7 @@ export const eigMajority: Algorithm<State, unknown> = {
   supportsSize(n, f) {
     let leaves = 1;
     for (let depth = 0; depth <= f && depth < n; depth++) leaves *= n - depth;
-    return leaves <= MOST_LEAVES || 'a tree of at most 200,000 leaves';
+    return leaves <= MAX_LEAVES || 'a tree of at most 200,000 leaves';
   },
   init: (p, n, f, input) => ({ p, n, f, depth: 0, leaves: input === 1 ? '1' : '0' }),
   send(state) {

@@ -10,13 +10,13 @@ export const floodmin: Algorithm<Value, Value> = {
   name: 'FloodMin',
   rounds: (_n, f) => f + 1,
   init: (_p, _n, _f, input) => input,
-  send: (least) => least,
-  receive(least, _round, inbox) {
-    let all = least;
+  send: (min) => min,
+  receive(min, _round, inbox) {
+    let all = min;
     for (const { message } of inbox) all = Math.min(all, message);
     return all;
   },
-  decide: (least) => least,
+  decide: (min) => min,
 };
 
 // Not enumerable, so that a copy such as `{ ...floodmin, rounds: () => 1 }` keeps its own rounds.

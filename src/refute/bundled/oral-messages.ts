@@ -13,7 +13,7 @@ interface State {
   readonly orders: Readonly<Record<string, Value>>;
 }
 
-const MOST_PATHS = 100_000;
+const MAX_PATHS = 100_000;
 
 /**
  * Broadcast of 0 or 1 from the commander p0 with n > 3f and Byzantine failures: OM(f) by Lamport,
@@ -27,7 +27,7 @@ export const oralMessages: Algorithm<State, unknown> = {
   supportsSize(n, f) {
     let paths = 1;
     for (let length = 1; length <= f && length < n - 1; length++) paths *= n - 1 - length;
-    return paths <= MOST_PATHS || 'at most 100,000 paths per process';
+    return paths <= MAX_PATHS || 'at most 100,000 paths per process';
   },
   init: (p, n, f, input) => ({ p, n, f, orders: p === 0 ? { '': input === 1 ? 1 : 0 } : {} }),
   send(state, round, to) {
@@ -45,7 +45,7 @@ export const oralMessages: Algorithm<State, unknown> = {
     }
     return { ...state, orders };
   },
-  decide: (state) => (state.p === 0 ? state.orders[''] : resolved(state, [0])),
+  decide: (state) => (state.p === 0 ? state.orders[''] : resolveValue(state, [0])),
 };
 
 setDisplay(oralMessages, { state: ({ orders }) => `orders [${Object.values(orders).join(', ')}]` });
@@ -56,17 +56,21 @@ function pathsTo({ n, f }: State, from: number, to: number, round: number): read
   if (round === 1) return [[0]];
   let paths: readonly Path[] = [[0]];
   for (let length = 2; length < round; length++)
-    paths = paths.flatMap((path) => outside([...path, from, to], n).map((q) => [...path, q]));
+    paths = paths.flatMap((path) =>
+      processesNotOn([...path, from, to], n).map((q) => [...path, q]),
+    );
   return paths.map((path) => [...path, from]);
 }
 
-function resolved(state: State, path: Path): Value {
-  const longer = outside([...path, state.p], state.n).map((q) => [...path, q]);
-  const relayed = longer.filter((it) => `${it}` in state.orders).map((it) => resolved(state, it));
+function resolveValue(state: State, path: Path): Value {
+  const longer = processesNotOn([...path, state.p], state.n).map((q) => [...path, q]);
+  const relayed = longer
+    .filter((it) => `${it}` in state.orders)
+    .map((it) => resolveValue(state, it));
   const votes = [state.orders[`${path}`] ?? 0, ...relayed];
   return 2 * votes.filter((it) => it === 1).length > votes.length ? 1 : 0;
 }
 
-function outside(path: Path, n: number): readonly number[] {
+function processesNotOn(path: Path, n: number): readonly number[] {
   return [...new Array(n).keys()].filter((q) => !path.includes(q));
 }

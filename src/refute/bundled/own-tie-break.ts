@@ -28,11 +28,11 @@ export const ownTieBreak: Algorithm<State, Votes> = {
     ),
   }),
   decide({ own, votes }) {
-    const lead = votes.reduce<number>(
+    const margin = votes.reduce<number>(
       (sum, vote) => sum + (vote === 1 ? 1 : vote === 0 ? -1 : 0),
       0,
     );
-    return lead === 0 ? own : lead > 0 ? 1 : 0;
+    return margin === 0 ? own : margin > 0 ? 1 : 0;
   },
 };
 

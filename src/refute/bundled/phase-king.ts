@@ -71,6 +71,6 @@ export function afterKing(
   king: number,
   inbox: readonly Received<unknown>[],
 ): KingState {
-  const told = inbox.find(({ from }) => from === king)?.message === 1 ? 1 : 0;
-  return { p, n, f, value: isFirm || p === king ? value : told, isFirm: false };
+  const kingValue = inbox.find(({ from }) => from === king)?.message === 1 ? 1 : 0;
+  return { p, n, f, value: isFirm || p === king ? value : kingValue, isFirm: false };
 }

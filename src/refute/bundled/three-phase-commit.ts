@@ -35,22 +35,25 @@ export const threePhaseCommit: Algorithm<State, Status> = {
   rounds: (_n, f) => 3 * (f + 1),
   init: (process, n, _f, vote) => ({ process, n, vote, status: 'uncertain' }),
   send({ process, vote, status }, round, to) {
-    const { coordinator, step } = placeOf(round);
+    const { coordinator, step } = phaseOf(round);
     if (step !== COLLECT) return process === coordinator ? status : undefined;
     if (to !== coordinator) return undefined;
     return coordinator === 0 && vote === 0 ? 0 : status;
   },
   receive(state, round, inbox) {
-    const { coordinator, step } = placeOf(round);
+    const { coordinator, step } = phaseOf(round);
     const heard = inbox.map(({ message }) => message);
     if (typeof state.status === 'number') return state;
     if (state.process !== coordinator) {
-      const [told] = heard;
-      return step === COLLECT || told === undefined ? state : { ...state, status: told };
+      const [received] = heard;
+      return step === COLLECT || received === undefined ? state : { ...state, status: received };
     }
     if (step === PREPARE) return { ...state, status: 1 };
     if (step !== COLLECT) return state;
-    return { ...state, status: coordinator === 0 ? outcome(state, heard) : resumed(state, heard) };
+    return {
+      ...state,
+      status: coordinator === 0 ? outcome(state, heard) : recoveryStatus(state, heard),
+    };
   },
   decide: ({ status }) => (typeof status === 'number' ? status : undefined),
 };
@@ -61,7 +64,7 @@ setDisplay(threePhaseCommit, {
 });
 
 /** The coordinator of a round, and which of its three steps it is in. */
-function placeOf(round: number): { readonly coordinator: number; readonly step: number } {
+function phaseOf(round: number): { readonly coordinator: number; readonly step: number } {
   return { coordinator: Math.floor((round - 1) / 3), step: (round - 1) % 3 };
 }
 
@@ -71,7 +74,7 @@ function outcome({ n, vote }: State, heard: readonly Status[]): Status {
 }
 
 /** How a later coordinator proceeds, given the states of the live processes. */
-function resumed({ status }: State, heard: readonly Status[]): Status {
+function recoveryStatus({ status }: State, heard: readonly Status[]): Status {
   const known = [status, ...heard];
   const decision = known.find((it) => typeof it === 'number');
   return decision ?? (known.includes('ready') ? 'ready' : 0);

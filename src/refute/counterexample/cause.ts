@@ -2,27 +2,27 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { byzantineIn, forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import {
   crashRound,
-  delivering,
   lossAt,
   type MessageSlot,
+  withDelivered,
 } from '../../lower-bound/failures/delivery.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
 import { list } from '../../text/list.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { valueText } from '../algorithm/decided-value.js';
-import { NoAnswer } from '../algorithm/fault.js';
+import { AlgorithmFaultError } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import {
   type Counterexample,
   counterexample,
-  involved,
+  involvedProcesses,
   narrowedTo,
   type Problem,
 } from '../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 
 /** Maximum numbers of lost messages to try delivering, and to name in a sentence. */
-const [MOST_TRIED, MOST_NAMED] = [24, 3];
+const [MAX_TRIED, MAX_NAMED] = [24, 3];
 
 /** What the algorithm does if one lost message is delivered instead. */
 interface Experiment {
@@ -42,25 +42,25 @@ export function causesOf(
   first = 0,
 ): readonly string[] {
   const { execution, violation } = found;
-  const processes = involved(violation);
+  const processes = involvedProcesses(violation);
   const hasByzantine = byzantineIn(execution).size > 0;
   const lost = lostIn(execution, sent);
   const experiments = experimentsWith(simulator, found, lost);
   const broken = narrowedTo(found, problem);
-  const cures = experiments.filter(({ outcome }) => holdsIn(outcome, broken));
-  const telling = cures.length > 0 ? cures : experiments;
+  const fixes = experiments.filter(({ outcome }) => holdsIn(outcome, broken));
+  const relevant = fixes.length > 0 ? fixes : experiments;
   const isSigned = adversaryOf(simulator.model).forging?.isSigned ?? false;
-  if (hasByzantine) return byzantineCauses(found, telling, cures[0], { first, isSigned });
-  const causes = processes.flatMap((p) => causeFor(p, found, sent, telling, first) ?? []);
+  if (hasByzantine) return byzantineCauses(found, relevant, fixes[0], { first, isSigned });
+  const causes = processes.flatMap((p) => causeFor(p, found, sent, relevant, first) ?? []);
   if (causes.length > 0) return causes;
-  if (cures[0])
+  if (fixes[0])
     return [
-      `The property fails because ${lossWords(execution, [cures[0].slot], first)}. ` +
+      `The property fails because ${lossText(execution, [fixes[0].slot], first)}. ` +
         'It would hold if that message arrived.',
     ];
   const byCrash = causesByCrash(simulator, broken, found, sent, first);
   if (byCrash.length > 0) return byCrash;
-  if (lost.length > 0) return [`In this execution, ${lossWords(execution, lost, first)}.`];
+  if (lost.length > 0) return [`In this execution, ${lossText(execution, lost, first)}.`];
   const faulty = [...faultyIn(execution)].map((p) => `p${p + first}`);
   return [
     faulty.length === 0
@@ -74,7 +74,7 @@ export function causesOf(
  * An execution in which the violated property holds, and that differs from the counterexample in
  * one message or one crash. Undefined if none is found.
  */
-export function nearestCure(
+export function nearestFix(
   simulator: Simulator,
   problem: Problem,
   found: Counterexample,
@@ -82,10 +82,10 @@ export function nearestCure(
 ): Execution | undefined {
   const broken = narrowedTo(found, problem);
   const experiments = experimentsWith(simulator, found, lostIn(found.execution, sent));
-  const cure =
+  const fix =
     experiments.find(({ outcome }) => holdsIn(outcome, broken)) ??
-    cureByCrash(simulator, broken, found.execution);
-  return cure?.outcome.execution;
+    criticalCrash(simulator, broken, found.execution);
+  return fix?.outcome.execution;
 }
 
 /**
@@ -100,7 +100,9 @@ export function hiddenInputs(
 ): readonly Execution[] {
   const { execution, violation } = found;
   if (byzantineIn(execution).size > 0) return [];
-  const pairs = involved(violation).flatMap((p) => involved(violation).map((q) => [p, q] as const));
+  const pairs = involvedProcesses(violation).flatMap((p) =>
+    involvedProcesses(violation).map((q) => [p, q] as const),
+  );
   const changed = pairs.flatMap(([p, q]) => {
     const [value, other] = [decided(found, p), decided(found, q)];
     if (value === other || typeof other !== 'number' || !execution.inputs.includes(other))
@@ -110,7 +112,7 @@ export function hiddenInputs(
     return origins.length > 0 ? [{ ...execution, inputs }] : [];
   });
   const broken = narrowedTo(found, problem);
-  return changed.slice(0, MOST_TRIED).filter((other) => {
+  return changed.slice(0, MAX_TRIED).filter((other) => {
     const outcome = simulator.observe(other);
     return outcome.kind === 'ran' && holdsIn(outcome, broken);
   });
@@ -129,24 +131,24 @@ function experimentsWith(
   { execution, violation }: Counterexample,
   lost: readonly MessageSlot[],
 ): readonly Experiment[] {
-  const processes = involved(violation);
+  const processes = involvedProcesses(violation);
   const isDirect = ({ to }: MessageSlot) => Number(processes.includes(to));
   return lost
     .toSorted((a, b) => isDirect(b) - isDirect(a) || b.round - a.round)
-    .slice(0, MOST_TRIED)
+    .slice(0, MAX_TRIED)
     .flatMap((slot) => {
-      const outcome = simulator.observe(delivering(execution, slot));
+      const outcome = simulator.observe(withDelivered(execution, slot));
       return outcome.kind === 'ran' ? [{ slot, outcome }] : [];
     });
 }
 
 /** The first crash without which the property holds. */
-function cureByCrash(
+function criticalCrash(
   simulator: Simulator,
   broken: Problem,
   execution: Execution,
 ): { readonly crash: Execution['crashes'][number]; readonly outcome: Outcome } | undefined {
-  for (const [i, crash] of execution.crashes.slice(0, MOST_TRIED).entries()) {
+  for (const [i, crash] of execution.crashes.slice(0, MAX_TRIED).entries()) {
     const outcome = simulator.observe({ ...execution, crashes: execution.crashes.toSpliced(i, 1) });
     if (outcome.kind === 'ran' && holdsIn(outcome, broken)) return { crash, outcome };
   }
@@ -167,7 +169,7 @@ function tamperedIn(execution: Execution): readonly MessageSlot[] {
 function byzantineCauses(
   found: Counterexample,
   experiments: readonly Experiment[],
-  cure: Experiment | undefined,
+  fix: Experiment | undefined,
   { first, isSigned }: { readonly first: number; readonly isSigned: boolean },
 ): readonly string[] {
   // With signatures, "forged" would suggest a false signature.
@@ -179,7 +181,7 @@ function byzantineCauses(
     const verb = own?.forged?.[to] === undefined ? 'withheld' : changed;
     return `p${from + first} ${verb} its round-${round} message to p${to + first}`;
   };
-  const causes = involved(found.violation).flatMap((p) => {
+  const causes = involvedProcesses(found.violation).flatMap((p) => {
     const changing = experiments.find(({ outcome }) => decided(outcome, p) !== decided(found, p));
     if (changing === undefined) return [];
     return (
@@ -188,7 +190,7 @@ function byzantineCauses(
     );
   });
   if (causes.length > 0) return causes;
-  if (cure) return [`The property fails because ${deviation(cure)}. Otherwise it would hold.`];
+  if (fix) return [`The property fails because ${deviation(fix)}. Otherwise it would hold.`];
   if (tamperedIn(found.execution).length > 0) return [];
   const ignored = found.violation.property === 'validity' ? 'input' : 'decision';
   return [`No message is forged or withheld, but a Byzantine process's ${ignored} does not count.`];
@@ -203,12 +205,14 @@ function causesByCrash(
   first: number,
 ): readonly string[] {
   const { execution, violation } = found;
-  const cure = cureByCrash(simulator, broken, execution);
-  if (cure === undefined) return [];
-  const { outcome } = cure;
-  const { process, round } = cure.crash;
+  const fix = criticalCrash(simulator, broken, execution);
+  if (fix === undefined) return [];
+  const { outcome } = fix;
+  const { process, round } = fix.crash;
   const crashed = `p${process + first} crashed in round ${round} and sent nothing afterwards`;
-  const changed = involved(violation).filter((p) => decided(outcome, p) !== decided(found, p));
+  const changed = involvedProcesses(violation).filter(
+    (p) => decided(outcome, p) !== decided(found, p),
+  );
   if (changed.length === 0)
     return [`The property fails because ${crashed}. It would hold without that crash.`];
   return changed.map((p) => {
@@ -226,7 +230,7 @@ function holdsIn(outcome: Outcome, problem: Problem): boolean {
     return counterexample(outcome, problem) === undefined;
   } catch (error) {
     // The counterexample remains valid even if a property misbehaves in another execution.
-    if (error instanceof NoAnswer) return false;
+    if (error instanceof AlgorithmFaultError) return false;
     throw error;
   }
 }
@@ -243,20 +247,20 @@ function causeFor(
   if (changing[0] === undefined) return undefined;
   const { slot, outcome } = changing[0];
   const instead = decided(outcome, p);
-  const head = `p${p + first} decides ${decided(found, p)} because`;
+  const prefix = `p${p + first} decides ${decided(found, p)} because`;
   const proposers = unheard(instead, p, execution, sent);
   const carries = ({ heard }: Proposer, it: MessageSlot) => heard[it.from]! < it.round;
   const origin = proposers.find((it) => carries(it, slot));
   if (origin === undefined)
     return (
-      `${head} ${lossWords(execution, [slot], first)}. ` +
+      `${prefix} ${lossText(execution, [slot], first)}. ` +
       `With that message it would decide ${instead}.`
     );
   const slots = changing
     .map((it) => it.slot)
     .filter((it) => it.to === slot.to && carries(origin, it));
-  const losses = lossWords(execution, slots, first);
-  return `${head} p${origin.process + first}'s ${instead} never reached it: ${losses}.`;
+  const losses = lossText(execution, slots, first);
+  return `${prefix} p${origin.process + first}'s ${instead} never reached it: ${losses}.`;
 }
 
 /** Names the values that others decide but that no message path could have brought to `p`. */
@@ -266,7 +270,7 @@ function unheardBy(
   sent: readonly MessageSlot[],
   first: number,
 ): readonly string[] {
-  return involved(found.violation).flatMap((q) => {
+  return involvedProcesses(found.violation).flatMap((q) => {
     const value = decided(found, q);
     const [origin] = q === p ? [] : unheard(value, p, found.execution, sent);
     if (origin === undefined) return [];
@@ -306,7 +310,7 @@ function decided({ decisions }: Outcome, p: number): number | string {
   return Number.isFinite(value) ? value! : valueText(value);
 }
 
-function lossWords(execution: Execution, slots: readonly MessageSlot[], first: number): string {
+function lossText(execution: Execution, slots: readonly MessageSlot[], first: number): string {
   const clauses = slots
     .toSorted((a, b) => a.round - b.round)
     .map((slot) => {
@@ -318,8 +322,8 @@ function lossWords(execution: Execution, slots: readonly MessageSlot[], first: n
         ? `p${from} omitted to send to p${to} in round ${round}`
         : `p${to} omitted to receive from p${from} in round ${round}`;
     });
-  const rest = clauses.length - MOST_NAMED;
+  const rest = clauses.length - MAX_NAMED;
   return list(
-    rest > 1 ? [...clauses.slice(0, MOST_NAMED), `${rest} more messages were lost`] : clauses,
+    rest > 1 ? [...clauses.slice(0, MAX_NAMED), `${rest} more messages were lost`] : clauses,
   );
 }

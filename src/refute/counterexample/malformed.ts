@@ -5,12 +5,12 @@ import { sideSimulator } from '../adversary/byzantine/side-run.js';
 import { affordableSample } from '../adversary/executions/sample.js';
 import { problemFor } from '../adversary/problem.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
-import { answered, type MisbehaviourFault } from '../algorithm/fault.js';
+import { catchFault, type MisbehaviourFault } from '../algorithm/fault.js';
 import { type Counterexample, counterexample } from '../algorithm/property.js';
 import type { RunSetting } from '../algorithm/setting.js';
 import type { Recorder } from '../runtime/recorder.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
-import { runNotingSent } from '../runtime/simulator/watched.js';
+import { runRecordingSent } from '../runtime/simulator/watched.js';
 import type { ForgeryScope } from '../search/forgeries/scope.js';
 import { shrink, shrinkExecution } from './shrink.js';
 
@@ -24,17 +24,17 @@ export type MalformedAttack =
   | { readonly counterexample: Counterexample; readonly sent: readonly SentMessage[] | undefined }
   | { readonly fault: Extract<MisbehaviourFault, { readonly code: 'algorithm.decision' }> };
 
-/** The result of `tryingMalformed`. */
-export interface MalformedTry {
+/** The result of `tryMalformed`. */
+export interface MalformedResult {
   readonly kind: 'malformed';
   readonly malformed?: MalformedAttack | undefined;
 }
 
 /** Maximum numbers of attacks, and of executions for shrinking one. */
-const MOST = { attacks: 200, shrinking: 300 };
+const LIMITS = { attacks: 200, shrinking: 300 };
 
 /** Whether a result is a proof that only covers well-formed messages, which can be damaged. */
-export function leavesOutMalformed<T extends { readonly kind: string }>(
+export function excludesMalformed<T extends { readonly kind: string }>(
   result: T & { readonly forgeries?: ForgeryScope },
 ): result is Extract<T, { readonly kind: 'proven' }> {
   const { forge, isOpaque } = result.forgeries ?? {};
@@ -42,33 +42,33 @@ export function leavesOutMalformed<T extends { readonly kind: string }>(
 }
 
 /** Briefly attacks a proven algorithm with damaged messages. Exceptions are ignored. */
-export function* tryingMalformed(
+export function* tryMalformed(
   algorithm: Algorithm,
   setting: RunSetting,
   recorder?: Recorder,
-): Work<MalformedTry> {
+): Work<MalformedResult> {
   const simulator = sideSimulator(algorithm, { ...setting, forge: 'malformed' }, recorder);
-  const found = simulator && (yield* answered(attacking(simulator, setting)));
+  const found = simulator && (yield* catchFault(findAttack(simulator, setting)));
   return { kind: 'malformed', malformed: found && 'kind' in found ? undefined : found };
 }
 
-function* attacking(simulator: Simulator, setting: RunSetting): Work<MalformedAttack | undefined> {
+function* findAttack(simulator: Simulator, setting: RunSetting): Work<MalformedAttack | undefined> {
   const problem = problemFor(simulator, setting);
   const attacker = new Attacker(simulator, 1);
-  for (const _ of attacker.rehearse()) yield 0;
+  for (const _ of attacker.warmUp()) yield 0;
   let invalid: InvalidDecision | undefined;
-  for (let i = 0; i < Math.min(MOST.attacks, affordableSample(simulator.model)); i++) {
+  for (let i = 0; i < Math.min(LIMITS.attacks, affordableSample(simulator.model)); i++) {
     const { execution, trial } = attacker.attack(i % 8 === 0 ? 'own' : 'malformed');
     yield i;
     if (trial.kind === 'faulty') invalid ??= invalidIn(simulator, execution, trial.fault);
-    const again =
+    const rerun =
       trial.kind === 'ran' &&
       counterexample({ ...trial, execution }, problem) &&
       simulator.run(execution);
-    const found = again && again.kind === 'ran' && counterexample(again, problem);
+    const found = rerun && rerun.kind === 'ran' && counterexample(rerun, problem);
     if (!found) continue;
-    const shrunk = shrink(simulator, problem, found, MOST.shrinking).counterexample;
-    return { counterexample: shrunk, sent: runNotingSent(simulator, shrunk.execution).sent };
+    const shrunk = shrink(simulator, problem, found, LIMITS.shrinking).counterexample;
+    return { counterexample: shrunk, sent: runRecordingSent(simulator, shrunk.execution).sent };
   }
   return invalid && { fault: invalid };
 }
@@ -87,6 +87,6 @@ function invalidIn(
   };
   if (code !== 'algorithm.decision') return undefined;
   return faultIn(
-    shrinkExecution(simulator, execution, (it) => faultIn(it) !== undefined, MOST.shrinking),
+    shrinkExecution(simulator, execution, (it) => faultIn(it) !== undefined, LIMITS.shrinking),
   );
 }

@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
-import { type Counterexample, involved, type Problem } from '../algorithm/property.js';
+import { type Counterexample, involvedProcesses, type Problem } from '../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import {
   type TracedMessage,
@@ -10,8 +10,8 @@ import {
   type TraceMarks,
   trace,
 } from '../runtime/simulator/trace.js';
-import { runNotingSent } from '../runtime/simulator/watched.js';
-import { hiddenInputs, nearestCure } from './cause.js';
+import { runRecordingSent } from '../runtime/simulator/watched.js';
+import { hiddenInputs, nearestFix } from './cause.js';
 
 type Steps = (round: number, process: number) => TracedStep | undefined;
 
@@ -33,27 +33,27 @@ export function markedTrace(
   const rounds = traceOf(found.execution);
   const own = stepsIn(rounds);
   const { violation, decisions } = found;
-  const named = involved(violation);
+  const named = involvedProcesses(violation);
   const lastRound = 'round' in violation ? violation.round : undefined;
   const ends = (named.length > 0 ? named : [...decisions.keys()]).map((process) => ({
     process,
     round: lastRound ?? decisions[process]?.round ?? simulator.model.rounds,
   }));
-  const { sent = [] } = runNotingSent(simulator, found.execution);
+  const { sent = [] } = runRecordingSent(simulator, found.execution);
   const hidden = hiddenInputs(simulator, problem, found, sent);
-  const cures =
+  const fixes =
     hidden.length > 0
       ? []
-      : [nearestCure(simulator, problem, found, sent), withoutForgeries(found.execution)];
+      : [nearestFix(simulator, problem, found, sent), withoutForgeries(found.execution)];
   const all = [
-    ...cures.flatMap((cure) => (cure ? [differences(own, stepsIn(traceOf(cure)), ends)] : [])),
+    ...fixes.flatMap((fix) => (fix ? [differences(own, stepsIn(traceOf(fix)), ends)] : [])),
     ...hidden.map((other) => hiddenPath(own, stepsIn(traceOf(other)), ends, simulator.model)),
   ];
   if (all.length === 0) all.push(changes(own, ends));
   return rounds.map(({ round, steps }) => ({
     round,
     steps: steps.map((step) => {
-      const marks = united(all.flatMap((it) => it.get(`${round} ${step.process}`) ?? []));
+      const marks = mergeMarks(all.flatMap((it) => it.get(`${round} ${step.process}`) ?? []));
       return marks ? { ...step, marks } : step;
     }),
   }));
@@ -67,7 +67,7 @@ function withoutForgeries(execution: Execution): Execution | undefined {
 }
 
 /** Undefined if nothing is marked. */
-function united(all: readonly TraceMarks[]): TraceMarks | undefined {
+function mergeMarks(all: readonly TraceMarks[]): TraceMarks | undefined {
   const peers = (part: 'sends' | 'receives'): readonly number[] =>
     [...new Set(all.flatMap((it) => it[part]))].sort((p, q) => p - q);
   const [sends, receives] = [peers('sends'), peers('receives')];
@@ -88,16 +88,16 @@ type Marks = Map<string, TraceMarks>;
 const UNMARKED: TraceMarks = { sends: [], receives: [], state: false, decides: false };
 
 /** Goes back from the decisions that the cure changes, along the messages that it changes. */
-function differences(own: Steps, cured: Steps, all: readonly End[]): Marks {
+function differences(own: Steps, fixed: Steps, all: readonly End[]): Marks {
   const marks: Marks = new Map();
   const at = (round: number, p: number) => marks.get(`${round} ${p}`) ?? UNMARKED;
   const differs = ({ round, process }: End, part: 'state' | 'decides'): boolean =>
-    own(round, process)?.[part] !== cured(round, process)?.[part];
+    own(round, process)?.[part] !== fixed(round, process)?.[part];
   const changed = all.filter((it) => differs(it, 'decides'));
   const ends = changed.length > 0 ? changed : all;
   const relevant = new Set<number>();
   const markSend = (round: number, from: number, to: number): void => {
-    const [a, b] = [own, cured].map((steps) => steps(round, from)?.sends ?? []);
+    const [a, b] = [own, fixed].map((steps) => steps(round, from)?.sends ?? []);
     // Otherwise the message is lost on the way, and its sender is not to blame.
     if (!differingPeers(a!, b!).includes(to)) return;
     const sends = [...at(round, from).sends, to].sort((p, q) => p - q);
@@ -107,7 +107,7 @@ function differences(own: Steps, cured: Steps, all: readonly End[]): Marks {
   const markStep = (round: number, process: number): void => {
     const step = own(round, process);
     if (step?.state === undefined) return;
-    const receives = differingPeers(step.receives, cured(round, process)?.receives ?? []);
+    const receives = differingPeers(step.receives, fixed(round, process)?.receives ?? []);
     const state = differs({ round, process }, 'state');
     const decides = changed.some((it) => it.process === process && it.round === round);
     marks.set(`${round} ${process}`, { ...at(round, process), receives, state, decides });
@@ -127,12 +127,12 @@ function differences(own: Steps, cured: Steps, all: readonly End[]): Marks {
 function hiddenPath(own: Steps, changed: Steps, ends: readonly End[], { n }: Model): Marks {
   const marks = differences(own, changed, ends);
   const add = (round: number, process: number, part: 'sends' | 'receives', peer: number): void => {
-    const its = marks.get(`${round} ${process}`) ?? UNMARKED;
-    marks.set(`${round} ${process}`, { ...its, [part]: [...its[part], peer] });
+    const existing = marks.get(`${round} ${process}`) ?? UNMARKED;
+    marks.set(`${round} ${process}`, { ...existing, [part]: [...existing[part], peer] });
   };
   const markEnd = (round: number, process: number): void => {
-    const its = marks.get(`${round} ${process}`) ?? UNMARKED;
-    marks.set(`${round} ${process}`, { ...its, state: true, decides: true });
+    const existing = marks.get(`${round} ${process}`) ?? UNMARKED;
+    marks.set(`${round} ${process}`, { ...existing, state: true, decides: true });
   };
   const unaware = ends.filter(
     ({ round, process }) => own(round, process)?.decides === changed(round, process)?.decides,

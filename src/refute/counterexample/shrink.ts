@@ -2,9 +2,13 @@ import type { Crash, Execution, Omission } from '../../kernel/model/execution.js
 import { forgeriesIn } from '../../lower-bound/failures/adversary.js';
 import { faultyIn, withFailures } from '../../lower-bound/failures/omissions.js';
 import { adversaryOf } from '../adversary/adversaries.js';
-import { affordableRuns, tidyForgeries, withForgedText } from '../adversary/byzantine/forgery.js';
+import {
+  affordableRuns,
+  normalizeForgeries,
+  withForgedText,
+} from '../adversary/byzantine/forgery.js';
 import { NaturalMessages } from '../adversary/byzantine/natural.js';
-import { audience } from '../adversary/executions/canonical.js';
+import { activeReceivers } from '../adversary/executions/canonical.js';
 import {
   type Counterexample,
   counterexample,
@@ -46,10 +50,10 @@ export function shrink(
     return smaller !== undefined;
   });
   if (shrinker.limit === 0 && limit > 0) return { counterexample: found, runs: 0, minimal: false };
-  const minimal = shrinker.toTheEnd();
-  const decided = simulator.run(tidy(shrinker.current));
-  const again = decided.kind === 'ran' ? counterexample(decided, same) : undefined;
-  return { counterexample: again ?? smallest, runs: shrinker.runs, minimal };
+  const minimal = shrinker.shrinkToFixpoint();
+  const decided = simulator.run(normalizeFailures(shrinker.current));
+  const recheck = decided.kind === 'ran' ? counterexample(decided, same) : undefined;
+  return { counterexample: recheck ?? smallest, runs: shrinker.runs, minimal };
 }
 
 /** Shrinks any other kind of failure, such as an exception. */
@@ -60,9 +64,9 @@ export function shrinkExecution(
   limit: number,
 ): Execution {
   const shrinker = new Shrinker(simulator, execution, limit, stillFails);
-  shrinker.toTheEnd();
-  const tidied = tidy(shrinker.current);
-  return stillFails(tidied) ? tidied : shrinker.current;
+  shrinker.shrinkToFixpoint();
+  const normalized = normalizeFailures(shrinker.current);
+  return stillFails(normalized) ? normalized : shrinker.current;
 }
 
 class Shrinker {
@@ -81,7 +85,7 @@ class Shrinker {
   }
 
   /** Shrinks until nothing changes. Returns false if the limit was reached first. */
-  toTheEnd(): boolean {
+  shrinkToFixpoint(): boolean {
     for (let before: Execution | undefined; before !== this.current && this.runs < this.limit; ) {
       before = this.current;
       this.#dropCrashes();
@@ -91,7 +95,7 @@ class Shrinker {
       this.#crashEarlier();
       this.#deliverMore();
       this.#omitLess();
-      this.#evenInputs();
+      this.#equalizeInputs();
       if (before === this.current) this.#forgeNaturally();
     }
     return this.runs < this.limit;
@@ -99,9 +103,9 @@ class Shrinker {
 
   #dropCrashes(): void {
     const crashes = () => this.current.crashes;
-    this.#inPieces(crashes, (piece) => ({
+    this.#removeChunks(crashes, (chunk) => ({
       ...this.current,
-      crashes: crashes().filter((crash) => !piece.includes(crash)),
+      crashes: crashes().filter((crash) => !chunk.includes(crash)),
     }));
   }
 
@@ -114,28 +118,29 @@ class Shrinker {
       if (own === undefined) continue;
       const reaches = crash.reaches.filter((q) => !own.peers.includes(q));
       const others = this.#omissions.filter((it) => it !== own);
-      this.#try(this.#omitting(others, this.#with({ ...crash, reaches })));
+      this.#try(this.#withOmissions(others, this.#withCrash({ ...crash, reaches })));
     }
   }
 
   #dropOmissions(): void {
-    this.#inPieces(
+    this.#removeChunks(
       () => this.#omissions,
-      (piece) => this.#omitting(this.#omissions.filter((omission) => !piece.includes(omission))),
+      (chunk) =>
+        this.#withOmissions(this.#omissions.filter((omission) => !chunk.includes(omission))),
     );
   }
 
   /** Makes processes correct, then lets those that must stay Byzantine skip whole rounds. */
   #dropForgeries(): void {
-    this.#inPieces(
+    this.#removeChunks(
       () => [...faultyIn({ ...this.current, crashes: [] })],
-      (piece) => this.#omitting(this.#omissions.filter((it) => !piece.includes(it.process))),
+      (chunk) => this.#withOmissions(this.#omissions.filter((it) => !chunk.includes(it.process))),
     );
-    this.#inPieces(
+    this.#removeChunks(
       () => this.#omissions.filter(({ peers }) => peers.length > 0),
-      (piece) =>
-        this.#omitting(
-          this.#omissions.map((it) => (piece.includes(it) ? { ...it, peers: [] } : it)),
+      (chunk) =>
+        this.#withOmissions(
+          this.#omissions.map((it) => (chunk.includes(it) ? { ...it, peers: [] } : it)),
         ),
     );
   }
@@ -148,16 +153,16 @@ class Shrinker {
     this.#natural.learn(this.current);
     for (const [i, { process, round, peers, forged }] of forgeries.entries())
       for (const to of peers)
-        for (const text of this.#natural.before(process, round, forged?.[to]))
+        for (const text of this.#natural.moreNaturalThan(process, round, forged?.[to]))
           if (this.#try(withForgedText(this.current, i, to, text))) break;
   }
 
   #omitLess(): void {
     for (let i = 0; i < this.#omissions.length; i++) {
       const peers = () => this.#omissions[i]?.peers ?? [];
-      this.#inPieces(peers, (piece) => {
-        const milder = { ...this.#omissions[i]!, peers: peers().filter((q) => !piece.includes(q)) };
-        return this.#omitting(this.#omissions.with(i, milder));
+      this.#removeChunks(peers, (chunk) => {
+        const milder = { ...this.#omissions[i]!, peers: peers().filter((q) => !chunk.includes(q)) };
+        return this.#withOmissions(this.#omissions.with(i, milder));
       });
     }
   }
@@ -166,14 +171,14 @@ class Shrinker {
     return this.current.omissions ?? [];
   }
 
-  #omitting(omissions: readonly Omission[], { inputs, crashes } = this.current): Execution {
+  #withOmissions(omissions: readonly Omission[], { inputs, crashes } = this.current): Execution {
     return withFailures(inputs, crashes, omissions);
   }
 
   #crashEarlier(): void {
     for (const { process } of this.current.crashes) {
       for (let crash = this.#crashOf(process); crash.round > 1; crash = this.#crashOf(process)) {
-        if (!this.#try(this.#with({ ...crash, round: crash.round - 1 }))) break;
+        if (!this.#try(this.#withCrash({ ...crash, round: crash.round - 1 }))) break;
       }
     }
   }
@@ -181,14 +186,14 @@ class Shrinker {
   #deliverMore(): void {
     for (const { process } of this.current.crashes) {
       const lost = () => lostTo(this.current, this.#crashOf(process));
-      this.#inPieces(lost, (piece) => {
+      this.#removeChunks(lost, (chunk) => {
         const crash = this.#crashOf(process);
-        return this.#with({ ...crash, reaches: [...crash.reaches, ...piece] });
+        return this.#withCrash({ ...crash, reaches: [...crash.reaches, ...chunk] });
       });
     }
   }
 
-  #evenInputs(): void {
+  #equalizeInputs(): void {
     const { inputs } = this.current;
     const usual = 2 * inputs.filter((value) => value === 1).length > inputs.length ? 1 : 0;
     for (const [p, value] of inputs.entries()) {
@@ -201,7 +206,7 @@ class Shrinker {
    * Tries removing chunks of a list, from halves down to single elements. The list is reread after
    * every success.
    */
-  #inPieces<T>(list: () => readonly T[], without: (piece: readonly T[]) => Execution): void {
+  #removeChunks<T>(list: () => readonly T[], without: (chunk: readonly T[]) => Execution): void {
     let items = list();
     for (let size = items.length; size >= 1; size = Math.floor(size / 2)) {
       for (let from = 0; this.runs < this.limit && from < items.length; ) {
@@ -215,7 +220,7 @@ class Shrinker {
     return this.current.crashes.find((crash) => crash.process === process)!;
   }
 
-  #with(crash: Crash): Execution {
+  #withCrash(crash: Crash): Execution {
     const crashes = this.current.crashes.map((it) => (it.process === crash.process ? crash : it));
     return { ...this.current, crashes };
   }
@@ -231,18 +236,18 @@ class Shrinker {
 
 /** The processes that miss the crashing process's last message but would have noticed it. */
 function lostTo(execution: Execution, crash: Crash): readonly number[] {
-  return audience(execution, crash).filter((q) => !crash.reaches.includes(q));
+  return activeReceivers(execution, crash).filter((q) => !crash.reaches.includes(q));
 }
 
 /** An indistinguishable execution whose failures have a shorter notation. */
-function tidy(execution: Execution): Execution {
-  const crashes = execution.crashes.map((crash) => tidyCrash(execution, crash));
+function normalizeFailures(execution: Execution): Execution {
+  const crashes = execution.crashes.map((crash) => normalizeCrash(execution, crash));
   const isForged = forgeriesIn(execution).some(({ forged }) => forged !== undefined);
-  return { ...execution, crashes, ...(isForged && { omissions: tidyForgeries(execution) }) };
+  return { ...execution, crashes, ...(isForged && { omissions: normalizeForgeries(execution) }) };
 }
 
-function tidyCrash(execution: Execution, crash: Crash): Crash {
-  const reached = audience(execution, crash).filter((q) => crash.reaches.includes(q));
+function normalizeCrash(execution: Execution, crash: Crash): Crash {
+  const reached = activeReceivers(execution, crash).filter((q) => crash.reaches.includes(q));
   const lost = lostTo(execution, crash);
   const isReached = (q: number) => q !== crash.process && !lost.includes(q);
   const reaches =

@@ -12,8 +12,10 @@ export function simplestFault(
   if (fault.code !== 'algorithm.threw') return fault;
   const sameIn = (execution: Execution) => {
     const trial = simulator.observe(execution);
-    const its = trial.kind === 'faulty' ? trial.fault : undefined;
-    return its?.code === fault.code && placeOf(its) === placeOf(fault) ? its : undefined;
+    const trialFault = trial.kind === 'faulty' ? trial.fault : undefined;
+    return trialFault?.code === fault.code && placeOf(trialFault) === placeOf(fault)
+      ? trialFault
+      : undefined;
   };
   const stillThrows = (execution: Execution) => sameIn(execution) !== undefined;
   return sameIn(shrinkExecution(simulator, fault.execution, stillThrows, limit)) ?? fault;

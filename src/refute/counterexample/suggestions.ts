@@ -32,13 +32,16 @@ export function suggestionsFor(
   found: Counterexample,
   sent: readonly SentMessage[],
 ): readonly OptionSuggestion[] {
-  const signing = aboutSignatures(simulator, found);
+  const signing = signatureSuggestions(simulator, found);
   if (isBroadcast(simulator, problem, found)) return [...signing, 'sender'];
   if ('deadline' in found.violation) return signing;
   return isFailureFree(found.execution) && sent.length > 0 ? ['own-message'] : signing;
 }
 
-function aboutSignatures(simulator: Simulator, found: Counterexample): readonly OptionSuggestion[] {
+function signatureSuggestions(
+  simulator: Simulator,
+  found: Counterexample,
+): readonly OptionSuggestion[] {
   const { algorithm, model } = simulator;
   const texts = forgeriesIn(found.execution).flatMap(({ peers, forged }) =>
     peers.flatMap((to) => forged?.[to] ?? []),

@@ -18,7 +18,7 @@ export interface UncountedAnswer {
 }
 
 /** Maximum number of executions to search for such answers. */
-const MOST = 50;
+const MAX_EXECUTIONS = 50;
 
 /**
  * Searches for a result of `decide` that is ignored. For an `early` algorithm, that is a change of
@@ -35,7 +35,7 @@ export function uncountedAnswer(
   let looked = 0;
   for (const execution of executions) {
     const found = uncountedIn(simulator, execution);
-    if (found !== undefined || ++looked === MOST) return found;
+    if (found !== undefined || ++looked === MAX_EXECUTIONS) return found;
   }
   return undefined;
 }

@@ -61,7 +61,7 @@ export class MessageEdits {
   }
 
   /** One random edit that is certainly well-formed, or the message itself if the draw gave none. */
-  any(message: MessageTerm, round: number, random: Random): MessageTerm {
+  randomEdit(message: MessageTerm, round: number, random: Random): MessageTerm {
     const edited = (term: MessageTerm, position: MessagePosition): MessageTerm => {
       const { parts } = term;
       if (parts.length > 0 && random.below(3) > 0) {

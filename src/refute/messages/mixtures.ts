@@ -35,7 +35,7 @@ export function mixturesOf(forms: Forms, bounds: MixtureBounds): readonly Messag
     );
     return [
       ...(signer < 0 ? [] : replayable(forms, form, power!)),
-      ...filled(example, lists, bounds),
+      ...fillForm(example, lists, bounds),
     ];
   });
 }
@@ -51,7 +51,7 @@ function replayable(
   );
 }
 
-function filled(
+function fillForm(
   example: MessageTerm,
   lists: readonly (readonly MessageTerm[])[],
   bounds: MixtureBounds,
@@ -66,7 +66,7 @@ function filled(
       return list[Math.floor(row / stride) % list.length]!;
     });
   });
-  return built(example, rows, bounds);
+  return buildTerms(example, rows, bounds);
 }
 
 function subsets(
@@ -79,14 +79,14 @@ function subsets(
   const rows = Array.from({ length: count }, (_, bits) =>
     elements.filter((_, i) => (bits >> i) & 1),
   );
-  return built(example, rows, bounds);
+  return buildTerms(example, rows, bounds);
 }
 
 function checkCount(count: number, { most }: MixtureBounds): void {
   if (count > most) throw new LimitReached('there are too many mixtures');
 }
 
-function built(
+function buildTerms(
   example: MessageTerm,
   rows: readonly (readonly MessageTerm[])[],
   { onBuilt }: MixtureBounds,
@@ -98,7 +98,7 @@ function built(
 }
 
 /** A random mixture that the adversary can produce, or undefined if this draw gave none. */
-export function anyMixture(
+export function randomMixture(
   forms: Forms,
   random: Random,
   power: SigningPower | undefined,
@@ -111,7 +111,7 @@ export function anyMixture(
     const drawn = random
       .shuffled([...elements.values()])
       .slice(0, power ? random.below(size + 1) : size)
-      .flatMap((it) => (power ? (anyMixture(parts[0]!, random, power) ?? []) : it));
+      .flatMap((it) => (power ? (randomMixture(parts[0]!, random, power) ?? []) : it));
     return example.withParts([...new Map(drawn.map((it) => [it.key, it])).values()]);
   }
   const signer = power ? example.signerIndex : -1;
@@ -119,13 +119,13 @@ export function anyMixture(
     signer >= 0 && random.below(2) === 0 && random.pick(replayable(forms, form, power!));
   if (replayed) return replayed;
   const drawn = parts.map((it, i) =>
-    i === signer ? anySigner(it, random, power!) : anyMixture(it, random, power),
+    i === signer ? randomSigner(it, random, power!) : randomMixture(it, random, power),
   );
   return drawn.every((it) => it !== undefined) ? example.withParts(drawn) : undefined;
 }
 
 /** Prefers a signer that correct messages have here, since the algorithm may check for that one. */
-function anySigner(
+function randomSigner(
   seen: Forms,
   random: Random,
   { byzantine }: SigningPower,

@@ -15,16 +15,16 @@ export function outOfTurn(sent: SentMessages): readonly (readonly MessageTerm[])
     ...(paths.size === 0 ? [] : bySender.flat()).flatMap((message) =>
       bySender.map((_, p) => renamed(message, '', paths, p)),
     ),
-    ...sent.filter((other) => isAlike(bySender, other)).flat(2),
+    ...sent.filter((other) => hasSameMessages(bySender, other)).flat(2),
   ]);
 }
 
 /** Whether everyone who speaks in one round has exactly the same messages in the other. */
-function isAlike(round: SentMessages[number], other: SentMessages[number]): boolean {
+function hasSameMessages(round: SentMessages[number], other: SentMessages[number]): boolean {
   const keysOf = (terms: readonly MessageTerm[]) => String(terms.map(({ key }) => key).sort());
-  const speakers = [...round.keys()].filter((p) => round[p]!.length > 0);
-  const isLimited = speakers.length > 0 && speakers.length < round.length;
-  return isLimited && speakers.every((p) => keysOf(round[p]!) === keysOf(other[p]!));
+  const senders = [...round.keys()].filter((p) => round[p]!.length > 0);
+  const isLimited = senders.length > 0 && senders.length < round.length;
+  return isLimited && senders.every((p) => keysOf(round[p]!) === keysOf(other[p]!));
 }
 
 /** The paths whose value is always the sender. Two senders in one round rule out a phase number. */

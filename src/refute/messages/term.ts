@@ -1,5 +1,5 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
-import { NoAnswer } from '../algorithm/fault.js';
+import { AlgorithmFaultError } from '../algorithm/fault.js';
 import { sameData } from '../algorithm/message.js';
 import {
   type MessageBuilder,
@@ -154,7 +154,7 @@ export function isSendable(
   try {
     return sameData(messageText.read(messageText.write(message)), message);
   } catch (error) {
-    if (error instanceof NoAnswer) throw error;
+    if (error instanceof AlgorithmFaultError) throw error;
     return false;
   }
 }

@@ -7,15 +7,15 @@ import type { MessageTerm } from './term.js';
 /* Messages and their forms as reports show them. */
 
 /** Maximum numbers of values to list, and of characters in a text. */
-const MOST = { values: 6, characters: 160 };
+const LIMITS = { values: 6, characters: 160 };
 
 /** Describes all mixtures, as in "{sender: 0–4, value: 0 or 1}". Empty if there are none. */
 export function formsText(forms: Forms, n: number): string {
-  return shortened(list(choices(forms, n), 'or'));
+  return truncate(list(choices(forms, n), 'or'));
 }
 
 export function termText(term: MessageTerm): string {
-  return shortened(plainText(term));
+  return truncate(plainText(term));
 }
 
 /**
@@ -29,7 +29,7 @@ export function signedText(message: MessageTerm): string | undefined {
 function withSubscripts(term: MessageTerm): string {
   const { signer, signerIndex, parts, top } = term;
   if (top.kind === 'leaf' || signer?.number === undefined)
-    return containing(term, parts.map(withSubscripts));
+    return containerText(term, parts.map(withSubscripts));
   const subscript = String(signer.number).replace(/\d/g, (digit) => '₀₁₂₃₄₅₆₇₈₉'[+digit]!);
   const signed = parts.toSpliced(signerIndex, 1);
   if (signed.length === 1 && signed[0]!.signer?.number !== undefined)
@@ -42,7 +42,7 @@ function withSubscripts(term: MessageTerm): string {
 }
 
 function plainText(term: MessageTerm): string {
-  return containing(term, term.parts.slice(0, MOST.characters).map(plainText));
+  return containerText(term, term.parts.slice(0, LIMITS.characters).map(plainText));
 }
 
 /** Inside a container, commas would be mistaken for its own. */
@@ -70,9 +70,9 @@ function formText(
   }
   const signer = hasSignatures ? example.signerIndex : -1;
   const texts = parts
-    .slice(0, MOST.characters)
+    .slice(0, LIMITS.characters)
     .map((it, i) => (i === signer ? `0–${n - 1}` : alternatives(it, n)));
-  return containing(example, texts);
+  return containerText(example, texts);
 }
 
 /** Numbers come first and in order, and three or more consecutive integers become a range. */
@@ -93,12 +93,12 @@ function leafTexts(leaves: readonly MessageTerm[]): readonly string[] {
       .map(plainText)
       .sort(),
   ];
-  if (texts.length <= MOST.values) return texts;
+  if (texts.length <= LIMITS.values) return texts;
   return [`one of ${grouped(leaves.length)} values from ${texts[0]} to ${texts.at(-1)}`];
 }
 
 /** A term's own text, given the texts of its parts. */
-function containing({ top }: MessageTerm, texts: readonly string[]): string {
+function containerText({ top }: MessageTerm, texts: readonly string[]): string {
   if (top.kind === 'leaf') return top.text;
   const { kind, type, keys } = top;
   if (kind === 'set') return `{${texts.join(', ')}}`;
@@ -110,6 +110,6 @@ function containing({ top }: MessageTerm, texts: readonly string[]): string {
   return type === '' ? `{${fields}}` : `${type}(${fields})`;
 }
 
-function shortened(text: string): string {
-  return visible(text.length > MOST.characters ? `${text.slice(0, MOST.characters)}…` : text);
+function truncate(text: string): string {
+  return visible(text.length > LIMITS.characters ? `${text.slice(0, LIMITS.characters)}…` : text);
 }

@@ -6,18 +6,18 @@ import {
 } from '../algorithm/fault.js';
 import { describeDecision, type Outcome } from '../algorithm/outcome.js';
 import type { Simulator, Trial } from '../runtime/simulator/simulator.js';
-import { differenceInOutcome, discarding } from './transcript.js';
+import { differenceInOutcome, discardError } from './transcript.js';
 
 /**
  * Checks that a misbehaviour also occurs in the plain run of its execution.
- * @throws NoAnswer if it does not
+ * @throws AlgorithmFaultError if it does not
  */
 export function confirmFault(simulator: Simulator, fault: AlgorithmFault): void {
   if (isInOneCall(fault)) confirmTrials(simulator, [{ kind: 'faulty', fault }]);
   if (fault.code === 'algorithm.not-deterministic') confirmNondeterminism(simulator, fault);
 }
 
-/** @throws NoAnswer unless the plain runs of these executions have the same decisions */
+/** @throws AlgorithmFaultError unless the plain runs of these executions have the same decisions */
 export function confirmOutcomes(simulator: Simulator, outcomes: readonly Outcome[]): void {
   confirmTrials(
     simulator,
@@ -31,7 +31,7 @@ function confirmTrials(simulator: Simulator, trials: readonly Trial[]): void {
   for (const trial of trials) {
     const { execution } = trial.kind === 'ran' ? trial : trial.fault;
     const difference = differenceInOutcome(plain.runOnce(execution), trial);
-    if (difference) throw discarding(simulator, difference);
+    if (difference) throw discardError(simulator, difference);
   }
 }
 
@@ -47,7 +47,7 @@ function confirmNondeterminism(simulator: Simulator, fault: NotDeterministicFaul
   if (one !== other) return;
   const side = Number(fault.decisions[0] === one);
   const searched = `decides ${fault.decisions[side]}`;
-  throw discarding(simulator, {
+  throw discardError(simulator, {
     execution: executions[side]!,
     process,
     plain: `decides ${one}`,

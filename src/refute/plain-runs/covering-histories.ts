@@ -179,7 +179,7 @@ export class CoveringHistories {
     return NONE;
   }
 
-  #anyStep(node: number): number {
+  #randomStep(node: number): number {
     const size = this.#sizeOf(node);
     for (let index = this.#random.below(size), left = size; left > 0; index++, left--)
       if (this.#canTake(node, this.#stepAt(node, index))) return this.#stepAt(node, index);
@@ -193,7 +193,7 @@ export class CoveringHistories {
       path.unshift([this.#at(first, PARENT), this.#at(first, VIA)]);
     for (let node: number | undefined = middle; node !== undefined; ) {
       const fresh = this.#newStep(node);
-      const step = fresh === NONE ? this.#anyStep(node) : fresh;
+      const step = fresh === NONE ? this.#randomStep(node) : fresh;
       if (step === NONE) break;
       path.push([node, step]);
       node = this.#nodeAfter(node, step);

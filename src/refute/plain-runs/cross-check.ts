@@ -13,7 +13,7 @@ import { checkSteps } from './local-steps.js';
 import { executionsToCompare, sampleOf } from './sample.js';
 import {
   differenceBetween,
-  discarding,
+  discardError,
   type Transcript,
   transcriptByTables,
   transcriptOf,
@@ -56,17 +56,17 @@ export interface SearchedTables {
 /**
  * Compares a search that has found no counterexample with plain runs: its steps if it has tables,
  * and whole executions in any case.
- * @throws NoAnswer if a plain run differs
+ * @throws AlgorithmFaultError if a plain run differs
  */
 export function* crossCheck(simulator: Simulator, searched?: SearchedTables): Work<CrossChecked> {
   const isPlain = !searched && simulator.plainRuns() === simulator;
   const own = searched?.tables.values.hasFunctionAsState ? [FUNCTION_AS_STATE] : [];
-  const doubts = [...own, ...(simulator.effects.unknown ?? [])];
+  const unverified = [...own, ...(simulator.effects.unknown ?? [])];
   const { executions, isAll } = executionsToCompare(simulator, {
     hasSteps: searched !== undefined,
-    isInDoubt: doubts.some(({ kind }) => kind === 'opaque' || kind === 'library'),
+    isInDoubt: unverified.some(({ kind }) => kind === 'opaque' || kind === 'library'),
   });
-  const outcomes = isPlain ? [] : yield* compared(simulator, executions, searched?.tables);
+  const outcomes = isPlain ? [] : yield* compareExecutions(simulator, executions, searched?.tables);
   // If states are rebuilt from their histories, every step was taken by a real process already.
   const isCopied = searched && languageOf(simulator.algorithm).states !== 'histories';
   const steps = isCopied ? yield* checkSteps(simulator, searched.recorded) : undefined;
@@ -79,7 +79,7 @@ export function* crossCheck(simulator: Simulator, searched?: SearchedTables): Wo
   };
 }
 
-function* compared(
+function* compareExecutions(
   simulator: Simulator,
   executions: Iterable<Execution>,
   tables: StepTables | undefined,
@@ -92,17 +92,17 @@ function* compared(
     const plain = transcriptOf(plainRuns, execution);
     const searched =
       complete && plain.trial.kind === 'ran'
-        ? predicted(complete, plain)
+        ? predictTranscript(complete, plain)
         : transcriptOf(simulator, execution);
     const difference = differenceBetween(simulator, plain, searched);
-    if (difference) throw discarding(simulator, difference);
+    if (difference) throw discardError(simulator, difference);
     if (plain.trial.kind === 'ran') outcomes.push(plain.trial);
     yield 0;
   }
   return outcomes;
 }
 
-function predicted(tables: StepTables, plain: Transcript): Transcript {
+function predictTranscript(tables: StepTables, plain: Transcript): Transcript {
   try {
     return transcriptByTables(tables, plain);
   } catch (error) {

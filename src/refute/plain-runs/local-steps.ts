@@ -9,7 +9,7 @@ import type { Received } from '../algorithm/algorithm.js';
 import { decidedValue } from '../algorithm/decided-value.js';
 import { describe } from '../algorithm/describe.js';
 import { copyMessage } from '../algorithm/message.js';
-import { Misbehaviour, misbehaviourOf } from '../algorithm/misbehaviour.js';
+import { catchMisbehaviour, Misbehaviour } from '../algorithm/misbehaviour.js';
 import { describeDecision } from '../algorithm/outcome.js';
 import type { HistoryToPlay, PlayedHistory } from '../runtime/batch.js';
 import { languageOf } from '../runtime/language.js';
@@ -20,7 +20,7 @@ import type { RecordingTables } from '../search/tables/step-tables.js';
 import type { TabledHistory } from './covering-histories.js';
 import { CoveringHistories } from './covering-histories.js';
 import { costOfHistory } from './sample.js';
-import { discardingFor, isSameMessage, messageWords } from './transcript.js';
+import { discardErrorFor, isSameMessage, messageText } from './transcript.js';
 
 /** How many of a search's distinct calls of `receive` were repeated by a real process. */
 export interface CheckedSteps {
@@ -29,31 +29,31 @@ export interface CheckedSteps {
 }
 
 /** This many histories are played if they take no more than this work. */
-const USUAL = { histories: 2000, work: 0.5 * SECOND_OF_WORK };
+const DEFAULT_BUDGET = { histories: 2000, work: 0.5 * SECOND_OF_WORK };
 
 /** A long search gets more, up to this share of its own work. */
-const SHARE = 0.02;
+const BUDGET_SHARE = 0.02;
 
 /** The number of histories per round trip, for code in another process. */
-const BATCH = 32;
+const BATCH_SIZE = 32;
 
 /**
  * Repeats the steps in the tables, as far as a counted budget allows.
- * @throws NoAnswer if a real process sends or decides anything else
+ * @throws AlgorithmFaultError if a real process sends or decides anything else
  */
 export function* checkSteps(simulator: Simulator, tables: RecordingTables): Work<CheckedSteps> {
   const plain = simulator.plainRuns();
   const cost = costOfHistory(simulator);
-  const usual = Math.min(USUAL.histories * cost, USUAL.work);
-  let left = Math.max(usual, SHARE * tables.meter.spent);
+  const usual = Math.min(DEFAULT_BUDGET.histories * cost, DEFAULT_BUDGET.work);
+  let left = Math.max(usual, BUDGET_SHARE * tables.meter.spent);
   const covering = new CoveringHistories(tables);
   const batch: TabledHistory[] = [];
-  const size = languageOf(plain.algorithm).playHistories ? BATCH : 1;
+  const size = languageOf(plain.algorithm).playHistories ? BATCH_SIZE : 1;
   const check = (): void => {
     const histories = batch.splice(0);
     for (const [i, played] of playAll(plain, tables, histories).entries()) {
       const reason = differenceIn(simulator, tables, histories[i]!, played);
-      if (reason !== undefined) throw discardingFor(simulator, reason);
+      if (reason !== undefined) throw discardErrorFor(simulator, reason);
       left -= (played as PlayedHistory).copyingWork ?? 0;
     }
   };
@@ -89,7 +89,7 @@ function playAll(
   );
   return histories.map((history, i) => {
     let played = batched?.[i];
-    const misbehaviour = misbehaviourOf(() => {
+    const misbehaviour = catchMisbehaviour(() => {
       played ??= play(plain, start(history));
     });
     return misbehaviour ?? played!;
@@ -165,7 +165,7 @@ function differentMessage(
     for (const [to, own] of sent[i]!.entries()) {
       const other = tables.copyOfMessage(tables.messageIn(outbox, to));
       if (to === process || isSameMessage(simulator, own, other)) continue;
-      const [plain, searched] = [own, other].map((it) => `sends ${messageWords(simulator, it)}`);
+      const [plain, searched] = [own, other].map((it) => `sends ${messageText(simulator, it)}`);
       return [`${plain} to p${to} in round ${i + 1}`, searched!];
     }
   return undefined;

@@ -11,10 +11,10 @@ const FEW_EXECUTIONS = 200;
 const SAMPLE = { executions: 200, work: 0.25 * SECOND_OF_WORK };
 
 /** A smaller one is enough if the search's steps are checked as well. */
-const SAMPLE_BESIDE_STEPS = { executions: 32, work: 0.02 * SECOND_OF_WORK };
+const SAMPLE_WITH_STEP_CHECK = { executions: 32, work: 0.02 * SECOND_OF_WORK };
 
 /** Only plain runs can show that an assumption is false, so all are run if they take this much. */
-const WORK_IN_DOUBT = 3 * SECOND_OF_WORK;
+const WORK_IF_ASSUMED = 3 * SECOND_OF_WORK;
 
 /** The cost of running an algorithm that needs no instances, and of passing one message. */
 const [OWN_COST, MESSAGE_COST] = [{ start: 0, call: 1 }, 2];
@@ -39,13 +39,16 @@ export function executionsToCompare(
 ): ChosenExecutions {
   const { model } = simulator;
   const { start, call } = simulator.plain?.cost ?? OWN_COST;
-  const each = model.n * (start + model.rounds * (2 * call + model.n * MESSAGE_COST));
-  const sample = hasSteps ? SAMPLE_BESIDE_STEPS : SAMPLE;
-  const size = Math.ceil(Math.max(2, Math.min(sample.executions, sample.work / each)));
-  const most = Math.max(FEW_EXECUTIONS, isInDoubt ? WORK_IN_DOUBT / each : 0);
+  const costPerExecution = model.n * (start + model.rounds * (2 * call + model.n * MESSAGE_COST));
+  const sample = hasSteps ? SAMPLE_WITH_STEP_CHECK : SAMPLE;
+  const size = Math.ceil(Math.max(2, Math.min(sample.executions, sample.work / costPerExecution)));
+  const maxExecutions = Math.max(
+    FEW_EXECUTIONS,
+    isInDoubt ? WORK_IF_ASSUMED / costPerExecution : 0,
+  );
   const { canonical, all } = adversaryOf(model);
   const list = canonical ?? all;
-  const isFew = list && (list.count() ?? Number.POSITIVE_INFINITY) <= most;
+  const isFew = list && (list.count() ?? Number.POSITIVE_INFINITY) <= maxExecutions;
   return isFew
     ? { executions: list.list(), isAll: true }
     : { executions: sampleOf(simulator, size), isAll: false };

@@ -2,10 +2,10 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import { byzantineOf } from '../../lower-bound/failures/adversary.js';
 import { describe, safeSnippet } from '../algorithm/describe.js';
-import { NoAnswer, nondeterminism, type PlainDifference } from '../algorithm/fault.js';
+import { AlgorithmFaultError, nondeterminism, type PlainDifference } from '../algorithm/fault.js';
 import { copyMessage, sameData } from '../algorithm/message.js';
 import { describeDecision } from '../algorithm/outcome.js';
-import { varyingWords } from '../runtime/plain-program.js';
+import { varyingText } from '../runtime/plain-program.js';
 import type { Simulator, Trial } from '../runtime/simulator/simulator.js';
 import { runWatched } from '../runtime/simulator/watched.js';
 import { unpackDecision } from '../search/tables/packed-decision.js';
@@ -96,7 +96,7 @@ export function differenceBetween(
       if (!own || !other || byzantine.has(process)) continue;
       const to = own.findIndex((it, q) => q !== process && !isSameMessage(simulator, it, other[q]));
       if (to < 0) continue;
-      const [a, b] = [own[to], other[to]].map((it) => `sends ${messageWords(simulator, it)}`);
+      const [a, b] = [own[to], other[to]].map((it) => `sends ${messageText(simulator, it)}`);
       return { execution, process, message: { round: i + 1, to }, plain: a!, searched: b! };
     }
   return differenceInOutcome(plain.trial, searched.trial);
@@ -108,7 +108,7 @@ export function isSameMessage({ plain }: Simulator, one: unknown, other: unknown
   return one !== undefined && other !== undefined && plain?.isSameMessage?.(one, other) === true;
 }
 
-export function messageWords({ algorithm: { showMessage } }: Simulator, message: unknown): string {
+export function messageText({ algorithm: { showMessage } }: Simulator, message: unknown): string {
   if (message === undefined) return 'nothing';
   return showMessage
     ? safeSnippet(() => String(Reflect.apply(showMessage, undefined, [message])), 200)
@@ -133,25 +133,28 @@ export function differenceInOutcome(plain: Trial, searched: Trial): PlainDiffere
 }
 
 /** The exception that discards a search. Its reason describes the difference. */
-export function discarding(simulator: Simulator, difference: PlainDifference): NoAnswer {
+export function discardError(
+  simulator: Simulator,
+  difference: PlainDifference,
+): AlgorithmFaultError {
   const { execution, process, message, plain, searched } = difference;
   const what = message ? ` to p${message.to} in round ${message.round}` : '';
   const reason =
     `p${process} ${plain}${what} in the plain run of execution ${quotedExecution(execution)}, ` +
     `but ${searched} in the search`;
-  return discardingFor(simulator, reason, difference);
+  return discardErrorFor(simulator, reason, difference);
 }
 
-/** Like `discarding`, for a difference that need not be part of a known execution. */
-export function discardingFor(
+/** Like `discardError`, for a difference that need not be part of a known execution. */
+export function discardErrorFor(
   { plain }: Simulator,
   reason: string,
   difference?: PlainDifference,
-): NoAnswer {
+): AlgorithmFaultError {
   const varying = plain?.varyingVariable?.();
-  return new NoAnswer({
+  return new AlgorithmFaultError({
     code: 'algorithm.not-comparable',
-    reason: varying === undefined ? reason : `${reason}. ${varyingWords(varying)}`,
+    reason: varying === undefined ? reason : `${reason}. ${varyingText(varying)}`,
     hint: "keep all data in the process's state, as plain values",
     needsPlainRuns: true,
     ...(difference && { difference }),

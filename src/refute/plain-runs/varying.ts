@@ -3,7 +3,7 @@ import type { Unjudged } from '../algorithm/fault.js';
 import { nondeterminism } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import type { Discarded, Instances } from '../runtime/instances.js';
-import { varyingWords } from '../runtime/plain-program.js';
+import { varyingText } from '../runtime/plain-program.js';
 import type { Trial } from '../runtime/simulator/simulator.js';
 import { Simulator } from '../runtime/simulator/simulator.js';
 
@@ -24,10 +24,10 @@ export function* varyingFault(
       ? opened.withCoin(() => coin).observe(outcome.execution)
       : opened;
   };
-  const trial = yield* instances.checking(inOneInstance());
+  const trial = yield* instances.runChecked(inOneInstance());
   instances.close();
   if (trial.kind !== 'ran' || !nondeterminism(outcome, trial)) return undefined;
-  const reason = `the decisions depend on ${variable}: ${varyingWords('it')}`;
+  const reason = `the decisions depend on ${variable}: ${varyingText('it')}`;
   const hint = `give ${variable} a fixed value, or pass it to the other processes in a message`;
   return { kind: 'faulty', fault: { code: 'algorithm.side-effect', reason, hint } };
 }

@@ -28,10 +28,10 @@ function detailOf(stage: Stage): string | undefined {
   if (stage.kind === 'sometimes') return stage.name;
   if (stage.kind === 'random' && stage.isEdited) return 'edited';
   if (stage.kind !== 'merged' || !stage.forgeries) return undefined;
-  const { sources, mostGrowth, batch, isDamaged } = stage.forgeries;
+  const { sources, maxGrowth, batch, isDamaged } = stage.forgeries;
   if (batch) return `edit-${batch.kind}`;
   if (isDamaged) return 'damaged';
-  return mostGrowth > 1 ? 'mixed' : sources;
+  return maxGrowth > 1 ? 'mixed' : sources;
 }
 
 function reasonIn(result: StageResult): string | undefined {

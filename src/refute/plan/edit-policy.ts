@@ -21,7 +21,7 @@ interface EditBudget {
  * Returns a finding, or undefined once the edits or the budget have run out.
  * @param countsLonger whether a longer vector can refute. Textbooks take its length for granted
  */
-export function* inBatches(
+export function* searchInBatches(
   { byKind, whole }: EditCounts,
   { start, end, first }: EditBudget,
   countsLonger: boolean,
@@ -34,7 +34,7 @@ export function* inBatches(
   let share = Math.max(1 / total, (first * whole) / (start * total));
   for (let done = 0; done < 1 && total > 0; ) {
     const next = done + 1.5 * share < 1 ? done + share : 1;
-    const stop = yield* pass(done, next);
+    const stop = yield* searchPass(done, next);
     if (stop) return isFinding(stop) ? stop : undefined;
     done = next;
     // A batch that reaches the limit counts for nothing, so the last ones get smaller.
@@ -44,7 +44,7 @@ export function* inBatches(
   return undefined;
 
   /** Returns the result that ends the search, if any. */
-  function* pass(done: number, next: number): StagePolicy<StageResult | undefined> {
+  function* searchPass(done: number, next: number): StagePolicy<StageResult | undefined> {
     for (const batch of [...kinds].flatMap((kind) => batchOf(kind, byKind[kind], done, next))) {
       const result = yield* search(batch);
       spent = result.work ?? spent;

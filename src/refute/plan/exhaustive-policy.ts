@@ -24,7 +24,7 @@ const FIRST_DRAWS = 200;
 const MAX_BY_DEFAULT = 100_000;
 
 /** The random executions that follow a search that could not finish, per second of its limit. */
-const LAST_RESORT = 100;
+const FALLBACK_DRAWS_PER_SECOND = 100;
 
 /** The number of random attacks with several edits. */
 const EDITED_DRAWS = 400;
@@ -59,7 +59,9 @@ function* afterAttacks(
   const stages: Stage[] = [];
   if (isCutShort || isOwnOnly) {
     const seconds = Math.min(limits.work, DEFAULT_LIMITS.work) / SECOND_OF_WORK;
-    stages.push(attacks(Math.min(Math.ceil(LAST_RESORT * seconds), affordableSample(model))));
+    stages.push(
+      attacks(Math.min(Math.ceil(FALLBACK_DRAWS_PER_SECOND * seconds), affordableSample(model))),
+    );
   } else if (result.kind === 'unfit') stages.push(attacks(Math.min(limits.states, 1000)));
   const hasEdits = Object.values(result.edits?.byKind ?? {}).some((count) => count > 0);
   if (hasEdits || (stages.length > 0 && borrows))
@@ -98,15 +100,15 @@ export function* mergedSearch(
 ): StagePolicy {
   const { forging } = adversaryOf(model);
   if (forging)
-    return yield* withForgeries(model, forging, limits, (it) => comparingStates(loaded, it));
+    return yield* withForgeries(model, forging, limits, (it) => searchByStates(loaded, it));
   const search = { kind: 'merged', role: 'required', limits } as const;
   const symmetric = loaded.isSymmetric ? yield { ...search, tables: 'symmetric' } : undefined;
   if (symmetric && symmetric.kind !== 'unfit') return symmetric;
-  return yield* comparingStates(loaded, search);
+  return yield* searchByStates(loaded, search);
 }
 
 /** The search pauses while a shortcut is tried, and goes on if the shortcut has no result. */
-function* comparingStates(
+function* searchByStates(
   loaded: LoadedAlgorithm,
   search: Omit<MergedStage, 'tables'>,
 ): StagePolicy {

@@ -32,7 +32,7 @@ export function* followPlan(
 
 /**
  * Runs only the merged searches of a plan, whose result no plain run has checked.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function* searchAllMerged(
   searches: MergedSearches,
@@ -61,7 +61,7 @@ export function* withInstances<T extends { readonly kind: string }>(
   };
   try {
     for (let choice = nextInstances([], first); choice; choice = nextInstances(discarded, first)) {
-      const result = yield* instances.checking(attempt(choice));
+      const result = yield* instances.runChecked(attempt(choice));
       if (result.kind !== 'discarded') return result as T | Unjudged;
       discarded.push(result as Discarded);
     }

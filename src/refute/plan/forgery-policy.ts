@@ -17,7 +17,7 @@ import type { SearchLimits } from '../search/extent.js';
 import type { EditBatch, EditCounts } from '../search/forgeries/edit-list.js';
 import { OWN_MESSAGES } from '../search/forgeries/repertoire.js';
 import type { MergedStage, SearchRole, StageForgeries, StageResult } from '../stages/stage.js';
-import { inBatches } from './edit-policy.js';
+import { searchInBatches } from './edit-policy.js';
 import type { StagePolicy } from './question.js';
 import { isFinding } from './question.js';
 
@@ -29,7 +29,7 @@ const SHARE = { mixtures: 0.25, firstBatch: 0.05 };
 /** A search without a limit takes its shares from this much work. */
 const MAX_SHARED = 80 * SECOND_OF_WORK;
 
-const WHOLE_MESSAGES: StageForgeries = { sources: 'whole', mostGrowth: 1 };
+const WHOLE_MESSAGES: StageForgeries = { sources: 'whole', maxGrowth: 1 };
 
 /**
  * Searches with the messages that the model's `forge` selects. Each numbered step has the limit to
@@ -47,46 +47,59 @@ export function* withForgeries(
   let leftOut: ThrownFault | undefined;
   if (forge === 'own' || f === 0 || rounds === 0)
     return yield* search('required', OWN_MESSAGES, limits.work);
-  const whole = yield* tolerating('required', WHOLE_MESSAGES, limits.work);
+  const whole = yield* searchSkippingExceptions('required', WHOLE_MESSAGES, limits.work);
   if (whole.kind === 'limit' && whole.menus?.exceedOwn) {
     const own = yield* search('optional', OWN_MESSAGES, spent + limits.work);
     return own.kind === 'passed' || isFinding(own) ? own : whole;
   }
   if (whole.kind !== 'passed') return whole;
   const cost = spent;
-  return (yield* edits(whole.edits!)) ?? (yield* mixtures()) ?? (yield* muchDamage()) ?? whole;
+  return (
+    (yield* searchEdits(whole.edits!)) ??
+    (yield* searchMixtures()) ??
+    (yield* searchDamaged()) ??
+    whole
+  );
 
-  function edits(counts: EditCounts): StagePolicy<StageResult | undefined> {
+  function searchEdits(counts: EditCounts): StagePolicy<StageResult | undefined> {
     const end = spent + limits.work;
     const work = { start: spent, end, first: SHARE.firstBatch * shared };
-    return inBatches(counts, work, forge === 'malformed', (batch) => searchBatch(batch, end));
+    return searchInBatches(counts, work, forge === 'malformed', (batch) => searchBatch(batch, end));
   }
 
   /** If an added item makes the algorithm throw, that message is ill-formed and out of scope. */
   function searchBatch(batch: EditBatch, end: number): StagePolicy {
     const forgeries = { ...WHOLE_MESSAGES, batch };
     return batch.kind === 'replaced' || forge === 'malformed'
-      ? tolerating('edits', forgeries, end)
+      ? searchSkippingExceptions('edits', forgeries, end)
       : search('edits', { ...forgeries, skipsExceptions: true }, end);
   }
 
-  function* mixtures(): StagePolicy<StageResult | undefined> {
+  function* searchMixtures(): StagePolicy<StageResult | undefined> {
     const work = SHARE.mixtures * shared;
-    const mostGrowth = work / cost;
-    if (isSigned ? mostGrowth <= 1 : whole.menus!.leastGrowth > mostGrowth) return undefined;
-    const mixed = yield* tolerating('optional', { sources: 'whole', mostGrowth }, spent + work);
+    const maxGrowth = work / cost;
+    if (isSigned ? maxGrowth <= 1 : whole.menus!.leastGrowth > maxGrowth) return undefined;
+    const mixed = yield* searchSkippingExceptions(
+      'optional',
+      { sources: 'whole', maxGrowth },
+      spent + work,
+    );
     return isFinding(mixed) ? mixed : undefined;
   }
 
   /** Any number of damaged messages, but only those that come from a few correct ones. */
-  function* muchDamage(): StagePolicy<StageResult | undefined> {
+  function* searchDamaged(): StagePolicy<StageResult | undefined> {
     if (forge !== 'malformed') return undefined;
     const damaged = yield* search('attack', { ...WHOLE_MESSAGES, isDamaged: true }, spent + shared);
     return isFinding(damaged) ? damaged : undefined;
   }
 
   /** Leaves out the executions with an exception, unless a process's own messages can cause one. */
-  function* tolerating(role: SearchRole, forgeries: StageForgeries, end: number): StagePolicy {
+  function* searchSkippingExceptions(
+    role: SearchRole,
+    forgeries: StageForgeries,
+    end: number,
+  ): StagePolicy {
     if (!leftOut) {
       const strict = yield* search(role, forgeries, end);
       const fault = strict.kind === 'faulty' ? strict.fault : undefined;

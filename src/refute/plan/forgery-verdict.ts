@@ -28,7 +28,7 @@ export function forgeryVerdict(
       kind: 'own-messages',
       subject: 'own messages',
     },
-    edits && edits.searched !== edits.total && unfinished(edits),
+    edits && edits.searched !== edits.total && unfinishedEditsAssumption(edits),
     longer !== undefined && {
       kind: 'vector-length',
       subject: 'the length of a list',
@@ -69,7 +69,7 @@ function editsIn(
   return { searched, ...(counts.isAll && { total }) };
 }
 
-function unfinished({ searched, total }: EditCoverage): Assumption {
+function unfinishedEditsAssumption({ searched, total }: EditCoverage): Assumption {
   const all = total === undefined ? 'them' : grouped(total);
   const detail = `a random ${grouped(searched)} of ${all}`;
   return { kind: 'whole-messages', subject: 'edited messages', detail };

@@ -11,7 +11,7 @@
 
 import { adversaryOf } from '../adversary/adversaries.js';
 import type { InstanceChoice } from '../runtime/instances.js';
-import { beyondProof } from '../stages/chain.js';
+import { whyProofDoesNotApply } from '../stages/chain.js';
 import type {
   CounterexampleStage,
   RandomStage,
@@ -58,11 +58,11 @@ function* allChecks(question: LoadedQuestion): StagePolicy {
   const { loaded, request } = question;
   const { shrinkLimit = 1000, explain, isTraced, overview = false } = request;
   const searched = yield* allSearches(question);
-  const result = yield* confirmed(question, searched, { shrinkLimit, explain, isTraced });
+  const result = yield* confirmResult(question, searched, { shrinkLimit, explain, isTraced });
   if (result.kind !== 'passed' && result.kind !== 'limit') return result;
   let isProof = result.kind === 'passed';
   for (const name of loaded.sometimes) {
-    const reached = yield* sometimes(question, name);
+    const reached = yield* searchSometimes(question, name);
     if (reached.kind === 'faulty' || reached.kind === 'unfit') return reached;
     isProof &&= reached.kind === 'violated';
   }
@@ -70,7 +70,7 @@ function* allChecks(question: LoadedQuestion): StagePolicy {
 }
 
 /** No result counts until plain runs agree with it. */
-function* confirmed(
+function* confirmResult(
   { loaded }: LoadedQuestion,
   searched: StageResult,
   options: Omit<CounterexampleStage, 'kind' | 'violated'>,
@@ -102,13 +102,13 @@ function* requestedSearch(question: LoadedQuestion): StagePolicy {
   const result = yield* exhaustiveSearch(question);
   // A search must not prove what the lower bound rules out, so the chain is tried if it applies.
   const isRuledOut =
-    loaded.isConsensus && !beyondProof(loaded.name, model, loaded.problem.agreement);
+    loaded.isConsensus && !whyProofDoesNotApply(loaded.name, model, loaded.problem.agreement);
   const last = result.kind === 'passed' && !chain && isRuledOut ? yield { kind: 'chain' } : result;
   return isFinding(last) ? last : result;
 }
 
 /** Looks for an execution that reaches a check, with the same limits as for a counterexample. */
-function* sometimes(asked: LoadedQuestion, name: string): StagePolicy {
+function* searchSometimes(asked: LoadedQuestion, name: string): StagePolicy {
   const question = { ...asked, loaded: (yield { kind: 'sometimes', name }).loaded! };
   const { request } = question;
   const drawn = yield randomStage(
@@ -118,7 +118,7 @@ function* sometimes(asked: LoadedQuestion, name: string): StagePolicy {
   const isExhaustive = request.method === undefined || request.method.kind === 'exhaustive';
   const searched =
     drawn.kind === 'limit' && isExhaustive ? yield* exhaustiveSearch(question) : drawn;
-  return yield* confirmed(question, searched, { shrinkLimit: 200 });
+  return yield* confirmResult(question, searched, { shrinkLimit: 200 });
 }
 
 function randomStage({ method }: Request, draws: number): RandomStage {
@@ -140,6 +140,6 @@ function isRequestFirst({ model, loaded, request }: LoadedQuestion): boolean {
   const { method, properties } = request;
   if (method?.kind === 'random') return true;
   if (method?.kind === 'exhaustive') return model.n <= 3;
-  if (properties !== undefined || beyondProof(loaded.name, model, 1)) return false;
+  if (properties !== undefined || whyProofDoesNotApply(loaded.name, model, 1)) return false;
   return method?.samples !== undefined || isSmallModel(model);
 }

@@ -23,7 +23,7 @@ import type { ChainTrials } from '../stages/trials.js';
 import type { AttemptRecord } from './attempt-record.js';
 
 /** The algorithm that was checked, with its model and problem. */
-export interface Judged {
+export interface CheckedAlgorithm {
   readonly algorithm: string;
   readonly model: Model;
   readonly problem: NamedProblem;
@@ -63,7 +63,7 @@ export interface Judged {
  * An execution in which the algorithm violates a property, both as found and after shrinking.
  * `runs` is the number of executions that it took to find it.
  */
-export interface Refuted extends Judged {
+export interface Refuted extends CheckedAlgorithm {
   readonly kind: 'refuted';
   readonly found: WhereFound;
   readonly runs: number;
@@ -90,7 +90,7 @@ export interface Refuted extends Judged {
  * counts them up to indistinguishability, or is undefined if they were not counted. With Byzantine
  * failures, this only covers the messages in `forgeries`.
  */
-export interface Proven extends Judged {
+export interface Proven extends CheckedAlgorithm {
   readonly kind: 'proven';
   readonly coverage: SearchExtent;
   readonly executions: bigint | undefined;
@@ -114,7 +114,7 @@ export interface SystemSize {
 }
 
 /** No violation was found, but the search hit its limit or a `sometimes` was not reached. */
-export interface NotFound extends Judged {
+export interface NotFound extends CheckedAlgorithm {
   readonly kind: 'not-found';
   /** The coins that were tried, if the algorithm uses one. `looked` describes a single coin. */
   readonly coins?: readonly number[];
@@ -134,13 +134,15 @@ export interface NotFound extends Judged {
  * The lower bound does not apply, for example because the algorithm takes more rounds or solves a
  * different problem. `because` gives the reason. Only the method `proof` returns this.
  */
-export interface TooSlow extends Omit<Judged, 'uncounted' | 'notByProof'>, NotApplicable {}
+export interface TooSlow
+  extends Omit<CheckedAlgorithm, 'uncounted' | 'notByProof'>,
+    NotApplicable {}
 
 export type Judgement = Refuted | Proven | NotFound;
 
 export type Refutation = Judgement | TooSlow | NoModel | Unjudged;
 
 /** The `sometimes` checks that no known execution reaches. */
-export function unreached({ sometimes = [] }: Judged): readonly Reachability[] {
+export function unreachedChecks({ sometimes = [] }: CheckedAlgorithm): readonly Reachability[] {
   return sometimes.filter(({ status }) => status !== 'reached');
 }

@@ -4,7 +4,7 @@ import { adversaryOf } from '../adversary/adversaries.js';
 import type { Refutation, SystemSize } from './refutation.js';
 
 /** Each try also runs a sample and checks the module, so their number is limited as well. */
-const MOST_TRIES = 10;
+const MAX_TRIES = 10;
 
 /** Each try has this many times the processes of the last, and at least one more. */
 const GROWTH = 1.15;
@@ -12,13 +12,13 @@ const GROWTH = 1.15;
 /**
  * A smaller size for which a short search is complete, to suggest when `model` is out of reach. It
  * raises f first, with few processes, because more failures expose more bugs. Then it raises n.
- * @param judge runs a short search
+ * @param refuteAt runs a short search
  */
 export function* provableSize(
   model: Model,
-  judge: (size: SystemSize) => Work<Refutation>,
+  refuteAt: (size: SystemSize) => Work<Refutation>,
 ): Work<SystemSize | undefined> {
-  const prober = new Prober(model, judge);
+  const prober = new Prober(model, refuteAt);
   let best: SystemSize | undefined;
   for (let f = Math.min(1, model.f); f <= model.f; f++) {
     const found = yield* prober.firstProven(Math.max(f + 2, best?.n ?? 0), f);
@@ -39,16 +39,16 @@ class Prober {
 
   constructor(
     readonly model: Model,
-    readonly judge: (size: SystemSize) => Work<Refutation>,
+    readonly refuteAt: (size: SystemSize) => Work<Refutation>,
   ) {}
 
-  /** The first size from `least` on at which the algorithm holds. It may not be meant for fewer. */
-  *firstProven(least: number, f: number): Work<SystemSize | undefined> {
-    const most = f < this.model.f ? this.model.n : this.model.n - 1;
-    for (let n = least; n <= most && this.#tries < MOST_TRIES; n++) {
+  /** The first size from `minN` on at which the algorithm holds. It may not be meant for fewer. */
+  *firstProven(minN: number, f: number): Work<SystemSize | undefined> {
+    const maxN = f < this.model.f ? this.model.n : this.model.n - 1;
+    for (let n = minN; n <= maxN && this.#tries < MAX_TRIES; n++) {
       const model = { ...this.model, n, f };
       if (modelFault(model) || adversaryOf(model).impossibility) continue;
-      const result = yield* this.judge({ n, f });
+      const result = yield* this.refuteAt({ n, f });
       if (result.kind === 'faulty' && result.fault.code === 'algorithm.size') continue;
       this.#tries++;
       if (result.kind !== 'refuted') return isComplete(result) ? { n, f } : undefined;

@@ -3,20 +3,20 @@ import type { Work } from '../../work.js';
 import type { Refutation, Refuted } from './refutation.js';
 
 /**
- * Finds the smallest n ≥ 2, and then the smallest f ≥ 1, for which `judge` refutes an algorithm
+ * Finds the smallest n ≥ 2, and then the smallest f ≥ 1, for which `refuteAt` refutes an algorithm
  * that is already refuted in `model`.
  */
 export function* smallestSize(
   model: Model,
-  judge: (n: number, f: number) => Work<Refutation>,
+  refuteAt: (n: number, f: number) => Work<Refutation>,
 ): Work<Pick<Refuted, 'smallest' | 'unsettled'>> {
   const unsettled: { n: number; f: number }[] = [];
   for (const { n, f } of sizesBelow(model)) {
-    const result = yield* judge(n, f);
+    const result = yield* refuteAt(n, f);
     if (result.kind === 'refuted') return { smallest: result, unsettled };
-    const isNotMeant = result.kind === 'faulty' && result.fault.code === 'algorithm.size';
+    const isUnsupportedSize = result.kind === 'faulty' && result.fault.code === 'algorithm.size';
     const holds = result.kind === 'proven' || (result.kind === 'not-found' && result.isComplete);
-    if (!holds && !isNotMeant) unsettled.push({ n, f });
+    if (!holds && !isUnsupportedSize) unsettled.push({ n, f });
   }
   return { smallest: 'none', unsettled };
 }

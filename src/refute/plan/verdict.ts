@@ -22,8 +22,8 @@ import { recordOf } from './attempt-record.js';
 import { forgeryVerdict } from './forgery-verdict.js';
 import type { PlanQuestion } from './question.js';
 import { validAttempts } from './question.js';
-import type { Judged, Judgement, NotFound, Proven, TooSlow } from './refutation.js';
-import { unreached } from './refutation.js';
+import type { CheckedAlgorithm, Judgement, NotFound, Proven, TooSlow } from './refutation.js';
+import { unreachedChecks } from './refutation.js';
 
 const OTHER_PROPERTIES = 'the proof does not determine which property is violated';
 
@@ -43,7 +43,7 @@ export function verdictOf(
   if (!last.summary) return notComparable(attempts);
   const { effects, addsMessages, ...described } = last.summary;
   const isByProof = last.kind === 'violated' && last.found.method === 'proof';
-  const judged: Judged = {
+  const checked: CheckedAlgorithm = {
     algorithm,
     model,
     ...described,
@@ -53,11 +53,11 @@ export function verdictOf(
     ...(checks.length > 0 && { sometimes: checks.map(reachabilityIn) }),
     attempts: attempts.flatMap(recordOf),
   };
-  if (last.kind !== 'violated') return withoutCounterexample(judged, own, last);
+  if (last.kind !== 'violated') return withoutCounterexample(checked, own, last);
   const { found, runs, counterexample, confirmed } = last;
   return {
     kind: 'refuted',
-    ...judged,
+    ...checked,
     found,
     runs,
     counterexample,
@@ -68,24 +68,24 @@ export function verdictOf(
 
 /** @param attempts those for the properties */
 function withoutCounterexample(
-  judged: Judged,
+  checked: CheckedAlgorithm,
   attempts: readonly StageAttempt[],
   { overview }: StageFindings,
 ): Proven | NotFound {
   const search = decidingSearch(attempts)!;
   const looked = extentOf(search, attempts);
-  const executions = looked.kind === 'random' ? undefined : executionsIn(judged.model);
+  const executions = looked.kind === 'random' ? undefined : executionsIn(checked.model);
   if (!isComplete(attempts) || looked.kind === 'random')
-    return { kind: 'not-found', ...judged, executions, looked };
-  const forged = search.forgeries && forgeryVerdict(judged.model, search.forgeries, attempts);
+    return { kind: 'not-found', ...checked, executions, looked };
+  const forged = search.forgeries && forgeryVerdict(checked.model, search.forgeries, attempts);
   const assumptions = [
-    ...assumptionsIn(attempts, judged.sideEffects ?? {}),
+    ...assumptionsIn(attempts, checked.sideEffects ?? {}),
     ...(forged?.assumptions ?? []),
   ];
-  const covered = { ...judged, executions, ...forged, assumptions };
-  if (unreached(judged).length > 0)
+  const covered = { ...checked, executions, ...forged, assumptions };
+  if (unreachedChecks(checked).length > 0)
     return { kind: 'not-found', ...covered, looked, isComplete: true };
-  const isEarly = attempts[0]!.result.loaded!.isEarly && failuresOf(judged.model).blamesProcesses;
+  const isEarly = attempts[0]!.result.loaded!.isEarly && failuresOf(checked.model).blamesProcesses;
   const { plainRuns } = resultOf('plain-runs', attempts)!;
   return {
     kind: 'proven',

@@ -9,13 +9,13 @@ import { NO_COIN } from '../algorithm/coin.js';
 import {
   describe,
   framesAbove,
-  GivesPromise,
   placeOf,
+  ReturnedPromise,
   safeSnippet,
   ThrownByAlgorithm,
 } from '../algorithm/describe.js';
 import { displayField } from '../algorithm/display.js';
-import { NoAnswer } from '../algorithm/fault.js';
+import { AlgorithmFaultError } from '../algorithm/fault.js';
 import type { Language } from './language.js';
 import { javaScript, LANGUAGE, languageOf, moduleCodeOf } from './language.js';
 import { takesCoin } from './takes-coin.js';
@@ -38,7 +38,7 @@ export function guarded(
   if (Object.hasOwn(algorithm, GUARDED)) return algorithm;
   const { early, properties, checks, supportsSize, showState, showMessage } = algorithm;
   const { byzantineMessages, messageText, forProblem } = algorithm;
-  const its: Algorithm = {
+  const wrapped: Algorithm = {
     ...(early === undefined ? {} : { early }),
     ...(properties === undefined ? {} : { properties }),
     ...(checks === undefined ? {} : { checks }),
@@ -67,7 +67,7 @@ export function guarded(
     receive: guard(algorithm, algorithm.receive),
     decide: guard(algorithm, algorithm.decide),
   };
-  return withLanguage(its, javaScript({ original: algorithm, instantiate }, tested));
+  return withLanguage(wrapped, javaScript({ original: algorithm, instantiate }, tested));
 }
 
 function guardedInit(algorithm: Algorithm, own: Algorithm['init']) {
@@ -92,10 +92,10 @@ export function adapted(
   const language = languageOf(general);
   const code = moduleCodeOf(general);
   let replaced: Partial<Algorithm> = {};
-  let its: Algorithm;
+  let adaptedAlgorithm: Algorithm;
   try {
     replaced = functionsIn((forProblem as ForProblem).call(general, { agreement, values }));
-    its = code
+    adaptedAlgorithm = code
       ? {
           ...rest,
           ...guardedFunctions(code.original, replaced),
@@ -106,18 +106,20 @@ export function adapted(
     const reason = `forProblem failed: ${describe(error)}`;
     const hint = `return an object with some of the functions ${FUNCTIONS.join(', ')}`;
     const failure =
-      error instanceof NoAnswer ? error : new NoAnswer({ code: 'algorithm.shape', reason, hint });
-    its = {
+      error instanceof AlgorithmFaultError
+        ? error
+        : new AlgorithmFaultError({ code: 'algorithm.shape', reason, hint });
+    adaptedAlgorithm = {
       ...rest,
       supportsSize() {
         throw failure;
       },
     };
   }
-  if (!code) return withLanguage(its, language);
+  if (!code) return withLanguage(adaptedAlgorithm, language);
   const { instantiate: load } = code;
   const instantiate = load && (() => adapted(load(), setting));
-  return withLanguage(its, { ...language, code: { ...code, replaced, instantiate } });
+  return withLanguage(adaptedAlgorithm, { ...language, code: { ...code, replaced, instantiate } });
 }
 
 function functionsIn(answer: unknown): Partial<Algorithm> {
@@ -166,12 +168,12 @@ export function withLanguage(algorithm: Algorithm, language: Language): Algorith
  */
 function guard<Arguments extends unknown[], Result>(
   owner: object,
-  run: (...its: Arguments) => Result,
-): (...its: Arguments) => Result {
-  return (...its) => {
+  run: (...args: Arguments) => Result,
+): (...args: Arguments) => Result {
+  return (...args) => {
     let answer: Result;
     try {
-      answer = Reflect.apply(run, owner, its);
+      answer = Reflect.apply(run, owner, args);
     } catch (error) {
       const frames = framesAbove(error, new Error());
       throw new ThrownByAlgorithm(describe(error), frames, [], placeOf(error));
@@ -179,6 +181,6 @@ function guard<Arguments extends unknown[], Result>(
     if (typeof answer !== 'object' || !types.isPromise(answer)) return answer;
     // The promise is not awaited, so its rejection would end the process.
     answer.catch(() => undefined);
-    throw new GivesPromise('a promise instead of a value');
+    throw new ReturnedPromise('a promise instead of a value');
   };
 }

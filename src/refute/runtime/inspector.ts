@@ -107,12 +107,12 @@ function argumentFor(remote: Runtime.RemoteObject | undefined): Runtime.CallArgu
   return unserializableValue === undefined ? { value } : { unserializableValue };
 }
 
-let opened: { readonly inspector: Inspector | undefined } | undefined;
+let cached: { readonly inspector: Inspector | undefined } | undefined;
 
 /** This thread's inspector, or undefined if the host has none that can read closures. */
 export function threadInspector(): Inspector | undefined {
-  opened ??= { inspector: open() };
-  return opened.inspector;
+  cached ??= { inspector: open() };
+  return cached.inspector;
 }
 
 function open(): Inspector | undefined {

@@ -8,7 +8,7 @@
 
 import type { Work } from '../../work.js';
 import type { NotComparableFault, Unjudged } from '../algorithm/fault.js';
-import { answered } from '../algorithm/fault.js';
+import { catchFault } from '../algorithm/fault.js';
 import type { RunSetting } from '../algorithm/setting.js';
 import { adapted } from './guarded.js';
 import type { ExternalCode } from './language.js';
@@ -58,7 +58,7 @@ export class Instances {
   /**
    * A simulator whose `effects` describe how far its results can be trusted. Using the same mode
    * again gives each process its own copy of the data that has changed.
-   * @throws NoAnswer if the algorithm is not deterministic
+   * @throws AlgorithmFaultError if the algorithm is not deterministic
    */
   open({ mode, known }: InstanceChoice): Simulator | Discarded {
     const { algorithm, model, recorder } = this.given;
@@ -66,7 +66,7 @@ export class Instances {
     const isRetry = mode === this.#mode;
     this.#mode = mode;
     if (code.kind === 'external') return this.#external(code, known);
-    if (!isRetry) this.#module?.leave();
+    if (!isRetry) this.#module?.abandon();
     if (!isRetry) this.#module = undefined;
     if (mode === 'shared')
       return new Simulator(algorithm, model, recorder, { ...known, isShared: true });
@@ -77,10 +77,10 @@ export class Instances {
   }
 
   /** Runs work that calls the algorithm. Its result counts only if the mode was sound meanwhile. */
-  *checking<T extends { readonly kind: string }>(work: Work<T>): Work<T | Unjudged | Discarded> {
+  *runChecked<T extends { readonly kind: string }>(work: Work<T>): Work<T | Unjudged | Discarded> {
     let result: T | Unjudged;
     try {
-      result = yield* answered(work);
+      result = yield* catchFault(work);
     } catch (error) {
       // Once a variable has changed, every step throws, which can end the work in any way.
       const discarded = this.#changed();

@@ -50,7 +50,7 @@ export function signedMessage(
 
 /**
  * The term for a message of this algorithm.
- * @throws NotData
+ * @throws NotPlainData
  */
 export function termOf(algorithm: Algorithm, message: unknown): MessageTerm {
   return MessageTerm.of(languageOf(algorithm).messages, copyMessage(message));

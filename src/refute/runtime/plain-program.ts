@@ -32,7 +32,7 @@ interface ProgramVariant {
 }
 
 /** Says why a variable differs between processes, as a sentence without its full stop. */
-export function varyingWords(variable: string): string {
+export function varyingText(variable: string): string {
   return `${variable} gets a new value each time the file is loaded, so each process has its own`;
 }
 

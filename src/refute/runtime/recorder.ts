@@ -8,7 +8,7 @@ import type { SearchProgress } from '../algorithm/limits.js';
 
 const FUNCTIONS = ['init', 'send', 'receive', 'decide'] as const;
 /** Maximum number of cells for omissions (64 MiB). */
-const MOST_OF_OMISSIONS = 1 << 24;
+const MAX_OF_OMISSIONS = 1 << 24;
 /** The number of cells for the text of forged messages (1 MiB). */
 const FORGED_TEXT = 1 << 18;
 /** Takes the place of an omission's kind. */
@@ -41,7 +41,7 @@ export class Recorder {
     const { blamesProcesses, mostFailing, omits } = failuresOf(model);
     const omissions = omits.length * (blamesProcesses ? mostFailing(model) : n) * rounds * (n + 4);
     const texts = isByzantine(model) ? FORGED_TEXT : 0;
-    const cells = EXECUTION + 3 + n + n * (n + 3) + Math.min(omissions, MOST_OF_OMISSIONS) + texts;
+    const cells = EXECUTION + 3 + n + n * (n + 3) + Math.min(omissions, MAX_OF_OMISSIONS) + texts;
     // A web page has no shared memory.
     const Memory = typeof SharedArrayBuffer === 'undefined' ? ArrayBuffer : SharedArrayBuffer;
     return new Recorder(new Int32Array(new Memory(4 * cells)));

@@ -26,14 +26,14 @@ export function withRules(algorithm: Algorithm, rules: TestRules): Algorithm {
   const own = guarded(algorithm);
   const language = languageOf(own);
   const { code } = language;
-  const its = ruled(own, rules);
-  if (code.kind === 'module' || !code.plain) return withLanguage(its, language);
+  const ruledAlgorithm = applyRules(own, rules);
+  if (code.kind === 'module' || !code.plain) return withLanguage(ruledAlgorithm, language);
   // Plain runs of code in another language use algorithms that its loader creates separately.
   const plain = wrappedProgram(code.plain, (it) => withRules(it, rules));
-  return withLanguage(its, { ...language, code: { ...code, plain } });
+  return withLanguage(ruledAlgorithm, { ...language, code: { ...code, plain } });
 }
 
-function ruled(own: Algorithm, rules: TestRules): Algorithm {
+function applyRules(own: Algorithm, rules: TestRules): Algorithm {
   const isExternal = languageOf(own).code.kind === 'external';
   const { properties = {}, byzantineMessages: declared } = rules;
   // The messages of an algorithm in another language stay there, so plain data is sent as text.

@@ -3,7 +3,7 @@ import { mentions, sourceOfFunction, syntaxOf } from './function-syntax.js';
 import { threadInspector } from './inspector.js';
 
 /** The position of the coin among the parameters of `init`. */
-const COIN = 4;
+const COIN_POSITION = 4;
 
 /**
  * Whether `init` takes the coin, or undefined if it is variadic. For compatibility, a fifth
@@ -17,7 +17,7 @@ export function takesCoin({
   readonly init: Algorithm['init'];
 }): boolean | undefined {
   if (usesCoin !== undefined) return usesCoin;
-  return init.length > COIN || takesCoinAt(init, COIN);
+  return init.length > COIN_POSITION || takesCoinAt(init, COIN_POSITION);
 }
 
 function takesCoinAt(code: object, position: number): boolean | undefined {

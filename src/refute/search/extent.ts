@@ -15,11 +15,11 @@ export const DEFAULT_LIMITS: SearchLimits = {
 };
 
 /** A state can take any amount of work, so a limit on states also limits the work. */
-const [WORK_PER_STATE, LEAST_WORK] = [1000, 3 * SECOND_OF_WORK];
+const [WORK_PER_STATE, MIN_WORK] = [1000, 3 * SECOND_OF_WORK];
 
 /** The limits for a requested number of states. The default is no limit. */
 export function limitsFor(states = Number.POSITIVE_INFINITY): SearchLimits {
-  return { states, work: Math.max(LEAST_WORK, states * WORK_PER_STATE) };
+  return { states, work: Math.max(MIN_WORK, states * WORK_PER_STATE) };
 }
 
 /** How much a merged search has covered. */

@@ -11,16 +11,16 @@ import { SECOND_OF_WORK, WorkMeter } from '../runtime/work-meter.js';
 import type { MergedExtent, SearchStop } from './extent.js';
 import type { Repertoire } from './forgeries/repertoire.js';
 import { SignedTables } from './forgeries/signed-tables.js';
-import { CustomJudge } from './products/custom-judge.js';
+import { CustomChecker } from './products/custom-judge.js';
 import { hasCustomProperty } from './products/judge.js';
-import { anyInputs } from './products/origin.js';
+import { initialOrigin } from './products/origin.js';
 import {
   ProductSearch,
   type ProductSearchOptions,
   type SearchFinding,
 } from './products/product-search.js';
 import { SearchSpace } from './products/space.js';
-import { StandardJudge } from './products/standard-judge.js';
+import { StandardChecker } from './products/standard-judge.js';
 import { NotAnonymous } from './tables/inbox-entries.js';
 import type { StepTables, TableContext } from './tables/step-tables.js';
 import { Opaque } from './values/kind.js';
@@ -29,7 +29,7 @@ import { Values } from './values/values.js';
 /** What is asked of a search, whichever tables it uses. */
 export interface SearchTask {
   readonly problem: Problem;
-  readonly mostStates: number;
+  readonly maxStates: number;
   /** With Byzantine failures. Default: a process's own messages. */
   readonly repertoire?: Repertoire;
 }
@@ -40,14 +40,14 @@ const SHARE_OF_SMALLER = 0.05;
 /** What tables need for the simulator's algorithm, with a limit on their work. */
 export function tableContext(
   { algorithm, model, recorder, effects }: Simulator,
-  mostWork: number,
+  maxWork: number,
 ): TableContext {
   return {
     algorithm,
     model,
     recorder,
     values: new Values(),
-    meter: new WorkMeter(mostWork, languageOf(algorithm).callCost),
+    meter: new WorkMeter(maxWork, languageOf(algorithm).callCost),
     isDeterministic: isDeterministic(effects),
   };
 }
@@ -55,16 +55,22 @@ export function tableContext(
 /** The options of a search of all executions with these tables. */
 export function searchOptions(
   tables: StepTables,
-  { problem, mostStates, repertoire }: SearchTask,
+  { problem, maxStates, repertoire }: SearchTask,
 ): ProductSearchOptions {
-  const judge = new (hasCustomProperty(problem) ? CustomJudge : StandardJudge)(
+  const judge = new (hasCustomProperty(problem) ? CustomChecker : StandardChecker)(
     problem,
     tables.model,
   );
   const { isSigned } = adversaryOf(tables.model).forging ?? {};
   const used = isSigned ? new SignedTables(tables, repertoire?.tracksSignatures === true) : tables;
   const space = new SearchSpace(used, judge, repertoire);
-  return { space, judge, origin: anyInputs(space, judge), budget: tables.model.f, mostStates };
+  return {
+    space,
+    checker: judge,
+    origin: initialOrigin(space, judge),
+    budget: tables.model.f,
+    maxStates,
+  };
 }
 
 /**
@@ -89,7 +95,7 @@ export class FullSearch {
   get states(): number {
     return Math.min(
       this.main.states.reduce((sum, it) => sum + it, 0),
-      this.task.mostStates,
+      this.task.maxStates,
     );
   }
 
@@ -162,10 +168,12 @@ export class FullSearch {
   }
 
   /** A counterexample with the fewest faulty processes, if that is affordable. */
-  *mildest(found: SearchFinding): Work<SearchFinding> {
+  *withFewestFailures(found: SearchFinding): Work<SearchFinding> {
     const budget = faultyIn(found.execution).size - 1;
-    const milder = budget < 0 ? undefined : yield* this.#extra(this.#variant({ budget }));
-    return milder?.found && !milder.found.misbehaviour ? yield* this.mildest(milder.found) : found;
+    const milder = budget < 0 ? undefined : yield* this.#runOptional(this.#variant({ budget }));
+    return milder?.found && !milder.found.misbehaviour
+      ? yield* this.withFewestFailures(milder.found)
+      : found;
   }
 
   /**
@@ -178,8 +186,8 @@ export class FullSearch {
     const { mostMessages, options } = this.main;
     if (options.space.adversary.forging) return undefined;
     if (mostMessages === known) return mostMessages;
-    const exact = this.#variant({ countsMessages: true, mostStates: Number.POSITIVE_INFINITY });
-    return (yield* this.#extra(exact)) && exact.mostMessages;
+    const exact = this.#variant({ countsMessages: true, maxStates: Number.POSITIVE_INFINITY });
+    return (yield* this.#runOptional(exact)) && exact.mostMessages;
   }
 
   #variant(changes: Partial<ProductSearchOptions>): ProductSearch {
@@ -187,7 +195,9 @@ export class FullSearch {
   }
 
   /** Runs a search that only improves the report. Returns undefined if it takes too long. */
-  #extra(search: ProductSearch): Work<{ readonly found: SearchFinding | undefined } | undefined> {
+  #runOptional(
+    search: ProductSearch,
+  ): Work<{ readonly found: SearchFinding | undefined } | undefined> {
     const { meter } = this.tables;
     const work = function* () {
       return { found: yield* search.run() };

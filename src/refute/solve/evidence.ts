@@ -13,7 +13,7 @@ import { textbookProof } from '../../lower-bound/proof/textbook.js';
 import type { AsyncWork, Work } from '../../work.js';
 import type { Proven } from '../plan/refutation.js';
 import type { Request } from '../plan/request.js';
-import { refuting } from '../refute.js';
+import { refuteInSteps } from '../refute.js';
 import type { WrittenAlgorithm } from './table-algorithm.js';
 
 /** Why no algorithm has this many rounds or fewer. */
@@ -91,10 +91,10 @@ export function* provenAlgorithm(
   const { n, f, rounds, problem = { validity: 'weak' } } = model;
   const request: Request = { n, f, rounds, failures: failuresName(model), ...problem };
   // The search has bounded a decision table's size, and its code changes no variable.
-  const trusting = { method: { kind: 'exhaustive' }, assumeStateless: true } as const;
-  const proven = yield* refuting(algorithm, {
+  const statelessSearch = { method: { kind: 'exhaustive' }, assumeStateless: true } as const;
+  const proven = yield* refuteInSteps(algorithm, {
     ...request,
-    ...(!bundled && trusting),
+    ...(!bundled && statelessSearch),
     shrinkLimit: 0,
   });
   if (proven.kind !== 'proven' || (bundled && proven.assumptions?.length)) return undefined;

@@ -45,7 +45,8 @@ export async function* solve(model: Model, limit: number, asked?: number): Async
   let impossible: Impossibility | undefined;
   for (let rounds = firstToTry(model, last); rounds <= last; rounds++) {
     const found = yield* settle({ ...model, rounds }, limit);
-    if (found === undefined) return { impossible, possible: yield* slower(model, rounds, last) };
+    if (found === undefined)
+      return { impossible, possible: yield* slowerAlgorithm(model, rounds, last) };
     if (found.kind === 'possible') return { impossible, possible: found };
     impossible = found;
     if (model.problem?.deadline && found.lastFailure < rounds)
@@ -142,7 +143,11 @@ function* searchWithin(model: Model, limit: number): Work<SearchOutcome | undefi
 }
 
 /** A bundled algorithm with its own number of rounds, if that is above `rounds`. */
-function* slower(model: Model, rounds: number, last: number): Work<Possibility | undefined> {
+function* slowerAlgorithm(
+  model: Model,
+  rounds: number,
+  last: number,
+): Work<Possibility | undefined> {
   for (const name of candidatesFor(model)) {
     const own = bundled.get(name)!.rounds(model.n, model.f);
     const possible =

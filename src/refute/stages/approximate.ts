@@ -15,10 +15,10 @@ import { FullSearch, tableContext, unlessUnfit } from '../search/full-search.js'
 import { StateTables } from '../search/tables/state-tables.js';
 
 /** Limits that end the search within a few seconds. A replay runs a single process. */
-const MOST = { processes: 10, states: 100_000, replays: 30_000 };
+const LIMITS = { processes: 10, states: 100_000, replays: 30_000 };
 
 /** What a Byzantine process can send, if there is one. */
-const REPERTOIRE: Repertoire = { sources: 'whole', mostGrowth: 1, skipsExceptions: true };
+const REPERTOIRE: Repertoire = { sources: 'whole', maxGrowth: 1, skipsExceptions: true };
 
 /**
  * Suggests a counterexample for an algorithm with module state, which cannot be merged soundly.
@@ -30,15 +30,15 @@ export function* suggestCounterexample(
   problem: Problem,
 ): Work<Execution | undefined> {
   const { model, recorder } = simulator;
-  if (model.n > MOST.processes) return undefined;
+  if (model.n > LIMITS.processes) return undefined;
   // Invariants need real states.
   const properties = problem.properties.filter((it) => typeof it === 'string' || !it.invariant);
   const approximation = new Simulator(approximated(simulator), model, recorder, {});
-  const context = tableContext(approximation, limitsFor(MOST.states).work);
+  const context = tableContext(approximation, limitsFor(LIMITS.states).work);
   const { forging } = adversaryOf(model);
   const search = new FullSearch(new StateTables(context), {
     problem: { ...problem, properties },
-    mostStates: MOST.states,
+    maxStates: LIMITS.states,
     ...(forging && { repertoire: forging.forge === 'own' ? OWN_MESSAGES : REPERTOIRE }),
   });
   const found = yield* unlessUnfit(search.run());
@@ -52,7 +52,7 @@ interface LocalHistory {
 }
 
 /** The observable behaviour of a process after a history. */
-interface Appearance {
+interface Observation {
   readonly history: LocalHistory;
   readonly decision: Value | undefined;
   /** Its next message to each process. */
@@ -61,34 +61,34 @@ interface Appearance {
 
 /** A state is the index of the first history that led to the same appearance. */
 function approximated(simulator: Simulator): Algorithm {
-  const appearances: Appearance[] = [];
+  const observations: Observation[] = [];
   const indices = new Map<string, number>();
   let replays = 0;
   const indexOf = (history: LocalHistory): number => {
-    if (++replays > MOST.replays) throw new LimitReached();
-    const { text, ...appearance } = replayed(simulator, history);
-    if (!indices.has(text)) indices.set(text, appearances.push({ history, ...appearance }) - 1);
+    if (++replays > LIMITS.replays) throw new LimitReached();
+    const { text, ...appearance } = replayProcess(simulator, history);
+    if (!indices.has(text)) indices.set(text, observations.push({ history, ...appearance }) - 1);
     return indices.get(text)!;
   };
   const approximation: Algorithm<number> = {
     ...simulator.algorithm,
     init: (process, _n, _f, input) => indexOf({ process, input, inboxes: [] }),
-    send: (index, _round, to) => appearances[index]!.messages[to],
+    send: (index, _round, to) => observations[index]!.messages[to],
     receive(index, _round, inbox) {
-      const { history } = appearances[index]!;
+      const { history } = observations[index]!;
       return indexOf({ ...history, inboxes: [...history.inboxes, inbox] });
     },
-    decide: (index) => appearances[index]!.decision,
+    decide: (index) => observations[index]!.decision,
   };
   const { messages } = languageOf(simulator.algorithm);
   return withLanguage(approximation, { ...javaScript({ original: approximation }), messages });
 }
 
 /** Runs one process alone, with the same calls as in a real execution. */
-function replayed(
+function replayProcess(
   { algorithm, model: { n, f, rounds }, recorder }: Simulator,
   { process, input, inboxes }: LocalHistory,
-): Omit<Appearance, 'history'> & { readonly text: string } {
+): Omit<Observation, 'history'> & { readonly text: string } {
   recorder.enter('init', process, 0);
   let state = algorithm.init(process, n, f, input);
   let decision: Value | undefined;

@@ -21,7 +21,7 @@ import { type FailurePoint, samplesAlong, tippingPoint } from './tipping.js';
 
 /**
  * Applies the proof that no number of rounds is enough, which the model must have.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function searchByImpossibility({ simulator, problem }: StageSubject): StageResult {
   const caught = adversaryOf(simulator.model).impossibility!(simulator, problem);
@@ -39,7 +39,7 @@ export function searchByImpossibility({ simulator, problem }: StageSubject): Sta
 /**
  * Follows the lower bound's proof, which only covers agreement, validity and termination.
  * @param samples how many decisions along the chain to report
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function searchChain({ simulator, problem }: StageSubject, samples?: number): StageResult {
   const caught = refuteAlongProof(simulator, problem);
@@ -55,20 +55,20 @@ export function searchChain({ simulator, problem }: StageSubject, samples?: numb
 /**
  * Runs an algorithm in the executions where the lower bound's proof says that it must fail: along
  * the chain, or in the simplices for k-set agreement.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 function refuteAlongProof(simulator: Simulator, problem: Problem): FailurePoint | NotApplicable {
   const { algorithm, model } = simulator;
-  const because = beyondProof(algorithm.name, model, problem.agreement);
+  const because = whyProofDoesNotApply(algorithm.name, model, problem.agreement);
   if (because !== undefined) return { kind: 'too-slow', because };
   const consensus = { ...problem, properties: CONSENSUS.properties };
   return problem.agreement > 1
-    ? catchInSimplices(simulator, consensus)
+    ? refuteInSimplices(simulator, consensus)
     : tippingPoint(simulator, textbook(model), consensus);
 }
 
 /** Why the proof does not apply to this model, or undefined if it does. */
-export function beyondProof(
+export function whyProofDoesNotApply(
   algorithm: string,
   model: Model,
   agreement: number,
@@ -77,18 +77,18 @@ export function beyondProof(
   if (values <= agreement)
     return `there are only ${values} values, and agreement allows ${agreement} different decisions`;
   if (agreement > 1) return notProvable({ ...model, agreement })?.message;
-  const most = provableRounds(model);
+  const maxRounds = provableRounds(model);
   const kind = failuresOf(model);
-  if (rounds <= most) return kind.unbuilt('textbook', model);
+  if (rounds <= maxRounds) return kind.unbuilt('textbook', model);
   if (!kind.blamesProcesses || isCleanCrash(model)) return kind.consensus.reason(model);
   const solvable = adversaryOf(model).forging?.isSigned === false && n > 3 * f ? ' if n > 3f' : '';
-  return most < 0
+  return maxRounds < 0
     ? 'the theorem requires at least 2 processes'
     : `${algorithm} takes ${count(rounds, 'round')} for n=${n}, f=${f} and the theorem covers at ` +
-        `most min(f, n−2) = ${most}${solvable}`;
+        `most min(f, n−2) = ${maxRounds}${solvable}`;
 }
 
-function catchInSimplices(simulator: Simulator, problem: Problem): FailurePoint | NotApplicable {
+function refuteInSimplices(simulator: Simulator, problem: Problem): FailurePoint | NotApplicable {
   const simplices = simplicesFor(simulator, problem);
   if (simplices instanceof LimitReached)
     return { kind: 'too-slow', because: `the proof is too large (${simplices.message})` };

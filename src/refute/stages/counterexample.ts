@@ -9,14 +9,14 @@ import { shrink } from '../counterexample/shrink.js';
 import { suggestionsFor } from '../counterexample/suggestions.js';
 import { confirmOutcomes } from '../plain-runs/confirm.js';
 import { assumptionsFromVariants } from '../plain-runs/variants.js';
-import { isNoted, runNotingSent } from '../runtime/simulator/watched.js';
+import { isRecordable, runRecordingSent } from '../runtime/simulator/watched.js';
 import type { ConfirmedCounterexample, CounterexampleStage, StageResult } from './stage.js';
 import type { StageSubject } from './subject.js';
 import { algorithmSummary, isSmallModel } from './subject.js';
 
 /**
  * Shrinks a counterexample, confirms it in a plain run and, on request, explains it.
- * @throws NoAnswer if the plain run differs
+ * @throws AlgorithmFaultError if the plain run differs
  */
 export function* confirmCounterexample(
   asked: StageSubject,
@@ -35,7 +35,7 @@ export function* confirmCounterexample(
   const shrunk =
     isOnHexagon && !isSmallModel(simulator.model)
       ? { counterexample: first, runs: 0, minimal: false }
-      : shrunkAndRepeated(subject, first, shrinkLimit);
+      : shrinkAndConfirm(subject, first, shrinkLimit);
   const { counterexample: simplest } = shrunk;
   confirmOutcomes(simulator, [...new Set([simplest, first])]);
   // Even in plain runs, the processes may share an installed library.
@@ -46,13 +46,14 @@ export function* confirmCounterexample(
   const confirmed = {
     shrunk,
     ...(assumptions.length > 0 && { assumptions }),
-    ...(explain && isNoted(simulator) && explained(subject, simplest)),
-    ...(isTraced && isNoted(simulator) && { trace: markedTrace(simulator, problem, simplest) }),
+    ...(explain && isRecordable(simulator) && explainFound(subject, simplest)),
+    ...(isTraced &&
+      isRecordable(simulator) && { trace: markedTrace(simulator, problem, simplest) }),
   };
   return { ...violated, confirmed, summary: algorithmSummary(subject, [simplest.execution]) };
 }
 
-function shrunkAndRepeated(
+function shrinkAndConfirm(
   { simulator, problem }: StageSubject,
   found: Counterexample,
   limit: number,
@@ -65,11 +66,11 @@ function shrunkAndRepeated(
   return shrunk;
 }
 
-function explained(
+function explainFound(
   { simulator, problem }: StageSubject,
   found: Counterexample,
 ): Pick<ConfirmedCounterexample, 'sent' | 'causes' | 'suggestions'> {
-  const { sent = [] } = runNotingSent(simulator, found.execution);
+  const { sent = [] } = runRecordingSent(simulator, found.execution);
   const suggestions = suggestionsFor(simulator, problem, found, sent);
   const causes = causesOf(simulator, problem, found, sent);
   return { sent, causes, ...(suggestions.length > 0 && { suggestions }) };

@@ -23,7 +23,7 @@ export class DecisionsByView {
   }
 
   /** Records an outcome. Returns a fault if the same view led to a different decision before. */
-  enter(outcome: Outcome): NotDeterministicFault | undefined {
+  record(outcome: Outcome): NotDeterministicFault | undefined {
     let number = -1;
     for (const [process, view] of this.#viewsIn(outcome).entries()) {
       if (view < 0) continue;

@@ -28,7 +28,7 @@ export function forgeryFindings(
   const unbuildable = isDamaged ? undefined : menus.find((it) => it.unbuildable)?.unbuildable;
   return {
     forgeries: { ...scope, ...(example && { leftOut: example }) },
-    menus: costsOf(menus, forgeries?.mostGrowth === 1 ? menus : []),
+    menus: costsOf(menus, forgeries?.maxGrowth === 1 ? menus : []),
     ...(unbuildable && { unbuildable: termText(unbuildable) }),
   };
 }

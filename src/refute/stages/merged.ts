@@ -62,7 +62,7 @@ export class MergedSearches {
     this.#knownMessages = trial.kind === 'ran' ? simulator.sent.most || simulator.sent.latest : 0;
   }
 
-  /** @throws NoAnswer */
+  /** @throws AlgorithmFaultError */
   *run(stage: MergedStage): Work<StageResult> {
     const { meter } = this.#context;
     meter.limit = stage.limits.work;
@@ -109,7 +109,7 @@ export class MergedSearches {
   *#byHistories(stage: MergedStage): Work<StageResult> {
     const tables = this.#histories ?? new HistoryTables(this.#context);
     const search = this.#newSearch(tables, stage);
-    const end = yield* until(
+    const end = yield* runUntil(
       search.run(),
       () => !stage.isForced && areHistoriesWasteful(tables, search),
     );
@@ -128,18 +128,20 @@ export class MergedSearches {
     const { deadFields } = this.#paused.advisor;
     deadFields.isCautious = true;
     const [{ misses }, { passed }] = [deadFields, this];
-    const isVoid = (): boolean => deadFields.misses > misses || deadFields.isExposed;
+    const isInvalidated = (): boolean => deadFields.misses > misses || deadFields.isExposed;
     const tables = new StateTables(this.#context, { deadFields });
     const search = this.#newSearch(tables, stage);
-    const guarded = <T>(work: Work<T>) => deadFields.guarding(unlessUnfit(until(work, isVoid)));
+    const guarded = <T>(work: Work<T>) =>
+      deadFields.guarding(unlessUnfit(runUntil(work, isInvalidated)));
     const end = yield* guarded(search.run());
-    const isOver = end !== 'abandoned' && !isVoid() && !(typeof end === 'object' && 'kind' in end);
+    const isOver =
+      end !== 'abandoned' && !isInvalidated() && !(typeof end === 'object' && 'kind' in end);
     const result = isOver
       ? yield* guarded(
           this.#resultOf(stage, search, end as SearchEnd, { recorded: tables, deadFields }),
         )
       : (end as Unfit | 'abandoned');
-    if (!isVoid() && result !== 'abandoned') return result;
+    if (!isInvalidated() && result !== 'abandoned') return result;
     this.passed = passed;
     return deadFields.isExposed
       ? { kind: 'unfit', reason: 'it calls structuredClone' }
@@ -151,7 +153,7 @@ export class MergedSearches {
     const edits = forgeries?.batch && { edits: this.edits!.byRound([forgeries.batch]) };
     const search = new FullSearch(tables, {
       problem: this.subject.problem,
-      mostStates: limits.states,
+      maxStates: limits.states,
       ...(forgeries && { repertoire: { ...forgeries, ...damaged, ...edits } }),
     });
     for (const { space, round } of edits ? this.edits!.searched : [])
@@ -171,8 +173,8 @@ export class MergedSearches {
     if (end === 'limit')
       return { kind: 'limit', extent: { ...extent, stop: search.stop }, menus: costsOf(menus, []) };
     if (end) {
-      const found = end.misbehaviour ? end : yield* search.mildest(end);
-      const result = inRealRun(this.subject, stage, found, extent);
+      const found = end.misbehaviour ? end : yield* search.withFewestFailures(end);
+      const result = confirmInRealRun(this.subject, stage, found, extent);
       const isExample = stage.forgeries?.batch?.kind === 'longer';
       return { ...result, ...(isExample && exampleOf(this.subject, result)) };
     }
@@ -204,7 +206,7 @@ export class MergedSearches {
  * A finding counts only if a real run has it too. Hiding the senders or taking a shortcut can make
  * a sound algorithm fail, so only a search that compares states gets to report a misbehaviour.
  */
-function inRealRun(
+function confirmInRealRun(
   { simulator, problem }: StageSubject,
   { tables, forgeries }: MergedStage,
   { execution, misbehaviour }: SearchFinding,
@@ -227,8 +229,8 @@ function inRealRun(
   };
 }
 
-function* until<T>(work: Work<T>, isToStop: () => boolean): Work<T | 'abandoned'> {
-  while (!isToStop()) {
+function* runUntil<T>(work: Work<T>, shouldStop: () => boolean): Work<T | 'abandoned'> {
+  while (!shouldStop()) {
     const step = work.next();
     if (step.done) return step.value;
     yield step.value;

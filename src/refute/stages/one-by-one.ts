@@ -2,7 +2,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Work } from '../../work.js';
 import { adversaryOf, sampledExecutions } from '../adversary/adversaries.js';
 import { editedAttacks } from '../adversary/byzantine/random-attacks.js';
-import { NoAnswer, outcomeOf } from '../algorithm/fault.js';
+import { AlgorithmFaultError, outcomeOf } from '../algorithm/fault.js';
 import { type Counterexample, counterexample } from '../algorithm/property.js';
 import { isDeterministic } from '../runtime/side-effects.js';
 import { suggestCounterexample } from './approximate.js';
@@ -13,7 +13,7 @@ import { sufficientList, violatedInSearch } from './subject.js';
 
 /**
  * Runs seeded random executions.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function* searchAtRandom(subject: StageSubject, stage: RandomStage): Work<StageResult> {
   const { simulator } = subject;
@@ -28,7 +28,7 @@ export function* searchAtRandom(subject: StageSubject, stage: RandomStage): Work
 
 /**
  * Runs every execution, up to the stage's limit.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function* searchEach(subject: StageSubject, stage: OneByOneStage): Work<StageResult> {
   const { simulator } = subject;
@@ -47,7 +47,7 @@ export function* searchEach(subject: StageSubject, stage: OneByOneStage): Work<S
 
 /**
  * Runs the execution that an approximate search suggests, and then random ones.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function* searchSuggested(subject: StageSubject, stage: OneByOneStage): Work<StageResult> {
   const suggested = yield* suggestCounterexample(subject.simulator, subject.problem);
@@ -74,7 +74,7 @@ function* searchList(
 
 /**
  * Runs up to `limit` executions, until one violates a property. Yields the number that were tried.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function* runInTurn(
   { simulator, problem }: StageSubject,
@@ -83,15 +83,15 @@ export function* runInTurn(
 ): Work<{ readonly found?: Counterexample; readonly tried: number; readonly isComplete?: true }> {
   const { model, effects } = simulator;
   // A failure pattern does not determine the views if messages are forged.
-  const hasLedger = comparesViews && !isDeterministic(effects) && !adversaryOf(model).forging;
-  const ledger = hasLedger ? new DecisionsByView(model) : undefined;
+  const tracksViews = comparesViews && !isDeterministic(effects) && !adversaryOf(model).forging;
+  const decisionsByView = tracksViews ? new DecisionsByView(model) : undefined;
   let tried = 0;
   for (const execution of executions) {
     if (tried === limit) return { tried };
     const outcome = outcomeOf(simulator.run(execution));
     yield ++tried;
-    const fault = ledger?.enter(outcome);
-    if (fault) throw new NoAnswer(fault);
+    const fault = decisionsByView?.record(outcome);
+    if (fault) throw new AlgorithmFaultError(fault);
     const found = counterexample(outcome, problem);
     if (found) return { found, tried };
   }

@@ -8,7 +8,7 @@ import { adversaryOf } from '../adversary/adversaries.js';
 import { outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
-import { runNotingSent } from '../runtime/simulator/watched.js';
+import { runRecordingSent } from '../runtime/simulator/watched.js';
 import { decisionsByTables } from '../search/tables/follow.js';
 import type { StepTables } from '../search/tables/step-tables.js';
 
@@ -31,14 +31,14 @@ export interface DecisionRounds {
 }
 
 /** Merged states do not track how many executions reach them, so counting runs each execution. */
-const [MOST_COUNTED, SAMPLE] = [20_000, 2000];
+const [MAX_COUNTED, SAMPLE] = [20_000, 2000];
 
 /**
  * @param tables those of a complete search, which answer faster than the algorithm
- * @throws NoAnswer if the algorithm misbehaves
+ * @throws AlgorithmFaultError if the algorithm misbehaves
  */
 export function* overviewOf(simulator: Simulator, tables?: StepTables): Work<ProvenOverview> {
-  const { trial, sent } = runNotingSent(simulator, ordinaryExecution(simulator.model));
+  const { trial, sent } = runRecordingSent(simulator, ordinaryExecution(simulator.model));
   const shown = { example: outcomeOf(trial), sent };
   return simulator.algorithm.early
     ? { ...shown, decisionRounds: yield* countDecisions(simulator, tables) }
@@ -56,7 +56,7 @@ function* countDecisions(
 ): Work<DecisionRounds> {
   const { model } = simulator;
   const { all, canonical = all, sample } = adversaryOf(model);
-  const isSample = (canonical?.count() ?? Number.POSITIVE_INFINITY) > MOST_COUNTED;
+  const isSample = (canonical?.count() ?? Number.POSITIVE_INFINITY) > MAX_COUNTED;
   const byRound = new Array<number>(model.rounds + 1).fill(0);
   const pattern = new PackedExecution(model);
   const outcomeIn = (execution: Execution): Outcome => {

@@ -28,7 +28,7 @@ import { algorithmSummary, loadedOf, violatedInSearch } from './subject.js';
 export class StageRunner {
   readonly #instances: Instances;
   /** The requested problem, and the one that the searches work on now. */
-  #asked: StageSubject | undefined;
+  #requested: StageSubject | undefined;
   #current: StageSubject | undefined;
   /** The merged searches for each of these. */
   readonly #searches = new Map<StageSubject, MergedSearches>();
@@ -46,7 +46,7 @@ export class StageRunner {
   }
 
   run(stage: Stage): Work<StageResult> {
-    return this.#instances.checking(this.#run(stage));
+    return this.#instances.runChecked(this.#run(stage));
   }
 
   close(): void {
@@ -80,7 +80,7 @@ export class StageRunner {
       case 'counterexample':
         return yield* confirmCounterexample(subject, stage);
       case 'fault':
-        return this.#confirmed(stage.fault, stage.shrinkLimit);
+        return this.#confirmFault(stage.fault, stage.shrinkLimit);
       case 'sometimes':
         return this.#lookFor(stage.name);
       case 'summary':
@@ -90,21 +90,21 @@ export class StageRunner {
 
   #load(choice: InstanceChoice): StageResult {
     this.#searches.clear();
-    this.#asked = this.#current = undefined;
+    this.#requested = this.#current = undefined;
     const opened = this.#instances.open(choice);
     if (!(opened instanceof Simulator)) return opened;
     const simulator = withTables(opened.withCoin(() => this.setting.coin));
-    this.#asked = { simulator, problem: problemFor(simulator, this.setting) };
-    this.#current = this.#asked;
+    this.#requested = { simulator, problem: problemFor(simulator, this.setting) };
+    this.#current = this.#requested;
     requireSignatures(simulator);
     return this.#loaded();
   }
 
   /** The problem is "never reach the check", so a counterexample is an execution that does. */
   #lookFor(name: string): StageResult {
-    const { simulator } = this.#asked!;
+    const { simulator } = this.#requested!;
     const check = checksOf(simulator.algorithm).find((it) => it.name === name)!;
-    if (this.#current !== this.#asked) this.#searches.delete(this.#current!);
+    if (this.#current !== this.#requested) this.#searches.delete(this.#current!);
     const problem = { ...CONSENSUS, properties: [propertyOfCheck(check, simulator)] };
     this.#current = { simulator, problem };
     return this.#loaded();
@@ -114,15 +114,15 @@ export class StageRunner {
     return { kind: 'passed', loaded: loadedOf(this.#current!, this.#instances.mayNoticeProxies) };
   }
 
-  #confirmed(fault: AlgorithmFault, shrinkLimit: number): StageResult {
-    if (!this.#asked) return { kind: 'faulty', fault };
-    const { simulator } = this.#asked;
+  #confirmFault(fault: AlgorithmFault, shrinkLimit: number): StageResult {
+    if (!this.#requested) return { kind: 'faulty', fault };
+    const { simulator } = this.#requested;
     confirmFault(simulator, fault);
     return { kind: 'faulty', fault: simplestFault(simulator, fault, shrinkLimit) };
   }
 
   *#summary(hasOverview: boolean): Work<StageResult> {
-    const subject = this.#asked!;
+    const subject = this.#requested!;
     const { simulator } = subject;
     const passed = this.#searches.get(subject)?.passed;
     const overview =

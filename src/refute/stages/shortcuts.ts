@@ -1,6 +1,6 @@
 import type { Work } from '../../work.js';
 import { sampledExecutions } from '../adversary/adversaries.js';
-import { misbehaviourOf } from '../algorithm/misbehaviour.js';
+import { catchMisbehaviour } from '../algorithm/misbehaviour.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { COST, SECOND_OF_WORK } from '../runtime/work-meter.js';
 import { type FullSearch, unlessUnfit, untilLimit } from '../search/full-search.js';
@@ -13,33 +13,33 @@ import { DeadFields } from '../search/values/dead-fields.js';
 /**
  * Comparing states is pointless once this many parts have been read and nearly all states are new.
  */
-const IN_VAIN = { parts: 50_000, shareOfNew: 0.9 };
+const GIVE_UP_THRESHOLD = { parts: 50_000, shareOfNew: 0.9 };
 
 /** Histories are abandoned if many lead to one state, or if combining them dominates the time. */
-const MOST_REPEATS = 8;
-const MOST_TRANSITIONS_PER_HISTORY = 100;
+const MAX_REPEATS = 8;
+const MAX_TRANSITIONS_PER_HISTORY = 100;
 
 /** Whether the algorithm seems to remember everything, so that its states are hardly ever equal. */
 export function wouldHistoriesPay({ values, shareOfNew }: StateTables): boolean {
-  return values.partsRead > IN_VAIN.parts && shareOfNew > IN_VAIN.shareOfNew;
+  return values.partsRead > GIVE_UP_THRESHOLD.parts && shareOfNew > GIVE_UP_THRESHOLD.shareOfNew;
 }
 
 /** Whether a search that identifies processes by their histories should be abandoned. */
 export function areHistoriesWasteful(histories: HistoryTables, { main }: FullSearch): boolean {
   return (
-    histories.sample.repeats > MOST_REPEATS ||
-    main.transitions > MOST_TRANSITIONS_PER_HISTORY * histories.rows
+    histories.sample.repeats > MAX_REPEATS ||
+    main.transitions > MAX_TRANSITIONS_PER_HISTORY * histories.rows
   );
 }
 
 /** Dead fields are looked for once a search is this slow, and has this many local states. */
-const WORTH_PRUNING = { work: 0.2 * SECOND_OF_WORK, statesPerProcess: 16 };
+const PRUNING_THRESHOLD = { work: 0.2 * SECOND_OF_WORK, statesPerProcess: 16 };
 
 /** Proxies make each step slower, so at least this many states must become one. */
-const LEAST_GAIN = 8;
+const MIN_GAIN = 8;
 
 /** The number of random executions that show most live fields. */
-const LESSONS = 24;
+const TRAINING_RUNS = 24;
 
 /** Watches a search for states that differ only in fields that the algorithm never reads again. */
 export class PruningAdvisor {
@@ -56,7 +56,7 @@ export class PruningAdvisor {
 
   /** Whether the search is slow, and has completed another round since `wouldPay` was asked. */
   isDue({ main }: FullSearch): boolean {
-    return this.tables.meter.spent > WORTH_PRUNING.work && main.states.length > this.#layers;
+    return this.tables.meter.spent > PRUNING_THRESHOLD.work && main.states.length > this.#layers;
   }
 
   /** Whether pruning would have merged many of the states after the last completed round. */
@@ -71,13 +71,13 @@ export class PruningAdvisor {
     const { meter, model } = tables;
     const round = this.#layers - 1;
     const count = (all: readonly Set<number>[]) => all.reduce((sum, it) => sum + it.size, 0);
-    if (round === model.rounds || count(states) < WORTH_PRUNING.statesPerProcess * model.n)
+    if (round === model.rounds || count(states) < PRUNING_THRESHOLD.statesPerProcess * model.n)
       return false;
     this.#hasLearnt ||=
       (yield* meter.within(2 * meter.spent, learn(deadFields, tables, simulator))) === true;
     const pruned = (own: Set<number>, p: number) =>
       new Set([...own].map((it) => deadFields.pruned(it, p, round)));
-    return this.#hasLearnt && count(states) >= LEAST_GAIN * count(states.map(pruned));
+    return this.#hasLearnt && count(states) >= MIN_GAIN * count(states.map(pruned));
   }
 }
 
@@ -100,11 +100,11 @@ function* learn(deadFields: DeadFields, shared: StateTables, simulator: Simulato
   const readsMarker = (p: number, input: number, inboxes: Inboxes): boolean => {
     const { misses } = deadFields;
     // Reading a marker throws, and so may the code of a Byzantine process.
-    misbehaviourOf(() => follow(tables, p, input, inboxes));
+    catchMisbehaviour(() => follow(tables, p, input, inboxes));
     if (misses !== deadFields.misses) tables = new StateTables(shared, { deadFields });
     return misses !== deadFields.misses;
   };
-  for (let lesson = 0; lesson < LESSONS; lesson++) {
+  for (let run = 0; run < TRAINING_RUNS; run++) {
     const execution = executions.next().value;
     shared.meter.spend(n * n * rounds * COST.call);
     for (const [p, inboxes] of inboxesIn(simulator, execution).entries())

@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { adversaryOf, executionsIn } from '../adversary/adversaries.js';
-import { named } from '../adversary/problem.js';
+import { toNamedProblem } from '../adversary/problem.js';
 import type { ExecutionList } from '../adversary/rules.js';
 import type { Counterexample, Problem } from '../algorithm/property.js';
 import { CONSENSUS } from '../algorithm/property.js';
@@ -36,7 +36,7 @@ export function loadedOf(subject: StageSubject, mayNoticeProxies: boolean): Load
     usesCoin: algorithm.usesCoin === true,
     isEarly: algorithm.early === true,
     shortcuts: hasShortcuts ? shortcuts : [],
-    problem: named(problem),
+    problem: toNamedProblem(problem),
     isSymmetric: isSymmetric(problem),
     isConsensus: isConsensus(problem),
     executions: sufficientList(subject)?.count(),
@@ -49,12 +49,12 @@ export function algorithmSummary(
   executions: Iterable<Execution>,
 ): AlgorithmSummary {
   const { algorithm, model, effects } = simulator;
-  const { properties: checked } = named(problem);
+  const { properties: checked } = toNamedProblem(problem);
   const unchecked = Object.keys(algorithm.properties ?? {}).filter((it) => !checked.includes(it));
   return {
     ...(unchecked.length > 0 && { unchecked }),
     uncounted: uncountedAnswer(simulator, problem, executions),
-    problem: named(problem),
+    problem: toNamedProblem(problem),
     effects: { ...effects },
     addsMessages: Boolean(adversaryOf(model).forging && algorithm.byzantineMessages),
   };

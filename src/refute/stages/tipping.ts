@@ -3,11 +3,11 @@ import { at, type Chain, Walk } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { isValue } from '../algorithm/decided-value.js';
-import { NoAnswer, nondeterminism, outcomeOf } from '../algorithm/fault.js';
+import { AlgorithmFaultError, nondeterminism, outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import {
   type Counterexample,
-  correct,
+  correctProcesses,
   counterexample,
   type Problem,
 } from '../algorithm/property.js';
@@ -39,7 +39,7 @@ export interface FailurePoint {
  * Runs the algorithm along a chain from α^0 to α^n. By validity it decides 0 at the start and 1 at
  * the end, so the decision changes at some link, and one of that link's executions violates a
  * property. Bisection needs at most ⌈log2 L⌉ + 2 executions for L links.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  * @lemma tipping point
  */
 export function tippingPoint(simulator: Simulator, chain: Chain, problem: Problem): FailurePoint {
@@ -86,7 +86,7 @@ function bisect(simulator: Simulator, chain: Chain, low: Place, high: Place): [P
  * the decision of the whole execution.
  */
 function decision(outcome: Outcome): Value | undefined {
-  return outcome.decisions[correct(outcome)[0]!]?.value;
+  return outcome.decisions[correctProcesses(outcome)[0]!]?.value;
 }
 
 /**
@@ -103,7 +103,7 @@ function conclude(
   const walk = new Walk(chain, index);
   const witness = walk.current.witness!;
   const fault = nondeterminism(before, after, [witness]);
-  if (fault) throw new NoAnswer(fault);
+  if (fault) throw new AlgorithmFaultError(fault);
   const found = counterexample(before, problem) ?? counterexample(after, problem);
   if (found === undefined)
     throw new Error(`execution ${index} of the chain: the decision tips and nothing is violated`);
@@ -131,7 +131,7 @@ export function samplesAlong(simulator: Simulator, chain: Chain, count: number):
 function decided(simulator: Simulator, chain: Chain, index: bigint): Sample['decides'] {
   const outcome = simulator.run(at(chain, index).execution);
   if (outcome.kind === 'faulty') return 'broken';
-  const values = new Set(correct(outcome).map((p) => outcome.decisions[p]?.value));
+  const values = new Set(correctProcesses(outcome).map((p) => outcome.decisions[p]?.value));
   const [value] = values;
   return values.size === 1 && isValue(value, simulator.model) ? value : 'broken';
 }

@@ -5,7 +5,7 @@ import { textbook } from '../../lower-bound/chain/textbook.js';
 import { Random } from '../../random.js';
 import { abbreviated, grouped } from '../../text/count.js';
 import type { NotApplicable } from '../adversary/not-applicable.js';
-import { NoAnswer } from '../algorithm/fault.js';
+import { AlgorithmFaultError } from '../algorithm/fault.js';
 import { counterexample, type Problem } from '../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 
@@ -26,14 +26,14 @@ export interface ChainTrials extends Trials {
 type Coins = Omit<Trials, 'failures'>;
 
 /** Trials are run only along chains with at most this many links. */
-const MOST_LINKS = 10_000;
+const MAX_LINKS = 10_000;
 
 /** The first numbers that the generator draws from a small seed are not well mixed. */
 const WARM_UP = 16;
 
 /**
  * Runs an execution once per coin. `coin` is the first coin that fails, or else the last coin.
- * @throws NoAnswer; RangeError unless `count` is a positive integer
+ * @throws AlgorithmFaultError; RangeError unless `count` is a positive integer
  */
 export function runTrials(
   given: Simulator,
@@ -52,7 +52,10 @@ export function runTrials(
     coin = random.fraction();
     const outcome = simulator.run(execution);
     if (outcome.kind === 'faulty')
-      throw new NoAnswer({ ...(given.algorithm.usesCoin && { coin }), ...outcome.fault });
+      throw new AlgorithmFaultError({
+        ...(given.algorithm.usesCoin && { coin }),
+        ...outcome.fault,
+      });
     if (counterexample(outcome, problem) === undefined) continue;
     failures++;
     failing ??= coin;
@@ -72,10 +75,10 @@ export function trialsAlongChain(
   if (problem.agreement > 1) return { kind: 'too-slow', because: 'k-set agreement has no chain' };
   const chain = textbook(simulator.model);
   const links = length(chain.derivation);
-  if (links > MOST_LINKS) {
+  if (links > MAX_LINKS) {
     const because =
       `the chain has ${abbreviated(links)} links and the limit for trials is ` +
-      `${grouped(MOST_LINKS)} (use fewer rounds or processes)`;
+      `${grouped(MAX_LINKS)} (use fewer rounds or processes)`;
     return { kind: 'too-slow', because };
   }
   const executionAt = (index: number) => at(chain, BigInt(index)).execution;

@@ -8,10 +8,10 @@ export function longestBivalentPath(
   graph: ValenceGraph,
   initial: readonly Prospect[],
 ): readonly Prospect[] {
-  const last = initial.reduce((most, it) => Math.max(most, it.bivalentUntil), 0);
-  const lasts = (it: Prospect) => it.bivalentUntil === last;
-  const first = initial.find(lasts);
-  return first ? pathWhile(graph, first, lasts) : [];
+  const last = initial.reduce((max, it) => Math.max(max, it.bivalentUntil), 0);
+  const staysBivalent = (it: Prospect) => it.bivalentUntil === last;
+  const first = initial.find(staysBivalent);
+  return first ? pathWhile(graph, first, staysBivalent) : [];
 }
 
 /** The path from `first` that takes the simplest successor that `holds`, while there is one. */

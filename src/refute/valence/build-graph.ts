@@ -1,7 +1,7 @@
 import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { sampledExecutions } from '../adversary/adversaries.js';
-import { NoAnswer, outcomeOf } from '../algorithm/fault.js';
+import { AlgorithmFaultError, outcomeOf } from '../algorithm/fault.js';
 import type { Outcome } from '../algorithm/outcome.js';
 import { CONSENSUS } from '../algorithm/property.js';
 import { confirmOutcomes } from '../plain-runs/confirm.js';
@@ -18,7 +18,7 @@ const DRAWS = 100;
 
 /**
  * Builds the valence graph if the algorithm's configurations can be merged soundly.
- * @throws NoAnswer if they cannot, or if the algorithm misbehaves
+ * @throws AlgorithmFaultError if they cannot, or if the algorithm misbehaves
  * @throws LimitReached if there are more than `limit` states
  */
 export function* buildGraph(simulator: Simulator, limit: number): Work<ValenceGraph> {
@@ -30,13 +30,13 @@ export function* buildGraph(simulator: Simulator, limit: number): Work<ValenceGr
     if (drawn.push(outcomeOf(simulator.run(execution))) === DRAWS) break;
     yield drawn.length;
   }
-  const graph = yield* merged(simulator, limit);
+  const graph = yield* buildMergedGraph(simulator, limit);
   for (const outcome of drawn) assertPredicted(graph, simulator, outcome);
   confirmOutcomes(simulator, drawn);
   return graph;
 }
 
-/** @throws NoAnswer unless the graph has the decisions of this real run */
+/** @throws AlgorithmFaultError unless the graph has the decisions of this real run */
 export function assertPredicted(
   graph: ValenceGraph,
   { model }: Simulator,
@@ -50,21 +50,21 @@ export function assertPredicted(
     throw notMergeable('the merged search and a real run reach different decisions');
 }
 
-function* merged(simulator: Simulator, limit: number): Work<ValenceGraph> {
+function* buildMergedGraph(simulator: Simulator, limit: number): Work<ValenceGraph> {
   const context = tableContext(simulator, Number.POSITIVE_INFINITY);
   const symmetric = yield* unlessUnfit(ValenceGraph.of(new SymmetricTables(context), limit));
   if (symmetric instanceof ValenceGraph) return symmetric;
   const graph = yield* unlessUnfit(ValenceGraph.of(new StateTables(context), limit));
   if (graph instanceof ValenceGraph) return graph;
   // The graph does not know which execution leads to a misbehaviour, but the search does.
-  const task = { problem: { ...CONSENSUS, properties: [] }, mostStates: limit };
+  const task = { problem: { ...CONSENSUS, properties: [] }, maxStates: limit };
   const tables = new StateTables(tableContext(simulator, limitsFor(limit).work));
   const found = yield* unlessUnfit(new FullSearch(tables, task).run());
   if (typeof found === 'object' && 'execution' in found) outcomeOf(simulator.run(found.execution));
   throw notMergeable(graph.reason);
 }
 
-function notMergeable(reason: string): NoAnswer {
+function notMergeable(reason: string): AlgorithmFaultError {
   const hint = 'valences require states that are plain data, and no variables outside them';
-  return new NoAnswer({ code: 'algorithm.not-comparable', reason, hint });
+  return new AlgorithmFaultError({ code: 'algorithm.not-comparable', reason, hint });
 }

@@ -28,7 +28,7 @@ const AGREEMENT = { ...CONSENSUS, properties: ['agreement', 'termination'] } as 
 
 /**
  * @param simulator runs a too-fast algorithm with at most one crash per round, like `graph`
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function bivalenceProof(
   simulator: Simulator,
@@ -41,14 +41,14 @@ export function bivalenceProof(
     assertPredicted(graph, simulator, outcome);
     return outcome;
   };
-  const stalling = (from: Prospect) => pathWhile(graph, from, (it) => it.mayStall).at(-1)!;
+  const lastStalling = (from: Prospect) => pathWhile(graph, from, (it) => it.mayStall).at(-1)!;
   const goal = Math.max(0, model.rounds - 1);
   const first = initial.find((it) => it.bivalentUntil >= goal) ?? initial.find(isBivalent);
   if (first === undefined) {
     // If every execution terminates, all inputs have one valence, which unanimous inputs forbid.
     const start = initial.find((it) => it.mayStall);
     const invalid = ({ execution, valence }: Prospect) => !execution.inputs.includes(valence[0]!);
-    const { execution } = start ? stalling(start) : initial.find(invalid)!;
+    const { execution } = start ? lastStalling(start) : initial.find(invalid)!;
     return { path: [], counterexample: counterexample(run(execution), CONSENSUS)! };
   }
   const until = Math.min(goal, first.bivalentUntil);
@@ -59,7 +59,7 @@ export function bivalenceProof(
   );
   const [last, path] = [steps.at(-1)!, steps.map(configurationOf)];
   if (last.round < goal)
-    return { path, counterexample: counterexample(run(stalling(last).execution), AGREEMENT)! };
+    return { path, counterexample: counterexample(run(lastStalling(last).execution), AGREEMENT)! };
   let before: Outcome | undefined;
   for (const execution of lastRounds(graph, last)) {
     const outcome = run(execution);

@@ -13,7 +13,7 @@ export interface ValenceLevel {
 }
 
 /** With more initial configurations than this, only α^0 … α^n are shown. */
-const MOST_INITIAL = 16;
+const MAX_INITIAL = 16;
 
 /**
  * The tree around a path that starts in round 0. Each bivalent configuration on it has one
@@ -29,7 +29,7 @@ export function treeAround(
   const isStart = ({ execution }: RoundConfiguration) => execution.inputs.join('') === start;
   const shown = initial.filter(
     (it) =>
-      initial.length <= MOST_INITIAL || isStart(it) || /^1*0*$/.test(it.execution.inputs.join('')),
+      initial.length <= MAX_INITIAL || isStart(it) || /^1*0*$/.test(it.execution.inputs.join('')),
   );
   const below = path.map((parent, round) => {
     const next = path[round + 1];

@@ -18,7 +18,7 @@ import { allInputs } from '../adversary/executions/canonical.js';
 import { mayCrashMidway } from '../adversary/fate.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { COINS, checkedCoin } from '../algorithm/coin.js';
-import { answered, faultWithCoin, outcomeOf, type Unjudged } from '../algorithm/fault.js';
+import { catchFault, faultWithCoin, outcomeOf, type Unjudged } from '../algorithm/fault.js';
 import { modelOf, type NoModel, type Setting } from '../algorithm/judged-model.js';
 import { simplestFault } from '../counterexample/simplest-fault.js';
 import { withInstances } from '../plan/follow.js';
@@ -34,7 +34,7 @@ import { type BivalenceProof, bivalenceProof } from './proof.js';
 import { treeAround, type ValenceLevel } from './tree.js';
 
 /** The default limit on merged configurations. */
-export const MOST_CONFIGURATIONS = 200_000;
+export const MAX_CONFIGURATIONS = 200_000;
 
 /** The options of `valence`. Only `n` and `f` are required. The coin defaults to 0.5. */
 export interface ValenceRequest extends Omit<Setting, 'agreement'> {
@@ -90,31 +90,31 @@ export type ValenceResult =
  * if (result.kind === 'valences') console.log(result.bivalentInputs); // 011, 101 and 110
  */
 export function valence(algorithm: Algorithm, request: ValenceRequest): ValenceResult {
-  return runToEnd(findingValences(algorithm, request));
+  return runToEnd(valenceInSteps(algorithm, request));
 }
 
 /** Like `valence`, but runs in interruptible steps. */
-export function* findingValences(
+export function* valenceInSteps(
   algorithm: Algorithm,
   request: ValenceRequest,
   recorder?: Recorder,
 ): Work<ValenceResult> {
-  const its = adapted(algorithm, request);
-  const model = modelOf(its, request);
+  const adaptedAlgorithm = adapted(algorithm, request);
+  const model = modelOf(adaptedAlgorithm, request);
   if ('kind' in model) return model;
   const { forging, validate } = adversaryOf(model);
   if (forging) return { kind: 'no-valences', model, because: 'byzantine' };
   const { execution } = request;
   const fault = execution && validate(execution);
   if (fault) return { kind: 'no-execution', model, fault };
-  const coin = its.usesCoin ? checkedCoin(request.coin ?? COINS[0]) : undefined;
-  const instances = new Instances(new Simulator(its, model, recorder), request);
+  const coin = adaptedAlgorithm.usesCoin ? checkedCoin(request.coin ?? COINS[0]) : undefined;
+  const instances = new Instances(new Simulator(adaptedAlgorithm, model, recorder), request);
   return yield* withInstances(instances, 'watched', job);
 
   function* job(given: Simulator): Work<ValenceResult> {
     const simulator = given.withCoin(() => coin);
     try {
-      const found = yield* answered(valencesIn(simulator, request));
+      const found = yield* catchFault(valencesIn(simulator, request));
       if (found.kind === 'valences') return { ...found, ...(coin !== undefined && { coin }) };
       return faultWithCoin({ ...found, fault: simplestFault(simulator, found.fault, 1000) }, coin);
     } catch (error) {
@@ -126,7 +126,7 @@ export function* findingValences(
 
 function* valencesIn(simulator: Simulator, request: ValenceRequest): Work<Valences> {
   const { algorithm, model, effects } = simulator;
-  const { execution, limit = MOST_CONFIGURATIONS } = request;
+  const { execution, limit = MAX_CONFIGURATIONS } = request;
   if ((model.values ?? 2) ** model.n > limit) throw new LimitReached();
   const graph = yield* buildGraph(simulator, limit);
   const initial = initialOf(graph, simulator);

@@ -1,4 +1,4 @@
-import { isAsked, type MessageOf, type Vote } from './message.js';
+import { coversSlot, type MessageOf, type Vote } from './message.js';
 import type { Reaction } from './reaction.js';
 import { type Server, withSlot } from './server.js';
 
@@ -11,9 +11,13 @@ export function promise(own: Reaction, { from, ballot, slots }: MessageOf<'prepa
   const { promised, votes } = own.server;
   if (ballot < promised) return;
   if (ballot === promised && votes.some((vote) => vote.ballot === ballot)) return;
-  own.change({ promised: ballot, leading: leadingFrom(own.server, ballot) });
+  own.change({ promised: ballot, leading: leadingAfter(own.server, ballot) });
   own.log({ kind: 'promise', ballot, slots });
-  own.send(from, { kind: 'promise', ballot, votes: votes.filter((it) => isAsked(slots, it.slot)) });
+  own.send(from, {
+    kind: 'promise',
+    ballot,
+    votes: votes.filter((it) => coversSlot(slots, it.slot)),
+  });
 }
 
 /** Phase 2b: the server accepts the value, unless it has promised a higher ballot. */
@@ -23,7 +27,7 @@ export function accept(own: Reaction, { from, ballot, slot, value }: MessageOf<'
   if (ballot < promised && broken !== 'accept-any-ballot') return;
   own.change({
     promised: broken === 'promise-not-raised' ? promised : Math.max(ballot, promised),
-    leading: leadingFrom(own.server, ballot),
+    leading: leadingAfter(own.server, ballot),
   });
   storeVote(own, { slot, ballot, value });
   own.send(from, { kind: 'accepted', ballot, slot });
@@ -37,6 +41,6 @@ export function storeVote(own: Reaction, { slot, ballot, value }: Vote): void {
 }
 
 /** A server stops leading when it takes part in a ballot higher than its own. */
-function leadingFrom({ leading }: Server, ballot: number): Server['leading'] {
+function leadingAfter({ leading }: Server, ballot: number): Server['leading'] {
   return leading !== undefined && leading.ballot < ballot ? undefined : leading;
 }

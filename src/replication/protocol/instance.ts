@@ -32,17 +32,17 @@ export function newServers({ servers, leaders }: Cluster, commands: number): rea
  * broken rule, returns the smallest instance that violates safety.
  */
 export function usualInstance(broken: BreakableRule | undefined): Instance {
-  const usual = broken === undefined ? USUAL : { ...LEAST, ...NEEDED[broken] };
-  const { servers, leaders, slots, ...bounds } = usual;
+  const defaults = broken === undefined ? DEFAULTS : { ...MINIMAL, ...NEEDED[broken] };
+  const { servers, leaders, slots, ...bounds } = defaults;
   return { cluster: { servers, leaders, slots, fill: 'no-op', broken }, ...bounds };
 }
 
-const USUAL = { servers: 3, leaders: 2, slots: 2, ballots: 2, crashes: 1, commands: 2 };
+const DEFAULTS = { servers: 3, leaders: 2, slots: 2, ballots: 2, crashes: 1, commands: 2 };
 
-const LEAST = { servers: 3, leaders: 2, slots: 1, ballots: 2, crashes: 0, commands: 1 };
+const MINIMAL = { servers: 3, leaders: 2, slots: 1, ballots: 2, crashes: 0, commands: 1 };
 
 /** What each broken rule needs, beyond the minimal instance, to violate safety. */
-const NEEDED: Partial<Record<BreakableRule, Partial<typeof LEAST>>> = {
+const NEEDED: Partial<Record<BreakableRule, Partial<typeof MINIMAL>>> = {
   'lowest-ballot': { ballots: 3 },
   'forget-promise': { crashes: 1 },
   'gap-without-phase-1': { slots: 2, commands: 2 },

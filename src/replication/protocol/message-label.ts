@@ -27,13 +27,11 @@ export function prepareLabel(ballot: BallotName): string {
 }
 
 /** Maximum number of reported values in a promise's label. Any others are counted. */
-const MOST_REPORTED = 3;
+const MAX_REPORTED = 3;
 
 /** A promise, with the accepted values that it reports. */
 export function promiseLabel(ballot: BallotName, votes: readonly ReportedProposal[]): string {
-  const shown = votes
-    .slice(0, MOST_REPORTED)
-    .map((it) => `${valueLabel(it)} (ballot ${it.ballot})`);
+  const shown = votes.slice(0, MAX_REPORTED).map((it) => `${valueLabel(it)} (ballot ${it.ballot})`);
   const others = votes.length > shown.length ? [`${votes.length - shown.length} more`] : [];
   const report = votes.length === 0 ? '' : `, reports ${list([...shown, ...others])}`;
   return `promise ballot ${ballot}${report}`;

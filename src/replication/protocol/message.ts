@@ -29,6 +29,6 @@ export type PaxosMessage = { readonly from: number; readonly to: number } & (
 export type MessageOf<Kind> = Extract<PaxosMessage, { readonly kind: Kind }>;
 
 /** Whether a phase-1 message covers this slot. */
-export function isAsked(slots: Slots, slot: number): boolean {
+export function coversSlot(slots: Slots, slot: number): boolean {
   return slot >= slots.onward || slots.listed.includes(slot);
 }

@@ -2,7 +2,7 @@ import { storeVote } from './acceptor.js';
 import { type Ballot, type Cluster, nextBallot, quorum } from './cluster.js';
 import { type Command, isAnswered, type SlotValue, sameValue } from './command.js';
 import { learn } from './learner.js';
-import { isAsked, type MessageOf, type Vote } from './message.js';
+import { coversSlot, type MessageOf, type Vote } from './message.js';
 import type { ProposalReason, Reaction } from './reaction.js';
 import {
   atSlot,
@@ -31,7 +31,7 @@ export function campaignBallot(
 export function campaign(own: Reaction, ballot = campaignBallot(own.server, own.cluster)): void {
   const { id, votes } = own.server;
   const slots = unknownSlots(own.server, own.cluster);
-  const found = votes.filter((vote) => isAsked(slots, vote.slot));
+  const found = votes.filter((vote) => coversSlot(slots, vote.slot));
   own.change({ promised: ballot, used: ballot });
   own.log({ kind: 'campaign', ballot, slots });
   own.log({ kind: 'promise', ballot, slots });

@@ -62,7 +62,7 @@ export function recordActions(
 }
 
 /** A send event. Later events may add more messages to it. */
-interface Sending {
+interface SendEvent {
   readonly from: number;
   readonly topic: Topic;
   readonly label: string | undefined;
@@ -82,10 +82,10 @@ export class RunRecorder {
   readonly #topics: Topic[] = [];
   readonly #acts: TimedAct[] = [];
   /** By message content: the latest send event, and the numbers of the copies in transit. */
-  readonly #sendings = new Map<string, Sending>();
-  readonly #underway = new Map<string, number[]>();
+  readonly #sends = new Map<string, SendEvent>();
+  readonly #inTransit = new Map<string, number[]>();
   /** The first send event of each known message. Its duplicates are drawn from there too. */
-  readonly #originals = new Map<string, Sending>();
+  readonly #originals = new Map<string, SendEvent>();
   /** Each server's latest proposal for each slot. */
   readonly #proposals = new Map<string, string>();
   /** The latest logged "prepare" for each ballot, and for each ballot in a slot that it lists. */
@@ -166,7 +166,7 @@ export class RunRecorder {
 
   /** A message may already have been in transit when recording began. */
   #ensureSent(message: PaxosMessage): void {
-    if (this.#sendings.has(JSON.stringify(message))) return;
+    if (this.#sends.has(JSON.stringify(message))) return;
     this.#time++;
     this.#post(message, labelOf(message, []));
   }
@@ -176,7 +176,7 @@ export class RunRecorder {
     const ballot = 'ballot' in message ? message.ballot : undefined;
     this.#offer(message.from, key, { kind: message.kind, ballot }, label);
     this.#send(key, message.to);
-    if (!this.#originals.has(key)) this.#originals.set(key, this.#sendings.get(key)!);
+    if (!this.#originals.has(key)) this.#originals.set(key, this.#sends.get(key)!);
   }
 
   /**
@@ -203,7 +203,7 @@ export class RunRecorder {
       else this.#collect(server, proposal);
     }
     this.#mark(server, it);
-    if (it.event === 'chosen' && !this.#sendings.has(slot))
+    if (it.event === 'chosen' && !this.#sends.has(slot))
       this.#offer(server, slot, { kind: 'chosen' });
   }
 
@@ -233,28 +233,28 @@ export class RunRecorder {
   #offer(from: number, key: string, topic: Topic, label?: string): void {
     const sent: Event[] = [];
     this.#logs[from]!.push(sent);
-    this.#sendings.set(key, { from, topic, label, time: this.#time, sent });
+    this.#sends.set(key, { from, topic, label, time: this.#time, sent });
   }
 
   #send(key: string, to: number): void {
-    const latest = this.#sendings.get(key)!;
+    const latest = this.#sends.get(key)!;
     const original = latest.sent.length > 0 ? this.#originals.get(key) : undefined;
     const { from, topic, label, time, sent } = original ?? latest;
     const message = this.#arrows.push({ from, to, lost: false, ...(label && { label }) }) - 1;
     this.#topics.push(topic);
     sent.push({ kind: 'send', message, time });
-    addToGroup(this.#underway, key, message);
+    addToGroup(this.#inTransit, key, message);
   }
 
   /** Takes the oldest copy of a message out of transit. If there is none, a duplicate is sent. */
   #take(key: string, to: number): number {
-    if (!this.#underway.get(key)?.length) this.#send(key, to);
-    return this.#underway.get(key)!.shift()!;
+    if (!this.#inTransit.get(key)?.length) this.#send(key, to);
+    return this.#inTransit.get(key)!.shift()!;
   }
 
   /** Records a receipt and returns the sender, or undefined if no other server sent the message. */
   #receive(server: number, key: string): number | undefined {
-    const { from = server } = this.#sendings.get(key) ?? {};
+    const { from = server } = this.#sends.get(key) ?? {};
     if (from === server) return undefined;
     this.#add(server, { kind: 'receive', message: this.#take(key, server) });
     return from;
@@ -263,13 +263,13 @@ export class RunRecorder {
   #answer(server: number, key: string, kind: Topic['kind'], label: string): void {
     const to = this.#receive(server, key);
     if (to === undefined) return;
-    const { ballot } = this.#sendings.get(key)!.topic;
+    const { ballot } = this.#sends.get(key)!.topic;
     this.#offer(server, `${to} for ${key}`, { kind, ballot }, label);
     this.#send(`${to} for ${key}`, to);
   }
 
   #collect(server: number, key: string): void {
-    for (const message of this.#underway.get(`${server} for ${key}`)?.splice(0) ?? [])
+    for (const message of this.#inTransit.get(`${server} for ${key}`)?.splice(0) ?? [])
       this.#add(server, { kind: 'receive', message });
   }
 }

@@ -86,7 +86,7 @@ export interface Contests {
 }
 
 /** Runs the same `trials` contests with each back-off strategy. Yields the number completed. */
-export function* holdContests(
+export function* runContests(
   cluster: Cluster,
   { trials, horizon, seed }: Readonly<Record<'trials' | 'horizon' | 'seed', number>>,
 ): Work<readonly Contests[]> {

@@ -25,7 +25,7 @@ export interface Lasso {
 }
 
 /** Maximum number of actions to try. Each stores a configuration; six leaders need far fewer. */
-export const LONGEST = 10_000;
+export const MAX_ACTIONS = 10_000;
 
 /**
  * Searches for a livelock between leaders. Messages are delivered oldest first, except that a
@@ -33,7 +33,7 @@ export const LONGEST = 10_000;
  * and three servers. Returns undefined if no state repeats within `limit` actions. Yields the
  * number of actions tried.
  */
-export function* duel(cluster: Cluster, limit = LONGEST): Work<Lasso | undefined> {
+export function* duel(cluster: Cluster, limit = MAX_ACTIONS): Work<Lasso | undefined> {
   const start: Configuration = { servers: newServers(cluster, 1), underway: [] };
   const actions: Action[] = [];
   const seen = new Map<string, { readonly actions: number; readonly base: number }>();

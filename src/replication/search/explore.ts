@@ -38,7 +38,7 @@ export interface ExploreOptions {
 /**
  * The number of states to expand between yields, and the number of new states to reserve room for.
  */
-const [STRETCH, ROOM] = [1 << 8, 1 << 12];
+const [PROGRESS_INTERVAL, ROOM] = [1 << 8, 1 << 12];
 
 /** Checks safety in every reachable state, breadth-first. Yields the number of states found. */
 export function* explore(instance: Instance, options: ExploreOptions): Work<Exploration> {
@@ -55,8 +55,8 @@ export function* visit(
   let outcome: Exploration['outcome'] = { kind: 'holds' };
   for (let state = 0; state < graph.size && outcome.kind === 'holds'; state++) {
     if (state === levelEnd) [depth, levelEnd] = [depth + 1, graph.size];
-    if (state % STRETCH === 0) for (const _ of graph.reserve(ROOM)) yield graph.size;
-    if (state % STRETCH === 0) yield graph.size;
+    if (state % PROGRESS_INTERVAL === 0) for (const _ of graph.reserve(ROOM)) yield graph.size;
+    if (state % PROGRESS_INTERVAL === 0) yield graph.size;
     const violated = graph.expand(state);
     if (violated !== undefined) [depth, outcome] = [depth + 1, violation(graph, violated)];
     else if (graph.size > limit) outcome = { kind: 'limit' };

@@ -1,4 +1,4 @@
-import { Interned } from '../../collections/interned.js';
+import { Interner } from '../../collections/interned.js';
 import type { Instance } from '../protocol/instance.js';
 import type { PaxosMessage } from '../protocol/message.js';
 import { campaignBallot } from '../protocol/proposer.js';
@@ -33,13 +33,13 @@ interface LocalState {
  * per local state and reused in every global state that contains it.
  */
 export class LocalStates {
-  readonly #servers = new Interned<Server>((server) => JSON.stringify(server));
-  readonly #messages = new Interned<PaxosMessage>((message) => JSON.stringify(message));
+  readonly #servers = new Interner<Server>((server) => JSON.stringify(server));
+  readonly #messages = new Interner<PaxosMessage>((message) => JSON.stringify(message));
   /** Message sets, each stored as a sorted list of message IDs. */
-  readonly #sets = new Interned<readonly number[]>((set) => set.join());
-  readonly #states = new Interned<LocalState>(({ server, inbox }) => `${server} ${inbox}`);
+  readonly #sets = new Interner<readonly number[]>((set) => set.join());
+  readonly #states = new Interner<LocalState>(({ server, inbox }) => `${server} ${inbox}`);
   readonly #transitions: (readonly LocalTransition[])[] = [];
-  readonly #reactions = new Map<string, Reacted | undefined>();
+  readonly #reactions = new Map<string, LocalReaction | undefined>();
   readonly #received: Map<number, number>[] = [];
 
   constructor(readonly instance: Instance) {}
@@ -99,7 +99,7 @@ export class LocalStates {
   }
 
   /** Returns undefined if the trigger has no effect. */
-  #react(number: number, trigger: Trigger): Reacted | undefined {
+  #react(number: number, trigger: Trigger): LocalReaction | undefined {
     const { cluster } = this.instance;
     const server = this.#servers.item(number);
     const action: Action =
@@ -132,7 +132,7 @@ export class LocalStates {
 /** What makes a server act: a message ID, or a spontaneous action. */
 type Trigger = number | 'campaign' | 'crash' | 'stop-waiting';
 
-type Reacted = Omit<LocalTransition, 'to'> & { readonly server: number };
+type LocalReaction = Omit<LocalTransition, 'to'> & { readonly server: number };
 
 function inOrder(numbers: readonly number[]): readonly number[] {
   return [...new Set(numbers)].sort((a, b) => a - b);

@@ -55,7 +55,7 @@ export function randomSchedule(schedule: Schedule): Scheduled {
 
 class RandomRun {
   readonly #random: Random;
-  readonly #underway: PaxosMessage[] = [];
+  readonly #inTransit: PaxosMessage[] = [];
   #servers: readonly Server[];
 
   constructor(
@@ -81,7 +81,7 @@ class RandomRun {
       const after = step(cluster, this.#servers, action);
       this.recorder?.record(action, after);
       this.#servers = after.servers;
-      this.#underway.push(...after.sent);
+      this.#inTransit.push(...after.sent);
       events.push(...after.events);
       if (after.events.some(({ kind }) => kind === 'chosen'))
         violation = violationIn(after.servers, (value) => requested.has(formatValue(value)));
@@ -106,11 +106,11 @@ class RandomRun {
 
   #delivery(): Action | undefined {
     const { loss, duplication } = this.schedule;
-    if (this.#underway.length === 0) return undefined;
-    const place = this.#random.below(this.#underway.length);
-    const message = this.#underway[place]!;
+    if (this.#inTransit.length === 0) return undefined;
+    const place = this.#random.below(this.#inTransit.length);
+    const message = this.#inTransit[place]!;
     const chance = this.#random.fraction();
-    if (chance >= duplication) this.#underway.splice(place, 1);
+    if (chance >= duplication) this.#inTransit.splice(place, 1);
     const arrives = chance < duplication || chance < 1 - loss;
     if (arrives && this.#servers[message.to]!.isUp) return { kind: 'deliver', message };
     this.recorder?.lose(message);

@@ -28,7 +28,7 @@ export interface Liveness {
 }
 
 /** The number of states to examine between yields. */
-const STRETCH = 1 << 12;
+const PROGRESS_INTERVAL = 1 << 12;
 
 /**
  * Checks every state with a stable leader. If deliveries form no cycle, every fair schedule reaches
@@ -45,7 +45,7 @@ export function* stableLeader(instance: Instance, options: ExploreOptions): Work
   let [stable, ends] = [0, 0];
   let stuck: number | undefined;
   for (let state = 0; state < states; state++) {
-    if (state % STRETCH === 0) yield states;
+    if (state % PROGRESS_INTERVAL === 0) yield states;
     const servers = graph.servers(state);
     const leader = servers.find(({ leading }) => leading?.ballot === instance.ballots);
     if (leader === undefined) continue;
@@ -90,10 +90,10 @@ interface Digraph {
  * These are the nodes left after repeatedly removing nodes with no incoming edges.
  */
 export function* onCycle(graph: Digraph): Work<number | undefined> {
-  const arriving = yield* countArrows(graph);
+  const arriving = yield* inDegrees(graph);
   const free = [...arriving.keys()].filter((node) => arriving[node] === 0);
   for (let taken = 1; free.length > 0; taken++) {
-    if (taken % STRETCH === 0) yield 0.5 + (0.5 * taken) / graph.size;
+    if (taken % PROGRESS_INTERVAL === 0) yield 0.5 + (0.5 * taken) / graph.size;
     for (const next of targets(graph, free.pop()!)) {
       arriving[next]!--;
       if (arriving[next] === 0) free.push(next);
@@ -104,10 +104,10 @@ export function* onCycle(graph: Digraph): Work<number | undefined> {
 }
 
 /** The in-degree of each node. */
-function* countArrows(graph: Digraph): Work<Int32Array> {
+function* inDegrees(graph: Digraph): Work<Int32Array> {
   const arriving = new Int32Array(graph.size);
   for (let node = 0; node < graph.size; node++) {
-    if (node % STRETCH === 0) yield (0.5 * node) / graph.size;
+    if (node % PROGRESS_INTERVAL === 0) yield (0.5 * node) / graph.size;
     for (const next of targets(graph, node)) arriving[next]!++;
   }
   return arriving;

@@ -36,7 +36,7 @@ export class StateGraph {
     this.#next = new Int32Array(start.length + 1);
     this.#requested = new Set(start.flatMap(({ waiting }) => waiting.map(shortValue)));
     this.#next.set(start.map((server) => this.locals.numberOf(server)));
-    this.#symmetry?.settle(this.#next);
+    this.#symmetry?.canonicalize(this.#next);
     this.#add(this.#next, -1);
   }
 
@@ -51,7 +51,7 @@ export class StateGraph {
       for (const transition of this.locals.transitions(this.#row[server]!)) {
         if (!this.#take(this.#row, server, transition)) continue;
         this.transitions++;
-        this.#symmetry?.settle(this.#next);
+        this.#symmetry?.canonicalize(this.#next);
         const isNew = this.#add(this.#next, state);
         if (isNew && transition.learns && this.#violation(this.#next) !== undefined)
           return this.#states.size - 1;
@@ -115,7 +115,7 @@ export class StateGraph {
     for (let server = 0; server < this.instance.cluster.servers; server++) {
       for (const transition of this.locals.transitions(row[server]!)) {
         if (transition.action.kind !== 'deliver' || !this.#take(row, server, transition)) continue;
-        this.#symmetry?.settle(this.#next);
+        this.#symmetry?.canonicalize(this.#next);
         found.push(this.#numberOf(this.#next));
       }
     }
@@ -149,7 +149,7 @@ export class StateGraph {
       for (const transition of this.locals.transitions(row[server]!)) {
         if (!this.#take(row, server, transition)) continue;
         settled.set(this.#next);
-        this.#symmetry?.settle(settled);
+        this.#symmetry?.canonicalize(settled);
         if (this.#states.find(settled) !== target) continue;
         row.set(this.#next);
         return transition.action;

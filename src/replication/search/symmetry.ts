@@ -20,7 +20,7 @@ export class Symmetry {
   }
 
   /** Replaces the row's per-server entries with those of its class representative. */
-  settle(row: Int32Array): void {
+  canonicalize(row: Int32Array): void {
     if (this.#renamings.length === 0) return;
     const original = row.slice(0, this.#scratch.length);
     for (const renaming of this.#renamings) {

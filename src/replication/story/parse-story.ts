@@ -1,5 +1,5 @@
 import type { Code } from '../../input/codes.js';
-import { type Diagnostic, diagnosticOf, type Invalid, refused } from '../../input/diagnostic.js';
+import { type Diagnostic, diagnosticOf, type Invalid, toInvalid } from '../../input/diagnostic.js';
 import { documentReader } from '../../input/document.js';
 import type { Located } from '../../input/located.js';
 import type { Path } from '../../kernel/model/model.js';
@@ -18,7 +18,7 @@ import {
 import type { Vote } from '../protocol/message.js';
 import type { BreakableRule } from '../protocol/rule.js';
 import { newServer, type Server } from '../protocol/server.js';
-import { MOST_EVENTS } from './play-story.js';
+import { MAX_EVENTS } from './play-story.js';
 import { possibleStart, type StartPart } from './possible-start.js';
 import type { ImpossibleStep, MessageFilter, Story, StoryStep } from './story.js';
 import { replicationSchema } from './story-schema.js';
@@ -65,13 +65,13 @@ export function parseStory(bytes: Uint8Array): StoryResult {
   try {
     return new StoryReader(json).read();
   } catch (error) {
-    if (error instanceof Refused) return refused(error.diagnostic);
+    if (error instanceof StoryError) return toInvalid(error.diagnostic);
     throw error;
   }
 }
 
 /** Aborts parsing. This error is always caught within this file. */
-class Refused extends Error {
+class StoryError extends Error {
   constructor(readonly diagnostic: Diagnostic) {
     super(diagnostic.message);
   }
@@ -105,7 +105,7 @@ class StoryReader {
   }
 
   #fail(code: Code, path: Path, message: string, hint?: string): never {
-    throw new Refused(diagnosticOf(code, this.json.at(path), message, hint));
+    throw new StoryError(diagnosticOf(code, this.json.at(path), message, hint));
   }
 
   #start(cluster: Cluster): readonly Server[] {
@@ -132,7 +132,7 @@ class StoryReader {
         if (other !== undefined)
           this.#fail('story.slot-range', path, `slot ${slot} is also listed under "${other}"`);
         this.#paths.set(`chosen ${slot}`, path);
-        return { slot, value: i === 0 ? value : this.#value(later(value, i), path) };
+        return { slot, value: i === 0 ? value : this.#value(withLaterRequest(value, i), path) };
       });
     });
     return all.sort((a, b) => a.slot - b.slot);
@@ -289,12 +289,12 @@ const IMPOSSIBLE = {
   },
   'too-many-events': {
     code: 'story.too-large',
-    message: `this step takes the story over the limit of ${grouped(MOST_EVENTS)} events`,
+    message: `this step takes the story over the limit of ${grouped(MAX_EVENTS)} events`,
     hint: 'use fewer servers or fewer undecided slots',
   },
 } as const satisfies Record<ImpossibleStep['reason'], Omit<Diagnostic, 'at'>>;
 
 /** Formats the value with its request number increased by `by`. */
-function later(value: SlotValue, by: number): string {
+function withLaterRequest(value: SlotValue, by: number): string {
   return formatValue(value === 'no-op' ? value : { ...value, request: value.request + by });
 }

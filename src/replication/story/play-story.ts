@@ -12,7 +12,7 @@ import type {
 } from './story.js';
 
 /** Maximum number of events in a story. Each event stores the state of every server. */
-export const MOST_EVENTS = 20_000;
+export const MAX_EVENTS = 20_000;
 
 /** Plays a story, stopping early if safety is violated or a step is impossible. */
 export function playStory(story: Story): StoryOutcome {
@@ -26,7 +26,7 @@ class Player {
   /** The index of the current step. */
   #step = 0;
   #servers: readonly Server[];
-  readonly #underway: PaxosMessage[] = [];
+  readonly #inTransit: PaxosMessage[] = [];
   #violation: SafetyViolation | undefined;
   #impossible: ImpossibleStep | undefined;
 
@@ -44,7 +44,7 @@ class Player {
     return {
       events: this.#events,
       servers: this.#servers,
-      underway: this.#underway,
+      underway: this.#inTransit,
       violation: this.#violation,
       impossible: this.#impossible,
     };
@@ -58,32 +58,32 @@ class Player {
 
   /** Delivers messages until none is in transit, including any that are sent along the way. */
   #deliverAll(): void {
-    while (this.#underway[0] !== undefined && !this.#isOver)
-      this.#handle(this.#underway[0], 'deliver');
+    while (this.#inTransit[0] !== undefined && !this.#isOver)
+      this.#handle(this.#inTransit[0], 'deliver');
   }
 
   #handleAll(kind: 'deliver' | 'lose' | 'duplicate', which: MessageFilter | 'all'): void {
-    const found = this.#underway.filter((message) => which === 'all' || matches(message, which));
-    if (found.length === 0 && which !== 'all') this.#refuse('no-message');
+    const found = this.#inTransit.filter((message) => which === 'all' || matches(message, which));
+    if (found.length === 0 && which !== 'all') this.#reject('no-message');
     for (const message of found) this.#handle(message, kind);
   }
 
   /** A duplicated message stays in transit. A server that is down receives nothing. */
   #handle(message: PaxosMessage, kind: 'deliver' | 'lose' | 'duplicate'): void {
     if (this.#isOver) return;
-    if (kind !== 'duplicate') this.#underway.splice(this.#underway.indexOf(message), 1);
+    if (kind !== 'duplicate') this.#inTransit.splice(this.#inTransit.indexOf(message), 1);
     if (kind === 'lose' || !this.#servers[message.to]?.isUp)
       this.#add({ kind: 'loss', step: this.#step, message });
     else this.#apply({ kind: 'deliver', message });
   }
 
   #act(action: OwnAction): void {
-    const reason = this.#obstacle(action);
+    const reason = this.#whyImpossible(action);
     if (reason === undefined) this.#apply(action);
-    else this.#refuse(reason);
+    else this.#reject(reason);
   }
 
-  #obstacle(action: OwnAction): ImpossibleStep['reason'] | undefined {
+  #whyImpossible(action: OwnAction): ImpossibleStep['reason'] | undefined {
     const { kind, server } = action;
     const { isUp = false, promised = 0 } = this.#servers[server] ?? {};
     if (kind === 'recover') return isUp ? 'is-up' : undefined;
@@ -93,7 +93,7 @@ class Player {
     return action.ballot !== undefined && action.ballot <= promised ? 'low-ballot' : undefined;
   }
 
-  #refuse(reason: ImpossibleStep['reason']): void {
+  #reject(reason: ImpossibleStep['reason']): void {
     this.#impossible = { step: this.#step, reason };
   }
 
@@ -102,7 +102,7 @@ class Player {
     this.#add({ kind: 'action', step: this.#step, action, transition });
     const before = this.#servers[serverOf(action)];
     this.#servers = transition.servers;
-    for (const message of transition.sent) this.#underway.push(message);
+    for (const message of transition.sent) this.#inTransit.push(message);
     // Checking this server is enough, because no other changed and the previous state was safe.
     const after = this.#servers[serverOf(action)]!;
     if (after.chosen !== before?.chosen || after.machine !== before.machine)
@@ -110,7 +110,7 @@ class Player {
   }
 
   #add(event: StoryEvent): void {
-    if (this.#events.length === MOST_EVENTS) this.#refuse('too-many-events');
+    if (this.#events.length === MAX_EVENTS) this.#reject('too-many-events');
     else this.#events.push(event);
   }
 

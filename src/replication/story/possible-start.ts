@@ -44,9 +44,9 @@ export function possibleStart(start: Start): readonly Server[] | ImpossibleStart
   if (whyImpossible(least) === undefined) return least.servers;
   const raised = (servers: readonly Server[], ballot: Ballot): Start =>
     withPromises(least, servers, () => ballot);
-  const most = ballots.at(-1)!;
-  const raisers = whyImpossible(raised(silent, most)) === undefined ? silent : open;
-  const wrong = whyImpossible(raised(raisers, most));
+  const highest = ballots.at(-1)!;
+  const raisers = whyImpossible(raised(silent, highest)) === undefined ? silent : open;
+  const wrong = whyImpossible(raised(raisers, highest));
   if (wrong !== undefined) return wrong;
   const isEnough = (i: number) => whyImpossible(raised(raisers, ballots[i]!)) === undefined;
   return raised(raisers, ballots[bisect(0, ballots.length - 1, isEnough)]!).servers;
@@ -79,16 +79,16 @@ function ballotsIn(servers: readonly Server[]): readonly Ballot[] {
 function whyImpossible(start: Start): ImpossibleStart | undefined {
   const slots = new Set(start.servers.flatMap(({ votes }) => votes.map(({ slot }) => slot)));
   return (
-    twoValues(start) ??
-    notBegun(start) ??
+    conflictingVotes(start) ??
+    unstartedBallot(start) ??
     first(start.chosen, (it) => notChosen(start, it)) ??
     first([...slots], (slot) => withoutHistory(start, slot))
   );
 }
 
-function first<T, Fault>(all: readonly T[], judge: (it: T) => Fault): Fault | undefined {
+function first<T, Fault>(all: readonly T[], check: (it: T) => Fault): Fault | undefined {
   for (const it of all) {
-    const found = judge(it);
+    const found = check(it);
     if (found !== undefined) return found;
   }
   return undefined;
@@ -106,7 +106,7 @@ function votesAt(servers: readonly Server[], slot: number): readonly OwnVote[] {
 }
 
 /** Finds two servers that accepted different values for the same slot and ballot. */
-function twoValues({ servers }: Start): ImpossibleStart | undefined {
+function conflictingVotes({ servers }: Start): ImpossibleStart | undefined {
   return first(servers, ({ id, votes }) =>
     first(votes, ({ slot, ballot, value }) => {
       const other = votesAt(servers.slice(0, id), slot).find(
@@ -130,7 +130,7 @@ function twoValues({ servers }: Start): ImpossibleStart | undefined {
 /**
  * Finds a ballot that is in use although its owner has not promised it, and so never started it.
  */
-function notBegun({ servers, leaders }: Start): ImpossibleStart | undefined {
+function unstartedBallot({ servers, leaders }: Start): ImpossibleStart | undefined {
   const used = ballotsIn(servers).filter((it) => it > 0);
   return first(used, (ballot) => {
     const owner = servers[ownerOf(ballot, leaders)]!;
@@ -192,7 +192,7 @@ function withoutHistory(start: Start, slot: number): ImpossibleStart | undefined
     return isPossible(without) ? left : without;
   }, all);
   const last = conflict.reduce((a, b) => (b.ballot >= a.ballot ? b : a));
-  return { at: `vote of ${last.server} in ${slot}`, ...conflictWords(slot, conflict) };
+  return { at: `vote of ${last.server} in ${slot}`, ...conflictText(slot, conflict) };
 }
 
 function acceptorsOf(servers: readonly Server[], votes: readonly OwnVote[]): readonly Acceptor[] {
@@ -202,7 +202,7 @@ function acceptorsOf(servers: readonly Server[], votes: readonly OwnVote[]): rea
   });
 }
 
-function conflictWords(slot: number, votes: readonly OwnVote[]): Omit<ImpossibleStart, 'at'> {
+function conflictText(slot: number, votes: readonly OwnVote[]): Omit<ImpossibleStart, 'at'> {
   const who = list(
     votes.map((it) => `p${it.server} accepted ${shortValue(it.value)} in ballot ${it.ballot}`),
   );

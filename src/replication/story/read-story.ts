@@ -1,5 +1,5 @@
 import type { TextSource } from '../../input/input.js';
-import { LONGEST } from '../../input/lines.js';
+import { MAX_LINE_BYTES } from '../../input/lines.js';
 import { read, WholeReader } from '../../input/reader.js';
 import type { StoryResult } from './parse-story.js';
 
@@ -7,6 +7,6 @@ import type { StoryResult } from './parse-story.js';
 export function readStory(chunks: TextSource): Promise<StoryResult> {
   return read<StoryResult>(chunks, async () => {
     const { parseStory } = await import('./parse-story.js');
-    return new WholeReader(LONGEST, parseStory);
+    return new WholeReader(MAX_LINE_BYTES, parseStory);
   });
 }

@@ -10,8 +10,17 @@ export function storyOf(instance: Instance, actions: readonly Action[], title: s
     waiting.length === 0 ? [] : [{ server: id, waiting: waiting.map(formatValue) }],
   );
   const steps = actions.map((action, i) => stepOf(action, actions.slice(i + 1)));
-  const head = { format: 'sameview/replication', version: 1, title };
-  return { ...head, servers, leaders, slots, fill, ...(broken && { break: broken }), state, steps };
+  const header = { format: 'sameview/replication', version: 1, title };
+  return {
+    ...header,
+    servers,
+    leaders,
+    slots,
+    fill,
+    ...(broken && { break: broken }),
+    state,
+    steps,
+  };
 }
 
 /**
@@ -21,10 +30,10 @@ function stepOf(action: Action, later: readonly Action[]): object {
   if (action.kind === 'request') return { request: formatValue(action.command), to: action.server };
   if (action.kind !== 'deliver') return { [action.kind]: action.server };
   const key = JSON.stringify(action.message);
-  const comesAgain = later.some(
+  const isRedelivered = later.some(
     (it) => it.kind === 'deliver' && JSON.stringify(it.message) === key,
   );
-  return { [comesAgain ? 'duplicate' : 'deliver']: matchOf(action.message) };
+  return { [isRedelivered ? 'duplicate' : 'deliver']: matchOf(action.message) };
 }
 
 function matchOf(message: PaxosMessage): object {

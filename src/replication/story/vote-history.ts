@@ -26,10 +26,10 @@ export function haveHistory(
 }
 
 /** After this many attempts, the votes are assumed possible. Only contrived states reach it. */
-const LIMIT = 20_000;
+const MAX_ATTEMPTS = 20_000;
 
 /** How many unused ballots to try between two used ones. Further ones are equivalent. */
-const BETWEEN = 3;
+const MAX_UNUSED_BALLOTS = 3;
 
 /** The ballots in which each acceptor has voted, in increasing order, and the value of each. */
 interface History {
@@ -58,11 +58,11 @@ class Search {
 
   /** Whether earlier votes can be added so that every value is safe in its ballot. */
   complete(history: History): boolean {
-    if (++this.#attempts > LIMIT) return true;
+    if (++this.#attempts > MAX_ATTEMPTS) return true;
     for (const [ballot, value] of history.values) {
       const least = this.#leastReport(history, ballot, value);
       if (least === undefined) continue;
-      return this.#repairs(history, ballot, value, least).some((it) => this.complete(it));
+      return this.#extensions(history, ballot, value, least).some((it) => this.complete(it));
     }
     return true;
   }
@@ -81,7 +81,7 @@ class Search {
   }
 
   /** The ways to extend the history by one vote that the ballot's quorum reports to its leader. */
-  #repairs(history: History, ballot: Ballot, value: string, least: Ballot): readonly History[] {
+  #extensions(history: History, ballot: Ballot, value: string, least: Ballot): readonly History[] {
     const { values, votes } = history;
     const tried = new Set<string>();
     return votes.flatMap((own, i) => {
@@ -111,9 +111,9 @@ class Search {
     const found: Ballot[] = [];
     let missed = 0;
     for (let it = after + 1; it < to && !values.has(it) && missed < this.leaders; it++) {
-      const isBegun = this.acceptors[ownerOf(it, this.leaders)]!.promised >= it;
-      missed = isBegun ? 0 : missed + 1;
-      if (isBegun && found.push(it) === BETWEEN) break;
+      const isStarted = this.acceptors[ownerOf(it, this.leaders)]!.promised >= it;
+      missed = isStarted ? 0 : missed + 1;
+      if (isStarted && found.push(it) === MAX_UNUSED_BALLOTS) break;
     }
     return found;
   }

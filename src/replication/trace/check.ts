@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import type { TextSource } from '../../input/input.js';
-import { LONGEST } from '../../input/lines.js';
+import { MAX_LINE_BYTES } from '../../input/lines.js';
 import { read, WholeReader } from '../../input/reader.js';
 import type { TraceHeader } from './event.js';
 import type { TraceSummary } from './judge.js';
@@ -34,10 +34,10 @@ export type TraceVerdict =
  * log must start with its own header or be an etcd trace.
  */
 export function checkTrace(chunks: TextSource, header?: TraceHeader): Promise<TraceVerdict> {
-  return judgeTrace(chunks, { header });
+  return verifyTrace(chunks, { header });
 }
 
-export async function judgeTrace(
+export async function verifyTrace(
   chunks: TextSource,
   settings: TraceSettings,
 ): Promise<TraceVerdict> {
@@ -53,25 +53,25 @@ export async function newReader(settings: TraceSettings, isRecording = false) {
 export async function verdictOf(chunks: TextSource, reader: TraceReader): Promise<TraceVerdict> {
   const result = await read<ReadTrace>(chunks, () => reader);
   if (result.kind === 'invalid') return result;
-  const { judge, passedOver, header } = reader;
-  const remarking = (unchecked: readonly string[]) => {
+  const { verifier: judge, skipped: passedOver, header } = reader;
+  const withRemarks = (unchecked: readonly string[]) => {
     const remarks = [...(reader.remarksAtHalt ?? passedOver.remarks), ...unchecked];
     return remarks.length > 0 && { remarks };
   };
   if (result.kind === 'broken')
-    return { ...result, kind: 'rejected', summary: judge?.checker.summary, ...remarking([]) };
+    return { ...result, kind: 'rejected', summary: judge?.checker.summary, ...withRemarks([]) };
   if (judge === undefined) throw new Error('a trace was read that has no header');
   const { summary } = judge.checker;
   if (summary.events === 0)
     return { kind: 'incomplete', diagnostic: passedOver.whyUnchecked(header?.mapping), summary };
   const passed = { passedOver: passedOver.count, passedNames: [...passedOver.names] };
-  return { kind: 'accepted', summary, ...passed, ...remarking(judge.unchecked) };
+  return { kind: 'accepted', summary, ...passed, ...withRemarks(judge.unchecked) };
 }
 
 /** Reads a trace header from a separate file. */
 export function readTraceHeader(chunks: TextSource): Promise<HeaderResult> {
   return read<HeaderResult>(chunks, async () => {
     const { parseHeader } = await import('./reader.js');
-    return new WholeReader(LONGEST, parseHeader);
+    return new WholeReader(MAX_LINE_BYTES, parseHeader);
   });
 }

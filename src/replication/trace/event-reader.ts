@@ -1,5 +1,5 @@
 import { bytesOf } from '../../input/bytes.js';
-import { type Invalid, invalid, refused } from '../../input/diagnostic.js';
+import { type Invalid, invalid, toInvalid } from '../../input/diagnostic.js';
 import { locateJson } from '../../input/located.js';
 import { type Validate, validator } from '../../input/validate.js';
 import type { Path } from '../../kernel/model/model.js';
@@ -8,13 +8,13 @@ import { etcdEventIn, etcdSchema } from './etcd/event.js';
 import { withVoterLog } from './etcd/vote-line.js';
 import type { TraceHeader } from './event.js';
 import { type EventShapes, isEventOf } from './fields.js';
-import { unrounded } from './large-integers.js';
+import { withExactIntegers } from './large-integers.js';
 import { Mapper } from './mapping.js';
-import type { PassedLines } from './passed-lines.js';
+import type { SkippedLines } from './passed-lines.js';
 import { EVENT_FIELDS } from './paxos/shapes.js';
 import { mappedRaftFields } from './raft/opt-in.js';
 import { RAFT_FIELDS } from './raft/shapes.js';
-import { type LogRecord, placeIn } from './record-cutter.js';
+import { fieldPosition, type LogRecord } from './record-cutter.js';
 import { eventSchema } from './schema.js';
 
 /** Converts log records to well-formed events. */
@@ -28,7 +28,7 @@ export interface EventReader {
 }
 
 /** Reads native events, or the events that the header's mapping describes. */
-export function eventReader(header: TraceHeader, passed: PassedLines): EventReader {
+export function eventReader(header: TraceHeader, passed: SkippedLines): EventReader {
   const { shapes, validate } = header.protocol === 'raft' ? RAFT : PAXOS;
   const known = header.protocol === 'raft' ? mappedRaftFields(header) : shapes;
   const mapper = new Mapper(header.mapping ?? {}, known);
@@ -36,8 +36,8 @@ export function eventReader(header: TraceHeader, passed: PassedLines): EventRead
     const { value } = record;
     if (isEventOf(shapes, value)) return { event: exactValue(record), record };
     return (
-      ofOtherProtocol(header, record, mapper.nameIn(value) ?? '', false) ??
-      refused(validate({ kind: 'value', value, at: (path) => placeIn(record, path) })!)
+      otherProtocolError(header, record, mapper.nameIn(value) ?? '', false) ??
+      toInvalid(validate({ kind: 'value', value, at: (path) => fieldPosition(record, path) })!)
     );
   };
   const mapped: EventReader['read'] = (record) => {
@@ -46,8 +46,8 @@ export function eventReader(header: TraceHeader, passed: PassedLines): EventRead
     const found = name === undefined ? undefined : mapper.eventIn(value, name);
     const event = found && record.parser ? withVoterLog(found, record.text) : found;
     if (event === undefined) passed.add(record.value, name, record.line);
-    if (mapper.doubtfulKey) passed.cutCommand ??= { line: record.line, key: mapper.doubtfulKey };
-    const other = ofOtherProtocol(header, record, name ?? '', event !== undefined);
+    if (mapper.ambiguousKey) passed.cutCommand ??= { line: record.line, key: mapper.ambiguousKey };
+    const other = otherProtocolError(header, record, name ?? '', event !== undefined);
     if (other || event === undefined) return other;
     return isEventOf(shapes, event) ? { event, record } : incomplete(event, record, validate);
   };
@@ -58,18 +58,18 @@ export function eventReader(header: TraceHeader, passed: PassedLines): EventRead
 }
 
 /** Reads an etcd trace, which may be mixed with other lines from the logger. */
-export function etcdReader(passed: PassedLines): EventReader {
+export function etcdReader(passed: SkippedLines): EventReader {
   return {
     read(record) {
       const value = etcdEventIn(record.value);
       if (value === undefined) return void passed.addText(record.line);
       const inside = value === record.value ? [] : ['event'];
-      const wrong = wrongEtcd({
+      const wrong = validateEtcd({
         kind: 'value',
         value,
-        at: (path) => placeIn(record, [...inside, ...path]),
+        at: (path) => fieldPosition(record, [...inside, ...path]),
       });
-      return wrong ? refused(wrong) : { event: value, record };
+      return wrong ? toInvalid(wrong) : { event: value, record };
     },
     pathOf: () => ['event', 'name'],
   };
@@ -81,11 +81,11 @@ function vocabulary(shapes: EventShapes) {
 }
 
 const [PAXOS, RAFT] = [vocabulary(EVENT_FIELDS), vocabulary(RAFT_FIELDS)];
-const wrongEtcd = validator(etcdSchema, 'write each event as an etcd-io/raft TracingEvent');
+const validateEtcd = validator(etcdSchema, 'write each event as an etcd-io/raft TracingEvent');
 
 /** The groups of a parser are text, so only JSON can have been rounded. */
 function exactValue({ value, text, parser }: LogRecord): object {
-  return parser ? value : unrounded(text, value);
+  return parser ? value : withExactIntegers(text, value);
 }
 
 function kindOf(event: object): string {
@@ -107,16 +107,18 @@ function incomplete(
 }
 
 /** Event names unique to one protocol, each with the fields that confirm the match. */
-type Signs = readonly { readonly name: RegExp; readonly fields: readonly RegExp[] }[];
+type Markers = readonly { readonly name: RegExp; readonly fields: readonly RegExp[] }[];
 
-const OF_PAXOS: Signs = [
+const PAXOS_MARKERS: Markers = [
   { name: /^(?:prepared?|promised?|proposed?|accept(?:ed)?|chosen)$/i, fields: [/^ballot$/i] },
 ];
 
-const VOTE: Signs = [{ name: /vot|grant/i, fields: [/term$/i, /^(?:candidate|voted_?for|for$)/i] }];
+const VOTE_MARKERS: Markers = [
+  { name: /vot|grant/i, fields: [/term$/i, /^(?:candidate|voted_?for|for$)/i] },
+];
 
-const OF_RAFT: Signs = [
-  ...VOTE,
+const RAFT_MARKERS: Markers = [
+  ...VOTE_MARKERS,
   { name: /^lead$/, fields: [/^server$/, /^term$/] },
   { name: /^append$/, fields: [/^index$/, /^term$/] },
 ];
@@ -126,17 +128,17 @@ const OF_RAFT: Signs = [
  * unnoticed if it were read as a promise or skipped. `isEvent` is true if the mapping recognises
  * the line.
  */
-function ofOtherProtocol(
+function otherProtocolError(
   { protocol }: TraceHeader,
   { value, line, column }: LogRecord,
   name: string,
   isEvent: boolean,
 ): Invalid | undefined {
   if (protocol === 'multi-paxos' && isEvent) return undefined;
-  const signs = protocol === 'raft' ? OF_PAXOS : isEvent ? VOTE : OF_RAFT;
-  const sign = signs.find((it) => it.name.test(name));
-  const keys = sign ? keysOf(value, 2) : [];
-  if (!sign?.fields.every((field) => keys.some((key) => field.test(key)))) return undefined;
+  const markers = protocol === 'raft' ? PAXOS_MARKERS : isEvent ? VOTE_MARKERS : RAFT_MARKERS;
+  const marker = markers.find((it) => it.name.test(name));
+  const keys = marker ? keysOf(value, 2) : [];
+  if (!marker?.fields.every((field) => keys.some((key) => field.test(key)))) return undefined;
   const [other, own] = protocol === 'raft' ? ['Multi-Paxos', 'Raft'] : ['Raft', 'Multi-Paxos'];
   const ifMapped = isEvent
     ? ', or "protocol":"multi-paxos" if the log only borrows Raft terms'

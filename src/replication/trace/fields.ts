@@ -11,7 +11,7 @@ export const name: Field = {
   isValid: (value) => typeof value === 'string' && value !== '',
 };
 
-export const whole = (minimum: number, description: string): Field => ({
+export const integer = (minimum: number, description: string): Field => ({
   schema: { type: 'integer', minimum, maximum: Number.MAX_SAFE_INTEGER, description },
   isValid: (value) => Number.isSafeInteger(value) && (value as number) >= minimum,
 });
@@ -41,7 +41,7 @@ const command: Field = {
 
 const REQUEST = {
   client: command,
-  sequence: whole(0, 'Starts at 0 or above and increases with each request from the client.'),
+  sequence: integer(0, 'Starts at 0 or above and increases with each request from the client.'),
   command,
 } as const;
 

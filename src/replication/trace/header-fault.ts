@@ -1,7 +1,7 @@
 import { quote } from '../../text/json.js';
 import type { TraceHeader, TraceVoting } from './event.js';
 import { BallotTable } from './paxos/ballot.js';
-import { doMeet, type Voters, votersOf, weightOf } from './paxos/quorum.js';
+import { quorumsIntersect, type Voters, votersOf, weightOf } from './paxos/quorum.js';
 import { EVENT_FIELDS, PAXOS_HEADER } from './paxos/shapes.js';
 import { optInFault } from './raft/opt-in.js';
 import { RAFT_FIELDS, RAFT_HEADER } from './raft/shapes.js';
@@ -20,15 +20,15 @@ const MAX_WAITING = 100;
 export function headerFault(header: TraceHeader): TraceFault | undefined {
   const { servers } = header;
   return (
-    tooManyOrTwice(servers) ??
-    ofOtherProtocol(header) ??
+    serverListFault(servers) ??
+    otherProtocolFault(header) ??
     orderFault(header) ??
     optInFault(header) ??
     parserFault(header) ??
-    unknown(servers, header.voters?.flat(), ['voters']) ??
-    unknown(servers, [serverIn(header.start?.term) ?? []].flat(), ['start', 'term']) ??
+    unknownServerFault(servers, header.voters?.flat(), ['voters']) ??
+    unknownServerFault(servers, [serverIn(header.start?.term) ?? []].flat(), ['start', 'term']) ??
     votersFault(servers, header) ??
-    unknown(servers, header.roles?.proposers, ['roles', 'proposers']) ??
+    unknownServerFault(servers, header.roles?.proposers, ['roles', 'proposers']) ??
     firstBallotFault(header)
   );
 }
@@ -40,13 +40,13 @@ export function votersFault(
   acceptorsAt: readonly string[] = ['roles', 'acceptors'],
 ): TraceFault | undefined {
   return (
-    unknown(servers, voting.roles?.acceptors, acceptorsAt) ??
-    unknown(servers, Object.keys(voting.weights ?? {}), ['weights']) ??
+    unknownServerFault(servers, voting.roles?.acceptors, acceptorsAt) ??
+    unknownServerFault(servers, Object.keys(voting.weights ?? {}), ['weights']) ??
     quorumFault(votersOf(servers, voting), voting)
   );
 }
 
-function ofOtherProtocol(header: TraceHeader): TraceFault | undefined {
+function otherProtocolFault(header: TraceHeader): TraceFault | undefined {
   const isRaft = header.protocol === 'raft';
   const belongs = isRaft
     ? 'belongs to Multi-Paxos, but the header says "protocol":"raft"'
@@ -91,7 +91,7 @@ function firstBallotFault({ servers, firstBallot }: TraceHeader): TraceFault | u
   return 'code' in found ? found : undefined;
 }
 
-function tooManyOrTwice(servers: readonly string[]): TraceFault | undefined {
+function serverListFault(servers: readonly string[]): TraceFault | undefined {
   if (servers.length > MAX_SERVERS)
     return fault(
       'trace.servers',
@@ -104,7 +104,7 @@ function tooManyOrTwice(servers: readonly string[]): TraceFault | undefined {
   return fault('trace.servers', ['servers', twice], message);
 }
 
-function unknown(
+function unknownServerFault(
   servers: readonly string[],
   names: readonly string[] = [],
   path: readonly string[],
@@ -127,7 +127,7 @@ function quorumFault(voters: Voters, { roles }: TraceVoting): TraceFault | undef
         : `quorum weight ${size} is impossible with a total weight of ${total}`;
     return fault('trace.quorum-size', ['quorum', path], message);
   }
-  if (doMeet(voters)) return undefined;
+  if (quorumsIntersect(voters)) return undefined;
   const what = total === count ? 'size' : 'weight';
   const hint = roles === undefined ? '; if only some servers vote, list them under "roles"' : '';
   const message =

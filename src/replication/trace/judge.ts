@@ -2,7 +2,7 @@ import type { EventOrder } from './order.js';
 import type { TraceFault } from './rule.js';
 
 /** A protocol's rules, applied to one log. The events are already known to be well-formed. */
-export interface TraceJudge<Event = never> {
+export interface TraceVerifier<Event = never> {
   readonly order: EventOrder<Event>;
   readonly checker: { readonly summary: TraceSummary };
   /** Sentences that say what cannot be checked in this kind of log. */
@@ -11,7 +11,7 @@ export interface TraceJudge<Event = never> {
   hint(fault: TraceFault): string;
 }
 
-export const IF_MERGED =
+export const MERGED_HINT =
   '; if the log is merged from several files, add "order":"servers" to the header';
 
 export const UNCHECKED_IF_MERGED =

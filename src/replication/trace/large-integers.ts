@@ -4,7 +4,7 @@
  */
 
 /** Given valid JSON and its parsed value, returns the value with no integer rounded. */
-export function unrounded<Value>(json: string, parsed: Value): Value {
+export function withExactIntegers<Value>(json: string, parsed: Value): Value {
   if (!/\d{16}/.test(json)) return parsed;
   let isInString = false;
   const exact = json.replace(/\\.|"|-?\d[\d.eE+-]{15,}/g, (token) => {

@@ -1,5 +1,5 @@
 import { cleanLine } from '../../events/format/clean-line.js';
-import { searchEach, unlessHanging } from '../../events/format/time-limit.js';
+import { catchTimeout, searchEach } from '../../events/format/time-limit.js';
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { withoutTypography } from './damaged-line.js';
 
@@ -33,13 +33,13 @@ export function parseLines(
   lines: readonly UnparsedLine[],
 ): readonly Parsed[] {
   const results: Parsed[] = [];
-  const longest = lines.reduce((most, { text }) => Math.max(most, text.length), 0);
+  const maxLength = lines.reduce((max, { text }) => Math.max(max, text.length), 0);
   const parse = (it: UnparsedLine): void => void results.push(parseLine(parsers, it));
-  const hang = unlessHanging(
+  const timeout = catchTimeout(
     (line) => ({ line, column: 1 }),
-    () => searchEach(lines, longest, parse, ({ line }) => line),
+    () => searchEach(lines, maxLength, parse, ({ line }) => line),
   );
-  return hang ? [...results, hang] : results;
+  return timeout ? [...results, timeout] : results;
 }
 
 function parseLine(parsers: readonly RegExp[], { text, line, undecoded }: UnparsedLine): Parsed {

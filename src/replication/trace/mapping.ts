@@ -19,7 +19,7 @@ type Getter = (line: unknown) => unknown;
 /** Translates lines in a user's own log format into protocol events. */
 export class Mapper {
   /** The first unmapped key that terminated an unquoted command, as `x` does in `cmd=set x=5`. */
-  doubtfulKey: string | undefined;
+  ambiguousKey: string | undefined;
   readonly #name: Getter;
   readonly #kinds = new Map<string, (line: unknown) => Entries>();
   readonly #report: (report: unknown) => Entries;
@@ -61,28 +61,28 @@ export class Mapper {
   originalPath(kind: string, path: Path): Path {
     return path.flatMap((key, i): Path => {
       if (typeof key === 'number') return [key];
-      const own = this.#placeOf(i === 0 ? kind : 'accepted', key);
-      return (PLACE.exec(own)?.[1] ?? own).split('.');
+      const own = this.#pathOf(i === 0 ? kind : 'accepted', key);
+      return (PLACEHOLDER.exec(own)?.[1] ?? own).split('.');
     });
   }
 
-  #placeOf(kind: string, field: string): string {
+  #pathOf(kind: string, field: string): string {
     const fields = new Map(Object.entries(this.mapping.fields ?? {}));
     return fields.get(`${kind}.${field}`) ?? fields.get(field) ?? field;
   }
 
   #readerOf(kind: string, fields: readonly string[]): (line: unknown) => Entries {
-    const places = [this.mapping.event ?? '', ...fields.map((it) => this.#placeOf(kind, it))];
+    const places = [this.mapping.event ?? '', ...fields.map((it) => this.#pathOf(kind, it))];
     const bounds: CommandBounds = {
       keys: new Set(places.flatMap((place) => place.match(/\w+/g) ?? [])),
       onDoubt: (key) => {
-        this.doubtfulKey ??= key;
+        this.ambiguousKey ??= key;
       },
     };
     const command: typeof fieldIn = (found, key) => commandFieldIn(found, key, bounds);
     const getters = fields.map((field) => ({
       field,
-      get: getterOf(this.#placeOf(kind, field), field === 'value' ? command : fieldIn),
+      get: getterOf(this.#pathOf(kind, field), field === 'value' ? command : fieldIn),
     }));
     return (line) => {
       const event: Record<string, unknown> = {};
@@ -130,15 +130,15 @@ export class Mapper {
   }
 }
 
-const PLACE = /\{([^{}]*)\}/;
+const PLACEHOLDER = /\{([^{}]*)\}/;
 
 /** Compiles a path such as `a.b`, or a template such as `{a}.{b}`, into a getter. */
 function getterOf(place: string, lastField = fieldIn): Getter {
   const keys = place.split('.');
   const last = keys.pop()!;
-  if (!PLACE.test(place)) return (line) => lastField(keys.reduce(fieldIn, line), last);
+  if (!PLACEHOLDER.test(place)) return (line) => lastField(keys.reduce(fieldIn, line), last);
   const parts = place
-    .split(PLACE)
+    .split(PLACEHOLDER)
     .map((part, i): Getter => (i % 2 ? getterOf(part, lastField) : () => part));
   return (line) => {
     const texts = parts.map((get) => textOf(get(line)));
@@ -169,10 +169,10 @@ function commandOf(found: unknown): unknown {
 /** Serialises a value. Returns undefined if it is missing or nested too deeply to serialise. */
 function textOf(found: unknown): string | undefined {
   if (found === undefined || typeof found === 'string') return found;
-  return isNested(found, DEEPEST) ? undefined : sortedJson(found);
+  return isNested(found, MAX_DEPTH) ? undefined : sortedJson(found);
 }
 
-const DEEPEST = 1000;
+const MAX_DEPTH = 1000;
 
 function isNested(value: unknown, levels: number): boolean {
   if (typeof value !== 'object' || value === null) return false;

@@ -22,7 +22,7 @@ export interface EventOrder<Event> {
 
 export type CheckEvent<Event> = (event: Event, line: number) => TraceFault | undefined;
 
-export function halting<Event extends object>(
+export function checkOrHalt<Event extends object>(
   check: CheckEvent<Event>,
   logged: Logged<Event>,
 ): Halt | undefined {
@@ -31,12 +31,12 @@ export function halting<Event extends object>(
 }
 
 /** Checks events in the order written, so each line may depend only on earlier lines. */
-export function asWritten<Event extends object>(check: CheckEvent<Event>): EventOrder<Event> {
-  return { add: (logged) => halting(check, logged), end: () => undefined };
+export function inWrittenOrder<Event extends object>(check: CheckEvent<Event>): EventOrder<Event> {
+  return { add: (logged) => checkOrHalt(check, logged), end: () => undefined };
 }
 
 /** Maximum number of characters that can wait to be reordered. */
-const MOST_KEPT = 200_000_000;
+const MAX_KEPT = 200_000_000;
 
 /** Tracks the size of the waiting lines, to reject an oversized log before memory runs out. */
 export class Backlog {
@@ -44,9 +44,9 @@ export class Backlog {
 
   add(logged: Logged<object>): Halt | undefined {
     this.#size += sizeOf(logged);
-    if (this.#size <= MOST_KEPT) return undefined;
+    if (this.#size <= MAX_KEPT) return undefined;
     const message =
-      `more than ${grouped(MOST_KEPT / 1e6)} MB of the log is waiting to be reordered; sort ` +
+      `more than ${grouped(MAX_KEPT / 1e6)} MB of the log is waiting to be reordered; sort ` +
       'the lines ' +
       'by time, or check the first part';
     return { ...logged, fault: fault('trace.order', [], message) };
@@ -110,20 +110,20 @@ export class ByServer<Event extends { readonly server: string }> implements Even
 
   /** Retries each server's first waiting line until no server makes progress. */
   #advance(): Halt | undefined {
-    for (let hasMoved = true; hasMoved; ) {
-      hasMoved = false;
+    for (let hasProgressed = true; hasProgressed; ) {
+      hasProgressed = false;
       for (const queue of this.#queues.values()) {
-        if (this.#getsOn(queue)) hasMoved = true;
+        if (this.#makesProgress(queue)) hasProgressed = true;
         else if (queue.halt && !queue.halt.fault.isEarly) return queue.halt;
       }
     }
     return undefined;
   }
 
-  #getsOn(queue: Queue<Event>): boolean {
+  #makesProgress(queue: Queue<Event>): boolean {
     if (queue.first === undefined) return false;
     const { logged, next } = queue.first;
-    queue.halt = halting(this.check, logged);
+    queue.halt = checkOrHalt(this.check, logged);
     if (queue.halt) return false;
     queue.first = next;
     this.#backlog.remove(logged);

@@ -5,13 +5,13 @@ import { list } from '../../text/list.js';
 import type { TraceMapping } from './event.js';
 
 /** Maximum number of skipped event names to remember. */
-const MOST_NAMES = 3;
+const MAX_NAMES = 3;
 
 /** Maximum number of names in one message. */
-const MOST_SHOWN = 9;
+const MAX_SHOWN = 9;
 
 /** Tracks the lines of a log that are not protocol events. */
-export class PassedLines {
+export class SkippedLines {
   /** The number of lines whose event name is missing or unknown to the mapping. */
   count = 0;
   /** The plain-text lines that no parser matches. */
@@ -27,7 +27,7 @@ export class PassedLines {
   add(content: unknown, name: string | undefined, line: number): void {
     this.count++;
     this.#first ??= { line, fields: Object.keys(content ?? {}) };
-    if (name !== undefined && this.names.size < MOST_NAMES) this.names.add(name);
+    if (name !== undefined && this.names.size < MAX_NAMES) this.names.add(name);
   }
 
   addText(line: number): void {
@@ -59,13 +59,13 @@ export class PassedLines {
       diagnosticOf('trace.unchecked', { line, column: 1 }, message, hint);
     if (this.names.size > 0)
       return because(
-        `no events were found because the mapping does not list ${some([...this.names])}`,
-        `add your event names to "mapping.events", which lists ${some(Object.keys(events))}`,
+        `no events were found because the mapping does not list ${listSome([...this.names])}`,
+        `add your event names to "mapping.events", which lists ${listSome(Object.keys(events))}`,
       );
     if (this.count > 0)
       return because(
         `no line has the event field ${quote(event)}`,
-        `set "mapping.event" to the field that names the event; this line has ${some(fields)}`,
+        `set "mapping.event" to the field that names the event; this line has ${listSome(fields)}`,
       );
     if (this.text.count > 0)
       return because(
@@ -80,7 +80,7 @@ export class PassedLines {
   }
 }
 
-function some(names: readonly string[]): string {
-  const shown = names.slice(0, MOST_SHOWN).map(quote);
-  return list(names.length > MOST_SHOWN ? [...shown, 'others'] : shown) || 'nothing';
+function listSome(names: readonly string[]): string {
+  const shown = names.slice(0, MAX_SHOWN).map(quote);
+  return list(names.length > MAX_SHOWN ? [...shown, 'others'] : shown) || 'nothing';
 }

@@ -5,32 +5,32 @@ import {
   type Invalid,
   invalid,
   type Position,
-  refused,
+  toInvalid,
 } from '../../input/diagnostic.js';
 import { formatValidator } from '../../input/document.js';
-import { LineCutter } from '../../input/lines.js';
+import { LineSplitter } from '../../input/lines.js';
 import { type Located, locateJson } from '../../input/located.js';
 import type { Reader } from '../../input/reader.js';
 import { validator } from '../../input/validate.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { etcdJudge } from './etcd/checker.js';
+import { etcdVerifier } from './etcd/checker.js';
 import { etcdEventIn } from './etcd/event.js';
 import type { RaftEvent, TraceEvent, TraceHeader } from './event.js';
 import { type EventReader, etcdReader, eventReader } from './event-reader.js';
 import { headerFault } from './header-fault.js';
-import type { TraceJudge } from './judge.js';
-import { unrounded } from './large-integers.js';
+import type { TraceVerifier } from './judge.js';
+import { withExactIntegers } from './large-integers.js';
 import type { Halt, Logged } from './order.js';
-import { PassedLines } from './passed-lines.js';
-import { paxosJudge } from './paxos/judge.js';
+import { SkippedLines } from './passed-lines.js';
+import { paxosVerifier } from './paxos/judge.js';
 import { TRACE_RULES } from './paxos/reasons.js';
-import { RaftChecker, raftJudge } from './raft/checker.js';
+import { RaftChecker, raftVerifier } from './raft/checker.js';
 import { RaftHistory } from './raft/history.js';
-import { type LogRecord, placeIn, RecordCutter } from './record-cutter.js';
+import { fieldPosition, type LogRecord, RecordSplitter } from './record-cutter.js';
 import { isRule } from './rule.js';
 import { headerSchema } from './schema.js';
-import { UsageSlips } from './usage-slips.js';
+import { UsageMistakes } from './usage-slips.js';
 
 /**
  * The result of reading a trace: every event follows the rules, an event violates a rule, or the
@@ -60,16 +60,19 @@ export function parseHeader(bytes: Uint8Array): HeaderResult {
   const json = locateJson(bytes, START);
   if (json.kind === 'invalid') return json;
   const wrong = headerDiagnostic(json, FIRST_LINE);
-  if (wrong) return refused(wrong);
-  return { kind: 'header', header: unrounded(readableText(bytes), json.value as TraceHeader) };
+  if (wrong) return toInvalid(wrong);
+  return {
+    kind: 'header',
+    header: withExactIntegers(readableText(bytes), json.value as TraceHeader),
+  };
 }
 
 /** Reads a trace of either protocol: splits it into records, maps them to events, checks those. */
 export class TraceReader implements Reader<ReadTrace> {
   readonly limit = Number.POSITIVE_INFINITY;
-  readonly passedOver = new PassedLines();
+  readonly skipped = new SkippedLines();
   header: TraceHeader | undefined;
-  judge: TraceJudge | undefined;
+  verifier: TraceVerifier | undefined;
   /** The events, if the caller asked to record them: `kept` for Multi-Paxos, `history` for Raft. */
   kept: TraceEvent[] | undefined;
   history: RaftHistory | undefined;
@@ -77,7 +80,7 @@ export class TraceReader implements Reader<ReadTrace> {
   halt: Halt | undefined;
   /** Remarks on the lines that were skipped before the check stopped. */
   remarksAtHalt: readonly string[] | undefined;
-  #slips: UsageSlips | undefined;
+  #mistakes: UsageMistakes | undefined;
   #events: EventReader | undefined;
   /** Used to skip repeated headers, because each of several concatenated files may have one. */
   #headerText: string | undefined;
@@ -85,13 +88,13 @@ export class TraceReader implements Reader<ReadTrace> {
   /** The error in a header that the caller supplied. */
   readonly #headerError: Invalid | undefined;
   /** The error in the first record, which is dropped if the log turns out to be an etcd trace. */
-  #stray: Invalid | undefined;
-  readonly #records = new RecordCutter(
+  #firstRecordError: Invalid | undefined;
+  readonly #records = new RecordSplitter(
     (record) => this.#take(record),
-    this.passedOver,
-    (text, line) => this.#slips?.starts.text(text, line),
+    this.skipped,
+    (text, line) => this.#mistakes?.starts.text(text, line),
   );
-  readonly #lines = new LineCutter<ReadTrace>((bytes, start, end, line) =>
+  readonly #lines = new LineSplitter<ReadTrace>((bytes, start, end, line) =>
     this.#records.line(bytes.subarray(start, end), line),
   );
 
@@ -109,19 +112,21 @@ export class TraceReader implements Reader<ReadTrace> {
     // Lines still queued for the parser precede the line that ended reading, so they go first.
     const result = this.#records.flush() ?? ended;
     // Once an event has broken a rule, nothing after it changes the verdict.
-    return result && (this.halt ? this.#verdict(this.halt, false) : (this.#stray ?? result));
+    return (
+      result && (this.halt ? this.#verdict(this.halt, false) : (this.#firstRecordError ?? result))
+    );
   }
 
   end(): ReadTrace {
     if (this.halt) return this.#verdict(this.halt, true);
     const cutOff = this.#records.end();
-    if (this.#stray) return this.#stray;
+    if (this.#firstRecordError) return this.#firstRecordError;
     if (cutOff && !this.#hasEvents) return cutOff;
-    if (this.judge) {
-      this.#stopAt(this.judge.order.end());
+    if (this.verifier) {
+      this.#stopAt(this.verifier.order.end());
       return this.halt ? this.#verdict(this.halt, true) : { kind: 'complete' };
     }
-    const { first } = this.passedOver.text;
+    const { first } = this.skipped.text;
     const message = first ? 'the log is plain text and has no header' : 'the input is empty';
     return invalid(
       'format.syntax',
@@ -137,12 +142,13 @@ export class TraceReader implements Reader<ReadTrace> {
   }
 
   #take(record: LogRecord): ReadTrace | undefined {
-    if (record.text === this.#headerText) return void this.#slips?.starts.banner(record.line);
+    if (record.text === this.#headerText) return void this.#mistakes?.starts.banner(record.line);
     const { header } = this;
     const mayBeEtcd =
       !this.#hasEvents && (!header || (header.protocol === 'raft' && !header.mapping));
     if (mayBeEtcd && etcdEventIn(record.value)) this.#beginEtcd();
-    else if (mayBeEtcd && (this.#stray || isOfLogger(record.value))) return this.#postpone(record);
+    else if (mayBeEtcd && (this.#firstRecordError || isLoggerLine(record.value)))
+      return this.#postpone(record);
     return this.#read(record);
   }
 
@@ -151,32 +157,32 @@ export class TraceReader implements Reader<ReadTrace> {
     const logged = this.#events.read(record);
     if (logged === undefined || 'kind' in logged) return logged;
     this.#hasEvents = true;
-    this.#slips?.observe(logged.event as RaftEvent, record.line);
-    if (!this.halt) this.#stopAt(this.judge!.order.add(logged as Logged<never>));
+    this.#mistakes?.observe(logged.event as RaftEvent, record.line);
+    if (!this.halt) this.#stopAt(this.verifier!.order.add(logged as Logged<never>));
     const { halt, settings } = this;
     if (halt === undefined) return undefined;
-    const readsOn =
-      settings.mayReadAhead && this.#slips?.needsRest(halt.event as RaftEvent, halt.fault);
-    return readsOn ? undefined : this.#verdict(halt, false);
+    const keepsReading =
+      settings.mayReadAhead && this.#mistakes?.needsRest(halt.event as RaftEvent, halt.fault);
+    return keepsReading ? undefined : this.#verdict(halt, false);
   }
 
   #postpone(record: LogRecord): Invalid | undefined {
-    this.#stray ??= this.#read(record) as Invalid;
-    this.passedOver.addText(record.line);
-    return this.passedOver.text.count > MOST_BEFORE_ETCD ? this.#stray : undefined;
+    this.#firstRecordError ??= this.#read(record) as Invalid;
+    this.skipped.addText(record.line);
+    return this.skipped.text.count > MAX_BEFORE_ETCD ? this.#firstRecordError : undefined;
   }
 
   #readHeader(record: LogRecord): ReadTrace | undefined {
     const { value, text } = record;
     const wrong = headerDiagnostic(
-      { kind: 'value', value, at: (path) => placeIn(record, path) },
+      { kind: 'value', value, at: (path) => fieldPosition(record, path) },
       this.#missingHeaderHint,
     );
     if (wrong?.code === 'trace.quorums-disjoint')
       return { kind: 'broken', diagnostic: { ...wrong, hint: TRACE_RULES[wrong.code] } };
-    if (wrong) return refused(wrong);
+    if (wrong) return toInvalid(wrong);
     this.#headerText = text;
-    this.#begin(unrounded(text, value as TraceHeader));
+    this.#begin(withExactIntegers(text, value as TraceHeader));
     return undefined;
   }
 
@@ -185,45 +191,45 @@ export class TraceReader implements Reader<ReadTrace> {
     const header = parser ? { ...given, mapping: { ...given.mapping, parser } } : given;
     this.header = header;
     this.#records.use(header.mapping);
-    this.#events = eventReader(header, this.passedOver);
+    this.#events = eventReader(header, this.skipped);
     if (header.protocol === 'raft') {
       if (this.isRecording) this.history = new RaftHistory();
       const checker = new RaftChecker(header, this.history);
-      this.judge = raftJudge(header, checker);
-      this.#slips = new UsageSlips(checker.state);
+      this.verifier = raftVerifier(header, checker);
+      this.#mistakes = new UsageMistakes(checker.state);
     } else {
       if (this.isRecording) this.kept = [];
-      this.judge = paxosJudge(header, this.kept);
+      this.verifier = paxosVerifier(header, this.kept);
     }
   }
 
   /** An etcd trace needs no header, because servers are added as they appear. */
   #beginEtcd(): void {
-    this.#stray = undefined;
-    this.#slips = undefined;
+    this.#firstRecordError = undefined;
+    this.#mistakes = undefined;
     this.#records.use();
-    this.#events = etcdReader(this.passedOver);
+    this.#events = etcdReader(this.skipped);
     if (this.isRecording) this.history = new RaftHistory();
-    this.judge = etcdJudge(this.header ?? { protocol: 'raft', servers: [] }, this.history);
+    this.verifier = etcdVerifier(this.header ?? { protocol: 'raft', servers: [] }, this.history);
   }
 
   #stopAt(halt: Halt | undefined): void {
     if (halt === undefined) return;
     this.halt = halt;
-    this.remarksAtHalt = this.passedOver.remarks;
+    this.remarksAtHalt = this.skipped.remarks;
     this.history?.stopAt(halt.record.line);
   }
 
   /** `isWhole` means that the log has been read to its end. */
   #verdict({ event, record, fault, others = [] }: Halt, isWhole: boolean): ReadTrace {
     const { code, message } = fault;
-    const at = placeIn(record, this.#events!.pathOf(event, fault.path));
+    const at = fieldPosition(record, this.#events!.pathOf(event, fault.path));
     if (!isRule(code)) return invalid(code, at, message);
     const lines = `${plural(others.length, 'line')} ${list(others.map(String))}`;
     const also =
       others.length > 0 ? `; the cause may be at ${lines}, where other servers are blocked` : '';
-    const slip = this.#slips?.hint(event as RaftEvent, fault, record.line, isWhole);
-    const hint = slip ?? this.judge!.hint(fault) + also;
+    const mistakeHint = this.#mistakes?.hint(event as RaftEvent, fault, record.line, isWhole);
+    const hint = mistakeHint ?? this.verifier!.hint(fault) + also;
     return { kind: 'broken', diagnostic: diagnosticOf(code, at, message, hint) };
   }
 }
@@ -231,25 +237,25 @@ export class TraceReader implements Reader<ReadTrace> {
 const START: Position = { line: 1, column: 1 };
 
 /** Maximum number of other logger lines before the first etcd event. */
-const MOST_BEFORE_ETCD = 1000;
+const MAX_BEFORE_ETCD = 1000;
 
-function isOfLogger(line: object): boolean {
+function isLoggerLine(line: object): boolean {
   return 'level' in line && !('format' in line);
 }
 
 const FIRST_LINE =
   'start the trace with a header such as ' +
   '{"format":"sameview/replication-trace","version":1,"servers":["p0","p1","p2"]}';
-const wrongFormat = validator(
+const validateFormat = validator(
   { type: 'object', properties: { format: headerSchema.properties.format }, required: ['format'] },
   FIRST_LINE,
 );
-const wrongHeader = formatValidator('replication-trace', headerSchema);
+const validateHeader = formatValidator('replication-trace', headerSchema);
 
 function headerDiagnostic(json: Located, missingHeaderHint: string): Diagnostic | undefined {
-  const missing = wrongFormat(json);
+  const missing = validateFormat(json);
   if (missing) return { ...missing, hint: missingHeaderHint };
-  const wrong = wrongHeader(json);
+  const wrong = validateHeader(json);
   if (wrong) return wrong;
   const broken = headerFault(json.value as TraceHeader);
   return broken && diagnosticOf(broken.code, json.at(broken.path), broken.message);

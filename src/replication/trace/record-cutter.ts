@@ -1,20 +1,20 @@
 import { type CleanLine, cleanLine } from '../../events/format/clean-line.js';
 import { bytesOf, readableText } from '../../input/bytes.js';
-import { type Invalid, invalid, type Position, refused } from '../../input/diagnostic.js';
+import { type Invalid, invalid, type Position, toInvalid } from '../../input/diagnostic.js';
 import { decode } from '../../input/encoding.js';
-import { LONGEST, tooLong } from '../../input/lines.js';
+import { MAX_LINE_BYTES, tooLong } from '../../input/lines.js';
 import { locateJson } from '../../input/located.js';
 import { parseQuickly } from '../../input/quick-json.js';
 import type { Path } from '../../kernel/model/model.js';
 import { damagedJsonTest } from './damaged-line.js';
 import type { TraceMapping } from './event.js';
 import { type LogRecord, parseLines, type UnparsedLine } from './line-parser.js';
-import type { PassedLines } from './passed-lines.js';
+import type { SkippedLines } from './passed-lines.js';
 
 export type { LogRecord };
 
 /** The position of a field in a record. This is rarely needed, so it parses the text again. */
-export function placeIn({ line, column, text, parser }: LogRecord, path: Path): Position {
+export function fieldPosition({ line, column, text, parser }: LogRecord, path: Path): Position {
   if (parser !== undefined) {
     const group = new RegExp(parser, 'd').exec(text)?.indices?.groups?.[String(path[0])];
     return { line, column: column + (group?.[0] ?? 0) };
@@ -38,7 +38,7 @@ interface OpenObject {
  * parser matches. Other text and a truncated last object are skipped. A damaged event anywhere else
  * is an error, because later events may depend on it.
  */
-export class RecordCutter<Result> {
+export class RecordSplitter<Result> {
   #parsers: readonly RegExp[] = [];
   /** A line with one of these keys is meant as a record. */
   #keys = ['"format"', '"event"'];
@@ -52,7 +52,7 @@ export class RecordCutter<Result> {
 
   constructor(
     readonly take: (record: LogRecord) => Result | undefined,
-    readonly passed: PassedLines,
+    readonly passed: SkippedLines,
     readonly takeText: (text: string, line: number) => void,
   ) {}
 
@@ -67,18 +67,20 @@ export class RecordCutter<Result> {
   line(bytes: Uint8Array, line: number): Result | Invalid | undefined {
     const text = readableText(bytes);
     if (this.#open === undefined) this.#undecoded = undefined;
-    if (this.#open === undefined && this.#parsers.length === 0 && isUsual(text)) {
-      const value = parseQuickly(bytes, LONGEST) as object | undefined;
+    if (this.#open === undefined && this.#parsers.length === 0 && isSingleObject(text)) {
+      const value = parseQuickly(bytes, MAX_LINE_BYTES) as object | undefined;
       if (value) return this.take({ value, line, column: 1, text, parser: undefined });
     }
     const decoded = text.includes('\ufffd') && decode(bytes, { line, column: 1 });
     if (decoded && decoded.kind === 'invalid') this.#undecoded ??= decoded;
     if (this.#parsers.length > 0) {
       const waiting = this.#unparsed.push({ text, line, undecoded: this.#undecoded });
-      return waiting < BATCH ? undefined : this.flush();
+      return waiting < BATCH_SIZE ? undefined : this.flush();
     }
     const clean = cleanLine(text);
-    return this.#open ? this.#goOn(this.#open, clean, line) : this.#objects(clean, line, 0);
+    return this.#open
+      ? this.#continueObject(this.#open, clean, line)
+      : this.#objects(clean, line, 0);
   }
 
   /** Parses the text lines that are waiting for their batch. Call it after each chunk of input. */
@@ -140,7 +142,7 @@ export class RecordCutter<Result> {
   }
 
   #leaveOpen(open: OpenObject, how: 'open' | 'cut' | 'damaged'): Invalid | undefined {
-    if (open.text.length > LONGEST) return refused(tooLong(open.at));
+    if (open.text.length > MAX_LINE_BYTES) return toInvalid(tooLong(open.at));
     // A line that ends with a brace is missing a quote rather than truncated.
     if (how === 'damaged' || (how === 'cut' && open.text.endsWith('}'))) return notJson(open);
     open.isCut = how === 'cut';
@@ -148,7 +150,7 @@ export class RecordCutter<Result> {
     return undefined;
   }
 
-  #goOn(open: OpenObject, clean: CleanLine, line: number): Result | Invalid | undefined {
+  #continueObject(open: OpenObject, clean: CleanLine, line: number): Result | Invalid | undefined {
     const { text, offset } = clean;
     const indent = text.search(/\S/);
     const isNext =
@@ -167,7 +169,7 @@ export class RecordCutter<Result> {
     const start = afterSeparators(text, 0);
     if (this.#startOfObject(text, start) !== undefined) {
       const hint = 'complete or delete this event; only the last event may be cut off';
-      return refused({ ...notJson(open).diagnostic, hint });
+      return toInvalid({ ...notJson(open).diagnostic, hint });
     }
     if (start < text.length) this.passed.addText(line);
     return undefined;
@@ -175,17 +177,17 @@ export class RecordCutter<Result> {
 
   #complete(text: string, at: Position): Result | Invalid | undefined {
     if (this.#undecoded) return this.#undecoded;
-    const value = parseQuickly(bytesOf(text), LONGEST) as object | undefined;
+    const value = parseQuickly(bytesOf(text), MAX_LINE_BYTES) as object | undefined;
     if (value === undefined) return notJson({ text, at });
     return this.take({ value, line: at.line, column: at.column, text, parser: undefined });
   }
 }
 
 /** Maximum number of text lines that are parsed together. */
-const BATCH = 1024;
+const BATCH_SIZE = 1024;
 
 /** Whether the line looks like a single object, other than a Docker log envelope. */
-function isUsual(text: string): boolean {
+function isSingleObject(text: string): boolean {
   return text[0] === '{' && text.at(-1) === '}' && !text.startsWith('{"log":"');
 }
 
@@ -220,7 +222,7 @@ class ObjectScanner {
   scan(text: string, from: number): number | 'open' | 'cut' | 'damaged' {
     for (let i = from; i < text.length; i++) {
       const code = text.charCodeAt(i);
-      if (!this.#mayCome(text[i]!)) return 'damaged';
+      if (!this.#isAllowed(text[i]!)) return 'damaged';
       if (code === QUOTE) i = closingQuote(text, i);
       else if (code === OPEN) this.#depth++;
       else if (code === CLOSE) this.#depth--;
@@ -230,10 +232,11 @@ class ObjectScanner {
     return 'open';
   }
 
-  #mayCome(sign: string): boolean {
-    if (sign === ' ' || sign === '\t') return true;
-    const isAllowed = sign === '{' ? ':[,'.includes(this.#last) : OUTSIDE_OF_STRINGS.includes(sign);
-    this.#last = sign;
+  #isAllowed(character: string): boolean {
+    if (character === ' ' || character === '\t') return true;
+    const isAllowed =
+      character === '{' ? ':[,'.includes(this.#last) : OUTSIDE_OF_STRINGS.includes(character);
+    this.#last = character;
     return isAllowed;
   }
 }

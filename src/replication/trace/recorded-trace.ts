@@ -1,5 +1,5 @@
 import type { NamedRun } from '../../events/named-run.js';
-import { type Invalid, refused } from '../../input/diagnostic.js';
+import { type Invalid, toInvalid } from '../../input/diagnostic.js';
 import type { TextSource } from '../../input/input.js';
 import { type Recording, RunRecorder } from '../protocol/run-recorder.js';
 import { newReader, type TraceVerdict, verdictOf } from './check.js';
@@ -30,7 +30,7 @@ export async function recordTrace(
   const reader = await newReader(settings, true);
   const verdict = await verdictOf(chunks, reader);
   if (verdict.kind === 'invalid') return verdict;
-  if (verdict.kind === 'incomplete') return refused(verdict.diagnostic);
+  if (verdict.kind === 'incomplete') return toInvalid(verdict.diagnostic);
   const { header, kept, history, halt } = reader;
   if (kept !== undefined) {
     const wrong = halt && { wrong: halt.event as TraceEvent };
@@ -43,7 +43,7 @@ export async function recordTrace(
     return { kind: 'recorded', verdict, ...recorded(names, []), raft: history };
   }
   if (verdict.kind === 'accepted') throw new Error('a trace was read that has no header');
-  return refused(verdict.diagnostic);
+  return toInvalid(verdict.diagnostic);
 }
 
 function recorded(names: readonly string[], events: readonly TraceEvent[]) {

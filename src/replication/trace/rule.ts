@@ -38,7 +38,7 @@ export function fault(code: TraceFault['code'], path: Path, message: string): Tr
   return { code, path, message };
 }
 
-export function early(code: TraceFault['code'], path: Path, message: string): TraceFault {
+export function earlyFault(code: TraceFault['code'], path: Path, message: string): TraceFault {
   return { code, path, message, isEarly: true };
 }
 

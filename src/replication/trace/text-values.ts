@@ -3,7 +3,7 @@
  * it does not understand, so that event validation can report the problem.
  */
 
-import { isLargeInteger, unrounded } from './large-integers.js';
+import { isLargeInteger, withExactIntegers } from './large-integers.js';
 
 /** Reads a field from an object, a JSON string, or text like `term=3 x="a b"` or `{Term:3}`. */
 export function fieldIn(found: unknown, key: string): unknown {
@@ -42,10 +42,10 @@ export function commandFieldIn(found: unknown, key: string, bounds: CommandBound
   const end = endOfValue(found, start, (at) => {
     if (')]}'.includes(found[at]!)) return isEnclosed || at === found.length - 1;
     nextKey.lastIndex = at;
-    const [, name, sign] = nextKey.exec(found) ?? [];
+    const [, name, operator] = nextKey.exec(found) ?? [];
     if (name === undefined || earlierKeys.has(name)) return false;
     if (bounds.keys.has(name)) return true;
-    if (sign !== separator) return false;
+    if (operator !== separator) return false;
     if (!isComplete(valueIn(found, start, at))) bounds.onDoubt(name);
     return true;
   });
@@ -108,7 +108,7 @@ const GROUP = /[([{][^()[\]{}]*[)\]}]/g;
 function jsonIn(text: string): unknown {
   if (!/^(?:\{\s*"|\[|")/.test(text)) return undefined;
   try {
-    return unrounded(text, JSON.parse(text));
+    return withExactIntegers(text, JSON.parse(text));
   } catch {
     return undefined;
   }
@@ -136,13 +136,13 @@ function pairIn(text: string, wanted: string): PairPlace | undefined {
 
 /** Finds the first space, closing bracket, or comma before a key, outside brackets and quotes. */
 function endOfValue(text: string, start: number, isEnd: (at: number) => boolean): number {
-  const sign = /\\.|["'()[\]{}\s]|,(?=\w+[=:])/g;
+  const delimiter = /\\.|["'()[\]{}\s]|,(?=\w+[=:])/g;
   let depth = 0;
-  sign.lastIndex = start;
-  for (let match = sign.exec(text); match; match = sign.exec(text)) {
+  delimiter.lastIndex = start;
+  for (let match = delimiter.exec(text); match; match = delimiter.exec(text)) {
     const { 0: it, index } = match;
     if (it.length > 1) continue;
-    if (`"'`.includes(it)) sign.lastIndex = afterQuoted(text, index);
+    if (`"'`.includes(it)) delimiter.lastIndex = afterQuoted(text, index);
     else if ('([{'.includes(it)) depth++;
     else if (depth > 0) depth -= Number(')]}'.includes(it));
     else if (isEnd(index)) return index;

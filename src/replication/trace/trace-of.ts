@@ -1,6 +1,6 @@
 import type { Cluster } from '../protocol/cluster.js';
 import { formatValue, type SlotValue } from '../protocol/command.js';
-import { isAsked, type Vote } from '../protocol/message.js';
+import { coversSlot, type Vote } from '../protocol/message.js';
 import type { PaxosEvent } from '../protocol/reaction.js';
 import { type PerSlot, withSlot } from '../protocol/server.js';
 import type { TraceEvent, TraceHeader, TraceValue } from './event.js';
@@ -36,7 +36,7 @@ export function traceEventOf(it: PaxosEvent, votes: PerSlot<Vote> = []): TraceEv
     const { listed, onward: from } = it.slots;
     const fields = { server, ballot: it.ballot, ...(listed.length > 0 && { slots: listed }), from };
     if (it.kind === 'campaign') return { event: 'prepare', ...fields };
-    const asked = votes.filter(({ slot }) => isAsked(it.slots, slot));
+    const asked = votes.filter(({ slot }) => coversSlot(it.slots, slot));
     const accepted = asked.map((vote) => ({ ...vote, value: traceValue(vote.value) }));
     return { event: 'promise', ...fields, ...(accepted.length > 0 && { accepted }) };
   }

@@ -12,7 +12,7 @@ import type { TraceFault } from './rule.js';
  * Recognises header or logging mistakes (slips) that look like Raft bugs. A slip changes only the
  * hint, never the verdict, and is reported only if the log has evidence for it.
  */
-export class UsageSlips {
+export class UsageMistakes {
   readonly starts = new ClusterStarts();
   /** The servers that have acted, or that another server has named. */
   readonly #seen = new Set<string>();

@@ -6,7 +6,7 @@ import type { Model } from '../../kernel/model/model.js';
 import { heard } from '../../kernel/model/view.js';
 import type { FaultyChain } from '../../lower-bound/chain/chain-judge.js';
 import { linkHeadline } from '../../lower-bound/chain/explain-rejection.js';
-import { differenceStory } from '../../lower-bound/chain/explain-standing.js';
+import { describePropagation } from '../../lower-bound/chain/explain-standing.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
 import { hasMoreWitnesses, whyNoWitness } from '../../lower-bound/problem/deadline-witness.js';
@@ -17,15 +17,15 @@ import { renderDiagnostic } from '../diagnostic.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import {
-  aboutValidity,
-  carriedOver,
+  byzantineCorollary,
   chanceData,
-  chanceWords,
+  chanceText,
   conclusion,
   type ProvenChain,
   reasoning,
+  validityRemarks,
 } from './conclusion.js';
-import { renderStandings } from './similarity.js';
+import { renderComparisons } from './similarity.js';
 import { typedLink } from './typed-link.js';
 
 /** The answer for an accepted file of any format: what it proves, one sentence per line. */
@@ -70,14 +70,12 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
   const { claim, model, links, start, end, shard } = proven;
   const [result, ...meaning] = [
     ...conclusion(proven, { first }),
-    ...aboutValidity(proven, first),
-    ...carriedOver(proven),
+    ...validityRemarks(proven, first),
+    ...byzantineCorollary(proven),
   ];
   // The corollary for randomised algorithms is about the slides' consensus.
   const isBound = claim === 'bound' && model.problem === undefined;
-  const details = why
-    ? [...reasoning(proven), ...(isBound ? [chanceWords(model, links)] : [])]
-    : [];
+  const details = why ? [...reasoning(proven), ...(isBound ? [chanceText(model, links)] : [])] : [];
   const lines = [result.slice(0, -1), ...meaning, ...(why ? ['', ...details] : [])];
   return {
     ...acceptedAnswer(file, lines, {
@@ -87,7 +85,9 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
       links: exactNumber(links),
       start: formatExecution(start),
       end: formatExecution(end),
-      conclusion: [...conclusion(proven), ...carriedOver(proven), ...reasoning(proven)].join(' '),
+      conclusion: [...conclusion(proven), ...byzantineCorollary(proven), ...reasoning(proven)].join(
+        ' ',
+      ),
       ...(isBound && { chance: chanceData(links) }),
     }),
     findings: [{ source: file, conclusion: [result, ...meaning, ...details].join(' ') }],
@@ -108,14 +108,14 @@ export function firstFaultAnswer(
   const { file, diagnostic, links } = result;
   const several = `links 1 ${links === 2 ? 'and' : 'to'} ${links} are`;
   const valid = ` (${links === 1 ? 'link 1 is' : several} valid)`;
-  const verdict = whatIsWrong(diagnostic, links) + (links === 0 ? '' : valid);
+  const verdict = rejectionSummary(diagnostic, links) + (links === 0 ? '' : valid);
   const report = (style: Style): string => {
     const link = rejected && brokenLink(rejected, result, style, first);
     if (link === undefined) return renderDiagnostic(diagnostic, file, style);
     const { hint, ...located } = diagnostic;
-    const head = renderDiagnostic({ ...located, message: link.headline }, file, style);
+    const heading = renderDiagnostic({ ...located, message: link.headline }, file, style);
     const advice = hint === undefined ? '' : `\n  ${style.hint('hint:')} ${hint}\n`;
-    return `${head.trimEnd()}\n\n${link.details}${advice}`;
+    return `${heading.trimEnd()}\n\n${link.details}${advice}`;
   };
   return {
     ...faultAnswer({ kind: 'rejected', ...result }),
@@ -123,7 +123,7 @@ export function firstFaultAnswer(
   };
 }
 
-function whatIsWrong({ code }: Diagnostic, validLinks: number): string {
+function rejectionSummary({ code }: Diagnostic, validLinks: number): string {
   if (code === 'chain.empty') return 'the chain is empty';
   if (code === 'link.first') return 'the first execution cannot have a witness';
   if (code.startsWith('link.')) return `link ${validLinks + 1} is invalid`;
@@ -171,13 +171,13 @@ function brokenLink(
   switch (fault.code) {
     case 'link.view-differs': {
       const { witness, standings } = fault;
-      const story = differenceStory(witness, standings, first, pair);
+      const story = describePropagation(witness, standings, first, pair);
       const views = viewsOf(standings[witness]!, model, pair, names, style, first);
       return { headline: linkHeadline(fault, first), details: `  ${story}.\n\n${views}` };
     }
     case 'link.no-witness':
     case 'link.witness-faulty': {
-      const details = renderStandings(before, execution, fault.standings, style, first, names);
+      const details = renderComparisons(before, execution, fault.standings, style, first, names);
       return { headline: linkHeadline(fault, first), details };
     }
     default:
@@ -199,11 +199,11 @@ function viewsOf(
     const remark = round === difference?.round ? remarkOn(difference, first) : '';
     return [when, what, right![round]![1], remark];
   });
-  return columns([['', ...names, ''], ...around(rows, difference?.round ?? 0)], style);
+  return columns([['', ...names, ''], ...rowsAround(rows, difference?.round ?? 0)], style);
 }
 
 /** Shortens a long table to its first row and the rows around `at`. */
-function around(rows: readonly Cell[][], at: number): readonly Cell[][] {
+function rowsAround(rows: readonly Cell[][], at: number): readonly Cell[][] {
   if (rows.length <= 12) return rows;
   const [first, last] = [Math.max(1, at - 2), Math.min(rows.length - 1, at + 2)];
   const skipped = (rowCount: number): Cell[][] =>
@@ -217,8 +217,9 @@ function around(rows: readonly Cell[][], at: number): readonly Cell[][] {
 }
 
 function remarkOn({ cause }: FirstDifference, first: number): Cell {
-  const teller = cause.kind === 'told' ? `: the content of p${cause.sender + first}'s message` : '';
-  return { words: `← first difference${teller}`, meaning: 'warning' };
+  const contentNote =
+    cause.kind === 'told' ? `: the content of p${cause.sender + first}'s message` : '';
+  return { words: `← first difference${contentNote}`, meaning: 'warning' };
 }
 
 /** The input of process `p`, and the processes that it hears in each round. */
@@ -229,12 +230,12 @@ function viewRows(
   first: number,
 ): readonly (readonly [when: string, what: string])[] {
   const rounds = heard(model, execution, p).map(
-    (senders, i) => [`round ${i + 1}`, hearing(senders, first)] as const,
+    (senders, i) => [`round ${i + 1}`, sendersText(senders, first)] as const,
   );
   return [[`p${p + first}`, `input ${execution.inputs[p]}`], ...rounds];
 }
 
-function hearing(senders: readonly number[] | undefined, first: number): string {
+function sendersText(senders: readonly number[] | undefined, first: number): string {
   if (senders === undefined) return 'crashed';
   return senders.length === 0
     ? 'hears no process'

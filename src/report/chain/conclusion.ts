@@ -4,7 +4,7 @@ import { isUnanimous } from '../../kernel/model/execution.js';
 import { type Model, modelFault } from '../../kernel/model/model.js';
 import type { ProofAccepted } from '../../kernel/proof/verdict.js';
 import { claimOf } from '../../lower-bound/chain/demands.js';
-import { endWords } from '../../lower-bound/chain/explain-rejection.js';
+import { describeWrongEnd } from '../../lower-bound/chain/explain-rejection.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { AcceptedLong, Merged } from '../../lower-bound/chain/shard/merge.js';
 import { formatShard, type Shard } from '../../lower-bound/chain/shard/shard.js';
@@ -15,7 +15,7 @@ import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js'
 import { deadlineClause, problemName, whyForced } from '../../lower-bound/problem/words.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
-import { sentence } from '../../text/sentence.js';
+import { capitalize } from '../../text/sentence.js';
 
 /** An accepted chain, or a proof that expands to one. `shard` is set for part of a chain. */
 export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
@@ -33,7 +33,7 @@ export function conclusion(
   const [from, to] = [start, end].map((it) => briefExecution(it, first));
   if (BigInt(links) === 0n)
     return [`a single execution, ${from}, with no links.`, 'This proves nothing yet.'];
-  const length = `${'cases' in proven ? 'a proof that expands to ' : ''}${lengthWords(proven)}`;
+  const length = `${'cases' in proven ? 'a proof that expands to ' : ''}${lengthText(proven)}`;
   const merged =
     'results' in proven ? `, merged from ${count(proven.results, 'trusted result')}` : '';
   const ends = `from ${from} to ${to}${merged}`;
@@ -46,12 +46,12 @@ export function conclusion(
 }
 
 function theorem({ model, isByzantine }: ProvenChain): string {
-  if (!isByzantine) return sentence(impossibility(model));
-  return sentence(impossibility({ ...model, ...failureFields('byzantine') }));
+  if (!isByzantine) return capitalize(impossibility(model));
+  return capitalize(impossibility({ ...model, ...failureFields('byzantine') }));
 }
 
 /** Why the verdict on a chain for crashes may speak of Byzantine failures. */
-export function carriedOver({ isByzantine }: ProvenChain): readonly string[] {
+export function byzantineCorollary({ isByzantine }: ProvenChain): readonly string[] {
   return isByzantine ? [CRASH_IS_BYZANTINE] : [];
 }
 
@@ -60,7 +60,7 @@ export function exerciseConclusion(chain: Accepted): readonly string[] {
   const { model, start, end } = chain;
   if (claimOf(model, start, end) === 'bound') return conclusion(chain);
   const ends = `from ${briefExecution(start)} to ${briefExecution(end)}`;
-  return [`a valid chain of ${lengthWords(chain)} ${ends}.`];
+  return [`a valid chain of ${lengthText(chain)} ${ends}.`];
 }
 
 /** The argument for a verdict, one sentence per line. */
@@ -71,7 +71,7 @@ export function reasoning(proven: ProvenChain): readonly string[] {
     ...('cases' in proven
       ? [`The proof uses ${count(proven.cases.length, 'lemma case')}, each checked once.`]
       : []),
-    `Each link has a witness: ${witnessWords(model)}.`,
+    `Each link has a witness: ${witnessText(model)}.`,
     `So every algorithm that solves ${problemName(model)} ${modelPhrase(model)} decides the same ` +
       'value at both ends.',
     ...(claimOf(model, start, end) === 'bound' && !model.problem
@@ -83,7 +83,7 @@ export function reasoning(proven: ProvenChain): readonly string[] {
   ];
 }
 
-function witnessWords(model: Model): string {
+function witnessText(model: Model): string {
   if (!hasMoreWitnesses(model))
     return 'a process that is correct in both executions and has the same view in both';
   const where = model.problem?.uniform ? 'one execution' : 'both executions';
@@ -94,7 +94,7 @@ function witnessWords(model: Model): string {
  * For a chain with a problem, why its ends are forced. For one that misses the slides' bound, the
  * validity condition for which it is a proof.
  */
-export function aboutValidity({ model, start, end, shard }: ProvenChain, first = 0): string[] {
+export function validityRemarks({ model, start, end, shard }: ProvenChain, first = 0): string[] {
   if (model.problem) {
     if (claimOf(model, start, end) !== 'bound') return [];
     const [from, to] = [start, end].map((it) => whyForced(model, it, first));
@@ -109,7 +109,7 @@ export function aboutValidity({ model, start, end, shard }: ProvenChain, first =
   return validity && !isWhole && !shard ? [`It proves the bound with --validity ${validity}.`] : [];
 }
 
-function lengthWords(proven: ProvenChain): string {
+function lengthText(proven: ProvenChain): string {
   const digits = proven.links.toString().length;
   const size = 'cases' in proven && digits > 12 ? ` (${digits} digits)` : '';
   return count(proven.links, 'link') + size;
@@ -120,8 +120,8 @@ function whatIsMissing({ model, start, end, shard }: ProvenChain, first: number)
   if (shard) return 'Check the other shards, then merge the results.';
   if (problem)
     return forcedValue(model, start) === undefined
-      ? `The chain starts ${endWords(model, start, first)}.`
-      : `The chain ends ${endWords(model, end, first)}.`;
+      ? `The chain starts ${describeWrongEnd(model, start, first)}.`
+      : `The chain ends ${describeWrongEnd(model, end, first)}.`;
   if (isUnanimous(start, 1) && isUnanimous(end, 0))
     return 'Reverse the chain to prove the lower bound: it must start where all inputs are 0.';
   const [zeros, ones] = ['0', '1'].map((digit) => (n <= 12 ? digit.repeat(n) : `all-${digit}`));
@@ -149,7 +149,7 @@ export function modelPhrase(model: Model): string {
  */
 
 /** What any chain of this length implies for randomised algorithms. */
-export function chanceWords({ rounds }: Model, links: number | bigint): string {
+export function chanceText({ rounds }: Model, links: number | bigint): string {
   const share = links < 1e12 ? `1/${BigInt(links) + 1n}` : '1/(links+1)';
   return (
     `Every randomised ${rounds}-round algorithm fails in some execution with ` +
@@ -165,7 +165,7 @@ export function chanceData(links: number | bigint): { readonly failsOneIn: numbe
 export function shortestWords(model: Model, links: number): readonly string[] {
   const apart = links === 2 ? '1' : `1/${links - 1}`;
   return [
-    chanceWords(model, links),
+    chanceText(model, links),
     `In approximate agreement on [0, 1], two correct processes sometimes decide at least ` +
       `${apart} apart.`,
     ...(isExact(model)

@@ -58,30 +58,30 @@ function failuresOf(
 export function renderProcessView(view: ProcessView, first = 0): string {
   const { process, proposes, crash, omissions = [], rounds } = view;
   const failures = [
-    ...(crash ? [crashWords(crash, first)] : []),
-    ...omissions.map((it) => omissionWords(it, first)),
+    ...(crash ? [crashText(crash, first)] : []),
+    ...omissions.map((it) => omissionText(it, first)),
   ];
-  const head = `${[`p${process + first} has input ${proposes}`, ...failures].join(', ')}\n`;
+  const heading = `${[`p${process + first} has input ${proposes}`, ...failures].join(', ')}\n`;
   const rows = rounds.map(({ round, hears, misses, knows }) => [
     `round ${round}`,
-    `hears ${names(hears, first)}`,
-    misses.length === 0 ? '' : `misses ${names(misses, first)}`,
+    `hears ${processList(hears, first)}`,
+    misses.length === 0 ? '' : `misses ${processList(misses, first)}`,
     `knows ${knows.map((it) => `p${it.process + first}=${it.input}`).join(' ')}`,
   ]);
-  return head + columns(rows);
+  return heading + columns(rows);
 }
 
-function crashWords({ round, reaches }: Pick<Crash, 'round' | 'reaches'>, first: number): string {
-  return `crashes in round ${round} after reaching ${names(reaches, first)}`;
+function crashText({ round, reaches }: Pick<Crash, 'round' | 'reaches'>, first: number): string {
+  return `crashes in round ${round} after reaching ${processList(reaches, first)}`;
 }
 
-function omissionWords({ round, kind, peers }: Omission, first: number): string {
-  const others = names(peers, first);
+function omissionText({ round, kind, peers }: Omission, first: number): string {
+  const others = processList(peers, first);
   if (!isFault(kind)) return `loses its round-${round} message to ${others}`;
   return `omits to ${kind} ${kind === 'send' ? 'to' : 'from'} ${others} in round ${round}`;
 }
 
-function names(processes: readonly number[], first: number): string {
+function processList(processes: readonly number[], first: number): string {
   return processes.length === 0 ? 'no process' : processes.map((p) => `p${p + first}`).join(' ');
 }
 
@@ -98,14 +98,14 @@ export function* knownInputs(model: Model, execution: Execution): Work<KnownInpu
   let known: KnownInputs[number] = execution.inputs.map((_, p) => [p]);
   const rounds: (typeof known)[] = [];
   for (let round = 1; round <= model.rounds; round++) {
-    known = after(packed, round, known);
+    known = knownAfterRound(packed, round, known);
     rounds.push(known);
     yield round;
   }
   return rounds;
 }
 
-function after(
+function knownAfterRound(
   packed: PackedExecution,
   round: number,
   before: KnownInputs[number],

@@ -2,7 +2,7 @@ import type { Similarity } from '../../kernel/chain/similarity.js';
 import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { explainStanding, faultyWords } from '../../lower-bound/chain/explain-standing.js';
+import { explainStanding, faultyText } from '../../lower-bound/chain/explain-standing.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import {
   hasMoreWitnesses,
@@ -16,7 +16,7 @@ import { type Cell, columns } from '../table.js';
 import { modelPhrase } from './conclusion.js';
 
 /** Whether two executions of a model are similar, and what follows for algorithms. */
-export function similarityWords(
+export function similarityText(
   model: Model,
   { witnesses, standings }: Extract<Similarity, { kind: 'compared' }>,
   style: Style,
@@ -45,7 +45,7 @@ export function similarityWords(
  * Compares two executions with one line per process: whether it is a witness or faulty, or else
  * where its views first differ.
  */
-export function renderStandings(
+export function renderComparisons(
   one: Execution,
   other: Execution,
   standings: readonly ProcessComparison[],
@@ -55,14 +55,14 @@ export function renderStandings(
 ): string {
   const rows = standings.map((it) => [
     `p${it.process + first}`,
-    judgement(it),
-    it.faulty ? faultyWords(it.process, one, other) : explainStanding(it.process, standings, first),
+    witnessCell(it),
+    it.faulty ? faultyText(it.process, one, other) : explainStanding(it.process, standings, first),
   ]);
-  const head = `  first   ${names[0]}\n  second  ${names[1]}`;
-  return `${head}\n\n${columns(rows, style)}`;
+  const heading = `  first   ${names[0]}\n  second  ${names[1]}`;
+  return `${heading}\n\n${columns(rows, style)}`;
 }
 
-function judgement({ witness, faulty }: ProcessComparison): Cell {
+function witnessCell({ witness, faulty }: ProcessComparison): Cell {
   if (witness) return { words: 'witness', meaning: 'good' };
   return faulty ? { words: 'faulty', meaning: 'faint' } : { words: 'differs', meaning: 'warning' };
 }

@@ -6,10 +6,10 @@ import {
 } from '../../lower-bound/chain/notation.js';
 
 /** Maximum number of lines, counting comments and blank ones, that a link is looked for in. */
-const MOST_LINES = 20;
+const MAX_LINES = 20;
 
 /** Maximum length of an execution that is shown as typed. */
-const LONGEST = 160;
+const MAX_TYPED_LENGTH = 160;
 
 /**
  * Names the two executions of the link that ends on `line`, as the user typed them: `p0@1:p1` and
@@ -22,13 +22,13 @@ export function typedLink(
   lineAt: (line: number) => string | undefined,
   first = 0,
 ): readonly string[] {
-  const count = Math.min(MOST_LINES, line);
+  const count = Math.min(MAX_LINES, line);
   const typed = Array.from({ length: count }, (_, i) => lineAt(line - count + 1 + i) ?? '')
     .map(executionText)
     .filter((text) => text !== '');
   return executions.map((execution, i) => {
     const text = typed.at(i - executions.length) ?? '';
-    return text.length <= LONGEST && denotes(text, execution, first)
+    return text.length <= MAX_TYPED_LENGTH && denotes(text, execution, first)
       ? text
       : briefExecution(execution, first);
   });

@@ -9,8 +9,8 @@ import { type ChainDecisions, chainDecisions } from './chain-decisions.js';
 import {
   type ChainPictureOptions,
   conclusionPicture,
-  judgement,
   linksOf,
+  witnessSentence,
 } from './chain-picture.js';
 
 /** How long each kind of scene is shown. */
@@ -26,7 +26,7 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
     const verdict = picture.cells[1]!.relation!;
     const sentences = [
       ...changeSentences(reason),
-      ...(verdict.kind === 'asked' ? [] : [judgement(verdict)]),
+      ...(verdict.kind === 'asked' ? [] : [witnessSentence(verdict)]),
     ];
     return {
       picture: { ...picture, caption: sentences.join(' ') },
@@ -40,7 +40,7 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
   const scenes =
     conclusion && shown
       ? [
-          ...opening(conclusion, decided, model.rounds),
+          ...openingScene(conclusion, decided, model.rounds),
           ...links,
           { picture: conclusion, shown, ...last },
         ]
@@ -50,7 +50,7 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
 }
 
 /** The two executions whose decisions validity fixes, before anything connects them. */
-function opening(
+function openingScene(
   conclusion: Picture,
   { decisions, contradiction }: ChainDecisions,
   rounds: number,

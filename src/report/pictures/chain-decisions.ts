@@ -2,7 +2,7 @@ import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
 import { DecisionTracker, type ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
-import { deadlineWords, problemName, whyForced } from '../../lower-bound/problem/words.js';
+import { deadlineText, problemName, whyForced } from '../../lower-bound/problem/words.js';
 import { count } from '../../text/count.js';
 import { impossibility } from '../chain/conclusion.js';
 
@@ -62,7 +62,7 @@ export function chainDecisions(
 function supposition(model: Model): string {
   const { problem, rounds } = model;
   const name = problem ? problemName(model) : 'consensus';
-  const deadline = problem?.deadline ? `, and decides ${deadlineWords(problem.deadline)}` : '';
+  const deadline = problem?.deadline ? `, and decides ${deadlineText(problem.deadline)}` : '';
   return `Suppose that an algorithm solves ${name} in ${count(rounds, 'round')}${deadline}.`;
 }
 

@@ -10,11 +10,11 @@ import {
   type PictureCell,
   type PictureOptions,
   picture,
-  signOf,
   single,
   strip,
   stripCell,
   stripOf,
+  symbolOf,
 } from '../../draw/model/picture.js';
 import { sentBy, silencedIn } from '../../draw/model/silenced.js';
 import { defaultZoom, viewportOf } from '../../draw/model/viewport.js';
@@ -27,7 +27,7 @@ import type { Excerpt, NumberedStep } from '../../lower-bound/chain/excerpt.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { executionSummary } from '../../lower-bound/link/execution-summary.js';
 import { linkReason } from '../../lower-bound/link/link-reason.js';
-import { changeSentences, newsSentences } from '../../lower-bound/link/reason-sentences.js';
+import { changeSentences, propagationSentences } from '../../lower-bound/link/reason-sentences.js';
 import {
   earlyDecision,
   hasMoreWitnesses,
@@ -47,10 +47,10 @@ export interface ChainPictureOptions extends PictureOptions, DecisionOptions {}
  * Longer names, such as lemma paths, move below the diagram and are replaced by the execution's
  * number.
  */
-const LONGEST_NAME = 20;
+const MAX_NAME_LENGTH = 20;
 
 /** A chain with more links than this is drawn as its lemmas, unless a part of it is selected. */
-export const LONGEST_STRIP = 63n;
+export const MAX_STRIP_LINKS = 63n;
 
 /** Builds the picture of an excerpt, yielding the number of executions drawn so far. */
 export function* chainPicture(
@@ -106,8 +106,8 @@ function withEarlyDecisions(step: DrawnStep, excerpt: Excerpt, i: number, value 
   for (const at of [i, i + 1].filter((it) => it > 0 && it < steps.length)) {
     const pair = [steps[at - 1]!.execution, steps[at]!.execution] as const;
     const { witness } = linkTo(excerpt, at).relation;
-    const standing = compare(model, ...pair).standings[witness ?? -1];
-    const round = standing && earlyDecision(model, pair, standing);
+    const witnessComparison = compare(model, ...pair).standings[witness ?? -1];
+    const round = witnessComparison && earlyDecision(model, pair, witnessComparison);
     if (round !== undefined) rounds.set(witness!, Math.min(round, rounds.get(witness!) ?? round));
   }
   const events = step.run.events.map((log, p) => {
@@ -225,12 +225,14 @@ function shownStep(excerpt: Excerpt, i: number, arrangement: Arrangement): Drawn
 }
 
 function nameOf({ name, index }: NumberedStep, arrangement: Arrangement): string {
-  if (name !== undefined && name.length <= LONGEST_NAME) return name;
+  if (name !== undefined && name.length <= MAX_NAME_LENGTH) return name;
   return arrangement === 'strip' ? String(index) : `execution ${index}`;
 }
 
 function longName({ name, index }: NumberedStep): readonly string[] {
-  return name === undefined || name.length <= LONGEST_NAME ? [] : [`execution ${index}: ${name}`];
+  return name === undefined || name.length <= MAX_NAME_LENGTH
+    ? []
+    : [`execution ${index}: ${name}`];
 }
 
 /** How execution `i` relates to the previous one, and which processes can distinguish them. */
@@ -255,7 +257,7 @@ export interface PicturedLink {
 }
 
 /** With more processes than this, a run has too many messages to describe. */
-const MOST_TOLD = 10;
+const MAX_DESCRIBED = 10;
 
 /**
  * Both executions of a link as the page shows them, with the changes, the processes that notice
@@ -279,12 +281,12 @@ export function linkPicture(
   });
   const silenced = options.messages === 'silenced' && diagrams.flatMap(silencedIn);
   const [first, second] = diagrams.map((it) =>
-    adapted(silenced ? sentBy(it, silenced) : it, options),
+    applyOptions(silenced ? sentBy(it, silenced) : it, options),
   );
-  const { sign, witness } = signOf(relation);
+  const { sign, witness } = symbolOf(relation);
   const title = `${names[0]} ${sign}${witness} ${names[1]}`;
-  const sentences = [...changeSentences(reason), ...newsSentences(reason)];
-  const last = whyWitnessIn(comparison, relation.witness) ?? judgement(relation);
+  const sentences = [...changeSentences(reason), ...propagationSentences(reason)];
+  const last = whyWitnessIn(comparison, relation.witness) ?? witnessSentence(relation);
   const caption = `${title}: ${[...sentences, last].join(' ')}`;
   const [one, two] = executions.map((execution) => description(execution, model));
   const cells = [
@@ -295,7 +297,7 @@ export function linkPicture(
 }
 
 /** What the witness of a link sees, as a sentence. */
-export function judgement({ kind, witness }: PicturedLink['relation']): string {
+export function witnessSentence({ kind, witness }: PicturedLink['relation']): string {
   if (witness === undefined) return 'No process is correct in both and has the same view.';
   return kind === 'similar'
     ? `p${witness} has the same view in both.`
@@ -303,10 +305,12 @@ export function judgement({ kind, witness }: PicturedLink['relation']): string {
 }
 
 function description(execution: Execution, { n, rounds }: Model): string {
-  return n > MOST_TOLD ? `${executionSummary(execution)}.` : describe(unfold(execution, rounds));
+  return n > MAX_DESCRIBED
+    ? `${executionSummary(execution)}.`
+    : describe(unfold(execution, rounds));
 }
 
-function adapted(diagram: Diagram, { labels = true, values, lost }: PictureOptions): Diagram {
+function applyOptions(diagram: Diagram, { labels = true, values, lost }: PictureOptions): Diagram {
   return {
     ...diagram,
     labels,

@@ -1,7 +1,7 @@
 import type { Meaning, Style } from '../style.js';
 
 /** The symbols that carry meaning in a text diagram, each with its colour. */
-const SIGNS: readonly (readonly [RegExp, Exclude<Meaning, 'strong'>])[] = [
+const SYMBOLS: readonly (readonly [RegExp, Exclude<Meaning, 'strong'>])[] = [
   [/[*†+](?= |[─━◦]|$)/gmu, 'warning'],
   [/[━┃┏┓┗┛┣┫┳┻╋╂┿╀╁╃╄╅╆╇╈╉╊]+/gu, 'hint'],
   [/(?<![\p{L}\p{N}])ø(?![\p{L}\p{N}])|(?<=[─━●])X|\bX(?= crash\b)/gu, 'bad'],
@@ -10,8 +10,8 @@ const SIGNS: readonly (readonly [RegExp, Exclude<Meaning, 'strong'>])[] = [
 
 /** Colours a text diagram. The legend uses the same symbols, so it gets the same colours. */
 export function colourText(text: string, style: Style): string {
-  return SIGNS.reduce(
-    (coloured, [sign, meaning]) => coloured.replace(sign, (found) => style[meaning](found)),
+  return SYMBOLS.reduce(
+    (coloured, [symbol, meaning]) => coloured.replace(symbol, (found) => style[meaning](found)),
     text,
   );
 }

@@ -7,7 +7,7 @@ import {
   shortestPath,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
 import { grouped, groupedCount } from '../../text/count.js';
-import { sentence } from '../../text/sentence.js';
+import { capitalize } from '../../text/sentence.js';
 import { modelPhrase } from '../chain/conclusion.js';
 
 /** The facets connected to α^0 or α^n, with a shortest chain between the two if there is one. */
@@ -20,7 +20,7 @@ export function graphPicture(graph: SimilarityGraph): DrawnGraph {
     const other = componentAround(graph, graph.one);
     const caption =
       `No chain leads from α^0 to α^n ${where}, so their components can decide different ` +
-      `values. ${shownWords(graph, component.nodeOf.size + other.nodeOf.size)}`;
+      `values. ${shownText(graph, component.nodeOf.size + other.nodeOf.size)}`;
     return { ...common, caption, end: { kind: 'disconnected', component: other } };
   }
   const chain = path.map(({ facet, witness }) => ({
@@ -30,12 +30,12 @@ export function graphPicture(graph: SimilarityGraph): DrawnGraph {
   }));
   const links = groupedCount(chain.length - 1, 'link');
   const caption =
-    `${sentence(where)}, a shortest chain from α^0 to α^n has ${links}. ` +
-    `${shownWords(graph, component.nodeOf.size)} Each column is one link further from α^0.`;
+    `${capitalize(where)}, a shortest chain from α^0 to α^n has ${links}. ` +
+    `${shownText(graph, component.nodeOf.size)} Each column is one link further from α^0.`;
   return { ...common, caption, end: { kind: 'connected', chain } };
 }
 
-function shownWords({ facetCount }: SimilarityGraph, shown: number): string {
+function shownText({ facetCount }: SimilarityGraph, shown: number): string {
   const all = groupedCount(facetCount, 'facet');
   return shown === facetCount
     ? `All ${all} are shown.`

@@ -10,12 +10,12 @@ import { shownTrace } from '../refute/shown-trace.js';
 import { type Naming, processName, renamePicture } from './naming.js';
 
 /** With more processes or longer text, there is no room to label arrows with their messages. */
-const [MOST_LABELLED, LONGEST_LABEL] = [5, 12];
+const [MAX_LABELLED, MAX_LABEL_LENGTH] = [5, 12];
 
-const LONGEST_DECISION = 16;
+const MAX_DECISION_LENGTH = 16;
 
 /** With more or longer lines than this, the states are left to a table instead of the picture. */
-const [LONGEST_LINE, MOST_LINES] = [160, 10];
+const [MAX_LINE_LENGTH, MAX_LINES] = [160, 10];
 
 /**
  * Shows what an algorithm did in an execution: its messages, and what each process decides in which
@@ -27,9 +27,9 @@ export function outcomePicture(
   { trace: traced, run: sent, naming, ...style }: OutcomeDetails = {},
 ): Picture {
   const trace = traced && shownTrace(traced, naming?.first);
-  const run = decided(sent ?? unfold(outcome.execution, model.rounds), outcome);
+  const run = withDecisions(sent ?? unfold(outcome.execution, model.rounds), outcome);
   const isSigned = hasSignatures(model);
-  const drawn = single({ run: trace ? labelled(run, trace) : run, isSigned }, style);
+  const drawn = single({ run: trace ? withMessageLabels(run, trace) : run, isSigned }, style);
   // The states contain the user's text, so they are added after renaming.
   const renamed = naming ? renamePicture(drawn, naming) : drawn;
   return { ...renamed, notes: [...(trace ? statesOf(trace, naming) : []), ...renamed.notes] };
@@ -48,7 +48,7 @@ type Trace = readonly TracedRound[];
  * Adds the outcome's decisions to the run, each after its round's computation (or after the input,
  * for round 0).
  */
-function decided(run: Run, { decisions }: Outcome): Run {
+function withDecisions(run: Run, { decisions }: Outcome): Run {
   const events = run.events.map((log, p) => {
     const decision = decisions[p];
     if (decision === undefined) return log;
@@ -56,22 +56,25 @@ function decided(run: Run, { decisions }: Outcome): Run {
     const after = log.findIndex((event) =>
       round === 0 ? event.kind === 'init' : event.kind === 'compute' && event.round === round,
     );
-    return log.toSpliced(after + 1, 0, { kind: 'decide', value: shortened(valueText(value)) });
+    return log.toSpliced(after + 1, 0, {
+      kind: 'decide',
+      value: truncateDecision(valueText(value)),
+    });
   });
   return { ...run, events };
 }
 
 /** Cuts a decision to the room that a diagram has for it. The table shows more. */
-function shortened(text: string): string {
+function truncateDecision(text: string): string {
   const characters = [...text];
-  return characters.length > LONGEST_DECISION
-    ? `${characters.slice(0, LONGEST_DECISION - 1).join('')}…`
+  return characters.length > MAX_DECISION_LENGTH
+    ? `${characters.slice(0, MAX_DECISION_LENGTH - 1).join('')}…`
     : text;
 }
 
 /** Labels the run's messages with their contents. */
-function labelled(run: Run, trace: Trace): Run {
-  if (run.events.length > MOST_LABELLED) return run;
+function withMessageLabels(run: Run, trace: Trace): Run {
+  if (run.events.length > MAX_LABELLED) return run;
   const messages = run.messages.map((message) => withContent(message, trace));
   return { ...run, messages };
 }
@@ -81,7 +84,7 @@ export function withContent(message: Message, trace: Trace): Message {
   const { from, to, round = 0 } = message;
   const step = trace[round]?.steps.find(({ process }) => process === from);
   const label = step?.sends.find(({ peers }) => peers.includes(to))?.message;
-  return label === undefined || label.length > LONGEST_LABEL ? message : { ...message, label };
+  return label === undefined || label.length > MAX_LABEL_LENGTH ? message : { ...message, label };
 }
 
 /** One line of states per round, or no lines if they do not fit. */
@@ -92,6 +95,6 @@ function statesOf(trace: Trace, naming: Naming = {}): readonly string[] {
     );
     return `after round ${round}: ${states.join(' · ')}`;
   });
-  const fits = lines.length <= MOST_LINES && lines.every((line) => line.length <= LONGEST_LINE);
+  const fits = lines.length <= MAX_LINES && lines.every((line) => line.length <= MAX_LINE_LENGTH);
   return fits ? lines : [];
 }

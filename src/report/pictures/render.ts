@@ -78,95 +78,101 @@ export function render(original: Drawable, given: Rendering): string {
 }
 
 /** Only figures and slides include the title. */
-function renderBody(it: Drawable, how: Rendering): string {
-  if ('windows' in it) return renderRing(it, how);
-  if ('levels' in it) return renderTree(it, how);
-  if ('component' in it) return renderGraph(it, how);
-  if ('tables' in it) return renderSlots(it, how);
-  if ('lanes' in it) return renderPhases(it, how);
-  return 'parts' in it ? renderOutline(it, how) : renderPicture(it, how);
+function renderBody(it: Drawable, rendering: Rendering): string {
+  if ('windows' in it) return renderRing(it, rendering);
+  if ('levels' in it) return renderTree(it, rendering);
+  if ('component' in it) return renderGraph(it, rendering);
+  if ('tables' in it) return renderSlots(it, rendering);
+  if ('lanes' in it) return renderPhases(it, rendering);
+  return 'parts' in it ? renderOutline(it, rendering) : renderPicture(it, rendering);
 }
 
-export function renderPicture(original: Picture, how: Rendering): string {
-  const { format, naming } = how;
+export function renderPicture(original: Picture, rendering: Rendering): string {
+  const { format, naming } = rendering;
   const picture = naming === undefined ? original : renamePicture(original, naming);
   if (format === 'text' || format === 'ascii')
     return text(picture, {
-      width: charactersOf(how),
+      width: charactersOf(rendering),
       ascii: format === 'ascii',
-      legend: how.legend !== false,
+      legend: rendering.legend !== false,
     });
   if (format === 'mermaid') return mermaid(picture);
   return format === 'beamer'
-    ? slides(picture.title, (room) => pictureSlides(picture, room, how.legend), how)
-    : renderFigure((width) => layOutPicture(picture, { width, legend: how.legend }), how);
+    ? slides(picture.title, (room) => pictureSlides(picture, room, rendering.legend), rendering)
+    : renderFigure(
+        (width) => layOutPicture(picture, { width, legend: rendering.legend }),
+        rendering,
+      );
 }
 
-export function renderOutline(outline: ChainOutline, how: Rendering): string {
-  const { format } = how;
+export function renderOutline(outline: ChainOutline, rendering: Rendering): string {
+  const { format } = rendering;
   if (format === 'text' || format === 'ascii')
-    return textOutline(outline, { width: charactersOf(how), ascii: format === 'ascii' });
+    return textOutline(outline, { width: charactersOf(rendering), ascii: format === 'ascii' });
   if (format === 'mermaid') return mermaidOutline(outline);
   return format === 'beamer'
-    ? slides(outline.title, (room) => outlineSlides(outline, room), how)
-    : renderFigure((width) => overview(outline, { width }), how);
+    ? slides(outline.title, (room) => outlineSlides(outline, room), rendering)
+    : renderFigure((width) => overview(outline, { width }), rendering);
 }
 
-function renderRing(original: Ring, how: Rendering): string {
-  const { format, naming = {} } = how;
+function renderRing(original: Ring, rendering: Rendering): string {
+  const { format, naming = {} } = rendering;
   const ring = renameRing(original, naming);
   if (format === 'text' || format === 'ascii') return textRing(ring, { ascii: format === 'ascii' });
   if (format === 'mermaid') return mermaidRing(ring);
   return format === 'beamer'
-    ? slides(ring.title, ({ width }) => ringSlides(ring, width), how)
-    : renderFigure((width) => ringFigure(ring, width), how);
+    ? slides(ring.title, ({ width }) => ringSlides(ring, width), rendering)
+    : renderFigure((width) => ringFigure(ring, width), rendering);
 }
 
-function renderTree(original: ConfigurationTree, how: Rendering): string {
-  const { format, naming = {} } = how;
+function renderTree(original: ConfigurationTree, rendering: Rendering): string {
+  const { format, naming = {} } = rendering;
   const tree = renameTree(original, naming);
   if (format === 'text' || format === 'ascii') return treeText(tree, format === 'ascii');
   if (format === 'mermaid') return treeMermaid(tree);
-  const drawn = how.legend === false ? { ...tree, caption: '' } : tree;
+  const drawn = rendering.legend === false ? { ...tree, caption: '' } : tree;
   return format === 'beamer'
-    ? slides(tree.title, ({ width }) => treeSlides(drawn, width), how)
-    : renderFigure((width) => treeFigure(drawn, width), how);
+    ? slides(tree.title, ({ width }) => treeSlides(drawn, width), rendering)
+    : renderFigure((width) => treeFigure(drawn, width), rendering);
 }
 
 /** A graph is laid out this much wider than a slide, and then scaled to fit. */
-const GRAPH_WIDER = 1.5;
+const GRAPH_WIDTH_FACTOR = 1.5;
 
-/** A graph has no text form, so `how` must name one of the `FIGURE_FORMATS`. */
-function renderGraph(original: DrawnGraph, how: Rendering): string {
-  const graph = renameGraph(original, how.naming ?? {});
-  const layOut: LayOut = (width) => graphFigure(graph, { width, legend: how.legend !== false });
-  return how.format === 'beamer'
-    ? slides(graph.title, ({ width }) => [layOut(GRAPH_WIDER * width)], how)
-    : renderFigure(layOut, how);
+/** A graph has no text form, so `rendering` must name one of the `FIGURE_FORMATS`. */
+function renderGraph(original: DrawnGraph, rendering: Rendering): string {
+  const graph = renameGraph(original, rendering.naming ?? {});
+  const layOut: LayOut = (width) =>
+    graphFigure(graph, { width, legend: rendering.legend !== false });
+  return rendering.format === 'beamer'
+    ? slides(graph.title, ({ width }) => [layOut(GRAPH_WIDTH_FACTOR * width)], rendering)
+    : renderFigure(layOut, rendering);
 }
 
 /** A table this much wider than a slide still has 8-point text once it is scaled to fit. */
-const SLOTS_WIDER = 1.1;
+const SLOTS_WIDTH_FACTOR = 1.1;
 
-function renderSlots(original: SlotTables, how: Rendering): string {
-  const tables = renameServers(original, (it) => renameProcesses(it, how.naming ?? {}));
-  if (how.format === 'text') return slotText(tables, { width: charactersOf(how) });
-  return how.format === 'beamer'
+function renderSlots(original: SlotTables, rendering: Rendering): string {
+  const tables = renameServers(original, (it) => renameProcesses(it, rendering.naming ?? {}));
+  if (rendering.format === 'text') return slotText(tables, { width: charactersOf(rendering) });
+  return rendering.format === 'beamer'
     ? slides(
         tables.title,
-        ({ width, height }) => slotFrames(tables, SLOTS_WIDER * width, SLOTS_WIDER * height),
-        how,
+        ({ width, height }) =>
+          slotFrames(tables, SLOTS_WIDTH_FACTOR * width, SLOTS_WIDTH_FACTOR * height),
+        rendering,
       )
-    : renderFigure((width) => slotFigure(tables, width), how);
+    : renderFigure((width) => slotFigure(tables, width), rendering);
 }
 
-function renderPhases(original: PhaseDiagram, how: Rendering): string {
-  const diagram = renameLanes(original, (it) => renameProcesses(it, how.naming ?? {}));
-  const legend = how.legend !== false;
-  if (how.format === 'text') return phaseText(diagram, { width: charactersOf(how), legend });
-  return how.format === 'beamer'
-    ? slides(diagram.title, () => phaseSlides(diagram, { legend }), how)
-    : renderFigure((width) => phaseFigure(diagram, { width, legend }), how);
+function renderPhases(original: PhaseDiagram, rendering: Rendering): string {
+  const diagram = renameLanes(original, (it) => renameProcesses(it, rendering.naming ?? {}));
+  const legend = rendering.legend !== false;
+  if (rendering.format === 'text')
+    return phaseText(diagram, { width: charactersOf(rendering), legend });
+  return rendering.format === 'beamer'
+    ? slides(diagram.title, () => phaseSlides(diagram, { legend }), rendering)
+    : renderFigure((width) => phaseFigure(diagram, { width, legend }), rendering);
 }
 
 function charactersOf({ width }: Rendering): number | undefined {
@@ -175,32 +181,36 @@ function charactersOf({ width }: Rendering): number | undefined {
 
 type LayOut = (width?: number) => Figure;
 
-function renderFigure(layOut: LayOut, how: Rendering): string {
-  const { width, standalone, format, title } = how;
+function renderFigure(layOut: LayOut, rendering: Rendering): string {
+  const { width, standalone, format, title } = rendering;
   const whole: LayOut = title ? (limit) => titled(layOut(limit), title, limit) : layOut;
-  const { figure, scale } = fitted(whole, how);
-  if (format !== 'tikz') return svg(figure, { scale, theme: how.theme });
+  const { figure, scale } = fitFigure(whole, rendering);
+  if (format !== 'tikz') return svg(figure, { scale, theme: rendering.theme });
   const within = width?.kind === 'tex' ? width.length : undefined;
-  return tikz(figure, { scale, standalone, within, theme: how.theme });
+  return tikz(figure, { scale, standalone, within, theme: rendering.theme });
 }
 
-function slides(title: string, layOut: (room: Room) => readonly Figure[], how: Rendering): string {
-  const { width } = how;
+function slides(
+  title: string,
+  layOut: (room: Room) => readonly Figure[],
+  rendering: Rendering,
+): string {
+  const { width } = rendering;
   const points = width?.kind === 'length' ? width.points : undefined;
   const within = width?.kind === 'tex' ? width.length : points;
-  return beamer(how.title ?? title, layOut, { ...how, width: within });
+  return beamer(rendering.title ?? title, layOut, { ...rendering, width: within });
 }
 
 /** The scale factors to try when fitting a picture on a page. */
-const SMALLER = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3];
+const SHRINK_FACTORS = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3];
 
 /**
  * Lays out a figure for the requested width, and shrinks it if it is still too wide, or too tall
  * for a page. Shrinking also makes room for more diagrams per row.
  */
-function fitted(layOut: LayOut, how: Rendering): { figure: Figure; scale: number } {
-  const { scale: asked = 1, format, height = TEXT_HEIGHT } = how;
-  const room = roomOf(how);
+function fitFigure(layOut: LayOut, rendering: Rendering): { figure: Figure; scale: number } {
+  const { scale: asked = 1, format, height = TEXT_HEIGHT } = rendering;
+  const room = maxWidthOf(rendering);
   if (room === undefined) return { figure: layOut(), scale: asked };
   const fittingFor = (smaller: number) => {
     const figure = layOut(room / asked / smaller);
@@ -208,7 +218,7 @@ function fitted(layOut: LayOut, how: Rendering): { figure: Figure; scale: number
   };
   if (format !== 'tikz') return fittingFor(1);
   let found = fittingFor(1);
-  for (const smaller of SMALLER) {
+  for (const smaller of SHRINK_FACTORS) {
     if (found.figure.height * found.scale <= height / UNIT) break;
     found = fittingFor(smaller);
   }
@@ -216,7 +226,7 @@ function fitted(layOut: LayOut, how: Rendering): { figure: Figure; scale: number
 }
 
 /** The maximum width in figure units. */
-function roomOf({ width, format }: Rendering): number | undefined {
+function maxWidthOf({ width, format }: Rendering): number | undefined {
   if (width?.kind === 'plain') return width.value;
   if (format === 'tikz') return (width?.kind === 'length' ? width.points : TEXT_COLUMN) / UNIT;
   return width?.kind === 'length' ? pixels(width.points) : undefined;

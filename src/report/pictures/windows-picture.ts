@@ -1,7 +1,7 @@
 import type { Ring } from '../../draw/layout/ring.js';
 import type { WindowProof } from '../../kernel/lying/checker.js';
 import type { NamedWindows } from '../../lower-bound/lying/construction.js';
-import { liarWords } from '../../lower-bound/lying/explain.js';
+import { describeByzantine } from '../../lower-bound/lying/explain.js';
 import { plural } from '../../text/count.js';
 import { processNames, processRanges } from '../../text/list.js';
 
@@ -13,9 +13,9 @@ import { processNames, processRanges } from '../../text/list.js';
  */
 export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring | undefined {
   const { n, f, doubles, windows } = proof;
-  const alike = windows.length > MOST_ON_RING ? undefined : alikeDoubles(proof);
-  if (alike === undefined || alike.length > MOST_ON_RING) return undefined;
-  const groups = aroundRing(proof, alike);
+  const alike = windows.length > MAX_ON_RING ? undefined : groupDoubles(proof);
+  if (alike === undefined || alike.length > MAX_ON_RING) return undefined;
+  const groups = orderAroundRing(proof, alike);
   const nodeOf = new Map(groups.flatMap((group, node) => group.map((it) => [it, node] as const)));
   const nodesOf = (all: readonly number[]) => [...new Set(all.map((it) => nodeOf.get(it)!))];
   return {
@@ -27,7 +27,7 @@ export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring |
       hears: nodesOf(doubles[group[0]!]!.hears).filter((it) => it !== node),
     })),
     windows: windows.map((members, i) => ({
-      title: `Window ${i + 1}: ${liarWords(proof, members)}`,
+      title: `Window ${i + 1}: ${describeByzantine(proof, members)}`,
       note: isAccepted ? reasonOf(proof, i) : '',
       members: nodesOf(members),
     })),
@@ -35,11 +35,11 @@ export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring |
 }
 
 /** The maximum number of nodes, and of windows, in a diagram. */
-export const MOST_ON_RING = 48;
+export const MAX_ON_RING = 48;
 
 type Doubles = readonly number[];
 
-function alikeDoubles(proof: NamedWindows): readonly Doubles[] {
+function groupDoubles(proof: NamedWindows): readonly Doubles[] {
   const windows = proof.windows.map((it) => new Set(it));
   const groups = new Map<string, number[]>();
   for (const [i, { hears }] of proof.doubles.entries()) {
@@ -52,7 +52,7 @@ function alikeDoubles(proof: NamedWindows): readonly Doubles[] {
 }
 
 /** Places groups that hear from each other side by side, regardless of their order in the file. */
-function aroundRing({ doubles }: WindowProof, groups: readonly Doubles[]): readonly Doubles[] {
+function orderAroundRing({ doubles }: WindowProof, groups: readonly Doubles[]): readonly Doubles[] {
   const hears = ([one]: Doubles, [other]: Doubles) => doubles[one!]!.hears.includes(other!);
   const [placed, rest] = [groups.slice(0, 1), groups.slice(1)];
   while (rest.length > 0) {

@@ -13,13 +13,13 @@ import type { Proven, Refuted } from '../../refute/plan/refutation.js';
 import { shellWord, type UserShell } from '../../text/shell.js';
 
 /** Everything needed to reproduce an execution of an algorithm. */
-export interface Repetition {
+export interface Reproduction {
   readonly execution: Execution;
   readonly setting: FullSetting;
 }
 
 /** The counterexample, restricted to the property that it violates. */
-export function repetitionOf(asked: Partial<RunSetting>, refuted: Refuted): Repetition {
+export function reproductionOf(asked: Partial<RunSetting>, refuted: Refuted): Reproduction {
   const { execution, violation } = refuted.shrunk.counterexample;
   const isUsual = String(refuted.problem.properties) === String(CONSENSUS.properties);
   // Without a custom property, decisions that are not input values would be rejected.
@@ -29,10 +29,10 @@ export function repetitionOf(asked: Partial<RunSetting>, refuted: Refuted): Repe
 }
 
 /** The attack with malformed messages that a proof mentions, if there is one. */
-export function malformedRepetition(
+export function malformedReproduction(
   asked: Partial<RunSetting>,
   { model, malformed }: Proven,
-): Repetition | undefined {
+): Reproduction | undefined {
   if (malformed === undefined) return undefined;
   const { execution } = 'fault' in malformed ? malformed.fault : malformed.counterexample;
   return { execution, setting: { ...settingOf(asked, { model }), forge: 'malformed' } };
@@ -53,13 +53,13 @@ interface RunFlags {
 /** The `sameview run` command line that reproduces an execution. */
 export function runCommand(
   reference: string,
-  { execution, setting }: Repetition,
+  { execution, setting }: Reproduction,
   shell: UserShell | undefined,
   { timeout = 10, memory = 1024, first = 0, python, rules, isPiped, isTraced }: RunFlags = {},
 ): string {
   const notation = isPiped ? '-' : formatNumbered(execution, first);
   return [
-    `sameview run ${algorithmWords(reference, shell)} ${shellWord(notation, shell)}`,
+    `sameview run ${algorithmText(reference, shell)} ${shellWord(notation, shell)}`,
     ...Object.values(optionWords(setting, shell)),
     first !== 0 && `--first ${first}`,
     timeout !== 10 && `--timeout ${timeout}`,
@@ -103,7 +103,7 @@ function optionWords(
   };
 }
 
-function algorithmWords(reference: string, shell: UserShell | undefined): string {
+function algorithmText(reference: string, shell: UserShell | undefined): string {
   const command = commandOf(reference);
   if (command !== undefined) return `--exec ${shellWord(command, shell)}`;
   // A path that starts with a hyphen would be parsed as an option.
@@ -111,18 +111,18 @@ function algorithmWords(reference: string, shell: UserShell | undefined): string
 }
 
 /** Longer executions do not fit on a line. Forged messages may take up several. */
-const LONGEST = { plain: 160, byzantine: 1000 };
+const MAX_EXECUTION_LENGTH = { plain: 160, byzantine: 1000 };
 
-/** The "Reproduce" line of a report. `again` builds the command. */
-export function againLine(
-  again: (refuted: Refuted, isPiped: boolean) => string,
+/** The "Reproduce" line of a report. `reproduceCommand` builds the command. */
+export function reproduceLine(
+  reproduceCommand: (refuted: Refuted, isPiped: boolean) => string,
   refuted: Refuted,
 ): string {
   const { length } = formatExecution(refuted.shrunk.counterexample.execution);
-  if (length <= LONGEST[isByzantine(refuted.model) ? 'byzantine' : 'plain'])
-    return `Reproduce: ${again(refuted, false)}`;
+  if (length <= MAX_EXECUTION_LENGTH[isByzantine(refuted.model) ? 'byzantine' : 'plain'])
+    return `Reproduce: ${reproduceCommand(refuted, false)}`;
   return (
     'Reproduce: the execution is too long to print. Use --json, and pipe its "shrunk.execution" ' +
-    `field to\n  ${again(refuted, true)}`
+    `field to\n  ${reproduceCommand(refuted, true)}`
   );
 }

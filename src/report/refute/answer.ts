@@ -6,37 +6,37 @@ import type { RunSetting } from '../../refute/algorithm/setting.js';
 import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import type { Judgement, Refuted } from '../../refute/plan/refutation.js';
-import { unreached } from '../../refute/plan/refutation.js';
+import { unreachedChecks } from '../../refute/plan/refutation.js';
 import type { Replayed } from '../../refute/replay.js';
 import { count, groupedCount } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import type { Style } from '../style.js';
-import { againLine } from './again.js';
-import { assumptionSentences, conditionWords } from './assumptions.js';
+import { reproduceLine } from './again.js';
+import { assumptionSentences, conditionText } from './assumptions.js';
 import { renderDecisions } from './decisions.js';
-import { illFormedWords, malformedWords, SUGGESTIONS } from './forgeries.js';
+import { illFormedWords, malformedText, SUGGESTIONS } from './forgeries.js';
 import { judgementData, replayData } from './json.js';
 import {
   coinNote,
-  coinWords,
+  coinText,
   executionScope,
   isVacuous,
-  lookedWords,
-  missingWords,
-  modelWords,
+  missingText,
+  modelText,
   propertyNames,
-  refutedWords,
+  refutedText,
   renderJudgement,
   scopeOf,
+  searchedText,
   searchScope,
   setting,
 } from './judgement.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
 import { testedWords } from './tested.js';
-import { whoToldWhat } from './told.js';
+import { describeByzantineSends } from './told.js';
 import { renderTrace } from './trace.js';
-import { trialsWords } from './trials.js';
+import { trialsText } from './trials.js';
 import { directSearchWords } from './why.js';
 
 /** Extra information for the report on a judgement. */
@@ -51,9 +51,9 @@ export interface JudgementRemarks {
   /** Sentences for the end of the report. */
   readonly notes: readonly string[];
   /** Returns the command that reproduces a counterexample. `isPiped`: from standard input. */
-  readonly again: (refuted: Refuted, isPiped?: boolean) => string;
+  readonly reproduce: (refuted: Refuted, isPiped?: boolean) => string;
   /** The command that reproduces a proof's attack with malformed messages, if it has one. */
-  readonly againMalformed?: string | undefined;
+  readonly reproduceMalformed?: string | undefined;
   /** Whether finding no counterexample counts as success, even without a proof. */
   readonly acceptUnproven: boolean;
   /** Whether a proof only counts as success if it has no assumptions. */
@@ -63,8 +63,17 @@ export interface JudgementRemarks {
 }
 
 export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): Answer {
-  const { source, asked, notes, warnings, withOptions, again, againMalformed, why } = given;
-  const remark = (refuted: Refuted) => againLine(again, refuted);
+  const {
+    source,
+    asked,
+    notes,
+    warnings,
+    withOptions,
+    reproduce: again,
+    reproduceMalformed,
+    why,
+  } = given;
+  const remark = (refuted: Refuted) => reproduceLine(again, refuted);
   const isEnough = isSuccess(judgement, given);
   const isRejected = judgement.kind === 'proven' && !isEnough;
   const first = [
@@ -87,13 +96,13 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
     withOptions,
     remark,
     why,
-    againMalformed,
+    reproduceMalformed,
   };
   const outcome = isVacuous(judgement) || judgement.kind === 'refuted' ? 'fails' : 'incomplete';
   return {
     outcome: isEnough ? 'holds' : outcome,
     text: ({ style }) => renderJudgement(judgement, style, extras) + notesText(notes),
-    data: judgementData(judgement, asked, remarks, again, againMalformed),
+    data: judgementData(judgement, asked, remarks, again, reproduceMalformed),
     findings: [judgementFinding(judgement, source, isEnough)],
   };
 }
@@ -103,7 +112,7 @@ function forgeryNotes(judgement: Judgement): readonly string[] {
   if (judgement.kind === 'refuted')
     return (judgement.suggestions ?? []).map((it) => SUGGESTIONS[it]);
   const attack = judgement.kind === 'proven' && judgement.malformed;
-  return attack ? [malformedWords(attack).replaceAll('\n', ' ')] : [];
+  return attack ? [malformedText(attack).replaceAll('\n', ' ')] : [];
 }
 
 const NOT_UNCONDITIONAL = 'The proof is conditional, so it fails because of --unconditional.';
@@ -114,7 +123,9 @@ export function isSuccess(
   { acceptUnproven, unconditional }: Pick<JudgementRemarks, 'acceptUnproven' | 'unconditional'>,
 ): boolean {
   if (judgement.kind === 'proven') return !(unconditional && judgement.assumptions?.length);
-  return judgement.kind === 'not-found' && acceptUnproven && unreached(judgement).length === 0;
+  return (
+    judgement.kind === 'not-found' && acceptUnproven && unreachedChecks(judgement).length === 0
+  );
 }
 
 function judgementFinding(judgement: Judgement, source: string, isEnough: boolean): Finding {
@@ -122,10 +133,10 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
   if (judgement.kind === 'refuted') {
     const { counterexample } = judgement.shrunk;
     const message =
-      `${refutedWords(judgement)}: in execution ${quotedExecution(counterexample.execution)}, ` +
+      `${refutedText(judgement)}: in execution ${quotedExecution(counterexample.execution)}, ` +
       explainViolation(counterexample) +
-      toldWords([
-        ...whoToldWhat(counterexample.execution, judgement.sent),
+      byzantineSendsText([
+        ...describeByzantineSends(counterexample.execution, judgement.sent),
         ...assumptionSentences(judgement.assumptions),
       ]);
     return failure(source, 'algorithm.refuted', message);
@@ -139,18 +150,18 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
       ...assumed,
       ...scopeOf(judgement),
       ...effects,
-      ...(judgement.malformed ? [malformedWords(judgement.malformed)] : []),
+      ...(judgement.malformed ? [malformedText(judgement.malformed)] : []),
     ]
       .join(' ')
       .replace(/\n */g, ' ');
     return isEnough
-      ? { source, verdict: `proven${conditionWords(judgement.assumptions)}`, conclusion: proof }
+      ? { source, verdict: `proven${conditionText(judgement.assumptions)}`, conclusion: proof }
       : failure(source, 'algorithm.not-proven', `${NOT_UNCONDITIONAL} ${proof}`);
   }
   const conclusion = [
     `No counterexample was found ${setting(model)}.`,
-    `${satisfies} ${lookedWords(judgement)}.`,
-    missingWords(judgement),
+    `${satisfies} ${searchedText(judgement)}.`,
+    missingText(judgement),
     ...assumed,
     ...stopWords(judgement),
     ...searchScope(judgement),
@@ -173,12 +184,15 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
   ];
   const notes = [...extensionNote(replayed), ...notesFrom(0)];
   const notation = quotedExecution(outcome.execution, first);
-  const where = `in execution ${notation}${coinWords(replayed)}`;
+  const where = `in execution ${notation}${coinText(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
-  const told = toldWords(whoToldWhat(outcome.execution, replayed.sent, first));
+  const byzantineSends = byzantineSendsText(
+    describeByzantineSends(outcome.execution, replayed.sent, first),
+  );
   const broken = violations.map((violation) => {
     const how = explainViolation({ ...outcome, violation }, first);
-    const message = `${algorithm} violates ${brokenProperty(violation)} ${where}: ${how}${told}`;
+    const message =
+      `${algorithm} violates ${brokenProperty(violation)} ` + `${where}: ${how}${byzantineSends}`;
     return failure(source, 'algorithm.refuted', message);
   });
   return {
@@ -192,8 +206,8 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
 }
 
 /** Continues a diagnostic's message, which has no final full stop. */
-function toldWords(told: readonly string[]): string {
-  return told.map((sentence) => `. ${sentence.slice(0, -1)}`).join('');
+function byzantineSendsText(byzantineSends: readonly string[]): string {
+  return byzantineSends.map((sentence) => `. ${sentence.slice(0, -1)}`).join('');
 }
 
 function failure(source: string, code: Diagnostic['code'], message: string): Finding {
@@ -242,12 +256,12 @@ function renderReplay(replayed: Replayed, style: Style, first: number): string {
   ];
   const shown = violations.length === 0 ? 'last trial' : 'first failure';
   const paragraphs = [
-    `${verdict} in this execution\nThe execution has ${modelWords(model)}${coinNote(replayed)}.\n` +
+    `${verdict} in this execution\nThe execution has ${modelText(model)}${coinNote(replayed)}.\n` +
       sentLine(replayed),
     renderDecisions(outcome, { ...replayed, first }, violations[0], style),
     ...(trace === undefined ? [] : [renderTrace(trace, first)]),
     ...(reasons.length === 0 ? [] : [`${reasons.join('\n')}\n`]),
-    ...(trials === undefined ? [] : [`${trialsWords(trials)}. The ${shown} is shown.\n`]),
+    ...(trials === undefined ? [] : [`${trialsText(trials)}. The ${shown} is shown.\n`]),
   ];
   return paragraphs.join('\n');
 }

@@ -3,7 +3,7 @@ import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 
 /** Maximum number of assumptions to list in text. JSON has all of them. */
-const MOST_LISTED = 10;
+const MAX_LISTED = 10;
 
 const STATEMENTS: Readonly<
   Record<Assumption['kind'], (subject: string, detail: string | undefined) => string>
@@ -45,13 +45,13 @@ function statementOf({ kind, subject, detail }: Assumption): string {
 }
 
 /** The end of a conditional verdict's first line, such as " under 1 assumption". */
-export function conditionWords(assumptions: readonly Assumption[] = []): string {
+export function conditionText(assumptions: readonly Assumption[] = []): string {
   return assumptions.length === 0 ? '' : ` under ${count(assumptions.length, 'assumption')}`;
 }
 
 /** One sentence for each assumption. */
 export function assumptionSentences(assumptions: readonly Assumption[] = []): readonly string[] {
-  const listed = assumptions.slice(0, MOST_LISTED);
+  const listed = assumptions.slice(0, MAX_LISTED);
   const rest = assumptions.length - listed.length;
   return [
     ...listed.map((it) => `This assumes that ${statementOf(it)}`),

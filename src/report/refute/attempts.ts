@@ -45,10 +45,10 @@ function lineOf(attempt: AttemptRecord): string {
   const name = METHODS[method] ?? `confirming the ${method}`;
   if (['watched', 'separate', 'shared'].includes(method) && result === 'passed')
     return `starting again with ${name}`;
-  return `${name}${detail ? `, ${FORGED[detail]}` : ''}: ${resultWords(attempt)}`;
+  return `${name}${detail ? `, ${FORGED[detail]}` : ''}: ${resultText(attempt)}`;
 }
 
-function resultWords({ method, result, reason = '' }: AttemptRecord): string {
+function resultText({ method, result, reason = '' }: AttemptRecord): string {
   switch (result) {
     case 'passed':
       return method === 'plain-runs' ? 'no difference' : 'no violation';

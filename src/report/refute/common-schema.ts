@@ -53,7 +53,7 @@ export const model = object(
 );
 
 /** The leading fields of both documents. */
-export const judged = {
+export const leadingFields = {
   algorithm: { ...text, description: 'The name of the algorithm.' },
   model,
   problem: object(

@@ -14,10 +14,10 @@ import { percent } from './trials.js';
 
 /** A line for each `sometimes` check. */
 export function sometimesLines({ sometimes = [] }: Judgement): readonly string[] {
-  return sometimes.map((it) => `  sometimes ${propertyName(it.name)}: ${reachWords(it)}`);
+  return sometimes.map((it) => `  sometimes ${propertyName(it.name)}: ${reachText(it)}`);
 }
 
-function reachWords(it: Reachability): string {
+function reachText(it: Reachability): string {
   if (it.status !== 'reached')
     return it.status === 'never' ? 'never reached' : 'not reached in the executions tried';
   const coin = it.coin === undefined ? '' : ` with coin ${it.coin}`;

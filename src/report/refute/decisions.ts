@@ -1,6 +1,6 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { omittingWords } from '../../lower-bound/chain/explain-standing.js';
+import { omittingText } from '../../lower-bound/chain/explain-standing.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import { byzantineIn } from '../../lower-bound/failures/adversary.js';
 import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
@@ -8,8 +8,8 @@ import { isFault } from '../../lower-bound/failures/omissions.js';
 import { describeDecision, type Outcome } from '../../refute/algorithm/outcome.js';
 import {
   type Counterexample,
-  correct,
-  involved,
+  correctProcesses,
+  involvedProcesses,
   type Violation,
 } from '../../refute/algorithm/property.js';
 import { count } from '../../text/count.js';
@@ -18,18 +18,18 @@ import { renderPicture } from '../pictures/render.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import { sentRun } from './sent-run.js';
-import { whoToldWhat } from './told.js';
+import { describeByzantineSends } from './told.js';
 
 /** Above this many processes, the table lists only those involved in the violation. */
-const MOST_ROWS = 20;
+const MAX_ROWS = 20;
 
 /**
  * Size limits for a text diagram, so that a round fits on a line and the diagram on a few screens.
  */
-const MOST_DRAWN = { n: 20, slots: 4000 };
+const MAX_DRAWN = { n: 20, slots: 4000 };
 
 /** The model of an outcome, and the messages that were sent if they are known. */
-interface Shown {
+interface OutcomeContext {
   readonly model: Model;
   readonly sent?: readonly SentMessage[] | undefined;
   /** The number shown for the first process. Default: 0. */
@@ -39,50 +39,56 @@ interface Shown {
 /** Renders an execution as a diagram and a table of decisions, highlighting the violation. */
 export function renderDecisions(
   outcome: Outcome,
-  within: Shown,
+  context: OutcomeContext,
   violation: Violation | undefined,
   style: Style,
 ): string {
-  const diagram = picture(outcome, within) ?? TOO_LARGE;
-  return renderExecution(outcome, within, [diagram, table(outcome, within, violation, style)]);
+  const diagram = picture(outcome, context) ?? TOO_LARGE;
+  return renderExecution(outcome, context, [diagram, table(outcome, context, violation, style)]);
 }
 
 /** Like `renderDecisions`, but the table only stands in for a diagram that is too large. */
-export function renderCounterexample(found: Counterexample, within: Shown, style: Style): string {
-  const diagram = picture(found, within);
-  const parts = diagram ? [diagram] : [TOO_LARGE, table(found, within, found.violation, style)];
-  return renderExecution(found, within, parts);
+export function renderCounterexample(
+  found: Counterexample,
+  context: OutcomeContext,
+  style: Style,
+): string {
+  const diagram = picture(found, context);
+  const parts = diagram ? [diagram] : [TOO_LARGE, table(found, context, found.violation, style)];
+  return renderExecution(found, context, parts);
 }
 
 const TOO_LARGE = '  The diagram is too large for a terminal. Use "sameview run … -o FILE.svg".\n';
 
 function renderExecution(
   { execution }: Outcome,
-  { sent, first = 0 }: Shown,
+  { sent, first = 0 }: OutcomeContext,
   parts: readonly string[],
 ): string {
-  const told = whoToldWhat(execution, sent, first).map((line) => `  ${line}\n`);
-  const all = [`  ${briefExecution(execution, first)}\n`, ...parts, told.join('')];
+  const byzantineSends = describeByzantineSends(execution, sent, first).map(
+    (line) => `  ${line}\n`,
+  );
+  const all = [`  ${briefExecution(execution, first)}\n`, ...parts, byzantineSends.join('')];
   return all.filter((it) => it !== '').join('\n');
 }
 
 function table(
   outcome: Outcome,
-  within: Shown,
+  context: OutcomeContext,
   violation: Violation | undefined,
   style: Style,
 ): string {
   const { inputs } = outcome.execution;
-  const { first = 0 } = within;
-  const marked = violation === undefined ? [] : involved(violation);
-  const shown = inputs.length <= MOST_ROWS ? [...inputs.keys()] : marked;
+  const { first = 0 } = context;
+  const marked = violation === undefined ? [] : involvedProcesses(violation);
+  const shown = inputs.length <= MAX_ROWS ? [...inputs.keys()] : marked;
   const rows = shown.map((p): Cell[] => {
-    const words = decisionWords(outcome, p);
+    const words = decisionText(outcome, p);
     const decision: Cell = marked.includes(p) ? { words, meaning: 'bad' } : words;
     return [
       `p${p + first}`,
       `input ${inputs[p]}`,
-      failureWords(outcome.execution, p, within),
+      failureText(outcome.execution, p, context),
       decision,
     ];
   });
@@ -91,16 +97,16 @@ function table(
   return columns(rows, style) + more;
 }
 
-function decisionWords(outcome: Outcome, process: number): string {
+function decisionText(outcome: Outcome, process: number): string {
   const decision = outcome.decisions[process];
   if (decision !== undefined) return `decides ${describeDecision(decision)}`;
-  return correct(outcome).includes(process) ? 'decides nothing' : '';
+  return correctProcesses(outcome).includes(process) ? 'decides nothing' : '';
 }
 
 /** The text diagram, if the model is small enough for a terminal. */
-function picture(outcome: Outcome, { model, sent, first }: Shown): string | undefined {
+function picture(outcome: Outcome, { model, sent, first }: OutcomeContext): string | undefined {
   const { n, rounds } = model;
-  if (n > MOST_DRAWN.n || n * n * rounds > MOST_DRAWN.slots) return undefined;
+  if (n > MAX_DRAWN.n || n * n * rounds > MAX_DRAWN.slots) return undefined;
   const run = sentRun(outcome.execution, rounds, sent);
   const drawn = outcomePicture(outcome, model, { run, naming: first ? { first } : undefined });
   const text = renderPicture(drawn, {
@@ -110,20 +116,20 @@ function picture(outcome: Outcome, { model, sent, first }: Shown): string | unde
   return text.replace(/^(?=.)/gm, '  ');
 }
 
-function failureWords(execution: Execution, process: number, within: Shown): string {
+function failureText(execution: Execution, process: number, context: OutcomeContext): string {
   const crash = execution.crashes.find((it) => it.process === process);
   return [
-    byzantineIn(execution).has(process) ? 'Byzantine' : omittingWords(process, execution),
-    missingWords(execution, process, within),
-    ...(crash === undefined ? [] : [crashWords(execution, crash, within)]),
+    byzantineIn(execution).has(process) ? 'Byzantine' : omittingText(process, execution),
+    missingText(execution, process, context),
+    ...(crash === undefined ? [] : [crashText(execution, crash, context)]),
   ]
     .filter((it) => it !== '')
     .join(', ');
 }
 
 /** The messages to a process that were sent, but lost by the network. */
-function missingWords({ omissions = [] }: Execution, to: number, within: Shown): string {
-  const { sent, first = 0 } = within;
+function missingText({ omissions = [] }: Execution, to: number, context: OutcomeContext): string {
+  const { sent, first = 0 } = context;
   const incoming = sent?.filter((it) => it.to === to);
   const lost = omissions.filter(
     ({ kind, peers, process, round }) =>
@@ -139,7 +145,11 @@ function missingWords({ omissions = [] }: Execution, to: number, within: Shown):
 }
 
 /** A crash lists the processes it could still reach, but the algorithm may send to fewer. */
-function crashWords(execution: Execution, crash: Crash, { sent, first = 0 }: Shown): string {
+function crashText(
+  execution: Execution,
+  crash: Crash,
+  { sent, first = 0 }: OutcomeContext,
+): string {
   const { process, round, reaches } = crash;
   const delivered = sent?.filter(
     (it) => it.from === process && it.round === round && !lossAt(execution, it),

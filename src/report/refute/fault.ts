@@ -3,7 +3,7 @@ import { isFailureFree } from '../../lower-bound/failures/omissions.js';
 import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import { type RunSetting, settingOf } from '../../refute/algorithm/setting.js';
-import type { Repetition } from './again.js';
+import type { Reproduction } from './again.js';
 import { OWN_MESSAGE } from './forgeries.js';
 
 /** Explains why an algorithm cannot be checked. Exceptions get a stack trace and a command. */
@@ -11,7 +11,7 @@ export function faultDiagnostic(
   fault: AlgorithmFault,
   asked: Partial<RunSetting>,
   directory: string,
-  again: (repetition: Repetition) => string,
+  reproduceCommand: (reproduction: Reproduction) => string,
   first = 0,
 ): Diagnostic {
   const diagnostic = diagnoseNumbered(fault, first);
@@ -20,7 +20,7 @@ export function faultDiagnostic(
   const setting = settingOf(asked, { model, coin });
   const mayMissOwn = fault.call.function === 'receive' && isFailureFree(execution);
   const note = mayMissOwn ? `${OWN_MESSAGE}\n` : '';
-  const reproduce = `${note}Reproduce: ${again({ execution, setting })}`;
+  const reproduce = `${note}Reproduce: ${reproduceCommand({ execution, setting })}`;
   if (fault.details) return { ...diagnostic, hint: `${diagnostic.hint}\n${reproduce}` };
   // The quoted source line says as much as a single frame.
   if (fault.place && stack.length === 1) return { ...diagnostic, hint: reproduce };
@@ -29,9 +29,9 @@ export function faultDiagnostic(
   const relative = (frame: string): string =>
     frame.replace(prefixes[0], '').replace(prefixes[1], '');
   const frames = stack.map((it) => `    at ${relative(it)}\n`).join('');
-  const head = frames === '' ? 'the thrown value has no stack trace' : 'stack trace:';
+  const heading = frames === '' ? 'the thrown value has no stack trace' : 'stack trace:';
   return {
     ...diagnostic,
-    hint: `${head}\n${frames}${reproduce}`,
+    hint: `${heading}\n${frames}${reproduce}`,
   };
 }

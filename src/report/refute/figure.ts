@@ -10,9 +10,9 @@ import { explainViolation } from '../../refute/explanation.js';
 import type { Judgement } from '../../refute/plan/refutation.js';
 import { list } from '../../text/list.js';
 import { type Naming, renameProcesses } from '../pictures/naming.js';
-import { coinWords, violatedName } from './judgement.js';
+import { coinText, violatedName } from './judgement.js';
 import { type FigureStyle, type MarkedOutcome, markedPicture } from './marked-picture.js';
-import { whoToldWhat } from './told.js';
+import { describeByzantineSends } from './told.js';
 
 /** What an algorithm did in one execution. */
 export interface DrawnOutcome extends MarkedOutcome {
@@ -37,16 +37,16 @@ export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}):
   const picture = markedPicture(drawn, options);
   const cell = picture.cells[0]!;
   if (violation === undefined) {
-    const name = `${algorithm} in ${quotedExecution(outcome.execution, first)}${coinWords(drawn)}`;
+    const name = `${algorithm} in ${quotedExecution(outcome.execution, first)}${coinText(drawn)}`;
     return { ...picture, title: name, cells: [{ ...cell, name }] };
   }
-  const how = renamed(violationWords(outcome, violation, first), first, naming);
+  const how = renamed(violationText(outcome, violation, first), first, naming);
   return {
     ...picture,
     title: `${algorithm} violates ${violatedName(violation, problem)}: ${how}`,
     showsTitle: true,
     caption: causeWords(drawn, cell.diagram, naming) || undefined,
-    notes: [...picture.notes, renamed(settingWords(drawn), 0, naming)],
+    notes: [...picture.notes, renamed(settingText(drawn), 0, naming)],
   };
 }
 
@@ -57,11 +57,11 @@ function causeWords(drawn: DrawnOutcome, { arrows }: Diagram, naming: Naming): s
   const shown = arrows.filter((it) => it.tampered === 'withheld' || (it.tampered && it.label));
   const tampered = forgeriesIn(outcome.execution).flatMap(({ peers }) => peers);
   const isShown = shown.length === tampered.length && causes.length > 0;
-  const told = isShown ? [] : whoToldWhat(outcome.execution, sent, first);
+  const byzantineSends = isShown ? [] : describeByzantineSends(outcome.execution, sent, first);
   // One effect of the forgeries is enough.
   const effects = tampered.length > 0 ? causes.slice(0, 1) : causes;
   return [
-    ...told.map((sentence) => renamed(sentence, first, naming)),
+    ...byzantineSends.map((sentence) => renamed(sentence, first, naming)),
     ...effects.map((cause) => renamed(cause, drawn.first ?? 0, naming)),
   ].join(' ');
 }
@@ -73,7 +73,7 @@ function renamed(text: string, first: number, naming: Naming): string {
 }
 
 /** Does not call the processes correct, which readers take to mean that their decisions are. */
-function violationWords(outcome: Outcome, violation: Violation, first: number): string {
+function violationText(outcome: Outcome, violation: Violation, first: number): string {
   if (violation.property !== 'agreement') return explainViolation({ ...outcome, violation }, first);
   return list(
     violation.processes.map(
@@ -83,7 +83,7 @@ function violationWords(outcome: Outcome, violation: Violation, first: number): 
 }
 
 /** What a reader must know about the model, apart from the rounds and processes that are drawn. */
-function settingWords({ model, problem, remark, coin, sent = [] }: DrawnOutcome): string {
+function settingText({ model, problem, remark, coin, sent = [] }: DrawnOutcome): string {
   const isSigned = hasSignatures(model) && sent.some(({ text }) => text?.includes('⟨'));
   return [
     remark ?? `The model allows ${failuresOf(model).budget(model.f)}.`,

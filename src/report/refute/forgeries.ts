@@ -15,7 +15,7 @@ import type {
 import { grouped, groupedCount, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
-import { whoToldWhat } from './told.js';
+import { describeByzantineSends } from './told.js';
 
 /* What reports say about the messages that Byzantine processes can forge. */
 
@@ -26,23 +26,25 @@ const KINDS: Readonly<Record<Forge, string>> = {
 };
 
 /** Maximum numbers of rounds to list, and of typed messages to warn about. */
-const MOST = { rounds: 8, warnings: 3 };
+const LIMITS = { rounds: 8, warnings: 3 };
 
 /**
  * The end of the sentence about a proof's scope, which describes the messages. If the rounds
  * differ, each group of them gets a line.
  */
-export function forgedMessageWords({ forge, rounds, edits }: ForgeryScope): string {
-  const edited = edits ? `\n${editWords(edits, forge)}` : '';
-  const head = `each Byzantine message is ${KINDS[forge]}:`;
-  const groups = [...groupBy(rounds, (it) => messagesWords(it, forge))];
-  if (groups.length === 1) return `${head} ${groups[0]![0]}.${edited}`;
-  const lines = groups.slice(0, MOST.rounds).map(([words, all]) => `${roundsWords(all)}: ${words}`);
-  const rest = groups.length > MOST.rounds ? ['and likewise in the other rounds'] : [];
-  return `${head}\n  ${[...lines, ...rest].join(';\n  ')}.${edited}`;
+export function forgedMessageText({ forge, rounds, edits }: ForgeryScope): string {
+  const edited = edits ? `\n${editText(edits, forge)}` : '';
+  const heading = `each Byzantine message is ${KINDS[forge]}:`;
+  const groups = [...groupBy(rounds, (it) => messagesText(it, forge))];
+  if (groups.length === 1) return `${heading} ${groups[0]![0]}.${edited}`;
+  const lines = groups
+    .slice(0, LIMITS.rounds)
+    .map(([words, all]) => `${roundsText(all)}: ${words}`);
+  const rest = groups.length > LIMITS.rounds ? ['and likewise in the other rounds'] : [];
+  return `${heading}\n  ${[...lines, ...rest].join(';\n  ')}.${edited}`;
 }
 
-function editWords({ searched }: EditCoverage, forge: Forge): string {
+function editText({ searched }: EditCoverage, forge: Forge): string {
   const change = forge === 'malformed' ? 'is damaged, replaced or added' : 'is replaced or added';
   return (
     'In addition, one message per execution may be a correct one in which a part ' +
@@ -50,14 +52,14 @@ function editWords({ searched }: EditCoverage, forge: Forge): string {
   );
 }
 
-function messagesWords({ whole, hasMixtures, messages }: ForgedRound, forge: Forge): string {
+function messagesText({ whole, hasMixtures, messages }: ForgedRound, forge: Forge): string {
   if (whole === 0) return 'none, because no correct process sends any';
   if (hasMixtures || whole === 1) return messages;
   const some = `one of ${grouped(whole)} messages such as ${messages}`;
   return forge === 'own' ? some : `${some}, unmixed`;
 }
 
-function roundsWords(all: readonly ForgedRound[]): string {
+function roundsText(all: readonly ForgedRound[]): string {
   return `${plural(all.length, 'round', 'rounds')} ${list(all.map(({ round }) => String(round)))}`;
 }
 
@@ -83,16 +85,16 @@ export function uncoveredWords(
 }
 
 /** The note on a proof whose algorithm fails with damaged messages. */
-export function malformedWords(attack: MalformedAttack): string {
-  const head =
+export function malformedText(attack: MalformedAttack): string {
+  const heading =
     'Note: the algorithm does not cope with malformed messages, which the proof excludes.';
-  if ('fault' in attack) return `${head}\n${diagnose(attack.fault).message}.`;
+  if ('fault' in attack) return `${heading}\n${diagnose(attack.fault).message}.`;
   const { counterexample, sent } = attack;
   return [
-    head,
+    heading,
     `It violates ${brokenProperty(counterexample.violation)} in execution ` +
       `${quotedExecution(counterexample.execution)}: ${explainViolation(counterexample)}.`,
-    ...whoToldWhat(counterexample.execution, sent),
+    ...describeByzantineSends(counterexample.execution, sent),
   ].join('\n');
 }
 
@@ -124,7 +126,7 @@ export const SUGGESTED_OPTIONS: Readonly<Partial<Record<OptionSuggestion, readon
 
 /** The warnings of `run` about typed messages. Processes count from `first`. */
 export function illFormedWords(all: readonly IllFormedMessage[], first = 0): readonly string[] {
-  return all.slice(0, MOST.warnings).map(({ process, round, text, expected }) => {
+  return all.slice(0, LIMITS.warnings).map(({ process, round, text, expected }) => {
     const usual = expected === '' ? 'send nothing' : `send ${expected}`;
     return (
       `Warning: p${process + first}'s round-${round} message ${visible(text)} does not look ` +

@@ -22,24 +22,24 @@ import { assumptionsData } from './assumptions.js';
 import { boundedBy, earliestGoal } from './coverage.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 import { scopeOf } from './judgement.js';
-import { whoToldWhat } from './told.js';
+import { describeByzantineSends } from './told.js';
 
 /*
  * Builds the `sameview/refutation` and `sameview/run-result` documents. Executions are written in
  * execution notation, and every count of executions, links or states is a string, however small.
  */
 
-/** @param again returns the command that reproduces a counterexample */
+/** @param reproduceCommand returns the command that reproduces a counterexample */
 export function judgementData(
   judgement: Judgement,
   asked: RunSetting,
   notes: readonly string[],
-  again: (refuted: Refuted) => string,
-  againMalformed?: string,
+  reproduceCommand: (refuted: Refuted) => string,
+  reproduceMalformed?: string,
 ): object {
   const { kind: verdict, algorithm, model, problem } = judgement;
   const setting = settingOf(asked, { model, coin: asked.coin });
-  const judged = {
+  const leadingFields = {
     ...REFUTATION,
     verdict,
     algorithm,
@@ -51,17 +51,18 @@ export function judgementData(
     difference: differenceData(judgement),
     notes,
   };
-  if (judgement.kind === 'refuted') return { ...judged, ...refutedData(judgement, again) };
+  if (judgement.kind === 'refuted')
+    return { ...leadingFields, ...refutedData(judgement, reproduceCommand) };
   const { executions } = judgement;
   const sometimes = judgement.sometimes?.map((it) =>
     it.status === 'reached' ? { ...it, execution: formatExecution(it.execution) } : it,
   );
   const searched = {
-    ...judged,
+    ...leadingFields,
     executions,
     sometimes,
     forgeries: judgement.forgeries && forgeriesData(judgement.forgeries),
-    ...earlierSearch(judgement),
+    ...legacySearchFields(judgement),
   };
   if (judgement.kind === 'not-found')
     return {
@@ -88,7 +89,7 @@ export function judgementData(
     },
     malformed: judgement.malformed && {
       ...malformedData(judgement.malformed),
-      again: againMalformed,
+      again: reproduceMalformed,
     },
     ...(judgement.overview && overviewData(judgement.overview)),
   };
@@ -148,7 +149,7 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
     notes,
     ...outcomeData(outcome),
     violations: violations.map((violation) => violationData({ ...outcome, violation })),
-    told: toldData(outcome, replayed.sent),
+    told: byzantineSendsData(outcome, replayed.sent),
     messages: replayed.messages,
     causes: replayed.causes,
     trace,
@@ -157,7 +158,7 @@ export function replayData(replayed: Replayed, notes: readonly string[]): object
   };
 }
 
-function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): object {
+function refutedData(refuted: Refuted, reproduceCommand: (refuted: Refuted) => string): object {
   const { algorithm, found, runs, counterexample, shrunk, smallest, coin, trials } = refuted;
   const tipping = found.method === 'proof' ? found.tipping : undefined;
   return {
@@ -168,7 +169,7 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
       runs: String(runs),
       coverage: foundAfter(found),
       hexagon: found.method === 'proof' ? found.hexagon && hexagonData(found.hexagon) : undefined,
-      ...earlierFound(found),
+      ...legacyFoundFields(found),
     },
     tipping: tipping && {
       ...tipping,
@@ -181,11 +182,11 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
       runs: String(shrunk.runs),
       minimal: shrunk.minimal,
     },
-    told: toldData(shrunk.counterexample, refuted.sent),
+    told: byzantineSendsData(shrunk.counterexample, refuted.sent),
     causes: refuted.causes,
     trace: refuted.trace,
     unsettled: refuted.unsettled,
-    again: again(refuted),
+    again: reproduceCommand(refuted),
     coin,
     trials: trials && {
       ...trialsData(trials),
@@ -198,13 +199,20 @@ function refutedData(refuted: Refuted, again: (refuted: Refuted) => string): obj
     smallest:
       typeof smallest === 'string'
         ? undefined
-        : { algorithm, model: modelData(smallest.model), ...refutedData(smallest, again) },
+        : {
+            algorithm,
+            model: modelData(smallest.model),
+            ...refutedData(smallest, reproduceCommand),
+          },
   };
 }
 
-function toldData({ execution }: Outcome, sent: Refuted['sent']): readonly string[] | undefined {
-  const told = whoToldWhat(execution, sent);
-  return told.length === 0 ? undefined : told;
+function byzantineSendsData(
+  { execution }: Outcome,
+  sent: Refuted['sent'],
+): readonly string[] | undefined {
+  const byzantineSends = describeByzantineSends(execution, sent);
+  return byzantineSends.length === 0 ? undefined : byzantineSends;
 }
 
 function hexagonData({ windows, violated }: HexagonRun): object {
@@ -253,7 +261,7 @@ export function counterexampleData(counterexample: Counterexample): object {
 function violationData(counterexample: Counterexample): object {
   const { violation } = counterexample;
   const explanation = explainViolation(counterexample);
-  return { ...violation, ...earlierViolation(violation), explanation };
+  return { ...violation, ...legacyViolationFields(violation), explanation };
 }
 
 /** The decision is null for a process that does not decide. */
@@ -266,7 +274,7 @@ export function outcomeData({ execution, decisions }: Outcome): object {
  */
 
 /** What was tried, and for which properties. `executions` is the model's total. */
-function earlierSearch(judgement: Exclude<Judgement, Refuted>): object {
+function legacySearchFields(judgement: Exclude<Judgement, Refuted>): object {
   const { problem, executions } = judgement;
   const { properties } = problem;
   if (judgement.kind === 'not-found')
@@ -274,14 +282,14 @@ function earlierSearch(judgement: Exclude<Judgement, Refuted>): object {
   return { properties, tried: exactNumber(executions ?? searched(judgement.coverage)) };
 }
 
-function earlierFound(found: Refuted['found']): object {
+function legacyFoundFields(found: Refuted['found']): object {
   if (found.method === 'proof') return {};
   if (found.method === 'random') return { tried: found.tried, seed: found.seed };
   return { ...triedIn(found.coverage), total: found.executions };
 }
 
 /** Two of the processes that decide differently. */
-function earlierViolation(violation: Violation): object {
+function legacyViolationFields(violation: Violation): object {
   if (!('processes' in violation)) return {};
   const [first, second] = violation.processes;
   return { first, second };

@@ -7,17 +7,17 @@ import { nameOfProperty, type Violation } from '../../refute/algorithm/property.
 import type { OptionSuggestion } from '../../refute/counterexample/suggestions.js';
 import { brokenProperty, explainViolation, propertyName } from '../../refute/explanation.js';
 import type { Judgement, NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
-import { unreached } from '../../refute/plan/refutation.js';
+import { unreachedChecks } from '../../refute/plan/refutation.js';
 import type { ForgeryScope } from '../../refute/search/forgeries/scope.js';
 import { abbreviated, count, groupedCount } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
-import { assumptionSentences, conditionWords } from './assumptions.js';
+import { assumptionSentences, conditionText } from './assumptions.js';
 import { lastDecisionWords, sometimesLines } from './coverage.js';
 import { renderCounterexample } from './decisions.js';
 import {
-  forgedMessageWords,
-  malformedWords,
+  forgedMessageText,
+  malformedText,
   SUGGESTED_OPTIONS,
   SUGGESTIONS,
   uncoveredWords,
@@ -42,7 +42,7 @@ interface Extras {
   /** How the reader would waive the check for module state. */
   readonly waiver?: string;
   /** The command that reproduces a proof's attack with malformed messages. */
-  readonly againMalformed?: string | undefined;
+  readonly reproduceMalformed?: string | undefined;
 }
 
 /** Renders a judgement as text: the verdict, then what limits it, then the evidence. */
@@ -71,9 +71,9 @@ function refutedParagraphs(refuted: Refuted, style: Style, extras: Extras): read
   const { counterexample } = refuted.shrunk;
   const property = brokenProperty(counterexample.violation);
   const broken = `${style.bad(property)}: ${explainViolation(counterexample)}.`;
-  const head = [
-    `${style.bad('refuted')}: ${refutedWords(refuted)}`,
-    ...suggestions.filter(isAboutOptions).map((it) => suggestionWords(it, extras)),
+  const heading = [
+    `${style.bad('refuted')}: ${refutedText(refuted)}`,
+    ...suggestions.filter(isAboutOptions).map((it) => suggestionText(it, extras)),
     ...(extras.warnings ?? []),
     ...testedWords(refuted),
     ...sideEffectWords(refuted, extras.waiver).slice(0, 1),
@@ -85,7 +85,7 @@ function refutedParagraphs(refuted: Refuted, style: Style, extras: Extras): read
     ...suggestions.filter((it) => !isAboutOptions(it)).map((it) => SUGGESTIONS[it]),
   ];
   return [
-    head.join('\n'),
+    heading.join('\n'),
     renderCounterexample(counterexample, refuted, style).trimEnd(),
     refuted.trace ? renderTrace(refuted.trace).trimEnd() : '',
     reasons.map((line) => `  ${line}`).join('\n'),
@@ -99,13 +99,13 @@ function isAboutOptions(suggestion: OptionSuggestion): boolean {
   return suggestion !== 'own-message';
 }
 
-function suggestionWords(suggestion: OptionSuggestion, { withOptions }: Extras): string {
+function suggestionText(suggestion: OptionSuggestion, { withOptions }: Extras): string {
   const options = SUGGESTED_OPTIONS[suggestion];
   return SUGGESTIONS[suggestion] + (options && withOptions ? `\n  ${withOptions(options)}` : '');
 }
 
 /** The verdict on a refuted algorithm, without its first word. */
-export function refutedWords(refuted: Refuted): string {
+export function refutedText(refuted: Refuted): string {
   const { algorithm, model, problem, shrunk } = refuted;
   const properties = [nameOfProperty(shrunk.counterexample.violation)];
   const property = propertyNames({ ...problem, properties });
@@ -124,16 +124,16 @@ function renderSmallest(
     sizes.length === 0 ? '' : ` Neither refuted nor proven: ${list([...sizes, ...more])}.`;
   if (smallest === 'none') return `\nNo counterexample was found for a smaller n or f.${open}\n`;
   const { n, f } = smallest.model;
-  const head = `The smallest counterexample found has n=${n}, f=${f}.${open}`;
-  return `\n${head}\n\n${renderJudgement(smallest, style, { ...extras, warnings: [] })}`;
+  const heading = `The smallest counterexample found has n=${n}, f=${f}.${open}`;
+  return `\n${heading}\n\n${renderJudgement(smallest, style, { ...extras, warnings: [] })}`;
 }
 
 function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonly string[] {
   const { algorithm, problem, assumptions, malformed } = proven;
-  const { warnings = [], why, waiver, againMalformed } = extras;
+  const { warnings = [], why, waiver, reproduceMalformed } = extras;
   const satisfies = `${algorithm} satisfies ${propertyNames(problem)}`;
-  const head = [
-    `${style.good('proven')}: ${satisfies}${conditionWords(assumptions)}`,
+  const heading = [
+    `${style.good('proven')}: ${satisfies}${conditionText(assumptions)}`,
     ...warnings,
     `This covers ${executionScope(proven)}`,
     ...assumptionSentences(assumptions),
@@ -143,8 +143,9 @@ function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonl
     ...lastDecisionWords(proven),
     ...sometimesLines(proven),
   ];
-  const again = againMalformed === undefined ? '' : `\nReproduce: ${againMalformed}`;
-  return [head.join('\n'), malformed ? malformedWords(malformed) + again : ''];
+  const reproduceText =
+    reproduceMalformed === undefined ? '' : `\nReproduce: ${reproduceMalformed}`;
+  return [heading.join('\n'), malformed ? malformedText(malformed) + reproduceText : ''];
 }
 
 /** The limits of `scopeOf` in a line or two. */
@@ -168,7 +169,7 @@ export function searchScope({
   const { search } = caveatsOf(model, addsMessages, forgeries);
   return forgeries
     ? [
-        `In these executions, ${forgedMessageWords(forgeries)}`,
+        `In these executions, ${forgedMessageText(forgeries)}`,
         ...search,
         ...uncoveredWords(forgeries, model),
       ]
@@ -195,17 +196,17 @@ function notFoundParagraphs(notFound: NotFound, style: Style, extras: Extras): r
         'or',
       )}`
     : `no counterexample found for ${algorithm}`;
-  const head = [
+  const heading = [
     `${verdict}: ${finding} ${setting(model)}`,
     ...(extras.warnings ?? []),
-    `It satisfies ${propertyNames(problem)} ${lookedWords(notFound)}. ${missingWords(notFound)}`,
+    `It satisfies ${propertyNames(problem)} ${searchedText(notFound)}. ${missingText(notFound)}`,
     ...assumptionSentences(notFound.assumptions),
     ...testedWords(notFound),
     ...searchScope(notFound),
     ...sideEffectWords(notFound, extras.waiver),
     ...sometimesLines(notFound),
   ];
-  return [head.join('\n'), stopWords(notFound).join('\n')];
+  return [heading.join('\n'), stopWords(notFound).join('\n')];
 }
 
 /** True if a `sometimes` is reached in no execution. */
@@ -213,33 +214,33 @@ export function isVacuous({ sometimes = [] }: Judgement): boolean {
   return sometimes.some(({ status }) => status === 'never');
 }
 
-export function missingWords(notFound: NotFound): string {
-  const names = unreached(notFound).map(({ name }) => propertyName(name));
+export function missingText(notFound: NotFound): string {
+  const names = unreachedChecks(notFound).map(({ name }) => propertyName(name));
   return names.length === 0
     ? 'This is not a proof.'
     : `However, none of these executions reaches ${list(names, 'or')}.`;
 }
 
 /** Empty if the algorithm uses no coin. */
-export function coinWords({ coin }: { readonly coin?: number }): string {
+export function coinText({ coin }: { readonly coin?: number }): string {
   return coin === undefined ? '' : ` with coin ${coin}`;
 }
 
-/** Like `coinWords`, for the end of a sentence that already contains "with". */
+/** Like `coinText`, for the end of a sentence that already contains "with". */
 export function coinNote({ coin }: { readonly coin?: number }): string {
   return coin === undefined ? '' : ` (coin ${coin})`;
 }
 
-export function lookedWords(notFound: NotFound): string {
+export function searchedText(notFound: NotFound): string {
   const { coins, isComplete, isCompleteForCoins } = notFound;
   const all = notFound.forgeries ? 'in the executions described below' : 'in every execution';
-  const where = isComplete || isCompleteForCoins ? all : extentWords(notFound);
+  const where = isComplete || isCompleteForCoins ? all : extentText(notFound);
   if (coins === undefined) return where;
   const tried = `${coins.length === 1 ? 'coin' : 'coins'} ${list(coins.map(String))}`;
   return `${where}, but only ${tried} ${coins.length === 1 ? 'was' : 'were'} tried`;
 }
 
-function extentWords({ looked, executions }: NotFound): string {
+function extentText({ looked, executions }: NotFound): string {
   if (looked.kind === 'random')
     return `in ${groupedCount(looked.tried, 'random execution')} (seed ${looked.seed})`;
   if (looked.kind === 'merged')
@@ -249,17 +250,17 @@ function extentWords({ looked, executions }: NotFound): string {
 }
 
 export function setting(model: Model): string {
-  return `in ${modelWords(model)}`;
+  return `in ${modelText(model)}`;
 }
 
 /** What a proof covers, as the end of a sentence. No search covers every Byzantine execution. */
 export function executionScope({ model, forgeries }: Proven): string {
-  if (forgeries === undefined) return `every execution of ${modelWords(model)}.`;
-  return `the executions of ${modelWords(model)} in which ${forgedMessageWords(forgeries)}`;
+  if (forgeries === undefined) return `every execution of ${modelText(model)}.`;
+  return `the executions of ${modelText(model)} in which ${forgedMessageText(forgeries)}`;
 }
 
 /** For example, "1 round with n=3 processes and up to 1 crash". */
-export function modelWords(model: Model): string {
+export function modelText(model: Model): string {
   const processes = count(model.n, 'process', 'processes');
   const failures = failuresOf(model).budget(model.f);
   return `${count(model.rounds, 'round')} with n=${processes} and ${failures}`;

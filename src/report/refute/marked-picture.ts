@@ -5,7 +5,7 @@ import type { Message, Run } from '../../events/run.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
-import { involved, type Violation } from '../../refute/algorithm/property.js';
+import { involvedProcesses, type Violation } from '../../refute/algorithm/property.js';
 import type { TracedRound, TraceMarks } from '../../refute/runtime/simulator/trace.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
@@ -39,7 +39,7 @@ const FRAMED: Readonly<Record<Violation['property'], string>> = {
 };
 
 /** With more processes than this, there is no room to label the path with its messages. */
-const MOST_LABELLED = 7;
+const MAX_LABELLED = 7;
 
 /**
  * The one diagram of an algorithm's execution, which both its figure and its page show. The wrong
@@ -96,7 +96,7 @@ class Path {
   }
 
   labelled(run: Run): Run {
-    if (run.events.length > MOST_LABELLED) return run;
+    if (run.events.length > MAX_LABELLED) return run;
     const messages = run.messages.map((it) =>
       this.has(it) && it.label === undefined ? withContent(it, this.#trace) : it,
     );
@@ -147,7 +147,7 @@ function pathWords(origins: Diagram['rows'], naming: Naming): string {
 
 /** A process that fails to decide gets a mark at the end of its line. */
 function withWrongDecisions({ marks, columns }: Diagram, violation: Violation): readonly Mark[] {
-  const named = involved(violation);
+  const named = involvedProcesses(violation);
   const framed = marks.map((mark) =>
     mark.kind === 'decide' && named.includes(mark.at.row) ? { ...mark, isWrong: true } : mark,
   );

@@ -8,7 +8,7 @@ import {
   DIALECT,
   header,
   invalid,
-  judged,
+  leadingFields,
   model,
   number,
   object,
@@ -25,12 +25,12 @@ import { trace } from './trace-schema.js';
 
 /** Marks legacy fields from the first release. */
 const deprecated = true;
-const earlierFound = {
+const legacyFoundFields = {
   tried: { anyOf: [number, text], deprecated },
   total: { ...counted, deprecated },
   seed: { ...number, deprecated },
 };
-const earlierSearch = { properties: { ...texts, deprecated }, ...earlierFound };
+const legacySearchFields = { properties: { ...texts, deprecated }, ...legacyFoundFields };
 
 const options: ForEachOption<object> = {
   n: number,
@@ -119,7 +119,7 @@ const refuted = {
       method: { enum: ['proof', 'exhaustive', 'random'] },
       runs: { ...counted, description: 'Number of executions run individually.' },
     },
-    { coverage, hexagon, ...earlierFound },
+    { coverage, hexagon, ...legacyFoundFields },
   ),
   counterexample: object({ ...outcome, violation }, { explanation: { ...text, deprecated } }),
   shrunk: object(
@@ -183,7 +183,7 @@ export const refutationSchema = {
     'are strings.',
   oneOf: [
     object(
-      { ...header(REFUTATION), verdict: { const: 'refuted' }, ...judged, ...refuted },
+      { ...header(REFUTATION), verdict: { const: 'refuted' }, ...leadingFields, ...refuted },
       {
         setting,
         ...basis,
@@ -214,7 +214,7 @@ export const refutationSchema = {
       },
     ),
     object(
-      { ...header(REFUTATION), verdict: { const: 'proven' }, ...judged, coverage },
+      { ...header(REFUTATION), verdict: { const: 'proven' }, ...leadingFields, coverage },
       {
         setting,
         ...basis,
@@ -231,11 +231,11 @@ export const refutationSchema = {
           ...texts,
           description: 'The limits of the model.',
         },
-        ...earlierSearch,
+        ...legacySearchFields,
       },
     ),
     object(
-      { ...header(REFUTATION), verdict: { const: 'not-found' }, ...judged, coverage },
+      { ...header(REFUTATION), verdict: { const: 'not-found' }, ...leadingFields, coverage },
       {
         setting,
         ...basis,
@@ -244,7 +244,7 @@ export const refutationSchema = {
         executions,
         sometimes,
         coins: { type: 'array', items: coin },
-        ...earlierSearch,
+        ...legacySearchFields,
       },
     ),
     invalid(REFUTATION),
@@ -269,7 +269,7 @@ export const runResultSchema = {
       {
         ...header(RUN_RESULT),
         verdict: { enum: ['holds', 'violated'] },
-        ...judged,
+        ...leadingFields,
         ...outcome,
         violations: { type: 'array', items: violation },
       },

@@ -4,7 +4,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
 
 /** With more processes or longer text, Byzantine messages are drawn without their content. */
-const MOST_LABELLED = { n: 10, characters: 12 };
+const MAX_LABELLED = { n: 10, characters: 12 };
 
 /**
  * The run restricted to the messages in `sent` and those that are withheld. Keeps all messages if
@@ -27,10 +27,10 @@ export function sentRun(
     return message === undefined ? [] : [{ ...event, message }];
   };
   const deviating = new Set(kept.flatMap((it) => (it.tampered ? `${it.from} ${it.round}` : [])));
-  const hasRoom = run.events.length <= MOST_LABELLED.n;
+  const hasRoom = run.events.length <= MAX_LABELLED.n;
   const messages = kept.map((it) => {
     const label = hasRoom && deviating.has(`${it.from} ${it.round}`) && texts.get(keyOf(it));
-    return label && label.length <= MOST_LABELLED.characters ? { ...it, label } : it;
+    return label && label.length <= MAX_LABELLED.characters ? { ...it, label } : it;
   });
   return { ...run, messages, events: run.events.map((log) => log.flatMap(renumbered)) };
 }

@@ -17,7 +17,7 @@ export function sideEffectWords(
   const { changes, isShared, discarded } = sideEffects;
   const sentences = [
     ...(changes === undefined ? [] : changeWords(visible(changes), isShared === true)),
-    discarded !== undefined && discardedWords(discarded, sideEffects.replays === true),
+    discarded !== undefined && discardedText(discarded, sideEffects.replays === true),
     kind === 'refuted' && sideEffects.sendChangesState === true && SEND_CHANGES_STATE,
     kind === 'not-found' &&
       changes !== undefined &&
@@ -30,7 +30,7 @@ export function sideEffectWords(
   return sentences.filter((it) => it !== false);
 }
 
-function discardedWords(
+function discardedText(
   { reason, difference }: NonNullable<SideEffects['discarded']>,
   replays: boolean,
 ): string {
@@ -40,11 +40,11 @@ function discardedWords(
 }
 
 function changeWords(name: string, isShared: boolean): readonly string[] {
-  const head = `The algorithm changes ${name}, which is not part of a process's state.`;
+  const heading = `The algorithm changes ${name}, which is not part of a process's state.`;
   return isShared
     ? [
-        `${head} It was shared by all processes.`,
+        `${heading} It was shared by all processes.`,
         "To give each process a copy, keep it in a module variable and pass the module's path.",
       ]
-    : [`${head} Each process got its own copy, and executions could not be merged.`];
+    : [`${heading} Each process got its own copy, and executions could not be merged.`];
 }

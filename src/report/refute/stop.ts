@@ -14,10 +14,10 @@ export function stopWords(notFound: NotFound): readonly string[] {
   if (looked.kind !== 'merged' || looked.stop === undefined) return [];
   const { stop } = looked;
   const sentences = [
-    `The search stopped in round ${stop.round} of ${model.rounds}.${growthWords(stop)}`,
+    `The search stopped in round ${stop.round} of ${model.rounds}.${growthText(stop)}`,
     stop.asymmetry &&
       `The processes could not be treated as interchangeable, because ${stop.asymmetry}.`,
-    outlookWords(stop),
+    outlookText(stop),
     provable &&
       `Try -n ${provable.n} -f ${provable.f}, for which the search is complete within seconds.`,
   ];
@@ -30,7 +30,7 @@ export function mayFinish({ looked }: NotFound): boolean {
   return stop === undefined || (stop.factor ?? Number.POSITIVE_INFINITY) <= FEASIBLE_FACTOR;
 }
 
-function growthWords({ statesByRound }: SearchStop): string {
+function growthText({ statesByRound }: SearchStop): string {
   const counts = statesByRound
     .map(
       (states, round) =>
@@ -40,7 +40,7 @@ function growthWords({ statesByRound }: SearchStop): string {
   return counts.length < 2 ? '' : ` Number of states: ${counts.join(', ')}.`;
 }
 
-function outlookWords({ factor, seconds }: SearchStop): string | undefined {
+function outlookText({ factor, seconds }: SearchStop): string | undefined {
   // A short search was stopped by a limit on states, and says little about the rest.
   if (seconds < 1) return undefined;
   if (factor === undefined)

@@ -7,14 +7,14 @@ import { visible } from '../../text/escape.js';
 import { list, processRanges } from '../../text/list.js';
 
 /** Limits on the sentences, the different messages and receiver ranges in one, and message text. */
-const MOST = { sentences: 12, messages: 4, ranges: 4, characters: 60 };
+const LIMITS = { sentences: 12, messages: 4, ranges: 4, characters: 60 };
 
 /**
  * Says what the Byzantine processes tell whom, in one sentence per process and round in which it
  * deviates. If `sent` is known, this includes the messages that follow the algorithm, because an
  * equivocation may need only one forged message.
  */
-export function whoToldWhat(
+export function describeByzantineSends(
   execution: Execution,
   sent: readonly SentMessage[] | undefined,
   first = 0,
@@ -24,9 +24,9 @@ export function whoToldWhat(
     .toSorted((a, b) => a.round - b.round || a.process - b.process);
   const byzantine = byzantineIn(execution);
   const sentences = forgeries
-    .slice(0, MOST.sentences)
+    .slice(0, LIMITS.sentences)
     .map((it) => sentence(it, textsIn(it, sent, byzantine), first));
-  const rest = forgeries.slice(MOST.sentences).reduce((sum, it) => sum + it.peers.length, 0);
+  const rest = forgeries.slice(LIMITS.sentences).reduce((sum, it) => sum + it.peers.length, 0);
   if (rest === 0) return sentences;
   return [
     ...sentences,
@@ -53,9 +53,9 @@ function sentence({ process, round }: Forgery, texts: Texts, first: number): str
   const receivers = [...texts.keys()].sort((a, b) => a - b);
   const groups = [...groupBy(receivers, (to) => texts.get(to))];
   const clauses = groups
-    .slice(0, MOST.messages)
+    .slice(0, LIMITS.messages)
     .map(([text, group]) => `tells ${names(group, first)} ${content(text)}`);
-  const rest = groups.slice(MOST.messages).flatMap(([, group]) => group).length;
+  const rest = groups.slice(LIMITS.messages).flatMap(([, group]) => group).length;
   if (rest > 0)
     clauses.push(`tells ${count(rest, 'other process', 'other processes')} something else`);
   const all = clauses.length === 2 ? clauses.join(' but ') : list(clauses);
@@ -64,13 +64,13 @@ function sentence({ process, round }: Forgery, texts: Texts, first: number): str
 
 function names(processes: readonly number[], first: number): string {
   const ranges = processRanges(processes.map((p) => p + first));
-  return ranges.length > MOST.ranges ? `${processes.length} processes` : list(ranges);
+  return ranges.length > LIMITS.ranges ? `${processes.length} processes` : list(ranges);
 }
 
 function content(text: string | undefined): string {
   if (text === undefined) return 'nothing';
   const shown = visible(
-    text.length > MOST.characters ? `${text.slice(0, MOST.characters)}…` : text,
+    text.length > LIMITS.characters ? `${text.slice(0, LIMITS.characters)}…` : text,
   );
   return shown.includes("'") ? `"${shown}"` : `'${shown}'`;
 }

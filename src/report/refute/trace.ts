@@ -8,7 +8,7 @@ import { columns } from '../table.js';
 import { shownTrace } from './shown-trace.js';
 
 /** Maximum number of processes shown per round. */
-const MOST_ROWS = 20;
+const MAX_ROWS = 20;
 
 const WIDTH = 100;
 
@@ -76,10 +76,10 @@ function numberedFrom(first: number, { round, steps }: TracedRound): TracedRound
 }
 
 function roundText({ round, steps }: TracedRound, n: number): string {
-  const shown = steps.slice(0, MOST_ROWS);
+  const shown = steps.slice(0, MAX_ROWS);
   const table = asTable(shown, n);
   const fits = table.split('\n').every((line) => line.length <= WIDTH);
-  const rest = steps.length - MOST_ROWS;
+  const rest = steps.length - MAX_ROWS;
   return (
     `${round === 0 ? 'Initial states' : `Round ${round}`}\n${fits ? table : asList(shown, n)}` +
     (rest > 0 ? `  and ${count(rest, 'more process', 'more processes')}\n` : '')
@@ -93,7 +93,7 @@ function asTable(steps: readonly TracedStep[], n: number): string {
     `p${step.process}`,
     ...shown.map(([, textsOf]) => textsOf(step, n).join('; ')),
   ]);
-  return columns([['', ...shown.map(([head]) => head)], ...rows]);
+  return columns([['', ...shown.map(([heading]) => heading)], ...rows]);
 }
 
 /** Puts each message and state on separate lines. */
@@ -101,10 +101,10 @@ function asList(steps: readonly TracedStep[], n: number): string {
   const wrapped = (text: string) =>
     (text.match(LINE) ?? []).map((line, i) => (i === 0 ? line : `  ${line}`));
   const rowsOf = (step: TracedStep) =>
-    PARTS.flatMap(([head, textsOf]) =>
+    PARTS.flatMap(([heading, textsOf]) =>
       textsOf(step, n)
         .flatMap(wrapped)
-        .map((line, i) => [i === 0 ? head : '', line]),
+        .map((line, i) => [i === 0 ? heading : '', line]),
     ).map((row, i) => [i === 0 ? `p${step.process}` : '', ...row]);
   return columns(steps.flatMap(rowsOf));
 }

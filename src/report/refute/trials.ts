@@ -5,7 +5,7 @@ import type { ChainTrials, Trials } from '../../refute/stages/trials.js';
 import { grouped, groupedCount } from '../../text/count.js';
 
 /** How often an execution failed, as a clause. */
-export function trialsWords({ count, seed, failures }: Trials): string {
+export function trialsText({ count, seed, failures }: Trials): string {
   return (
     `${grouped(failures)} of ${groupedCount(count, 'trial')} with seed ${seed} violated a ` +
     `property (${percent(failures / count)})`
@@ -19,7 +19,7 @@ export function chainTrialsWords(trials: ChainTrials): readonly string[] {
   return [
     `The worst of the chain's ${grouped(along.length)} executions is ` +
       `${briefExecution(worst.execution)}.`,
-    `In that execution, ${trialsWords(trials)}.`,
+    `In that execution, ${trialsText(trials)}.`,
     `Every algorithm fails in one of these executions with probability at least ${bound}.`,
   ];
 }
@@ -34,9 +34,9 @@ const [WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM] = [720, 380, 72, 660, 56, 280];
 export function trialsPlot(algorithm: string, trials: ChainTrials): Figure {
   const { along, count, failures, worst } = trials;
   const bound = 1 / along.length;
-  const most = Math.max(bound, failures / count);
-  const unit = 10 ** Math.floor(Math.log10(most));
-  const top = Math.min(1, unit * Math.ceil((1.1 * most) / unit));
+  const maxRate = Math.max(bound, failures / count);
+  const unit = 10 ** Math.floor(Math.log10(maxRate));
+  const top = Math.min(1, unit * Math.ceil((1.1 * maxRate) / unit));
   const x = (index: number) => LEFT + ((index + 0.5) / along.length) * (RIGHT - LEFT);
   const y = (share: number) => BOTTOM - (share / top) * (BOTTOM - TOP);
   const across = (share: number) =>

@@ -5,7 +5,7 @@ import { byzantineIn } from '../../lower-bound/failures/adversary.js';
 import { faultyIn, isFailureFree } from '../../lower-bound/failures/omissions.js';
 import { valueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
-import { type Counterexample, correct } from '../../refute/algorithm/property.js';
+import { type Counterexample, correctProcesses } from '../../refute/algorithm/property.js';
 import { explainRefutation } from '../../refute/explanation.js';
 import type { Judgement, Proven, Refuted } from '../../refute/plan/refutation.js';
 import type { Tipping } from '../../refute/stages/tipping.js';
@@ -37,7 +37,7 @@ export function directSearchWords({ notByProof }: Judgement): readonly string[] 
 function proofParagraphs(proven: Proven, style: Style): readonly string[] {
   const { model, lastDecisions, overview } = proven;
   return [
-    `${coverageWords(proven)}${plainRunsWords(proven)}\n${messagesLine(proven)}`,
+    `${coverageText(proven)}${plainRunsText(proven)}\n${messagesLine(proven)}`,
     ...(lastDecisions ? [renderLastDecisions(lastDecisions, proven)] : []),
     ...(overview ? [renderOverview(overview, model, style)] : []),
   ].map((it) => it.replace(/^\n|\n$/g, ''));
@@ -48,7 +48,7 @@ function messagesLine({ coverage: { mostMessages } }: Proven): string {
   return `An execution sends at most ${groupedCount(mostMessages, 'message')}.\n`;
 }
 
-function coverageWords({ coverage, executions, sideEffects, forgeries }: Proven): string {
+function coverageText({ coverage, executions, sideEffects, forgeries }: Proven): string {
   if (coverage.kind === 'each' && (sideEffects?.changes || sideEffects?.discarded))
     return `${groupedCount(coverage.executions, 'execution')} were run one by one.`;
   const all =
@@ -62,7 +62,7 @@ function coverageWords({ coverage, executions, sideEffects, forgeries }: Proven)
         `indistinguishable from one of them. Merging was not possible because ${coverage.because}.`;
 }
 
-function plainRunsWords({ plainRuns }: Proven): string {
+function plainRunsText({ plainRuns }: Proven): string {
   if (plainRuns === undefined) return '';
   const { steps, isAll } = plainRuns;
   if (steps && !isAll) {
@@ -81,14 +81,14 @@ function counterexampleParagraphs(refuted: Refuted): readonly string[] {
   return [
     ['How it was found:', ...explainRefutation(refuted)].join('\n'),
     ...(tipping === undefined ? [] : [renderLink(tipping, counterexample).trimEnd()]),
-    (isShrunk(refuted) ? first : '') + shrinkingWords(refuted),
+    (isShrunk(refuted) ? first : '') + shrinkingText(refuted),
   ];
 }
 
 /** Both executions of the link where the decision changes, with what correct processes decide. */
 function renderLink({ before, after }: Tipping, { execution }: Counterexample): string {
   const row = (side: string, outcome: Outcome): readonly string[] => {
-    const decisions = correct(outcome)
+    const decisions = correctProcesses(outcome)
       .slice(0, 8)
       .map((p) => `p${p}:${valueText(outcome.decisions[p]?.value, '-')}`);
     const mark = outcome.execution === execution ? '← violation' : '';
@@ -104,7 +104,7 @@ function isShrunk({ shrunk, counterexample }: Refuted): boolean {
 }
 
 /** Shrinking keeps the number of rounds, so this makes no claim about fewer rounds. */
-function shrinkingWords({ shrunk: { minimal, runs, counterexample } }: Refuted): string {
+function shrinkingText({ shrunk: { minimal, runs, counterexample } }: Refuted): string {
   const { execution } = counterexample;
   const tried = `(${count(runs, 'execution')} tried)`;
   if (isFailureFree(execution)) return 'The counterexample has no failures.';

@@ -17,7 +17,7 @@ export function contestsText(
   horizon: number,
 ): string {
   const times = TIMES.map((share) => Math.round(share * horizon * 10) / 10);
-  const head = ['', ...times.map((time) => `by ${time}`), 'campaigns', ''];
+  const header = ['', ...times.map((time) => `by ${time}`), 'campaigns', ''];
   const rows = all.map(({ backOff, contests }) => {
     const shares = times.map((time) => `${Math.round(100 * decidedBy(contests, time))} %`);
     const campaigns = contests.reduce((sum, it) => sum + it.campaigns, 0) / contests.length;
@@ -27,7 +27,7 @@ export function contestsText(
   return `${leaders} of ${servers} servers start to campaign within one message delay.
 Share of ${trials} trials that have decided, by time in message delays:
 
-${columns([head, ...rows])}
+${columns([header, ...rows])}
 impatient: a pre-empted server retries immediately.
 random back-off: it waits a random time, from a range that doubles with each attempt.
 leader lease: a server waits 6 delays after making a promise to another server.

@@ -1,12 +1,12 @@
 import type { Recording } from '../../replication/protocol/run-recorder.js';
 import type { Lasso } from '../../replication/search/duel.js';
 import { type Drawable, render } from '../pictures/render.js';
-import { delivered, replayed } from './picture.js';
+import { deliveredOnly, replayToRun } from './picture.js';
 
 /** Describes an infinite schedule: its prefix and loop, what it demonstrates, and a diagram. */
 export function duelText(lasso: Lasso, picture: Drawable): string {
   const { cluster, start, prefix, loop, shift } = lasso;
-  const lines = replayed(cluster, start.servers, [...prefix, ...loop]).lines(5);
+  const lines = replayToRun(cluster, start.servers, [...prefix, ...loop]).lines(5);
   const [before, repeated] = [lines.slice(0, prefix.length), lines.slice(prefix.length)];
   return `This schedule runs the prefix once and then repeats the loop forever.
 Every message is delivered and no server crashes, but no value is ever chosen.
@@ -22,5 +22,5 @@ ${render(picture, { format: 'text' })}`;
 
 /** The prefix and one iteration of the loop. */
 export function duelRun({ cluster, start, prefix, loop }: Lasso): Recording {
-  return delivered(replayed(cluster, start.servers, [...prefix, ...loop]).recording);
+  return deliveredOnly(replayToRun(cluster, start.servers, [...prefix, ...loop]).recording);
 }

@@ -8,8 +8,8 @@ import type { Liveness } from '../../replication/search/stable-leader.js';
 import { count, grouped, groupedCount } from '../../text/count.js';
 import type { Style } from '../style.js';
 import type { Account } from './phases/phase-picture.js';
-import { delivered, type MessagesChoice, replayed, smallPicture } from './picture.js';
-import { instanceWords, SAFETY_WORDS, violationWords } from './words.js';
+import { deliveredOnly, type MessagesChoice, replayToRun, smallPicture } from './picture.js';
+import { describeInstance, SAFETY_WORDS, violationText } from './words.js';
 
 /** An exploration that has found a state in which safety is violated. */
 export type Violated = Exploration & {
@@ -34,19 +34,19 @@ export function isViolated(exploration: Exploration): exploration is Violated {
 
 /** A shortest run to a violation. */
 export function counterexampleRun({ instance, outcome }: Violated): Recording {
-  const { recording } = replayed(instance.cluster, startOf(instance), outcome.actions);
-  return delivered(recording, { keepSteps: true });
+  const { recording } = replayToRun(instance.cluster, startOf(instance), outcome.actions);
+  return deliveredOnly(recording, { keepSteps: true });
 }
 
 export function counterexampleAccount({ instance, outcome: { violation } }: Violated): Account {
-  const title = `Multi-Paxos violates ${violationWords(violation)}`;
+  const title = `Multi-Paxos violates ${violationText(violation)}`;
   return { title, caption: brokenRule(instance), violation };
 }
 
 /** Describes the instance and the rule that its servers break. */
 function instanceText(instance: Instance): string {
   const rule = brokenRule(instance);
-  return `Instance: ${instanceWords(instance)}.\n${rule ? `${rule}\n` : ''}`;
+  return `Instance: ${describeInstance(instance)}.\n${rule ? `${rule}\n` : ''}`;
 }
 
 function brokenRule({ cluster: { broken } }: Instance): string | undefined {
@@ -65,7 +65,7 @@ function conclusion({ outcome, states, transitions, depth }: Exploration, style:
   const distance = count(depth, 'action');
   if (outcome.kind === 'violated')
     return (
-      `${style.bad('violated')}: ${violationWords(outcome.violation)}.\n` +
+      `${style.bad('violated')}: ${violationText(outcome.violation)}.\n` +
       `Found after ${visited}. A shortest counterexample has ${distance}.\n`
     );
   if (outcome.kind === 'limit')
@@ -107,7 +107,7 @@ export function livenessText(liveness: Liveness, style: Style): string {
 
 /** A numbered list of actions and their effects, starting from the initial state. */
 function actionList(instance: Instance, actions: readonly Action[]): string {
-  return replayed(instance.cluster, startOf(instance), actions).lines(4).join('');
+  return replayToRun(instance.cluster, startOf(instance), actions).lines(4).join('');
 }
 
 /** The verdict on a batch of random schedules, with totals. */
@@ -118,7 +118,7 @@ export function schedulesText(
   const verdict =
     found === undefined
       ? `${style.good('safe')}: no schedule violated safety`
-      : `${style.bad('violated')} with seed ${found.seed}: ${violationWords(found.violation)}`;
+      : `${style.bad('violated')} with seed ${found.seed}: ${violationText(found.violation)}`;
   return (
     `${verdict}.\nRan ${groupedCount(schedules, 'random schedule')} with ` +
     `${groupedCount(crashes, 'crash', 'crashes')}. Servers learned ` +

@@ -5,7 +5,7 @@ import type { Liveness } from '../../replication/search/stable-leader.js';
 import type { StoryOutcome } from '../../replication/story/story.js';
 import { grouped } from '../../text/count.js';
 import type { Finding } from '../answer.js';
-import { SAFETY_WORDS, violationWords } from './words.js';
+import { SAFETY_WORDS, violationText } from './words.js';
 
 /** Findings refer to the built-in Multi-Paxos, possibly with one rule broken. */
 const SOURCE = 'Multi-Paxos';
@@ -14,13 +14,15 @@ const LIMIT = diagnosticOf('replication.incomplete', undefined, 'reached the sta
 
 export function explorationFinding({ states, outcome }: Exploration): Finding {
   if (outcome.kind === 'holds') return safe(`all ${grouped(states)} states are safe`);
-  return wrong(outcome.kind === 'limit' ? LIMIT : unsafe(violationWords(outcome.violation)));
+  return failureFinding(
+    outcome.kind === 'limit' ? LIMIT : unsafe(violationText(outcome.violation)),
+  );
 }
 
 export function schedulesFinding({ schedules, found }: ScheduleTotals): Finding {
   return found === undefined
     ? safe(`${grouped(schedules)} random schedules are safe`)
-    : wrong(unsafe(`${violationWords(found.violation)}, with seed ${found.seed}`));
+    : failureFinding(unsafe(`${violationText(found.violation)}, with seed ${found.seed}`));
 }
 
 export function livenessFinding({ outcome }: Liveness): Finding {
@@ -28,9 +30,9 @@ export function livenessFinding({ outcome }: Liveness): Finding {
     case 'decides':
       return { ...safe('a stable leader decides under every fair schedule'), verdict: 'live' };
     case 'violated':
-      return wrong(unsafe('a reachable state violates safety'));
+      return failureFinding(unsafe('a reachable state violates safety'));
     case 'limit':
-      return wrong(LIMIT);
+      return failureFinding(LIMIT);
     case 'stuck':
       return notLive('no messages remain but some slots are undecided');
     case 'cycle':
@@ -42,7 +44,7 @@ export function livenessFinding({ outcome }: Liveness): Finding {
 export function storyFinding(source: string, { violation }: StoryOutcome): Finding {
   return violation === undefined
     ? { ...safe(SAFETY_WORDS), source }
-    : { source, diagnostic: unsafe(violationWords(violation)) };
+    : { source, diagnostic: unsafe(violationText(violation)) };
 }
 
 function safe(conclusion: string) {
@@ -54,9 +56,9 @@ function unsafe(message: string): Diagnostic {
 }
 
 function notLive(message: string): Finding {
-  return wrong(diagnosticOf('replication.not-live', undefined, message));
+  return failureFinding(diagnosticOf('replication.not-live', undefined, message));
 }
 
-function wrong(diagnostic: Diagnostic): Finding {
+function failureFinding(diagnostic: Diagnostic): Finding {
   return { source: SOURCE, diagnostic };
 }

@@ -7,14 +7,14 @@ import type { Transition } from '../../replication/protocol/step.js';
 import type { Story, StoryEvent, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { ranges, reasonWords, slotsWords, storyEventWords, votesWords } from './words.js';
+import { describeSlots, ranges, reasonText, storyEventText, votesText } from './words.js';
 
 /**
  * Narrates a story: each campaign, the promises, the proposals with their reasons, and the values
  * that are chosen.
  */
 export function narrative(story: Story, { events }: StoryOutcome): string {
-  return new Narrator(story).tell(events);
+  return new Narrator(story).narrate(events);
 }
 
 type ActionEvent = Extract<StoryEvent, { readonly kind: 'action' }>;
@@ -36,18 +36,18 @@ class Narrator {
     this.#servers = story.start;
   }
 
-  tell(events: readonly StoryEvent[]): string {
+  narrate(events: readonly StoryEvent[]): string {
     for (const event of events) {
-      const lines = event.kind === 'loss' ? [`${storyEventWords(event)}.`] : this.#linesOf(event);
+      const lines = event.kind === 'loss' ? [`${storyEventText(event)}.`] : this.#linesOf(event);
       if (lines.length > 0) this.#flush();
       this.#lines.push(...lines);
-      if (event.kind === 'action') this.#goOn(event);
+      if (event.kind === 'action') this.#advance(event);
     }
     this.#flush();
     return this.#lines.map((line) => `${line}\n`).join('');
   }
 
-  #goOn({ transition: after }: ActionEvent): void {
+  #advance({ transition: after }: ActionEvent): void {
     for (const it of after.events)
       if (it.kind === 'execute') addToGroup(this.#executed, it.server, it.slot);
     this.#servers = after.servers;
@@ -63,15 +63,17 @@ class Narrator {
     const { action, transition } = event;
     const { events } = transition;
     const news =
-      action.kind === 'deliver' ? this.#answer(action.message, transition) : this.#begin(event);
+      action.kind === 'deliver'
+        ? this.#narrateDelivery(action.message, transition)
+        : this.#narrateAction(event);
     const proposals = this.#proposed(events.filter((it) => it.kind === 'propose'));
     return [...news, ...proposals, ...events.flatMap(choiceWords)];
   }
 
   /** Narrates an action other than a delivery, such as a campaign, crash, recovery or request. */
-  #begin(event: ActionEvent): readonly string[] {
+  #narrateAction(event: ActionEvent): readonly string[] {
     const campaign = event.transition.events.find((it) => it.kind === 'campaign');
-    if (campaign === undefined) return [`${storyEventWords(event)}.`];
+    if (campaign === undefined) return [`${storyEventText(event)}.`];
     const server = this.#servers[campaign.server]!;
     const { id, chosen, machine } = server;
     const own = server.votes.filter(({ slot }) => !chosen.some((it) => it.slot === slot));
@@ -87,24 +89,25 @@ class Narrator {
         : `has executed ${machine.executed === 1 ? 'slot 1' : `slots 1–${machine.executed}`}`;
     return [
       `p${id} campaigns. ${known} and ${done}.`,
-      `Phase 1 with ballot ${campaign.ballot}: one message covers ${slotsWords(campaign.slots)}.`,
-      `  p${id} itself ${votesWords(own)}.`,
+      `Phase 1 with ballot ${campaign.ballot}: one message ` +
+        `covers ${describeSlots(campaign.slots)}.`,
+      `  p${id} itself ${votesText(own)}.`,
     ];
   }
 
-  #answer(message: PaxosMessage, { events, sent }: Transition): readonly string[] {
+  #narrateDelivery(message: PaxosMessage, { events, sent }: Transition): readonly string[] {
     const { to, from } = message;
     const promise = sent.find((it) => it.kind === 'promise');
-    if (promise) return [`  p${to} promises, reporting that it ${votesWords(promise.votes)}.`];
+    if (promise) return [`  p${to} promises, reporting that it ${votesText(promise.votes)}.`];
     if (message.kind === 'prepare' || (message.kind === 'accept' && events.length === 0))
       return [
         `  p${to} ignores p${from} because it has promised ballot ${this.#servers[to]?.promised}.`,
       ];
-    if (message.kind === 'promise') this.#note(message);
+    if (message.kind === 'promise') this.#recordPromise(message);
     return [];
   }
 
-  #note({ to, from, votes }: MessageOf<'promise'>): void {
+  #recordPromise({ to, from, votes }: MessageOf<'promise'>): void {
     const reports = this.#reports.get(to);
     if (reports === undefined || this.#servers[to]?.leading?.phase !== 1) return;
     reports.by.push(from);
@@ -117,21 +120,23 @@ class Narrator {
     const by = this.#reports.get(first.server)?.by ?? [];
     const isNew = this.#servers[first.server]?.leading?.phase !== 2;
     const promisers = list(by.map((p) => `p${p}`));
-    const head = `Phase 2: p${first.server} has promises from ${promisers}, and proposes:`;
+    const heading = `Phase 2: p${first.server} has promises from ${promisers}, and proposes:`;
     return [
-      ...(isNew ? [head] : []),
-      ...proposals.map((it) => `  slot ${it.slot}: ${shortValue(it.value)}, ${this.#why(it)}`),
+      ...(isNew ? [heading] : []),
+      ...proposals.map(
+        (it) => `  slot ${it.slot}: ${shortValue(it.value)}, ${this.#proposalReason(it)}`,
+      ),
     ];
   }
 
   /** The highest-ballot report wins, as in the slides. Any other reported values are listed too. */
-  #why({ server, slot, why }: Proposing): string {
-    if (why.kind !== 'reported') return reasonWords(why);
+  #proposalReason({ server, slot, why }: Proposing): string {
+    if (why.kind !== 'reported') return reasonText(why);
     const reported = (this.#reports.get(server)?.votes ?? []).filter((vote) => vote.slot === slot);
     const others = reported.filter((vote) => vote.ballot !== why.ballot);
-    if (others.length === 0) return reasonWords(why);
+    if (others.length === 0) return reasonText(why);
     const less = list(others.map((vote) => `${shortValue(vote.value)} with ballot ${vote.ballot}`));
-    return `${reasonWords(why)}; also reported: ${less}`;
+    return `${reasonText(why)}; also reported: ${less}`;
   }
 }
 

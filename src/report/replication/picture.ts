@@ -9,7 +9,7 @@ import type { Action } from '../../replication/protocol/step.js';
 import { renamePicture } from '../pictures/naming.js';
 import { render } from '../pictures/render.js';
 import { type Account, phasePicture } from './phases/phase-picture.js';
-import { transitionWords } from './words.js';
+import { transitionText } from './words.js';
 
 /** Whether a diagram has one arrow per phase and receiver (the default), or every message. */
 export interface MessagesChoice {
@@ -60,12 +60,16 @@ const GLOSSARY =
   'A server decides when it learns that a quorum has accepted a value.';
 
 /** Replays actions. Returns their recording, and one text line per action. */
-export function replayed(cluster: Cluster, start: readonly Server[], actions: readonly Action[]) {
+export function replayToRun(
+  cluster: Cluster,
+  start: readonly Server[],
+  actions: readonly Action[],
+) {
   const { steps, ...recording } = recordActions(cluster, start, actions);
   return {
     recording,
     lines: (width: number) =>
-      steps.map((it, i) => `${`${i + 1}`.padStart(width)}  ${transitionWords(actions[i]!, it)}\n`),
+      steps.map((it, i) => `${`${i + 1}`.padStart(width)}  ${transitionText(actions[i]!, it)}\n`),
   };
 }
 
@@ -73,7 +77,7 @@ export function replayed(cluster: Cluster, start: readonly Server[], actions: re
  * Leaves out the messages that are not delivered. With `keepSteps`, a labelled message stays if
  * none of its copies is delivered, because it shows what its sender has proposed or accepted.
  */
-export function delivered(recording: Recording, { keepSteps = false } = {}): Recording {
+export function deliveredOnly(recording: Recording, { keepSteps = false } = {}): Recording {
   const { run } = recording;
   const outcomes = fates(run);
   const sends = run.events.flat().filter((event) => event.kind === 'send');

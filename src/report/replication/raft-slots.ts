@@ -2,7 +2,7 @@ import { type RaftEvent, showValue, type TraceValue } from '../../replication/tr
 import type {
   RaftHistory,
   RaftMoment,
-  RaftStanding,
+  RaftServerState,
 } from '../../replication/trace/raft/history.js';
 import type { RaftState } from '../../replication/trace/raft/state.js';
 import { showVoters, voterSets } from '../../replication/trace/raft/voters.js';
@@ -26,7 +26,7 @@ export function raftSlots(
   verdict: RecordedTrace['verdict'],
   title: string,
 ): SlotHistory {
-  const { moments, before, wrong } = history;
+  const { moments, before, violation: wrong } = history;
   const state = history.state!;
   const focus = wrong && 'index' in wrong.event ? wrong.event.index : undefined;
   const ends = [...before.values(), ...moments.map(({ after }) => after)].map(({ log, executed }) =>
@@ -34,12 +34,16 @@ export function raftSlots(
   );
   const last = Math.min(Math.max(0, ...ends), (focus ?? Number.POSITIVE_INFINITY) + AFTER);
   const grid = new RaftGrid(state, Math.max(state.root.index + 1, last - SHOWN + 1), last);
-  const start = [...before].flatMap(([name, standing]) => grid.update(name, standing));
+  const start = [...before].flatMap(([name, status]) => grid.update(name, status));
   const words = before.size > 0 ? `Before line ${moments[0]!.line}` : 'Before';
-  const steps: SlotStep[] = [{ words, learned: start, ...grid.standings() }];
+  const steps: SlotStep[] = [{ words, learned: start, ...grid.statuses() }];
   for (const { event, line, after } of moments) {
-    const did = `Line ${line}: ${event.server} ${eventWords(event, state)}`;
-    steps.push({ words: did, learned: grid.update(event.server, after), ...grid.standings() });
+    const eventLine = `Line ${line}: ${event.server} ${eventText(event, state)}`;
+    steps.push({
+      words: eventLine,
+      learned: grid.update(event.server, after),
+      ...grid.statuses(),
+    });
   }
   if (verdict.kind === 'rejected') {
     const { at, message } = verdict.diagnostic;
@@ -52,7 +56,7 @@ export function raftSlots(
 /** Tracks the displayed cells, so that each step records only those that change. */
 class RaftGrid {
   readonly #cells = new Map<string, string>();
-  readonly #standings: string[];
+  readonly #statuses: string[];
   #hasChanged = true;
 
   constructor(
@@ -60,17 +64,17 @@ class RaftGrid {
     readonly first: number,
     readonly last: number,
   ) {
-    this.#standings = Array.from(state.servers, () => '');
+    this.#statuses = Array.from(state.servers, () => '');
   }
 
-  update(name: string, standing: RaftStanding): readonly Learned[] {
+  update(name: string, status: RaftServerState): readonly Learned[] {
     const server = this.state.servers.get(name)!.place;
-    const words = standingWords(standing, this.#isHidden(standing.log.index));
-    this.#hasChanged ||= words !== this.#standings[server];
-    this.#standings[server] = words;
+    const words = standingText(status, this.#isHidden(status.log.index));
+    this.#hasChanged ||= words !== this.#statuses[server];
+    this.#statuses[server] = words;
     const learned: Learned[] = [];
     for (let slot = this.first; slot <= this.last; slot++) {
-      const state = cellOf(this.state, standing, slot);
+      const state = cellOf(this.state, status, slot);
       const key = `${server} ${slot}`;
       const shown = state.kind === 'unknown' ? '' : JSON.stringify(state);
       if (shown !== (this.#cells.get(key) ?? '')) learned.push({ server, slot, state });
@@ -84,8 +88,8 @@ class RaftGrid {
   }
 
   /** The servers' statuses, if they have changed since the last call. */
-  standings(): Pick<SlotStep, 'standings'> {
-    const changed = this.#hasChanged ? { standings: [...this.#standings] } : {};
+  statuses(): Pick<SlotStep, 'standings'> {
+    const changed = this.#hasChanged ? { standings: [...this.#statuses] } : {};
     this.#hasChanged = false;
     return changed;
   }
@@ -93,7 +97,7 @@ class RaftGrid {
 
 function cellOf(
   state: RaftState,
-  { log, committed, executed }: RaftStanding,
+  { log, committed, executed }: RaftServerState,
   index: number,
 ): SlotState {
   if (!state.hasEntries && index <= executed)
@@ -110,8 +114,8 @@ function cellText({ value, voters }: { value?: TraceValue | undefined; voters?: 
   return typeof value === 'object' ? value.command : (value ?? '?');
 }
 
-function standingWords(
-  { isDown, isLeader, term, log, durable }: RaftStanding,
+function standingText(
+  { isDown, isLeader, term, log, durable }: RaftServerState,
   isEndHidden: boolean,
 ): string {
   const role = isDown ? 'down' : term.name !== 0 && `${isLeader ? 'leads ' : ''}term ${term.name}`;
@@ -129,7 +133,7 @@ function marks(state: RaftState, { event, after }: RaftMoment): Partial<SlotStep
   return { broken, learned: [{ server, slot: event.index, state: cell }] };
 }
 
-function eventWords(event: RaftEvent, { hasPersists }: RaftState): string {
+function eventText(event: RaftEvent, { hasPersists }: RaftState): string {
   const value = 'value' in event ? `, ${showValue(event.value)}` : '';
   const verb = hasPersists ? 'appends' : 'stores';
   switch (event.event) {

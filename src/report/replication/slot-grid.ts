@@ -48,7 +48,7 @@ export const PAXOS_WORDS: SlotWords = {
 };
 
 /** Maximum number of tables in one figure. */
-export const MOST_TABLES = 200;
+export const MAX_TABLES = 200;
 
 /** The first step, and those after which the table looks different. */
 export function changingSteps({ steps }: SlotHistory): readonly number[] {
@@ -63,20 +63,25 @@ export function changingSteps({ steps }: SlotHistory): readonly number[] {
 
 /**
  * The tables after the steps in `shown`, which must be sorted. Each table marks its step's changes.
- * All tables share the columns for the whole history, at most `most` of which are single slots.
+ * All tables share the columns for the whole history, at most `maxColumns` of which are single
+ * slots.
  */
-export function slotTables(history: SlotHistory, shown: readonly number[], most = 24): SlotTables {
+export function slotTables(
+  history: SlotHistory,
+  shown: readonly number[],
+  maxColumns = 24,
+): SlotTables {
   const { title, names, words, steps } = history;
-  const columns = columnsOf(history, most);
+  const columns = columnsOf(history, maxColumns);
   const logs = new Logs(names.length);
   const tables = steps.slice(0, shown.at(-1)! + 1).flatMap((step, i) => {
-    logs.take(step);
+    logs.applyStep(step);
     return shown.includes(i) ? [logs.table(i > 0 ? step : { ...step, learned: [] }, columns)] : [];
   });
-  const heads = columns.map(({ from, to }) =>
+  const headers = columns.map(({ from, to }) =>
     to === from ? `${from}` : to === Number.POSITIVE_INFINITY ? `${from}…` : `${from}–${to}`,
   );
-  return { kind: 'slot-tables', title, words, servers: names, columns: heads, tables };
+  return { kind: 'slot-tables', title, words, servers: names, columns: headers, tables };
 }
 
 /** A column for one slot, or one that summarises a range of slots. */
@@ -90,21 +95,23 @@ interface SlotColumn {
  * The last slots and any that violate a rule each get their own column. The rest share summary
  * columns, as do the slots that all servers have already executed at the start.
  */
-function columnsOf({ names, steps }: SlotHistory, most: number): readonly SlotColumn[] {
+function columnsOf({ names, steps }: SlotHistory, maxColumns: number): readonly SlotColumn[] {
   const broken = steps.flatMap((it) => it.broken ?? []).flatMap(({ slot }) => slot ?? []);
   const used = [...broken, ...steps.flatMap((it) => it.learned ?? []).map(({ slot }) => slot)];
-  const least = used.reduce((a, b) => Math.min(a, b), used[0] ?? 1);
+  const firstSlot = used.reduce((a, b) => Math.min(a, b), used[0] ?? 1);
   const last = used.reduce((a, b) => Math.max(a, b), 0);
   const start = new Logs(names.length);
-  start.take(steps[0]!);
-  const first = Math.max(start.firstOpen(least), last - most + 1);
+  start.applyStep(steps[0]!);
+  const first = Math.max(start.firstOpen(firstSlot), last - maxColumns + 1);
   const recent = Array.from({ length: last - first + 1 }, (_, i) => first + i);
   const columns: SlotColumn[] = [];
   const summarize = (to: number): void => {
-    const from = (columns.at(-1)?.to ?? least - 1) + 1;
+    const from = (columns.at(-1)?.to ?? firstSlot - 1) + 1;
     if (from <= to) columns.push({ from, to, isSummary: true });
   };
-  for (const slot of [...new Set([...broken.slice(-most), ...recent])].sort((a, b) => a - b)) {
+  for (const slot of [...new Set([...broken.slice(-maxColumns), ...recent])].sort(
+    (a, b) => a - b,
+  )) {
     summarize(slot - 1);
     columns.push({ from: slot, to: slot, isSummary: false });
   }
@@ -117,26 +124,27 @@ function columnsOf({ names, steps }: SlotHistory, most: number): readonly SlotCo
 class Logs {
   readonly #known: readonly Map<number, SlotState>[];
   /** Ballots get their colours in the order in which they appear. */
-  readonly #tints = new Map<string, number>();
-  #standings: readonly string[] = [];
+  readonly #ballotColours = new Map<string, number>();
+  #statuses: readonly string[] = [];
 
   constructor(servers: number) {
     this.#known = Array.from({ length: servers }, () => new Map());
   }
 
-  take({ learned = [], standings = this.#standings }: SlotStep): void {
-    this.#standings = standings;
+  applyStep({ learned = [], standings = this.#statuses }: SlotStep): void {
+    this.#statuses = standings;
     for (const { server, slot, state } of learned) {
       if (state.kind === 'unknown') this.#known[server]?.delete(slot);
       else this.#known[server]?.set(slot, state);
       const ballot = 'ballot' in state ? state.ballot : undefined;
-      if (ballot && !this.#tints.has(ballot)) this.#tints.set(ballot, this.#tints.size);
+      if (ballot && !this.#ballotColours.has(ballot))
+        this.#ballotColours.set(ballot, this.#ballotColours.size);
     }
   }
 
   /** The first slot that some server has not executed. */
-  firstOpen(least: number): number {
-    let slot = least;
+  firstOpen(firstSlot: number): number {
+    let slot = firstSlot;
     while (this.#known.every((log) => log.get(slot)?.kind === 'executed')) slot++;
     return slot;
   }
@@ -151,7 +159,7 @@ class Logs {
         const mark = has(broken, from) ? 'broken' : has(learned, from) ? 'new' : undefined;
         return { ...this.#cell(log.get(from)), mark };
       });
-      return { standing: this.#standings[server] ?? '', isBroken: has(broken), cells };
+      return { standing: this.#statuses[server] ?? '', isBroken: has(broken), cells };
     });
     const isAsked = ({ from, to }: SlotColumn) =>
       asked && (to >= asked.onward || asked.listed.some((it) => it >= from && it <= to));
@@ -160,7 +168,11 @@ class Logs {
 
   #cell(state: SlotState = { kind: 'unknown' }): SlotCell {
     if (state.kind === 'unknown') return state;
-    return { ...state, value: shortened(state.value), tint: this.#tints.get(state.ballot ?? '') };
+    return {
+      ...state,
+      value: elideMiddle(state.value),
+      tint: this.#ballotColours.get(state.ballot ?? ''),
+    };
   }
 }
 
@@ -175,7 +187,9 @@ function summaryOf(log: ReadonlyMap<number, SlotState>, from: number, to: number
 }
 
 /** Shortens a long command by eliding its middle, because commands tend to differ at their ends. */
-function shortened(value: string): string {
-  const signs = [...value];
-  return signs.length <= 14 ? value : [...signs.slice(0, 6), '…', ...signs.slice(-7)].join('');
+function elideMiddle(value: string): string {
+  const characters = [...value];
+  return characters.length <= 14
+    ? value
+    : [...characters.slice(0, 6), '…', ...characters.slice(-7)].join('');
 }

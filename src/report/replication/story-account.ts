@@ -4,13 +4,13 @@ import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import type { Account } from './phases/phase-picture.js';
-import { ranges, violationWords } from './words.js';
+import { ranges, violationText } from './words.js';
 
 /** The title and caption of a story's figure, which say what happens. */
 export function storyAccount(story: Story, found: StoryOutcome): Account {
   const events = found.events.flatMap((it) => (it.kind === 'action' ? it.transition.events : []));
   const untold = story.title === undefined ? undefined : found.violation;
-  const ending = untold ? [`This violates ${violationWords(untold)}.`] : [];
+  const ending = untold ? [`This violates ${violationText(untold)}.`] : [];
   const caption = [...startWords(story), ...sentencesOf(events), ...ending].join(' ') || undefined;
   return { title: story.title ?? titleOf(events, found), caption, violation: found.violation };
 }
@@ -26,7 +26,7 @@ function startWords({ start }: Story): readonly string[] {
 type Proposal = Extract<PaxosEvent, { readonly kind: 'propose' }>;
 
 function titleOf(events: readonly PaxosEvent[], { violation }: StoryOutcome): string {
-  if (violation) return `Multi-Paxos violates ${violationWords(violation)}`;
+  if (violation) return `Multi-Paxos violates ${violationText(violation)}`;
   if (events.some((it) => it.kind === 'propose' && it.why.kind === 'reported'))
     return 'Multi-Paxos: a new leader keeps a value that may have been chosen';
   const slots = new Set(events.flatMap((it) => (it.kind === 'chosen' ? it.slot : [])));
@@ -36,7 +36,7 @@ function titleOf(events: readonly PaxosEvent[], { violation }: StoryOutcome): st
 }
 
 /** Maximum number of sentences about the events, and of proposals in a sentence. */
-const [MOST_SENTENCES, MOST_PROPOSALS] = [5, 3];
+const [MAX_SENTENCES, MAX_PROPOSALS] = [5, 3];
 
 /** One sentence for each crash, and for each series of proposals that have the same reason. */
 function sentencesOf(events: readonly PaxosEvent[]): readonly string[] {
@@ -50,7 +50,7 @@ function sentencesOf(events: readonly PaxosEvent[]): readonly string[] {
     else parts.push([event]);
   }
   const all = parts
-    .slice(-MOST_SENTENCES)
+    .slice(-MAX_SENTENCES)
     .map((part, i, shown) => (Array.isArray(part) ? proposalSentence(part, shown[i - 1]) : part));
   return parts.length > all.length ? ['…', ...all] : all;
 }
@@ -69,7 +69,7 @@ function proposalSentence(
   if (why.kind === 'gap')
     return `p${server} fills ${slots} with ${plural(length, 'a no-op', 'no-ops')}.`;
   const each = proposals.map(({ slot, value }) => `${shortValue(value)} for slot ${slot}`);
-  const values = length > MOST_PROPOSALS ? `for ${slots}` : list(each);
+  const values = length > MAX_PROPOSALS ? `for ${slots}` : list(each);
   const goesOn =
     Array.isArray(before) && before[0]!.server === server && before[0]!.ballot === ballot;
   const start = goesOn ? 'It then proposes' : `In ballot ${ballot}, p${server} proposes`;

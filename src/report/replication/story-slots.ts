@@ -12,18 +12,18 @@ import {
   type SlotState,
   type SlotStep,
 } from './slot-grid.js';
-import { ranges, slotsWords, storyEventWords, violationWords } from './words.js';
+import { describeSlots, ranges, storyEventText, violationText } from './words.js';
 
 /** The slots of a story after each of its events. */
 export function slotsByEvent(story: Story, { events, violation }: StoryOutcome): SlotHistory {
   const steps = events.map((event): SlotStep => {
-    const words = storyEventWords(event);
+    const words = storyEventText(event);
     if (event.kind === 'loss') return { words };
     const { servers, events: done } = event.transition;
     return {
       words,
       learned: done.flatMap((it) => learnedIn(it, servers[it.server]!)),
-      standings: servers.map(standingWords),
+      standings: servers.map(statusText),
       asked: done.find((it) => it.kind === 'campaign')?.slots,
     };
   });
@@ -37,10 +37,10 @@ export function storyHistory(
   violation?: SafetyViolation,
 ): SlotHistory {
   const learned = start.flatMap(knownTo);
-  const steps = [{ words: 'Before', learned, standings: start.map(standingWords) }, ...later];
+  const steps = [{ words: 'Before', learned, standings: start.map(statusText) }, ...later];
   if (violation) {
     const last = steps.pop()!;
-    const words = `${last.words}. This violates ${violationWords(violation)}`;
+    const words = `${last.words}. This violates ${violationText(violation)}`;
     steps.push({ ...last, words, broken: cellsOf(violation) });
   }
   const names = start.map(({ id }) => `p${id}`);
@@ -62,7 +62,7 @@ function cellsOf(it: SafetyViolation): SlotStep['broken'] {
   return [{ server: it.server, slot: it.kind === 'order' ? it.executed : it.slot }];
 }
 
-export function standingWords({ isUp, promised, leading }: Server): string {
+export function statusText({ isUp, promised, leading }: Server): string {
   const promise = `promised ${promised || 'nothing'}`;
   if (!isUp) return `down, ${promise}`;
   return leading === undefined ? promise : `leads ballot ${leading.ballot}`;
@@ -99,13 +99,13 @@ function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
  * crash or a recovery.
  */
 export function slotsByStage(story: Story, found: StoryOutcome): SlotHistory {
-  const standings = story.start.map(standingWords);
-  const stages = stretchesOf(found)
-    .flatMap((stretch) => STAGES.map((stage) => stretch.filter((it) => it.stage === stage)))
+  const standings = story.start.map(statusText);
+  const stages = segmentsOf(found)
+    .flatMap((segment) => STAGES.map((stage) => segment.filter((it) => it.stage === stage)))
     .filter((stage) => stage.length > 0);
   const steps = stages.map((stage): SlotStep => {
     for (const { event, after } of stage)
-      if (stretchOf(event) !== undefined) standings[after.id] = standingWords(after);
+      if (segmentKeyOf(event) !== undefined) standings[after.id] = statusText(after);
     const events = stage.map(({ event }) => event);
     return {
       words: caption(stage[0]!.stage, events),
@@ -127,25 +127,25 @@ interface StagedEvent {
 }
 
 /** Splits the events into stretches at every ballot change, crash and recovery. */
-function stretchesOf({ events }: StoryOutcome): readonly (readonly StagedEvent[])[] {
-  const stretches: StagedEvent[][] = [[]];
+function segmentsOf({ events }: StoryOutcome): readonly (readonly StagedEvent[])[] {
+  const segments: StagedEvent[][] = [[]];
   const reasons = new Map<string, ProposalReason['kind']>();
-  let current: ReturnType<typeof stretchOf>;
+  let current: ReturnType<typeof segmentKeyOf>;
   for (const { transition } of events.filter((it) => it.kind === 'action'))
     for (const event of transition.events) {
-      const next = stretchOf(event) ?? current;
-      if (next !== current) stretches.push([]);
+      const next = segmentKeyOf(event) ?? current;
+      if (next !== current) segments.push([]);
       current = next;
       const proposal = 'slot' in event ? `${current} ${event.slot} ${shortValue(event.value)}` : '';
       if (event.kind === 'propose') reasons.set(proposal, event.why.kind);
       const stage = stageOf(event) ?? reasons.get(proposal) ?? 'news';
-      stretches.at(-1)!.push({ event, after: transition.servers[event.server]!, stage });
+      segments.at(-1)!.push({ event, after: transition.servers[event.server]!, stage });
     }
-  return stretches;
+  return segments;
 }
 
 /** The key shared by the events in a stretch, or undefined for an event that fits any stretch. */
-function stretchOf(event: PaxosEvent): number | string | undefined {
+function segmentKeyOf(event: PaxosEvent): number | string | undefined {
   if ('ballot' in event) return event.ballot;
   return event.kind === 'execute' ? undefined : event.kind;
 }
@@ -159,13 +159,13 @@ function stageOf(event: PaxosEvent): Stage | undefined {
 function caption(stage: Stage, events: readonly PaxosEvent[]): string {
   const first = events[0]!;
   const servers = sorted(events.map((it) => it.server)).map((id) => `p${id}`);
-  const they = (one: string, more: string) =>
+  const withSubject = (one: string, more: string) =>
     `${list(servers)} ${plural(servers.length, one, more)}`;
-  if (first.kind === 'crash') return they('crashes', 'crash');
-  if (first.kind === 'recover') return they('recovers', 'recover');
+  if (first.kind === 'crash') return withSubject('crashes', 'crash');
+  if (first.kind === 'recover') return withSubject('recovers', 'recover');
   if (first.kind === 'promise')
-    return `Phase 1: ${they('promises', 'promise')} ballot ${first.ballot}`;
-  if (first.kind === 'campaign') return `Phase 1 for ${slotsWords(first.slots)}`;
+    return `Phase 1: ${withSubject('promises', 'promise')} ballot ${first.ballot}`;
+  if (first.kind === 'campaign') return `Phase 1 for ${describeSlots(first.slots)}`;
   const numbers = sorted(events.flatMap((it) => ('slot' in it ? [it.slot] : [])));
   const slots = `${plural(numbers.length, 'slot')} ${ranges(numbers)}`;
   if (stage === 'reported') return `Phase 2 for ${slots}: reported values`;

@@ -13,7 +13,7 @@ import { narrative } from './narrative.js';
 import { type MessagesChoice, smallPicture } from './picture.js';
 import { slotTables } from './slot-grid.js';
 import { storyHistory, storyName } from './story-slots.js';
-import { SAFETY_WORDS, storyEventWords, violationWords } from './words.js';
+import { SAFETY_WORDS, storyEventText, violationText } from './words.js';
 
 /**
  * Narrates a story between its initial and final slot tables, with a diagram if it is small.
@@ -30,8 +30,8 @@ export function storyText(
   const picture = smallPicture(recordStory(story, found).recording(), account, { messages });
   return (
     `${title}Before:\n${slotTable(story.start, style)}` +
-    `${outcomes ? outcomeWords(story.start) : ''}\n${words}\n` +
-    `After:\n${slotTable(found.servers, style)}${machineWords(found)}\n` +
+    `${outcomes ? outcomeText(story.start) : ''}\n${words}\n` +
+    `After:\n${slotTable(found.servers, style)}${machineText(found)}\n` +
     `${verdict(found, style)}${picture}`
   );
 }
@@ -42,7 +42,7 @@ interface StoryStyle extends MessagesChoice {
   readonly style: Style;
 }
 
-function outcomeWords(servers: readonly Server[]): string {
+function outcomeText(servers: readonly Server[]): string {
   const lines = outcomesOf(servers).map(({ slot, values }) => {
     const words = values === 'any' ? 'any value' : list(values.map(shortValue), 'or');
     return `    slot ${slot}: ${values.length === 1 ? 'only ' : ''}${words}\n`;
@@ -56,20 +56,20 @@ function stepByStep(story: Story, { events }: StoryOutcome, style: Style): strin
     const before = table;
     if (event.kind === 'action' && event.transition.events.length > 0)
       table = slotTable(event.transition.servers, style);
-    return `${i + 1}. ${storyEventWords(event)}\n${table === before ? '' : table}`;
+    return `${i + 1}. ${storyEventText(event)}\n${table === before ? '' : table}`;
   });
   return lines.join('');
 }
 
 function verdict({ violation, underway }: StoryOutcome, style: Style): string {
-  if (violation !== undefined) return `${style.bad('violated')}: ${violationWords(violation)}.\n`;
+  if (violation !== undefined) return `${style.bad('violated')}: ${violationText(violation)}.\n`;
   const messages = `${count(underway.length, 'message')} ${plural(underway.length, 'is', 'are')}`;
   const rest = underway.length === 0 ? '' : ` ${messages} still in transit.`;
   return `${style.good('safe')} so far: ${SAFETY_WORDS}.${rest}\n`;
 }
 
 /** The state machine of each server. */
-function machineWords({ servers }: StoryOutcome): string {
+function machineText({ servers }: StoryOutcome): string {
   const groups = new Map<string, number[]>();
   for (const { id, machine } of servers) {
     const state = Object.entries(machine.store).map(([key, value]) => `${key}=${value}`);
@@ -108,17 +108,23 @@ export function storyData({ title, start: before }: Story, found: StoryOutcome):
 }
 
 /** Maximum number of slots shown, counting back from the last. */
-const MANY = 40;
+const MAX_SLOTS = 40;
 
 /** A table of what each server knows about each slot. Slots executed by all share a column. */
 export function slotTable(servers: readonly Server[], style: Style = PLAIN): string {
-  const all = slotTables(storyHistory({ title: undefined, start: servers }), [0], MANY);
+  const all = slotTables(storyHistory({ title: undefined, start: servers }), [0], MAX_SLOTS);
   return tableText(all, all.tables[0]!, { paint: slotColours(style) });
 }
 
 /** The terminal colours for cells. */
 export function slotColours(style: Style): SlotTextOptions['paint'] {
   const { faint, warning, hint, good, bad } = style;
-  const looks = { unknown: faint, omitted: faint, accepted: warning, chosen: hint, executed: good };
-  return (text, { kind, mark }) => (mark === 'broken' ? bad : looks[kind])(text);
+  const styles = {
+    unknown: faint,
+    omitted: faint,
+    accepted: warning,
+    chosen: hint,
+    executed: good,
+  };
+  return (text, { kind, mark }) => (mark === 'broken' ? bad : styles[kind])(text);
 }

@@ -34,10 +34,15 @@ function textOf(file: string, verdict: TraceVerdict, style: Style): string {
   if (verdict.kind === 'invalid')
     return `${diagnostic}\n${style.bad('not a trace')}: no events were checked.\n`;
   const { summary, remarks = [] } = verdict;
-  return [diagnostic, `${style.bad('rejected')}: ${before(summary)}.`, ...remarks, ''].join('\n');
+  return [
+    diagnostic,
+    `${style.bad('rejected')}: ${validPrefixText(summary)}.`,
+    ...remarks,
+    '',
+  ].join('\n');
 }
 
-function before(summary: TraceSummary | undefined): string {
+function validPrefixText(summary: TraceSummary | undefined): string {
   if (summary === undefined) return 'no events were checked';
   const { events } = summary;
   if (events === 0) return 'the first event violates a rule';
@@ -62,7 +67,7 @@ function dataOf(file: string, verdict: TraceVerdict): object {
 }
 
 /** Maximum number of servers that are listed individually. */
-const MANY = 9;
+const MAX_LISTED_SERVERS = 9;
 
 /** What an accepted trace shows, one sentence per line. */
 export function traceConclusion(verdict: TraceVerdict & { kind: 'accepted' }): readonly string[] {
@@ -98,20 +103,21 @@ function conclusion(summary: TraceSummary): readonly string[] {
     `${groupedCount(events, 'event')} from ${groupedCount(servers, 'server')} in ` +
       `${groupedCount(ballots, ballot)} ${plural(events, 'follows', 'follow')} ` +
       `the ${protocol} rules.`,
-    `${groupedCount(summary.chosen, chosen[0], chosen[1])}; ${execution(summary, slot)}.`,
+    `${groupedCount(summary.chosen, chosen[0], chosen[1])}; ${executedSlotsText(summary, slot)}.`,
     `${safety} in this log. Other runs may still fail.`,
   ];
 }
 
-function execution({ executed, firstSlot, protocol }: TraceSummary, word: string): string {
-  const busy = executed.filter(({ slot }) => slot >= firstSlot);
-  if (busy.length === 0) return protocol ? 'no executions are logged' : 'nothing has been executed';
-  const furthest = Math.max(...busy.map(({ slot }) => slot));
+function executedSlotsText({ executed, firstSlot, protocol }: TraceSummary, word: string): string {
+  const active = executed.filter(({ slot }) => slot >= firstSlot);
+  if (active.length === 0)
+    return protocol ? 'no executions are logged' : 'nothing has been executed';
+  const furthest = Math.max(...active.map(({ slot }) => slot));
   if (executed.length > 1 && executed.every(({ slot }) => slot === furthest))
     return `all servers execute through ${word} ${furthest}`;
-  if (busy.length > MANY)
-    return `${busy.length} servers execute, the furthest through ${word} ${furthest}`;
+  if (active.length > MAX_LISTED_SERVERS)
+    return `${active.length} servers execute, the furthest through ${word} ${furthest}`;
   return list(
-    busy.map(({ server, slot }) => `${visible(server)} executes through ${word} ${slot}`),
+    active.map(({ server, slot }) => `${visible(server)} executes through ${word} ${slot}`),
   );
 }

@@ -9,7 +9,7 @@ import {
   type SlotState,
   type SlotStep,
 } from './slot-grid.js';
-import { traceEventWords } from './words.js';
+import { traceEventText } from './words.js';
 
 /** How the servers' logs change in a Raft log or Paxos trace. */
 export function traceSlots(trace: RecordedTrace): SlotHistory {
@@ -24,12 +24,12 @@ function loggedSlots({ run, steps, wrong }: RecordedTrace, title: string): SlotH
   const logs = new LoggedServers(names.length);
   const events = [...steps.map(({ event }) => event), ...(wrong ? [wrong] : [])];
   const later = events.map((event): SlotStep => {
-    const words = traceEventWords(event);
+    const words = traceEventText(event);
     const server = 'server' in event ? names.indexOf(event.server) : -1;
     if (server < 0) return { words };
     const broken =
       event === wrong ? [{ server, slot: 'slot' in event ? event.slot : undefined }] : undefined;
-    return { words, broken, ...logs.take(server, event) };
+    return { words, broken, ...logs.applyEvent(server, event) };
   });
   return { title, names, words: PAXOS_WORDS, steps: [{ words: 'Before', learned: [] }, ...later] };
 }
@@ -38,19 +38,19 @@ class LoggedServers {
   /** By slot: the names of all chosen commands, and what each server knows about them. */
   readonly #chosen = new Map<number, string>();
   readonly #known: readonly Map<number, SlotState['kind']>[];
-  #standings: readonly string[];
+  #statuses: readonly string[];
 
   constructor(servers: number) {
     this.#known = Array.from({ length: servers }, () => new Map());
-    this.#standings = this.#known.map(() => '');
+    this.#statuses = this.#known.map(() => '');
   }
 
-  take(server: number, event: TraceEvent): Pick<SlotStep, 'learned' | 'standings'> {
+  applyEvent(server: number, event: TraceEvent): Pick<SlotStep, 'learned' | 'standings'> {
     const learned = this.#learned(server, event);
-    const standing = standingAfter(event);
-    if (standing === undefined) return { learned };
-    this.#standings = this.#standings.with(server, standing);
-    return { learned, standings: this.#standings };
+    const status = statusAfter(event);
+    if (status === undefined) return { learned };
+    this.#statuses = this.#statuses.with(server, status);
+    return { learned, standings: this.#statuses };
   }
 
   #learned(server: number, event: TraceEvent): readonly Learned[] {
@@ -78,7 +78,7 @@ class LoggedServers {
   }
 }
 
-function standingAfter(event: TraceEvent): string | undefined {
+function statusAfter(event: TraceEvent): string | undefined {
   if (event.event === 'promise') return `promised ${event.ballot}`;
   if (event.event === 'crash') return 'down';
   return event.event === 'recover' ? 'recovered' : undefined;

@@ -28,13 +28,13 @@ export function slotRanges(slots: readonly number[]): readonly string[] {
 }
 
 /** Describes the slots that a phase-1 message covers. */
-export function slotsWords({ listed, onward }: Slots): string {
+export function describeSlots({ listed, onward }: Slots): string {
   if (listed.length === 0) return `slots ${onward} and above`;
   return `${plural(listed.length, 'slot')} ${listed.join(', ')}, and ${onward} and above`;
 }
 
 /** Describes the votes that an acceptor reports in a promise. */
-export function votesWords(votes: readonly Vote[]): string {
+export function votesText(votes: readonly Vote[]): string {
   if (votes.length === 0) return 'has accepted no values';
   const words = votes.map(
     ({ slot, ballot, value }) => `${shortValue(value)} for slot ${slot} (ballot ${ballot})`,
@@ -42,14 +42,14 @@ export function votesWords(votes: readonly Vote[]): string {
   return `has accepted ${list(words)}`;
 }
 
-export function reasonWords(why: ProposalReason): string {
+export function reasonText(why: ProposalReason): string {
   if (why.kind === 'reported') return `previously accepted in ballot ${why.ballot}`;
   return why.kind === 'gap' ? 'to fill the gap' : 'the next client command';
 }
 
 /** Describes a story event in one line. */
-export function storyEventWords(event: StoryEvent): string {
-  if (event.kind === 'action') return transitionWords(event.action, event.transition);
+export function storyEventText(event: StoryEvent): string {
+  if (event.kind === 'action') return transitionText(event.action, event.transition);
   const { from, to } = event.message;
   return `"${messageName(event.message)}" from p${from} to p${to} is lost`;
 }
@@ -61,10 +61,10 @@ function messageName(message: PaxosMessage): string {
 }
 
 /** Describes an action and its effects in one line. */
-export function transitionWords(action: Action, { events, sent }: Transition): string {
-  const effects = events.filter((it) => !isImplied(it, events)).map(effectWords);
-  const reports = sent.flatMap((it) => (it.kind === 'promise' ? [votesWords(it.votes)] : []));
-  const cause = `p${serverOf(action)} ${actionWords(action)}`;
+export function transitionText(action: Action, { events, sent }: Transition): string {
+  const effects = events.filter((it) => !isImplied(it, events)).map(effectText);
+  const reports = sent.flatMap((it) => (it.kind === 'promise' ? [votesText(it.votes)] : []));
+  const cause = `p${serverOf(action)} ${actionText(action)}`;
   const effect = [...effects, ...reports];
   if (action.kind === 'crash' || action.kind === 'recover') return cause;
   if (effect.length === 0) return `${cause}${action.kind === 'deliver' ? ': no effect' : ''}`;
@@ -79,7 +79,7 @@ function isImplied(it: PaxosEvent, all: readonly PaxosEvent[]): boolean {
   );
 }
 
-function actionWords(action: Action): string {
+function actionText(action: Action): string {
   switch (action.kind) {
     case 'deliver':
       return `receives "${messageName(action.message)}" from p${action.message.from}`;
@@ -99,17 +99,17 @@ function actionWords(action: Action): string {
 }
 
 /** Describes an event as a trace would, adding details that only a simulation has. */
-function effectWords(it: PaxosEvent): string {
+function effectText(it: PaxosEvent): string {
   if (it.kind === 'chosen')
     return it.ballot === undefined
       ? `learns slot ${it.slot}`
       : `has a quorum: ${shortValue(it.value)} is chosen for slot ${it.slot}`;
-  const words = eventWords(traceEventOf(it), shortName);
-  if (it.kind === 'campaign') return `${words} for ${slotsWords(it.slots)}`;
-  return it.kind === 'propose' ? `${words}, ${reasonWords(it.why)}` : words;
+  const words = eventText(traceEventOf(it), shortName);
+  if (it.kind === 'campaign') return `${words} for ${describeSlots(it.slots)}`;
+  return it.kind === 'propose' ? `${words}, ${reasonText(it.why)}` : words;
 }
 
-export function violationWords(violation: SafetyViolation): string {
+export function violationText(violation: SafetyViolation): string {
   switch (violation.kind) {
     case 'agreement': {
       const [[p, q], [a, b]] = [violation.servers, violation.values.map(shortValue)];
@@ -133,7 +133,7 @@ export const SAFETY_WORDS =
   'servers agree on every slot, choose only client requests, and execute them in order';
 
 /** Describes an instance's size and the network's possible behaviour. */
-export function instanceWords({ cluster, ballots, crashes, commands }: Instance): string {
+export function describeInstance({ cluster, ballots, crashes, commands }: Instance): string {
   const { servers, leaders, slots, fill } = cluster;
   const parts = [
     `${count(servers, 'server')} (${count(leaders, 'leader')}, ${count(commands, 'command')} each)`,
@@ -146,12 +146,12 @@ export function instanceWords({ cluster, ballots, crashes, commands }: Instance)
 }
 
 /** Describes a trace event in a few words. */
-export function traceEventWords(event: TraceEvent): string {
-  return ('server' in event ? `${event.server} ` : '') + eventWords(event, showValue);
+export function traceEventText(event: TraceEvent): string {
+  return ('server' in event ? `${event.server} ` : '') + eventText(event, showValue);
 }
 
 /** Describes a trace event without naming its server. */
-function eventWords(event: TraceEvent, name: (value: TraceValue) => string): string {
+function eventText(event: TraceEvent, name: (value: TraceValue) => string): string {
   const slot = 'slot' in event ? ` slot ${event.slot}` : '';
   switch (event.event) {
     case 'prepare':

@@ -9,9 +9,7 @@ export function recoveryTitle({ names }: NamedRun, recovery: Recovery): string {
   if (extent === 'none') return 'Recovery: no process crashes';
   const { processes } = totalLoss(recovery);
   const listed = (some: readonly number[]): string =>
-    some.length > MOST_NAMED
-      ? count(some.length, 'process')
-      : shortList(some.map((p) => names[p]!));
+    some.length > MAX_NAMED ? count(some.length, 'process') : shortList(some.map((p) => names[p]!));
   const roll = `${listed(processes)} ${plural(processes.length, 'rolls', 'roll')} back`;
   if (extent !== 'domino') return `Recovery: ${extent === 'contained' ? 'only ' : ''}${roll}`;
   const reset = processes.filter((p) => isTotal(losses[p]!));
@@ -20,7 +18,7 @@ export function recoveryTitle({ names }: NamedRun, recovery: Recovery): string {
 }
 
 /** A title counts the processes if there are more than this. */
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 
 /** Explains the first rollbacks by their numbers in the figure, and summarises the rest. */
 export function recoveryCaption(subject: NamedRun, recovery: Recovery): string | undefined {
@@ -42,11 +40,11 @@ export function recoveryCaption(subject: NamedRun, recovery: Recovery): string |
   const spread =
     `That undoes the sending of message ${message}, which ${receiver} has already received. ` +
     `This makes it an orphan, so ${receiver} must roll back too (${crashes + 1}).`;
-  return `${start} ${spread} ${ending(crashes + 2, steps.length)}`;
+  return `${start} ${spread} ${remainingRollbacks(crashes + 2, steps.length)}`;
 }
 
 /** Describes the rollbacks from `first` to `last`, if there are any. */
-function ending(first: number, last: number): string {
+function remainingRollbacks(first: number, last: number): string {
   if (first > last) return 'No orphan crosses the recovery line, so the processes restart there.';
   const numbers = first === last ? `${first}` : `${first}–${last}`;
   return `Further orphans force further rollbacks (${numbers}), back to the recovery line.`;

@@ -10,7 +10,7 @@ import type { ZigzagPaths } from '../../rollback-recovery/zigzag.js';
 import { count } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import { PLAIN, type Style } from '../style.js';
-import { checkpointWords, shortList, stateWords } from './words.js';
+import { checkpointText, shortList, stateText } from './words.js';
 
 /** Maximum number of orphans to list in text. */
 const MAX_LISTED = 10;
@@ -34,9 +34,7 @@ export function cutAnswer(source: string, named: NamedRun, through: readonly Che
   return {
     outcome: holds ? 'holds' : 'fails',
     text: ({ style }) => {
-      const states = cut.map(
-        (state, p) => `${names[p]} at ${stateWords(named, pattern, p, state)}`,
-      );
+      const states = cut.map((state, p) => `${names[p]} at ${stateText(named, pattern, p, state)}`);
       return [
         `${(holds ? style.good : style.bad)(verdict)}: ${shortList(states)}\n`,
         ...faults.slice(0, MAX_LISTED).map((it) => `  ${it.message}\n`),
@@ -65,17 +63,17 @@ export function zigzagAnswer(source: string, named: NamedRun, found: ZigzagPaths
   const rest = found.complete ? '' : '  …\n';
   return {
     outcome: paths.length === 0 ? 'holds' : 'fails',
-    text: ({ style }) => `${zigzagWords(named, found, style)}\n${lines()}${rest}`,
+    text: ({ style }) => `${zigzagText(named, found, style)}\n${lines()}${rest}`,
     data: { paths, complete: found.complete },
     findings: [zigzagFinding(source, named, found)],
   };
 }
 
 /** Describes how many paths there are, and what that implies. */
-function zigzagWords(named: NamedRun, found: ZigzagPaths, style: Style): string {
+function zigzagText(named: NamedRun, found: ZigzagPaths, style: Style): string {
   const { from, to, paths, complete } = found;
   const isCycle = from.process === to.process && from.checkpoint === to.checkpoint;
-  const [start, end] = [from, to].map((it) => checkpointWords(named, it));
+  const [start, end] = [from, to].map((it) => checkpointText(named, it));
   const noun = isCycle ? 'zigzag cycle' : 'zigzag path';
   const between = isCycle ? `through ${start}` : `from ${start} to ${end}`;
   if (paths.length === 0)
@@ -92,7 +90,7 @@ function zigzagWords(named: NamedRun, found: ZigzagPaths, style: Style): string 
 
 /** A zigzag path is reported as an error, because no consistent cut contains both its endpoints. */
 function zigzagFinding(source: string, named: NamedRun, found: ZigzagPaths): Finding {
-  const words = zigzagWords(named, found, PLAIN);
+  const words = zigzagText(named, found, PLAIN);
   if (found.paths.length === 0) return { source, verdict: 'no zigzag path', conclusion: words };
   const { process, checkpoint } = found.from;
   const checkpoints = named.run.events[process]!.flatMap(({ kind }, index) =>

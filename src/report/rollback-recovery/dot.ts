@@ -13,7 +13,9 @@ export function recoveryDot({ subject, recovery: { pattern, line } }: Findings):
     `  subgraph "cluster p${p}" {`,
     `    label=${quoted(names[p] ?? '')};`,
     '    color=none;',
-    ...states.slice(0, -1).map((it, x) => `    ${node(p, x)} [${looks(it, x >= line[p]!)}];`),
+    ...states
+      .slice(0, -1)
+      .map((it, x) => `    ${node(p, x)} [${nodeAttributes(it, x >= line[p]!)}];`),
     '  }',
   ]);
   const [sent, received] = intervals(pattern);
@@ -39,7 +41,7 @@ export function recoveryDot({ subject, recovery: { pattern, line } }: Findings):
   ].join('\n');
 }
 
-function looks({ kind, checkpoint }: RestorableState, isUndone: boolean): string {
+function nodeAttributes({ kind, checkpoint }: RestorableState, isUndone: boolean): string {
   const label =
     kind === 'initial' ? 'initial' : `${kind === 'replayed' ? 'replayed from ' : ''}${checkpoint}`;
   return `label=${quoted(label)}${isUndone ? ' style=filled fillcolor=gray80' : ''}`;

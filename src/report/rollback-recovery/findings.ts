@@ -11,10 +11,10 @@ import { columns } from '../table.js';
 import {
   checkpointList,
   EXTENT_WORDS,
-  rollbackWords,
+  rollbackText,
   shortList,
-  stateWords,
-  verdictWords,
+  stateText,
+  verdictText,
 } from './words.js';
 
 /** The recovery of a run, its useless checkpoints, and what can be deleted. */
@@ -26,7 +26,7 @@ export interface Findings {
 }
 
 /** Maximum number of rollbacks or processes to list; the rest are only counted. */
-const MANY = 40;
+const MAX_LISTED = 40;
 
 /** Describes the recovery: the verdict, the recovery line, the rollbacks and the consequences. */
 export function recoveryText(findings: Findings, style: Style): string {
@@ -38,7 +38,7 @@ export function recoveryText(findings: Findings, style: Style): string {
     propagated: style.warning,
     domino: style.bad,
   }[extent];
-  const verdict = `${colour(EXTENT_WORDS[extent])}: ${verdictWords(subject, recovery)}\n`;
+  const verdict = `${colour(EXTENT_WORDS[extent])}: ${verdictText(subject, recovery)}\n`;
   const parts = [
     verdict,
     lineText(subject, recovery),
@@ -49,28 +49,30 @@ export function recoveryText(findings: Findings, style: Style): string {
 }
 
 function stepsText(subject: NamedRun, { steps, pattern }: Recovery): string {
-  const width = String(Math.min(steps.length, MANY)).length;
+  const width = String(Math.min(steps.length, MAX_LISTED)).length;
   const lines = steps
-    .slice(0, MANY)
+    .slice(0, MAX_LISTED)
     .map(
-      (step, i) => `  ${String(i + 1).padStart(width)}  ${rollbackWords(subject, pattern, step)}\n`,
+      (step, i) => `  ${String(i + 1).padStart(width)}  ${rollbackText(subject, pattern, step)}\n`,
     );
-  return lines.length === 0 ? '' : `Rollbacks:\n${lines.join('')}${more(steps.length, 'step')}`;
+  return lines.length === 0
+    ? ''
+    : `Rollbacks:\n${lines.join('')}${overflowText(steps.length, 'step')}`;
 }
 
 function lineText(subject: NamedRun, { line, pattern, losses }: Recovery): string {
-  const rows = line.slice(0, MANY).map((state, p) => {
+  const rows = line.slice(0, MAX_LISTED).map((state, p) => {
     const { events = 0, of = 0, checkpoints = 0 } = losses[p] ?? {};
     const past = checkpoints === 0 ? '' : `skips ${count(checkpoints, 'checkpoint')}`;
     const undone = events === 0 ? 'undoes nothing' : `undoes ${events} of ${count(of, 'event')}`;
-    return [subject.names[p] ?? '', stateWords(subject, pattern, p, state), undone, past];
+    return [subject.names[p] ?? '', stateText(subject, pattern, p, state), undone, past];
   });
-  return `Recovery line:\n${columns(rows)}${more(line.length, 'process')}`;
+  return `Recovery line:\n${columns(rows)}${overflowText(line.length, 'process')}`;
 }
 
-function more(length: number, noun: string): string {
-  if (length <= MANY) return '';
-  return `  … and ${count(length - MANY, `more ${noun}`)}\n`;
+function overflowText(length: number, noun: string): string {
+  if (length <= MAX_LISTED) return '';
+  return `  … and ${count(length - MAX_LISTED, `more ${noun}`)}\n`;
 }
 
 function remarks({ subject, recovery, useless, garbage }: Findings): string {
@@ -142,7 +144,7 @@ export function recoveryData({ subject, recovery, useless, garbage }: Findings):
 /** Reports how far a crash spreads. A domino effect is an error in the run's file, `source`. */
 export function recoveryFinding(source: string, named: NamedRun, recovery: Recovery): Finding {
   const { extent } = recovery;
-  const words = verdictWords(named, recovery);
+  const words = verdictText(named, recovery);
   if (extent !== 'domino') return { source, verdict: EXTENT_WORDS[extent], conclusion: words };
   const at = named.placeOf?.(lastDomino(recovery));
   return { source, diagnostic: diagnosticOf('recovery.domino', at, words) };

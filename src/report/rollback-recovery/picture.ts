@@ -7,15 +7,15 @@ import type { Recovery } from '../../rollback-recovery/recovery.js';
 import { renameProcesses } from '../pictures/naming.js';
 import { recoveryCaption, recoveryTitle } from './caption.js';
 import { withNames } from './row-names.js';
-import { rollbackWords } from './words.js';
+import { rollbackText } from './words.js';
 
 /** Limits beyond which a text diagram is too large to be useful. */
-const [MOST_PROCESSES, MOST_EVENTS] = [60, 180];
+const [MAX_PROCESSES, MAX_EVENTS] = [60, 180];
 
 /** Whether a run is small enough for a diagram below the text. */
 export function fitsText({ events }: Run): boolean {
   const all = events.reduce((sum, log) => sum + log.length, 0);
-  return events.length <= MOST_PROCESSES && all <= MOST_EVENTS;
+  return events.length <= MAX_PROCESSES && all <= MAX_EVENTS;
 }
 
 /**
@@ -24,7 +24,7 @@ export function fitsText({ events }: Run): boolean {
  */
 export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: boolean): Picture {
   const { names } = subject;
-  const [run, stages] = [labelled(subject.run), recoveryStages(subject, recovery)];
+  const [run, stages] = [withMessageLabels(subject.run), recoveryStages(subject, recovery)];
   const title = recoveryTitle(subject, recovery);
   const cells = steps
     ? rollback(run, stages, title).cells
@@ -48,7 +48,7 @@ export function recoveryFigure(subject: NamedRun, recovery: Recovery, steps: boo
 }
 
 /** Labels every message, so that its name appears in the diagram. */
-export function labelled(run: Run): Run {
+export function withMessageLabels(run: Run): Run {
   const messages = run.messages.map((message, m) => ({
     ...message,
     label: `${message.control ? '*' : ''}${nameOf(run, m)}`,
@@ -72,14 +72,14 @@ export function recoveryStages(
   for (const [i, step] of steps.entries()) {
     kept = kept.with(step.process, pattern.states[step.process]![step.to]!.kept);
     const orphan = step.reason.kind === 'orphan' ? step.reason.message : undefined;
-    const description = rollbackWords(subject, pattern, step);
+    const description = rollbackText(subject, pattern, step);
     stages.push({ kept, orphan, name: `${i + 1}. ${description}`, description });
   }
   return stages;
 }
 
 /** A diagram numbers a process whose name is longer than this. */
-export const LONGEST_NAME = 24;
+export const MAX_NAME_LENGTH = 24;
 
 /** Says which process is which, for a diagram that shows other names (by default p0, p1 …). */
 export function nameRemarks(

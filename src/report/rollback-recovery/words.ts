@@ -10,22 +10,22 @@ import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
 /** Maximum number of names to list. */
-const MANY = 12;
+const MAX_LISTED = 12;
 
 /** Formats `a, b and c`, truncating a long list to its first names and a count. */
 export function shortList(names: readonly string[]): string {
-  return names.length <= MANY
+  return names.length <= MAX_LISTED
     ? list(names)
-    : `${names.slice(0, MANY - 2).join(', ')} and ${names.length - MANY + 2} more`;
+    : `${names.slice(0, MAX_LISTED - 2).join(', ')} and ${names.length - MAX_LISTED + 2} more`;
 }
 
 /** Like `shortList`, for checkpoints. Labels are looked up only for those that can be shown. */
 export function checkpointList(subject: NamedRun, all: readonly Checkpoint[]): string {
-  return shortList(all.map((it, i) => (i < MANY ? checkpointWords(subject, it) : '')));
+  return shortList(all.map((it, i) => (i < MAX_LISTED ? checkpointText(subject, it) : '')));
 }
 
 /** Describes a process state, such as `checkpoint 2`. */
-export function stateWords(
+export function stateText(
   subject: NamedRun,
   pattern: CheckpointPattern,
   process: number,
@@ -45,7 +45,7 @@ export function stateWords(
 }
 
 /** Names a checkpoint, such as `p0.2`, or `p0.2 (Ci1)` if it has a label. */
-export function checkpointWords(subject: NamedRun, { process, checkpoint }: Checkpoint): string {
+export function checkpointText(subject: NamedRun, { process, checkpoint }: Checkpoint): string {
   return `${subject.names[process]}.${checkpoint}${labelOf(subject, process, checkpoint)}`;
 }
 
@@ -55,14 +55,14 @@ function labelOf({ run }: NamedRun, process: number, checkpoint: number): string
 }
 
 /** Describes one rollback step: how far a process rolls back, and why. */
-export function rollbackWords(
+export function rollbackText(
   subject: NamedRun,
   pattern: CheckpointPattern,
   { process, to, reason }: Rollback,
 ): string {
-  const state = stateWords(subject, pattern, process, to);
-  const back = `${subject.names[process]} rolls back to ${state}`;
-  if (reason.kind === 'crash') return `${back} because it crashed`;
+  const state = stateText(subject, pattern, process, to);
+  const rollsBack = `${subject.names[process]} rolls back to ${state}`;
+  if (reason.kind === 'crash') return `${rollsBack} because it crashed`;
   const name = nameOf(subject.run, reason.message);
   const { kind, kept } = pattern.states[process]![to]!;
   const next = subject.run.events[process]?.[kept];
@@ -70,11 +70,11 @@ export function rollbackWords(
   const isNamed =
     kind === 'replayed' && next?.kind === 'receive' && nameOf(subject.run, next.message) === name;
   const before = isNamed ? '' : ` (before it received ${name})`;
-  return `${back}${before} because ${subject.names[reason.sender]} undid the send`;
+  return `${rollsBack}${before} because ${subject.names[reason.sender]} undid the send`;
 }
 
 /** How far the rollback spreads, and how much is undone. */
-export function verdictWords(subject: NamedRun, recovery: Recovery): string {
+export function verdictText(subject: NamedRun, recovery: Recovery): string {
   const { extent, line, pattern, steps } = recovery;
   if (extent === 'none') return 'no process crashes, so nothing is rolled back.';
   const { processes: goBack, lost: undone, of: all } = totalLoss(recovery);

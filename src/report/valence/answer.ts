@@ -7,7 +7,7 @@ import type { Answer, Finding } from '../answer.js';
 import { assumptionSentences } from '../refute/assumptions.js';
 import { VALENCE } from '../refute/formats.js';
 import { counterexampleData, modelData, outcomeData } from '../refute/json.js';
-import { modelWords } from '../refute/judgement.js';
+import { modelText } from '../refute/judgement.js';
 import { sideEffectWords } from '../refute/side-effects.js';
 import { renderValences } from './text.js';
 import { summaryOf, violationShown } from './words.js';
@@ -15,12 +15,12 @@ import { summaryOf, violationShown } from './words.js';
 /**
  * The answer of `valence`.
  * @param source the algorithm, as the user named it
- * @param again returns the command that runs an execution
+ * @param reproduceCommand returns the command that runs an execution
  */
 export function valenceAnswer(
   valences: Valences,
   source: string,
-  again: (execution: Execution) => string,
+  reproduceCommand: (execution: Execution) => string,
 ): Answer {
   const { algorithm, model, coin, states, bivalentInputs, proof } = valences;
   const { verdict, words } = summaryOf(valences);
@@ -30,13 +30,13 @@ export function valenceAnswer(
     ...sideEffectWords({ ...valences, kind: 'proven' }),
     ...assumptionSentences(assumptionsOf(valences.sideEffects ?? {})),
   ];
-  const message = `${words} (${modelWords(model)})`;
+  const message = `${words} (${modelText(model)})`;
   const finding: Finding = shown
     ? { source, diagnostic: { code: 'algorithm.refuted', at: undefined, message } }
     : { source, verdict, conclusion: `${message}.` };
   return {
     outcome: shown ? 'fails' : 'holds',
-    text: ({ style }) => renderValences(valences, style, again, notes),
+    text: ({ style }) => renderValences(valences, style, reproduceCommand, notes),
     findings: [finding],
     data: {
       ...VALENCE,
@@ -55,7 +55,7 @@ export function valenceAnswer(
         similar: proof.similar && { ...outcomeData(proof.similar), witness: proof.similar.witness },
         counterexample: counterexampleData(proof.counterexample),
       },
-      again: shown && again(shown.execution),
+      again: shown && reproduceCommand(shown.execution),
     },
   };
 }

@@ -1,18 +1,18 @@
 import type { ConfigurationTree, TreeNode } from '../../draw/tree/configuration-tree.js';
 import type { RoundConfiguration } from '../../refute/valence/graph.js';
 import type { Valences } from '../../refute/valence/valence.js';
-import { coinNote, modelWords } from '../refute/judgement.js';
-import { roundName, stepWords, valenceWords, witnessWords } from './words.js';
+import { coinNote, modelText } from '../refute/judgement.js';
+import { roundName, stepWords, valenceText, witnessText } from './words.js';
 
 /** The pruned tree of configurations, ready to be drawn. */
 export function valenceTree(valences: Valences): ConfigurationTree {
   const { algorithm, model, tree, proof, initial } = valences;
   const shown = tree[0]!.configurations.length;
   const sentences = [
-    `Valences of ${algorithm} in ${modelWords(model)}${coinNote(valences)}.`,
+    `Valences of ${algorithm} in ${modelText(model)}${coinNote(valences)}.`,
     proof && model.failures !== 'one-per-round' && 'The proof allows one crash per round.',
     shown < initial.length && `Only ${shown} of ${initial.length} inputs are shown.`,
-    witnessWords(valences) ?? (tree.length > 1 && 'One successor of each valence is shown.'),
+    witnessText(valences) ?? (tree.length > 1 && 'One successor of each valence is shown.'),
   ];
   return {
     title: `Valences of ${algorithm}`,
@@ -22,7 +22,7 @@ export function valenceTree(valences: Valences): ConfigurationTree {
       followed,
       nodes: configurations.map((it) => ({
         lines: stepWords(it),
-        valence: valenceWords(it, valences),
+        valence: valenceText(it, valences),
         tone: toneOf(it),
       })),
     })),

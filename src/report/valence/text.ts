@@ -1,36 +1,36 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
-import { correct } from '../../refute/algorithm/property.js';
+import { correctProcesses } from '../../refute/algorithm/property.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
 import { isBivalent, type RoundConfiguration } from '../../refute/valence/graph.js';
 import type { BivalenceProof } from '../../refute/valence/proof.js';
 import type { Valences } from '../../refute/valence/valence.js';
 import { grouped } from '../../text/count.js';
-import { coinNote, modelWords } from '../refute/judgement.js';
+import { coinNote, modelText } from '../refute/judgement.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import {
   roundName,
   stepWords,
   summaryOf,
-  valenceWords,
+  valenceText,
   violationShown,
-  witnessWords,
+  witnessText,
 } from './words.js';
 
 /** The inputs of one valence are cut off after this many characters. */
-const MOST_CHARACTERS = 64;
+const MAX_CHARACTERS = 64;
 
 /**
  * The text report: the summary, the initial configurations, and then the given execution, or the
  * adversary and the proof.
- * @param again returns the command that runs an execution
+ * @param reproduceCommand returns the command that runs an execution
  */
 export function renderValences(
   valences: Valences,
   style: Style,
-  again: (execution: Execution) => string,
+  reproduceCommand: (execution: Execution) => string,
   notes: readonly string[],
 ): string {
   const { model, along, proof } = valences;
@@ -38,13 +38,13 @@ export function renderValences(
   const executions = [proof?.similar?.execution, violationShown(valences)?.execution];
   const paragraphs = [
     `${(verdict === 'refuted' ? style.bad : style.strong)(verdict)}: ${words}\n` +
-      `The model has ${modelWords(model)}${coinNote(valences)}.\n`,
+      `The model has ${modelText(model)}${coinNote(valences)}.\n`,
     `Initial configurations:\n${initialTable(valences, style)}`,
     along
       ? `The valence after each round:\n${pathTable(along, valences, style)}`
-      : adversaryWords(valences, style),
-    proof ? proofWords(proof, valences, style) : '',
-    executions.map((it) => (it ? `Reproduce: ${again(it)}\n` : '')).join(''),
+      : adversaryText(valences, style),
+    proof ? proofText(proof, valences, style) : '',
+    executions.map((it) => (it ? `Reproduce: ${reproduceCommand(it)}\n` : '')).join(''),
     notes.map((it) => `${it}\n`).join(''),
   ];
   return paragraphs.filter((it) => it !== '').join('\n');
@@ -56,17 +56,17 @@ function initialTable(valences: Valences, style: Style): string {
     const key = String(it.valence);
     if (!groups.get(key)?.push(it)) groups.set(key, [it]);
   }
-  const most = Math.floor(MOST_CHARACTERS / (valences.model.n + 1));
+  const maxListed = Math.floor(MAX_CHARACTERS / (valences.model.n + 1));
   const rows = [...groups.values()].map((all) => {
-    const inputs = all.slice(0, most).map((it) => it.execution.inputs.join(''));
-    const more = all.length > most ? [`and ${grouped(all.length - most)} more`] : [];
+    const inputs = all.slice(0, maxListed).map((it) => it.execution.inputs.join(''));
+    const more = all.length > maxListed ? [`and ${grouped(all.length - maxListed)} more`] : [];
     return [valenceCell(all[0]!, valences), [...inputs, ...more].join(' ')];
   });
   return columns(rows, style);
 }
 
 function valenceCell(it: RoundConfiguration, valences: Valences): Cell {
-  const words = valenceWords(it, valences);
+  const words = valenceText(it, valences);
   return isBivalent(it) ? { words, meaning: 'warning' } : words;
 }
 
@@ -78,7 +78,7 @@ function pathTable(path: readonly RoundConfiguration[], valences: Valences, styl
 }
 
 /** Empty if the proof shows a bivalent execution of full length itself. */
-function adversaryWords(valences: Valences, style: Style): string {
+function adversaryText(valences: Valences, style: Style): string {
   const { adversary, model, proof } = valences;
   if (adversary.length === 0 || proof?.similar) return '';
   const table = pathTable(adversary, valences, style);
@@ -89,14 +89,14 @@ function adversaryWords(valences: Valences, style: Style): string {
   return `The adversary's longest bivalent execution:\n${table}${end}\n`;
 }
 
-function proofWords(proof: BivalenceProof, valences: Valences, style: Style): string {
+function proofText(proof: BivalenceProof, valences: Valences, style: Style): string {
   const { similar, counterexample } = proof;
   const outcomes = similar ? [similar, counterexample] : [counterexample];
   const broken = style.bad(brokenProperty(counterexample.violation));
   return (
     'The bivalence proof (Aguilera and Toueg), with at most one crash per round:\n' +
     `${proofSteps(proof, valences, style).join('\n')}\n${columns(outcomes.map(outcomeRow))}` +
-    `${witnessWords(valences) ?? `${broken}: ${explainViolation(counterexample)}.`}\n`
+    `${witnessText(valences) ?? `${broken}: ${explainViolation(counterexample)}.`}\n`
   );
 }
 
@@ -122,7 +122,7 @@ function proofSteps({ path }: BivalenceProof, valences: Valences, style: Style):
 }
 
 function outcomeRow(outcome: Outcome): readonly string[] {
-  const decisions = correct(outcome).map((p) => {
+  const decisions = correctProcesses(outcome).map((p) => {
     const value = outcome.decisions[p]?.value;
     return `p${p} ${value === undefined ? 'is undecided' : `decides ${value}`}`;
   });

@@ -7,7 +7,7 @@ import { count } from '../../text/count.js';
 import { list, processNames } from '../../text/list.js';
 
 /** For example, "0-valent". With more than two possible values, "bivalent" lists its values. */
-export function valenceWords({ valence }: RoundConfiguration, { model }: Valences): string {
+export function valenceText({ valence }: RoundConfiguration, { model }: Valences): string {
   if (valence.length < 2) return valence.length === 0 ? 'no decision' : `${valence[0]}-valent`;
   return (model.values ?? 2) > 2 ? `bivalent (${valence.join(', ')})` : 'bivalent';
 }
@@ -93,7 +93,7 @@ export function summaryOf(valences: Valences): {
 }
 
 /** Step 3 of the proof: why the witness's view forces a disagreement. */
-export function witnessWords({ proof }: Valences): string | undefined {
+export function witnessText({ proof }: Valences): string | undefined {
   if (!proof?.similar) return undefined;
   const { similar, counterexample } = proof;
   const { witness, decisions } = similar;

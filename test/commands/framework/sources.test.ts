@@ -12,7 +12,7 @@ function holding(bytes: Uint8Array, kind = 'file'): Sources {
 }
 
 function lineOf(sources: Sources, line: number): Promise<string | undefined> {
-  return sources.quoting(PLAIN, (style) => style.sourceLine?.('a', line));
+  return sources.renderWithSources(PLAIN, (style) => style.sourceLine?.('a', line));
 }
 
 test.each([

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Board, boardMessages } from '../../../src/draw/board/board.js';
 import { BoardLayout } from '../../../src/draw/board/board-layout.js';
-import { leastSize } from '../../../src/draw/board/board-size.js';
+import { minimumSize } from '../../../src/draw/board/board-size.js';
 import type { CentredBox } from '../../../src/draw/layout/figure.js';
 import { moved } from '../../../src/draw/layout/plane.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
@@ -23,7 +23,7 @@ function boardOf(n: number, faulty: number, senders: number, label: string): Boa
 }
 
 function coversSomething(board: Board): boolean {
-  const { width, height } = leastSize(board);
+  const { width, height } = minimumSize(board);
   const layout = new BoardLayout(board.comparison.model, 16 * width, 16 * height, board);
   const messages = boardMessages(board);
   const boxes = messages.flatMap((it) => layout.box(it) ?? []);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { boardWords } from '../../../src/draw/board/board.js';
+import { boardText } from '../../../src/draw/board/board.js';
 import { boardDiagram } from '../../../src/draw/board/board-diagram.js';
 import { BoardLayout } from '../../../src/draw/board/board-layout.js';
 import { drawnPart } from '../../../src/draw/layout/layout.js';
@@ -40,7 +40,7 @@ test('the board has the arrows and the early decision of the figure', () => {
   const figure = drawnPart(cells[0]!.diagram);
   expect(page.arrows).toEqual(figure.arrows.map((it) => ({ ...it, label: undefined })));
   expect(page.marks).toEqual(figure.marks.filter(({ at }) => at.column === 0));
-  expect(boardWords(board)).toContain('p2 has input 1, decides 1 after round 1.');
+  expect(boardText(board)).toContain('p2 has input 1, decides 1 after round 1.');
 });
 
 test('the board of a long run has every round and every message', () => {

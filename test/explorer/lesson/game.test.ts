@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { boardMessages, handleName, lineEnd } from '../../../src/draw/board/board.js';
 import { BoardLayout } from '../../../src/draw/board/board-layout.js';
 import { distance } from '../../../src/draw/layout/plane.js';
-import { currentAddress } from '../../../src/explorer/address.js';
+import { currentFragment } from '../../../src/explorer/address.js';
 import { LessonProgress } from '../../../src/explorer/lesson/game.js';
 import { ProofLevel } from '../../../src/explorer/lesson/level.js';
 import { chainFile } from '../../../src/explorer/lesson/own-chain.js';
 import type { BoardPair } from '../../../src/explorer/lesson/pair.js';
-import { ChainRide } from '../../../src/explorer/lesson/ride.js';
-import type { Play, Puzzle } from '../../../src/explorer/lesson/scene.js';
+import { ChainWalkthrough } from '../../../src/explorer/lesson/ride.js';
+import type { Puzzle, PuzzleState } from '../../../src/explorer/lesson/scene.js';
 import { breakIt, enough } from '../../../src/explorer/lesson/scenes/flooding.js';
 import { generals } from '../../../src/explorer/lesson/scenes/generals.js';
 import {
@@ -31,7 +31,11 @@ const PUZZLES = [...SCENES, ...BONUS].filter((scene) => 'model' in scene);
 const touches = fc.array(fc.nat(100), { maxLength: 25, size: 'max' });
 
 /** A reader touches this and that, and then follows the hints. */
-function stumble(progress: LessonProgress, puzzle: Puzzle, picks: readonly number[]): Play[] {
+function stumble(
+  progress: LessonProgress,
+  puzzle: Puzzle,
+  picks: readonly number[],
+): PuzzleState[] {
   const game = progress.game(puzzle);
   const [plays, actions] = [[game.start], [] as string[]];
   for (let [i, play] = [0, game.start]; i < picks.length + 15 && !play.isDone; i++) {
@@ -88,7 +92,7 @@ function expectViewsOf({ before, after, between }: BoardPair): void {
   expect(equal.map(Boolean)).toEqual(standings.map(({ witness }) => witness));
 }
 
-function played(puzzle: Puzzle, actions: string): Play {
+function played(puzzle: Puzzle, actions: string): PuzzleState {
   return new LessonProgress(`${puzzle.name}=${actions}`).play(puzzle);
 }
 
@@ -121,7 +125,7 @@ describe('for any sequence of taps in the lesson', () => {
       const progress = new LessonProgress();
       for (const puzzle of [witness, firstValue, trick]) stumble(progress, puzzle, picks);
       for (const scene of [contradiction, wholeChain]) {
-        const ride = new ChainRide(scene.chain(progress.solutions));
+        const ride = new ChainWalkthrough(scene.chain(progress.solutions));
         const { stdout } = await sameview('check - --strict', { stdin: chainFile(ride.chain) });
         expect(stdout).toContain(`accepted: a valid chain of ${ride.steps} links`);
         for (let i = 1; i <= ride.end; i++) expectTrueOf(ride.pair(i), ride.words(i));
@@ -157,7 +161,9 @@ test.each([
   ['trick=122-122-322-031-322', 100],
   ['trick=031-nonsense-999', 148],
 ])('the progress "%s" gives a chain of %d steps', (text, steps) => {
-  expect(new ChainRide(wholeChain.chain(new LessonProgress(text).solutions)).steps).toBe(steps);
+  expect(new ChainWalkthrough(wholeChain.chain(new LessonProgress(text).solutions)).steps).toBe(
+    steps,
+  );
 });
 
 test('three taps break the one-round algorithm, whichever message is dropped', () => {
@@ -227,7 +233,7 @@ test.each([
 });
 
 test('the whole chain opens on its two ends, and its views show no digits', () => {
-  const ride = new ChainRide(wholeChain.chain(new LessonProgress().solutions));
+  const ride = new ChainWalkthrough(wholeChain.chain(new LessonProgress().solutions));
   const { before, after, between } = ride.pair(0);
   expect([before.decisions[0], after.decisions[0], between]).toEqual(['0', '1', { links: 148 }]);
   const views = ride.pair(6).between;
@@ -235,7 +241,7 @@ test('the whole chain opens on its two ends, and its views show no digits', () =
 });
 
 test('a chain ends with its first and last executions side by side', () => {
-  const ride = new ChainRide(contradiction.chain(new LessonProgress().solutions));
+  const ride = new ChainWalkthrough(contradiction.chain(new LessonProgress().solutions));
   const { before, after, between } = ride.pair(ride.end);
   const ends = [before, after].map((it) => formatExecution(it.comparison.second.execution));
   expect([ends, between, after.wrong?.demanded]).toEqual([['000', '111'], { links: 15 }, '1']);
@@ -251,7 +257,7 @@ test('every scene name and number from older versions opens the matching scene',
       expect([old, sceneNamed(old)?.name]).toEqual([old, merged[name] ?? name]);
   for (const name of ['crashes-3', 'crashes-4']) expect(sceneNamed(name)?.name).toBe(name);
   for (const old of ['view', 'chain', 'flip', 'others', 'one-round-more', 'round', ''])
-    expect(sceneNamed(currentAddress(`#tour=${old}`, undefined).slice(8))).toBeDefined();
+    expect(sceneNamed(currentFragment(`#tour=${old}`, undefined).slice(8))).toBeDefined();
 });
 
 test('progress that the 14-scene lesson stored still solves every scene', () => {

@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defaultZoom, viewportOf } from '../../../src/draw/model/viewport.js';
 import {
-  endWords,
-  hidingWords,
+  endText,
+  hidingText,
   leakOf,
   spreadDiagram,
-  spreadWords,
+  spreadText,
   withAnotherRound,
 } from '../../../src/explorer/views/spread.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
@@ -44,7 +44,7 @@ describe('the spread of a difference', () => {
     'is described as finished only if no other process notices the difference later',
     ({ model, a, b }, asked) => {
       const round = asked % (model.rounds + 1);
-      const words = spreadWords(compare(model, a, b), round);
+      const words = spreadText(compare(model, a, b), round);
       const later = firstDifferences(model, a, b).filter((it) => (it ?? 0) > round);
       if (words.includes('no other process finds out')) expect(later).toEqual([]);
     },
@@ -53,11 +53,11 @@ describe('the spread of a difference', () => {
   test('is described as hidden only if the link has a witness', () => {
     const model = { n: 4, f: 1, rounds: 2 };
     const link = compare(model, x('0000'), x('0000 p0@2-p3'));
-    expect(hidingWords(link)).toBe('In this link, the change stays hidden from p1');
-    expect(endWords(link)).toBe('After the last round, p1 still has the same view in both.');
+    expect(hidingText(link)).toBe('In this link, the change stays hidden from p1');
+    expect(endText(link)).toBe('After the last round, p1 still has the same view in both.');
     const leaking = compare(model, x('0000'), x('0000 p0@1-p3'));
-    expect(hidingWords(leaking)).toBe('The change does not stay hidden');
-    expect(endWords(leaking)).toBe(
+    expect(hidingText(leaking)).toBe('The change does not stay hidden');
+    expect(endText(leaking)).toBe(
       'This is not a link, because no process is correct in both and has the same view.',
     );
     expect(leakOf(leaking)).toBeUndefined();
@@ -66,13 +66,13 @@ describe('the spread of a difference', () => {
   test('is described in words: which processes notice it, how, and which are silent', () => {
     const model = { n: 4, f: 2, rounds: 2 };
     const hidden = compare(model, x('0000 p0@2 p3@2'), x('0000 p0@1-p3 p3@2'));
-    expect(spreadWords(hidden, 0)).toBe('At the start, no process can distinguish the executions.');
-    expect(spreadWords(hidden, 1)).toBe(
+    expect(spreadText(hidden, 0)).toBe('At the start, no process can distinguish the executions.');
+    expect(spreadText(hidden, 1)).toBe(
       "After round 1, p3 can distinguish the executions. p3 receives p0's round-1 message " +
         'only in the first execution. p3 is silent afterwards, so no other process finds out.',
     );
     const leaking = compare(model, x('0000 p0@2'), x('0000 p0@1-p3'));
-    expect(spreadWords(leaking, 2)).toBe(
+    expect(spreadText(leaking, 2)).toBe(
       'After round 2, p1–p3 can distinguish the executions. p1 and p2 learn it from p3.',
     );
   });

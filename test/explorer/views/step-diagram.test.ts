@@ -6,7 +6,7 @@ import type { Event } from '../../../src/events/run.js';
 import { recoverySubject } from '../../../src/explorer/subject/recovery.js';
 import { replicationSubject } from '../../../src/explorer/subject/trace.js';
 import {
-  isFall,
+  isRollback,
   runExcerpt,
   stepDiagram,
   sweepingLine,
@@ -26,7 +26,7 @@ describe('the domino effect step by step', async () => {
   const { steps, run } = subject;
 
   test('marks each orphan message before its receiver rolls back because of it', () => {
-    const falls = steps.flatMap(({ kept }, i) => (isFall(steps[i - 1]?.kept, kept) ? [i] : []));
+    const falls = steps.flatMap(({ kept }, i) => (isRollback(steps[i - 1]?.kept, kept) ? [i] : []));
     expect(falls.length).toBe(10);
     for (const fall of falls.slice(1)) {
       const [marked, fallen] = [steps[fall - 1]!, steps[fall]!];

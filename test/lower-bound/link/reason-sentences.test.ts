@@ -3,7 +3,10 @@ import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
 import { linkReason } from '../../../src/lower-bound/link/link-reason.js';
-import { changeSentences, newsSentences } from '../../../src/lower-bound/link/reason-sentences.js';
+import {
+  changeSentences,
+  propagationSentences,
+} from '../../../src/lower-bound/link/reason-sentences.js';
 import { x } from '../../notation.js';
 
 const words = (first: string, second: string, rounds = 3) =>
@@ -103,6 +106,6 @@ describe('the sentence that says which processes notice a change, and why others
     ['0000', '0000 p0@1', 'p1–p3 notice it in round 1.'],
   ])('%s to %s: %s', (first, second, expected) => {
     const comparison = compare({ n: 4, f: 4, rounds: 3 }, x(first), x(second));
-    expect(newsSentences(linkReason(comparison)).join(' ')).toBe(expected);
+    expect(propagationSentences(linkReason(comparison)).join(' ')).toBe(expected);
   });
 });

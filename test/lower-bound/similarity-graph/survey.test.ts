@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Model } from '../../../src/kernel/model/model.js';
 import {
-  canBeRenamed,
+  canUseSymmetry,
   estimate,
   type Survey,
   shortest,
@@ -127,8 +127,8 @@ test('the graph statistics match a brute-force search', () => {
 
 test('for 20 processes, symmetry reduction is available for one round but not for two', () => {
   expect([
-    canBeRenamed({ n: 20, f: 1, rounds: 1 }),
-    canBeRenamed({ n: 20, f: 1, rounds: 2 }),
+    canUseSymmetry({ n: 20, f: 1, rounds: 1 }),
+    canUseSymmetry({ n: 20, f: 1, rounds: 2 }),
   ]).toEqual([true, false]);
   expect(runToEnd(survey({ n: 20, f: 1, rounds: 1 })).shortest).toBe(41);
 });

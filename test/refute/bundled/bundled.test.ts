@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { countCanonical } from '../../../src/refute/adversary/executions/canonical.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
-import { CONSENSUS, DEMANDS } from '../../../src/refute/algorithm/property.js';
+import { CONSENSUS, STANDARD_PROPERTIES } from '../../../src/refute/algorithm/property.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
 import { floodmin } from '../../../src/refute/bundled/floodmin.js';
 import type { Refutation } from '../../../src/refute/plan/refutation.js';
@@ -48,7 +48,9 @@ const COMMIT = ['two-phase-commit', 'three-phase-commit'];
 
 test('two-phase commit blocks if its coordinator crashes, but three-phase does not', () => {
   const judge = (name: string) =>
-    simplest(refute(bundled.get(name)!, { ...exhaustive(4, 2, DEMANDS), validity: 'commit' }));
+    simplest(
+      refute(bundled.get(name)!, { ...exhaustive(4, 2, STANDARD_PROPERTIES), validity: 'commit' }),
+    );
   expect(COMMIT.map(judge)).toEqual([['1111 p0@1-', 'termination'], ['proven']]);
 });
 

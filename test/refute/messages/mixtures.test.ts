@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Random } from '../../../src/random.js';
 import { damagedForms } from '../../../src/refute/messages/edits.js';
 import { Forms } from '../../../src/refute/messages/forms.js';
-import { anyMixture, mixturesOf } from '../../../src/refute/messages/mixtures.js';
+import { mixturesOf, randomMixture } from '../../../src/refute/messages/mixtures.js';
 import { PLAIN_DATA } from '../../../src/refute/messages/structure.js';
 import { MessageTerm } from '../../../src/refute/messages/term.js';
 import { formsText, signedText } from '../../../src/refute/messages/texts.js';
@@ -32,7 +32,7 @@ law([fc.array(aMessage, { minLength: 1, maxLength: 5 }), aMessage, fc.nat()], { 
     expect(textsOf(mixturesOf(forms, bounds).map((it) => it.message))).toEqual(expected);
     expect(forms.count()).toBe(expected.length);
     expect(forms.includes(termOf(other))).toBe(expected.includes(JSON.stringify(other)));
-    const drawn = anyMixture(forms, new Random(seed), undefined)!;
+    const drawn = randomMixture(forms, new Random(seed), undefined)!;
     expect(expected).toContain(JSON.stringify(drawn.message));
   },
 );

@@ -43,11 +43,11 @@ function nameOf(stage: Stage): string {
   if (stage.kind === 'load') return stage.mode;
   if (stage.kind === 'random' && stage.isEdited) return 'edited';
   if (stage.kind !== 'merged') return stage.kind;
-  const { sources, mostGrowth, batch, isDamaged, skipsExceptions } = stage.forgeries ?? {};
+  const { sources, maxGrowth, batch, isDamaged, skipsExceptions } = stage.forgeries ?? {};
   if (sources === undefined) return stage.tables;
   if (isDamaged) return 'much-damage';
   return (
-    (batch?.kind ?? (mostGrowth! > 1 ? 'mixed' : sources)) + (skipsExceptions ? '-skipping' : '')
+    (batch?.kind ?? (maxGrowth! > 1 ? 'mixed' : sources)) + (skipsExceptions ? '-skipping' : '')
   );
 }
 

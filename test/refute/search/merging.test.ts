@@ -5,9 +5,9 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import type { Algorithm, Summary } from '../../../src/refute/algorithm/algorithm.js';
 import {
   CONSENSUS,
-  DEMANDS,
   type OwnProperty,
   type Problem,
+  STANDARD_PROPERTIES,
   VALIDITIES,
 } from '../../../src/refute/algorithm/property.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
@@ -33,8 +33,8 @@ const OWN: readonly OwnProperty[] = [
 
 const aProblem: fc.Arbitrary<Problem> = fc.record({
   properties: fc.oneof(
-    { weight: 4, arbitrary: fc.subarray([...DEMANDS], { minLength: 1 }) },
-    { weight: 1, arbitrary: fc.subarray([...DEMANDS, ...OWN], { minLength: 1 }) },
+    { weight: 4, arbitrary: fc.subarray([...STANDARD_PROPERTIES], { minLength: 1 }) },
+    { weight: 1, arbitrary: fc.subarray([...STANDARD_PROPERTIES, ...OWN], { minLength: 1 }) },
   ),
   agreement: fc.constantFrom(1, 2),
   validity: fc.constantFrom(...VALIDITIES),
@@ -129,7 +129,7 @@ law(
 
 /** Each demand, and each kind of validity. */
 const PROBLEMS: readonly Problem[] = [
-  ...DEMANDS.map((it): Problem => ({ ...CONSENSUS, properties: [it] })),
+  ...STANDARD_PROPERTIES.map((it): Problem => ({ ...CONSENSUS, properties: [it] })),
   ...VALIDITIES.map((validity): Problem => ({ ...CONSENSUS, properties: ['validity'], validity })),
 ];
 

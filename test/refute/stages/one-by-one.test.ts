@@ -85,7 +85,7 @@ law([someExecutions], { numRuns: 300 })(
         (view, p) =>
           view !== undefined && (seen.get(view) ?? decisions[p]!.value) !== decisions[p]!.value,
       );
-      const fault = ledger.enter({ execution, decisions });
+      const fault = ledger.record({ execution, decisions });
       expect(fault !== undefined).toBe(isOdd);
       if (isOdd) return;
       for (const [p, view] of views.entries())

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkTrace, readTraceHeader } from '../../../src/replication/trace/check.js';
 import type { TraceHeader } from '../../../src/replication/trace/event.js';
-import { unrounded } from '../../../src/replication/trace/large-integers.js';
+import { withExactIntegers } from '../../../src/replication/trace/large-integers.js';
 import { TraceChecker } from '../../../src/replication/trace/paxos/checker.js';
 import { traceSlots } from '../../../src/report/replication/trace-slots.js';
 import { law } from '../../law.js';
@@ -24,7 +24,7 @@ law([digitsInText, large, fraction, fc.maxSafeInteger()])(
     const [key, others] = [JSON.stringify(text), JSON.stringify([...numbers, 1.2345678912345e300])];
     const json = `[{${key}:${integer}},${others},${LOW}.5]`;
     const [, ...rest] = JSON.parse(json);
-    expect(unrounded(json, JSON.parse(json))).toEqual([{ [text]: `${integer}` }, ...rest]);
+    expect(withExactIntegers(json, JSON.parse(json))).toEqual([{ [text]: `${integer}` }, ...rest]);
   },
 );
 

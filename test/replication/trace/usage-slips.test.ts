@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeTrace } from '../../../src/replication/trace/check.js';
+import { verifyTrace } from '../../../src/replication/trace/check.js';
 import type { TraceHeader } from '../../../src/replication/trace/event.js';
 
 const mapping = {
@@ -16,7 +16,7 @@ const FIVE = { servers: [...'abcde'] };
 
 async function rejection(log: string, more: Partial<TraceHeader> = {}, mayReadAhead = true) {
   const header: TraceHeader = { protocol: 'raft', servers: [...'abc'], mapping, ...more };
-  const verdict = await judgeTrace(log.replaceAll('; ', '\n'), { header, mayReadAhead });
+  const verdict = await verifyTrace(log.replaceAll('; ', '\n'), { header, mayReadAhead });
   if (verdict.kind !== 'rejected') throw new Error(`the log is ${verdict.kind}`);
   return verdict;
 }

@@ -21,7 +21,7 @@ import {
   slotState,
   slotsByEvent,
   slotsByStage,
-  standingWords,
+  statusText,
 } from '../../../src/report/replication/story-slots.js';
 import { traceSlots } from '../../../src/report/replication/trace-slots.js';
 import { law } from '../../law.js';
@@ -38,7 +38,7 @@ describe('the slot tables', () => {
     for (const [i, event] of found.events.entries())
       if (event.kind === 'action') expectSlots(events, i + 1, event.transition.servers);
     expectSlots(stages, stages.steps.length - 1, found.servers);
-    expect(stages.steps.at(-1)!.standings).toEqual(found.servers.map(standingWords));
+    expect(stages.steps.at(-1)!.standings).toEqual(found.servers.map(statusText));
   });
 
   law([fc.nat()], { numRuns: 60 })('can also be built from a trace', async (seed) => {

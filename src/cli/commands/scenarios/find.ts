@@ -85,7 +85,7 @@ async function scenarioIn(
   isTrusted: boolean,
 ): Promise<FoundScenario | BrokenScenario> {
   if (isManifest(basename(manifest)) && basename(manifest) !== MANIFEST)
-    return { manifest, diagnostic: misspelled };
+    return { manifest, diagnostic: MISSPELLED_MANIFEST };
   try {
     const { input } = await openFor(context, manifest, 'scenarios');
     const result = await readScenario(input);
@@ -106,7 +106,7 @@ async function scenarioIn(
   }
 }
 
-const misspelled = diagnosticOf(
+const MISSPELLED_MANIFEST = diagnosticOf(
   'file.unreadable',
   undefined,
   `this file is not named ${MANIFEST}`,

@@ -1,13 +1,13 @@
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
 import { quote } from '../../../text/json.js';
 import { cleanLine } from '../clean-line.js';
-import { withinTime } from '../time-limit.js';
+import { withTimeLimit } from '../time-limit.js';
 import { hostIn, isClockOf, parseClock } from './clock.js';
 import { LAYOUTS, LOOSE_LAYOUTS, TEXT_ABOVE, TEXT_BELOW } from './known-layouts.js';
-import { type Layout, layoutOf, placeIn, type Span, withoutPrefixes } from './layout.js';
+import { type Layout, layoutOf, positionIn, type Span, withoutPrefixes } from './layout.js';
 
 /** For longer logs, only this many characters at each end are examined. */
-const ENOUGH = 1 << 16;
+const SAMPLE_LENGTH = 1 << 16;
 
 /**
  * Chooses the layout that matches the most lines, defaulting to ShiViz's. Rejects a tie between two
@@ -22,7 +22,7 @@ export function chooseLayout(whole: string, span: Span): Layout | Invalid {
     return chooseSide(sample, layout, other);
   return invalid(
     'log.layout',
-    placeIn(whole, span.start),
+    positionIn(whole, span.start),
     `two layouts match the log equally well: ${layout.title}; or ${other.title}`,
     'specify the event format',
   );
@@ -31,7 +31,7 @@ export function chooseLayout(whole: string, span: Span): Layout | Invalid {
 /** Loose layouts are used only if they match more lines than the strict ones. */
 function bestLayouts(sample: string, groups = [LAYOUTS, LOOSE_LAYOUTS]) {
   const results = groups.map((layouts) => {
-    const scores = layouts.map((layout) => explainedLines(sample, layout));
+    const scores = layouts.map((layout) => countMatchedLines(sample, layout));
     const best = Math.max(...scores);
     return { best, found: layouts.filter((_, i) => scores[i] === best) };
   });
@@ -42,31 +42,35 @@ function bestLayouts(sample: string, groups = [LAYOUTS, LOOSE_LAYOUTS]) {
 export function hasPrefixes(whole: string, parser: RegExp | undefined): boolean {
   const sample = sampleOf(whole, { start: 0, end: whole.length });
   if (sample.split('\n').every((line) => cleanLine(line).text === line)) return false;
-  const head = uploadForm(whole);
-  const given = parser ? layoutOf(parser, '') : head && 'layout' in head ? head.layout : undefined;
+  const header = uploadHeader(whole);
+  const given = parser
+    ? layoutOf(parser, '')
+    : header && 'layout' in header
+      ? header.layout
+      : undefined;
   const score = (text: string) => bestLayouts(text, given && [[given]]).best;
   return score(withoutPrefixes(sample, true).text) > score(sample);
 }
 
-export function noEvent(whole: string, { start }: Span): Invalid {
+export function noEventsError(whole: string, { start }: Span): Invalid {
   return invalid(
     'log.no-event',
-    placeIn(whole, start),
+    positionIn(whole, start),
     'found no event with a host and a vector clock',
     'describe an event with a regular expression that has the groups event, host and clock',
   );
 }
 
 function sampleOf(whole: string, { start, end }: Span): string {
-  const middle = Math.min(start + ENOUGH, end);
-  return whole.slice(start, middle) + whole.slice(Math.max(middle, end - ENOUGH), end);
+  const middle = Math.min(start + SAMPLE_LENGTH, end);
+  return whole.slice(start, middle) + whole.slice(Math.max(middle, end - SAMPLE_LENGTH), end);
 }
 
 /**
  * Counts the non-blank lines that belong to events, ignoring events without text. An event with an
  * invalid clock counts half, so that a single typo does not hide the layout.
  */
-function explainedLines(text: string, layout: Layout): number {
+function countMatchedLines(text: string, layout: Layout): number {
   let lines = 0;
   for (const event of layout.events(text, { start: 0, end: text.length })) {
     if (event.text.trim() === '') continue;
@@ -81,7 +85,7 @@ function explainedLines(text: string, layout: Layout): number {
  * several hosts. The first line is the event pattern. The second is the pattern that separates
  * executions, and is usually empty.
  */
-interface UploadForm {
+interface UploadHeader {
   readonly layout: Layout;
   readonly separator: RegExp | undefined;
   /** The offset of the log itself. */
@@ -89,20 +93,20 @@ interface UploadForm {
 }
 
 /** Parses a ShiViz upload header. Returns undefined if the log has none. */
-export function uploadForm(whole: string): UploadForm | Invalid | undefined {
+export function uploadHeader(whole: string): UploadHeader | Invalid | undefined {
   const [first = '', second = ''] = whole.split('\n', 2);
   if (!/\(\?<(?:host|clock|event)>/.test(first)) return undefined;
   const missing = ['event', 'host', 'clock'].find((group) => !first.includes(`(?<${group}>`));
   if (missing !== undefined)
-    return wrong(1, `the expression is missing the group (?<${missing}>…)`);
+    return invalidAt(1, `the expression is missing the group (?<${missing}>…)`);
   const parser = wholeLines(first);
-  if (parser === undefined) return wrong(1, `${quote(first)} is not a regular expression`);
+  if (parser === undefined) return invalidAt(1, `${quote(first)} is not a regular expression`);
   const layout = layoutOf(parser, 'the expression in the first line');
   const start = first.length + 1;
   if (beginsWithEvent(parser, whole.slice(start))) return { layout, separator: undefined, start };
   const separator = second.trim() === '' ? undefined : wholeLines(second.trim());
   if (second.trim() !== '' && separator === undefined)
-    return wrong(2, `${quote(second)} is not a regular expression`);
+    return invalidAt(2, `${quote(second)} is not a regular expression`);
   return { layout, separator, start: start + second.length + 1 };
 }
 
@@ -117,10 +121,12 @@ function wholeLines(source: string): RegExp | undefined {
 
 /** Some files omit the separator line, so the log begins on the second line. */
 function beginsWithEvent(parser: RegExp, log: string): boolean {
-  return !log.startsWith('\n') && withinTime(log.length, () => new RegExp(parser, 'my').test(log));
+  return (
+    !log.startsWith('\n') && withTimeLimit(log.length, () => new RegExp(parser, 'my').test(log))
+  );
 }
 
-function wrong(line: number, message: string): Invalid {
+function invalidAt(line: number, message: string): Invalid {
   return invalid(
     'log.expression',
     { line, column: 1 },
@@ -135,20 +141,21 @@ function wrong(line: number, message: string): Invalid {
  * assumed to be truncated.
  */
 function chooseSide(log: string, above: Layout, below: Layout): Layout {
-  const [ofAbove, ofBelow] = [evidence(log, above), evidence(log, below)];
-  const lead = ofAbove.agreement - ofBelow.agreement;
-  const isAbove = lead === 0 ? ofAbove.start < ofBelow.start && !BANNER.test(log) : lead > 0;
+  const [aboveEvidence, belowEvidence] = [evidence(log, above), evidence(log, below)];
+  const lead = aboveEvidence.agreement - belowEvidence.agreement;
+  const isAbove =
+    lead === 0 ? aboveEvidence.start < belowEvidence.start && !BANNER.test(log) : lead > 0;
   const [taken, other] = isAbove ? ['above', 'below'] : ['below', 'above'];
   const why = lead === 0 ? 'based on the first line' : 'based on its wording';
-  const doubt = `assuming that event text is ${taken} its clock rather than ${other} it, ${why}`;
-  return { ...(isAbove ? above : below), doubt };
+  const warning = `assuming that event text is ${taken} its clock rather than ${other} it, ${why}`;
+  return { ...(isAbove ? above : below), warning };
 }
 
 const BANNER = /^\s*(?:[=*#>$]|--|.*\b(?:v\d+\.\d|version|welcome|listening|attaching)\b)/i;
 const RECEIPT = /\b(?:rece?iv|re?cv|got\b|deliver)/i;
 
 /** GoVector begins each log with this. */
-const FIRST = 'Initialization Complete';
+const FIRST_EVENT = 'Initialization Complete';
 
 /** Finds where the first event begins, and counts the events whose text agrees with their clock. */
 function evidence(log: string, layout: Layout) {
@@ -161,7 +168,8 @@ function evidence(log: string, layout: Layout) {
     const host = hostIn(clock, event.host);
     const sum = [...clock.values()].reduce((a, b) => a + b, 0);
     const hasReceived = sum > (sums.get(host) ?? 0) + 1;
-    if (hasReceived ? RECEIPT.test(event.text) : sum === 1 && event.text === FIRST) agreement++;
+    if (hasReceived ? RECEIPT.test(event.text) : sum === 1 && event.text === FIRST_EVENT)
+      agreement++;
     sums.set(host, sum);
   }
   return { start, agreement };

@@ -11,7 +11,11 @@ export interface Source {
 }
 
 /** For each other host, the latest event that `clock` knows of and the previous clock did not. */
-export function news(host: string, clock: Clock, before: Clock | undefined): readonly Source[] {
+export function newSources(
+  host: string,
+  clock: Clock,
+  before: Clock | undefined,
+): readonly Source[] {
   const found: Source[] = [];
   for (const [other, count] of clock)
     if (other !== host && count > (before?.get(other) ?? 0)) found.push({ host: other, count });
@@ -22,7 +26,7 @@ export function news(host: string, clock: Clock, before: Clock | undefined): rea
  * Drops each source that another source knows of, because the host learnt of it indirectly.
  * `clockOf` returns an event's clock.
  */
-export function direct(
+export function directSources(
   sources: readonly Source[],
   clockOf: (source: Source) => Clock | undefined,
 ): readonly Source[] {
@@ -33,7 +37,7 @@ export function direct(
 }
 
 /** A positional clock, in which each host has an index instead of a name. */
-export type ClockOfPlaces = readonly number[];
+export type PositionalClock = readonly number[];
 
 /**
  * Parses a vector clock in one of the notations in use:
@@ -46,15 +50,15 @@ export type ClockOfPlaces = readonly number[];
  *
  * Typographic quotation marks count as plain ones. Returns undefined for everything else.
  */
-export function parseClock(text: string): Clock | ClockOfPlaces | undefined {
+export function parseClock(text: string): Clock | PositionalClock | undefined {
   const plain = text.replaceAll(/[“”„‟]/g, '"');
   return bareClock(plain) ?? bareClock(plain.replace(TYPED, '$1$2'));
 }
 
 const TYPED = /^(?:[\w.]+\((?:<[^<>]*>, )?([{[].*)\)|[%\w.=]+([{[(<].*))$/;
 
-function bareClock(text: string): Clock | ClockOfPlaces | undefined {
-  return clockInJson(text) ?? clockOfPlaces(text) ?? clockOfPairs(text);
+function bareClock(text: string): Clock | PositionalClock | undefined {
+  return clockInJson(text) ?? positionalClock(text) ?? clockOfPairs(text);
 }
 
 function clockInJson(text: string): Clock | undefined {
@@ -82,7 +86,7 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && Number(value) >= 0;
 }
 
-function clockOfPlaces(text: string): ClockOfPlaces | undefined {
+function positionalClock(text: string): PositionalClock | undefined {
   if (!/^(?:(?:\[|<<?|\()[\s,]*\d[\s\d,]*(?:\]|>>?|\))|\d+,[ \d,]*\d)$/.test(text))
     return undefined;
   const counts = Array.from(text.matchAll(/\d+/g), ([digits]) => Number(digits));
@@ -118,13 +122,13 @@ export function isClockOf(text: string, host: string): boolean {
 }
 
 /** Strips `[bank]` or `bank:` to the host name, unless the clock uses that exact spelling. */
-export function hostIn(clock: Clock | ClockOfPlaces, written: string): string {
+export function hostIn(clock: Clock | PositionalClock, written: string): string {
   const bare = written.replace(/^\[(.+)\]:?$/, '$1');
   if (!(clock instanceof Map)) return bare;
   return clock.has(written) ? written : bare.replace(/:$/, '');
 }
 
-export function isSameClock(a: Clock | ClockOfPlaces, b: Clock | ClockOfPlaces): boolean {
+export function isSameClock(a: Clock | PositionalClock, b: Clock | PositionalClock): boolean {
   if (!(a instanceof Map && b instanceof Map)) return String(a) === String(b);
   for (const [host, count] of a) if (b.get(host) !== count) return false;
   return a.size === b.size;

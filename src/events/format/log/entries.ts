@@ -3,17 +3,17 @@ import { addToGroup } from '../../../collections/groups.js';
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
 import { quote } from '../../../text/json.js';
 import { list } from '../../../text/list.js';
-import { noEvent } from './choose-layout.js';
+import { noEventsError } from './choose-layout.js';
 import {
   type Clock,
-  type ClockOfPlaces,
   hostIn,
   isSameClock,
+  type PositionalClock,
   parseClock,
   type Source,
 } from './clock.js';
-import { type Layout, placeIn, type Span, type WrittenEvent } from './layout.js';
-import { type HostAt, hostsOfPlaces } from './positions.js';
+import { type Layout, positionIn, type RawEvent, type Span } from './layout.js';
+import { type HostAt, hostsByPosition } from './positions.js';
 
 /** One event of a log. `start` is the offset of its clock in the text. */
 export interface Entry<C = Clock> {
@@ -50,8 +50,8 @@ export function entryOf(hosts: Hosts, { host, count }: Source): Entry | undefine
 
 /** The index of a host's first event with at least this count. */
 export function indexFrom(entries: readonly Entry[], count: number): number {
-  const usual = entries[count - 1];
-  if (usual !== undefined && countOf(usual) === count) return count - 1;
+  const guess = entries[count - 1];
+  if (guess !== undefined && countOf(guess) === count) return count - 1;
   return bisect(0, entries.length, (i) => countOf(entries[i]!) >= count);
 }
 
@@ -64,7 +64,7 @@ export interface Entries {
 
 /** Finds the events in a part of a log. Lines that belong to no event are ignored. */
 export function entriesOf(whole: string, span: Span, layout: Layout): Entries | Invalid {
-  const hosts = new Map<string, Entry<Clock | ClockOfPlaces>[]>();
+  const hosts = new Map<string, Entry<Clock | PositionalClock>[]>();
   const ignored: Span[] = [];
   let at = span.start;
   for (const event of layout.events(whole, span)) {
@@ -79,19 +79,19 @@ export function entriesOf(whole: string, span: Span, layout: Layout): Entries | 
     } else addToGroup(hosts, entry.host, entry);
   }
   ignored.push({ start: at, end: span.end });
-  if (hosts.size === 0) return noEvent(whole, span);
-  const named = namePlaces(hosts, whole);
+  if (hosts.size === 0) return noEventsError(whole, span);
+  const named = namePositions(hosts, whole);
   if ('kind' in named) return named;
   for (const entries of named.values()) entries.sort((a, b) => countOf(a) - countOf(b));
   return { kind: 'entries', hosts: named, ignored };
 }
 
 function parseEntry(
-  { host: name, clock: written, text, clockStart: start }: WrittenEvent,
+  { host: name, clock: written, text, clockStart: start }: RawEvent,
   whole: string,
-): Entry<Clock | ClockOfPlaces> | Invalid {
+): Entry<Clock | PositionalClock> | Invalid {
   const clock = parseClock(written);
-  const refuse = (message: string) => invalid('log.clock', placeIn(whole, start), message);
+  const refuse = (message: string) => invalid('log.clock', positionIn(whole, start), message);
   if (clock === undefined)
     return refuse(`expected a vector clock such as {"a":1,"b":2}, found ${quote(written)}`);
   const host = hostIn(clock, name);
@@ -109,10 +109,10 @@ export function clockGap(hosts: Hosts, whole: string, isIncomplete: boolean): In
     for (const [i, entry] of entries.entries()) {
       const before = entries[i - 1];
       const message =
-        (isIncomplete ? repeated(entry, before) : skipped(entry, i + 1)) ??
-        forgotten(entry, before);
+        (isIncomplete ? describeRepeat(entry, before) : describeSkip(entry, i + 1)) ??
+        describeDecrease(entry, before);
       if (message !== undefined)
-        return invalid('log.clock-gap', placeIn(whole, entry.start), message, HINT);
+        return invalid('log.clock-gap', positionIn(whole, entry.start), message, HINT);
     }
   }
   return undefined;
@@ -122,41 +122,42 @@ const HINT =
   'each host must number its events 1, 2, 3 … and clocks must never decrease; check for ' +
   'missing events or multiple executions';
 
-function skipped(entry: Entry, count: number): string | undefined {
+function describeSkip(entry: Entry, count: number): string | undefined {
   return countOf(entry) === count
     ? undefined
     : `event ${count} of ${entry.host} has clock value ${countOf(entry)}`;
 }
 
-function repeated(entry: Entry, before: Entry | undefined): string | undefined {
+function describeRepeat(entry: Entry, before: Entry | undefined): string | undefined {
   return before === undefined || countOf(before) < countOf(entry)
     ? undefined
     : `two events of ${entry.host} have clock value ${countOf(entry)}`;
 }
 
-function forgotten({ host, clock }: Entry, before: Entry | undefined): string | undefined {
-  for (const [other, had] of before?.clock ?? []) {
+function describeDecrease({ host, clock }: Entry, before: Entry | undefined): string | undefined {
+  for (const [other, previous] of before?.clock ?? []) {
     const now = clock.get(other) ?? 0;
-    if (now < had) return `${host}'s clock entry for ${other} decreases from ${had} to ${now}`;
+    if (now < previous)
+      return `${host}'s clock entry for ${other} decreases from ${previous} to ${now}`;
   }
   return undefined;
 }
 
-type Written = ReadonlyMap<string, Entry<Clock | ClockOfPlaces>[]>;
-type Placed = ReadonlyMap<string, Entry<ClockOfPlaces>[]>;
-type Named = ReadonlyMap<string, Entry[]>;
+type RawEntries = ReadonlyMap<string, Entry<Clock | PositionalClock>[]>;
+type PositionalEntries = ReadonlyMap<string, Entry<PositionalClock>[]>;
+type NamedEntries = ReadonlyMap<string, Entry[]>;
 
 /** Replaces the positions in positional clocks with host names. */
-function namePlaces(written: Written, whole: string): Named | Invalid {
+function namePositions(written: RawEntries, whole: string): NamedEntries | Invalid {
   const entries = [...written.values()].flat();
   const named = entries.find(({ clock }) => clock instanceof Map);
   const placed = entries.find(({ clock }) => !(clock instanceof Map));
-  if (placed === undefined) return written as Named;
-  const at = placeIn(whole, placed.start);
+  if (placed === undefined) return written as NamedEntries;
+  const at = positionIn(whole, placed.start);
   if (named !== undefined)
     return invalid('log.clock', at, 'this clock has no host names, but other clocks do');
-  const found = hostsOfPlaces(written as Placed);
-  if (typeof found === 'function') return withNames(written as Placed, found);
+  const found = hostsByPosition(written as PositionalEntries);
+  if (typeof found === 'function') return withNames(written as PositionalEntries, found);
   return invalid(
     'log.clock',
     at,
@@ -165,8 +166,8 @@ function namePlaces(written: Written, whole: string): Named | Invalid {
   );
 }
 
-function withNames(hosts: Placed, hostAt: HostAt): Named {
-  const clockOf = (counts: ClockOfPlaces): Clock =>
+function withNames(hosts: PositionalEntries, hostAt: HostAt): NamedEntries {
+  const clockOf = (counts: PositionalClock): Clock =>
     new Map(counts.flatMap((count, place) => (count > 0 ? [[hostAt(place), count] as const] : [])));
   return new Map(
     [...hosts].map(([host, entries]) => [

@@ -1,5 +1,5 @@
 import { isClockOf } from './clock.js';
-import type { Layout, Span, WrittenEvent } from './layout.js';
+import type { Layout, RawEvent, Span } from './layout.js';
 
 interface Field {
   /** The key as written in the log. */
@@ -20,7 +20,7 @@ const NAMES = {
 /** One JSON object per event, on one line, on several lines, or in an array. */
 export const jsonLines: Layout = { title: 'a JSON object per event', events };
 
-function* events(whole: string, { start, end }: Span): Generator<WrittenEvent> {
+function* events(whole: string, { start, end }: Span): Generator<RawEvent> {
   const text = whole.slice(0, end);
   const beginning = /(?:^|(?<=\}))[ \t[,]*\{/gm;
   for (beginning.lastIndex = start; beginning.test(text); ) {
@@ -41,10 +41,10 @@ function endOfObject(text: string, from: number): number {
   const token = /"(?:[^"\\\n]{1,999}|\\.){0,9999}"?|[{}\n]/g;
   token.lastIndex = from;
   for (let depth = 0, found = token.exec(text); found; found = token.exec(text)) {
-    const { 0: sign, index } = found;
-    if (sign === '\n' && (isOneLine || text[index + 1] === '{')) return index;
-    if (sign === '{') depth++;
-    if (sign === '}' && --depth === 0) return index + 1;
+    const { 0: character, index } = found;
+    if (character === '\n' && (isOneLine || text[index + 1] === '{')) return index;
+    if (character === '{') depth++;
+    if (character === '}' && --depth === 0) return index + 1;
   }
   return text.length;
 }
@@ -52,7 +52,7 @@ function endOfObject(text: string, from: number): number {
 /**
  * Uses the first clock field that counts a host named on this line. Others are wall-clock times.
  */
-function eventOf(line: string): Omit<WrittenEvent, keyof Span> | undefined {
+function eventOf(line: string): Omit<RawEvent, keyof Span> | undefined {
   const fields = fieldsOf(line);
   const hosts = valuesOf(fields, NAMES.host);
   const [text = line] = valuesOf(fields, NAMES.text);

@@ -1,5 +1,5 @@
 import { jsonLines } from './json-lines.js';
-import { type Layout, layoutOf, matchesIn, type Span, type WrittenEvent } from './layout.js';
+import { type Layout, layoutOf, matchesIn, type RawEvent, type Span } from './layout.js';
 
 /** Clock patterns, one per kind of bracket. */
 const CLOCKS = [
@@ -78,7 +78,7 @@ const EVENT = /\/\\ event = "(.*)"/i;
  * Reads a counterexample from TLC, the TLA+ model checker, as written with the ShiViz community
  * module. Each event is a state, with the action that leads to it and variables for host and clock.
  */
-function* statesOfTlc(whole: string, span: Span): Generator<WrittenEvent> {
+function* statesOfTlc(whole: string, span: Span): Generator<RawEvent> {
   for (const { 0: state, index, groups } of matchesIn(STATE, whole, span)) {
     const { event, lines } = groups as { readonly event: string; readonly lines: string };
     const [host, clock] = [HOST.exec(lines)?.[1], CLOCK.exec(lines)?.[1]];

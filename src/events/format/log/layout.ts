@@ -11,7 +11,7 @@ export interface Span {
 }
 
 /** An unparsed log event: its span, its raw parts, and the position of its clock. */
-export interface WrittenEvent extends Span {
+export interface RawEvent extends Span {
   readonly host: string;
   readonly clock: string;
   readonly text: string;
@@ -23,9 +23,9 @@ export interface Layout {
   /** For example, "host, clock and text on one line". */
   readonly title: string;
   /** Any assumption that was made in choosing this layout. */
-  readonly doubt?: string;
+  readonly warning?: string;
   /** The events in a range of text, in order. */
-  readonly events: (whole: string, span: Span) => Iterable<WrittenEvent>;
+  readonly events: (whole: string, span: Span) => Iterable<RawEvent>;
 }
 
 /**
@@ -41,7 +41,7 @@ export function layoutOf(parser: RegExp, title: string, isLinear = false): Layou
   return { title, events };
 }
 
-function* eventsOf(matches: Iterable<RegExpExecArray>): Generator<WrittenEvent> {
+function* eventsOf(matches: Iterable<RegExpExecArray>): Generator<RawEvent> {
   for (const match of matches) {
     const { host = '', clock = '', event = '' } = match.groups ?? {};
     const [{ length }, { index }] = [match[0], match];
@@ -85,6 +85,6 @@ export function withoutPrefixes(whole: string, isSorted: boolean): LogText {
 }
 
 /** Converts an offset in a log to a line and column. */
-export function placeIn(whole: string, offset: number): Position {
+export function positionIn(whole: string, offset: number): Position {
   return positionOf(whole, offset, { line: 1, column: 1 });
 }

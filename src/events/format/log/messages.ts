@@ -1,9 +1,9 @@
 import { addToGroup } from '../../../collections/groups.js';
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
 import type { Event, Message } from '../../run.js';
-import { direct, news, type Source } from './clock.js';
+import { directSources, newSources, type Source } from './clock.js';
 import { countOf, type Entry, entryOf, type Hosts, indexFrom } from './entries.js';
-import { placeIn } from './layout.js';
+import { positionIn } from './layout.js';
 
 /** A log's messages, indexed by the events that send and receive them. */
 export interface LogMessages {
@@ -28,16 +28,16 @@ export function messagesOf(
   const [sent, received] = [new Map<Entry, number[]>(), new Map<Entry, number[]>()];
   const messages: Message[] = [];
   const fromOutside: number[] = [];
-  for (const { entry, learnt } of lessons(hosts)) {
+  for (const { entry, learnt } of newKnowledge(hosts)) {
     const missing = learnt.find((source) => entryOf(hosts, source) === undefined);
     if (missing && !isIncomplete)
       return invalid(
         'log.unknown-event',
-        placeIn(whole, entry.start),
+        positionIn(whole, entry.start),
         `${entry.host} has seen event ${missing.count} of ${missing.host}, which is not in the log`,
         'check whether the log is truncated or a host is missing',
       );
-    for (const source of direct(learnt, (it) => entryOf(hosts, it)?.clock)) {
+    for (const source of directSources(learnt, (it) => entryOf(hosts, it)?.clock)) {
       const from = processes.get(source.host) ?? hosts.size;
       const message = messages.push({ from, to: processes.get(entry.host)!, lost: false }) - 1;
       const sender = entryOf(hosts, source);
@@ -50,10 +50,10 @@ export function messagesOf(
 }
 
 /** What each event learns about other hosts. */
-function* lessons(hosts: Hosts) {
+function* newKnowledge(hosts: Hosts) {
   for (const entries of hosts.values())
     for (const [i, entry] of entries.entries())
-      yield { entry, learnt: news(entry.host, entry.clock, entries[i - 1]?.clock) };
+      yield { entry, learnt: newSources(entry.host, entry.clock, entries[i - 1]?.clock) };
 }
 
 /**
@@ -63,7 +63,7 @@ function* lessons(hosts: Hosts) {
  */
 export function withMissingEvents(hosts: Hosts): Hosts {
   const missing = new Map<string, Map<number, Entry>>();
-  for (const { entry, learnt } of lessons(hosts))
+  for (const { entry, learnt } of newKnowledge(hosts))
     for (const source of learnt) {
       if (entryOf(hosts, source) !== undefined) continue;
       const found = missing.get(source.host) ?? new Map<number, Entry>();

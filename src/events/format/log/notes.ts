@@ -1,21 +1,21 @@
-import { type Invalid, refused } from '../../../input/diagnostic.js';
+import { type Invalid, toInvalid } from '../../../input/diagnostic.js';
 import { count, plural } from '../../../text/count.js';
 import { quote } from '../../../text/json.js';
 import { list } from '../../../text/list.js';
 import { lookalikeIn } from '../../../text/lookalike.js';
-import { checkpointNote, firstOf, MANY } from '../notes.js';
+import { checkpointNote, listFirst, MAX_SHOWN } from '../notes.js';
 import { type Entry, type Hosts, withFollowers } from './entries.js';
-import { type Layout, type LogText, placeIn, type Span } from './layout.js';
+import { type Layout, type LogText, positionIn, type Span } from './layout.js';
 import { type EventKinds, type EventOptions, type LogMessages, missingOf } from './messages.js';
 
 /** Notes on the number of events in a log and their layout. */
-export function layoutNotes(hosts: Hosts, { title, doubt }: Layout): readonly string[] {
+export function layoutNotes(hosts: Hosts, { title, warning }: Layout): readonly string[] {
   const entries = [...hosts.values()].flat();
   const followers = entries.reduce((sum, it) => sum + (it.followers?.length ?? 0), 0);
   const repeat = `${count(followers, 'event')} ${plural(followers, 'repeats', 'repeat')}`;
   return [
     `layout: ${title} (${count(entries.length + followers, 'event')})`,
-    ...(doubt === undefined ? [] : [doubt]),
+    ...(warning === undefined ? [] : [warning]),
     ...(followers === 0
       ? []
       : [`${repeat} a clock: only the first event with that clock sends or receives`]),
@@ -73,13 +73,13 @@ export function ignoredNotes(
     .filter(({ start, end }) => !/^[[\],]$/.test(whole.slice(start, end)));
   if (lines.length === 0) return [];
   const texts = lines
-    .slice(0, MANY + 1)
+    .slice(0, MAX_SHOWN + 1)
     .map(
       ({ start, end }) =>
-        `line ${inFile(placeIn(whole, start)).line} ${quote(whole.slice(start, end))}`,
+        `line ${inFile(positionIn(whole, start)).line} ${quote(whole.slice(start, end))}`,
     );
   const more = lines.length - texts.length;
-  return [`ignored ${count(lines.length, 'line')} outside any event: ${firstOf(texts, more)}`];
+  return [`ignored ${count(lines.length, 'line')} outside any event: ${listFirst(texts, more)}`];
 }
 
 /** Matches part of a vector clock, such as `"a":1}` or `[1, 0`. */
@@ -95,12 +95,12 @@ export function withIgnoredEvent(
     .flatMap((span) => linesIn(whole, span))
     .find(({ start, end }) => CLOCK_PART.test(whole.slice(start, end)));
   if (line === undefined) return error;
-  const { line: number } = inFile(placeIn(whole, line.start));
+  const { line: number } = inFile(positionIn(whole, line.start));
   const cause = lookalikeIn(whole.slice(line.start, line.end))?.message;
   const message =
     `${error.diagnostic.message}; line ${number} was ignored because it does not match the ` +
     `layout${cause === undefined ? '' : ` (${cause})`}`;
-  return refused({ ...error.diagnostic, message });
+  return toInvalid({ ...error.diagnostic, message });
 }
 
 /** The non-blank lines in a range of the log, trimmed. */

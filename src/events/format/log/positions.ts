@@ -1,8 +1,8 @@
-import type { ClockOfPlaces } from './clock.js';
+import type { PositionalClock } from './clock.js';
 
 /** One host's events, reduced to their positional clocks. */
-type Events = readonly { readonly clock: ClockOfPlaces }[];
-type Placed = ReadonlyMap<string, Events>;
+type Events = readonly { readonly clock: PositionalClock }[];
+type EventsByHost = ReadonlyMap<string, Events>;
 
 /** The host whose events are counted at a position in the clocks. Positions count from 0. */
 export type HostAt = (place: number) => string;
@@ -12,10 +12,10 @@ export type HostAt = (place: number) => string;
  * host's position is the number in its name unless the log contradicts that, and otherwise the one
  * that counts its events.
  */
-export function hostsOfPlaces(hosts: Placed): HostAt | readonly string[] {
+export function hostsByPosition(hosts: EventsByHost): HostAt | readonly string[] {
   const numbered = byNumber(hosts);
   if (numbered) return numbered;
-  const places = placesOf(hosts);
+  const places = candidatePositions(hosts);
   const all = [...places.values()].flat();
   const isClear = (found: readonly number[]) =>
     found.length === 1 && all.indexOf(found[0]!) === all.lastIndexOf(found[0]!);
@@ -29,7 +29,7 @@ export function hostsOfPlaces(hosts: Placed): HostAt | readonly string[] {
  * Orders hosts such as 0, 1, 2 or P1, P2, P3 by their numbers, provided that exactly one of the
  * numberings from 0 and from 1 fits the log.
  */
-function byNumber(hosts: Placed): HostAt | undefined {
+function byNumber(hosts: EventsByHost): HostAt | undefined {
   const [someHost = ''] = hosts.keys();
   const prefix = someHost.replace(/\d{1,9}$/, '');
   const numberings = [0, 1].filter((first) =>
@@ -50,8 +50,8 @@ function mayCount(entries: Events, place: number): boolean {
 }
 
 /** The candidate positions for each host, excluding those that belong to another host. */
-function placesOf(hosts: Placed): ReadonlyMap<string, readonly number[]> {
-  let places = new Map([...hosts].map(([host, entries]) => [host, countingPlaces(entries)]));
+function candidatePositions(hosts: EventsByHost): ReadonlyMap<string, readonly number[]> {
+  let places = new Map([...hosts].map(([host, entries]) => [host, countingPositions(entries)]));
   for (let i = 0; i < hosts.size; i++) {
     const taken = new Set([...places.values()].filter((found) => found.length === 1).flat());
     const free = (found: readonly number[]) => found.filter((place) => !taken.has(place));
@@ -63,7 +63,7 @@ function placesOf(hosts: Placed): ReadonlyMap<string, readonly number[]> {
 }
 
 /** The clock positions whose values count these events: 1, 2, 3 … */
-function countingPlaces(entries: Events): readonly number[] {
+function countingPositions(entries: Events): readonly number[] {
   return [...entries[0]!.clock.keys()].filter((place) => {
     const counts = new Set(entries.map(({ clock }) => clock[place]));
     return counts.size === entries.length && entries.every((_, i) => counts.has(i + 1));

@@ -1,17 +1,17 @@
-import { type Invalid, invalid, type Position, refused } from '../../../input/diagnostic.js';
+import { type Invalid, invalid, type Position, toInvalid } from '../../../input/diagnostic.js';
 import type { Reading } from '../../../input/reading.js';
 import type { Run } from '../../run.js';
 import { CHECKPOINT } from '../notes.js';
-import { blamedEvent, type RunResult, refuseRun } from '../result.js';
-import { searchEach, timed, unlessHanging } from '../time-limit.js';
-import { chooseLayout, hasPrefixes, uploadForm } from './choose-layout.js';
+import { blamedEvent, type RunResult, rejectRun } from '../result.js';
+import { catchTimeout, searchEach, timed } from '../time-limit.js';
+import { chooseLayout, hasPrefixes, uploadHeader } from './choose-layout.js';
 import { clockGap, type Entries, type Entry, entriesOf, withFollowers } from './entries.js';
 import {
   type Layout,
   type LogText,
   layoutOf,
   matchesIn,
-  placeIn,
+  positionIn,
   type Span,
   withoutPrefixes,
 } from './layout.js';
@@ -60,33 +60,33 @@ export interface LogOptions extends EventOptions {
  */
 export function readLog(whole: string, options: LogOptions, reading?: Reading): RunResult {
   const isPrefixed =
-    !reading?.isStrict && unlessHanging(placesIn(''), () => hasPrefixes(whole, options.parser));
+    !reading?.isStrict && catchTimeout(positionsIn(''), () => hasPrefixes(whole, options.parser));
   if (typeof isPrefixed !== 'boolean') return isPrefixed;
   if (isPrefixed)
     reading?.note({ line: 1, column: 1 }, 'container prefixes and terminal codes were ignored');
   const log: LogText = isPrefixed
     ? withoutPrefixes(whole, options.separator === undefined)
     : { text: whole, inFile: (at) => at };
-  const result = unlessHanging(placesIn(log.text), () => readText(log, options));
+  const result = catchTimeout(positionsIn(log.text), () => readText(log, options));
   if (result.kind === 'run') return result;
   const { diagnostic } = result;
-  return refused({ ...diagnostic, at: diagnostic.at && log.inFile(diagnostic.at) });
+  return toInvalid({ ...diagnostic, at: diagnostic.at && log.inFile(diagnostic.at) });
 }
 
-function placesIn(whole: string): (offset: number) => Position {
-  return (offset) => placeIn(whole, Math.min(offset, whole.length));
+function positionsIn(whole: string): (offset: number) => Position {
+  return (offset) => positionIn(whole, Math.min(offset, whole.length));
 }
 
 function readText(log: LogText, options: LogOptions): RunResult {
   const whole = log.text;
-  const head = uploadForm(whole);
-  if (head && 'kind' in head) return head;
-  const separator = options.separator ?? head?.separator;
-  const span = chooseExecution(whole, head?.start ?? 0, separator, options.execution);
+  const header = uploadHeader(whole);
+  if (header && 'kind' in header) return header;
+  const separator = options.separator ?? header?.separator;
+  const span = chooseExecution(whole, header?.start ?? 0, separator, options.execution);
   if ('kind' in span) return span;
   const layout = options.parser
     ? layoutOf(options.parser, 'the given expression')
-    : (head?.layout ?? chooseLayout(whole, span));
+    : (header?.layout ?? chooseLayout(whole, span));
   if ('kind' in layout) return layout;
   const entries = entriesOf(whole, span, layout);
   return entries.kind === 'entries' ? runOf(entries, log, layout, options) : entries;
@@ -108,8 +108,10 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
     isSendFirst,
   };
   const drafts = logs.map((log) => eventsOfRun(log, found, kinds));
-  const run = assembled(drafts, found);
-  const error = refuseRun(run, (it) => placeIn(whole, blamedEvent(it, drafts)?.entry.start ?? 0));
+  const run = assembleRun(drafts, found);
+  const error = rejectRun(run, (it) =>
+    positionIn(whole, blamedEvent(it, drafts)?.entry.start ?? 0),
+  );
   if (error) return error;
   const checkpoints = drafts.flatMap((log) =>
     log.flatMap(({ event, entry }) => (event.kind === 'checkpoint' ? [entry] : [])),
@@ -121,7 +123,7 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
     ...missingNotes(entries.hosts, found),
     ...ignoredNotes(entries.ignored, text),
   ];
-  const outside = run.events.length > hosts.size ? [outsideName(hosts)] : [];
+  const outside = run.events.length > hosts.size ? [externalName(hosts)] : [];
   return { kind: 'run', run, names: [...hosts.keys(), ...outside], notes };
 }
 
@@ -134,7 +136,7 @@ function matching(expression: RegExp, logs: readonly (readonly Entry[])[], whole
 }
 
 /** External messages are sent by an extra process that does nothing else. */
-function assembled(
+function assembleRun(
   drafts: readonly (readonly DraftedEvent[])[],
   { messages, fromOutside }: LogMessages,
 ): Run {
@@ -143,7 +145,7 @@ function assembled(
   return { events: sends.length === 0 ? events : [...events, sends], messages };
 }
 
-function outsideName(hosts: Entries['hosts']): string {
+function externalName(hosts: Entries['hosts']): string {
   return hosts.has('outside') ? 'outside the log' : 'outside';
 }
 

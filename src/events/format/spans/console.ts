@@ -1,6 +1,6 @@
 import {
-  type Allowed,
   anything,
+  type Infer,
   list,
   type Optional,
   object,
@@ -30,9 +30,9 @@ const date: SchemaOf<string> = {
 };
 const number: SchemaOf<number> = { type: 'number', minimum: 0, maximum: 1e18 };
 
-type PythonSpan = Allowed<typeof pythonSchema>;
-type GoSpan = Allowed<typeof goSchema>;
-type NodeSpan = Allowed<typeof nodeSchema>;
+type PythonSpan = Infer<typeof pythonSchema>;
+type GoSpan = Infer<typeof goSchema>;
+type NodeSpan = Infer<typeof nodeSchema>;
 
 const pythonContext = { context: record({ trace_id: text, span_id: text }) };
 

@@ -20,7 +20,7 @@ export interface ExportPart {
  * beginning of a line, after a logger's prefix, or right after another document, and may span many
  * lines. Other text, and lines from other containers, may appear in between.
  */
-export class ExportCutter {
+export class ExportSplitter {
   readonly #open = new Map<string | undefined, OpenDocument>();
   /** Buffers are reused, because allocating one takes longer than reading a short document. */
   readonly #spare: GrowingBuffer[] = [];
@@ -38,11 +38,14 @@ export class ExportCutter {
     const line = ++this.#line;
     const { text, source, offset } = cleaned(written);
     if (isBlank(text)) return;
-    const begun = this.#open.get(source);
-    const isText = begun ? isProse(text) : text[0] !== BRACE && !BEGINNING.test(startOf(text, 200));
+    const pending = this.#open.get(source);
+    const isText = pending
+      ? isProse(text)
+      : text[0] !== BRACE && !DOCUMENT_START.test(startOf(text, 200));
     const prefix = isText ? loggerPrefix(text) : 0;
     if (prefix === undefined) return yield { kind: 'text', text, line, column: 1, source };
-    if (begun && (isText || (text[0] === BRACE && !begun.takesValue))) yield this.#close(source);
+    if (pending && (isText || (text[0] === BRACE && !pending.takesValue)))
+      yield this.#close(source);
     yield* this.#add(text.subarray(prefix), source, offset + prefix);
   }
 
@@ -86,14 +89,14 @@ export class ExportCutter {
     // A fragment that may have swallowed whole documents is not skipped.
     const kind = depth > 0 && beginnings <= 1 ? 'cut-off' : 'document';
     this.#spare.push(buffer);
-    return { kind, text: buffer.take(NOTHING), line, column, source, colons };
+    return { kind, text: buffer.take(NO_BYTES), line, column, source, colons };
   }
 }
 
 const DOCKER = [...bytesOf('{"log"')];
 const OTLP = [...bytesOf('{"resource')];
-const NOTHING = new Uint8Array();
-const BEGINNING = /^\s*(?:\{|\[\s*(?:[{[\]]|$)|$)/;
+const NO_BYTES = new Uint8Array();
+const DOCUMENT_START = /^\s*(?:\{|\[\s*(?:[{[\]]|$)|$)/;
 export const ESCAPE = 0x1b;
 const [TAB, SPACE, BACKSLASH, BRACE] = [0x09, 0x20, 0x5c, 0x7b];
 
@@ -126,15 +129,18 @@ function cleaned(line: Uint8Array) {
 }
 
 const [OPENS, CLOSES, QUOTES, COLON] = [1, 2, 3, 4];
-const SIGNS = new Uint8Array(256);
-for (const [signs, meaning] of [
+const BYTE_CLASSES = new Uint8Array(256);
+for (const [characters, meaning] of [
   ['{[', OPENS],
   ['}]', CLOSES],
   ['"\'`', QUOTES],
   [':', COLON],
 ] as const)
-  for (const byte of bytesOf(signs)) SIGNS[byte] = meaning;
-const NESTING = Int8Array.from(SIGNS, (sign) => Number(sign === OPENS) - Number(sign === CLOSES));
+  for (const byte of bytesOf(characters)) BYTE_CLASSES[byte] = meaning;
+const NESTING = Int8Array.from(
+  BYTE_CLASSES,
+  (byteClass) => Number(byteClass === OPENS) - Number(byteClass === CLOSES),
+);
 const BEFORE_VALUE = bytesOf(',:[');
 
 class OpenDocument {
@@ -185,9 +191,9 @@ class OpenDocument {
   /**
    * Counts the brackets and colons in the line at `start`, and returns the line's end or the start
    * of the next document. Returns `start` and counts nothing if the line is incomplete, or leaves
-   * fewer than `leastDepth` brackets open.
+   * fewer than `minDepth` brackets open.
    */
-  #scan(text: Uint8Array, start: number, leastDepth: number): number {
+  #scan(text: Uint8Array, start: number, minDepth: number): number {
     let { depth, colons } = this;
     let last = this.#last;
     let i = start;
@@ -196,12 +202,12 @@ class OpenDocument {
       if (byte <= SPACE) continue;
       if (startsNextDocument(depth, last, byte)) break;
       last = byte;
-      const sign = SIGNS[byte];
-      if (sign === QUOTES) i = endOfString(text, i);
-      else if (sign === COLON) colons++;
+      const byteClass = BYTE_CLASSES[byte];
+      if (byteClass === QUOTES) i = endOfString(text, i);
+      else if (byteClass === COLON) colons++;
       else depth += NESTING[byte]!;
     }
-    if (i >= text.length || depth < leastDepth) return start;
+    if (i >= text.length || depth < minDepth) return start;
     this.depth = depth;
     this.colons = colons;
     this.#last = last;
@@ -211,7 +217,7 @@ class OpenDocument {
 }
 
 function startsNextDocument(depth: number, last: number, byte: number): boolean {
-  return depth === 0 && byte === BRACE && SIGNS[last] === CLOSES;
+  return depth === 0 && byte === BRACE && BYTE_CLASSES[last] === CLOSES;
 }
 
 /** The closing quote, or else the last byte before the end of the line. */

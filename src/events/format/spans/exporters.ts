@@ -44,7 +44,7 @@ function exporter<T>(
   return { schema, hasWritten, spans, validate: validator(schema, SUPPORTED) };
 }
 
-function one<T>(span: (value: T, source?: string) => TracedSpan | undefined) {
+function singleSpan<T>(span: (value: T, source?: string) => TracedSpan | undefined) {
   return (value: T, source?: string) => [span(value, source)];
 }
 
@@ -72,12 +72,12 @@ export const EXPORTERS: readonly Exporter[] = [
       'spans' in it &&
       ('processes' in it || [it['spans']].flat().some((span) => has(span, 'spanID'))),
   ),
-  exporter(pythonSchema, one(spanOfPython), (it) => has(it, 'context', 'start_time')),
-  exporter(goSchema, one(spanOfGo), (it) => has(it, 'SpanContext', 'StartTime')),
-  exporter(nodeSchema, one(spanOfNode), (it) => has(it, 'traceId', 'id', 'attributes')),
+  exporter(pythonSchema, singleSpan(spanOfPython), (it) => has(it, 'context', 'start_time')),
+  exporter(goSchema, singleSpan(spanOfGo), (it) => has(it, 'SpanContext', 'StartTime')),
+  exporter(nodeSchema, singleSpan(spanOfNode), (it) => has(it, 'traceId', 'id', 'attributes')),
   exporter(
     zipkinSchema,
-    one(spanOfZipkin),
+    singleSpan(spanOfZipkin),
     (it) => has(it, 'traceId', 'id') && ('localEndpoint' in it || 'kind' in it),
   ),
 ];
@@ -101,7 +101,7 @@ export function* exportsIn(value: unknown, path: Exported['path'] = []): Generat
 }
 
 /** Fields that identify an unsupported trace format. */
-const OTHERS: readonly (readonly [RegExp, string])[] = [
+const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
   [/"binaryAnnotations"|"value":\s*"(?:cs|sr)"/, 'Zipkin v1'],
   [/"traceEvents"|"ph":/, 'Chrome or Perfetto'],
   [/"Segments"|"subsegments"|"trace_id":\s*"1-/, 'AWS X-Ray'],
@@ -114,7 +114,7 @@ const OTHERS: readonly (readonly [RegExp, string])[] = [
 
 /** Rejects JSON from an unknown exporter. */
 export function unknownExport(text: string, at: Position): Invalid {
-  const other = OTHERS.find(([fields]) => fields.test(text))?.[1] ?? 'another tool';
+  const other = UNSUPPORTED.find(([fields]) => fields.test(text))?.[1] ?? 'another tool';
   const message = `this JSON is neither a run nor a known export; it may be a trace from ${other}`;
   return invalid('format.schema', at, message, `a run has "format": "sameview/run"; ${SUPPORTED}`);
 }

@@ -1,4 +1,4 @@
-import { type Allowed, anything, dictionary, list, microseconds, record, text } from './schema.js';
+import { anything, dictionary, type Infer, list, microseconds, record, text } from './schema.js';
 import {
   type Attributes,
   attributesFrom,
@@ -31,9 +31,9 @@ export const jaegerTraceSchema = record({
 /** The fields that the reader needs from an export of Jaeger's API or web UI. */
 export const jaegerSchema = record({ data: list(jaegerTraceSchema) });
 
-type Process = Allowed<typeof processSchema>;
-type WrittenSpan = Allowed<typeof spanSchema>;
-type Trace = Allowed<typeof jaegerTraceSchema>;
+type Process = Infer<typeof processSchema>;
+type WrittenSpan = Infer<typeof spanSchema>;
+type Trace = Infer<typeof jaegerTraceSchema>;
 
 export function* spansOfJaeger({ data }: { data: readonly Trace[] }): Generator<TracedSpan> {
   for (const [t, trace] of data.entries()) yield* spansOfTrace(trace, `/data/${t}`);

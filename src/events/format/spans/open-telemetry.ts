@@ -1,6 +1,6 @@
 import {
-  type Allowed,
   anything,
+  type Infer,
   list,
   type Optional,
   object,
@@ -60,8 +60,8 @@ const resources = list(resourceSpansSchema);
 export const openTelemetrySchema = record({}, { resourceSpans: resources });
 export const tempoSchema = record({}, { batches: resources });
 
-type OpenTelemetryExport = Allowed<typeof openTelemetrySchema> & Allowed<typeof tempoSchema>;
-type WrittenSpan = Allowed<typeof spanSchema>;
+type OpenTelemetryExport = Infer<typeof openTelemetrySchema> & Infer<typeof tempoSchema>;
+type WrittenSpan = Infer<typeof spanSchema>;
 
 /** The relevant span kinds, by number. */
 const KINDS: ReadonlyMap<string, string> = new Map([
@@ -76,7 +76,7 @@ export function* spansOfOpenTelemetry(json: OpenTelemetryExport): Generator<Trac
 }
 
 export function* spansOfResource(
-  json: Allowed<typeof resourceSpansSchema>,
+  json: Infer<typeof resourceSpansSchema>,
   pointer: string,
 ): Generator<TracedSpan> {
   const attributes = attributesOf(json.resource?.attributes);

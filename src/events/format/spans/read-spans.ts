@@ -1,22 +1,22 @@
 import { bytesOf, GrowingBuffer, readableText } from '../../../input/bytes.js';
-import { type Invalid, invalid, type Position, refused } from '../../../input/diagnostic.js';
-import { LINE_FEED, LONGEST } from '../../../input/lines.js';
+import { type Invalid, invalid, type Position, toInvalid } from '../../../input/diagnostic.js';
+import { LINE_FEED, MAX_LINE_BYTES } from '../../../input/lines.js';
 import { type Located, locateJson, pointerOf } from '../../../input/located.js';
 import { parseQuickly } from '../../../input/quick-json.js';
 import type { Reader } from '../../../input/reader.js';
 import { count, groupedCount, plural } from '../../../text/count.js';
 import { quote } from '../../../text/json.js';
-import { CHECKPOINT, checkpointNote, firstOf, MANY } from '../notes.js';
-import { blamedEvent, type RunResult, refuseRun } from '../result.js';
-import { unlessHanging } from '../time-limit.js';
+import { CHECKPOINT, checkpointNote, listFirst, MAX_SHOWN } from '../notes.js';
+import { blamedEvent, type RunResult, rejectRun } from '../result.js';
+import { catchTimeout } from '../time-limit.js';
 import { printedAsJson } from './console.js';
-import { ESCAPE, ExportCutter, type ExportPart } from './documents.js';
+import { ESCAPE, type ExportPart, ExportSplitter } from './documents.js';
 import { exportsIn, SUPPORTED, textExport, unknownExport } from './exporters.js';
 import { type RunOfSpans, runOfSpans, type StoredSpan, StoredSpans } from './run-of-spans.js';
 import type { PlaceInList, TracedSpan } from './traced-span.js';
 
 /** Larger exports would exceed Node's default memory limit. */
-const [MOST_SPANS, MOST_MEGABYTES] = [2_000_000, 128];
+const [MAX_SPANS, MAX_MEGABYTES] = [2_000_000, 128];
 
 /**
  * Reads a run from exported spans in one or more documents, which may be mixed with other program
@@ -27,11 +27,11 @@ export class SpansReader implements Reader<RunResult> {
   readonly #spans: StoredSpans;
   /** The part of the current line that has arrived so far. */
   readonly #text = new GrowingBuffer();
-  readonly #cutter = new ExportCutter();
+  readonly #splitter = new ExportSplitter();
   /** The first skipped parts, and their total number. */
-  readonly #passed = { first: [] as string[], count: 0 };
+  readonly #skipped = { first: [] as string[], count: 0 };
   /** Why the first document was skipped. Reported if no other document has a span. */
-  #doubt: Invalid | undefined;
+  #firstError: Invalid | undefined;
   /** Set if the text comes from an exporter whose format is not supported. */
   #unsupported: Invalid | undefined;
   #untimed = 0;
@@ -40,7 +40,7 @@ export class SpansReader implements Reader<RunResult> {
 
   constructor(
     checkpoint = CHECKPOINT,
-    readonly mostSpans = MOST_SPANS,
+    readonly maxSpans = MAX_SPANS,
   ) {
     this.#spans = new StoredSpans(checkpoint);
   }
@@ -48,29 +48,31 @@ export class SpansReader implements Reader<RunResult> {
   write(chunk: Uint8Array): Invalid | undefined {
     const isPlain = !chunk.includes(ESCAPE);
     for (let start = 0; start < chunk.length; ) {
-      if (isPlain && this.#text.length === 0) start += this.#cutter.takeIndented(chunk, start);
+      if (isPlain && this.#text.length === 0) start += this.#splitter.takeIndented(chunk, start);
       const end = chunk.indexOf(LINE_FEED, start) + 1;
       const piece = chunk.subarray(start, end || chunk.length);
-      if (this.#cutter.size + this.#text.length + piece.length > MOST_MEGABYTES * 1e6)
-        return this.#refuseLength();
+      if (this.#splitter.size + this.#text.length + piece.length > MAX_MEGABYTES * 1e6)
+        return this.#tooLong();
       start += piece.length;
       if (end === 0) this.#text.add(piece);
-      const fault = end === 0 ? undefined : this.#read(this.#cutter.take(this.#text.take(piece)));
+      const fault = end === 0 ? undefined : this.#read(this.#splitter.take(this.#text.take(piece)));
       if (fault) return fault;
     }
     return undefined;
   }
 
   end(): RunResult {
-    const fault = this.#read(this.#cutter.end());
+    const fault = this.#read(this.#splitter.end());
     if (fault) return fault;
     if (this.#spans.all.length === 0) {
       const message = `the export has no spans${this.#untimed > 0 ? ' with timestamps' : ''}`;
       return (
-        this.#unsupported ?? this.#doubt ?? invalid('spans.empty', startOf(1), message, SUPPORTED)
+        this.#unsupported ??
+        this.#firstError ??
+        invalid('spans.empty', startOf(1), message, SUPPORTED)
       );
     }
-    return unlessHanging(startOf, () => {
+    return catchTimeout(startOf, () => {
       this.#spans.close();
       return this.#resultOf(runOfSpans(this.#spans));
     });
@@ -80,9 +82,9 @@ export class SpansReader implements Reader<RunResult> {
     for (const part of parts) {
       if (part.kind === 'text' && this.#spans.all.length === 0)
         this.#unsupported ??= textExport(readableText(part.text), startOf(part.line));
-      const fault = part.kind === 'text' ? this.#pass(part) : this.#readDocument(part);
+      const fault = part.kind === 'text' ? this.#skip(part) : this.#readDocument(part);
       if (fault) return fault;
-      if (this.#spans.all.length > this.mostSpans) return this.#refuseNumber(part.line);
+      if (this.#spans.all.length > this.maxSpans) return this.#tooManySpans(part.line);
     }
     return undefined;
   }
@@ -92,80 +94,84 @@ export class SpansReader implements Reader<RunResult> {
     const text = asJson(part.text);
     const value = parseQuickly(text, text.length, text === part.text ? part.colons : undefined);
     if (value !== undefined)
-      return unlessHanging(startOf, () => this.#readSpans(value, { ...part, text }));
+      return catchTimeout(startOf, () => this.#readSpans(value, { ...part, text }));
     if (part.kind === 'document' && SPAN_ID.test(readableText(text)))
-      return refusedJson(text, part);
-    this.#doubt ??= refusedJson(text, part);
-    return this.#pass(part);
+      return invalidJson(text, part);
+    this.#firstError ??= invalidJson(text, part);
+    return this.#skip(part);
   }
 
   #readSpans(document: unknown, part: ExportPart): Invalid | undefined {
     const { text, line, column, source } = part;
     for (const { value, path, exporter } of exportsIn(document)) {
-      const at: Located['at'] = (inner) => placeIn(text, { line, column }, [...path, ...inner]);
+      const at: Located['at'] = (inner) => positionIn(text, { line, column }, [...path, ...inner]);
       if (exporter === undefined) {
-        this.#doubt ??= unknownExport(readableText(text.subarray(0, 1 << 16)), at([]));
-        this.#pass(part, pointerOf(path));
+        this.#firstError ??= unknownExport(readableText(text.subarray(0, 1 << 16)), at([]));
+        this.#skip(part, pointerOf(path));
         continue;
       }
       const fault = exporter.validate({ kind: 'value', value, at });
-      if (fault) return refused(fault);
+      if (fault) return toInvalid(fault);
       for (const span of exporter.spans(value as never, source))
         if (span) this.#spans.add(span, placeBelow(path, span), line);
         else this.#untimed++;
       // A line number no longer identifies the first document if another starts on that line.
       if (column > 1 && (this.#first?.line ?? line) === line)
         this.#first = { text: undefined, line };
-      this.#first ??= { text: text.slice(0, LONGEST), line };
+      this.#first ??= { text: text.slice(0, MAX_LINE_BYTES), line };
     }
     return undefined;
   }
 
-  #pass({ kind, line, text }: ExportPart, pointer = ''): undefined {
-    if (this.#passed.count++ >= MANY) return;
+  #skip({ kind, line, text }: ExportPart, pointer = ''): undefined {
+    if (this.#skipped.count++ >= MAX_SHOWN) return;
     const what = pointer || quote(readableText(text.subarray(0, 200)).trim().replace(/\s+/g, ' '));
-    this.#passed.first.push(`line ${line} ${kind === 'cut-off' ? '(cut off)' : what}`);
+    this.#skipped.first.push(`line ${line} ${kind === 'cut-off' ? '(cut off)' : what}`);
   }
 
-  #passedNotes(): readonly string[] {
-    const { first, count: all } = this.#passed;
+  #skippedNotes(): readonly string[] {
+    const { first, count: all } = this.#skipped;
     return [
-      ...(all === 0 ? [] : [`skipped: ${firstOf(first, all - first.length)}`]),
+      ...(all === 0 ? [] : [`skipped: ${listFirst(first, all - first.length)}`]),
       ...(this.#untimed === 0
         ? []
         : [`skipped: ${count(this.#untimed, 'span')} without timestamps`]),
     ];
   }
 
-  #refuseLength(): Invalid {
+  #tooLong(): Invalid {
     return invalid(
       'spans.too-large',
-      { line: this.#cutter.line, column: 1 },
-      `this document or line is larger than ${MOST_MEGABYTES} MB`,
+      { line: this.#splitter.line, column: 1 },
+      `this document or line is larger than ${MAX_MEGABYTES} MB`,
       'write one document per trace, each on its own line',
     );
   }
 
-  #refuseNumber(line: number): Invalid {
+  #tooManySpans(line: number): Invalid {
     return invalid(
       'spans.too-large',
       { line, column: 1 },
-      `the export has more than ${groupedCount(this.mostSpans, 'span')}`,
+      `the export has more than ${groupedCount(this.maxSpans, 'span')}`,
       'export a shorter time range',
     );
   }
 
   #resultOf(found: RunOfSpans): RunResult {
     const { run, names, events } = found;
-    const notes = [...notesOn(found), ...this.#passedNotes()];
-    const error = refuseRun(run, (fault) => this.#placeOf(blamedEvent(fault, events)!.span));
+    const notes = [...notesOn(found), ...this.#skippedNotes()];
+    const error = rejectRun(run, (fault) => this.#positionOf(blamedEvent(fault, events)!.span));
     return error ?? { kind: 'run', run, names, notes };
   }
 
   /** A span's position. For most documents, only the line number is still known. */
-  #placeOf({ line, list, index }: StoredSpan): Position {
+  #positionOf({ line, list, index }: StoredSpan): Position {
     const path = [...list.split('/').slice(1), ...(index < 0 ? [] : [index])];
-    return placeIn(this.#first?.line === line ? this.#first.text : undefined, startOf(line), path);
+    return positionIn(
+      this.#first?.line === line ? this.#first.text : undefined,
+      startOf(line),
+      path,
+    );
   }
 }
 
@@ -184,7 +190,7 @@ function asJson(text: Uint8Array): Uint8Array {
 type Path = readonly (string | number)[];
 
 /** If the text is unavailable or too large, a value is located only by its JSON pointer. */
-function placeIn(text: Uint8Array | undefined, start: Position, path: Path): Position {
+function positionIn(text: Uint8Array | undefined, start: Position, path: Path): Position {
   const json = text && locateJson(text, start);
   return json?.kind === 'value' ? json.at(path) : { ...start, pointer: pointerOf(path) };
 }
@@ -215,7 +221,7 @@ function notesOn({ run, names, events, missing }: RunOfSpans): readonly string[]
 }
 
 /** Locates a JSON error, unless the document has too many values for that. */
-function refusedJson(text: Uint8Array, { line, column }: ExportPart): Invalid {
+function invalidJson(text: Uint8Array, { line, column }: ExportPart): Invalid {
   const start: Position = { line, column };
   const json = locateJson(text, start);
   if (json.kind === 'value') throw new Error('the fast parser rejected valid JSON');

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../collections/groups.js';
-import { Interned } from '../../../collections/interned.js';
+import { Interner } from '../../../collections/interned.js';
 import type { Event, Message, Run } from '../../run.js';
 import { CHECKPOINT as CHECKPOINT_WORD } from '../notes.js';
 import { searchEach } from '../time-limit.js';
@@ -44,7 +44,7 @@ const CHECKPOINT: Event = { kind: 'checkpoint' };
 const COMPUTE: Event = { kind: 'compute' };
 
 /** Maximum depth of a span's chain of causes, for the purpose of ordering events. */
-const DEEPEST = 1000;
+const MAX_DEPTH = 1000;
 
 class Draft {
   readonly #names: readonly string[];
@@ -132,15 +132,15 @@ class Draft {
    * them.
    */
   #rankOf({ span, side }: TimedEvent): number {
-    if (side === 'within') return DEEPEST;
+    if (side === 'within') return MAX_DEPTH;
     const depth = this.#depthOf(span);
-    return side === 'start' ? depth : 2 * DEEPEST - depth;
+    return side === 'start' ? depth : 2 * MAX_DEPTH - depth;
   }
 
   #depthOf(span: StoredSpan): number {
     const causeOf = (it: StoredSpan) => this.causesOf(it)[0];
     let depth = 0;
-    for (let up = causeOf(span); up && depth < DEEPEST - 1; up = causeOf(up)) depth++;
+    for (let up = causeOf(span); up && depth < MAX_DEPTH - 1; up = causeOf(up)) depth++;
     return depth;
   }
 }
@@ -165,11 +165,11 @@ type TracedProcess = Pick<TracedSpan, 'service' | 'instance'>;
 /** The spans of an export, as they are read. */
 export class StoredSpans {
   readonly all: StoredSpan[] = [];
-  #ids = new Interned<string>((id) => id);
-  readonly #processes = new Interned<TracedProcess>((it) => `${it.service}\n${it.instance}`);
+  #ids = new Interner<string>((id) => id);
+  readonly #processes = new Interner<TracedProcess>((it) => `${it.service}\n${it.instance}`);
   #list = '';
   /** Spans whose names have not yet been tested against the checkpoint pattern. */
-  readonly #unsifted: StoredSpan[] = [];
+  readonly #unfiltered: StoredSpan[] = [];
 
   constructor(readonly checkpoint: RegExp) {}
 
@@ -192,32 +192,32 @@ export class StoredSpans {
       list: this.#list,
       index: place.index,
     });
-    if (this.#unsifted.push(this.all.at(-1)!) >= BATCH) this.#sift();
+    if (this.#unfiltered.push(this.all.at(-1)!) >= BATCH_SIZE) this.#filterNames();
   }
 
   /** Keeps only checkpoint names. On a timeout, the reported offset is the span's line number. */
-  #sift(): void {
+  #filterNames(): void {
     const isCheckpoint = (name = '') => name.search(this.checkpoint) >= 0;
-    const sift = (span: StoredSpan) => {
+    const filter = (span: StoredSpan) => {
       const checkpoints = span.checkpoints.filter(({ name }) => isCheckpoint(name));
       span.checkpoints = checkpoints.length === 0 ? NONE : checkpoints;
       if (!isCheckpoint(span.checkpoint)) span.checkpoint = undefined;
     };
-    const spans = this.#unsifted.splice(0);
-    if (this.checkpoint === CHECKPOINT_WORD) spans.forEach(sift);
-    else searchEach(spans, 0, sift, ({ line }) => line);
+    const spans = this.#unfiltered.splice(0);
+    if (this.checkpoint === CHECKPOINT_WORD) spans.forEach(filter);
+    else searchEach(spans, 0, filter, ({ line }) => line);
   }
 
   /** Finishes reading and discards the ids, because they take as much memory as the run. */
   close(): void {
-    this.#sift();
+    this.#filterNames();
     const full = fullIds(this.#ids.size, (index) => this.#ids.item(index));
     if (full.size > 0)
       for (const span of this.all) {
         span.id = full.get(span.id) ?? span.id;
         span.causes = span.causes.map((id) => full.get(id) ?? id);
       }
-    this.#ids = new Interned((id) => id);
+    this.#ids = new Interner((id) => id);
   }
 
   /** Names each process after its service, adding the instance if the service has several. */
@@ -231,6 +231,6 @@ export class StoredSpans {
 }
 
 /** Spans are tested in batches, because setting up a time limit per span is too costly. */
-const BATCH = 512;
+const BATCH_SIZE = 512;
 
 const NONE: readonly SpanEvent[] = [];

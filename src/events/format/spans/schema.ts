@@ -5,7 +5,7 @@ export interface SchemaOf<T> {
 }
 
 /** The type of the values that a schema allows. */
-export type Allowed<S> = S extends SchemaOf<infer T> ? T : never;
+export type Infer<S> = S extends SchemaOf<infer T> ? T : never;
 
 /** An optional field. Null is equivalent to omitting it. */
 export type Optional<T> = T | null | undefined;
@@ -31,7 +31,7 @@ export function dictionary<T>(values: SchemaOf<T>): SchemaOf<Readonly<Record<str
 export function record<R extends object, O extends object = object>(
   required: R,
   optional?: O,
-): SchemaOf<{ [K in keyof R]: Allowed<R[K]> } & { [K in keyof O]?: Optional<Allowed<O[K]>> }> {
+): SchemaOf<{ [K in keyof R]: Infer<R[K]> } & { [K in keyof O]?: Optional<Infer<O[K]>> }> {
   const nullable = Object.entries(optional ?? {}).map(([name, schema]) => [
     name,
     { anyOf: [schema, { type: 'null' }] },

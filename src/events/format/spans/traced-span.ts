@@ -85,7 +85,7 @@ export function isAnswered(attributes: Attributes, isError: boolean): boolean {
  * case-sensitive.
  */
 export function spanId(trace: Optional<string>, span: string): string {
-  return `${withoutCase(trace ?? '')} ${withoutCase(span)}`;
+  return `${normalizeCase(trace ?? '')} ${normalizeCase(span)}`;
 }
 
 /** The id of a parent or a link, if any. Some exporters write all zeros to mean none. */
@@ -93,7 +93,7 @@ export function causeId(trace: Optional<string>, span: Optional<string>): readon
   return span && !/^(?:(?:0x)?0{16}|A{11}=)$/.test(span) ? [spanId(trace, span)] : [];
 }
 
-function withoutCase(id: string): string {
+function normalizeCase(id: string): string {
   if (!/[A-Zx]/.test(id)) return id;
   return /^(?:0x)?[\da-f]*$/i.test(id) ? id.toLowerCase().replace('0x', '') : id;
 }

@@ -1,4 +1,4 @@
-import { type Allowed, list, microseconds, object, record, text } from './schema.js';
+import { type Infer, list, microseconds, object, record, text } from './schema.js';
 import {
   attributesFrom,
   causeId,
@@ -27,7 +27,7 @@ export const zipkinSchema = record(
  * Returns undefined for a span without any time. A span with neither its own timestamp nor a kind
  * only adds to a span that was reported earlier. A call without a duration is unanswered.
  */
-export function spanOfZipkin(span: Allowed<typeof zipkinSchema>): TracedSpan | undefined {
+export function spanOfZipkin(span: Infer<typeof zipkinSchema>): TracedSpan | undefined {
   const { traceId, parentId, localEndpoint: endpoint } = span;
   const time = span.timestamp ?? span.annotations?.[0]?.timestamp;
   if (time === undefined) return undefined;

@@ -2,7 +2,7 @@ import { handleName } from '../../../draw/board/board.js';
 import { stripPoster } from '../../../draw/board/strip-svg.js';
 import type { LessonProgress } from '../../lesson/game.js';
 import { chainFile } from '../../lesson/own-chain.js';
-import { ChainRide } from '../../lesson/ride.js';
+import { ChainWalkthrough } from '../../lesson/ride.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
 import { BONUS, ENDING, LARGER } from '../../lesson/scenes.js';
 import { textButton } from '../controls.js';
@@ -33,7 +33,7 @@ export function endingView(
   isShared: boolean,
   stage: LessonStage,
 ): SceneView {
-  const { chain, strip, steps } = new ChainRide(ENDING.chain(progress.solutions));
+  const { chain, strip, steps } = new ChainWalkthrough(ENDING.chain(progress.solutions));
   const moves = `${trick.name}=${progress.solutions(trick).map(handleName).join('-')}`;
   const poster = new StripView();
   const note = h('p', { role: 'status' });
@@ -88,14 +88,14 @@ function origin(progress: LessonProgress, isShared: boolean): string {
 
 /** A browser may deny clipboard access, so the URL is also shown. */
 async function copy(hash: string, note: HTMLElement): Promise<void> {
-  const address = location.href.split('#')[0] + hash;
+  const url = location.href.split('#')[0] + hash;
   try {
-    await navigator.clipboard.writeText(address);
-    note.textContent = `Copied: ${address}`;
+    await navigator.clipboard.writeText(url);
+    note.textContent = `Copied: ${url}`;
   } catch {
-    note.textContent = `Copy this URL: ${address}`;
+    note.textContent = `Copy this URL: ${url}`;
   }
-  if (!address.startsWith('http')) note.append(' (It works only on this computer.)');
+  if (!url.startsWith('http')) note.append(' (It works only on this computer.)');
 }
 
 /** A standalone file offers only what it contains, because its reader may have nothing else. */

@@ -1,6 +1,6 @@
 import { LessonProgress } from '../../lesson/game.js';
 import { ProofLevel } from '../../lesson/level.js';
-import { ChainRide } from '../../lesson/ride.js';
+import { ChainWalkthrough } from '../../lesson/ride.js';
 import type { Scene } from '../../lesson/scene.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
 import { ENDING, SCENES, sceneNamed } from '../../lesson/scenes.js';
@@ -14,7 +14,7 @@ import { emphasised } from './emphasised.js';
 import { endingView } from './ending-view.js';
 import { LevelsView } from './levels-view.js';
 import { PuzzleView } from './puzzle-view.js';
-import { RideView } from './ride-view.js';
+import { WalkthroughView } from './ride-view.js';
 import { siteUrl } from './site.js';
 import type { LessonStage, SceneView } from './stage.js';
 
@@ -26,7 +26,7 @@ export class LessonPage implements Mode, LessonStage {
   readonly #lead = h('div', { class: 'premise' });
   readonly #sentence = h('p', { class: 'sentence', role: 'status' });
   readonly #more = h('p', { class: 'explanation' });
-  readonly #ask = textButton('More', () => this.#explain(Boolean(this.#more.hidden)));
+  readonly #moreButton = textButton('More', () => this.#explain(Boolean(this.#more.hidden)));
   readonly #content = h('div', { class: 'mode' });
   readonly #footer = h('footer', { class: 'row' });
   readonly #next = textButton('', () => this.#leave());
@@ -53,7 +53,7 @@ export class LessonPage implements Mode, LessonStage {
       h(
         'main',
         {},
-        h('div', { class: 'row' }, this.#title, this.#ask),
+        h('div', { class: 'row' }, this.#title, this.#moreButton),
         this.#more,
         this.#lead,
         this.#sentence,
@@ -62,10 +62,10 @@ export class LessonPage implements Mode, LessonStage {
       this.#footer,
     );
     listenTo(this.element, {
-      ArrowRight: () => (this.#isPresented ? this.#advance() : this.#turn(1)),
-      ArrowLeft: () => this.#turn(-1),
+      ArrowRight: () => (this.#isPresented ? this.#advance() : this.#moveBy(1)),
+      ArrowLeft: () => this.#moveBy(-1),
       PageDown: () => this.#advance(),
-      PageUp: () => this.#turn(-1),
+      PageUp: () => this.#moveBy(-1),
       Home: () => this.#go(SCENES[0]!),
       End: () => this.#go(ENDING),
       s: () => this.#view?.showMe?.(),
@@ -80,12 +80,12 @@ export class LessonPage implements Mode, LessonStage {
   }
 
   readonly follow = (): void => {
-    const address = new URLSearchParams(this.addressBar.read().slice(1));
-    const name = address.get('lesson');
+    const params = new URLSearchParams(this.addressBar.read().slice(1));
+    const name = params.get('lesson');
     this.#scene = name === '' ? this.#scene : (sceneNamed(name ?? '') ?? SCENES[0]!);
-    this.#shared = address.has(trick.name) ? new LessonProgress(String(address)) : undefined;
-    set(this.element, 'data-presented', address.has('present'));
-    this.#showHead();
+    this.#shared = params.has(trick.name) ? new LessonProgress(String(params)) : undefined;
+    set(this.element, 'data-presented', params.has('present'));
+    this.#showHeader();
     // When embedded in another page, the lesson must not steal the keyboard focus.
     if (window === top || document.hasFocus()) this.#title.focus();
     this.#view = this.#viewOf(this.#scene);
@@ -124,11 +124,16 @@ export class LessonPage implements Mode, LessonStage {
     const actions = progress.actions(scene);
     if ('textbook' in scene) return new LevelsView(new ProofLevel(scene.textbook()), actions, this);
     return 'chain' in scene
-      ? new RideView(new ChainRide(scene.chain(progress.solutions)), scene.task, actions, this)
+      ? new WalkthroughView(
+          new ChainWalkthrough(scene.chain(progress.solutions)),
+          scene.task,
+          actions,
+          this,
+        )
       : new PuzzleView(progress.game(scene), actions, this);
   }
 
-  #showHead(): void {
+  #showHeader(): void {
     const { title, lead = [], more } = this.#scene;
     const number = SCENES.indexOf(this.#scene) + 1;
     document.title = `sameview: ${title}`;
@@ -149,12 +154,12 @@ export class LessonPage implements Mode, LessonStage {
 
   #explain(isOpen: boolean): void {
     set(this.#more, 'hidden', !isOpen);
-    set(this.#ask, 'aria-expanded', String(isOpen));
+    set(this.#moreButton, 'aria-expanded', String(isOpen));
   }
 
   /** Lets a presenter play the whole lesson with a single button on a remote control. */
   #advance(): void {
-    if (this.#isDone) this.#turn(1);
+    if (this.#isDone) this.#moveBy(1);
     else this.#view?.showMe?.();
   }
 
@@ -162,10 +167,10 @@ export class LessonPage implements Mode, LessonStage {
     if (this.#scene === ENDING) {
       if (!this.#shared) this.#progress = new LessonProgress(stored(''));
       this.#go(SCENES[0]!);
-    } else this.#turn(1);
+    } else this.#moveBy(1);
   }
 
-  #turn(by: number): void {
+  #moveBy(by: number): void {
     const index = SCENES.indexOf(this.#scene);
     this.#go(index < 0 ? ENDING : (SCENES[index + by] ?? this.#scene));
   }

@@ -1,9 +1,9 @@
-import type { LoneBoard } from '../../lesson/pair.js';
+import type { SingleBoard } from '../../lesson/pair.js';
 import { BoardView } from '../board-view.js';
 import { fill, h, set } from '../dom.js';
 
 /** A single execution with its caption. */
-export class LoneView {
+export class SingleBoardView {
   readonly #board: BoardView;
   readonly #caption = h('figcaption');
   readonly element: HTMLElement;
@@ -17,7 +17,7 @@ export class LoneView {
     this.legend = h('div', { class: 'keys' }, this.#board.legend);
   }
 
-  show(lone: LoneBoard, motion?: Parameters<BoardView['show']>[1]): void {
+  show(lone: SingleBoard, motion?: Parameters<BoardView['show']>[1]): void {
     fill(this.#caption, lone.caption);
     set(this.element, 'data-outcome', lone.outcome);
     this.#board.show(lone.board, motion);

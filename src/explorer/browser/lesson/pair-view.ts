@@ -59,11 +59,18 @@ export class PairView {
 
 function table({ subject, senders, rows }: ViewsTable): HTMLElement {
   const from = h('span', { class: 'boxes', 'aria-hidden': 'true' }, each('span', senders));
-  const head = (...content: readonly Child[]) => h('th', { scope: 'col' }, content);
-  const unseen = (words: string) => head(h('span', { class: 'hidden' }, words));
-  const side = (when: string) => head(h('small', {}, `${subject} ${when}`), from.cloneNode(true));
-  const heads = h('tr', {}, unseen('process'), side('before'), unseen('result'), side('after'));
-  return h('table', {}, h('thead', {}, heads), h('tbody', {}, rows.map(row)));
+  const header = (...content: readonly Child[]) => h('th', { scope: 'col' }, content);
+  const hiddenHeader = (words: string) => header(h('span', { class: 'hidden' }, words));
+  const side = (when: string) => header(h('small', {}, `${subject} ${when}`), from.cloneNode(true));
+  const headers = h(
+    'tr',
+    {},
+    hiddenHeader('process'),
+    side('before'),
+    hiddenHeader('result'),
+    side('after'),
+  );
+  return h('table', {}, h('thead', {}, headers), h('tbody', {}, rows.map(row)));
 }
 
 function row({ before, after, sign }: ViewsRow, p: number): HTMLElement {

@@ -1,27 +1,27 @@
 import type { Game } from '../../lesson/game.js';
-import type { Play } from '../../lesson/scene.js';
+import type { PuzzleState } from '../../lesson/scene.js';
 import { ownTrail } from '../../lesson/trail.js';
 import type { BoardView } from '../board-view.js';
 import { textButton } from '../controls.js';
 import { set } from '../dom.js';
-import { LoneView } from './lone-view.js';
+import { SingleBoardView } from './lone-view.js';
 import { PairView } from './pair-view.js';
 import type { LessonStage, SceneView } from './stage.js';
 import { TrailView } from './trail-view.js';
 
 /** How long each intermediate step of a shortcut is shown, in milliseconds. */
-const SMALL_STEP = 1000;
+const STEP_DELAY_MS = 1000;
 
 /** A scene in which the reader changes the execution on the board. */
 export class PuzzleView implements SceneView {
-  readonly #boards: LoneView | PairView;
+  readonly #boards: SingleBoardView | PairView;
   readonly #trail: TrailView | undefined;
   readonly #undo = textButton('Undo', () => this.undo());
   readonly #help = textButton('', () => this.showMe());
   readonly content: readonly HTMLElement[];
   readonly buttons = [this.#undo, this.#help];
   #actions: readonly string[];
-  #play: Play;
+  #play: PuzzleState;
 
   constructor(
     readonly game: Game,
@@ -30,7 +30,7 @@ export class PuzzleView implements SceneView {
   ) {
     const onTouch = (name: string | undefined): void =>
       name ? this.#act(name) : this.#draw(this.#play, 'pulse');
-    this.#boards = game.puzzle.alone ? new LoneView(onTouch) : new PairView(onTouch);
+    this.#boards = game.puzzle.alone ? new SingleBoardView(onTouch) : new PairView(onTouch);
     this.#trail = game.puzzle.goal && new TrailView(game.puzzle.model);
     const trail = this.#trail ? [this.#trail.element] : [];
     this.content = [this.#boards.element, this.#boards.legend, ...trail];
@@ -39,7 +39,7 @@ export class PuzzleView implements SceneView {
   }
 
   open(): void {
-    this.#say();
+    this.#showMessage();
     this.#draw(this.#play, 'pulse');
   }
 
@@ -57,23 +57,23 @@ export class PuzzleView implements SceneView {
     this.#go(this.game.act(this.#play, action), [...this.#actions, action]);
   }
 
-  #go(play: Play, actions: readonly string[]): void {
+  #go(play: PuzzleState, actions: readonly string[]): void {
     if (play === this.#play) return;
     this.#play = play;
     this.#actions = actions;
     this.stage.keep(actions);
-    this.#say();
+    this.#showMessage();
     if (play.film.length > 0) this.#run([...play.film, play]);
     else this.#draw(play, play.isRefused ? 'shake' : 'spread');
   }
 
-  #run([frame, ...rest]: readonly Play[]): void {
+  #run([frame, ...rest]: readonly PuzzleState[]): void {
     this.#draw(frame!, undefined);
     set(this.#boards.element, 'aria-busy', rest.length > 0 && 'true');
-    if (rest.length > 0) this.stage.later(() => this.#run(rest), SMALL_STEP);
+    if (rest.length > 0) this.stage.later(() => this.#run(rest), STEP_DELAY_MS);
   }
 
-  #say(): void {
+  #showMessage(): void {
     const { words, isDone, previous } = this.#play;
     const mustUndo = this.game.mustUndo(this.#play);
     set(this.#undo, 'data-main', mustUndo);
@@ -82,10 +82,10 @@ export class PuzzleView implements SceneView {
     this.stage.say(words, isDone);
   }
 
-  #draw(play: Play, motion: Parameters<BoardView['show']>[1]): void {
+  #draw(play: PuzzleState, motion: Parameters<BoardView['show']>[1]): void {
     set(this.#boards.element, 'aria-busy', false);
     this.#trail?.show(ownTrail(this.game.puzzle, play));
-    if (this.#boards instanceof LoneView) this.#boards.show(this.game.lone(play), motion);
+    if (this.#boards instanceof SingleBoardView) this.#boards.show(this.game.lone(play), motion);
     else this.#boards.show(this.game.pair(play), motion);
   }
 }

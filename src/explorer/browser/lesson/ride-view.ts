@@ -1,5 +1,5 @@
 import { grouped } from '../../../text/count.js';
-import type { ChainRide } from '../../lesson/ride.js';
+import type { ChainWalkthrough } from '../../lesson/ride.js';
 import { chainTrail } from '../../lesson/trail.js';
 import { button, textButton } from '../controls.js';
 import { h, set } from '../dom.js';
@@ -11,10 +11,10 @@ import { TrailView } from './trail-view.js';
 const [PICTURES, PAUSE] = [24, 450];
 
 /** Longer chains are shown as a strip instead of execution by execution. */
-const LONGEST_TRAIL = 30;
+const MAX_TRAIL_LENGTH = 30;
 
 /** A scene in which the reader carries the decision along a chain. */
-export class RideView implements SceneView {
+export class WalkthroughView implements SceneView {
   readonly #pair = new PairView(() => this.#go(this.#step + 1));
   readonly #overview: StripView | TrailView;
   readonly #slider: HTMLInputElement = h('input', {
@@ -34,14 +34,17 @@ export class RideView implements SceneView {
   #isPlaying = false;
 
   constructor(
-    readonly ride: ChainRide,
+    readonly walkthrough: ChainWalkthrough,
     readonly task: string,
     [step = '', done]: readonly string[],
     readonly stage: LessonStage,
   ) {
-    this.#step = done ? ride.end : Number.parseInt(step, 10) || 0;
-    this.#slider.max = String(ride.end);
-    this.#overview = ride.steps > LONGEST_TRAIL ? new StripView() : new TrailView(ride.chain.model);
+    this.#step = done ? walkthrough.end : Number.parseInt(step, 10) || 0;
+    this.#slider.max = String(walkthrough.end);
+    this.#overview =
+      walkthrough.steps > MAX_TRAIL_LENGTH
+        ? new StripView()
+        : new TrailView(walkthrough.chain.model);
     const carry = h('div', { class: 'carry' }, this.#slider, this.#knob);
     this.content = [this.#pair.element, this.#pair.legend, this.#overview.element, carry];
   }
@@ -51,7 +54,7 @@ export class RideView implements SceneView {
   }
 
   showMe(): void {
-    if (this.#step === this.ride.end) this.#go(0);
+    if (this.#step === this.walkthrough.end) this.#go(0);
     else this.#go(this.#step, !this.#isPlaying);
   }
 
@@ -59,34 +62,35 @@ export class RideView implements SceneView {
     this.#go(this.#step - 1);
   }
 
-  #go(to: number, playsOn = false): void {
-    const { ride, stage } = this;
-    const step = Math.max(0, Math.min(ride.end, to));
-    const isDone = step === ride.end;
+  #go(to: number, keepsPlaying = false): void {
+    const { walkthrough, stage } = this;
+    const step = Math.max(0, Math.min(walkthrough.end, to));
+    const isDone = step === walkthrough.end;
     this.#step = step;
-    this.#isPlaying = playsOn && !isDone;
+    this.#isPlaying = keepsPlaying && !isDone;
     stage.keep([String(step), ...(isDone ? ['done'] : [])]);
     if (this.#isPlaying) {
       this.#player.textContent = 'Pause';
       stage.say('Every link has a witness, so the decision stays 0 …', false);
-      stage.later(() => this.#go(step + Math.ceil(ride.steps / PICTURES), true), PAUSE);
+      stage.later(() => this.#go(step + Math.ceil(walkthrough.steps / PICTURES), true), PAUSE);
     } else {
       this.#player.textContent = isDone ? 'Replay' : 'Play';
-      stage.say(step === 0 ? this.task : ride.words(step), isDone);
+      stage.say(step === 0 ? this.task : walkthrough.words(step), isDone);
     }
     this.#draw(step);
   }
 
   #draw(step: number): void {
-    const { steps, end, strip } = this.ride;
+    const { steps, end, strip } = this.walkthrough;
     const link = Math.min(step, steps);
     this.#slider.value = String(step);
     this.#knob.style.setProperty('--place', String(step / end));
     const place = `Link ${grouped(link)} of ${grouped(steps)}. Every execution so far decides 0.`;
     const words = step === 0 ? `The whole chain has ${grouped(steps)} links.` : place;
-    if (this.#overview instanceof TrailView) this.#overview.show(chainTrail(this.ride.chain, step));
+    if (this.#overview instanceof TrailView)
+      this.#overview.show(chainTrail(this.walkthrough.chain, step));
     else this.#overview.show({ ...strip, place: link / steps, words });
     set(this.#pair.element, 'aria-busy', this.#isPlaying && 'true');
-    this.#pair.show(this.ride.pair(step));
+    this.#pair.show(this.walkthrough.pair(step));
   }
 }

@@ -1,5 +1,5 @@
 import { type ChainStrip, STRIP_KEY, stripSvg } from '../../../draw/board/strip-svg.js';
-import { roomIn } from '../board-view.js';
+import { sizeOf } from '../board-view.js';
 import { h } from '../dom.js';
 
 /** What a scene puts on the page, and what the keys do in it. */
@@ -38,7 +38,7 @@ export class StripView {
   show(strip: ChainStrip | undefined): void {
     this.#strip = strip;
     if (strip === undefined || this.element.clientWidth === 0) return;
-    this.element.innerHTML = stripSvg(strip, roomIn(this.element)[0], this.row);
+    this.element.innerHTML = stripSvg(strip, sizeOf(this.element)[0], this.row);
     this.element.append(h('p', {}, STRIP_KEY));
   }
 }

@@ -61,14 +61,16 @@ export class GraphView implements Panel {
     const target = from === to ? 'an execution in the same class' : nodes[to];
     fill(this.#words, label(`This link leads from ${nodes[from]} to ${target}.`));
     this.#layout ??= this.#draw();
-    set(this.#here, 'd', way(this.#layout.nodes[from]!, this.#layout.nodes[to]!));
+    set(this.#here, 'd', pathData(this.#layout.nodes[from]!, this.#layout.nodes[to]!));
   }
 
   #draw(): GraphLayout {
     const layout = layOutGraph(this.graph, GRAPH_SIZE, DOT);
     const { views, chain, shortest } = this.graph;
     const at = (node: number): Point => layout.nodes[node]!;
-    const spokes = views.flatMap((nodes, i) => nodes.map((it) => way(layout.views[i]!, at(it))));
+    const spokes = views.flatMap((nodes, i) =>
+      nodes.map((it) => pathData(layout.views[i]!, at(it))),
+    );
     const ends = svgElement('g');
     ends.innerHTML = elements(
       [chain[0]!, chain.at(-1)!].flatMap((node, value) => [
@@ -78,9 +80,9 @@ export class GraphView implements Panel {
     );
     this.#picture.append(
       path('spokes', spokes.join('')),
-      path('dots', layout.nodes.map((it) => way(it, it)).join('')),
-      path('chain', way(...chain.map(at))),
-      path('shortest', way(...shortest.map(at))),
+      path('dots', layout.nodes.map((it) => pathData(it, it)).join('')),
+      path('chain', pathData(...chain.map(at))),
+      path('shortest', pathData(...shortest.map(at))),
       this.#here,
       ends,
     );
@@ -104,6 +106,6 @@ function summaryOf({ nodes, of, chain, shortest }: ExecutionGraph): string {
   );
 }
 
-function way(...points: readonly Point[]): string {
+function pathData(...points: readonly Point[]): string {
   return `M${points.map(({ x, y }) => [x.toFixed(1), y.toFixed(1)]).join('L')}`;
 }

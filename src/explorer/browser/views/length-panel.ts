@@ -12,7 +12,7 @@ import { explained } from './glossary-panel.js';
 const [TOP, BOTTOM] = [4, 4];
 
 /** Parts narrower than this fraction of the bar are not labelled. */
-const NARROWEST = 0.09;
+const MIN_LABELLED_SHARE = 0.09;
 
 /**
  * Shows the chain as a bar, with the expanded part below it, and so on down to the current link.
@@ -40,7 +40,7 @@ function bar(lemma: ChainPart, opened: number, go: ChainContext['go']): HTMLElem
     const { derivation, length } = lemma.part(i);
     const [name, links] = [title(derivation), linkCount(length)];
     const share = shareBefore(length, { first: 0n, last: lemma.length });
-    const [shown, unseen] = share < NARROWEST ? ['', name] : [name, ''];
+    const [shown, unseen] = share < MIN_LABELLED_SHARE ? ['', name] : [name, ''];
     const words = [label(shown), h('span', { class: 'hidden' }, `${unseen}: ${links}`)];
     return textButton(words, () => go({ link }), {
       title: `${name}: ${links}`,

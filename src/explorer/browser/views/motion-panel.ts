@@ -6,11 +6,11 @@ import { each, fill, h, label } from '../dom.js';
 import type { ChainContext, Panel, ShownLink } from '../panel.js';
 
 /** The largest model whose board is still readable. */
-const MOST_DRAWN = { n: 8, rounds: 5 } as const;
+const MAX_DRAWN = { n: 8, rounds: 5 } as const;
 
 export function motionPanel(page: ChainContext): Panel | undefined {
   const { n, rounds } = page.chain.model;
-  if (n > MOST_DRAWN.n || rounds > MOST_DRAWN.rounds || rounds === 0) return undefined;
+  if (n > MAX_DRAWN.n || rounds > MAX_DRAWN.rounds || rounds === 0) return undefined;
   return new MotionView(page);
 }
 

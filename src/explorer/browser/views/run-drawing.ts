@@ -1,11 +1,11 @@
 import type { Diagram } from '../../../draw/model/diagram.js';
 import type { AnnotatedRun } from '../../subject/subject.js';
-import { isFall, stepDiagram, sweepingLine } from '../../views/step-diagram.js';
+import { isRollback, stepDiagram, sweepingLine } from '../../views/step-diagram.js';
 import { h, set } from '../dom.js';
 import { Drawing } from '../drawing.js';
 
 /** With more messages than this, a frame takes too long to draw. */
-const MOST_MOVING = 300;
+const MAX_MOVING = 300;
 
 /** The diagram of a run. When a step rolls back events, the recovery line sweeps over them. */
 export class RunDrawing {
@@ -23,7 +23,7 @@ export class RunDrawing {
     const draw = (it: Diagram): void =>
       this.#drawing.show(it, `Space-time diagram: ${words}`, width);
     const isNext = this.#step === step - 1;
-    const isMoving = run.messages.length <= MOST_MOVING && isFall(before?.kept, kept);
+    const isMoving = run.messages.length <= MAX_MOVING && isRollback(before?.kept, kept);
     this.#step = step;
     this.#motion.stop();
     if (isNext && isMoving) {
@@ -36,7 +36,7 @@ export class RunDrawing {
 }
 
 /** The maximum number of dominoes that fit in a row. */
-const MOST_DOMINOES = 40;
+const MAX_DOMINOES = 40;
 
 /** Shows one domino per rollback. Each falls when its process rolls back. */
 export class Dominoes {
@@ -47,11 +47,11 @@ export class Dominoes {
   constructor({ steps, names }: AnnotatedRun) {
     this.#tiles = steps.flatMap(({ kept }, step) => {
       const before = steps[step - 1]?.kept;
-      if (!isFall(before, kept)) return [];
+      if (!isRollback(before, kept)) return [];
       const process = kept.findIndex((count, p) => count < before![p]!);
       return [{ step, tile: h('span', {}, names?.[process] ?? `p${process}`) }];
     });
-    const isShown = this.#tiles.length > 1 && this.#tiles.length <= MOST_DOMINOES;
+    const isShown = this.#tiles.length > 1 && this.#tiles.length <= MAX_DOMINOES;
     if (isShown) this.element.append(...this.#tiles.map(({ tile }) => tile));
   }
 

@@ -1,10 +1,10 @@
 import type { Figure } from '../../../draw/layout/figure.js';
 import { slotFigure } from '../../../draw/slots/slot-figure.js';
-import { cellWords, type SlotTables } from '../../../draw/slots/slot-tables.js';
+import { cellText, type SlotTables } from '../../../draw/slots/slot-tables.js';
 import { PAXOS_WORDS, slotTables } from '../../../report/replication/slot-grid.js';
 import type { AnnotatedRun } from '../../subject/subject.js';
 import { logPart } from '../../views/step-diagram.js';
-import { each, fill, h, headRow } from '../dom.js';
+import { each, fill, h, headerRow } from '../dom.js';
 import { downloadMenu } from '../download.js';
 import { blockElement } from '../drawing.js';
 
@@ -50,7 +50,7 @@ export class SlotView {
 function rowsOf({ words, servers, columns, tables }: SlotTables): readonly HTMLElement[] {
   const rows = tables[0]!.rows.map(({ standing, cells }, server) => [
     h('th', { scope: 'row' }, `${servers[server]} ${standing}`),
-    ...cells.map((it) => h('td', { class: `${it.kind} ${it.mark ?? ''}` }, cellWords(it, words))),
+    ...cells.map((it) => h('td', { class: `${it.kind} ${it.mark ?? ''}` }, cellText(it, words))),
   ]);
-  return [headRow([words.slot, ...columns]), ...each('tr', rows)];
+  return [headerRow([words.slot, ...columns]), ...each('tr', rows)];
 }

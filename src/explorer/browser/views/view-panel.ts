@@ -9,14 +9,14 @@ import {
 } from '../../views/view-table.js';
 import { type ViewNode, viewTree } from '../../views/view-tree.js';
 import { menu, textButton } from '../controls.js';
-import { type Child, each, fill, h, headRow, label } from '../dom.js';
+import { type Child, each, fill, h, headerRow, label } from '../dom.js';
 import type { Panel, ShownLink } from '../panel.js';
 
 /**
  * The maximum number of senders that each get a button. Beyond that, only senders whose messages
  * differ get one.
  */
-const MOST_BUTTONS = 10;
+const MAX_BUTTONS = 10;
 
 /**
  * The views of one process in both executions, side by side. Each received message can be expanded
@@ -52,7 +52,7 @@ export class ViewPanel implements Panel {
     const { comparison, process } = this.#shown;
     const round = comparison.standings[process]?.difference?.round;
     const tag = h('span', { class: round === undefined ? 'tag same' : 'tag differs' });
-    tag.textContent = verdictWords(round);
+    tag.textContent = verdictText(round);
     fill(
       this.element,
       h('h3', {}, label(`p${process}’s view`), tag),
@@ -70,7 +70,7 @@ export class ViewPanel implements Panel {
       'table',
       { class: 'view' },
       h('caption', { class: 'hidden' }, `p${process}’s view`),
-      h('thead', {}, headRow([h('span', { class: 'hidden' }, 'when'), 'first', 'second'])),
+      h('thead', {}, headerRow([h('span', { class: 'hidden' }, 'when'), 'first', 'second'])),
       h('tbody', {}, startRow(comparison, process), ...rows),
     );
   }
@@ -79,14 +79,14 @@ export class ViewPanel implements Panel {
   #rows(comparison: Comparison, row: ViewRow, path: string): readonly HTMLElement[] {
     const { from, to, heard, status, dead } = row;
     const when = from === to ? `round ${from}` : `rounds ${from}–${to}`;
-    const isAlike =
+    const isSame =
       heard.every((it) => it.side === 'both' && !it.differs) && (dead ?? 'both') === 'both';
     const at = `${path}/${to}`;
     const cell = (side: 'first' | 'second'): Child =>
       dead === side || dead === 'both' ? 'crashed' : this.#heard(row, side, at);
     const unfolded = heard.filter((it) => this.#unfolded.has(`${at}:${it.process}`));
     return [
-      tableRow('', status, when, isAlike ? [cell('first')] : [cell('first'), cell('second')]),
+      tableRow('', status, when, isSame ? [cell('first')] : [cell('first'), cell('second')]),
       ...unfolded.map((it) => this.#message(comparison, it, to, `${at}:${it.process}`)),
     ];
   }
@@ -112,10 +112,10 @@ export class ViewPanel implements Panel {
     const isHeard = (it: HeardProcess): boolean => it.side === 'both' || it.side === side;
     const here = heard.filter(isHeard);
     if (here.length === 0) return 'receives no messages';
-    const isFew = heard.length <= MOST_BUTTONS;
-    const isTelling = (it: HeardProcess): boolean => isFew || it.side !== 'both' || it.differs;
-    const buttons = here.filter(isTelling).map((it) => this.#button(it, at));
-    const others = here.filter((it) => !isTelling(it)).map((it) => it.process);
+    const isFew = heard.length <= MAX_BUTTONS;
+    const isRelevant = (it: HeardProcess): boolean => isFew || it.side !== 'both' || it.differs;
+    const buttons = here.filter(isRelevant).map((it) => this.#button(it, at));
+    const others = here.filter((it) => !isRelevant(it)).map((it) => it.process);
     const silent = heard.filter((it) => !isHeard(it)).map((it) => it.process);
     const absent = [...silent, ...missed];
     return [
@@ -136,10 +136,10 @@ export class ViewPanel implements Panel {
   #button({ process, side, differs }: HeardProcess, at: string): HTMLElement {
     const key = `${at}:${process}`;
     const isUnfolded = this.#unfolded.has(key);
-    const sign = side !== 'both' ? ' only here' : differs ? ' ≠' : '';
+    const symbol = side !== 'both' ? ' only here' : differs ? ' ≠' : '';
     const act = `${isUnfolded ? 'collapse' : 'expand'} its message`;
-    const name = `p${process}${sign}: ${act}${differs ? ', which differs between the two' : ''}`;
-    return textButton([label(`p${process}`), sign], () => this.#toggle(key), {
+    const name = `p${process}${symbol}: ${act}${differs ? ', which differs between the two' : ''}`;
+    return textButton([label(`p${process}`), symbol], () => this.#toggle(key), {
       class: `process${side !== 'both' ? ' only' : differs ? ' differs' : ''}`,
       title: name,
       'aria-label': name,
@@ -156,12 +156,12 @@ export class ViewPanel implements Panel {
   }
 }
 
-function verdictWords(round: number | undefined): string {
+function verdictText(round: number | undefined): string {
   if (round === undefined) return 'same view in both';
   return round === 0 ? 'differs from the start' : `differs after round ${round}`;
 }
 
-const SIGNS = { same: '=', parts: '≠', after: '' } as const;
+const SYMBOLS = { same: '=', parts: '≠', after: '' } as const;
 const MEANINGS = {
   same: 'the same in both',
   parts: 'the first difference',
@@ -183,17 +183,22 @@ function tableRow(
   cells: readonly Child[],
 ): HTMLElement {
   const meaning = h('span', { class: 'hidden' }, MEANINGS[status]);
-  const sign = h('span', { class: 'sign', title: MEANINGS[status] }, SIGNS[status], meaning);
+  const symbol = h('span', { class: 'sign', title: MEANINGS[status] }, SYMBOLS[status], meaning);
   const columns = cells.map((cell) => h('td', { colspan: cells.length === 1 ? 2 : 1 }, cell));
-  return h('tr', { class: `${kind} ${status}` }, h('th', { scope: 'row' }, sign, when), ...columns);
+  return h(
+    'tr',
+    { class: `${kind} ${status}` },
+    h('th', { scope: 'row' }, symbol, when),
+    ...columns,
+  );
 }
 
 /** A tree with more leaves than this does not fit on the screen. */
-const MOST_LEAVES = 18;
+const MAX_LEAVES = 18;
 
 /** A process's views in both executions as two trees, with matching nodes at the same height. */
 function viewTrees(comparison: Comparison, process: number): Child {
-  const tree = viewTree(comparison, process, MOST_LEAVES);
+  const tree = viewTree(comparison, process, MAX_LEAVES);
   // With many processes, not even the first level of branches fits.
   if (tree.isFolded) return undefined;
   const sides = (['first', 'second'] as const).map((side) => [
@@ -213,7 +218,7 @@ const EXPLANATION =
 function nodeElement(node: ViewNode, side: 'first' | 'second'): HTMLElement {
   const { process, inputs, parts, differs, isFolded } = node;
   const isAbsent = node.side !== 'both' && node.side !== side;
-  const isNews = differs || node.side === side;
+  const isChanged = differs || node.side === side;
   const value = inputs?.[side === 'first' ? 0 : 1];
   const words = [
     label(`p${process}`),
@@ -221,7 +226,7 @@ function nodeElement(node: ViewNode, side: 'first' | 'second'): HTMLElement {
     isFolded ? ' …' : undefined,
     isAbsent ? h('span', { class: 'hidden' }, ' (no message received)') : undefined,
   ];
-  const kind = isAbsent ? 'absent' : isNews ? 'news' : 'same';
+  const kind = isAbsent ? 'absent' : isChanged ? 'news' : 'same';
   const below = parts.map((part) => nodeElement(part, side));
   const list = below[0] && h('ul', { 'aria-hidden': isAbsent && 'true' }, below);
   return h('li', { class: kind }, h('span', { class: 'node' }, words), list);

@@ -6,15 +6,15 @@ import { type PictureCell, picture } from '../../../draw/model/picture.js';
 import { defaultZoom, firstDifference, viewportOf } from '../../../draw/model/viewport.js';
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import {
-  endWords,
-  hidingWords,
+  endText,
+  hidingText,
   type Leak,
   leakOf,
   spreadDiagram,
-  spreadWords,
+  spreadText,
 } from '../../views/spread.js';
 import { fill, h, label, set } from '../dom.js';
-import { Drawing, LARGEST, SMALLEST } from '../drawing.js';
+import { Drawing, MAX_SCALE, MIN_SCALE } from '../drawing.js';
 import type { Panel, ShownLink } from '../panel.js';
 import { Player } from '../player.js';
 
@@ -84,7 +84,7 @@ export class WhoKnows implements Panel {
     set(this.#round, 'aria-valuetext', this.#when.value);
     if (step >= this.#last) this.#player.stop();
     const round = step === this.#last ? Number.POSITIVE_INFINITY : step;
-    this.#hidden.show(hidingWords(comparison), comparison, round);
+    this.#hidden.show(hidingText(comparison), comparison, round);
     if (leak !== undefined) this.#leaking.show(LEAKS[leak.kind], leak.comparison, round);
   }
 }
@@ -112,16 +112,16 @@ class Spread {
     const round = Math.min(asked, model.rounds);
     const centre = firstDifference(comparison) + 1;
     const viewport = viewportOf(comparison, { ...defaultZoom(model), rounds: ROUNDS, centre });
-    const words = spreadWords(comparison, round);
+    const words = spreadText(comparison, round);
     fill(this.#title, label(title));
     const diagram = spreadDiagram(comparison, round, viewport);
     // Stack the diagrams if their text would be too small side by side.
     const { width } = new Geometry(diagram, { ...METRICS.full, tail: 20 });
-    this.element.style.flexBasis = `${Math.ceil(SMALLEST * width)}px`;
-    this.element.style.maxWidth = `${Math.round(LARGEST * width)}px`;
+    this.element.style.flexBasis = `${Math.ceil(MIN_SCALE * width)}px`;
+    this.element.style.maxWidth = `${Math.round(MAX_SCALE * width)}px`;
     this.cell = { diagram, name: title, relation: undefined };
     this.#figure.show(diagram, words);
-    const end = round < model.rounds ? '' : ` ${endWords(comparison)}`;
+    const end = round < model.rounds ? '' : ` ${endText(comparison)}`;
     fill(this.#words, label(words + end));
   }
 }

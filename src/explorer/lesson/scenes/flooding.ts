@@ -2,9 +2,9 @@ import { type Board, type BoardMessage, boardMessages } from '../../../draw/boar
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { compare } from '../../../lower-bound/link/comparison.js';
-import { crashIn, moved } from '../move.js';
-import type { Play, Puzzle } from '../scene.js';
-import { subjectAnd } from '../step-words.js';
+import { applyMove, crashIn } from '../move.js';
+import type { Puzzle, PuzzleState } from '../scene.js';
+import { withVerb } from '../step-words.js';
 
 /* The reader plays against FloodSet, and wins in two rounds but not in three. */
 
@@ -34,7 +34,7 @@ const FLOODING = {
             'that it tells only one process.';
     return {
       done:
-        `${subjectAnd(zero, 'decide')} 0 but ${subjectAnd(one, 'decide')} 1. One crash per ` +
+        `${withVerb(zero, 'decide')} 0 but ${withVerb(one, 'decide')} 1. One crash per ` +
         'round broke FloodSet. Your chain showed that it must fail.',
     };
   },
@@ -47,16 +47,16 @@ const FLOODING = {
     const round = [1, 2].find((k) => inRound(k).length !== 1) ?? 3;
     const surplus = inRound(round).at(-1);
     if (surplus === undefined) return lost.findLast((it) => it.round === round) ?? lost.at(-1)!;
-    return round === 3 || moved(comparison.model, run, surplus) ? surplus : lost.at(-1)!;
+    return round === 3 || applyMove(comparison.model, run, surplus) ? surplus : lost.at(-1)!;
   },
 } satisfies Partial<Puzzle>;
 
 /** The messages that bring the 0 to a process that did not know it. */
-function carriers(play: Play): readonly BoardMessage[] {
+function carriers(play: PuzzleState): readonly BoardMessage[] {
   return boardMessages(board(play)).filter(({ isNews }) => isNews);
 }
 
-function board({ run, comparison }: Play): Board {
+function board({ run, comparison }: PuzzleState): Board {
   return draw(run, comparison.model);
 }
 

@@ -1,7 +1,7 @@
 import { isUnanimous } from '../../../kernel/model/execution.js';
 import { input, message } from '../move.js';
 import type { Puzzle } from '../scene.js';
-import { newsOf, stillZero } from '../step-words.js';
+import { describeSpread, stillZero } from '../step-words.js';
 
 /** The same proof in another model, without help. */
 export const generals: Puzzle = {
@@ -21,7 +21,7 @@ export const generals: Puzzle = {
   isWholeChain: true,
   handles: () => [input(0), input(1), message(0, 1, 1), message(1, 0, 1)],
   reply({ run, comparison, isBroken }) {
-    if (isBroken) return `${newsOf(comparison)} Both notice, so undo this move.`;
+    if (isBroken) return `${describeSpread(comparison)} Both notice, so undo this move.`;
     return isUnanimous(run, 1)
       ? {
           done:

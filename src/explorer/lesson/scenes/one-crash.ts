@@ -2,8 +2,8 @@ import type { Handle } from '../../../draw/board/board.js';
 import { type Execution, isUnanimous } from '../../../kernel/model/execution.js';
 import { failureCount, input, isSent, message, messagesOf } from '../move.js';
 import { ownChain } from '../own-chain.js';
-import type { Play, Puzzle, Ride } from '../scene.js';
-import { newsOf, stillZero } from '../step-words.js';
+import type { Puzzle, PuzzleState, Walkthrough } from '../scene.js';
+import { describeSpread, stillZero } from '../step-words.js';
 
 /* Scenes showing that one round cannot tolerate one crash. */
 
@@ -48,7 +48,7 @@ export const validity: Puzzle = {
   draw: (run) => ({ marks: 'none', decisions: run.inputs.map(() => `${forcedValue(run) ?? '?'}`) }),
 };
 
-function hasSeenAll({ runs }: Play, value: number): boolean {
+function hasSeenAll({ runs }: PuzzleState, value: number): boolean {
   return runs.some((run) => isUnanimous(run, value));
 }
 
@@ -129,7 +129,10 @@ export const firstValue: Puzzle = {
   handles: () => [input(0), ...MESSAGES],
   reply({ run, comparison, isBroken, moves }) {
     if (isBroken)
-      return `${newsOf(comparison)} Everyone notices. Undo this move, and drop a message first.`;
+      return (
+        `${describeSpread(comparison)} Everyone notices. Undo ` +
+        `this move, and drop a message first.`
+      );
     if (run.inputs[0] === 0)
       return `${stillZero(comparison)} Can you change p0’s input now and keep a witness?`;
     return failureCount(run) > 0
@@ -143,7 +146,7 @@ export const firstValue: Puzzle = {
   hint: ({ run }) => MESSAGES.find((it) => isSent(run, it) === (run.inputs[0] === 0)) ?? input(0),
 };
 
-export const contradiction: Ride = {
+export const contradiction: Walkthrough = {
   name: 'contradiction',
   title: 'Change every input',
   lead: [

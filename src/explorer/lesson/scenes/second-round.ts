@@ -1,6 +1,6 @@
 import { messagesOf } from '../move.js';
-import type { Play, Puzzle } from '../scene.js';
-import { firstToNotice, newsOf } from '../step-words.js';
+import type { Puzzle, PuzzleState } from '../scene.js';
+import { describeSpread, firstToNotice } from '../step-words.js';
 
 /** The proof fails, as it must, when there is one more round than there are crashes. */
 export const secondRound: Puzzle = {
@@ -24,20 +24,22 @@ export const secondRound: Puzzle = {
   handles: ({ run, isBroken }) =>
     isBroken ? [1, 2].flatMap((p) => messagesOf(run, p, 2)) : messagesOf(run, 0, 1),
   reply: (play) =>
-    `${newsOf(play.comparison)} Everyone notices. Can you drop p${teller(play)}’s report in ` +
+    `${describeSpread(play.comparison)} Everyone notices. ` +
+    `Can you drop p${informer(play)}’s report in ` +
     'round 2?',
   whenForbidden: (play, { process }) =>
-    process === teller(play)
+    process === informer(play)
       ? {
           done:
             `You are stuck, and rightly so: silencing p${process} needs a second crash. ` +
             'Each extra round costs the proof one more crash. What if two processes may crash?',
         }
-      : `p${process} has nothing new to report. Try p${teller(play)}’s orange message in round 2.`,
+      : `p${process} has nothing new to report. Try ` +
+        `p${informer(play)}’s orange message in round 2.`,
   hint: (play) =>
-    (play.isBroken ? messagesOf(play.run, teller(play), 2) : messagesOf(play.run, 0, 1)).at(-1)!,
+    (play.isBroken ? messagesOf(play.run, informer(play), 2) : messagesOf(play.run, 0, 1)).at(-1)!,
 };
 
-function teller({ comparison }: Play): number {
+function informer({ comparison }: PuzzleState): number {
   return firstToNotice(comparison)!.process;
 }

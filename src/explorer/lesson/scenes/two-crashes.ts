@@ -1,8 +1,8 @@
 import type { Handle } from '../../../draw/board/board.js';
 import { crashIn, input, isSent, message, messagesOf, renamed } from '../move.js';
 import { backwards, ownChain } from '../own-chain.js';
-import type { Play, Puzzle, Ride } from '../scene.js';
-import { newsOf, stillZero } from '../step-words.js';
+import type { Puzzle, PuzzleState, Walkthrough } from '../scene.js';
+import { describeSpread, stillZero } from '../step-words.js';
 
 /*
  * Scenes showing that two rounds cannot tolerate two crashes. The reader discovers the recursion.
@@ -30,8 +30,10 @@ export const trick: Puzzle = {
   handles: ({ run }) => [TARGET, ...[1, 2, 3].flatMap((p) => messagesOf(run, p, 2))],
   reply(play) {
     const { run, comparison, isBroken, moves } = play;
-    if (isBroken)
-      return `${newsOf(comparison)} Everyone notices. Undo this move, then stop one report.`;
+    if (isBroken) {
+      const spread = describeSpread(comparison);
+      return `${spread} Everyone notices. Undo this move, then stop one report.`;
+    }
     if (isSent(run, TARGET) || run.crashes.length > 1)
       return `${stillZero(comparison)} ${advice(play)}`;
     return {
@@ -51,14 +53,14 @@ export const trick: Puzzle = {
 };
 
 /** The move that `advice` describes. */
-function nextMove({ run, mistakes, previous }: Play): Handle {
+function nextMove({ run, mistakes, previous }: PuzzleState): Handle {
   const helper = run.crashes[1]?.process;
   if (helper === undefined) return mistakes === 0 && previous === undefined ? TARGET : REPORTS[0]!;
   if (helper === 3 && isSent(run, TARGET)) return TARGET;
   return messagesOf(run, helper, 2).findLast((it) => !isSent(run, it)) ?? TARGET;
 }
 
-function advice({ run, mistakes }: Play): string {
+function advice({ run, mistakes }: PuzzleState): string {
   const helper = run.crashes[1]?.process;
   if (!isSent(run, TARGET))
     return `Now restore p${helper}’s messages, to free that crash for later.`;
@@ -90,7 +92,8 @@ export const shortcut: Puzzle = {
   reply(play, move) {
     if (play.isBroken)
       return (
-        `${newsOf(play.comparison)} Everyone notices by round 2. Undo this move, and silence ` +
+        `${describeSpread(play.comparison)} Everyone notices ` +
+        `by round 2. Undo this move, and silence ` +
         'p0 first.'
       );
     if (move.kind !== 'message')
@@ -109,7 +112,7 @@ export const shortcut: Puzzle = {
   hint: (play) => remaining(play).at(-1) ?? input(0),
 };
 
-function remaining({ run }: Play): readonly Handle[] {
+function remaining({ run }: PuzzleState): readonly Handle[] {
   return messagesOf(run, 0, 1).filter((it) => isSent(run, it));
 }
 
@@ -119,7 +122,7 @@ function trickFor(receiver: number, moves: readonly Handle[]): readonly Handle[]
   return moves.map((move) => renamed(move, (p) => names[p]!));
 }
 
-export const wholeChain: Ride = {
+export const wholeChain: Walkthrough = {
   name: 'chain',
   title: 'The whole chain',
   lead: [

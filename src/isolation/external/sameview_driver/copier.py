@@ -11,7 +11,7 @@ from .values import Constants, Thawer, Tree
 Make = Callable[[], Any]
 
 UNCOPIED = (values.PURE, values.BOOL, values.FLOAT, values.CONSTANT)
-MOST_KEPT = 4096
+MAX_KEPT = 4096
 
 
 class Unsupported(Exception):
@@ -30,7 +30,7 @@ class Copier:
         """A function that returns a new copy on each call, or None if a `Thawer` must do it."""
         if number in self.makers:
             return self.makers[number]
-        if len(self.seen) >= MOST_KEPT:
+        if len(self.seen) >= MAX_KEPT:
             self.seen.clear()
             self.makers.clear()
         if number in self.seen:

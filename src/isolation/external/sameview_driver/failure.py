@@ -11,7 +11,7 @@ from typing import Any
 
 DRIVER = os.path.dirname(__file__)
 LIBRARY = os.path.dirname(os.__file__)
-MOST_FRAMES = 10
+MAX_FRAMES = 10
 OWN_PROCESS = os.getpid()
 
 
@@ -24,7 +24,7 @@ class Failure(Exception):
         super().__init__(reason)
         self.kind, self.reason, self.hint = kind, reason, hint
         own = [it for it in frames if not it.filename.startswith((DRIVER, "<"))]
-        self.frames = own[-MOST_FRAMES:]
+        self.frames = own[-MAX_FRAMES:]
         self.facts: dict[str, object] = {}
         self.place = next((place_of(it) for it in reversed(own) if is_own(it.filename)), None)
 

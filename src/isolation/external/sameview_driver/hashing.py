@@ -17,7 +17,7 @@ MAKES_SET = {"set", "frozenset", "keys"}
 ONLY_ITERATES = set("all any enumerate iter len list max min reversed sorted sum tuple zip".split())
 MAKES_TEXT = {"str", "repr", "chr", "bytes", "hex", "bin", "dumps", "Enum", "Flag", "StrEnum"}
 OUTPUT = {"print", "debug", "info", "warning", "error", "getLogger"}
-MOST_TREES = 2000
+MAX_TREES = 2000
 
 
 class SetUse:
@@ -39,7 +39,7 @@ class SetUse:
         """A set that is stored in an attribute shows up in the states, if those are known."""
         if self.has_text and (self.has_unseen_hashes or (self.uses_sets and not has_all_states)):
             return True
-        return any(map(has_set_of_text, trees[:: 1 + len(trees) // MOST_TREES]))
+        return any(map(has_set_of_text, trees[:: 1 + len(trees) // MAX_TREES]))
 
 
 def word_in(node: ast.AST) -> str | None:

@@ -8,14 +8,14 @@ import sys
 from collections.abc import Iterator
 from typing import Any
 
-MOST_PRINTED = 1 << 16
+MAX_PRINTED = 1 << 16
 
 
 class Printed(io.BytesIO):
     """The bytes behind `sys.stdout` and `sys.stderr`."""
 
     def write(self, data: Any) -> int:
-        super().write(data[: max(0, MOST_PRINTED - self.tell())])
+        super().write(data[: max(0, MAX_PRINTED - self.tell())])
         return len(data)
 
     def close(self) -> None:

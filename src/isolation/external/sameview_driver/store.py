@@ -12,7 +12,7 @@ from .failure import Failure, raised
 from .values import Constants, Freezer, Thawer, Tree, Uncopyable, slots_of
 
 PLAIN_DATA = "use a list, set, dict or ordinary object instead, such as list(…)"
-MOST_SHOWN = 10_000
+MAX_SHOWN = 10_000
 
 
 class Store:
@@ -94,10 +94,10 @@ def shown(value: object, show: Callable[[Any], object] | None, classes: list[Any
     """The user's function need not cope with what a Byzantine process sends."""
     if show is not None:
         with contextlib.suppress(Exception):
-            return str(show(value))[:MOST_SHOWN]
+            return str(show(value))[:MAX_SHOWN]
     with fields_in_repr(classes):
         try:
-            return repr(value)[:MOST_SHOWN]
+            return repr(value)[:MAX_SHOWN]
         except Exception:
             return f"an unprintable {type(value).__name__}"
 

@@ -75,9 +75,9 @@ export class ByteWriter {
   }
 
   /** Writes one ASCII character. */
-  sign(sign: string): void {
+  char(char: string): void {
     this.#reserve(1);
-    this.#bytes[this.#length++] = sign.charCodeAt(0);
+    this.#bytes[this.#length++] = char.charCodeAt(0);
   }
 
   spaces(count: number): void {
@@ -100,7 +100,7 @@ export class ByteWriter {
   }
 
   /** Repeats the bytes from `from` to `to`, which must have been written since the last `take`. */
-  again(from: number, to: number): void {
+  repeat(from: number, to: number): void {
     this.#copy(this.#view, from, to);
   }
 

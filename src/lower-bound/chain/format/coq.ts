@@ -4,7 +4,7 @@ import { failuresOf } from '../../failures/failure-kinds.js';
 import { isFault } from '../../failures/omissions.js';
 import { ByteWriter } from './byte-writer.js';
 
-const HEAD = `(* "sameview generate --format coq" wrote this. Coq checks the chain. *)
+const HEADER = `(* "sameview generate --format coq" wrote this. Coq checks the chain. *)
 
 From Coq Require Import List.
 From SameView Require Import Model Checker.
@@ -23,7 +23,7 @@ export class CoqWriter extends ByteWriter {
 
   begin(model: Model): void {
     this.#model = modelTerm(model);
-    this.text(HEAD);
+    this.text(HEADER);
   }
 
   execution(execution: Execution, witness: number | undefined, name: string | undefined): void {

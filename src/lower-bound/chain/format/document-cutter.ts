@@ -1,13 +1,13 @@
 import { bytesOf, GrowingBuffer, isSpace, readableText } from '../../../input/bytes.js';
-import { type Position, refused } from '../../../input/diagnostic.js';
-import { LONGEST, tooLong } from '../../../input/lines.js';
+import { type Position, toInvalid } from '../../../input/diagnostic.js';
+import { MAX_LINE_BYTES, tooLong } from '../../../input/lines.js';
 import type { ReadResult } from './result.js';
 
 const [QUOTE, BACKSLASH, COMMA, COLON, NEWLINE] = [0x22, 0x5c, 0x2c, 0x3a, 0x0a];
 const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
 
 /** The length of "executions" with each letter escaped. */
-const LONGEST_KEY = 6 * 'executions'.length;
+const MAX_KEY_LENGTH = 6 * 'executions'.length;
 
 /** Receives the parts of a document. Returning a result stops the cutter. */
 export interface DocumentParts {
@@ -47,7 +47,7 @@ export interface Unclosed {
  * order, so that the document need not fit in memory. It only finds the boundaries of the parts,
  * and leaves validation to a JSON parser.
  */
-export class DocumentCutter {
+export class DocumentSplitter {
   #state: 'header' | 'elements' | 'closed' | 'rest' = 'header';
   #depth = 0;
   #inString = false;
@@ -94,12 +94,12 @@ export class DocumentCutter {
     const isHeader = this.#state === 'header';
     const piece = isHeader ? this.#header : this.#piece;
     piece.add(open);
-    return piece.length > LONGEST ? this.#refuseLength(isHeader) : undefined;
+    return piece.length > MAX_LINE_BYTES ? this.#tooLong(isHeader) : undefined;
   }
 
   /** Rejects an overlong part at its start, however the input is split into chunks. */
-  #refuseLength(isHeader: boolean): ReadResult {
-    return refused(tooLong(isHeader ? { line: 1, column: 1 } : this.#start));
+  #tooLong(isHeader: boolean): ReadResult {
+    return toInvalid(tooLong(isHeader ? { line: 1, column: 1 } : this.#start));
   }
 
   /** Returns what is still open at the end of the input, or undefined if the object was closed. */
@@ -141,7 +141,7 @@ export class DocumentCutter {
     if (this.#escaped) this.#escaped = false;
     else if (byte === BACKSLASH) this.#escaped = true;
     else if (byte === QUOTE) this.#inString = false;
-    if (this.#inString && this.#depth === 1 && this.#string.length <= LONGEST_KEY)
+    if (this.#inString && this.#depth === 1 && this.#string.length <= MAX_KEY_LENGTH)
       this.#string += String.fromCharCode(byte);
   }
 
@@ -165,7 +165,7 @@ export class DocumentCutter {
 
   #begin(text: Uint8Array): ReadResult | undefined {
     this.#header.add(text);
-    if (this.#header.length > LONGEST) return this.#refuseLength(true);
+    if (this.#header.length > MAX_LINE_BYTES) return this.#tooLong(true);
     this.#state = 'elements';
     this.#elements = 0;
     return this.parts.begin(this.#headerText());
@@ -173,7 +173,7 @@ export class DocumentCutter {
 
   #close(text: Uint8Array): ReadResult | undefined {
     this.#header.add(text);
-    if (this.#header.length > LONGEST) return this.#refuseLength(true);
+    if (this.#header.length > MAX_LINE_BYTES) return this.#tooLong(true);
     this.#state = 'closed';
     return this.parts.close(this.#headerText());
   }
@@ -194,7 +194,7 @@ export class DocumentCutter {
   /** Ends an element at a comma or closing bracket. The bracket belongs to the header. */
   #endElement(byte: number, tail: Uint8Array, i: number): ReadResult | number {
     const text = this.#piece.take(tail);
-    if (text.length > LONGEST) return this.#refuseLength(false);
+    if (text.length > MAX_LINE_BYTES) return this.#tooLong(false);
     const isEmptyList = byte === CLOSE_ARRAY && this.#elements === 0 && text.length === 0;
     const stop = isEmptyList ? undefined : this.parts.element(text, this.#start);
     if (stop) return stop;

@@ -4,11 +4,11 @@ import {
   type Invalid,
   invalid,
   type Position,
-  refused,
+  toInvalid,
 } from '../../../input/diagnostic.js';
 import { formatValidator } from '../../../input/document.js';
 import { decode } from '../../../input/encoding.js';
-import { LINE_FEED, LineCutter, tooLong } from '../../../input/lines.js';
+import { LINE_FEED, LineSplitter, tooLong } from '../../../input/lines.js';
 import { type Located, locateJson, parseLocated } from '../../../input/located.js';
 import { parseQuickly } from '../../../input/quick-json.js';
 import { validator } from '../../../input/validate.js';
@@ -16,7 +16,7 @@ import type { Crash, Execution, Omission } from '../../../kernel/model/execution
 import type { Model, Path } from '../../../kernel/model/model.js';
 import { withFailures } from '../../failures/omissions.js';
 import { modelDiagnostic } from '../explain-execution.js';
-import { closed, DocumentCutter, type HeaderText, type Unclosed } from './document-cutter.js';
+import { closed, DocumentSplitter, type HeaderText, type Unclosed } from './document-cutter.js';
 import {
   type ChainReader,
   type ChainSink,
@@ -38,7 +38,7 @@ const MAX_PENDING = 256 * 1024 * 1024;
 const PENDING_COST = 200;
 
 /** Maximum size of an execution that is parsed without checking its memory use. */
-const MOST_PARSED = 1 << 16;
+const MAX_PARSED = 1 << 16;
 
 /** An execution in the file. */
 interface ExecutionData {
@@ -55,9 +55,9 @@ interface ExecutionData {
  */
 export class JsonReader implements ChainReader {
   readonly limit = Number.POSITIVE_INFINITY;
-  readonly #document: DocumentCutter;
+  readonly #document: DocumentSplitter;
   readonly #scanner = new ExecutionScanner();
-  #lines: LineCutter<ReadResult> | undefined;
+  #lines: LineSplitter<ReadResult> | undefined;
   #model: Model | undefined;
   #isDocument = false;
   #closed: Position = { line: 1, column: 1 };
@@ -67,7 +67,7 @@ export class JsonReader implements ChainReader {
   #pendingSize = 0;
 
   constructor(readonly sink: ChainSink) {
-    this.#document = new DocumentCutter({
+    this.#document = new DocumentSplitter({
       begin: (header) => this.#begin(header),
       element: (bytes, at) => this.#element(bytes, at),
       close: (header) => this.#close(header),
@@ -129,14 +129,14 @@ export class JsonReader implements ChainReader {
     if (soFar.kind === 'invalid') return soFar;
     const fault = headerFault(soFar);
     if (fault?.code === 'format.schema') return undefined;
-    return fault ? refused(fault) : this.#setModel(soFar);
+    return fault ? toInvalid(fault) : this.#setModel(soFar);
   }
 
   #close(header: HeaderText): ReadResult | undefined {
     const parsed = this.#parseHeader(header);
     if (parsed.kind === 'invalid') return parsed;
     const fault = headerFault(parsed);
-    if (fault) return refused(fault);
+    if (fault) return toInvalid(fault);
     return this.#model ? undefined : (this.#setModel(parsed) ?? this.#replay());
   }
 
@@ -150,7 +150,7 @@ export class JsonReader implements ChainReader {
   #setModel(header: Located): ReadResult | undefined {
     const model = modelForSink((header.value as { model: Model }).model, this.sink);
     const fault = modelDiagnostic(model, (key) => header.at(['model', key]));
-    if (fault) return refused(fault);
+    if (fault) return toInvalid(fault);
     this.#model = model;
     this.sink.model(model, (path) => header.at(['model', ...path]));
     return undefined;
@@ -160,7 +160,7 @@ export class JsonReader implements ChainReader {
     if (bytes.length === 0) return invalid('format.syntax', at, 'expected an execution');
     if (this.#model) return this.#execution(bytes, 0, bytes.length, at);
     this.#pendingSize += bytes.length + PENDING_COST;
-    if (this.#pendingSize > MAX_PENDING) return refused(tooLong(at));
+    if (this.#pendingSize > MAX_PENDING) return toInvalid(tooLong(at));
     this.#pending.push({ bytes: new Uint8Array(bytes), at });
     return undefined;
   }
@@ -177,7 +177,7 @@ export class JsonReader implements ChainReader {
   /** Rejects text after a document, and reads the lines after a header. */
   #rest(bytes: Uint8Array, at: Position): ReadResult | undefined {
     this.#closed = at;
-    this.#lines = new LineCutter(
+    this.#lines = new LineSplitter(
       (buffer, start, end, line, isScanned) => this.#line(buffer, start, end, line, isScanned),
       at.line,
       (buffer, start) => this.#endOfLine(buffer, start),
@@ -227,7 +227,7 @@ export class JsonReader implements ChainReader {
   ): ReadResult | undefined {
     if (this.sink.needsNames || (!isScanned && !this.#scan(bytes, start, end)))
       return this.#parseExecution(bytes.subarray(start, end), at);
-    const path = this.#judge(this.#scanner.execution, this.#scanner.witness, at);
+    const path = this.#emit(this.#scanner.execution, this.#scanner.witness, at);
     return path === undefined
       ? undefined
       : this.#stopAt(this.#locate(bytes.subarray(start, end), at), path, at);
@@ -241,16 +241,16 @@ export class JsonReader implements ChainReader {
 
   /** Parses an execution that the scanner cannot read. Positions are computed only on an error. */
   #parseExecution(bytes: Uint8Array, at: Position): ReadResult | undefined {
-    const value = parseQuickly(bytes, MOST_PARSED);
+    const value = parseQuickly(bytes, MAX_PARSED);
     if (value !== undefined && !executionFault({ kind: 'value', value, at: () => at })) {
-      const path = this.#judgeData(value as ExecutionData, at);
+      const path = this.#emitData(value as ExecutionData, at);
       return path === undefined ? undefined : this.#stopAt(this.#locate(bytes, at), path, at);
     }
     const parsed = this.#locate(bytes, at);
     if (parsed.kind === 'invalid') return parsed;
     const fault = executionFault(parsed);
-    if (fault) return refused(fault);
-    const path = this.#judgeData(parsed.value as ExecutionData, parsed.at([]));
+    if (fault) return toInvalid(fault);
+    const path = this.#emitData(parsed.value as ExecutionData, parsed.at([]));
     return path === undefined ? undefined : this.#stopAt(parsed, path, at);
   }
 
@@ -262,18 +262,18 @@ export class JsonReader implements ChainReader {
     return undefined;
   }
 
-  #judgeData(
+  #emitData(
     { inputs, crashes = [], omissions = [], witness, name }: ExecutionData,
     at: Position,
   ): Path | undefined {
     const execution = withFailures(Array.from(inputs, inputOf), crashes, omissions);
-    return this.#judge(execution, witness, at, name);
+    return this.#emit(execution, witness, at, name);
   }
 
   /**
    * Passes an execution to the sink. Returns the path of the invalid part if the sink rejects it.
    */
-  #judge(
+  #emit(
     execution: Execution,
     witness: number | undefined,
     at: Position,

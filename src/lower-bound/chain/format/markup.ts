@@ -1,4 +1,4 @@
-import { asMeant } from '../../../text/lookalike.js';
+import { normalizeLine } from '../../../text/lookalike.js';
 import { FAILURE_SIGN } from '../../failures/omissions.js';
 
 /** Reports that text at an offset in the line was reinterpreted. */
@@ -12,8 +12,8 @@ type Note = (offset: number, message: string) => void;
  * keep their columns, so diagnostics still point into the line as it was typed.
  */
 export function plainNotation(text: string, note: Note = () => undefined): string {
-  let plain = asMeant(text, note);
-  if (plain.length > LONGEST_MARKED || UNMARKED.test(plain)) return plain;
+  let plain = normalizeLine(text, note);
+  if (plain.length > MAX_MARKUP_LENGTH || UNMARKED.test(plain)) return plain;
   for (const { message, rules } of MARKUP)
     for (const [pattern, write] of rules)
       plain = plain.replace(pattern, (found: string, ...rest: unknown[]) => {
@@ -41,7 +41,7 @@ const FAILURE = new RegExp(String.raw`^p\d+${FAILURE_SIGN}\d`);
 const UNMARKED = /^ *(?:~[^\\$&_^]*)?$/;
 
 /** Some patterns take quadratic time, so longer lines keep their markup. */
-const LONGEST_MARKED = 500;
+const MAX_MARKUP_LENGTH = 500;
 
 /** A placeholder for a deleted character, kept until the end of its word. No line contains it. */
 const GAP = '\n';

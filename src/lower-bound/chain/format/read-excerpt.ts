@@ -1,4 +1,4 @@
-import { type Diagnostic, refused } from '../../../input/diagnostic.js';
+import { type Diagnostic, toInvalid } from '../../../input/diagnostic.js';
 import { type Chunks, openInput } from '../../../input/input.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../../kernel/model/model.js';
@@ -12,7 +12,7 @@ import type { ChainSink } from './result.js';
 
 /**
  * Executions `from` to `to` of a chain file, or up to the end without `to`. `too-long` means that
- * there are more than `most`. `beyond-end` means that `to` is past the last index, `last`.
+ * there are more than `limit`. `beyond-end` means that `to` is past the last index, `last`.
  */
 export type ReadExcerpt =
   | { readonly kind: 'excerpt'; readonly excerpt: Excerpt }
@@ -28,11 +28,11 @@ export async function readExcerpt(
   chunks: Chunks,
   from: bigint,
   to: bigint | undefined,
-  most: number,
+  limit: number,
   findsDecision = false,
   defaultProblem?: AgreementProblem,
 ): Promise<ReadExcerpt> {
-  const tooFar = from + BigInt(most);
+  const tooFar = from + BigInt(limit);
   const collector = new Collector(
     from,
     to === undefined || to > tooFar ? tooFar : to,
@@ -43,7 +43,7 @@ export async function readExcerpt(
   const result = await readChain(input, collector);
   const { first } = input.reading;
   const { fault, pattern, steps, count, forced } = collector;
-  if (result.kind === 'invalid') return refused(explainUnreadable(result, pattern?.model, first));
+  if (result.kind === 'invalid') return toInvalid(explainUnreadable(result, pattern?.model, first));
   // A chain without a model is invalid.
   const { model } = pattern!;
   if (fault) {
@@ -54,7 +54,7 @@ export async function readExcerpt(
     const message = 'the chain has no executions';
     return { kind: 'invalid', diagnostic: { code: 'chain.empty', at: result.at, message } };
   }
-  if (steps.length > most) return { kind: 'too-long' };
+  if (steps.length > limit) return { kind: 'too-long' };
   if (to !== undefined && count <= to) return { kind: 'beyond-end', last: count - 1n };
   return { kind: 'excerpt', excerpt: { model, steps, forced } };
 }

@@ -190,10 +190,10 @@ export class ExecutionScanner {
   #after(start: number, { view, length }: Literal): number {
     const end = start + length;
     if (start < 0 || end > this.#length) return -1;
-    const isThere =
+    const isMatch =
       this.#view.getFloat64(start, true) === view.getFloat64(0, true) &&
       this.#view.getFloat64(end - 8, true) === view.getFloat64(length - 8, true);
-    return isThere ? end : -1;
+    return isMatch ? end : -1;
   }
 
   /**

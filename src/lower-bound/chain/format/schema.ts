@@ -15,7 +15,7 @@ const sizes = {
   rounds: { type: 'integer' },
 } as const;
 
-const modelOne = {
+const modelV1 = {
   type: 'object',
   description: 'n processes p0 … p(n−1), of which at most f crash, and rounds from 1 to rounds.',
   properties: sizes,
@@ -24,7 +24,7 @@ const modelOne = {
 } as const;
 
 export const modelSchema = {
-  ...modelOne,
+  ...modelV1,
   description:
     'n processes p0 … p(n−1), of which at most f are faulty, and rounds from 1 to rounds. ' +
     'With message-loss, f counts lost messages per round.',
@@ -54,7 +54,7 @@ export const problemProperties = {
   },
 } as const;
 
-const modelThree = {
+const modelV3 = {
   ...modelSchema,
   properties: {
     ...modelSchema.properties,
@@ -134,7 +134,7 @@ export const headerSchema = {
   properties: {
     format,
     version: versions,
-    model: modelThree,
+    model: modelV3,
     executions: { type: 'array', maxItems: 0 },
   },
   required: ['format', 'version', 'model'],
@@ -142,7 +142,7 @@ export const headerSchema = {
 } as const;
 
 /** The header of each version, starting with 1. */
-export const headerSchemas = [modelOne, modelSchema, modelThree].map((model) => ({
+export const headerSchemas = [modelV1, modelSchema, modelV3].map((model) => ({
   ...headerSchema,
   properties: { ...headerSchema.properties, model },
 }));
@@ -158,14 +158,14 @@ export const chainSchema = {
   properties: {
     format,
     version: versions,
-    model: modelThree,
+    model: modelV3,
     executions: { type: 'array', items: { $ref: '#/$defs/execution' } },
   },
   required: ['format', 'version', 'model'],
   additionalProperties: false,
   if: { properties: { version: { const: 1 } }, required: ['version'] },
   // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
-  then: { properties: { model: modelOne } },
+  then: { properties: { model: modelV1 } },
   else: {
     if: { properties: { version: { const: 3 } } },
     else: { properties: { model: modelSchema } },

@@ -18,11 +18,16 @@ export function unexpected(
 ): Diagnostic {
   // The notation itself is valid here, so a corrected line would only repeat the p0.
   if (expected === FROM_ONE) return diagnosticOf('format.syntax', at, `expected ${FROM_ONE}`);
-  const slip = syntaxHintAt(text, column - 1);
+  const mistake = syntaxHintAt(text, column - 1);
   const instead = corrected(text, column > 1);
   const hint = instead && `write "${instead}"`;
-  if (slip)
-    return diagnosticOf('format.syntax', { ...at, column: slip.offset + 1 }, slip.message, hint);
+  if (mistake)
+    return diagnosticOf(
+      'format.syntax',
+      { ...at, column: mistake.offset + 1 },
+      mistake.message,
+      hint,
+    );
   const rest = typed.slice(column - 1);
   const found = text.length < column ? 'the end of the line' : quote(rest);
   const advice = hint ?? roundHint(text, column - 1) ?? format;
@@ -32,7 +37,8 @@ export function unexpected(
 /** Shows where a missing round belongs in the user's own line. Only the user knows which round. */
 function roundHint(text: string, offset: number): string | undefined {
   const [before, after] = [text.slice(0, offset), text.slice(offset)];
-  const example = withSigns`p\d+${SIGN}$`.test(before) && corrected(`${before}1${after}`, true);
+  const example =
+    failurePattern`p\d+${SIGN}$`.test(before) && corrected(`${before}1${after}`, true);
   return example ? `add the round, as in "${example}"` : undefined;
 }
 
@@ -42,17 +48,17 @@ function roundHint(text: string, offset: number): string | undefined {
  */
 export function notALink(text: string, at: Position, typed = text): Diagnostic {
   const [line, found] = [text.trim(), quote(typed.trim())];
-  const slip = syntaxHintAt(text, at.column - 1)?.message;
+  const mistake = syntaxHintAt(text, at.column - 1)?.message;
   const fixed = corrected(line, true) ?? corrected(`~${line}`, true);
   if (fixed === undefined && /^(?!p\d)\P{N}*\p{L}{2}/iu.test(line)) {
     const hint = 'delete this line, or start it with # to make it a comment';
-    return diagnosticOf('format.syntax', at, slip ?? `expected a link, found ${found}`, hint);
+    return diagnosticOf('format.syntax', at, mistake ?? `expected a link, found ${found}`, hint);
   }
   const hint =
     fixed === undefined
       ? 'start the line with ~ and, optionally, its witness'
       : `write "${fixed.startsWith('~') ? fixed : `~ ${fixed}`}"`;
-  return diagnosticOf('format.syntax', at, slip ?? `expected "~" before ${found}`, hint);
+  return diagnosticOf('format.syntax', at, mistake ?? `expected "~" before ${found}`, hint);
 }
 
 /** A common mistake in the notation, and its offset in the line. */
@@ -61,7 +67,7 @@ interface SyntaxHint {
   readonly message: string;
 }
 
-interface KnownSlip {
+interface KnownMistake {
   readonly pattern: RegExp;
   /** Omitted if showing the corrected line is enough. */
   readonly say?: (match: RegExpMatchArray) => string;
@@ -75,7 +81,7 @@ const without =
     found.replace(characters, '');
 
 /** Builds a global pattern from a template that contains the failure characters. */
-const withSigns = (...parts: Parameters<typeof String.raw>) =>
+const failurePattern = (...parts: Parameters<typeof String.raw>) =>
   new RegExp(String.raw(...parts), 'g');
 
 /** Follows a process that fails. A slash without a round only separates receivers. */
@@ -84,7 +90,7 @@ const FAILS = String.raw`(?!/(?!\d))${SIGN}`;
 const AND = String.raw`(?:\s*(?:[+&/;]|and)\s*)`;
 
 /** Common habits from lecture slides and other notations. The first match wins. */
-const SLIPS: readonly KnownSlip[] = [
+const MISTAKES: readonly KnownMistake[] = [
   { pattern: /\/\//g, say: () => 'comments start with #, not //', write: '#' },
   {
     pattern: /([αβγ][\^_]?[\w^]*)\s*[=:]?\s*/gu,
@@ -112,7 +118,7 @@ const SLIPS: readonly KnownSlip[] = [
     write: 'p$1',
   },
   {
-    pattern: withSigns`(p\d+${SIGN}\d+)-+>\s*(p\d+)?`,
+    pattern: failurePattern`(p\d+${SIGN}\d+)-+>\s*(p\d+)?`,
     say: ([, crash, to = 'p2']) =>
       `arrows are not supported; write ${crash}:${to} to reach only ${to}, or ` +
       `${crash}-${to} to reach all but ${to}`,
@@ -122,12 +128,12 @@ const SLIPS: readonly KnownSlip[] = [
     say: ([link]) => `each execution needs its own line; start a new line at ${link}`,
   },
   { pattern: /[()[\]{}"'`]/g, write: '' },
-  { pattern: new RegExp(withSigns`(?<=${SIGN})\s*(?:round|r)\s*(?=\d)`, 'gi'), write: '' },
+  { pattern: new RegExp(failurePattern`(?<=${SIGN})\s*(?:round|r)\s*(?=\d)`, 'gi'), write: '' },
   {
-    pattern: withSigns`p?\d+\s*${SIGN}\s*\d+(?:\s*[:-]\s*(?=p?\d+(?!\d|\s*${SIGN})))?`,
+    pattern: failurePattern`p?\d+\s*${SIGN}\s*\d+(?:\s*[:-]\s*(?=p?\d+(?!\d|\s*${SIGN})))?`,
     write: without(/\s/g),
   },
-  { pattern: withSigns`\s*[,;:|]\s*(?=p?\d+${SIGN})`, write: ' ' },
+  { pattern: failurePattern`\s*[,;:|]\s*(?=p?\d+${SIGN})`, write: ' ' },
   {
     pattern: /([:-])(p\d+(?:,p\d+)*)[:-](p\d+)/g,
     say: ([found, sign, first, next]) =>
@@ -135,7 +141,7 @@ const SLIPS: readonly KnownSlip[] = [
     write: '$1$2,$3',
   },
   {
-    pattern: withSigns`,\s+(p\d+)(?!${FAILS})`,
+    pattern: failurePattern`,\s+(p\d+)(?!${FAILS})`,
     say: ([, p]) => `unexpected space between the comma and ${p}`,
     write: ',$1',
   },
@@ -156,23 +162,23 @@ const SLIPS: readonly KnownSlip[] = [
     say: ([found]) => `${found} contains the letter O instead of the digit 0`,
     write: (found) => found.replace(/o/gi, '0'),
   },
-  { pattern: withSigns`(?<=^\s*|~\S*\s+)(\d+)(?=p\d+${SIGN})`, write: '$1 ' },
-  { pattern: withSigns`(?<![^\s:,-])\d+(?=${SIGN}\d)`, write: 'p$&' },
-  { pattern: withSigns`(?<=${SIGN}\d+[:-](?:p?\d+,)*)\d+`, write: 'p$&' },
+  { pattern: failurePattern`(?<=^\s*|~\S*\s+)(\d+)(?=p\d+${SIGN})`, write: '$1 ' },
+  { pattern: failurePattern`(?<![^\s:,-])\d+(?=${SIGN}\d)`, write: 'p$&' },
+  { pattern: failurePattern`(?<=${SIGN}\d+[:-](?:p?\d+,)*)\d+`, write: 'p$&' },
   {
-    pattern: withSigns`(?<=${SIGN}\d+[:-]\S*\d)${AND}?(?=p\d+(?!\d|${FAILS}))`,
+    pattern: failurePattern`(?<=${SIGN}\d+[:-]\S*\d)${AND}?(?=p\d+(?!\d|${FAILS}))`,
     write: ',',
   },
   { pattern: /[\s.,;:]+$/g, write: '' },
 ];
 
 /** The patterns take quadratic time, so longer lines are skipped. */
-const [LONGEST_SEARCHED, LONGEST_CORRECTED] = [10_000, 1000];
+const [MAX_SEARCH_LENGTH, MAX_CORRECTION_LENGTH] = [10_000, 1000];
 
 /** Finds a common slip at the offset where parsing failed. */
 function syntaxHintAt(line: string, offset: number): SyntaxHint | undefined {
-  if (line.length > LONGEST_SEARCHED) return undefined;
-  for (const { pattern, say } of SLIPS)
+  if (line.length > MAX_SEARCH_LENGTH) return undefined;
+  for (const { pattern, say } of MISTAKES)
     for (const match of say === undefined ? [] : line.matchAll(pattern))
       if (touches(match, offset)) return { offset, message: say!(match) };
   for (const match of line.matchAll(/[!-~]*[^\0-\x7f]/gu))
@@ -185,23 +191,23 @@ function touches({ 0: found, index = 0 }: RegExpMatchArray, offset: number): boo
 }
 
 /** Fixing one slip can reveal another. */
-const MOST_TURNS = 4;
+const MAX_TURNS = 4;
 
 /**
  * Returns the line with common slips fixed, or undefined if it still does not parse. The witness is
  * dropped if the line cannot have one.
  */
 function corrected(line: string, hasWitness: boolean): string | undefined {
-  if (line.length > LONGEST_CORRECTED) return undefined;
+  if (line.length > MAX_CORRECTION_LENGTH) return undefined;
   let text = withoutLookalikes(line);
-  for (let turn = 0; turn < MOST_TURNS; turn++) text = rewritten(text);
+  for (let turn = 0; turn < MAX_TURNS; turn++) text = rewritten(text);
   const [, link = '', execution = ''] = /^(~(?:p\d+)?\s+)?(.*)/.exec(text) ?? [];
   if (parseExecution(execution).kind === 'invalid') return undefined;
   return `${hasWitness ? link : ''}${execution}`.replace(/\s+/g, ' ');
 }
 
 function rewritten(line: string): string {
-  const written = SLIPS.reduce(
+  const written = MISTAKES.reduce(
     (text, { pattern, write }) =>
       // The overloads of replaceAll accept a string or a function, but not their union.
       write === undefined ? text : text.replaceAll(pattern, write as string),

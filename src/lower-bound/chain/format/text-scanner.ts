@@ -121,15 +121,15 @@ export class TextScanner {
     let count = 0;
     let at = start;
     while (bytes[at] === SPACE && bytes[at + 1] === P) {
-      const sign = this.#process(bytes, at + 1);
-      if (sign < 0 || count === found.length) return -1;
+      const markerAt = this.#process(bytes, at + 1);
+      if (markerAt < 0 || count === found.length) return -1;
       const process = this.#number;
-      if (bytes[sign] === AT) {
-        at = this.#crash(bytes, at, sign, process);
+      if (bytes[markerAt] === AT) {
+        at = this.#crash(bytes, at, markerAt, process);
         found[count++] = this.#crashes[process]!;
       } else {
         omissions ??= [];
-        at = this.#omission(bytes, sign, process, omissions);
+        at = this.#omission(bytes, markerAt, process, omissions);
       }
       if (at < 0) return -1;
     }
@@ -142,11 +142,11 @@ export class TextScanner {
   }
 
   /** The crash begins with a space at `start`, and its `@` is at `sign`. */
-  #crash(bytes: Uint8Array, start: number, sign: number, process: number): number {
+  #crash(bytes: Uint8Array, start: number, markerAt: number, process: number): number {
     const length = this.#lengths[process]!;
     if (length > 0 && this.#repeats(bytes, this.#offsets[process]!, start, length))
       return start + length;
-    const list = this.#readNumber(bytes, sign + 1);
+    const list = this.#readNumber(bytes, markerAt + 1);
     const round = this.#number;
     const end = list < 0 ? -1 : this.#readPeers(bytes, list, process, true);
     if (end < 0) return -1;
@@ -184,19 +184,19 @@ export class TextScanner {
 
   /** Reads `:p1,p2`, `-p3`, `-` or nothing. Sets `#peers` to the reached processes or the rest. */
   #readPeers(bytes: Uint8Array, start: number, process: number, wantsReached: boolean): number {
-    const sign = bytes[start];
+    const separator = bytes[start];
     const named = this.#named;
     let count = 0;
     let at = start;
-    if (sign === COLON || (sign === MINUS && bytes[at + 1] === P)) {
+    if (separator === COLON || (separator === MINUS && bytes[at + 1] === P)) {
       do {
         at = this.#process(bytes, at + 1);
         const q = this.#number;
         if (at < 0 || q === process || (count > 0 && q <= named[count - 1]!)) return -1;
         named[count++] = q;
       } while (bytes[at] === COMMA);
-    } else if (sign === MINUS) at++;
-    const isListed = (sign !== MINUS) === wantsReached;
+    } else if (separator === MINUS) at++;
+    const isListed = (separator !== MINUS) === wantsReached;
     this.#peers = isListed ? this.#listed(count) : this.#unlisted(count, process);
     return at;
   }

@@ -50,7 +50,7 @@ export class TextWriter extends ByteWriter {
     const start = this.length;
     this.#link(witness);
     this.#execution(execution);
-    if (step === undefined) this.sign('\n');
+    if (step === undefined) this.char('\n');
     else {
       this.spaces(Math.max(0, COMMENT_COLUMN - (this.length - start)) + 1);
       this.#comment(step);
@@ -77,7 +77,7 @@ export class TextWriter extends ByteWriter {
   }
 
   #comment(it: ChainHeading): void {
-    this.sign('#');
+    this.char('#');
     this.spaces(1 + OUTLINE_INDENT * it.depth);
     this.#title(it.title);
     this.#headings[it.depth] = it;
@@ -86,11 +86,11 @@ export class TextWriter extends ByteWriter {
 
   #title(title: string): void {
     const known = this.#titles.get(title);
-    if (known !== undefined) this.again(known.from, known.to);
+    if (known !== undefined) this.repeat(known.from, known.to);
     else {
       const from = this.length;
       this.text(title);
-      this.sign('\n');
+      this.char('\n');
       this.#titles.set(title, { part: title, from, to: this.length });
     }
   }
@@ -100,14 +100,14 @@ export class TextWriter extends ByteWriter {
       this.#isFirst = false;
       return;
     }
-    this.sign('~');
+    this.char('~');
     if (witness !== undefined) this.#process(witness);
-    this.sign(' ');
+    this.char(' ');
   }
 
   #execution({ inputs, crashes, omissions }: Execution): void {
     const known = this.#inputs;
-    if (known?.part === inputs) this.again(known.from, known.to);
+    if (known?.part === inputs) this.repeat(known.from, known.to);
     else {
       // How a crash is spelled depends on the number of processes.
       if (known?.part.length !== inputs.length) this.#crashes = [];
@@ -126,18 +126,18 @@ export class TextWriter extends ByteWriter {
     const { process, round, reaches } = crash;
     const known = this.#crashes[process];
     if (known?.part === crash) {
-      this.again(known.from, known.to);
+      this.repeat(known.from, known.to);
       return;
     }
     const from = this.length;
-    this.sign(' ');
+    this.char(' ');
     if (!this.#failure(process, '@', round, reaches, n)) this.text(formatCrash(crash, n));
     this.#crashes[process] = { part: crash, from, to: this.length };
   }
 
   #omission(omission: Omission, n: number): void {
     const { process, round, kind, peers } = omission;
-    this.sign(' ');
+    this.char(' ');
     if (!this.#failure(process, OMISSION_SIGNS[kind], round, peers, n))
       this.text(formatOmission(omission, n));
   }
@@ -149,7 +149,7 @@ export class TextWriter extends ByteWriter {
    */
   #failure(
     process: number,
-    sign: string,
+    marker: string,
     round: number,
     peers: readonly number[],
     n: number,
@@ -157,14 +157,14 @@ export class TextWriter extends ByteWriter {
     const listed = widthOfList(peers, process, n);
     if (listed < 0) return false;
     this.#process(process);
-    this.sign(sign);
+    this.char(marker);
     this.number(round);
-    const isCrash = sign === '@';
+    const isCrash = marker === '@';
     const others = widthOfAll(n) - widthOf(process) - listed;
     const reached = isCrash ? listed : others;
     if (reached === 0) return true;
     const listsLost = (isCrash ? others : listed) <= reached;
-    this.sign(listsLost ? '-' : ':');
+    this.char(listsLost ? '-' : ':');
     if (listsLost === isCrash) this.#complement(peers, process, n);
     else this.#list(peers);
     return true;
@@ -202,7 +202,7 @@ export class TextWriter extends ByteWriter {
   }
 
   #process(process: number): void {
-    this.sign('p');
+    this.char('p');
     this.number(process);
   }
 }

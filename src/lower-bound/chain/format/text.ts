@@ -3,13 +3,13 @@ import {
   diagnosticOf,
   invalid,
   type Position,
-  refused,
+  toInvalid,
 } from '../../../input/diagnostic.js';
 import { decode } from '../../../input/encoding.js';
 import type { ModelGrammar, ModelLine } from '../../../input/header.js';
 import { LINE_FEED, type TextLine, textLine, unwrapped } from '../../../input/lines.js';
 import { Reading } from '../../../input/reading.js';
-import type { FastPath, Meant, TextGrammar } from '../../../input/text-reader.js';
+import type { FastPath, Normalizer, TextGrammar } from '../../../input/text-reader.js';
 import type { Failures, Model, Path } from '../../../kernel/model/model.js';
 import { quote } from '../../../text/json.js';
 import { chosenProblem, type Validity } from '../../problem/problem.js';
@@ -55,7 +55,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   /** Created at the first execution, because it reads only links. */
   #scanner: TextScanner | undefined;
   /** The sink's objection to a scanned line. The parser then finds the column. */
-  #objection: Path | undefined;
+  #rejectedPath: Path | undefined;
   readonly #outline = new OutlineReader();
 
   readonly fastPath: FastPath = {
@@ -148,8 +148,8 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     const comment = hash < 0 || this.sink.ignoresNames ? undefined : commentIn(bytes, hash, end);
     const name = this.#nameOf(comment);
     if (execution === undefined) return true;
-    this.#objection = this.sink.execution(execution, witness, name);
-    if (this.#objection !== undefined) return false;
+    this.#rejectedPath = this.sink.execution(execution, witness, name);
+    if (this.#rejectedPath !== undefined) return false;
     this.#last = { line, column };
     this.#count++;
     return true;
@@ -190,7 +190,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
         'the model must be on a single line',
         `move ${quote(typed.trim())} to the end of the model line`,
       );
-    if (sign === undefined && this.#count > 0) return refused(notALink(text, at, typed));
+    if (sign === undefined && this.#count > 0) return toInvalid(notALink(text, at, typed));
     if (sign !== undefined && name === undefined && this.#count === 0)
       return invalid(
         'format.syntax',
@@ -221,8 +221,8 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     this.#count++;
     this.#scanner ??= new TextScanner(this.#model!.n, first);
     const path =
-      this.#objection ?? this.sink.execution(notation.execution, witness, this.#nameOf(comment));
-    this.#objection = undefined;
+      this.#rejectedPath ?? this.sink.execution(notation.execution, witness, this.#nameOf(comment));
+    this.#rejectedPath = undefined;
     if (path === undefined) return undefined;
     const column =
       path[0] === 'witness' ? indent + 2 : path.length === 0 ? indent + 1 : notation.columnOf(path);
@@ -231,10 +231,10 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
 
   #notationFault(notation: NotationFault, text: string, line: number, typed: string): Stop {
     const at = { line, column: notation.column };
-    if (notation.kind === 'syntax') return refused(unexpected(notation, text, at, HINT, typed));
+    if (notation.kind === 'syntax') return toInvalid(unexpected(notation, text, at, HINT, typed));
     const [index, { fault }] = [this.#count, notation];
     const diagnostic = { code: fault.code, at, ...explainExecution(index, fault, this.#model) };
-    return { ...refused(diagnostic), cause: { index, fault } };
+    return { ...toInvalid(diagnostic), cause: { index, fault } };
   }
 }
 
@@ -256,14 +256,14 @@ const HINT =
   'round 1 and reaches all but p3)';
 
 /** A line that fails to parse never reaches the sink, so it is safe to retry leniently. */
-export function readAsMeant<Result extends ReadResult>(
+export function readNormalized<Result extends ReadResult>(
   line: TextLine,
-  meant: Meant,
+  normalize: Normalizer,
   read: (line: TextLine) => Result | undefined,
 ): Result | undefined {
   const result = read(line);
   if (!isSyntaxError(result)) return result;
-  const plain = meant(line);
+  const plain = normalize(line);
   return plain === undefined ? result : read({ ...plain, comment: line.comment });
 }
 

@@ -65,10 +65,10 @@ class JsonWriter extends ByteWriter implements ChainWriter {
     this.#writeInputs(inputs);
     for (let i = 0; i < crashes.length; i++) {
       if (i === 0) this.literal(CRASHES);
-      else this.sign(',');
+      else this.char(',');
       this.#writeCrash(crashes[i]!);
     }
-    if (crashes.length > 0) this.sign(']');
+    if (crashes.length > 0) this.char(']');
     if (omissions !== undefined && omissions.length > 0)
       this.text(`,"omissions":${JSON.stringify(omissions)}`);
     if (witness !== undefined) {
@@ -79,7 +79,7 @@ class JsonWriter extends ByteWriter implements ChainWriter {
       this.literal(NAME);
       this.text(JSON.stringify(name));
     }
-    this.sign('}');
+    this.char('}');
   }
 
   end(): void {
@@ -94,25 +94,25 @@ class JsonWriter extends ByteWriter implements ChainWriter {
 
   #writeInputs(inputs: Execution['inputs']): void {
     const known = this.#inputs;
-    if (known?.part === inputs) this.again(known.from, known.to);
-    else this.#spellInputs(inputs);
+    if (known?.part === inputs) this.repeat(known.from, known.to);
+    else this.#encodeInputs(inputs);
   }
 
-  #spellInputs(inputs: Execution['inputs']): void {
+  #encodeInputs(inputs: Execution['inputs']): void {
     const from = this.length;
     this.literal(INPUTS);
     this.text(inputs.join(''));
-    this.sign('"');
+    this.char('"');
     this.#inputs = { part: inputs, from, to: this.length };
   }
 
   #writeCrash(crash: Crash): void {
     const known = this.#crashes[crash.process];
-    if (known?.part === crash) this.again(known.from, known.to);
-    else this.#spellCrash(crash);
+    if (known?.part === crash) this.repeat(known.from, known.to);
+    else this.#encodeCrash(crash);
   }
 
-  #spellCrash(crash: Crash): void {
+  #encodeCrash(crash: Crash): void {
     const from = this.length;
     this.literal(PROCESS);
     this.number(crash.process);
@@ -120,7 +120,7 @@ class JsonWriter extends ByteWriter implements ChainWriter {
     this.number(crash.round);
     this.literal(REACHES);
     for (let i = 0; i < crash.reaches.length; i++) {
-      if (i > 0) this.sign(',');
+      if (i > 0) this.char(',');
       this.number(crash.reaches[i]!);
     }
     this.literal(CLOSE_BOTH);

@@ -4,7 +4,7 @@ import { at, type Chain } from '../chain.js';
 import { length } from '../derivation.js';
 import { briefExecution, formatExecution } from '../notation.js';
 import { notBuilt, STRATEGIES, type Strategy } from '../strategy.js';
-import { modelWords } from '../variant.js';
+import { describeModel } from '../variant.js';
 import type { ReadShard } from './read.js';
 import { formatShard, type Generated, type Similar } from './shard.js';
 
@@ -20,20 +20,20 @@ export function findInconsistentShard(
   const generated = sorted.find(({ result }) => result.generated !== undefined);
   for (const [i, shard] of sorted.entries()) {
     const diagnostic =
-      otherCut(shard, sorted[0]!) ??
-      otherChain(shard, generated) ??
+      splitMismatch(shard, sorted[0]!) ??
+      strategyMismatch(shard, generated) ??
       outOfPlace(shard, sorted[i - 1]);
     if (diagnostic) return { file: shard.file, diagnostic };
   }
-  return generated && notOfChain(sorted, generated);
+  return generated && chainMismatch(sorted, generated);
 }
 
 /** Rejects a result whose model or shard count differs from the first result's. */
-function otherCut(
+function splitMismatch(
   { result: { model, shard }, at }: FiledShard,
   { result: first, file }: FiledShard,
 ): Diagnostic | undefined {
-  const [words, others] = [model, first.model].map(modelWords);
+  const [words, others] = [model, first.model].map(describeModel);
   if (words !== others)
     return {
       code: 'merge.model',
@@ -52,7 +52,7 @@ function otherCut(
  * Shards from files may be mixed with generated ones, but all generated shards must use the same
  * strategy.
  */
-function otherChain(
+function strategyMismatch(
   { result: { generated }, at }: FiledShard,
   first: FiledShard | undefined,
 ): Diagnostic | undefined {
@@ -93,7 +93,7 @@ function outOfPlace(
 }
 
 /** Whether the checked links begin and end at the expected executions of the chain. */
-export function isOfChain(
+export function matchesChain(
   chain: Chain,
   { from, to }: Generated,
   { links, start, end }: Similar,
@@ -110,14 +110,14 @@ function isAt(chain: Chain, index: bigint, execution: Execution): boolean {
  * Finds the first complete result that disagrees with its generated chain. All results have the
  * same model and strategy as `first`.
  */
-function notOfChain(shards: readonly FiledShard[], first: FiledShard) {
+function chainMismatch(shards: readonly FiledShard[], first: FiledShard) {
   const chain = chainOf(first);
   if ('code' in chain) return { file: first.file, diagnostic: chain };
-  const odd = shards.find(({ result: { generated, outcome } }) => {
+  const mismatched = shards.find(({ result: { generated, outcome } }) => {
     if (generated === undefined || outcome.kind !== 'complete') return false;
-    return !isOfChain(chain, generated, outcome);
+    return !matchesChain(chain, generated, outcome);
   });
-  return odd && { file: odd.file, diagnostic: otherEnds(odd) };
+  return mismatched && { file: mismatched.file, diagnostic: endsMismatch(mismatched) };
 }
 
 function chainOf({ result: { generated, model }, at }: FiledShard): Chain | Diagnostic {
@@ -133,7 +133,7 @@ function isStrategy(name: string): name is Strategy {
   return Object.hasOwn(STRATEGIES, name);
 }
 
-function otherEnds({ result, at }: FiledShard): Diagnostic {
+function endsMismatch({ result, at }: FiledShard): Diagnostic {
   const { start, end } = result.outcome as Similar;
   const { from, strategy } = result.generated!;
   const message =

@@ -61,18 +61,18 @@ interface Problem {
 export function merge(shards: readonly FiledShard[], claim?: Claim): MergeResult {
   const sorted = shards.toSorted((a, b) => Number(a.result.shard.index - b.result.shard.index));
   const [first] = sorted;
-  if (first === undefined) return { kind: 'invalid', file: undefined, diagnostic: NOTHING };
-  const odd = findInconsistentShard(sorted);
-  if (odd) return { kind: 'invalid', ...odd };
+  if (first === undefined) return { kind: 'invalid', file: undefined, diagnostic: NO_RESULTS };
+  const inconsistent = findInconsistentShard(sorted);
+  if (inconsistent) return { kind: 'invalid', ...inconsistent };
   return (
     rejected(sorted) ??
-    apart(sorted) ??
-    unfinished(sorted) ??
-    whole(first.result.model, sorted, claim)
+    findGap(sorted) ??
+    findUnfinished(sorted) ??
+    finalVerdict(first.result.model, sorted, claim)
   );
 }
 
-const NOTHING: Diagnostic = {
+const NO_RESULTS: Diagnostic = {
   code: 'merge.empty',
   at: undefined,
   message: 'no shard results found',
@@ -99,20 +99,21 @@ function rejectedAt(
 }
 
 /** Finds a shard that does not start where the previous one ends. */
-function apart(sorted: readonly FiledShard[]): MergeResult | undefined {
+function findGap(sorted: readonly FiledShard[]): MergeResult | undefined {
   for (const [i, filed] of sorted.entries()) {
     const { result } = filed;
     const before = sorted[i - 1];
     if (before === undefined || before.result.shard.index + 1n !== result.shard.index) continue;
-    const [ended, begun] = [before.result.outcome, result.outcome];
+    const [ended, following] = [before.result.outcome, result.outcome];
     if (
       ended.kind !== 'complete' ||
-      begun.kind === 'rejected' ||
-      formatExecution(ended.end) === formatExecution(begun.start)
+      following.kind === 'rejected' ||
+      formatExecution(ended.end) === formatExecution(following.start)
     )
       continue;
     const message =
-      `shard ${formatShard(result.shard)} begins with ${briefExecution(begun.start)}, but the ` +
+      `shard ${formatShard(result.shard)} begins with ` +
+      `${briefExecution(following.start)}, but the ` +
       `previous shard (${before.file}) ends with ${briefExecution(ended.end)}`;
     const hint = 'start each shard with the last execution of the previous shard';
     return rejectedAt(filed, 'start', 'merge.gap', { message, hint });
@@ -121,7 +122,7 @@ function apart(sorted: readonly FiledShard[]): MergeResult | undefined {
 }
 
 /** Finds the shards whose results are missing or partial. */
-function unfinished(sorted: readonly FiledShard[]): MergeResult | undefined {
+function findUnfinished(sorted: readonly FiledShard[]): MergeResult | undefined {
   const like = sorted[0]!.result;
   const { of } = like.shard;
   const indices = (shards: readonly FiledShard[]): bigint[] =>
@@ -132,22 +133,26 @@ function unfinished(sorted: readonly FiledShard[]): MergeResult | undefined {
     indices(sorted.filter(({ result }) => result.outcome.kind !== 'partial')),
     of,
   );
-  const [begun] = partial;
+  const [firstPartial] = partial;
   if (lost.length > 0) {
-    const also = begun === undefined ? '' : `; ${partial.length} more only partly checked`;
+    const also = firstPartial === undefined ? '' : `; ${partial.length} more only partly checked`;
     const message = `no result for shard ${formatRanges(lost, 20)} of ${of}${also}`;
     const diagnostic = diagnosticOf('merge.missing', undefined, message);
     return { kind: 'incomplete', file: undefined, diagnostic, missing, like };
   }
-  if (begun === undefined) return undefined;
+  if (firstPartial === undefined) return undefined;
   const others = partial.length > 1 ? `, and so are ${partial.length - 1} more` : '';
-  const message = `shard ${formatShard(begun.result.shard)} is only partly checked${others}`;
-  const diagnostic = diagnosticOf('merge.partial', begun.at('state'), message);
-  return { kind: 'incomplete', file: begun.file, diagnostic, missing, like };
+  const message = `shard ${formatShard(firstPartial.result.shard)} is only partly checked${others}`;
+  const diagnostic = diagnosticOf('merge.partial', firstPartial.at('state'), message);
+  return { kind: 'incomplete', file: firstPartial.file, diagnostic, missing, like };
 }
 
 /** The verdict on a full set of complete, adjoining shards. */
-function whole(model: Model, sorted: readonly FiledShard[], claim: Claim | undefined): MergeResult {
+function finalVerdict(
+  model: Model,
+  sorted: readonly FiledShard[],
+  claim: Claim | undefined,
+): MergeResult {
   const outcomes = sorted.map(({ result }) => result.outcome as Similar);
   const [{ start }, { end }] = [outcomes[0]!, outcomes.at(-1)!];
   const proven = claimOf(model, start, end);
@@ -161,14 +166,14 @@ function whole(model: Model, sorted: readonly FiledShard[], claim: Claim | undef
           explainClaimFault('claim.start', start, model),
         );
   const impossible = proven === 'bound' ? notProvable(model) : undefined;
-  if (impossible) return untrue(impossible, sorted.at(-1)!);
+  if (impossible) return impossibleResult(impossible, sorted.at(-1)!);
   const links = outcomes.reduce((sum, outcome) => sum + outcome.links, 0n);
   const results = sorted.length;
   return { kind: 'accepted', claim: claim ?? proven, model, links, start, end, results };
 }
 
 /** No chain has these endpoints, so at least one result is wrong. */
-function untrue({ code, message }: Diagnostic, { file, at }: FiledShard): MergeResult {
+function impossibleResult({ code, message }: Diagnostic, { file, at }: FiledShard): MergeResult {
   const diagnostic = { code, at: at('end'), message: `one of the results is wrong: ${message}` };
   return { kind: 'invalid', file, diagnostic };
 }

@@ -4,11 +4,11 @@ import {
   type Invalid,
   invalid,
   type Position,
-  refused,
+  toInvalid,
 } from '../../../input/diagnostic.js';
 import { documentReader } from '../../../input/document.js';
 import type { TextSource } from '../../../input/input.js';
-import { LONGEST } from '../../../input/lines.js';
+import { MAX_LINE_BYTES } from '../../../input/lines.js';
 import type { Located } from '../../../input/located.js';
 import { read, WholeReader } from '../../../input/reader.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
@@ -51,7 +51,7 @@ const readDocument = documentReader('shard', shardSchema);
  * ignored, because the format version alone decides whether the file can be read.
  */
 export function readShardResult(chunks: TextSource, _tool?: string): Promise<ReadShardResult> {
-  return read<ReadShardResult>(chunks, () => new WholeReader(LONGEST, parseShardResult));
+  return read<ReadShardResult>(chunks, () => new WholeReader(MAX_LINE_BYTES, parseShardResult));
 }
 
 /** Like `readShardResult`, but for input that is already in memory. */
@@ -59,7 +59,7 @@ export function parseShardResult(bytes: Uint8Array): ReadShardResult {
   const json = readDocument(bytes);
   if (json.kind === 'invalid') return json;
   const fault = digestFault(json);
-  return fault ? refused(fault) : judged(json);
+  return fault ? toInvalid(fault) : validated(json);
 }
 
 function digestFault(json: Located): Diagnostic | undefined {
@@ -71,21 +71,21 @@ function digestFault(json: Located): Diagnostic | undefined {
 }
 
 /** Checks the model, the shard number, the two executions and the link count, in that order. */
-function judged(json: Located): ReadShardResult {
+function validated(json: Located): ReadShardResult {
   const data = json.value as Data;
   const { tool, model } = data;
   const fault = modelDiagnostic(model, (key) => json.at(['model', key]));
-  if (fault) return refused(fault);
+  if (fault) return toInvalid(fault);
   const shard = parseShard(data.shard);
   if (shard === undefined) {
     const message = `there is no shard ${data.shard}: in i/k, i must be between 1 and k`;
     return invalid('shard.index', json.at(['shard']), message);
   }
   const outcome = outcomeOf(json);
-  if ('code' in outcome) return refused(outcome);
+  if ('code' in outcome) return toInvalid(outcome);
   const generated = generatedOf(data);
   const links = linksFault(outcome, generated, json);
-  if (links) return refused(links);
+  if (links) return toInvalid(links);
   const result = { tool, model, shard, generated, outcome };
   return { kind: 'read', result, at: (...path) => json.at(path) };
 }

@@ -1,6 +1,6 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
-import { modelWords } from '../variant.js';
+import { describeModel } from '../variant.js';
 
 /** Part `index` (from 1) of a chain that is split into `of` parts. */
 export interface Shard {
@@ -82,7 +82,7 @@ interface Refused {
 /** What was checked, in words. */
 export function titleOf({ model, shard, generated }: Origin): string {
   const chain = generated ? `the ${generated.strategy} chain` : 'a chain from files';
-  return `shard ${formatShard(shard)} of ${chain} for ${modelWords(model)}`;
+  return `shard ${formatShard(shard)} of ${chain} for ${describeModel(model)}`;
 }
 
 /** The numbers from `first` to `last`, both included. */
@@ -102,10 +102,10 @@ export function rangesWithout(present: readonly bigint[], last: bigint): readonl
   return ranges;
 }
 
-/** Formats up to `most` ranges as job arrays expect them: `3,7-9`. */
-export function formatRanges(ranges: readonly Range[], most = Number.POSITIVE_INFINITY): string {
+/** Formats up to `limit` ranges as job arrays expect them: `3,7-9`. */
+export function formatRanges(ranges: readonly Range[], limit = Number.POSITIVE_INFINITY): string {
   const shown = ranges
-    .slice(0, most)
+    .slice(0, limit)
     .map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`));
-  return [...shown, ...(ranges.length > most ? ['…'] : [])].join(',');
+  return [...shown, ...(ranges.length > limit ? ['…'] : [])].join(',');
 }

@@ -84,7 +84,7 @@ export class Recursion {
     };
     const parts = () =>
       turns.flatMap((turn, i) => {
-        const way = i === 0 ? this.#enter(1, turn) : this.#pass(1, turns[i - 1]!, turn, []);
+        const way = i === 0 ? this.#enter(1, turn) : this.#nextTurn(1, turns[i - 1]!, turn, []);
         const flip = this.#flip(turn, range(i * size, Math.min(size, n - i * size)));
         return i === blocks - 1 ? [way, flip, this.#leave(1, turn)] : [way, flip];
       });
@@ -104,7 +104,7 @@ export class Recursion {
       return link(
         title,
         () => crashesBetween([], this.#settled(k, turn, [], 'before')),
-        () => this.#hearer(turn, 'before'),
+        () => this.#receiver(turn, 'before'),
       );
     const groups = this.split.groups(k);
     const acts = this.#acts(new LazyList(groups, (i) => this.#loss(k, turn, [], i)));
@@ -117,7 +117,9 @@ export class Recursion {
       return inSequence(start, this.#between(k + 1, acts));
     };
     const stateAt = (i: number) =>
-      i === 0 ? still([]) : this.#at(k, acts.at((i - 1) >> 1), i % 2 === 1 ? 'before' : 'after');
+      i === 0
+        ? withoutFlips([])
+        : this.#at(k, acts.at((i - 1) >> 1), i % 2 === 1 ? 'before' : 'after');
     return lemma(title, this.split.entry(k), parts, stateAt, 2 * groups - 1);
   }
 
@@ -128,7 +130,7 @@ export class Recursion {
       return link(
         title,
         () => crashesBetween(this.#settled(k, turn, [], 'after'), []),
-        () => this.#hearer(turn, 'after'),
+        () => this.#receiver(turn, 'after'),
       );
     const groups = this.split.groups(k);
     const regain = (i: number): DraftedAct =>
@@ -144,7 +146,7 @@ export class Recursion {
     const count = 2 * groups - 1;
     const stateAt = (i: number) =>
       i === count
-        ? still([])
+        ? withoutFlips([])
         : this.#at(k, acts.at((i + 1) >> 1), i % 2 === 1 ? 'before' : 'after');
     return lemma(title, this.split.entry(k), parts, stateAt, count);
   }
@@ -152,29 +154,37 @@ export class Recursion {
   /**
    * From one turn of round `k` to the next, while all of `above` are silent from an earlier round.
    */
-  #pass(k: number, turn: SilencedSet, next: SilencedSet, above: Processes): Derivation {
-    const [coming, going] = [without(next.silent, turn.silent), without(turn.silent, next.silent)];
-    const title = `silence ${names(coming)} instead of ${names(going)} from round ${k}`;
-    if (k === this.split.rounds) return this.#passLast(title, turn, next, above);
+  #nextTurn(k: number, turn: SilencedSet, next: SilencedSet, above: Processes): Derivation {
+    const [incoming, outgoing] = [
+      without(next.silent, turn.silent),
+      without(turn.silent, next.silent),
+    ];
+    const title = `silence ${names(incoming)} instead of ${names(outgoing)} from round ${k}`;
+    if (k === this.split.rounds) return this.#nextLastRoundTurn(title, turn, next, above);
     const acts = once(() => this.#acts(this.#drafts(k, turn, next, above)));
     const parts = () => this.#between(k + 1, acts());
     const stateAt = (i: number) =>
       this.#at(k, acts().at((i + 1) >> 1), i % 2 === 1 ? 'before' : 'after');
-    const count = 4 * this.split.groups(k) - (this.split.canSwap(k, coming.length) ? 5 : 3);
-    return lemma(title, this.split.step(k, coming.length), parts, stateAt, count);
+    const count = 4 * this.split.groups(k) - (this.split.canSwap(k, incoming.length) ? 5 : 3);
+    return lemma(title, this.split.step(k, incoming.length), parts, stateAt, count);
   }
 
   /**
    * In the last round, moving to the next turn takes one link if the same process hears both turns.
    * Otherwise it takes two, and no process crashes in that round in the execution between them.
    */
-  #passLast(title: string, turn: SilencedSet, next: SilencedSet, above: Processes): Derivation {
+  #nextLastRoundTurn(
+    title: string,
+    turn: SilencedSet,
+    next: SilencedSet,
+    above: Processes,
+  ): Derivation {
     const { rounds } = this.split;
     const [start, end] = [
       () => this.#settled(rounds, turn, above, 'after'),
       () => this.#settled(rounds, next, above, 'before'),
     ];
-    const [one, other] = [this.#hearer(turn, 'after'), this.#hearer(next, 'before')];
+    const [one, other] = [this.#receiver(turn, 'after'), this.#receiver(next, 'before')];
     if (one === other)
       return link(
         title,
@@ -193,13 +203,13 @@ export class Recursion {
         () => other,
       ),
     ];
-    return lemma(title, 2n, parts, (i) => still([start, () => [], end][i]!()), 2);
+    return lemma(title, 2n, parts, (i) => withoutFlips([start, () => [], end][i]!()), 2);
   }
 
   /** The parts between the first act and the last. The turns belong to round `k`. */
   #between(k: number, acts: LazyList<PlannedAct>): Parts {
     const pass = (from: PlannedAct, to: PlannedAct): Derivation =>
-      this.#pass(k, from.turn, to.turn, from.after().silent);
+      this.#nextTurn(k, from.turn, to.turn, from.after().silent);
     return {
       length: 2 * acts.length - 3,
       at: (i) => {
@@ -241,7 +251,7 @@ export class Recursion {
   /** All crashes from round `k` on before or after an act in round k+1. */
   #at(k: number, act: PlannedAct, when: When): CrashesAndInputs {
     const { crashes, silent } = act[when]();
-    return still([...crashes, ...this.#settled(k + 1, act.turn, silent, when)]);
+    return withoutFlips([...crashes, ...this.#settled(k + 1, act.turn, silent, when)]);
   }
 
   /**
@@ -254,9 +264,9 @@ export class Recursion {
       () => this.#at(k - 1, act, 'before').crashes,
       () => this.#at(k - 1, act, 'after').crashes,
     ];
-    const hearers = once(() => this.#hearers(this.#last(k, act.turn)));
+    const receivers = once(() => this.#receivers(this.#last(k, act.turn)));
     const changes = (to: readonly Crash[]) => [...flips(flipping), ...crashesBetween(start(), to)];
-    const free = () => hearers().neither;
+    const free = () => receivers().neither;
     if (!this.split.isTight || isEnd)
       return link(
         act.title,
@@ -269,12 +279,12 @@ export class Recursion {
       link(
         act.title,
         () => changes(unheard()),
-        () => free() ?? hearers().after,
+        () => free() ?? receivers().after,
       ),
       link(
         undefined,
         () => crashesBetween(unheard(), end()),
-        () => free() ?? hearers().before,
+        () => free() ?? receivers().before,
       ),
     ];
     const stateAt = (i: number): CrashesAndInputs => ({
@@ -288,12 +298,12 @@ export class Recursion {
    * For a last-round turn, the process that hears its silent processes before the act, the one that
    * hears them after it, and a correct process that does neither.
    */
-  #hearers(turn: SilencedSet): {
+  #receivers(turn: SilencedSet): {
     readonly before: number;
     readonly after: number;
     readonly neither: number | undefined;
   } {
-    const [before, after] = [this.#hearer(turn, 'before'), this.#hearer(turn, 'after')];
+    const [before, after] = [this.#receiver(turn, 'before'), this.#receiver(turn, 'after')];
     return {
       before,
       after,
@@ -307,7 +317,7 @@ export class Recursion {
    */
   #settled(k: number, turn: SilencedSet, above: Processes, when: When): readonly Crash[] {
     if (k === this.split.rounds)
-      return crashes(without(turn.silent, above), k, [this.#hearer(turn, when)]);
+      return crashes(without(turn.silent, above), k, [this.#receiver(turn, when)]);
     const here =
       when === 'before'
         ? this.#lost(k, turn, above, this.split.groups(k) - 1)
@@ -390,11 +400,16 @@ export class Recursion {
     next: SilencedSet,
     above: Processes,
   ): readonly DraftedAct[] {
-    const [coming, going] = [without(next.silent, turn.silent), without(turn.silent, next.silent)];
+    const [incoming, outgoing] = [
+      without(next.silent, turn.silent),
+      without(turn.silent, next.silent),
+    ];
     const first = this.#loss(k, next, above, 0);
-    if (this.split.canSwap(k, coming.length))
-      return [{ ...first, title: `${names(coming)} in place of ${names(going)} in round ${k}` }];
-    const staying = without(turn.silent, going);
+    if (this.split.canSwap(k, incoming.length))
+      return [
+        { ...first, title: `${names(incoming)} in place of ${names(outgoing)} in round ${k}` },
+      ];
+    const staying = without(turn.silent, outgoing);
     return [this.#lastRegain(k, turn, () => crashesOfRound(k, staying, above, staying, [])), first];
   }
 
@@ -421,10 +436,11 @@ export class Recursion {
    * The only process that hears the processes silenced in the last round. It does not notice the
    * change from one turn to the next.
    */
-  #hearer({ silent, before, after }: SilencedSet, when: When): number {
-    const beside = (when === 'before' && before.length > 0) || after.length === 0 ? before : after;
+  #receiver({ silent, before, after }: SilencedSet, when: When): number {
+    const adjacent =
+      (when === 'before' && before.length > 0) || after.length === 0 ? before : after;
     return (
-      complement(this.split.n, union(silent, beside))[0] ?? complement(this.split.n, silent)[0]!
+      complement(this.split.n, union(silent, adjacent))[0] ?? complement(this.split.n, silent)[0]!
     );
   }
 
@@ -438,21 +454,21 @@ export class Recursion {
 }
 
 /**
- * The round-`k` crashes of `silent`. Processes that are also in the adjacent turn `beside` reach no
- * process, and the rest reach `hearers`.
+ * The round-`k` crashes of `silent`. Processes that are also in the adjacent turn `adjacent` reach
+ * no process, and the rest reach `receivers`.
  */
 function crashesOfRound(
   k: number,
   silent: Processes,
   above: Processes,
-  beside: Processes,
-  hearers: Processes,
+  adjacent: Processes,
+  receivers: Processes,
 ): RoundCrashes {
   const here = without(silent, above);
-  const moving = without(here, beside);
+  const moving = without(here, adjacent);
   return {
     silent,
-    crashes: [...crashes(moving, k, hearers), ...crashes(without(here, moving), k, [])],
+    crashes: [...crashes(moving, k, receivers), ...crashes(without(here, moving), k, [])],
   };
 }
 
@@ -460,7 +476,7 @@ function crashes(processes: Processes, round: number, reaches: Processes): reado
   return processes.map((process) => ({ process, round, reaches }));
 }
 
-function still(crashes: readonly Crash[]): CrashesAndInputs {
+function withoutFlips(crashes: readonly Crash[]): CrashesAndInputs {
   return { crashes, flipped: [] };
 }
 

@@ -3,7 +3,7 @@ import { allPropose } from '../../failures/omissions.js';
 import { type IterableChain, iterable } from '../chain.js';
 import type { Change, Lemma, Link } from '../derivation.js';
 import { LEMMA_NAMES } from '../name.js';
-import { notProvable, unbuilt } from '../provable.js';
+import { notProvable, whyNotBuildable } from '../provable.js';
 import { Recursion } from './recursion.js';
 import { bestSplit } from './split.js';
 
@@ -14,7 +14,7 @@ import { bestSplit } from './split.js';
  * @throws RangeError if there is no such chain; call `notBuilt` first
  */
 export function short(model: Model): IterableChain {
-  const refused = notProvable(model) ?? unbuilt('short', model);
+  const refused = notProvable(model) ?? whyNotBuildable('short', model);
   if (refused) throw new RangeError(refused.message);
   const { n, f, rounds } = model;
   const derivation =

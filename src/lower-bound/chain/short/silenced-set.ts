@@ -41,12 +41,13 @@ export class Rotation {
     this.#size = split.size(k + 1);
     this.count = split.groups(k);
     this.others = complement(split.n, silent);
-    const arrival = before.length === 0 ? undefined : meeting(split, k, before, silent).first;
-    const departure = after.length === 0 ? undefined : meeting(split, k, silent, after).last;
+    const arrival =
+      before.length === 0 ? undefined : boundaryGroups(split, k, before, silent).first;
+    const departure = after.length === 0 ? undefined : boundaryGroups(split, k, silent, after).last;
     this.#first = arrival ?? departure ?? [];
     this.#last = departure ?? this.#first;
     const free = without(this.others, union(this.#first, this.#last));
-    this.#middle = filled(free.slice(-this.#size), this.others.toReversed(), this.#size);
+    this.#middle = padded(free.slice(-this.#size), this.others.toReversed(), this.#size);
     this.#losing = without(this.others, union(this.#first, this.#middle));
     this.#regaining = without(this.others, union(this.#last, this.#middle));
   }
@@ -90,7 +91,7 @@ export class Rotation {
    * padded with processes that have already had their turn.
    */
   #piece(rest: Processes, i: number, from: Processes): Processes {
-    return filled(rest.slice(this.#cut(rest, i), this.#cut(rest, i + 1)), from, this.#size);
+    return padded(rest.slice(this.#cut(rest, i), this.#cut(rest, i + 1)), from, this.#size);
   }
 
   #cut(rest: Processes, i: number): number {
@@ -103,16 +104,16 @@ export class Rotation {
  * processes fit, the old and new sets are equal once these groups are added. Otherwise the groups
  * hold as many incoming and outgoing processes as fit.
  */
-function meeting(
+function boundaryGroups(
   split: Split,
   k: number,
   old: Processes,
   next: Processes,
 ): { readonly last: Processes; readonly first: Processes } {
-  const [size, coming, going] = [split.size(k + 1), without(next, old), without(old, next)];
-  if (!split.canSwap(k, coming.length))
-    return { last: coming.slice(0, size), first: going.slice(0, size) };
-  const all = filled(
+  const [size, incoming, outgoing] = [split.size(k + 1), without(next, old), without(old, next)];
+  if (!split.canSwap(k, incoming.length))
+    return { last: incoming.slice(0, size), first: outgoing.slice(0, size) };
+  const all = padded(
     union(old, next),
     complement(split.n, union(old, next)),
     split.silent(k) + size,
@@ -140,6 +141,6 @@ export function complement(n: number, some: Processes): Processes {
 }
 
 /** Pads `some` to `size` with processes from `from`. */
-function filled(some: Processes, from: Processes, size: number): Processes {
+function padded(some: Processes, from: Processes, size: number): Processes {
   return some.length >= size ? some : union(some, without(from, some).slice(0, size - some.length));
 }

@@ -62,23 +62,23 @@ export class Split {
   }
 
   /**
-   * Whether a round-`k` group and its successor, which has `coming` newly silenced processes, can
+   * Whether a round-`k` group and its successor, which has `incoming` newly silenced processes, can
    * be swapped in one act.
    */
-  canSwap(k: number, coming: number): boolean {
-    return coming <= this.size(k + 1);
+  canSwap(k: number, incoming: number): boolean {
+    return incoming <= this.size(k + 1);
   }
 
   /** T_k: the number of links from one round-`k` group to the next. */
-  step(k: number, coming = this.size(k)): bigint {
-    if (k === this.rounds) return this.silent(k) + coming < this.n ? 1n : 2n;
-    if (coming !== this.size(k)) return this.#step(k, coming);
-    this.#steps[k] ??= this.#step(k, coming);
+  step(k: number, incoming = this.size(k)): bigint {
+    if (k === this.rounds) return this.silent(k) + incoming < this.n ? 1n : 2n;
+    if (incoming !== this.size(k)) return this.#step(k, incoming);
+    this.#steps[k] ??= this.#step(k, incoming);
     return this.#steps[k];
   }
 
-  #step(k: number, coming: number): bigint {
-    const acts = BigInt(2 * this.groups(k) - (this.canSwap(k, coming) ? 3 : 2));
+  #step(k: number, incoming: number): bigint {
+    const acts = BigInt(2 * this.groups(k) - (this.canSwap(k, incoming) ? 3 : 2));
     return (acts + 1n) * this.step(k + 1) + acts * this.act;
   }
 

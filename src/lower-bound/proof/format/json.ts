@@ -1,4 +1,4 @@
-import { refused } from '../../../input/diagnostic.js';
+import { toInvalid } from '../../../input/diagnostic.js';
 import { documentReader } from '../../../input/document.js';
 import type { Located } from '../../../input/located.js';
 import type { Model, Path } from '../../../kernel/model/model.js';
@@ -8,7 +8,7 @@ import { modelDiagnostic } from '../../chain/explain-execution.js';
 import { parseSum } from './parse.js';
 import { type ProofResult, resolved } from './result.js';
 import { proofSchema } from './schema.js';
-import { attempt, Unexpected, WORDS } from './tokens.js';
+import { attempt, KEYWORDS, ParseError } from './tokens.js';
 
 const readDocument = documentReader('proof', proofSchema);
 
@@ -43,7 +43,7 @@ export function readJson(bytes: Uint8Array): ProofResult {
     theorem,
   } = json.value as { model?: Model; lemmas?: object[]; theorem: object[] };
   const modelFault = model && modelDiagnostic(model, (key) => json.at(['model', key]));
-  if (modelFault) return refused(modelFault);
+  if (modelFault) return toInvalid(modelFault);
   const written = attempt(() => ({
     lemmas: lemmas.map((lemma, i) => recordOf(lemma, json, ['lemmas', i], 'lemma')),
     theorem: theorem.map((statement, i) => recordOf(statement, json, ['theorem', i])),
@@ -70,13 +70,13 @@ function recordOf(record: object, json: Located, path: Path, kind?: string): obj
 
 function sumOf(text: string, json: Located, path: Path): Sum<string> {
   const sum = attempt(() => parseSum(text));
-  if ('kind' in sum) throw new Unexpected({ ...sum.diagnostic, at: json.at(path) });
+  if ('kind' in sum) throw new ParseError({ ...sum.diagnostic, at: json.at(path) });
   return sum;
 }
 
 /** A name, or one of the words that the schema lists. */
 function wordOf(text: string, json: Located, path: Path): string {
-  if (!WORDS.has(text) || FIXED.includes(String(path.at(-1)))) return text;
+  if (!KEYWORDS.has(text) || FIXED.includes(String(path.at(-1)))) return text;
   const message = `${quote(text)} is a keyword and cannot be used as a name`;
-  throw new Unexpected({ code: 'format.schema', at: json.at(path), message });
+  throw new ParseError({ code: 'format.schema', at: json.at(path), message });
 }

@@ -15,8 +15,8 @@ import type {
   Statement,
   Sum,
 } from '../../../kernel/proof/proof.js';
-import { Places } from './places.js';
-import { attempt, Cursor, type Line, tokenize, Unexpected } from './tokens.js';
+import { SourcePositions } from './places.js';
+import { attempt, Cursor, type Line, ParseError, tokenize } from './tokens.js';
 
 /** Maximum nesting depth of blocks. */
 const MAX_NESTING = 20;
@@ -26,17 +26,17 @@ const RELATIONS: readonly Relation[] = ['=', '≠', '<', '≤', '>', '≥'];
 /** A proof with its names as written, and the source position of each part. */
 export interface Parsed {
   readonly proof: Proof<string>;
-  readonly places: Places;
+  readonly places: SourcePositions;
 }
 
 /** Parses the lemmas and the theorem. `end` is the position of the end of the file. */
 export function parse(lines: readonly Line[], end: Position): Parsed | Invalid {
-  const parser = new Parser(withoutMargin(lines), end);
+  const parser = new Parser(dedent(lines), end);
   return attempt(() => ({ proof: parser.proof(), places: parser.places }));
 }
 
 /** Removes indentation that all lines share, as in a pasted quotation. */
-function withoutMargin(lines: readonly Line[]): readonly Line[] {
+function dedent(lines: readonly Line[]): readonly Line[] {
   const margin = lines.reduce((least, { indent }) => Math.min(least, indent), Infinity);
   return margin === 0 ? lines : lines.map((line) => ({ ...line, indent: line.indent - margin }));
 }
@@ -44,14 +44,14 @@ function withoutMargin(lines: readonly Line[]): readonly Line[] {
 /** Parses a standalone sum, as used in JSON. */
 export function parseSum(text: string): Sum<string> {
   const line = tokenize({ text: text.trimEnd(), indent: 0, number: 1 });
-  if ('kind' in line) throw new Unexpected(line.diagnostic);
+  if ('kind' in line) throw new ParseError(line.diagnostic);
   return new Parser([], START).sum(new Cursor(line));
 }
 
 const START: Position = { line: 1, column: 1 };
 
 class Parser {
-  readonly places = new Places();
+  readonly places = new SourcePositions();
   #at = 0;
   #depth = 0;
 
@@ -63,7 +63,7 @@ class Parser {
   proof(): Proof<string> {
     const lemmas: ProofLemma<string>[] = [];
     this.#close(0);
-    while (this.#begins('lemma')) lemmas.push(this.#lemma());
+    while (this.#startsWith('lemma')) lemmas.push(this.#lemma());
     const cursor = this.#begin(0, '"lemma" or "theorem:"');
     cursor.word('theorem', '"lemma" or "theorem:"');
     const theorem = this.places.mark(this.#block(cursor, 0), cursor.start);
@@ -163,7 +163,7 @@ class Parser {
     if (++this.#depth > MAX_NESTING) {
       const message = `blocks are nested more than ${MAX_NESTING} deep`;
       const at = this.#line ? new Cursor(this.#line).here : this.end;
-      throw new Unexpected({ code: 'format.too-deep', at, message });
+      throw new ParseError({ code: 'format.too-deep', at, message });
     }
     const statements = this.#statements(indent);
     this.#depth--;
@@ -295,7 +295,7 @@ class Parser {
     if (relation === undefined) throw cursor.unexpected('"=", "<", "≤" or another relation');
     const right = this.#sum(cursor);
     const then = this.#block(cursor, indent);
-    const isElse = this.#line?.indent === indent && this.#begins('else');
+    const isElse = this.#line?.indent === indent && this.#startsWith('else');
     const otherwise = isElse ? this.#otherwise(indent) : [];
     return { kind: 'if', left, relation, right, then, otherwise };
   }
@@ -362,7 +362,7 @@ class Parser {
   }
 
   /** Whether the next line begins with this word. */
-  #begins(word: string): boolean {
+  #startsWith(word: string): boolean {
     return this.#line !== undefined && new Cursor(this.#line).is(word);
   }
 
@@ -373,13 +373,13 @@ class Parser {
   }
 
   #endLine(cursor: Cursor): void {
-    cursor.mustEnd();
+    cursor.expectEnd();
     this.#at++;
   }
 
-  #unexpected(expected: string, hint?: string): Unexpected {
+  #unexpected(expected: string, hint?: string): ParseError {
     if (this.#line) return new Cursor(this.#line).unexpected(expected, hint);
-    return new Unexpected(
+    return new ParseError(
       diagnosticOf(
         'format.syntax',
         this.end,

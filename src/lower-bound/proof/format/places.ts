@@ -8,7 +8,7 @@ interface Parts {
 }
 
 /** Maps the parts of a parsed value to their source positions. */
-export class Places {
+export class SourcePositions {
   readonly #parts = new WeakMap<object, Position>();
   readonly #keys = new WeakMap<object, Map<Key, Position>>();
 

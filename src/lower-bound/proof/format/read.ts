@@ -3,7 +3,7 @@ import type { ModelGrammar, ModelLine } from '../../../input/header.js';
 import type { TextSource } from '../../../input/input.js';
 import type { TextLine } from '../../../input/lines.js';
 import { read, WholeReader } from '../../../input/reader.js';
-import { type Meant, type TextGrammar, TextReader } from '../../../input/text-reader.js';
+import { type Normalizer, type TextGrammar, TextReader } from '../../../input/text-reader.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { modelDiagnostic } from '../../chain/explain-execution.js';
 import { parse } from './parse.js';
@@ -11,14 +11,14 @@ import { type ProofResult, resolved } from './result.js';
 import { type Line, tokenize } from './tokens.js';
 
 /** Maximum size of a proof, in bytes. */
-const LIMIT = 1 << 20;
+const MAX_BYTES = 1 << 20;
 
 /** Reads a proof, as text or JSON. */
 export function readProof(chunks: TextSource): Promise<ProofResult> {
   return read<ProofResult>(chunks, async ({ isJson, reading }) =>
     isJson
-      ? new WholeReader(LIMIT, (await import('./json.js')).readJson)
-      : new TextReader(new ProofGrammar(), LIMIT, reading),
+      ? new WholeReader(MAX_BYTES, (await import('./json.js')).readJson)
+      : new TextReader(new ProofGrammar(), MAX_BYTES, reading),
   );
 }
 
@@ -46,9 +46,9 @@ class ProofGrammar implements TextGrammar<ProofResult> {
     return modelDiagnostic(this.#model, line.at);
   }
 
-  line(line: TextLine, meant: Meant): Invalid | undefined {
+  line(line: TextLine, normalize: Normalizer): Invalid | undefined {
     let tokens = tokenize(line);
-    const plain = 'kind' in tokens ? meant(line) : undefined;
+    const plain = 'kind' in tokens ? normalize(line) : undefined;
     if (plain) tokens = tokenize(plain);
     if ('kind' in tokens) return tokens;
     this.#lines.push(tokens);

@@ -4,7 +4,7 @@ import {
   type Invalid,
   invalid,
   type Position,
-  refused,
+  toInvalid,
 } from '../../../input/diagnostic.js';
 import type { TextLine } from '../../../input/lines.js';
 import { quote } from '../../../text/json.js';
@@ -27,8 +27,8 @@ export interface Token {
 }
 
 const WORD = /(?<word>[\p{L}_][\p{L}\p{N}_]*)/u;
-const SIGN = /(?<sign>->|→|<=|>=|!=|[≤≥≠<>=(){},;:+−-])/u;
-const TOKEN = new RegExp(`\\s*(?:${WORD.source}|(?<number>\\d+)|${SIGN.source})`, 'uy');
+const SYMBOL = /(?<sign>->|→|<=|>=|!=|[≤≥≠<>=(){},;:+−-])/u;
+const TOKEN = new RegExp(`\\s*(?:${WORD.source}|(?<number>\\d+)|${SYMBOL.source})`, 'uy');
 
 const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ['->', '→'],
@@ -53,7 +53,7 @@ export function tokenize({ text, indent, number }: TextLine): Line | Invalid {
   while (TOKEN.lastIndex < text.length) {
     const from = TOKEN.lastIndex;
     const match = TOKEN.exec(text);
-    if (match === null) return strange(text, from, number);
+    if (match === null) return unexpectedCharacter(text, from, number);
     const { word, number: digits, sign } = match.groups!;
     const found = word ?? digits ?? sign!;
     const column = TOKEN.lastIndex - found.length + 1;
@@ -66,7 +66,7 @@ export function tokenize({ text, indent, number }: TextLine): Line | Invalid {
   return { number, indent, tokens, end: text.length + 1 };
 }
 
-function strange(text: string, from: number, line: number): Invalid {
+function unexpectedCharacter(text: string, from: number, line: number): Invalid {
   const start = from + text.slice(from).search(/\S/);
   const character = [...text.slice(start)][0]!;
   return invalid(
@@ -77,7 +77,7 @@ function strange(text: string, from: number, line: number): Invalid {
 }
 
 /** The keywords, which cannot be used as names. */
-export const WORDS = new Set(
+export const KEYWORDS = new Set(
   (
     'all and be but do each else fails first for from highest if in is lemma let lowest nobody ' +
     'nothing of other others proposes reaches remove restore round silent the theorem to undo ' +
@@ -89,7 +89,7 @@ export const WORDS = new Set(
 const MAX_DIGITS = 9;
 
 /** Unwinds the parser on a syntax error. `attempt` always catches it. */
-export class Unexpected extends Error {
+export class ParseError extends Error {
   constructor(readonly diagnostic: Diagnostic) {
     super(diagnostic.message);
   }
@@ -100,7 +100,7 @@ export function attempt<T>(parse: () => T): T | Invalid {
   try {
     return parse();
   } catch (error) {
-    if (error instanceof Unexpected) return refused(error.diagnostic);
+    if (error instanceof ParseError) return toInvalid(error.diagnostic);
     throw error;
   }
 }
@@ -135,7 +135,7 @@ export class Cursor {
     return (
       this.#token?.kind === 'number' ||
       this.is('-') ||
-      (this.#token?.kind === 'word' && !WORDS.has(this.#token.text))
+      (this.#token?.kind === 'word' && !KEYWORDS.has(this.#token.text))
     );
   }
 
@@ -156,7 +156,7 @@ export class Cursor {
   name(expected: string): string {
     const token = this.#token;
     if (token?.kind !== 'word') throw this.unexpected(expected);
-    if (WORDS.has(token.text))
+    if (KEYWORDS.has(token.text))
       throw this.unexpected(expected, `"${token.text}" is a keyword and cannot be used as a name`);
     this.#next++;
     return token.text;
@@ -171,13 +171,13 @@ export class Cursor {
     return Number(token.text);
   }
 
-  mustEnd(): void {
+  expectEnd(): void {
     if (this.#token) throw this.unexpected('the end of the line');
   }
 
-  unexpected(expected: string, hint?: string): Unexpected {
+  unexpected(expected: string, hint?: string): ParseError {
     const found = this.#token === undefined ? 'the end of the line' : quote(this.#token.text);
-    return new Unexpected(
+    return new ParseError(
       diagnosticOf('format.syntax', this.here, `expected ${expected}, found ${found}`, hint),
     );
   }

@@ -19,10 +19,10 @@ export function writeProofJson(proof: Proof<string>, model?: Model): string {
 
 /** Serialises a proof as text. The model line is omitted if no model is given. */
 export function writeProof(proof: Proof<string>, model?: Model): string {
-  const head = model === undefined ? '' : `n=${model.n} f=${model.f} rounds=${model.rounds}\n`;
+  const header = model === undefined ? '' : `n=${model.n} f=${model.f} rounds=${model.rounds}\n`;
   const parts = [...proof.lemmas.map(lemma), ['theorem:', ...block(proof.theorem)]];
   const texts = parts.map((lines) => `${lines.join('\n')}\n`);
-  return `${firstLine('proof')}\n${head}\n${texts.join('\n')}`;
+  return `${firstLine('proof')}\n${header}\n${texts.join('\n')}`;
 }
 
 function lemma({
@@ -34,9 +34,9 @@ function lemma({
   to,
   body,
 }: ProofLemma<string>): readonly string[] {
-  const head = `lemma ${name}(${parameters(processes, numbers)}) from round ${round}:`;
+  const header = `lemma ${name}(${parameters(processes, numbers)}) from round ${round}:`;
   return [
-    head,
+    header,
     `  from: ${failures(from)}`,
     `  to: ${failures(to)}`,
     ...(body.length === 0 ? [] : block(body)),
@@ -117,18 +117,18 @@ function selected(selection: ProcessSelection<string>): string {
     case 'others':
       return 'others';
     case 'end':
-      return `${end(selection)} ${isOnly(selection.count) ? 'other' : 'others'}`;
+      return `${end(selection)} ${isOne(selection.count) ? 'other' : 'others'}`;
     case 'but':
       return `others but ${end(selection)}`;
   }
 }
 
 function end({ end, count }: { readonly end: End; readonly count: Sum<string> }): string {
-  return isOnly(count) ? `the ${end}` : `the ${end} ${sum(count)}`;
+  return isOne(count) ? `the ${end}` : `the ${end} ${sum(count)}`;
 }
 
 /** Whether the count is 1, which is not written. */
-function isOnly({ constant, plus, minus }: Sum<string>): boolean {
+function isOne({ constant, plus, minus }: Sum<string>): boolean {
   return constant === 1 && plus.length + minus.length === 0;
 }
 

@@ -13,7 +13,11 @@ import { type SimilarityGraph, seenIn, unanimous } from '../similarity-graph.js'
  */
 export function* dimacs(graph: SimilarityGraph): Generator<string> {
   const { values = 2 } = graph.tree.model;
-  const clauses = [...decisive(graph), ...valid(graph), ...agreeing(graph)];
+  const clauses = [
+    ...terminationClauses(graph),
+    ...validityClauses(graph),
+    ...agreementClauses(graph),
+  ];
   yield `c sameview: is there an algorithm for consensus, ${modelText(graph.tree.model)}?\n`;
   yield 'c ' +
     `Variable: does a process with this view decide ${values === 2 ? '1' : 'this value'}? ` +
@@ -49,7 +53,7 @@ function decides({ tree }: SimilarityGraph, view: number, value: Value): number 
 }
 
 /** With two values a process that does not decide 1 decides 0, so no clause is needed. */
-function* decisive(graph: SimilarityGraph): Generator<Clause> {
+function* terminationClauses(graph: SimilarityGraph): Generator<Clause> {
   const { values = 2 } = graph.tree.model;
   if (values === 2) return;
   yield 'Termination: every view decides exactly one value.';
@@ -61,7 +65,7 @@ function* decisive(graph: SimilarityGraph): Generator<Clause> {
   }
 }
 
-function* valid(graph: SimilarityGraph): Generator<Clause> {
+function* validityClauses(graph: SimilarityGraph): Generator<Clause> {
   const { values = 2 } = graph.tree.model;
   yield 'Validity: if all inputs are v and no process fails, every process decides v.';
   for (let value = 0; value < values; value++) {
@@ -71,7 +75,7 @@ function* valid(graph: SimilarityGraph): Generator<Clause> {
   }
 }
 
-function* agreeing(graph: SimilarityGraph): Generator<Clause> {
+function* agreementClauses(graph: SimilarityGraph): Generator<Clause> {
   const { values = 2 } = graph.tree.model;
   const pairs = neighbours(graph);
   yield 'Agreement: in each execution, if one of the correct processes decides ' +

@@ -5,11 +5,11 @@ import type { Model } from '../../../kernel/model/model.js';
 import { LimitReached, scaleProgress, type Work } from '../../../work.js';
 import type { RoundOutcome } from '../../failures/failure-kind.js';
 import { failuresOf } from '../../failures/failure-kinds.js';
-import { Deliveries, sizeOfWays } from '../deliveries.js';
+import { Deliveries, deliveryCount } from '../deliveries.js';
 import { NONE, type StateTree, situationOf, stateTree } from '../execution-tree.js';
 
 /** The number of excerpts to add between progress reports. */
-const PIECE = 1 << 12;
+const PROGRESS_INTERVAL = 1 << 12;
 
 /**
  * The similarity graph without a list of facets. The executions that share a state before the last
@@ -81,10 +81,10 @@ export class Pseudospheres {
       for (const ways of this.tree.deliveries.ways(...situationOf(last, state), true)) {
         this.#enter(state, ways);
         if (this.heard.size < due) continue;
-        due = this.heard.size + PIECE;
+        due = this.heard.size + PROGRESS_INTERVAL;
         if (this.excerpts.size > this.limit || this.size > this.limit) throw new LimitReached();
         yield state / last.states.size;
-        for (const _ of this.excerpts.reserve(PIECE)) yield state / last.states.size;
+        for (const _ of this.excerpts.reserve(PROGRESS_INTERVAL)) yield state / last.states.size;
       }
     }
     if (this.excerpts.size > this.limit || this.size > this.limit) throw new LimitReached();
@@ -146,7 +146,7 @@ export function* pseudospheresOf(model: Model, limit: number): Work<Pseudosphere
 }
 
 /** Roughly the number of single-round products that is too large to list. */
-const MOST_WAYS = 1e6;
+const MAX_WAYS = 1e6;
 
 /**
  * Measured bytes per view in a state, and per occurrence of an excerpt. With many faulty processes,
@@ -164,7 +164,7 @@ export function estimate(model: Model): {
   readonly bytes: number;
 } {
   const { n, f, rounds, values = 2 } = model;
-  if (n * 2 ** (Math.min(n, 2 * f) + f) > MOST_WAYS)
+  if (n * 2 ** (Math.min(n, 2 * f) + f) > MAX_WAYS)
     return {
       states: Number.POSITIVE_INFINITY,
       excerpts: Number.POSITIVE_INFINITY,
@@ -180,7 +180,7 @@ export function estimate(model: Model): {
       for (const ways of waysAfter(situation, false)) {
         const stopped = ways.must.reduce((set, must, p) => (must === 0 ? set | (1 << p) : set), 0);
         const key = stopped * 2 ** n + ways.faulty;
-        next.set(key, (next.get(key) ?? 0) + count * sizeOfWays(ways));
+        next.set(key, (next.get(key) ?? 0) + count * deliveryCount(ways));
       }
     }
     counts = next;

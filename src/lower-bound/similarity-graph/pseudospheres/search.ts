@@ -1,5 +1,5 @@
 import { fullSet, membersOf } from '../../../collections/bits.js';
-import { RowPlaces } from '../../../collections/sparse-rows.js';
+import { RowOffsets } from '../../../collections/sparse-rows.js';
 import type { Execution, Value } from '../../../kernel/model/execution.js';
 import { scaleProgress, type Work } from '../../../work.js';
 import type { Step } from '../../chain/chain.js';
@@ -9,7 +9,7 @@ import { knownFrom, knownValues, ONLY_ONE, ONLY_ZERO } from '../known-values.js'
 import type { Pseudospheres } from './pseudospheres.js';
 
 /** The number of views to visit between progress reports. */
-const PIECE = 1 << 12;
+const PROGRESS_INTERVAL = 1 << 12;
 
 /**
  * Markers for a pseudosphere with no view reached, or with all views reached. Otherwise it stores
@@ -50,20 +50,20 @@ export class PseudosphereSearch {
 
   *run(): Work<void> {
     yield* scaleProgress(this.#index(), 0, 0.3);
-    yield* scaleProgress(this.#spread(this.zero), 0.3, 1);
+    yield* scaleProgress(this.#searchFrom(this.zero), 0.3, 1);
   }
 
   /** A counting sort of the pseudospheres by excerpt. */
   *#index(): Work<void> {
     const { excerpts, heard, first, size } = this.found;
-    const places = new RowPlaces(excerpts.size);
+    const places = new RowOffsets(excerpts.size);
     for (let i = 0; i < heard.size; i++) places.count(heard.at(i));
-    this.#spheres = new Int32Array(places.allot());
+    this.#spheres = new Int32Array(places.allocate());
     this.#first = places.starts;
     for (let sphere = 0; sphere < size; sphere++) {
       for (let i = first.at(sphere); i < this.found.end(sphere); i++)
         this.#spheres[places.next(heard.at(i))] = sphere;
-      if (sphere % PIECE === 0) yield sphere / size;
+      if (sphere % PROGRESS_INTERVAL === 0) yield sphere / size;
     }
   }
 
@@ -81,12 +81,15 @@ export class PseudosphereSearch {
       if (known[excerpt] === ONLY_ZERO)
         for (const p of membersOf(hearers.at(excerpt))) zeros.push(excerpt * n + p);
     this.distances.fill(NONE);
-    const end = yield* this.#spread(zeros, (view) => known[Math.floor(view / n)] === ONLY_ONE);
+    const end = yield* this.#searchFrom(zeros, (view) => known[Math.floor(view / n)] === ONLY_ONE);
     return end === undefined ? undefined : this.distances[end]! + 1;
   }
 
   /** Searches from these views. Returns the nearest view that is an end, if there is one. */
-  *#spread(starts: readonly number[], isEnd?: (view: number) => boolean): Work<number | undefined> {
+  *#searchFrom(
+    starts: readonly number[],
+    isEnd?: (view: number) => boolean,
+  ): Work<number | undefined> {
     const { n } = this.found.model;
     const touched = new Int8Array(this.found.size).fill(UNTOUCHED);
     const queue = new Int32Array(this.distances.length);
@@ -110,7 +113,7 @@ export class PseudosphereSearch {
           if (other % n !== process) reach(other, this.distances[view]! + 1);
         });
       }
-      if (head % PIECE === 0) yield head / this.distances.length;
+      if (head % PROGRESS_INTERVAL === 0) yield head / this.distances.length;
     }
     return undefined;
   }
@@ -144,7 +147,7 @@ export class PseudosphereSearch {
    */
   *eccentricity(): Work<number> {
     const { n } = this.found.model;
-    let most = 0;
+    let max = 0;
     for (let sphere = 0; sphere < this.found.size; sphere++) {
       const farthest = new Int32Array(n).fill(NONE);
       this.#each(sphere, (view) => {
@@ -153,10 +156,10 @@ export class PseudosphereSearch {
       const nearest = Math.min(
         ...membersOf(this.found.correct.at(sphere)).map((p) => farthest[p]!),
       );
-      if (nearest !== NONE) most = Math.max(most, nearest + 1);
-      if (sphere % PIECE === 0) yield sphere / this.found.size;
+      if (nearest !== NONE) max = Math.max(max, nearest + 1);
+      if (sphere % PROGRESS_INTERVAL === 0) yield sphere / this.found.size;
     }
-    return most;
+    return max;
   }
 
   #each(sphere: number, visit: (view: number) => void): void {

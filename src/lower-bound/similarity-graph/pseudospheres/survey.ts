@@ -8,7 +8,7 @@ import { estimate, type Pseudospheres, pseudospheresOf } from './pseudospheres.j
 import { PseudosphereSearch, shortestChain } from './search.js';
 
 /** The statistics computed from pseudospheres, for a model with at least one round. */
-export interface PseudosphereSurvey extends Figures {
+export interface PseudosphereSurvey extends Statistics {
   readonly shortest: number | undefined;
   readonly shortestUnanimous: number | undefined;
   readonly eccentricity: number | undefined;
@@ -21,28 +21,28 @@ const MARGIN = 8;
 
 export function* surveyPseudospheres(
   model: Model,
-  isFarWanted: boolean,
+  needsEccentricity: boolean,
   limit: number,
 ): Work<PseudosphereSurvey> {
-  const search = yield* scaleProgress(searched(model, limit), 0, 0.7);
+  const search = yield* scaleProgress(runSearch(model, limit), 0, 0.7);
   const { found } = search;
-  const figures = yield* scaleProgress(
-    figuresOf(found, search.zero[0]!),
+  const statistics = yield* scaleProgress(
+    statisticsOf(found, search.zero[0]!),
     0.7,
-    isFarWanted ? 0.9 : 1,
+    needsEccentricity ? 0.9 : 1,
   );
   // If α^0 is isolated, it is its own farthest facet.
   const farthest =
-    isFarWanted && figures.own.facets > 1n
+    needsEccentricity && statistics.own.facets > 1n
       ? yield* scaleProgress(search.eccentricity(), 0.9, 1)
       : 0;
   const kept = { states: found.tree.levels.at(-1)!.states.size, views: found.excerpts.size };
   const { shortest } = search;
   return {
-    ...figures,
+    ...statistics,
     shortest,
     shortestUnanimous: shortest && (yield* scaleProgress(search.shortestUnanimous(), 1, 1)),
-    eccentricity: isFarWanted ? farthest : undefined,
+    eccentricity: needsEccentricity ? farthest : undefined,
     kept,
   };
 }
@@ -51,11 +51,11 @@ export function* shortestByPseudospheres(
   model: Model,
   limit: number,
 ): Work<readonly Step[] | undefined> {
-  const search = yield* searched(model, limit);
+  const search = yield* runSearch(model, limit);
   return search.shortest === undefined ? undefined : shortestChain(search);
 }
 
-function* searched(model: Model, limit: number): Work<PseudosphereSearch> {
+function* runSearch(model: Model, limit: number): Work<PseudosphereSearch> {
   const { states, excerpts } = estimate(model);
   if (Math.max(states, excerpts) > MARGIN * limit) throw new LimitReached();
   const search = new PseudosphereSearch(
@@ -65,18 +65,18 @@ function* searched(model: Model, limit: number): Work<PseudosphereSearch> {
   return search;
 }
 
-interface Figures extends Extent {
+interface Statistics extends Extent {
   readonly components: bigint;
   readonly own: Extent;
 }
 
-const PIECE = 1 << 14;
+const PROGRESS_INTERVAL = 1 << 14;
 
 /**
  * The size of the whole graph and of this view's component. All views of a pseudosphere are
  * connected, unless it has only one correct process.
  */
-function* figuresOf(found: Pseudospheres, zero: number): Work<Figures> {
+function* statisticsOf(found: Pseudospheres, zero: number): Work<Statistics> {
   const components = yield* componentsOf(found);
   const { n } = found.model;
   const own = components.find(zero);
@@ -86,7 +86,7 @@ function* figuresOf(found: Pseudospheres, zero: number): Work<Figures> {
     const hearers = membersOf(found.hearers.at(excerpt));
     views += hearers.length;
     ownViews += hearers.filter((p) => isOwn(n * excerpt + p)).length;
-    if (excerpt % PIECE === 0) yield 0.5 + (0.2 * excerpt) / found.excerpts.size;
+    if (excerpt % PROGRESS_INTERVAL === 0) yield 0.5 + (0.2 * excerpt) / found.excerpts.size;
   }
   let [facets, ownFacets] = [found.hasEmptyFacet ? 1n : 0n, 0n];
   for (let union = 0; union < found.unions.size; union++) {
@@ -94,7 +94,7 @@ function* figuresOf(found: Pseudospheres, zero: number): Work<Figures> {
     facets += weight;
     const hearer = membersOf(found.unions.cell(union, 1))[0]!;
     if (isOwn(n * found.unions.cell(union, 0) + hearer)) ownFacets += weight;
-    if (union % PIECE === 0) yield 0.7 + (0.3 * union) / found.unions.size;
+    if (union % PROGRESS_INTERVAL === 0) yield 0.7 + (0.3 * union) / found.unions.size;
   }
   const sets = components.sets - (n * found.excerpts.size - views) + (found.hasEmptyFacet ? 1 : 0);
   return {
@@ -116,7 +116,7 @@ function* componentsOf(found: Pseudospheres): Work<UnionFind> {
     for (let i = found.first.at(sphere); i < found.end(sphere); i++) {
       for (const p of correct) components.union(some, n * found.heard.at(i) + p);
     }
-    if (sphere % PIECE === 0) yield (0.5 * sphere) / found.size;
+    if (sphere % PROGRESS_INTERVAL === 0) yield (0.5 * sphere) / found.size;
   }
   return components;
 }

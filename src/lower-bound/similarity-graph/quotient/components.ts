@@ -1,16 +1,16 @@
 import { sizeOf } from '../../../collections/bits.js';
-import { RowPlaces } from '../../../collections/sparse-rows.js';
+import { RowOffsets } from '../../../collections/sparse-rows.js';
 import { UnionFind } from '../../../collections/union-find.js';
 import type { Model } from '../../../kernel/model/model.js';
 import type { Work } from '../../../work.js';
-import { type Extent, followings, stateCounts, sum } from './counts.js';
+import { type Extent, stateCounts, sum, survivalCount } from './counts.js';
 import type { QuotientLevel } from './level.js';
-import { carried, originOf, type StateWithRoots, stabilizer } from './naming.js';
+import { forgetAll, originOf, type StateWithRoots, stabilizer } from './naming.js';
 import { factorial, identity, Subgroup } from './renamings.js';
 import type { States } from './states.js';
 
 /** The number of states to join or count between progress reports. */
-const PIECE = 1 << 14;
+const PROGRESS_INTERVAL = 1 << 14;
 
 /**
  * The number of components. Under symmetry, one component of the quotient may represent several
@@ -27,8 +27,8 @@ export function* componentCount(states: States, joined: UnionFind): Work<bigint>
 export function* extentOf({ last, model }: States, joined: UnionFind, state: number): Work<Extent> {
   const own = joined.find(state);
   const counts: bigint[] = new Array(model.n + 1).fill(0n);
-  for (let u = 0; u < last.big + last.small; u++) {
-    if (u % PIECE === 0) yield u / (last.big + last.small);
+  for (let u = 0; u < last.largerCount + last.minimalCount; u++) {
+    if (u % PROGRESS_INTERVAL === 0) yield u / (last.largerCount + last.minimalCount);
     if (joined.find(u) === own) counts[last.sizes[u]!]! += BigInt(last.counts?.[u] ?? 1);
   }
   return extent(model.n - model.f, counts);
@@ -40,16 +40,16 @@ export function extent(fewest: number, counts: readonly bigint[]): Extent {
     const survivors = Array.from({ length: size }, (_, i) => i + 1).filter(
       (left) => left >= fewest,
     );
-    return count * sum(survivors.map((left) => followings(size, left)));
+    return count * sum(survivors.map((left) => survivalCount(size, left)));
   });
   return { facets: sum(facets), views: sum(counts.map((count, size) => count * BigInt(size))) };
 }
 
 /** Connects each state with the states that result from forgetting one process. */
 export function* joinedStates(level: QuotientLevel): Work<UnionFind> {
-  const sets = new UnionFind(level.big + level.small);
-  for (let u = 0; u < level.big; u++) {
-    if (u % PIECE === 0) yield u / level.big;
+  const sets = new UnionFind(level.largerCount + level.minimalCount);
+  for (let u = 0; u < level.largerCount; u++) {
+    if (u % PROGRESS_INTERVAL === 0) yield u / level.largerCount;
     for (let i = level.start[u]!; i < level.start[u + 1]!; i++) sets.union(u, level.targets[i]!);
   }
   return sets;
@@ -59,10 +59,11 @@ export function* joinedStates(level: QuotientLevel): Work<UnionFind> {
  * Counts isolated states: minimal states that no larger state leads to, single-process states, and
  * the empty state.
  */
-function countIsolated({ model, least, last }: States): bigint {
+function countIsolated({ model, minSize: least, last }: States): bigint {
   const counts = stateCounts(model, model.rounds - 1);
   let reached = 0n;
-  for (let u = last.big; u < last.big + last.small; u++) reached += BigInt(last.counts?.[u] ?? 1);
+  for (let u = last.largerCount; u < last.largerCount + last.minimalCount; u++)
+    reached += BigInt(last.counts?.[u] ?? 1);
   return counts[least]! - reached + sum(counts.slice(1, least)) + (model.f === model.n ? 1n : 0n);
 }
 
@@ -79,7 +80,7 @@ export function unjoinedComponents(model: Model): bigint {
 function* renamedComponents(states: States, sets: UnionFind): Work<bigint> {
   const { last, model } = states;
   const ways = new Neighbours(last);
-  const names: (readonly number[] | undefined)[] = new Array(last.big + last.small);
+  const names: (readonly number[] | undefined)[] = new Array(last.largerCount + last.minimalCount);
   // Every renaming fixes α^0 and α^n, so their components count once and need no traversal.
   const ends = new Set([states.unanimous(0), states.unanimous(1)].map((end) => sets.find(end)));
   let [components, done] = [BigInt(ends.size), 0];
@@ -103,10 +104,10 @@ class Neighbours {
   readonly #links: Int32Array;
 
   constructor(readonly level: QuotientLevel) {
-    const places = new RowPlaces(level.big + level.small);
+    const places = new RowOffsets(level.largerCount + level.minimalCount);
     for (const target of level.targets) places.count(target);
-    this.#links = new Int32Array(2 * places.allot());
-    for (let t = 0; t < level.big; t++) {
+    this.#links = new Int32Array(2 * places.allocate());
+    for (let t = 0; t < level.largerCount; t++) {
       for (let i = level.start[t]!; i < level.start[t + 1]!; i++) {
         const at = places.next(level.targets[i]!);
         this.#links[2 * at] = t;
@@ -140,12 +141,12 @@ class ComponentNaming {
     const { last } = this.states;
     const own = this.names[state]!;
     this.#stay(state, own);
-    const links = state < last.big ? last.start[state + 1]! - last.start[state]! : 0;
+    const links = state < last.largerCount ? last.start[state + 1]! - last.start[state]! : 0;
     for (let x = 0; x < links; x++)
-      this.#down(carried(this.states, this.#round, state, 1 << x), own);
+      this.#down(forgetAll(this.states, this.#round, state, 1 << x), own);
     for (const [above, x] of ways.above(state))
       if (this.names[above] === undefined)
-        this.#up(above, carried(this.states, this.#round, above, 1 << x), own);
+        this.#up(above, forgetAll(this.states, this.#round, above, 1 << x), own);
   }
 
   #stay(state: number, own: readonly number[]): void {

@@ -18,7 +18,7 @@ export function stateCounts({ n, f }: Model, round: number): readonly bigint[] {
     counts = counts.map((_, left) =>
       left < n - f
         ? 0n
-        : sum(counts.map((count, size) => (size < left ? 0n : count * followings(size, left)))),
+        : sum(counts.map((count, size) => (size < left ? 0n : count * survivalCount(size, left)))),
     );
   }
   return counts;
@@ -39,7 +39,7 @@ export function viewCount(model: Model): bigint {
  * The number of ways for `left` of `size` processes to survive a round while each of the others
  * reaches at least one of them.
  */
-export function followings(size: number, left: number): bigint {
+export function survivalCount(size: number, left: number): bigint {
   return binomial(size, left) * ((1n << BigInt(left)) - 1n) ** BigInt(size - left);
 }
 

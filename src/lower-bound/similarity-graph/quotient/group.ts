@@ -36,7 +36,7 @@ export class Groups {
   /** The number of the group with exactly these renamings, in increasing order. */
   of(size: number, elements: Int32Array): number {
     if (elements.length === 1) return TRIVIAL;
-    const taking = (from: number, to: number): ArrayLike<number> => {
+    const mapping = (from: number, to: number): ArrayLike<number> => {
       const { images } = Renamings.of(size);
       const element = elements.find((it) => images[it * size + from] === to);
       if (element === undefined) throw new Error('two positions are not alike');
@@ -47,24 +47,35 @@ export class Groups {
       order: elements.length,
       first: lowest(size, elements),
       elements: () => elements,
-      taking,
+      taking: mapping,
     };
     return this.#numberOf(`${size}: ${elements}`, group);
   }
 
-  /** The number of the group that permutes the first `head` positions and the rest separately. */
-  ofTwoParts(size: number, head: number): number {
-    const order = factorial(head) * factorial(size - head);
+  /**
+   * The number of the group that permutes the first `prefixLength` positions and the rest
+   * separately.
+   */
+  ofTwoParts(size: number, prefixLength: number): number {
+    const order = factorial(prefixLength) * factorial(size - prefixLength);
     if (order === 1) return TRIVIAL;
-    const first = Uint8Array.from({ length: size }, (_, i) => (i < head ? 0 : head));
+    const first = Uint8Array.from({ length: size }, (_, i) =>
+      i < prefixLength ? 0 : prefixLength,
+    );
     let listed: Int32Array | undefined;
     const elements = (): Int32Array => {
-      listed ??= keeping(size, head);
+      listed ??= preservingPrefix(size, prefixLength);
       return listed;
     };
-    const taking = (from: number, to: number): ArrayLike<number> =>
+    const mapping = (from: number, to: number): ArrayLike<number> =>
       identity(size).map((i) => (i === from ? to : i === to ? from : i));
-    return this.#numberOf(`${size} in parts ${head}`, { size, order, first, elements, taking });
+    return this.#numberOf(`${size} in parts ${prefixLength}`, {
+      size,
+      order,
+      first,
+      elements,
+      taking: mapping,
+    });
   }
 
   #numberOf(key: string, group: Group): number {
@@ -85,13 +96,16 @@ function lowest(size: number, elements: Int32Array): Uint8Array {
   return first;
 }
 
-/** All renamings that take the first `head` positions to the first `head` positions. */
-function keeping(size: number, head: number): Int32Array {
+/**
+ * All renamings that take the first `prefixLength` positions to the first `prefixLength` positions.
+ */
+function preservingPrefix(size: number, prefixLength: number): Int32Array {
   const { count, images } = Renamings.of(size);
   const elements: number[] = [];
   for (let number = 0; number < count; number++) {
     let isKept = true;
-    for (let i = 0; i < head && isKept; i++) isKept = images[number * size + i]! < head;
+    for (let i = 0; i < prefixLength && isKept; i++)
+      isKept = images[number * size + i]! < prefixLength;
     if (isKept) elements.push(number);
   }
   return Int32Array.from(elements);

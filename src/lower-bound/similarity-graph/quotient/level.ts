@@ -15,8 +15,8 @@ import { Renamings } from './renamings.js';
 export interface QuotientLevel {
   readonly before: QuotientLevel | undefined;
   /** The numbers of states with more than the minimum of processes, and with the minimum. */
-  readonly big: number;
-  readonly small: number;
+  readonly largerCount: number;
+  readonly minimalCount: number;
   /** For each state, its number of processes and the index of its stabiliser. */
   readonly sizes: Uint8Array;
   readonly groups: Uint16Array;

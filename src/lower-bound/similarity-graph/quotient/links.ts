@@ -1,18 +1,18 @@
 import { fullSet, membersOf, sizeOf, subsetsOf } from '../../../collections/bits.js';
-import { RowPlaces } from '../../../collections/sparse-rows.js';
+import { RowOffsets } from '../../../collections/sparse-rows.js';
 import type { Work } from '../../../work.js';
 import { Forgetting, type QuotientLevel } from './level.js';
 import { Renamings } from './renamings.js';
 import { placeIn } from './round-codes.js';
 
-const PIECE = 1 << 13;
+const PROGRESS_INTERVAL = 1 << 13;
 
 /**
- * The sets of processes that a state with `size` processes may forget so that at least `least`
+ * The sets of processes that a state with `size` processes may forget so that at least `minSize`
  * remain: the empty set first, then single processes, then larger sets.
  */
-function forgettable(size: number, least: number): readonly number[] {
-  const sets = subsetsOf(fullSet(size)).filter((set) => sizeOf(set) <= size - least);
+function forgettable(size: number, minSize: number): readonly number[] {
+  const sets = subsetsOf(fullSet(size)).filter((set) => sizeOf(set) <= size - minSize);
   return sets.sort((a, b) => sizeOf(a) - sizeOf(b) || a - b);
 }
 
@@ -34,38 +34,38 @@ export class Links {
   readonly uses: Int32Array;
   readonly users: Int32Array;
   readonly ways: Uint8Array | Uint16Array;
-  readonly #places: RowPlaces;
+  readonly #places: RowOffsets;
   readonly #several: Int32Array;
   readonly #targets: Int32Array;
   readonly #renamings: Int32Array | undefined;
   readonly #sets: readonly (readonly number[])[];
-  readonly #turns: (readonly (readonly SymmetryStep[])[] | undefined)[] = [];
+  readonly #steps: (readonly (readonly SymmetryStep[])[] | undefined)[] = [];
 
   constructor(
     readonly level: QuotientLevel,
-    readonly least: number,
+    readonly minSize: number,
   ) {
-    const { big, small, sizes, renamings } = level;
-    const most = sizes.reduce((a, b) => Math.max(a, b), 0);
-    this.#sets = Array.from({ length: most + 1 }, (_, size) =>
-      size > least ? forgettable(size, least) : [],
+    const { largerCount: big, minimalCount: small, sizes, renamings } = level;
+    const maxSize = sizes.reduce((a, b) => Math.max(a, b), 0);
+    this.#sets = Array.from({ length: maxSize + 1 }, (_, size) =>
+      size > minSize ? forgettable(size, minSize) : [],
     );
     this.#several = new Int32Array(big + 1);
     for (let t = 0; t < big; t++)
       this.#several[t + 1] = this.#several[t]! + this.#sets[sizes[t]!]!.length - 1 - sizes[t]!;
     this.#targets = new Int32Array(this.#several[big]!);
     this.#renamings = renamings && new Int32Array(this.#targets.length);
-    this.#places = new RowPlaces(big + small);
+    this.#places = new RowOffsets(big + small);
     this.uses = this.#places.starts;
     const links = level.targets.length + this.#targets.length;
     this.users = new Int32Array(links);
-    this.ways = most < 8 ? new Uint8Array(links) : new Uint16Array(links);
+    this.ways = maxSize < 8 ? new Uint8Array(links) : new Uint16Array(links);
   }
 
   *join(): Work<void> {
-    const { big } = this.level;
+    const { largerCount: big } = this.level;
     for (let t = 0; t < big; t++) {
-      if (t % PIECE === 0) yield t / big / 2;
+      if (t % PROGRESS_INTERVAL === 0) yield t / big / 2;
       this.#forgetSeveral(t);
     }
     yield* this.#listUses();
@@ -104,9 +104,9 @@ export class Links {
    * of `from` with set number `way` forgotten. Processes forgotten on either side crash. Enough
    * must remain, including `from` and the process whose view comes next.
    */
-  turns(size: number, way: number, from: number): readonly SymmetryStep[] {
-    this.#turns[size] ??= turnsOf(size, this.sets(size), this.least);
-    return this.#turns[size]![way * size + from]!;
+  steps(size: number, way: number, from: number): readonly SymmetryStep[] {
+    this.#steps[size] ??= stepsOf(size, this.sets(size), this.minSize);
+    return this.#steps[size]![way * size + from]!;
   }
 
   #forgetSeveral(t: number): void {
@@ -131,14 +131,14 @@ export class Links {
   *#listUses(): Work<void> {
     const { level } = this;
     const places = this.#places;
-    for (let t = 0; t < level.big; t++) {
-      if (t % PIECE === 0) yield 0.5;
+    for (let t = 0; t < level.largerCount; t++) {
+      if (t % PROGRESS_INTERVAL === 0) yield 0.5;
       for (let way = 1; way < this.sets(level.sizes[t]!).length; way++)
         places.count(this.target(t, way));
     }
-    places.allot();
-    for (let t = 0; t < level.big; t++) {
-      if (t % PIECE === 0) yield 0.5 + t / level.big / 2;
+    places.allocate();
+    for (let t = 0; t < level.largerCount; t++) {
+      if (t % PROGRESS_INTERVAL === 0) yield 0.5 + t / level.largerCount / 2;
       for (let way = 1; way < this.sets(level.sizes[t]!).length; way++) {
         const at = places.next(this.target(t, way));
         this.users[at] = t;
@@ -148,10 +148,10 @@ export class Links {
   }
 }
 
-function turnsOf(
+function stepsOf(
   size: number,
   sets: readonly number[],
-  least: number,
+  minSize: number,
 ): readonly (readonly SymmetryStep[])[] {
   const all = 2 ** size - 1;
   return sets.flatMap((now) =>
@@ -159,7 +159,7 @@ function turnsOf(
       if ((now >>> from) & 1) return [];
       return sets.flatMap((then, way) => {
         const isPossible =
-          (now & then) === 0 && ((then >>> from) & 1) === 0 && size - sizeOf(now | then) >= least;
+          (now & then) === 0 && ((then >>> from) & 1) === 0 && size - sizeOf(now | then) >= minSize;
         const others = isPossible ? membersOf(all & ~(now | then | (1 << from))) : [];
         return others.map((q) => ({ way, place: placeIn(all & ~then, q) }));
       });

@@ -20,7 +20,7 @@ export interface StateWithRoots {
 }
 
 /** Forgets the processes `forgotten` of a state after `round`, keeping track of the roots. */
-export function carried(
+export function forgetAll(
   states: States,
   round: number,
   state: number,
@@ -31,7 +31,7 @@ export function carried(
   let done = 0;
   for (const p of [...membersOf(forgotten)].reverse()) {
     forgetting.run(states.levels[round]!, state, done);
-    const step = one(states, round, now.state, forgetting.to[p]!);
+    const step = forgetOne(states, round, now.state, forgetting.to[p]!);
     now = {
       state: step.state,
       roots: now.roots.map((root) => (root < 0 ? root : step.roots[root]!)),
@@ -68,7 +68,7 @@ export function survivorsOf(states: States, round: number, state: number): numbe
 }
 
 /** Forgets a single process, following the links as they were found (see NextLevel). */
-function one(states: States, round: number, state: number, position: number): StateWithRoots {
+function forgetOne(states: States, round: number, state: number, position: number): StateWithRoots {
   const level = states.levels[round]!;
   const forgetting = new Forgetting();
   forgetting.run(level, state, 1 << position);
@@ -87,10 +87,13 @@ function one(states: States, round: number, state: number, position: number): St
   const size = before.sizes[forgetting.state]!;
   if (!forgetting.isPlain)
     code = states.codes(size).renamed(code, forgetting.closedUp(codes.size, forgotten), 0);
-  const turn = states.orbits(size, before.groups[forgetting.state]!)?.turn(code) ?? 0;
-  const below = carried(states, round - 1, parent, forgotten);
-  const turned = rootsUnder(states, round - 1, below.state, imagesOf(size, turn));
-  return { state: target, roots: below.roots.map((root) => (root < 0 ? root : turned[root]!)) };
+  const renaming = states.orbits(size, before.groups[forgetting.state]!)?.renamingOf(code) ?? 0;
+  const below = forgetAll(states, round - 1, parent, forgotten);
+  const renamedRoots = rootsUnder(states, round - 1, below.state, imagesOf(size, renaming));
+  return {
+    state: target,
+    roots: below.roots.map((root) => (root < 0 ? root : renamedRoots[root]!)),
+  };
 }
 
 /** How a renaming that fixes a state permutes its roots. */
@@ -108,9 +111,9 @@ export function rootsUnder(
   const code = level.codes[state]!;
   const members = membersOf(states.codes(size).decode(code).survivors);
   const { images: all } = Renamings.of(size);
-  const isMeant = (it: number): boolean =>
+  const isMatch = (it: number): boolean =>
     members.every((p, i) => all[it * size + p] === members[images[i]!]);
-  const element = states.symmetries(size, level.before!.groups[parent]!, code).all.find(isMeant);
+  const element = states.symmetries(size, level.before!.groups[parent]!, code).all.find(isMatch);
   if (element === undefined)
     throw new Error('a state stays the same under a renaming, but what it comes from does not');
   return rootsUnder(states, round - 1, parent, imagesOf(size, element));
@@ -128,7 +131,7 @@ export function stabilizer(
   state: number,
 ): readonly (readonly number[])[] {
   const level = states.levels[round]!;
-  if (round === 0) return halves(level.sizes[state]!, level.codes[state]!);
+  if (round === 0) return inputSymmetries(level.sizes[state]!, level.codes[state]!);
   return [
     ...lifted(states, round, state, 'generators'),
     ...kernel(states, round - 1, level.parents[state]!),
@@ -160,7 +163,7 @@ function lifted(
 }
 
 /** Zeros come first, then ones. Positions with equal inputs are interchangeable. */
-function halves(size: number, ones: number): readonly (readonly number[])[] {
+function inputSymmetries(size: number, ones: number): readonly (readonly number[])[] {
   const swaps: number[][] = [];
   for (let i = 1; i < size; i++) {
     if (((ones >>> i) & 1) !== ((ones >>> (i - 1)) & 1)) continue;

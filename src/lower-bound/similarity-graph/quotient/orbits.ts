@@ -31,7 +31,7 @@ export class Orbits {
   sizes = new Int32Array();
   readonly #rank: Int32Array;
   readonly #renaming: Int32Array;
-  readonly #few = new Map<number, SmallOrbit>();
+  readonly #smallOrbits = new Map<number, SmallOrbit>();
   readonly #inverses: Int32Array;
 
   constructor(
@@ -40,18 +40,18 @@ export class Orbits {
     readonly known: Groups,
   ) {
     this.#inverses = inversesOf(group);
-    this.#rank = new Int32Array(codes.big).fill(-1);
-    this.#renaming = new Int32Array(codes.big);
+    this.#rank = new Int32Array(codes.bigCount).fill(-1);
+    this.#renaming = new Int32Array(codes.bigCount);
   }
 
   /** Lists the representative big codes. Must run before any other method. */
   *list(): Work<void> {
     const { codes, group } = this;
     const [lowest, groups, sizes]: [number[], number[], number[]] = [[], [], []];
-    for (let code = 0; code < codes.big; code++) {
+    for (let code = 0; code < codes.bigCount; code++) {
       if (this.#rank[code]! >= 0) continue;
-      yield code / codes.big;
-      const fixing = this.#around(code, (image, inverse) => {
+      yield code / codes.bigCount;
+      const fixing = this.#visitImages(code, (image, inverse) => {
         if (this.#rank[image]! >= 0) return;
         this.#rank[image] = lowest.length;
         this.#renaming[image] = inverse;
@@ -71,39 +71,39 @@ export class Orbits {
   }
 
   /** The index of a renaming that maps a code to the lowest code in its orbit. */
-  turn(code: number): number {
-    return code < this.codes.big ? this.#renaming[code]! : this.few(code).renaming;
+  renamingOf(code: number): number {
+    return code < this.codes.bigCount ? this.#renaming[code]! : this.smallOrbit(code).renaming;
   }
 
   /** The orbit of a code that is not big. */
-  few(code: number): SmallOrbit {
-    const known = this.#few.get(code);
+  smallOrbit(code: number): SmallOrbit {
+    const known = this.#smallOrbits.get(code);
     if (known !== undefined) return known;
     const images: number[] = [];
-    this.#around(code, (image) => images.push(image));
+    this.#visitImages(code, (image) => images.push(image));
     const lowest = images.reduce((least, image) => Math.min(least, image));
     const found = new Map<number, number>();
-    const fixing = this.#around(
+    const fixing = this.#visitImages(
       lowest,
       (image, inverse) => found.has(image) || found.set(image, inverse),
     );
     const group = this.#groupOf(lowest, fixing);
     for (const [image, renaming] of found)
-      this.#few.set(image, { lowest, renaming, group, size: found.size });
-    return this.#few.get(code)!;
+      this.#smallOrbits.set(image, { lowest, renaming, group, size: found.size });
+    return this.#smallOrbits.get(code)!;
   }
 
   /**
    * Reports each image of the code with the inverse renaming, and returns the code's stabiliser.
    */
-  #around(code: number, visit: (image: number, inverse: number) => void): number[] {
+  #visitImages(code: number, visit: (image: number, inverse: number) => void): number[] {
     const { codes, group } = this;
     const { images } = Renamings.of(group.size);
     const elements = group.elements();
     const fixing: number[] = [];
-    codes.hold(code);
+    codes.load(code);
     for (let i = 0; i < elements.length; i++) {
-      const image = codes.turned(images, elements[i]! * group.size);
+      const image = codes.renameLoaded(images, elements[i]! * group.size);
       if (image === code) fixing.push(elements[i]!);
       visit(image, this.#inverses[i]!);
     }
@@ -153,8 +153,8 @@ export function symmetriesOf(
 ): CodeSymmetries {
   const { size } = codes;
   const { images } = Renamings.of(size);
-  codes.hold(code);
-  const all = [...elements.filter((it) => codes.turned(images, it * size) === code)];
+  codes.load(code);
+  const all = [...elements.filter((it) => codes.renameLoaded(images, it * size) === code)];
   const survivors = membersOf(codes.decode(code).survivors);
   const fixing = all.filter((it) => survivors.every((p) => images[it * size + p] === p));
   return { all, generators: generatorsOf(size, all), ofCrashed: generatorsOf(size, fixing) };

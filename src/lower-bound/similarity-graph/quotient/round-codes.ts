@@ -4,14 +4,14 @@ const UNKNOWN = -1;
 
 /**
  * Numbers the outcomes of a round from a state with `size` processes. An outcome is a set of at
- * least `least` survivors and, for each crashing process, the non-empty set of survivors that it
+ * least `minSize` survivors and, for each crashing process, the non-empty set of survivors that it
  * reaches. (Reaching none counts as a crash in the previous round that reaches all.) An outcome's
- * number is its code. Outcomes with more survivors have lower codes, and the first `big` have more
- * than `least`.
+ * number is its code. Outcomes with more survivors have lower codes, and the first `bigCount` have
+ * more than `minSize`.
  */
 export class RoundCodes {
   readonly count: number;
-  readonly big: number;
+  readonly bigCount: number;
   /** The number of survivors in each big code. */
   readonly sizes: Uint8Array;
   readonly #without: Int32Array;
@@ -22,34 +22,34 @@ export class RoundCodes {
   /** The result of `decode`: the survivors, and those that each crashing process reaches. */
   survivors = 0;
   readonly reached: Int32Array;
-  #held = 0;
-  readonly #heldReached: Int32Array;
+  #loaded = 0;
+  readonly #loadedReached: Int32Array;
   /** The result of `without`: the processes to forget in the previous state. */
   forgotten = 0;
 
   constructor(
     readonly size: number,
-    readonly least: number,
+    readonly minSize: number,
   ) {
     const all = 2 ** size - 1;
-    this.#survivors = largeSets(size, least);
+    this.#survivors = largeSets(size, minSize);
     this.#crashing = Array.from({ length: all + 1 }, (_, set) => membersOf(all & ~set));
     this.#offset = new Float64Array(all + 1);
     this.reached = new Int32Array(size);
-    this.#heldReached = new Int32Array(size);
-    let [count, big] = [0, 0];
+    this.#loadedReached = new Int32Array(size);
+    let [count, bigCount] = [0, 0];
     for (const set of this.#survivors) {
       this.#offset[set] = count;
       count += (2 ** sizeOf(set) - 1) ** (size - sizeOf(set));
-      if (sizeOf(set) > least) big = count;
+      if (sizeOf(set) > minSize) bigCount = count;
     }
     this.count = count;
-    this.big = big;
-    this.sizes = new Uint8Array(big);
+    this.bigCount = bigCount;
+    this.sizes = new Uint8Array(bigCount);
     for (const set of this.#survivors)
-      if (sizeOf(set) > least) this.sizes.fill(sizeOf(set), this.#offset[set]!, big);
-    this.#without = new Int32Array(big * size).fill(UNKNOWN);
-    this.#forgotten = new Uint16Array(big * size);
+      if (sizeOf(set) > minSize) this.sizes.fill(sizeOf(set), this.#offset[set]!, bigCount);
+    this.#without = new Int32Array(bigCount * size).fill(UNKNOWN);
+    this.#forgotten = new Uint16Array(bigCount * size);
   }
 
   /** Encodes `survivors` and `reached`. */
@@ -79,22 +79,22 @@ export class RoundCodes {
 
   /** The code after renaming position i to `images[start + i]`. */
   renamed(code: number, images: ArrayLike<number>, start: number): number {
-    this.hold(code);
-    return this.turned(images, start);
+    this.load(code);
+    return this.renameLoaded(images, start);
   }
 
   /** Loads a code so that it can be renamed repeatedly. */
-  hold(code: number): void {
-    this.#held = this.decode(code).survivors;
-    this.#heldReached.set(this.reached);
+  load(code: number): void {
+    this.#loaded = this.decode(code).survivors;
+    this.#loadedReached.set(this.reached);
   }
 
   /** The loaded code after renaming position i to `images[start + i]`. */
-  turned(images: ArrayLike<number>, start: number): number {
-    const held = this.#held;
-    this.survivors = imageOf(held, images, start);
-    for (const c of this.#crashing[held]!)
-      this.reached[images[start + c]!] = imageOf(this.#heldReached[c]!, images, start);
+  renameLoaded(images: ArrayLike<number>, start: number): number {
+    const loaded = this.#loaded;
+    this.survivors = imageOf(loaded, images, start);
+    for (const c of this.#crashing[loaded]!)
+      this.reached[images[start + c]!] = imageOf(this.#loadedReached[c]!, images, start);
     return this.encode();
   }
 
@@ -146,9 +146,9 @@ export class RoundCodes {
   }
 }
 
-/** The subsets of `size` processes that have at least `least` members, largest first. */
-export function largeSets(size: number, least: number): readonly number[] {
-  const sets = subsetsOf(fullSet(size)).filter((set) => sizeOf(set) >= least);
+/** The subsets of `size` processes that have at least `minSize` members, largest first. */
+export function largeSets(size: number, minSize: number): readonly number[] {
+  const sets = subsetsOf(fullSet(size)).filter((set) => sizeOf(set) >= minSize);
   return sets.sort((a, b) => sizeOf(b) - sizeOf(a) || a - b);
 }
 

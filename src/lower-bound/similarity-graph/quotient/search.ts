@@ -5,7 +5,7 @@ import { Links } from './links.js';
 import { placeIn } from './round-codes.js';
 import type { States } from './states.js';
 
-const PIECE = 1 << 13;
+const PROGRESS_INTERVAL = 1 << 13;
 
 /** The distance of a view that has not been reached. */
 const UNREACHED = 0xffff;
@@ -38,12 +38,12 @@ export class QuotientSearch {
   #tail = 0;
 
   constructor(readonly states: States) {
-    const { last, least } = states;
+    const { last, minSize: least } = states;
     this.links = new Links(last, least);
-    this.first = new Float64Array(last.big + last.small + 1);
-    for (let u = 0; u < last.big + last.small; u++)
+    this.first = new Float64Array(last.largerCount + last.minimalCount + 1);
+    for (let u = 0; u < last.largerCount + last.minimalCount; u++)
       this.first[u + 1] = this.first[u]! + last.sizes[u]!;
-    const views = this.first[last.big + last.small]!;
+    const views = this.first[last.largerCount + last.minimalCount]!;
     this.distances = new Uint16Array(views).fill(UNREACHED);
     this.#states = new Int32Array(views);
     this.#positions = new Uint8Array(views);
@@ -73,7 +73,7 @@ export class QuotientSearch {
     for (let p = 0; p < last.sizes[this.zero]!; p++) this.#reach(this.zero, p, 0);
     const total = this.distances.length;
     for (let head = 0; head < this.#tail && (isWhole || this.shortest === undefined); head++) {
-      if (head % PIECE === 0) yield 0.5 + head / total / 2;
+      if (head % PROGRESS_INTERVAL === 0) yield 0.5 + head / total / 2;
       this.#expand(this.#states[head]!, this.#positions[head]!);
     }
   }
@@ -88,7 +88,7 @@ export class QuotientSearch {
       if (known[state] === ONLY_ZERO)
         for (let p = 0; p < sizes[state]!; p++) this.#reach(state, p, 0);
     for (let head = 0; head < this.#tail; head++) {
-      if (head % PIECE === 0) yield head / this.distances.length;
+      if (head % PROGRESS_INTERVAL === 0) yield head / this.distances.length;
       const [state, position] = [this.#states[head]!, this.#positions[head]!];
       if (known[state] === ONLY_ONE) return this.distance(state, position) + 1;
       this.#expand(state, position);
@@ -100,10 +100,10 @@ export class QuotientSearch {
     const next = this.distance(state, position) + 1;
     if (next === UNREACHED) throw new Error('a distance exceeds the supported maximum');
     this.visitUses(state, position, ({ user, way, position: from }) => {
-      for (const turn of this.links.turns(this.states.last.sizes[user]!, way, from)) {
+      for (const step of this.links.steps(this.states.last.sizes[user]!, way, from)) {
         this.#reach(
-          this.links.target(user, turn.way),
-          this.links.position(user, turn.way, turn.place),
+          this.links.target(user, step.way),
+          this.links.position(user, step.way, step.place),
           next,
         );
       }
@@ -114,8 +114,8 @@ export class QuotientSearch {
   *eccentricity(): Work<number> {
     const { last, model } = this.states;
     let farthest = 0;
-    for (let t = 0; t < last.big + last.small; t++) {
-      if (t % 64 === 0) yield t / (last.big + last.small);
+    for (let t = 0; t < last.largerCount + last.minimalCount; t++) {
+      if (t % 64 === 0) yield t / (last.largerCount + last.minimalCount);
       if (this.distance(t, 0) === UNREACHED) continue;
       const everyone = fullSet(last.sizes[t]!);
       for (const survivors of subsetsOf(everyone)) {
@@ -133,7 +133,7 @@ export class QuotientSearch {
    */
   #farthest(t: number, survivors: number): number {
     const size = this.states.last.sizes[t]!;
-    const sets = t < this.states.last.big ? this.links.sets(size) : [0];
+    const sets = t < this.states.last.largerCount ? this.links.sets(size) : [0];
     const perSurvivor = membersOf(survivors).map((p) => {
       const ways = [...sets.keys()].filter((way) => (sets[way]! & survivors) === 0);
       const seen = ways.map((way) => {
@@ -149,17 +149,18 @@ export class QuotientSearch {
   visitUses(state: number, position: number, visit: (use: ViewUse) => void): void {
     const { links, states } = this;
     const { last } = states;
-    const alike = states.groups.at(last.groups[state]!).first;
-    const goal = alike[position]!;
-    if (state < last.big)
+    const representatives = states.groups.at(last.groups[state]!).first;
+    const goal = representatives[position]!;
+    if (state < last.largerCount)
       for (let p = 0; p < last.sizes[state]!; p++)
-        if (alike[p] === goal) visit({ user: state, way: 0, position: p });
+        if (representatives[p] === goal) visit({ user: state, way: 0, position: p });
     for (let i = links.uses[state]!; i < links.uses[state + 1]!; i++) {
       const [user, way] = [links.users[i]!, links.ways[i]!];
       const forgotten = links.sets(last.sizes[user]!)[way]!;
       for (let p = 0, place = 0; p < last.sizes[user]!; p++) {
         if ((forgotten >>> p) & 1) continue;
-        if (alike[links.position(user, way, place++)] === goal) visit({ user, way, position: p });
+        if (representatives[links.position(user, way, place++)] === goal)
+          visit({ user, way, position: p });
       }
     }
   }

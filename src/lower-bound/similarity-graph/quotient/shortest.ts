@@ -2,7 +2,7 @@ import { fullSet, membersOf } from '../../../collections/bits.js';
 import type { Crash, Execution, Value } from '../../../kernel/model/execution.js';
 import type { Step } from '../../chain/chain.js';
 import { allPropose } from '../../failures/omissions.js';
-import { carried, originOf, rootOfPositions, rootsUnder, survivorsOf } from './naming.js';
+import { forgetAll, originOf, rootOfPositions, rootsUnder, survivorsOf } from './naming.js';
 import { identity } from './renamings.js';
 import { placeIn } from './round-codes.js';
 import type { QuotientSearch, ViewUse } from './search.js';
@@ -28,7 +28,7 @@ export function shortestChain(search: QuotientSearch): readonly Step[] {
   for (;;) {
     chain.push({ execution, witness: witnessOf(states, view) });
     if (search.distance(view.state, view.position) === 0) break;
-    [view, execution] = back(search, view, execution.inputs);
+    [view, execution] = stepBack(search, view, execution.inputs);
   }
   chain.push({ execution: allPropose(n, 0), witness: undefined });
   return chain.reverse();
@@ -42,7 +42,7 @@ function witnessOf(states: States, { state, position, names }: NamedView): numbe
  * A view one link nearer to α^0, and an execution that contains both views. A process that nobody
  * heard from keeps its value in `inputs`, to minimise changes.
  */
-function back(
+function stepBack(
   search: QuotientSearch,
   view: NamedView,
   inputs: readonly Value[],
@@ -56,8 +56,8 @@ function back(
   const [now, then] = [sets[use.way]!, sets[way]!];
   const everyone = fullSet(last.sizes[user]!);
   const names = namesOfUser(search, view, use, now);
-  const looking = membersOf(everyone & ~then)[place]!;
-  const after = carried(states, round, user, then);
+  const viewer = membersOf(everyone & ~then)[place]!;
+  const after = forgetAll(states, round, user, then);
   const nextNames: number[] = [];
   for (const [i, root] of after.roots.entries()) if (root >= 0) nextNames[root] = names[i]!;
   const position = links.position(user, way, place);
@@ -65,11 +65,11 @@ function back(
   const past = history(states, round, user, names);
   const survivors = everyone & ~(now | then);
   const crashes = membersOf(now | then).map((c): Crash => {
-    const deaf = (now >>> c) & 1 ? use.position : looking;
+    const unreached = (now >>> c) & 1 ? use.position : viewer;
     return {
       process: nameAt[c]!,
       round: round + 1,
-      reaches: sorted(membersOf(survivors & ~(1 << deaf)).map((p) => nameAt[p]!)),
+      reaches: sorted(membersOf(survivors & ~(1 << unreached)).map((p) => nameAt[p]!)),
     };
   });
   const execution = complete(states.model.n, past.inputs, [...past.crashes, ...crashes], inputs);
@@ -87,8 +87,8 @@ function nearer(search: QuotientSearch, { state, position }: NamedView): Nearer 
   const goal = search.distance(state, position) - 1;
   let found: Nearer | undefined;
   search.visitUses(state, position, (use) => {
-    const turns = links.turns(states.last.sizes[use.user]!, use.way, use.position);
-    const turn = turns.find(
+    const steps = links.steps(states.last.sizes[use.user]!, use.way, use.position);
+    const turn = steps.find(
       ({ way, place }) =>
         search.distance(links.target(use.user, way), links.position(use.user, way, place)) === goal,
     );
@@ -118,10 +118,10 @@ function namesOfUser(
     0,
     states.last.sizes[view.state]!,
   );
-  const turned = rootsUnder(states, round, view.state, images);
-  const { roots } = carried(states, round, user, forgotten);
+  const renamedRoots = rootsUnder(states, round, view.state, images);
+  const { roots } = forgetAll(states, round, user, forgotten);
   const free = identity(states.model.n).filter((p) => !view.names.includes(p));
-  return roots.map((root) => (root < 0 ? free.shift()! : view.names[turned[root]!]!));
+  return roots.map((root) => (root < 0 ? free.shift()! : view.names[renamedRoots[root]!]!));
 }
 
 /** The known inputs and the crashes of a state after `round`. */

@@ -12,7 +12,7 @@ import { Renamings } from './renamings.js';
 import { largeSets, placeIn, RoundCodes } from './round-codes.js';
 
 /** The number of states to add or link between progress reports. */
-const PIECE = 1 << 4;
+const PROGRESS_INTERVAL = 1 << 4;
 
 /** The states of a model after each round but the last, optionally up to renaming. */
 export class States {
@@ -20,7 +20,7 @@ export class States {
   /**
    * Minimum state size. With fewer processes, none can be a witness, or more than f have crashed.
    */
-  readonly least: number;
+  readonly minSize: number;
   readonly #codes = new Map<number, RoundCodes>();
   readonly #orbits = new Map<number, Orbits>();
   readonly #levels: QuotientLevel[] = [];
@@ -32,7 +32,7 @@ export class States {
     readonly isRenamed: boolean,
     readonly limit = Number.POSITIVE_INFINITY,
   ) {
-    this.least = Math.max(model.n - model.f, 2);
+    this.minSize = Math.max(model.n - model.f, 2);
   }
 
   /** The states after rounds 0, 1, … rounds−1. */
@@ -52,7 +52,7 @@ export class States {
   *find(): Work<void> {
     const { rounds } = this.model;
     this.#levels.push(this.isRenamed ? this.#inputsUpToRenaming() : this.#inputs());
-    if (this.last.big + this.last.small > this.limit) throw new LimitReached();
+    if (this.last.largerCount + this.last.minimalCount > this.limit) throw new LimitReached();
     for (let round = 1; round < rounds; round++) {
       yield* this.#listOrbits(this.last);
       this.#levels.push(yield* new NextLevel(this, this.last, round === rounds - 1).run());
@@ -60,7 +60,7 @@ export class States {
   }
 
   /** Lists the states' successors, which is slow for large groups. */
-  *#listOrbits({ big, sizes, groups }: QuotientLevel): Work<void> {
+  *#listOrbits({ largerCount: big, sizes, groups }: QuotientLevel): Work<void> {
     for (let t = 0; t < big; t++) {
       if (groups[t] === TRIVIAL || this.#orbits.has(groups[t]!)) continue;
       yield* this.#list(sizes[t]!, groups[t]!);
@@ -82,7 +82,7 @@ export class States {
     const { n } = this.model;
     let state = value === 0 ? 0 : this.isRenamed ? n : 2 ** n - 1;
     for (const level of this.levels.slice(1))
-      state = level.parents.subarray(0, level.big).indexOf(state);
+      state = level.parents.subarray(0, level.largerCount).indexOf(state);
     return state;
   }
 
@@ -114,7 +114,7 @@ export class States {
   }
 
   codes(size: number): RoundCodes {
-    const known = this.#codes.get(size) ?? new RoundCodes(size, this.least);
+    const known = this.#codes.get(size) ?? new RoundCodes(size, this.minSize);
     this.#codes.set(size, known);
     return known;
   }
@@ -134,13 +134,13 @@ export class States {
     const [parents, codes, targets]: [number[], number[], number[]] = [[], [], []];
     const [groups, counts]: [number[], number[]] = [[], []];
     const startOf = (size: number): number => ((n - size) * (n + size + 3)) / 2;
-    for (let size = n; size >= this.least; size--) {
+    for (let size = n; size >= this.minSize; size--) {
       for (let ones = 0; ones <= size; ones++) {
         parents.push(2 ** size - 1);
         codes.push((2 ** ones - 1) * 2 ** (size - ones));
         groups.push(this.groups.ofTwoParts(size, size - ones));
         counts.push(Number(binomial(n, size) * binomial(size, ones)));
-        for (let x = 0; x < size && size > this.least; x++)
+        for (let x = 0; x < size && size > this.minSize; x++)
           targets.push(startOf(size - 1) + (x < size - ones ? ones : ones - 1));
       }
     }
@@ -151,7 +151,7 @@ export class States {
   #inputs(): QuotientLevel {
     const [parents, codes, targets]: [number[], number[], number[]] = [[], [], []];
     const first = new Map<number, number>();
-    for (const set of largeSets(this.model.n, this.least)) {
+    for (const set of largeSets(this.model.n, this.minSize)) {
       first.set(set, parents.length);
       for (let ones = 0; ones < 2 ** sizeOf(set); ones++) {
         parents.push(set);
@@ -160,7 +160,7 @@ export class States {
     }
     for (let u = 0; u < parents.length; u++) {
       const [set, ones] = [parents[u]!, codes[u]!];
-      if (sizeOf(set) === this.least) break;
+      if (sizeOf(set) === this.minSize) break;
       for (const [x, p] of membersOf(set).entries())
         targets.push(first.get(set & ~(1 << p))! + without(ones, x));
     }
@@ -175,13 +175,13 @@ export class States {
     counts: Float64Array | undefined,
   ): QuotientLevel {
     const sizes = Uint8Array.from(parents, sizeOf);
-    const big = sizes.indexOf(this.least);
+    const big = sizes.indexOf(this.minSize);
     const start = new Int32Array(parents.length + 1);
     for (let u = 0; u < parents.length; u++) start[u + 1] = start[u]! + (u < big ? sizes[u]! : 0);
     return {
       before: undefined,
-      big,
-      small: parents.length - big,
+      largerCount: big,
+      minimalCount: parents.length - big,
       sizes,
       groups: Uint16Array.from(groups),
       counts,
@@ -211,7 +211,7 @@ class NextLevel {
   readonly #sizes: Uint8Array;
   readonly #groups: Uint16Array;
   readonly #counts: Float64Array | undefined;
-  readonly #big: number;
+  readonly #bigCount: number;
   readonly #start: Int32Array;
   readonly #targets: Int32Array;
   readonly #renamings: Int32Array | undefined;
@@ -226,31 +226,31 @@ class NextLevel {
     readonly before: QuotientLevel,
     readonly isLast: boolean,
   ) {
-    this.#base = new Int32Array(before.big + 1);
+    this.#base = new Int32Array(before.largerCount + 1);
     let total = 0;
-    for (let t = 0; t < before.big && total <= states.limit; t++) {
-      total += this.#ways(t);
+    for (let t = 0; t < before.largerCount && total <= states.limit; t++) {
+      total += this.#successorCount(t);
       this.#base[t + 1] = total;
     }
-    this.#big = this.#base[before.big]!;
+    this.#bigCount = this.#base[before.largerCount]!;
     if (total > states.limit) throw new LimitReached();
-    this.#parents = new Int32Array(this.#big);
-    this.#codes = new Int32Array(this.#big);
-    this.#sizes = new Uint8Array(this.#big);
-    this.#groups = new Uint16Array(this.#big);
-    this.#counts = states.isRenamed ? new Float64Array(this.#big) : undefined;
+    this.#parents = new Int32Array(this.#bigCount);
+    this.#codes = new Int32Array(this.#bigCount);
+    this.#sizes = new Uint8Array(this.#bigCount);
+    this.#groups = new Uint16Array(this.#bigCount);
+    this.#counts = states.isRenamed ? new Float64Array(this.#bigCount) : undefined;
     this.#enter();
-    this.#start = new Int32Array(this.#big + 1);
-    const fewest = isLast ? states.least : states.least + 1;
-    for (let u = 0; u < this.#big; u++)
+    this.#start = new Int32Array(this.#bigCount + 1);
+    const fewest = isLast ? states.minSize : states.minSize + 1;
+    for (let u = 0; u < this.#bigCount; u++)
       this.#start[u + 1] = this.#start[u]! + (this.#sizes[u]! > fewest ? this.#sizes[u]! : 0);
-    this.#targets = new Int32Array(this.#start[this.#big]!);
+    this.#targets = new Int32Array(this.#start[this.#bigCount]!);
     this.#renamings = states.isRenamed ? new Int32Array(this.#targets.length) : undefined;
   }
 
   *run(): Work<QuotientLevel> {
-    for (let u = 0; u < this.#big; u++) {
-      if (u % PIECE === 0) yield u / this.#big;
+    for (let u = 0; u < this.#bigCount; u++) {
+      if (u % PROGRESS_INTERVAL === 0) yield u / this.#bigCount;
       const links = this.#start[u + 1]! - this.#start[u]!;
       for (let x = 0; x < links; x++) this.#link(u, x);
     }
@@ -258,15 +258,16 @@ class NextLevel {
   }
 
   /** The number of a state's successors, up to renaming. */
-  #ways(t: number): number {
+  #successorCount(t: number): number {
     const size = this.before.sizes[t]!;
     return (
-      this.states.orbits(size, this.before.groups[t]!)?.lowest.length ?? this.states.codes(size).big
+      this.states.orbits(size, this.before.groups[t]!)?.lowest.length ??
+      this.states.codes(size).bigCount
     );
   }
 
   #enter(): void {
-    for (let t = 0; t < this.before.big; t++) {
+    for (let t = 0; t < this.before.largerCount; t++) {
       const size = this.before.sizes[t]!;
       const orbits = this.states.orbits(size, this.before.groups[t]!);
       const { sizes } = this.states.codes(size);
@@ -297,32 +298,32 @@ class NextLevel {
       code = smaller.renamed(changed, forgetting.closedUp(codes.size, forgotten), 0);
     const orbits = states.orbits(size, before.groups[forgetting.state]!);
     const link = this.#start[u]! + x;
-    const isSmall = code >= smaller.big;
-    const turn = orbits?.turn(code) ?? 0;
+    const isSmall = code >= smaller.bigCount;
+    const renaming = orbits?.renamingOf(code) ?? 0;
     if (isSmall) {
-      const few = orbits?.few(code);
+      const smallOrbit = orbits?.smallOrbit(code);
       this.#targets[link] = this.#smallState(
         forgetting.state,
-        few?.lowest ?? code,
-        few?.group ?? TRIVIAL,
-        few?.size ?? 1,
+        smallOrbit?.lowest ?? code,
+        smallOrbit?.group ?? TRIVIAL,
+        smallOrbit?.size ?? 1,
       );
     } else {
       this.#targets[link] = this.#base[forgetting.state]! + (orbits?.rank(code) ?? code);
     }
-    if (this.#renamings !== undefined && !(forgetting.isPlain && turn === 0)) {
-      this.#renamings[link] = this.#renamingOf(u, x, smaller.size, turn);
+    if (this.#renamings !== undefined && !(forgetting.isPlain && renaming === 0)) {
+      this.#renamings[link] = this.#renamingOf(u, x, smaller.size, renaming);
     }
   }
 
-  #renamingOf(u: number, x: number, size: number, turn: number): number {
+  #renamingOf(u: number, x: number, size: number, renaming: number): number {
     const { states, before } = this;
     const { survivors } = states.codes(before.sizes[this.#parents[u]!]!).decode(this.#codes[u]!);
     const { images } = Renamings.of(size);
-    const turned = (i: number): number => images[turn * size + this.#forgetting.to[i]!]!;
+    const imageAt = (i: number): number => images[renaming * size + this.#forgetting.to[i]!]!;
     const members = membersOf(survivors).filter((_, i) => i !== x);
-    const goal = members.reduce((set, i) => set | (1 << turned(i)), 0);
-    return Renamings.of(members.length).numberOf(members.map((i) => placeIn(goal, turned(i))));
+    const goal = members.reduce((set, i) => set | (1 << imageAt(i)), 0);
+    return Renamings.of(members.length).numberOf(members.map((i) => placeIn(goal, imageAt(i))));
   }
 
   #smallState(parent: number, code: number, group: number, count: number): number {
@@ -330,39 +331,43 @@ class NextLevel {
     this.#pair[1] = code;
     const number = this.#small.intern(this.#pair);
     if (number === this.#smallGroups.length) {
-      if (this.#big + number > this.states.limit) throw new LimitReached();
+      if (this.#bigCount + number > this.states.limit) throw new LimitReached();
       this.#smallGroups.push(group);
       this.#smallCounts.push(count);
     }
-    return this.#big + number;
+    return this.#bigCount + number;
   }
 
   #level(): QuotientLevel {
     const small = this.#small.size;
-    const [parents, codes] = [new Int32Array(this.#big + small), new Int32Array(this.#big + small)];
+    const [parents, codes] = [
+      new Int32Array(this.#bigCount + small),
+      new Int32Array(this.#bigCount + small),
+    ];
     const [sizes, groups] = [
-      new Uint8Array(this.#big + small).fill(this.states.least),
-      new Uint16Array(this.#big + small),
+      new Uint8Array(this.#bigCount + small).fill(this.states.minSize),
+      new Uint16Array(this.#bigCount + small),
     ];
     parents.set(this.#parents);
     codes.set(this.#codes);
     sizes.set(this.#sizes);
     groups.set(this.#groups);
-    const counts = this.#counts === undefined ? undefined : new Float64Array(this.#big + small);
+    const counts =
+      this.#counts === undefined ? undefined : new Float64Array(this.#bigCount + small);
     counts?.set(this.#counts!);
     for (let i = 0; i < small; i++) {
-      parents[this.#big + i] = this.#small.cell(i, 0);
-      codes[this.#big + i] = this.#small.cell(i, 1);
-      groups[this.#big + i] = this.#smallGroups[i]!;
+      parents[this.#bigCount + i] = this.#small.cell(i, 0);
+      codes[this.#bigCount + i] = this.#small.cell(i, 1);
+      groups[this.#bigCount + i] = this.#smallGroups[i]!;
       if (counts !== undefined)
-        counts[this.#big + i] =
+        counts[this.#bigCount + i] =
           this.before.counts![this.#small.cell(i, 0)]! * this.#smallCounts[i]!;
     }
     const { before } = this;
     return {
       before,
-      big: this.#big,
-      small,
+      largerCount: this.#bigCount,
+      minimalCount: small,
       sizes,
       groups,
       counts,

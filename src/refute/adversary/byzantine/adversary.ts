@@ -2,7 +2,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import { type Forge, forgeOf, hasSignatures } from '../../../lower-bound/failures/adversary.js';
 import { executionFault } from '../../../lower-bound/failures/execution-fault.js';
 import { NO_FAILURES, RELIABLE } from '../benign.js';
-import { type ProcessFate, UNHARMED } from '../fate.js';
+import { type ProcessFate, STAYS_CORRECT } from '../fate.js';
 import type { AdversaryRules, Caveats } from '../rules.js';
 import { declaredMessages } from './declared-messages.js';
 import { refuteOnHexagon } from './hexagon.js';
@@ -19,7 +19,7 @@ export function byzantineAdversary(model: Model): AdversaryRules {
   return {
     validate: (execution) => executionFault(model, execution),
     sample: randomAttacks,
-    fates: (status) => [status === 'byzantine' ? FORGES : UNHARMED],
+    fates: (status) => [status === 'byzantine' ? FORGES : STAYS_CORRECT],
     forging: {
       forge: forgeOf(model),
       isSigned: hasSignatures(model),

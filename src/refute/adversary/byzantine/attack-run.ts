@@ -31,12 +31,12 @@ export interface AttackRun {
 }
 
 /** A larger attack would take longer to record after every round than to run. */
-const MOST_RECORDED_STEPS = 200;
+const MAX_RECORDED_STEPS = 200;
 
 /**
  * Runs an attack once. In each round, the script chooses after all correct processes have sent, so
  * it can use their signatures. A message that it cannot sign is not sent.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function runAttack(
   simulator: Simulator,
@@ -48,11 +48,11 @@ export function runAttack(
     byzantine.map((q) => forgeryTo(q, i + 1, correct, () => undefined)),
   );
   const executionSoFar = () => withFailures(inputs, [], forgeries.flat());
-  const isRecorded = model.n * model.rounds <= MOST_RECORDED_STEPS;
+  const isRecorded = model.n * model.rounds <= MAX_RECORDED_STEPS;
   const known = new Map<string, MessageTerm>();
   const power = hasSignatures(model) ? { byzantine, known } : undefined;
   const sent: unknown[][][] = [];
-  const textOf = remembering((message) =>
+  const textOf = memoizePerMessage((message) =>
     power && unforgeableIn(termOf(algorithm, message), power)
       ? undefined
       : writeMessage(algorithm, message),
@@ -82,10 +82,10 @@ export function runAttack(
     sent[round][from] ??= new Array(model.n);
     sent[round][from][to] = copy;
   };
-  const attacked = (its: Algorithm): Algorithm => ({
-    ...its,
+  const attacked = (base: Algorithm): Algorithm => ({
+    ...base,
     send(state, round, to) {
-      const [message, from] = [its.send(state, round, to), recorder.process];
+      const [message, from] = [base.send(state, round, to), recorder.process];
       if (message !== undefined && !byzantine.includes(from)) note(from, round, to, message);
       return message;
     },
@@ -93,7 +93,7 @@ export function runAttack(
       forged[round] ??= forge(round);
       const added = forged[round][recorder.process]!;
       const all = added.length === 0 ? inbox : [...inbox, ...added].sort((a, b) => a.from - b.from);
-      return its.receive(state, round, all);
+      return base.receive(state, round, all);
     },
   });
   const trial = simulator.watchedBy(attacked).observe(executionSoFar());
@@ -101,7 +101,9 @@ export function runAttack(
 }
 
 /** Computes a result once for each message of a round. */
-function remembering<T>(compute: (message: unknown) => T): (message: unknown, round: number) => T {
+function memoizePerMessage<T>(
+  compute: (message: unknown) => T,
+): (message: unknown, round: number) => T {
   const known: Map<unknown, T>[] = [];
   return (message, round) => {
     // A Map treats −0 as 0, but an algorithm can distinguish them.

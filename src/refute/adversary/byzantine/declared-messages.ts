@@ -1,11 +1,11 @@
 import { describe } from '../../algorithm/describe.js';
-import { NoAnswer } from '../../algorithm/fault.js';
-import { copyMessage, NotData } from '../../algorithm/message.js';
+import { AlgorithmFaultError } from '../../algorithm/fault.js';
+import { copyMessage, NotPlainData } from '../../algorithm/message.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 
 /**
  * The messages that the algorithm's `byzantineMessages` adds for a process and round.
- * @throws NoAnswer unless it returns a list of messages
+ * @throws AlgorithmFaultError unless it returns a list of messages
  */
 export function declaredMessages(
   { algorithm, model: { n, f } }: Pick<Simulator, 'algorithm' | 'model'>,
@@ -19,10 +19,11 @@ export function declaredMessages(
     if (Array.isArray(messages)) return Array.from(messages, (it) => copyMessage(it));
     problem = `returned ${describe(messages)}`;
   } catch (error) {
-    if (error instanceof NoAnswer) throw error;
-    problem = error instanceof NotData ? `returned ${error.message}` : `threw ${describe(error)}`;
+    if (error instanceof AlgorithmFaultError) throw error;
+    problem =
+      error instanceof NotPlainData ? `returned ${error.message}` : `threw ${describe(error)}`;
   }
-  throw new NoAnswer({
+  throw new AlgorithmFaultError({
     code: 'algorithm.shape',
     reason: `byzantineMessages(${process}, ${n}, ${f}, ${round}) ${problem}`,
     hint: 'return an array of messages that contain only plain data',

@@ -31,7 +31,7 @@ export function withForgedText(
 }
 
 /** The forgeries by process and round, without unused texts or needless empty forgeries. */
-export function tidyForgeries(execution: Execution): readonly Forgery[] {
+export function normalizeForgeries(execution: Execution): readonly Forgery[] {
   const all = forgeriesIn(execution);
   const processes = [...new Set(all.map(({ process }) => process))].sort((p, q) => p - q);
   return processes.flatMap((process) => {
@@ -46,7 +46,7 @@ export function tidyForgeries(execution: Execution): readonly Forgery[] {
 /** The size up to which an execution is cheap to run, in messages and characters of forged text. */
 const CHEAP_SIZE = 3000;
 /** Fewer runs would not make a large execution noticeably simpler. */
-const FEWEST_RUNS = 40;
+const MIN_RUNS = 40;
 
 /** Scales a limit on runs down for a large execution, so that shrinking it takes bounded time. */
 export function affordableRuns({ n, rounds }: Model, execution: Execution, limit: number): number {
@@ -55,5 +55,5 @@ export function affordableRuns({ n, rounds }: Model, execution: Execution, limit
     for (const to of peers) size += forged?.[to]?.length ?? 0;
   if (size <= CHEAP_SIZE) return limit;
   const runs = Math.floor((limit * CHEAP_SIZE) / size);
-  return runs < FEWEST_RUNS ? 0 : runs;
+  return runs < MIN_RUNS ? 0 : runs;
 }

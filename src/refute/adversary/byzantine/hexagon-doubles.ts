@@ -3,7 +3,7 @@ import type { Received } from '../../algorithm/algorithm.js';
 import { decidedValue } from '../../algorithm/decided-value.js';
 import { describe } from '../../algorithm/describe.js';
 import { copyMessage } from '../../algorithm/message.js';
-import { Misbehaviour, NoDecision } from '../../algorithm/misbehaviour.js';
+import { InvalidDecisionError, Misbehaviour } from '../../algorithm/misbehaviour.js';
 import type { Decision } from '../../algorithm/outcome.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 
@@ -31,7 +31,7 @@ export function sentTo(outbox: Outbox, to: number): Sent {
  * misbehaviour: the caller leaves that to the simulator, in a real execution.
  * @param earlier a run whose first `known` doubles are replayed from its messages. Only the other
  * doubles run, and they never decide.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function runDoubles(
   { algorithm, model, recorder }: Simulator,
@@ -62,7 +62,7 @@ export function runDoubles(
       const answer = decisions[i] ? undefined : algorithm.decide(states[i]);
       if (answer === undefined) return;
       const value = decidedValue(answer, model);
-      if (value === undefined) throw new NoDecision(describe(answer));
+      if (value === undefined) throw new InvalidDecisionError(describe(answer));
       decisions[i] = { value, round };
     });
   };

@@ -13,7 +13,7 @@ export function explainHexagon({ n }: Model, { windows, violated }: HexagonRun):
     'With n ≤ 3f, no algorithm without signatures solves consensus (the hexagon argument).',
     'The algorithm was run in one larger system of copies of the processes. Each window of that',
     'system is a real execution, in which Byzantine processes imitate the copies outside it.',
-    ...windows.map((it, i) => `  Window ${i + 1}: ${windowWords(n, it)}.`),
+    ...windows.map((it, i) => `  Window ${i + 1}: ${windowText(n, it)}.`),
     'Validity requires deciding 0 in window 1, and 1 in window 3.',
     `But ${shared(first!)} cannot distinguish windows 1 and 2, and ${shared(last!)} cannot ` +
       'distinguish windows 2 and 3.',
@@ -21,7 +21,7 @@ export function explainHexagon({ n }: Model, { windows, violated }: HexagonRun):
   ];
 }
 
-function windowWords(n: number, { correct, inputs, decisions }: HexagonWindow): string {
+function windowText(n: number, { correct, inputs, decisions }: HexagonWindow): string {
   const byzantine = Array.from({ length: n }, (_, p) => p).filter((p) => !correct.includes(p));
   const groups = new Map<string, { input: number; decision: string; processes: number[] }>();
   for (const [i, p] of correct.entries()) {

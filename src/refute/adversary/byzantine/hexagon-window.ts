@@ -9,7 +9,7 @@ import type { Simulator } from '../../runtime/simulator/simulator.js';
 import { type DoublesRun, runDoubles, sentTo } from './hexagon-doubles.js';
 
 /** Maximum number of forged messages. A larger execution exceeds the default memory limit. */
-export const MOST_FORGED = 3_000_000;
+export const MAX_FORGED = 3_000_000;
 
 /**
  * The inputs, Byzantine processes and decisions of a window, but not yet its forged messages. A
@@ -26,7 +26,7 @@ export function windowOutcome(
   const doubleOf = new Map(members.map((it) => [doubles[it]!.process, it]));
   const byzantine = [...inputs.keys()].filter((p) => !doubleOf.has(p));
   return {
-    execution: withFailures(inputs, [], byzantine.map(withoutForgery)),
+    execution: withFailures(inputs, [], byzantine.map(emptyForgery)),
     decisions: inputs.map((_, p) => run.decisions[doubleOf.get(p) ?? -1]),
   };
 }
@@ -45,10 +45,10 @@ export function windowExecution(
   const { doubles } = proof;
   const { inputs, omissions: marks = [] } = windowOutcome(proof, members, run).execution;
   const byzantine = marks.map(({ process }) => process);
-  const all = [...doubles, ...followers(proof, members, byzantine, inputs)];
+  const all = [...doubles, ...byzantineDoubles(proof, members, byzantine, inputs)];
   const own = runDoubles(simulator, all, { known: doubles.length, sent: run.sent }).sent;
   const receivers = members.map((it) => doubles[it]!).sort((a, b) => a.process - b.process);
-  const textOf = remembering((message) => writeMessage(simulator.algorithm, message));
+  const textOf = memoizeText((message) => writeMessage(simulator.algorithm, message));
   const forgeries: Forgery[] = [];
   let total = 0;
   for (const [i, process] of byzantine.entries()) {
@@ -66,15 +66,15 @@ export function windowExecution(
       total += peers.length;
       return peers.length === 0 ? [] : [{ process, round: index + 1, kind: 'send', peers, forged }];
     });
-    if (total > MOST_FORGED) return undefined;
-    forgeries.push(...(listed.length === 0 ? [withoutForgery(process)] : listed));
+    if (total > MAX_FORGED) return undefined;
+    forgeries.push(...(listed.length === 0 ? [emptyForgery(process)] : listed));
     simulator.recorder.noteStep();
   }
   return withFailures(inputs, [], forgeries);
 }
 
 /** Further doubles for the Byzantine processes, which hear the window's members and each other. */
-function followers(
+function byzantineDoubles(
   { doubles }: WindowProof,
   members: readonly number[],
   byzantine: readonly number[],
@@ -90,12 +90,12 @@ function followers(
   }));
 }
 
-function withoutForgery(process: number): Forgery {
+function emptyForgery(process: number): Forgery {
   return { process, round: 1, kind: 'send', peers: [], forged: {} };
 }
 
 /** Writes a broadcast once rather than once per receiver. */
-function remembering(write: (message: unknown) => string) {
+function memoizeText(write: (message: unknown) => string) {
   const texts = new Map<Received<unknown>, string>();
   return (sent: Received<unknown> | undefined): string | undefined =>
     sent && (texts.get(sent) ?? texts.set(sent, write(sent.message)).get(sent));

@@ -7,18 +7,18 @@
 import type { WindowProof } from '../../../kernel/lying/checker.js';
 import { lyingProof } from '../../../lower-bound/lying/construction.js';
 import { grouped } from '../../../text/count.js';
-import { NoAnswer, nondeterminism, outcomeOf } from '../../algorithm/fault.js';
+import { AlgorithmFaultError, nondeterminism, outcomeOf } from '../../algorithm/fault.js';
 import type { Outcome } from '../../algorithm/outcome.js';
 import {
   type Counterexample,
-  correct,
+  correctProcesses,
   counterexample,
   type Problem,
 } from '../../algorithm/property.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import type { NotApplicable } from '../not-applicable.js';
 import { runDoubles } from './hexagon-doubles.js';
-import { MOST_FORGED, windowExecution, windowOutcome } from './hexagon-window.js';
+import { MAX_FORGED, windowExecution, windowOutcome } from './hexagon-window.js';
 
 /** The correct processes of one window, with their inputs and decisions in the same order. */
 export interface HexagonWindow {
@@ -37,7 +37,7 @@ export interface HexagonRun {
  * Finds a window that violates one of the problem's standard properties. There always is one for
  * agreement, termination and `unanimous` or `proposed` validity, or `sender` if n ≥ 3. Requires
  * 2 ≤ n ≤ 3f and at least one round. The counterexample has been confirmed by the simulator.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function refuteOnHexagon(
   simulator: Simulator,
@@ -57,14 +57,14 @@ export function refuteOnHexagon(
   if (violated === undefined) return OTHER_PROPERTIES;
   const execution = windowExecution(simulator, proof, proof.windows[violated]!, run);
   if (execution === undefined)
-    return notFound(`the proof for n ≤ 3f needs over ${grouped(MOST_FORGED)} forged messages`);
+    return notFound(`the proof for n ≤ 3f needs over ${grouped(MAX_FORGED)} forged messages`);
   // A new simulator's first run also detects changes to an inbox.
   const outcome = outcomeOf(simulator.of(simulator.algorithm).run(execution));
   const found = counterexample(outcome, problem);
   const windows = outcomes.with(violated, outcome).map(windowOf);
   if (found) return { counterexample: found, hexagon: { windows, violated } };
   const fault = nondeterminism({ ...outcomes[violated]!, execution }, outcome);
-  if (fault) throw new NoAnswer(fault);
+  if (fault) throw new AlgorithmFaultError(fault);
   return notFound('the violation in the proof for n ≤ 3f could not be reproduced');
 }
 
@@ -97,7 +97,7 @@ function notFound(because: string): NotApplicable {
 }
 
 function windowOf(outcome: Outcome): HexagonWindow {
-  const processes = correct(outcome);
+  const processes = correctProcesses(outcome);
   return {
     correct: processes,
     inputs: processes.map((p) => outcome.execution.inputs[p]!),

@@ -22,26 +22,26 @@ export interface IllFormedMessage {
   readonly expected: string;
 }
 
-/** The result of `checkingForms`. */
+/** The result of `checkForms`. */
 export interface FormCheck {
   readonly kind: 'forms';
   readonly illFormed: readonly IllFormedMessage[];
 }
 
 /** Limits on the processes of a typed execution, and on the attacks that show its forms. */
-const MOST = { processes: 16, attacks: 300 };
+const LIMITS = { processes: 16, attacks: 300 };
 
 /** Whether an execution may have been typed with a message that the algorithm misreads. */
 export function mayBeIllFormed(model: Model, execution: Execution): boolean {
-  const isChecked = model.n <= MOST.processes && forgeOf(model) !== 'malformed';
+  const isChecked = model.n <= LIMITS.processes && forgeOf(model) !== 'malformed';
   return isChecked && forgedIn(execution).length > 0;
 }
 
 /**
  * Compares the forged messages with those of correct processes in a sample of executions.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
-export function* checkingForms(
+export function* checkForms(
   algorithm: Algorithm,
   execution: Execution,
   setting: RunSetting,
@@ -52,10 +52,10 @@ export function* checkingForms(
   const attacker = new Attacker(simulator, 1);
   const formsIn = (round: number) => attacker.scripts.formsIn(round);
   let suspects = undeclaredIn(simulator, execution);
-  for (const _ of attacker.rehearse()) yield 0;
+  for (const _ of attacker.warmUp()) yield 0;
   for (let i = 0; ; i++) {
     suspects = suspects.filter(({ round, term }) => !formsIn(round).includes(term));
-    if (suspects.length === 0 || i === MOST.attacks) break;
+    if (suspects.length === 0 || i === LIMITS.attacks) break;
     attacker.attack(i % 2 === 0 ? 'own' : 'well-formed');
     yield i;
   }

@@ -7,7 +7,7 @@ import type { Simulator } from '../../runtime/simulator/simulator.js';
 import { runWatched } from '../../runtime/simulator/watched.js';
 
 /** Maximum number of messages to try in place of one, from each source. */
-const MOST_TRIED = 6;
+const MAX_TRIED = 6;
 
 /**
  * Ranks forged messages by how natural they are: first those that the same process sends when it is
@@ -18,13 +18,13 @@ export class NaturalMessages {
   /** The texts of the messages that correct processes send, by round and then by sender. */
   readonly #sent: Map<number, Set<string>>[] = [];
 
-  /** @throws NoAnswer */
+  /** @throws AlgorithmFaultError */
   constructor(readonly simulator: Simulator) {
     const { n, values = 2 } = simulator.model;
     for (let value = 0; value < values; value++) this.learn(allPropose(n, value));
   }
 
-  /** @throws NoAnswer */
+  /** @throws AlgorithmFaultError */
   learn(execution: Execution): void {
     const { algorithm } = this.simulator;
     const byzantine = faultyIn(execution);
@@ -38,7 +38,7 @@ export class NaturalMessages {
   }
 
   /** The texts that are more natural than this one, best first. Undefined is no message. */
-  before(
+  moreNaturalThan(
     process: number,
     round: number,
     text: string | undefined,
@@ -50,6 +50,6 @@ export class NaturalMessages {
     // An unknown message may be the process's own, unless damaged ones were tried.
     const mayBeWorse = forgeOf(this.simulator.model) === 'malformed' && !whole.includes(text);
     const borrowed = mayBeWorse ? whole.filter((it) => !own.includes(it)) : [];
-    return [...own.slice(0, MOST_TRIED), undefined, ...borrowed.slice(0, MOST_TRIED)];
+    return [...own.slice(0, MAX_TRIED), undefined, ...borrowed.slice(0, MAX_TRIED)];
   }
 }

@@ -7,7 +7,7 @@ import { type AttackRun, runAttack, type Script } from './attack-run.js';
 import { type AttackKind, Scripts } from './scripts.js';
 
 /** The kinds of attack that take turns. Lies of a process's own stay the most likely to work. */
-const TURNS: Readonly<Record<Forge, readonly Forge[]>> = {
+const ATTACK_ROTATION: Readonly<Record<Forge, readonly Forge[]>> = {
   own: ['own'],
   'well-formed': ['own', 'well-formed'],
   malformed: ['own', 'well-formed', 'malformed'],
@@ -19,28 +19,28 @@ const LEARNING = { always: 200, oneIn: 5 };
 /**
  * An endless, seeded stream of executions with Byzantine processes. Unless malformed messages are
  * asked for, it leaves out those in which the algorithm throws because of another's message.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function randomAttacks(simulator: Simulator, seed: number): Generator<Execution, never> {
-  return attacksInTurn(simulator, seed, TURNS[forgeOf(simulator.model)]);
+  return rotateAttacks(simulator, seed, ATTACK_ROTATION[forgeOf(simulator.model)]);
 }
 
 /**
  * Like `randomAttacks`, but most forged messages have one or more edits.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function editedAttacks(simulator: Simulator, seed: number): Generator<Execution, never> {
-  return attacksInTurn(simulator, seed, ['own', 'edited', 'edited', 'edited']);
+  return rotateAttacks(simulator, seed, ['own', 'edited', 'edited', 'edited']);
 }
 
-function* attacksInTurn(
+function* rotateAttacks(
   simulator: Simulator,
   seed: number,
   turns: readonly AttackKind[],
 ): Generator<Execution, never> {
   const attacker = new Attacker(simulator, seed);
   const forge = forgeOf(simulator.model);
-  for (const { execution } of attacker.rehearse()) yield execution;
+  for (const { execution } of attacker.warmUp()) yield execution;
   for (;;)
     for (const kind of turns) {
       const { execution, trial } = attacker.attack(kind);
@@ -69,9 +69,9 @@ export class Attacker {
   /**
    * Runs the failure-free executions with equal inputs, which give the first scripts. This must be
    * done before any attack.
-   * @throws NoAnswer
+   * @throws AlgorithmFaultError
    */
-  *rehearse(): Generator<AttackRun, void> {
+  *warmUp(): Generator<AttackRun, void> {
     const { n, values = 2 } = this.simulator.model;
     for (let value = 0; value < values; value++) {
       const plan = { inputs: new Array(n).fill(value), byzantine: [], script: () => undefined };
@@ -82,16 +82,16 @@ export class Attacker {
     }
   }
 
-  /** @throws NoAnswer */
+  /** @throws AlgorithmFaultError */
   attack(kind: AttackKind): AttackRun {
     const [{ model }, random] = [this.simulator, this.#random];
-    const byzantine = anyCoalition(model, random);
-    const inputs = anyInputs(model, random);
-    const script = inCampaigns(model, byzantine, () => this.scripts.any(kind), random);
+    const byzantine = randomCoalition(model, random);
+    const inputs = randomInputs(model, random);
+    const script = perCampScript(model, byzantine, () => this.scripts.randomScript(kind), random);
     const run = runAttack(this.simulator, { inputs, byzantine, script });
-    const isLesson = ++this.#attacks <= LEARNING.always || this.#attacks % LEARNING.oneIn === 0;
-    if (isLesson && kind === 'own') this.scripts.learnTwins(run, byzantine, false);
-    if (isLesson && (kind === 'own' || kind === 'well-formed')) this.#learnForms(run);
+    const shouldLearn = ++this.#attacks <= LEARNING.always || this.#attacks % LEARNING.oneIn === 0;
+    if (shouldLearn && kind === 'own') this.scripts.learnTwins(run, byzantine, false);
+    if (shouldLearn && (kind === 'own' || kind === 'well-formed')) this.#learnForms(run);
     return run;
   }
 
@@ -101,10 +101,10 @@ export class Attacker {
 }
 
 /** A script that picks another one for each sender, round and camp. */
-function inCampaigns(
+function perCampScript(
   model: Model,
   byzantine: readonly number[],
-  anyScript: () => Script,
+  randomScript: () => Script,
   random: Random,
 ): Script {
   const { n, rounds } = model;
@@ -115,24 +115,24 @@ function inCampaigns(
   // A strategy usually lasts, because independent lies tend to cancel each other out.
   const duration = random.pick([1, 2, rounds, rounds * rounds])!;
   const isUnited = random.below(4) > 0;
-  const anyStrategy = (): readonly Script[] => {
-    const scripts = Array.from({ length: random.pick([1, 2, 2, 2, 3, n])! }, anyScript);
-    return inCamps(n, scripts.length, random).map((camp) => scripts[camp]!);
+  const randomStrategy = (): readonly Script[] => {
+    const scripts = Array.from({ length: random.pick([1, 2, 2, 2, 3, n])! }, randomScript);
+    return assignCamps(n, scripts.length, random).map((camp) => scripts[camp]!);
   };
   const byRound: ReadonlyMap<number, readonly Script[]>[] = [];
   for (let round = 1; round <= rounds && byzantine.length > 0; round++) {
     const isKept = round > 1 && random.below(duration) > 0;
-    const shared = isUnited && !isKept ? anyStrategy() : undefined;
+    const shared = isUnited && !isKept ? randomStrategy() : undefined;
     byRound[round] = isKept
       ? byRound[round - 1]!
-      : new Map(byzantine.map((q) => [q, shared ?? anyStrategy()]));
+      : new Map(byzantine.map((q) => [q, shared ?? randomStrategy()]));
   }
   return (from, round, to, power) =>
     round < start ? undefined : byRound[round]!.get(from)![to]!(from, round, to, power);
 }
 
 /** Prefers many processes, and neighbours, because leaders usually take turns in order. */
-function anyCoalition({ n, f, rounds }: Model, random: Random): readonly number[] {
+function randomCoalition({ n, f, rounds }: Model, random: Random): readonly number[] {
   const size = rounds === 0 ? 0 : random.below(4) > 0 ? f : random.below(f + 1);
   const all = Array.from({ length: n }, (_, p) => p);
   const start = random.pick([0, 0, 1, n - size, random.below(n)])!;
@@ -140,14 +140,14 @@ function anyCoalition({ n, f, rounds }: Model, random: Random): readonly number[
   return order.slice(0, size).sort((p, q) => p - q);
 }
 
-function anyInputs({ n, values = 2 }: Model, random: Random): readonly Value[] {
+function randomInputs({ n, values = 2 }: Model, random: Random): readonly Value[] {
   const order = random.shuffled(Array.from({ length: values }, (_, value) => value));
   const camps = random.below(4) === 0 ? 1 : 2 + random.below(Math.max(1, values - 1));
-  return inCamps(n, Math.min(camps, values), random).map((camp) => order[camp]!);
+  return assignCamps(n, Math.min(camps, values), random).map((camp) => order[camp]!);
 }
 
 /** Each process's camp. The size of the first camp is uniform, so that any threshold can be hit. */
-function inCamps(n: number, camps: number, random: Random): readonly number[] {
+function assignCamps(n: number, camps: number, random: Random): readonly number[] {
   const first = camps === 1 ? n : random.below(n + 1);
   return random.shuffled(
     Array.from({ length: n }, (_, i) => (i < first ? 0 : 1 + random.below(camps - 1))),

@@ -3,7 +3,7 @@ import type { Random } from '../../../random.js';
 import { copyMessage } from '../../algorithm/message.js';
 import { damagedForms, MessageEdits } from '../../messages/edits.js';
 import { Forms } from '../../messages/forms.js';
-import { anyMixture } from '../../messages/mixtures.js';
+import { randomMixture } from '../../messages/mixtures.js';
 import { unforgeableIn } from '../../messages/signatures.js';
 import { isSendable, type MessageTerm } from '../../messages/term.js';
 import { termOf } from '../../runtime/message-text.js';
@@ -17,10 +17,10 @@ export type AttackKind = Forge | 'edited';
 const SILENCE: Script = () => undefined;
 
 /** Maximum number of earlier attacks whose messages are kept. */
-const MOST_RECORDED = 16;
+const MAX_RECORDED = 16;
 
 /** Maximum numbers of messages to keep per round, of edits per message, and of draws for one. */
-const EDITING = { messages: 100, edits: 3, draws: 8 };
+const EDIT_LIMITS = { messages: 100, edits: 3, draws: 8 };
 
 /**
  * Draws scripts for Byzantine processes, and learns the messages for them from earlier executions.
@@ -63,7 +63,7 @@ export class Scripts {
   #keep(term: MessageTerm, round: number): void {
     this.#whole[round] ??= new Map();
     const known = this.#whole[round];
-    if (known.size === EDITING.messages || known.has(term.key)) return;
+    if (known.size === EDIT_LIMITS.messages || known.has(term.key)) return;
     known.set(term.key, term);
     this.#edits = undefined;
   }
@@ -73,33 +73,35 @@ export class Scripts {
     const twin: Script = (from, round, to) =>
       byzantine.includes(from) ? this.#unanimous[0]!(from, round, to) : sent[round]?.[from]?.[to];
     if (isUnanimous) this.#unanimous.push(twin);
-    else this.#others[this.#recorded++ % MOST_RECORDED] = twin;
+    else this.#others[this.#recorded++ % MAX_RECORDED] = twin;
   }
 
-  any(kind: AttackKind): Script {
+  randomScript(kind: AttackKind): Script {
     const { random, simulator } = this;
     // Attacks on signed messages mostly keep quiet until the right moment.
     if (random.below(hasSignatures(simulator.model) ? 3 : 8) === 0) return SILENCE;
-    const own = this.#anyOwn();
+    const own = this.#randomOwnScript();
     if (kind === 'own') return own;
     if (kind === 'edited')
-      return random.below(4) === 0 ? own : this.#editing(this.#borrowing(own, 0));
+      return random.below(4) === 0 ? own : this.#editedScript(this.#borrowedScript(own, 0));
     const choice = random.below(kind === 'malformed' ? 8 : 4);
     if (choice === 0) return own;
-    if (choice === 1) return this.#borrowing(own);
-    if (choice < 4) return this.#mixing();
-    return choice === 4 ? this.#misplacing(own) : this.#damaging(this.#borrowing(own, 0));
+    if (choice === 1) return this.#borrowedScript(own);
+    if (choice < 4) return this.#mixtureScript();
+    return choice === 4
+      ? this.#wrongRoundScript(own)
+      : this.#damagedScript(this.#borrowedScript(own, 0));
   }
 
-  #anyOwn(): Script {
+  #randomOwnScript(): Script {
     const { random, simulator } = this;
     const [kind, usual] = [random.below(7), random.pick(this.#unanimous)!];
-    if (kind < 2 && simulator.algorithm.byzantineMessages) return this.#declaring(usual);
+    if (kind < 2 && simulator.algorithm.byzantineMessages) return this.#declaredScript(usual);
     return kind < 4 ? (random.pick(this.#others) ?? usual) : usual;
   }
 
   /** Sends one of the declared messages where there are any. */
-  #declaring(otherwise: Script): Script {
+  #declaredScript(otherwise: Script): Script {
     const share = this.random.fraction();
     return (from, round, to) => {
       const all = declaredMessages(this.simulator, from, round);
@@ -108,7 +110,7 @@ export class Scripts {
   }
 
   /** Sends the message of the first process that has one, from `offset` processes further on. */
-  #borrowing(twin: Script, offset = this.random.below(this.simulator.model.n)): Script {
+  #borrowedScript(twin: Script, offset = this.random.below(this.simulator.model.n)): Script {
     const { n } = this.simulator.model;
     return (from, round, to) => {
       for (let i = 0; i < n; i++) {
@@ -121,27 +123,27 @@ export class Scripts {
   }
 
   /** Sends one mixture to all receivers in a round. */
-  #mixing(): Script {
+  #mixtureScript(): Script {
     const drawn = new Map<number, unknown>();
     return (_from, round, _to, power) => {
       if (!drawn.has(round))
-        drawn.set(round, this.#sendable(anyMixture(this.formsIn(round), this.random, power)));
+        drawn.set(round, this.#sendable(randomMixture(this.formsIn(round), this.random, power)));
       return drawn.get(round);
     };
   }
 
   /** Edits the messages of a script or, where it has none, any message of that round. */
-  #editing(script: Script): Script {
+  #editedScript(script: Script): Script {
     const { random, simulator } = this;
     const edits = this.#currentEdits();
     const drawn = new Map<string, unknown>();
     const draw: Script = (from, round, to, power) => {
       const own = script(from, round, to);
-      for (let i = 0; i < EDITING.draws; i++) {
+      for (let i = 0; i < EDIT_LIMITS.draws; i++) {
         const isOwn = own !== undefined && random.below(2) === 0;
         let term = isOwn ? termOf(simulator.algorithm, own) : random.pick(edits.wholeIn(round));
-        for (let left = 1 + random.below(EDITING.edits); term && left > 0; left--)
-          term = edits.any(term, round, random);
+        for (let left = 1 + random.below(EDIT_LIMITS.edits); term && left > 0; left--)
+          term = edits.randomEdit(term, round, random);
         if (!(term && power && unforgeableIn(term, power))) return this.#sendable(term);
       }
       return undefined;
@@ -162,14 +164,14 @@ export class Scripts {
   }
 
   /** Sends the messages of other rounds. */
-  #misplacing(twin: Script): Script {
+  #wrongRoundScript(twin: Script): Script {
     const { rounds } = this.simulator.model;
-    const [shift, borrowed] = [this.random.below(rounds), this.#borrowing(twin, 0)];
+    const [shift, borrowed] = [this.random.below(rounds), this.#borrowedScript(twin, 0)];
     return (from, round, to) => borrowed(from, 1 + ((round + shift) % rounds), to);
   }
 
   /** Damages every message in the same way. */
-  #damaging(script: Script): Script {
+  #damagedScript(script: Script): Script {
     const { algorithm, model } = this.simulator;
     const share = this.random.fraction();
     const damaged = new Map<unknown, unknown>([[undefined, undefined]]);

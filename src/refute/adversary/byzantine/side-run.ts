@@ -16,11 +16,11 @@ export function sideSimulator(
   setting: RunSetting,
   recorder: Recorder | undefined,
 ): Simulator | undefined {
-  const its = adapted(algorithm, setting);
-  const model = modelOf(its, setting);
+  const adaptedAlgorithm = adapted(algorithm, setting);
+  const model = modelOf(adaptedAlgorithm, setting);
   if ('kind' in model) return undefined;
-  const { code } = languageOf(its);
+  const { code } = languageOf(adaptedAlgorithm);
   if (code.kind === 'external') code.prepare({ assumeStateless: true });
-  const tossing = withCoin(its, () => setting.coin ?? COINS[0]);
-  return new Simulator(tossing, model, recorder, { unchecked: 'waived' });
+  const algorithmWithCoin = withCoin(adaptedAlgorithm, () => setting.coin ?? COINS[0]);
+  return new Simulator(algorithmWithCoin, model, recorder, { unchecked: 'waived' });
 }

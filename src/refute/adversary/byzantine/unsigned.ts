@@ -1,14 +1,14 @@
 import { hasSignatures } from '../../../lower-bound/failures/adversary.js';
-import { NoAnswer, outcomeOf } from '../../algorithm/fault.js';
+import { AlgorithmFaultError, outcomeOf } from '../../algorithm/fault.js';
 import { languageOf } from '../../runtime/language.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import { affordableSample } from '../executions/sample.js';
 import { randomAttacks } from './random-attacks.js';
 
 /** The number of executions in which to look for a signature. */
-const DRAWS = 500;
+const SAMPLE_SIZE = 500;
 
-const HOW_TO_SIGN =
+const SIGNATURE_HINT =
   'sign a value by sending a record with a field "signer", such as { signer: p, value } ' +
   '(Python: {"signer": self.p, "value": value}, a dataclass or a named tuple). ' +
   '"sameview new signed-broadcast" prints an example with sign and verify';
@@ -16,7 +16,7 @@ const HOW_TO_SIGN =
 /**
  * Rejects a model with signatures if the algorithm makes none, because its own way to write them
  * would be forged.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function requireSignatures(simulator: Simulator): void {
   const { algorithm, model, sent } = simulator;
@@ -24,13 +24,21 @@ export function requireSignatures(simulator: Simulator): void {
   const code = 'algorithm.unsigned';
   if (!languageOf(algorithm).messages.builder) {
     const reason = "a program's messages are opaque, so they cannot have signatures";
-    throw new NoAnswer({ code, reason, hint: 'write the algorithm in JavaScript or Python' });
+    throw new AlgorithmFaultError({
+      code,
+      reason,
+      hint: 'write the algorithm in JavaScript or Python',
+    });
   }
-  let left = Math.min(DRAWS, affordableSample(model));
+  let left = Math.min(SAMPLE_SIZE, affordableSample(model));
   for (const execution of randomAttacks(simulator, 1)) {
     outcomeOf(simulator.observe(execution));
     if (simulator.sent.isSigned) return;
     if (--left === 0)
-      throw new NoAnswer({ code, reason: 'no message contains a signature', hint: HOW_TO_SIGN });
+      throw new AlgorithmFaultError({
+        code,
+        reason: 'no message contains a signature',
+        hint: SIGNATURE_HINT,
+      });
   }
 }

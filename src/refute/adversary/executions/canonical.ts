@@ -35,11 +35,11 @@ export function countCanonical({ n, f, rounds, values = 2 }: Model): bigint {
  * The other processes that take a step in the round of `crash`, so its last messages matter to
  * them.
  */
-export function audience({ inputs, crashes }: Execution, crash: Crash): readonly number[] {
-  const gone = new Set(
+export function activeReceivers({ inputs, crashes }: Execution, crash: Crash): readonly number[] {
+  const crashed = new Set(
     crashes.filter((other) => other.round <= crash.round).map((other) => other.process),
   );
-  return [...inputs.keys()].filter((p) => !gone.has(p));
+  return [...inputs.keys()].filter((p) => !crashed.has(p));
 }
 
 /** All ways for exactly `left` of `alive` to crash in `round` or later. */
@@ -68,7 +68,7 @@ function* patternsWith(
 ) {
   const others = alive.filter((p) => !crashing.includes(p));
   for (const later of patterns(others, round + 1, rounds, left)) {
-    for (const crashes of reaching(crashing, round, others)) yield [...crashes, ...later];
+    for (const crashes of partialDeliveries(crashing, round, others)) yield [...crashes, ...later];
   }
 }
 
@@ -97,7 +97,7 @@ function countPatterns(
 }
 
 /** All ways for each process in `crashing` to reach a proper subset of the others. */
-function* reaching(
+function* partialDeliveries(
   crashing: readonly number[],
   round: number,
   others: readonly number[],
@@ -105,7 +105,7 @@ function* reaching(
   const [process, ...rest] = crashing;
   if (process === undefined) yield [];
   else {
-    for (const more of reaching(rest, round, others)) {
+    for (const more of partialDeliveries(rest, round, others)) {
       for (let size = 0; size < others.length; size++) {
         for (const reaches of subsetsOfSize(others, size))
           yield [{ process, round, reaches }, ...more];

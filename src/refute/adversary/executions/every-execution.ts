@@ -98,11 +98,11 @@ function mayLose(model: Model, sender: ProcessFate, { status }: ProcessFate): bo
   return failuresOf(model).lossOf(sender.status !== 'correct', status !== 'correct') !== undefined;
 }
 
-/** The subsets with at most `most` items. */
-function* subsets<T>(all: readonly T[], most: number, from = 0): Generator<readonly T[]> {
+/** The subsets with at most `maxSize` items. */
+function* subsets<T>(all: readonly T[], maxSize: number, from = 0): Generator<readonly T[]> {
   yield [];
-  for (let i = from; i < all.length && most > 0; i++)
-    for (const rest of subsets(all, most - 1, i + 1)) yield [all[i]!, ...rest];
+  for (let i = from; i < all.length && maxSize > 0; i++)
+    for (const rest of subsets(all, maxSize - 1, i + 1)) yield [all[i]!, ...rest];
 }
 
 /**
@@ -123,24 +123,29 @@ export function countExecutions(model: Model, fates: Fates): bigint | undefined 
     const mayOmit = all.some(({ status }) => status === 'omitting');
     let sum = 0n;
     for (let k = 0; k <= Math.min(mostAtOnce, mostFailing(model) - (n - correct)); k++)
-      for (let going = 0; going <= (mayOmit ? omitting + k : 0); going++)
+      for (
+        let survivingOmitters = 0;
+        survivingOmitters <= (mayOmit ? omitting + k : 0);
+        survivingOmitters++
+      )
         sum +=
           binomial(correct, k) *
-          binomial(omitting + k, going) *
-          countCrashes(all, correct - k + going) ** BigInt(omitting + k - going) *
-          countLosses(model, correct - k, going) *
-          count(round + 1, correct - k, going);
+          binomial(omitting + k, survivingOmitters) *
+          countCrashes(all, correct - k + survivingOmitters) **
+            BigInt(omitting + k - survivingOmitters) *
+          countLosses(model, correct - k, survivingOmitters) *
+          count(round + 1, correct - k, survivingOmitters);
     known.set(key, sum);
     return sum;
   }
 }
 
-/** The number of ways in which one process can crash while `audience` processes take a step. */
-function countCrashes(fates: readonly ProcessFate[], audience: number): bigint {
+/** The number of ways in which one process can crash while `receivers` processes take a step. */
+function countCrashes(fates: readonly ProcessFate[], receivers: number): bigint {
   const crashes = fates.filter(({ status }) => status === 'crashed');
-  if (audience === 0) return crashes.length === 0 ? 0n : 1n;
+  if (receivers === 0) return crashes.length === 0 ? 0n : 1n;
   return crashes.reduce(
-    (sum, it) => sum + (it.delivers === 'some' ? 1n << BigInt(audience) : 1n),
+    (sum, it) => sum + (it.delivers === 'some' ? 1n << BigInt(receivers) : 1n),
     0n,
   );
 }

@@ -12,10 +12,10 @@ import { Random } from '../../../random.js';
 export function* randomExecutions(model: Model, seed: number): Generator<Execution, never> {
   const random = new Random(seed);
   const betweenCorrect = failuresOf(model).lossOf(false, false);
-  if (betweenCorrect) for (;;) yield losingMessages(model, betweenCorrect, random);
+  if (betweenCorrect) for (;;) yield randomLossExecution(model, betweenCorrect, random);
   for (;;) {
-    yield failuresOf(model).allowed(likeInTheProof(model, random), model);
-    yield anyExecution(model, random);
+    yield failuresOf(model).allowed(hiddenInputExecution(model, random), model);
+    yield randomExecution(model, random);
   }
 }
 
@@ -24,34 +24,34 @@ export function* randomExecutions(model: Model, seed: number): Generator<Executi
  * later and reaches only the next, and so on. With more than two values, several can be hidden at
  * once, as in the proof for k-set agreement.
  */
-function likeInTheProof(model: Model, random: Random): Execution {
+function hiddenInputExecution(model: Model, random: Random): Execution {
   const { n, f, rounds, values = 2 } = model;
   const { mostAtOnce } = failuresOf(model);
-  const secrets = mostAtOnce < 2 ? 1 : 1 + random.below(Math.min(values - 1, mostAtOnce));
-  const most = Math.min(Math.floor(Math.min(f, n - 1) / secrets), rounds);
-  const length = random.below(2) === 0 ? most : random.below(most + 1);
+  const hiddenValues = mostAtOnce < 2 ? 1 : 1 + random.below(Math.min(values - 1, mostAtOnce));
+  const maxLength = Math.min(Math.floor(Math.min(f, n - 1) / hiddenValues), rounds);
+  const length = random.below(2) === 0 ? maxLength : random.below(maxLength + 1);
   const start = 1 + random.below(rounds - length + 1);
   const order = random.shuffled(Array.from({ length: n }, (_, p) => p));
   const [usual, ...others] = random.shuffled(Array.from({ length: values }, (_, value) => value));
-  // The process at index i of `order` carries secret i mod `secrets`, and passes it on to the
-  // process at index i + `secrets`.
+  // The process at index i of `order` carries secret i mod `hiddenValues`, and passes it on to the
+  // process at index i + `hiddenValues`.
   const inputs = order.map((_, p) => {
     const place = order.indexOf(p);
-    return place < secrets ? others[place]! : usual!;
+    return place < hiddenValues ? others[place]! : usual!;
   });
-  const crashes = order.slice(0, length * secrets).map((process, i): Crash => {
-    const next = order[i + secrets];
-    const round = start + Math.floor(i / secrets);
+  const crashes = order.slice(0, length * hiddenValues).map((process, i): Crash => {
+    const next = order[i + hiddenValues];
+    const round = start + Math.floor(i / hiddenValues);
     return { process, round, reaches: next === undefined ? [] : [next] };
   });
   return { inputs, crashes };
 }
 
-function anyExecution(model: Model, random: Random): Execution {
+function randomExecution(model: Model, random: Random): Execution {
   const { n, rounds } = model;
   const { allowed, mostFailing, omits } = failuresOf(model);
   const processes = Array.from({ length: n }, (_, p) => p);
-  const inputs = anyInputs(model, random);
+  const inputs = randomInputs(model, random);
   const count = rounds === 0 ? 0 : random.below(mostFailing(model) + 1);
   const crashes = random
     .shuffled(processes)
@@ -65,14 +65,14 @@ function anyExecution(model: Model, random: Random): Execution {
       };
     });
   const execution = { inputs, crashes };
-  return allowed(omits.length === 0 ? execution : omitting(execution, model, random), model);
+  return allowed(omits.length === 0 ? execution : withOmissions(execution, model, random), model);
 }
 
 /** Maximum number of omissions per process. More rarely reveal anything new. */
-const MOST_OMISSIONS = 8;
+const MAX_OMISSIONS = 8;
 
 /** Gives most of the crashing processes omissions instead. A third of those still crash. */
-function omitting({ inputs, crashes }: Execution, model: Model, random: Random): Execution {
+function withOmissions({ inputs, crashes }: Execution, model: Model, random: Random): Execution {
   const omissions = crashes.flatMap(({ process }) =>
     random.below(4) === 0 ? [] : omissionsOf(process, model, random),
   );
@@ -88,7 +88,7 @@ function omissionsOf(process: number, model: Model, random: Random): readonly Om
     failuresOf(model).omits.map((kind) => ({ process, round: i + 1, kind })),
   ).flat();
   const others = Array.from({ length: n }, (_, q) => q).filter((q) => q !== process);
-  const count = 1 + random.below(Math.min(MOST_OMISSIONS, times.length));
+  const count = 1 + random.below(Math.min(MAX_OMISSIONS, times.length));
   return random
     .shuffled(times)
     .slice(0, count)
@@ -98,7 +98,7 @@ function omissionsOf(process: number, model: Model, random: Random): readonly Om
     }));
 }
 
-function anyInputs({ n, values = 2 }: Model, random: Random): readonly number[] {
+function randomInputs({ n, values = 2 }: Model, random: Random): readonly number[] {
   const usual = random.below(values);
   const unusual = random.below(n + 1);
   return Array.from({ length: n }, () =>
@@ -107,21 +107,21 @@ function anyInputs({ n, values = 2 }: Model, random: Random): readonly number[] 
 }
 
 /** Maximum number of lost messages per execution, so that it fits in the recorder. */
-const MOST_LOST = 1 << 22;
+const MAX_LOST = 1 << 22;
 
 /**
  * Independent losses rarely hide anything for long, so each kind of network fault lasts for several
  * rounds.
  */
-function losingMessages(model: Model, kind: OmissionKind, random: Random): Execution {
-  const inputs = anyInputs(model, random);
+function randomLossExecution(model: Model, kind: OmissionKind, random: Random): Execution {
+  const inputs = randomInputs(model, random);
   const processes = [...inputs.keys()];
   const duration = 1 + random.below(model.rounds + 1);
   const omissions: Omission[] = [];
-  let isLost = trouble(inputs, random);
+  let isLost = randomNetworkFault(inputs, random);
   for (let round = 1; round <= model.rounds; round++) {
-    if (random.below(duration) === 0) isLost = trouble(inputs, random);
-    let left = Math.min(failuresOf(model).mostLost(model), Math.floor(MOST_LOST / model.rounds));
+    if (random.below(duration) === 0) isLost = randomNetworkFault(inputs, random);
+    let left = Math.min(failuresOf(model).mostLost(model), Math.floor(MAX_LOST / model.rounds));
     for (const process of random.shuffled(processes)) {
       if (left === 0) break;
       const lost = processes.filter((to) => to !== process && isLost(process, to));
@@ -136,16 +136,16 @@ function losingMessages(model: Model, kind: OmissionKind, random: Random): Execu
   return withFailures(inputs, [], omissions);
 }
 
-type Trouble = (from: number, to: number) => boolean;
+type NetworkFault = (from: number, to: number) => boolean;
 
 /**
  * The kinds of network fault: none, a mute or deaf process, a hidden value, a partition, or noise.
  */
-function trouble(inputs: readonly number[], random: Random): Trouble {
+function randomNetworkFault(inputs: readonly number[], random: Random): NetworkFault {
   const victim = random.below(inputs.length);
   const sides = inputs.map(() => random.below(2));
   const rate = random.fraction();
-  return random.pick<Trouble>([
+  return random.pick<NetworkFault>([
     () => false,
     (from) => from === victim,
     (_, to) => to === victim,

@@ -24,11 +24,11 @@ interface AnalyzedScope {
   readonly through: readonly { readonly identifier: { name: string }; isWrite(): boolean }[];
 }
 
-const known = new BoundedCache<string, FreeVariables>();
+const cache = new BoundedCache<string, FreeVariables>();
 
 /** @throws SyntaxError if `source` is not a function, class or method */
 export function freeVariablesOf(source: string): FreeVariables {
-  return known.get(source) ?? known.set(source, analyze(source));
+  return cache.get(source) ?? cache.set(source, analyze(source));
 }
 
 function analyze(source: string): FreeVariables {

@@ -34,7 +34,7 @@ export function withOwnCells(
  * A state that holds a swapped object looks right only during its own process's calls, so checks
  * and traces would be misled. Returns the algorithm, and a cell that changes when that happens.
  */
-export function noticingHeld(
+export function detectHeldCells(
   algorithm: Algorithm,
   swapped: readonly StateCell[],
 ): { readonly algorithm: Algorithm; readonly cell: StateCell } {
@@ -89,7 +89,7 @@ function perProcess(algorithm: Algorithm, recorder: Recorder, as: AsProcess): Al
     send: (state, round, to) =>
       as(caller(), false, (own) => copyMessage(own.send(state, round, to))),
     receive: (state, round, inbox) =>
-      as(caller(), false, (own) => own.receive(state, round, unshared(inbox))),
+      as(caller(), false, (own) => own.receive(state, round, copyInbox(inbox))),
     decide: (state) => as(caller(), false, (own) => own.decide(state)),
     ...(algorithm.showState && {
       showState: (state: unknown) =>
@@ -102,7 +102,7 @@ function perProcess(algorithm: Algorithm, recorder: Recorder, as: AsProcess): Al
  * Receivers normally share one frozen copy of a message, which a WeakMap could use to pass data
  * between them. Entries that are not frozen are the receiver's own already.
  */
-function unshared(inbox: readonly Received<unknown>[]): readonly Received<unknown>[] {
+function copyInbox(inbox: readonly Received<unknown>[]): readonly Received<unknown>[] {
   return inbox.map((entry) =>
     Object.isFrozen(entry) ? (copyMessage(entry) as Received<unknown>) : entry,
   );

@@ -3,7 +3,8 @@ import { nodesIn, syntaxOf } from '../function-syntax.js';
 import type { ClosureScope } from '../inspector.js';
 
 /** Globals that cannot call the module's functions unless they are given one. */
-const INERT = /^(Array|Map|Set|Math|Number|Object|String|\w+Array|console|undefined|Infinity|NaN)$/;
+const INERT_GLOBALS =
+  /^(Array|Map|Set|Math|Number|Object|String|\w+Array|console|undefined|Infinity|NaN)$/;
 
 /** The parts of an expression whose value depends only on its variables. */
 const ARITHMETIC =
@@ -59,7 +60,9 @@ class Prefix {
       if (isSame && id.type === 'Identifier') this.#same.add(id.name);
     }
     const isKnown = (name: string): boolean =>
-      this.#locals.has(name) || this.#same.has(name) || (INERT.test(name) && !this.outer.has(name));
+      this.#locals.has(name) ||
+      this.#same.has(name) ||
+      (INERT_GLOBALS.test(name) && !this.outer.has(name));
     return namesIn(declaration).every(isKnown) && !nodesIn(declaration).some(mayHaveEffect);
   }
 }

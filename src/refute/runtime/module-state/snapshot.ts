@@ -19,7 +19,7 @@ import { constantsSetBy } from './set-by-init.js';
 import { isHarmlessNodeScript, isNative, isStandard, whyOpaque } from './understood.js';
 
 /** Beyond these numbers of functions and objects, a snapshot would take seconds. */
-const MOST = { functions: 2000, objects: 200_000 };
+const LIMITS = { functions: 2000, objects: 200_000 };
 
 /** Globals that are not inspected, and whether using them makes results unrepeatable. */
 const HOST_GLOBALS: ReadonlyMap<string, boolean> = new Map(
@@ -38,7 +38,7 @@ const INITIAL_GLOBALS: ReadonlySet<PropertyKey> = new Set(Reflect.ownKeys(global
  * Test runners replace `Error.prepareStackTrace` with large source-map libraries, and `unscopables`
  * is slow to compare. The other fields are sameview's own.
  */
-const UNFOLLOWED: readonly PropertyKey[] = [
+const SKIPPED_KEYS: readonly PropertyKey[] = [
   'prepareStackTrace',
   Symbol.unscopables,
   LANGUAGE,
@@ -78,7 +78,7 @@ export class ModuleSnapshot {
     for (const { name, prototype } of PROTOTYPES) this.#reach(prototype, name);
     const pending = this.#objects.entries();
     for (let visited = 1; visited <= this.#objects.size; visited++) {
-      if (this.#functions > MOST.functions || visited > MOST.objects) throw new RangeError();
+      if (this.#functions > LIMITS.functions || visited > LIMITS.objects) throw new RangeError();
       const [object, name] = pending.next().value!;
       this.#visit(inspector, object, name, object === algorithm);
       onProgress();
@@ -206,7 +206,7 @@ export class ModuleSnapshot {
       // A variable that no reachable function assigns cannot change, so it needs no cell.
       if (depth < 0 || !isAssigned) continue;
       const read = () => [inspector.read(code).scopes[depth]!.object[variable]];
-      if (constants.includes(variable)) this.cells.push(settlingCell(code, variable, read));
+      if (constants.includes(variable)) this.cells.push(setByInitCell(code, variable, read));
       else this.#watchVariable(comparedCell(code, variable, { read }), script);
     }
   }
@@ -293,7 +293,7 @@ export class ModuleSnapshot {
 }
 
 /** A variable whose first value is the one that it has after `init`. It is rarely compared. */
-function settlingCell(owner: object, name: string, read: () => readonly unknown[]): StateCell {
+function setByInitCell(owner: object, name: string, read: () => readonly unknown[]): StateCell {
   let first: readonly unknown[] | undefined;
   const hasChanged = (): boolean => {
     first ??= read();
@@ -317,7 +317,7 @@ function isTestTool(object: object): boolean {
 
 function keysToFollow(object: object): readonly PropertyKey[] {
   if (ArrayBuffer.isView(object) || (Array.isArray(object) && object.length > 100)) return [];
-  return Reflect.ownKeys(object).filter((key) => !UNFOLLOWED.includes(key));
+  return Reflect.ownKeys(object).filter((key) => !SKIPPED_KEYS.includes(key));
 }
 
 function hasPrivateFields(object: object): boolean {

@@ -9,7 +9,7 @@ import { sourceOfFunction } from '../function-syntax.js';
 
 const TYPED_ARRAY: object = Object.getPrototypeOf(Uint8Array);
 
-const UNDERSTOOD_CLASSES: readonly unknown[] = [
+const INSPECTABLE_CLASSES: readonly unknown[] = [
   ...[Object, Function, Array, Map, Set, WeakMap, WeakSet, WeakRef, Date, RegExp, Error],
   ...[ArrayBuffer, DataView, TYPED_ARRAY],
 ];
@@ -31,7 +31,7 @@ export function whyOpaque(object: object): string | undefined {
     return String(object.name).startsWith('bound ') ? 'a bound function' : 'a native function';
   }
   const base = nativeBaseOf(object);
-  if (base === undefined || isUnderstood(classOf(base))) return undefined;
+  if (base === undefined || isInspectable(classOf(base))) return undefined;
   const tag = Object.getOwnPropertyDescriptor(base, Symbol.toStringTag);
   return typeof tag?.value === 'string' ? `a built-in ${tag.value} object` : 'a built-in object';
 }
@@ -48,11 +48,11 @@ function nativeBaseOf(object: object): object | undefined {
 }
 
 /** A class of another realm, such as Jest's, has the same source as ours. */
-function isUnderstood(made: unknown): boolean {
+function isInspectable(made: unknown): boolean {
   if (typeof made !== 'function') return false;
   const parent: unknown = Object.getPrototypeOf(made);
   const sources = [made, parent].map(sourceOf);
-  return UNDERSTOOD_CLASSES.some((it) => sources.includes(sourceOf(it)));
+  return INSPECTABLE_CLASSES.some((it) => sources.includes(sourceOf(it)));
 }
 
 function sourceOf(value: unknown): string | undefined {

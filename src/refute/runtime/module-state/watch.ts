@@ -13,7 +13,7 @@ export class ModuleWatch {
   /** The number of steps between comparisons of the large cells. */
   readonly #stride: number;
   #steps = 0;
-  #hasBegun = false;
+  #hasStarted = false;
   /** A complete comparison is slow, so it runs at growing intervals, and at the end. */
   #nextComplete = 256;
 
@@ -35,7 +35,7 @@ export class ModuleWatch {
    * Wraps the algorithm to compare the cells after each step. Once a cell has changed, every step
    * throws. That ends any search quickly, and the caller discards its result.
    */
-  around(algorithm: Algorithm, n: number): Algorithm {
+  wrap(algorithm: Algorithm, n: number): Algorithm {
     const checked = <T>(result: T): T => {
       this.#afterStep();
       return result;
@@ -43,7 +43,7 @@ export class ModuleWatch {
     return {
       ...algorithm,
       init: (p, size, f, input, coin) => {
-        this.#hasBegun = true;
+        this.#hasStarted = true;
         return checked(algorithm.init(p, size, f, input, coin));
       },
       // Sending to all receivers is one step, and the last receiver is either n−2 or n−1.
@@ -57,7 +57,7 @@ export class ModuleWatch {
   /** Compares all cells completely. */
   compareAll(): void {
     // A variable that `init` sets to a constant has no value to compare before the first step.
-    if (!this.#hasBegun) return;
+    if (!this.#hasStarted) return;
     this.changed ??= this.cells.find((cell) => cell.hasChanged());
   }
 

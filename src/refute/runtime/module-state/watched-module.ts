@@ -11,7 +11,7 @@
 
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { COINS, withCoin } from '../../algorithm/coin.js';
-import { NoAnswer } from '../../algorithm/fault.js';
+import { AlgorithmFaultError } from '../../algorithm/fault.js';
 import type { RunSetting } from '../../algorithm/setting.js';
 import { bundled } from '../../bundled/bundled.js';
 import { type Inspector, threadInspector } from '../inspector.js';
@@ -20,7 +20,7 @@ import type { SideEffects } from '../side-effects.js';
 import { Simulator } from '../simulator/simulator.js';
 import type { StateCell } from './cells.js';
 import { attemptToLoad, instancesOf, plainProgram } from './instances.js';
-import { noticingHeld, withOwnCells } from './per-process.js';
+import { detectHeldCells, withOwnCells } from './per-process.js';
 import { ModuleSnapshot } from './snapshot.js';
 import { ModuleWatch } from './watch.js';
 
@@ -94,7 +94,7 @@ export class WatchedModule {
 
   /**
    * Returns undefined if separate instances cannot be kept apart.
-   * @throws NoAnswer if the algorithm is not deterministic
+   * @throws AlgorithmFaultError if the algorithm is not deterministic
    */
   simulator(known: SideEffects): Simulator | undefined {
     const { given } = this;
@@ -103,12 +103,14 @@ export class WatchedModule {
     if (mode === 'watched' && this.#changes === 1) requireRepeatable(given, given.algorithm, cells);
     const plain = fresh && plainProgram(given, fresh, { cells, swapped });
     const own =
-      mode === 'watched' ? swapping(given, swapped) : { algorithm: plain?.algorithm(), cells: [] };
+      mode === 'watched'
+        ? withSwappedCells(given, swapped)
+        : { algorithm: plain?.algorithm(), cells: [] };
     if (!own.algorithm) return undefined;
     const watched = [...cells.filter((it) => !swapped.includes(it)), ...own.cells];
     this.#watch = this.snapshot && new ModuleWatch(watched);
     return new Simulator(
-      this.#watch?.around(own.algorithm, given.model.n) ?? own.algorithm,
+      this.#watch?.wrap(own.algorithm, given.model.n) ?? own.algorithm,
       given.model,
       given.recorder,
       { ...this.parts.effects, ...known },
@@ -124,16 +126,16 @@ export class WatchedModule {
     this.#watch = undefined;
     this.#changes++;
     const changed = restore(watch.cells, watch.changed);
-    const stuck = changed.find((it) => !it.access);
-    if (!stuck) this.#swapped.push(...changed);
-    return { variable: (stuck ?? watch.changed).name, canSwap: !stuck };
+    const unswappable = changed.find((it) => !it.access);
+    if (!unswappable) this.#swapped.push(...changed);
+    return { variable: (unswappable ?? watch.changed).name, canSwap: !unswappable };
   }
 
   /**
    * Closes the module because its changes could not be swapped.
-   * @throws NoAnswer if the algorithm is not deterministic
+   * @throws AlgorithmFaultError if the algorithm is not deterministic
    */
-  leave(): void {
+  abandon(): void {
     const { mode, fresh } = this.parts;
     this.close();
     if (mode === 'separate' || this.#changes === 0) return;
@@ -155,23 +157,23 @@ export class WatchedModule {
 /**
  * Rejects an algorithm that decides differently when a failure-free execution is repeated in the
  * same module instance, because that would confuse its author in any ordinary test.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 function requireRepeatable(
   { model, recorder }: Simulator,
   algorithm: Algorithm,
   cells: readonly StateCell[],
 ): void {
-  const tossing = withCoin(algorithm, () => COINS[0]);
-  const simulator = new Simulator(tossing, model, recorder, { isShared: true });
+  const algorithmWithCoin = withCoin(algorithm, () => COINS[0]);
+  const simulator = new Simulator(algorithmWithCoin, model, recorder, { isShared: true });
   const trial = simulator.run({ inputs: new Array(model.n).fill(0), crashes: [] });
   restore(cells);
   if (trial.kind === 'faulty' && trial.fault.code === 'algorithm.not-deterministic')
-    throw new NoAnswer(trial.fault);
+    throw new AlgorithmFaultError(trial.fault);
 }
 
 /** The algorithm with these cells swapped, and any further cells that must then be watched. */
-function swapping(
+function withSwappedCells(
   { algorithm, recorder }: Simulator,
   swapped: readonly StateCell[],
 ): { readonly algorithm: Algorithm; readonly cells: readonly StateCell[] } {
@@ -180,7 +182,7 @@ function swapping(
   // Without checks only traces are affected, and without a module there is no alternative.
   if (algorithm.checks === undefined && moduleCodeOf(algorithm)!.instantiate === undefined)
     return { algorithm: withOwnCells(algorithm, accesses, recorder), cells: [] };
-  const held = noticingHeld(algorithm, swapped);
+  const held = detectHeldCells(algorithm, swapped);
   return { algorithm: withOwnCells(held.algorithm, accesses, recorder), cells: [held.cell] };
 }
 

@@ -2,13 +2,13 @@ import type { Execution } from '../../../kernel/model/execution.js';
 import { forgeriesIn } from '../../../lower-bound/failures/adversary.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { safeSnippet } from '../../algorithm/describe.js';
-import { NoAnswer } from '../../algorithm/fault.js';
+import { AlgorithmFaultError } from '../../algorithm/fault.js';
 import { readMessage } from '../message-text.js';
 
 /**
  * Reads every forged message before the execution runs, so that a typing error is not blamed on the
  * algorithm.
- * @throws NoAnswer if the text of a message cannot be read
+ * @throws AlgorithmFaultError if the text of a message cannot be read
  */
 export function checkForgedMessages(algorithm: Algorithm, execution: Execution): void {
   const checked = new Set<string>();
@@ -20,7 +20,7 @@ export function checkForgedMessages(algorithm: Algorithm, execution: Execution):
       const reason = readingError(algorithm, text);
       const path = ['omissions', i, 'forged', to];
       if (reason !== undefined)
-        throw new NoAnswer({ code: 'execution.message', path, text, reason });
+        throw new AlgorithmFaultError({ code: 'execution.message', path, text, reason });
     }
 }
 
@@ -29,7 +29,7 @@ function readingError(algorithm: Algorithm, text: string): string | undefined {
     readMessage(algorithm, text);
     return undefined;
   } catch (error) {
-    if (error instanceof NoAnswer) throw error;
+    if (error instanceof AlgorithmFaultError) throw error;
     return safeSnippet(() => String(Object(error).message ?? error));
   }
 }

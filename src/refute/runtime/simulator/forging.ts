@@ -11,7 +11,11 @@ import type { Recorder } from '../recorder.js';
  * except for its forged messages, so an execution only has to list those. It never decides, and if
  * its code throws, it stops sending messages of its own.
  */
-export function forging(algorithm: Algorithm, execution: Execution, recorder: Recorder): Algorithm {
+export function withForgedMessages(
+  algorithm: Algorithm,
+  execution: Execution,
+  recorder: Recorder,
+): Algorithm {
   const n = execution.inputs.length;
   const byzantine = faultyIn(execution);
   const stopped = new Set<number>();

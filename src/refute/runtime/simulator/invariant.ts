@@ -2,24 +2,33 @@ import type { Execution } from '../../../kernel/model/execution.js';
 import { byzantineOf } from '../../../lower-bound/failures/adversary.js';
 import { upToRound } from '../../../lower-bound/failures/omissions.js';
 import type { Algorithm, AlgorithmCheck, RoundSnapshot } from '../../algorithm/algorithm.js';
-import { answerOf, NoAnswer } from '../../algorithm/fault.js';
-import { DEMANDS, type OwnProperty, summaryOf, type Violation } from '../../algorithm/property.js';
+import { AlgorithmFaultError, evaluateProperty } from '../../algorithm/fault.js';
+import {
+  type OwnProperty,
+  STANDARD_PROPERTIES,
+  summaryOf,
+  type Violation,
+} from '../../algorithm/property.js';
 import type { RoundObserver, Simulator } from './simulator.js';
 
 /**
  * The algorithm's checks, with duplicate names numbered. A `checks` field that contains nothing
  * resembling a check is ignored.
- * @throws NoAnswer if the list mixes checks with other values
+ * @throws AlgorithmFaultError if the list mixes checks with other values
  */
 export function checksOf({ checks, properties = {} }: Algorithm): readonly AlgorithmCheck[] {
   if (isHelper(checks) || !looksLikeChecks(checks)) return [];
   const isList = typeof checks === 'object' && !(checks instanceof Set) && !isCheck(checks);
   const all: readonly unknown[] = isList ? Object.values(checks) : [checks];
-  const taken = new Set(['all', ...DEMANDS, ...Object.keys(properties)]);
+  const taken = new Set(['all', ...STANDARD_PROPERTIES, ...Object.keys(properties)]);
   return all.map((check, i) => {
     if (!isCheck(check)) {
       const hint = "write checks: [always('name', ({ states }) => …), sometimes('name', …)]";
-      throw new NoAnswer({ code: 'algorithm.shape', reason: `checks[${i}] is not a check`, hint });
+      throw new AlgorithmFaultError({
+        code: 'algorithm.shape',
+        reason: `checks[${i}] is not a check`,
+        hint,
+      });
     }
     let { name } = check;
     for (let k = 2; taken.has(name); k++) name = `${check.name} ${k}`;
@@ -59,14 +68,14 @@ export function propertyOfCheck(
   simulator: Simulator,
 ): OwnProperty {
   const answer = (round: number, snapshot: () => RoundSnapshot): boolean | string => {
-    const ask = () => answerOf(name, () => holds(snapshot()));
+    const ask = () => evaluateProperty(name, () => holds(snapshot()));
     return kind === 'always' ? ask() : round < simulator.model.rounds || ask() !== true;
   };
   const firstBreak = (execution: Execution, from: number) => {
     let found: (Violation & { readonly round: number }) | undefined;
     observeRounds(simulator, execution, (round, snapshot) => {
-      const said = found !== undefined || round < from || answer(round, snapshot);
-      if (said !== true) found = { property: 'own', name, reason: said || undefined, round };
+      const result = found !== undefined || round < from || answer(round, snapshot);
+      if (result !== true) found = { property: 'own', name, reason: result || undefined, round };
     });
     return found;
   };
@@ -74,8 +83,8 @@ export function propertyOfCheck(
     const found = firstBreak(execution, 0);
     // The check has seen the real states of earlier rounds, and may have modified them.
     if (!found || firstBreak(execution, found.round)?.round === found.round) return found;
-    const spoils = 'modifies the states or depends on earlier calls';
-    throw new NoAnswer({ code: 'algorithm.property', name, found: spoils });
+    const impureReason = 'modifies the states or depends on earlier calls';
+    throw new AlgorithmFaultError({ code: 'algorithm.property', name, found: impureReason });
   };
   return {
     name,
@@ -85,26 +94,26 @@ export function propertyOfCheck(
 }
 
 /**
- * Runs an execution and passes `see` a lazy snapshot of each round.
- * @throws NoAnswer, or whatever `see` throws
+ * Runs an execution and passes `onRound` a lazy snapshot of each round.
+ * @throws AlgorithmFaultError, or whatever `onRound` throws
  */
 export function observeRounds(
   simulator: Simulator,
   execution: Execution,
-  see: (round: number, snapshot: () => RoundSnapshot) => void,
+  onRound: (round: number, snapshot: () => RoundSnapshot) => void,
 ): void {
   const errors: unknown[] = [];
   const byzantine = byzantineOf(simulator.model, execution);
   const trial = simulator.observe(execution, (...seen) => {
     try {
-      see(seen[0], () => snapshotOf(execution, byzantine, ...seen));
+      onRound(seen[0], () => snapshotOf(execution, byzantine, ...seen));
     } catch (error) {
       // Defer the error, or the simulator would blame the algorithm.
       errors.push(error);
     }
   });
   if (errors.length > 0) throw errors[0];
-  if (trial.kind === 'faulty') throw new NoAnswer(trial.fault);
+  if (trial.kind === 'faulty') throw new AlgorithmFaultError(trial.fault);
 }
 
 /** A Byzantine process is faulty from the start, and has no state that a check could rely on. */

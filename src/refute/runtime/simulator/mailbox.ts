@@ -1,5 +1,5 @@
 import type { Received } from '../../algorithm/algorithm.js';
-import { copyMessage, isSameList, NotData, sameData } from '../../algorithm/message.js';
+import { copyMessage, isSameList, NotPlainData, sameData } from '../../algorithm/message.js';
 
 /**
  * The messages of one round. A broadcast is stored once, so an inbox is a copy of the broadcast
@@ -22,12 +22,12 @@ export class Mailbox {
    * Gets the message from `from` to every other process, and keeps those addressed to `reached`, a
    * subset of the receivers. Processes must send in increasing order.
    * @returns the number of messages, whether or not they arrive
-   * @throws NotData if a message is not plain data, or changes from one receiver to the next
+   * @throws NotPlainData if a message is not plain data, or changes from one receiver to the next
    */
   send(from: number, reached: readonly number[], messageTo: (to: number) => unknown): number {
     const first = from === 0 ? 1 : 0;
     const message = first < this.n ? messageTo(first) : undefined;
-    const sent = packed(from, message);
+    const sent = toEntry(from, message);
     let next: unknown;
     let to = first + 1;
     for (; to < this.n; to++) {
@@ -36,14 +36,14 @@ export class Mailbox {
       if (next !== message) break;
     }
     checkUnchanged(sent, message);
-    if (to < this.n) return this.#sendApart(from, reached, messageTo, { sent, to, next });
+    if (to < this.n) return this.#sendIndividually(from, reached, messageTo, { sent, to, next });
     if (sent === undefined) return 0;
     this.#put(sent, reached);
     return this.n - 1;
   }
 
   /** Continues `send` when `to` is the first receiver to get a different message. */
-  #sendApart(
+  #sendIndividually(
     from: number,
     reached: readonly number[],
     messageTo: (to: number) => unknown,
@@ -55,12 +55,12 @@ export class Mailbox {
   ): number {
     const all = new Array<Received<unknown> | undefined>(this.n).fill(start.sent);
     let message = start.next;
-    let sent = packed(from, message);
+    let sent = toEntry(from, message);
     for (let to = start.to; to < this.n; to++) {
       const next = to === start.to ? message : to === from ? undefined : messageTo(to);
       if (to !== from && next !== message) {
         checkUnchanged(sent, message);
-        [message, sent] = [next, packed(from, next)];
+        [message, sent] = [next, toEntry(from, next)];
       }
       all[to] = sent;
     }
@@ -116,14 +116,14 @@ function isWithoutOwn(
   return i === list.length;
 }
 
-function packed(from: number, message: unknown): Received<unknown> | undefined {
+function toEntry(from: number, message: unknown): Received<unknown> | undefined {
   return message === undefined ? undefined : Object.freeze({ from, message: copyMessage(message) });
 }
 
 /** Detects an object that was sent, modified and then sent again. */
 function checkUnchanged(sent: Received<unknown> | undefined, message: unknown): void {
   if (sent !== undefined && !sameData(sent.message, message))
-    throw new NotData('an object that changes after it was sent');
+    throw new NotPlainData('an object that changes after it was sent');
 }
 
 /** The index or insertion point of the message from `from` in a list sorted by sender. */

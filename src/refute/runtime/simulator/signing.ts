@@ -24,7 +24,7 @@ export class ImpossibleForgery extends Misbehaviour {
  * @param algorithm already sends the forged messages
  * @param onSigned is called for each message that has a signature
  */
-export function signing(
+export function withSignatureChecks(
   algorithm: Algorithm,
   execution: Execution,
   recorder: Recorder,

@@ -11,18 +11,22 @@ import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { withCoin } from '../../algorithm/coin.js';
 import { decidedValue } from '../../algorithm/decided-value.js';
-import { describe, GivesPromise, ThrownByAlgorithm } from '../../algorithm/describe.js';
-import { type MisbehaviourFault, NoAnswer, nondeterminism } from '../../algorithm/fault.js';
-import { mutableCopy, NotData, sameData } from '../../algorithm/message.js';
-import { InboxChanged, NoDecision } from '../../algorithm/misbehaviour.js';
+import { describe, ReturnedPromise, ThrownByAlgorithm } from '../../algorithm/describe.js';
+import {
+  AlgorithmFaultError,
+  type MisbehaviourFault,
+  nondeterminism,
+} from '../../algorithm/fault.js';
+import { mutableCopy, NotPlainData, sameData } from '../../algorithm/message.js';
+import { InboxChanged, InvalidDecisionError } from '../../algorithm/misbehaviour.js';
 import type { Decision, Outcome } from '../../algorithm/outcome.js';
 import { FabricatedSignature } from '../../messages/signatures.js';
 import { type PlainProgram, wrappedProgram } from '../plain-program.js';
 import { Recorder } from '../recorder.js';
 import { isDeterministic, type SideEffects } from '../side-effects.js';
-import { forging } from './forging.js';
+import { withForgedMessages } from './forging.js';
 import { Mailbox } from './mailbox.js';
-import { ImpossibleForgery, signing } from './signing.js';
+import { ImpossibleForgery, withSignatureChecks } from './signing.js';
 
 /**
  * The result of one execution: the decisions, or how the algorithm broke the rules of the model.
@@ -32,7 +36,7 @@ export type Trial =
   | { readonly kind: 'faulty'; readonly fault: MisbehaviourFault };
 
 /** How messages are passed: frozen, or as mutable copies that are checked afterwards. */
-type Inboxes = 'frozen' | 'compared';
+type InboxMode = 'frozen' | 'compared';
 
 /** Receives the actual states, with undefined for a crashed process. */
 export type RoundObserver = (
@@ -89,9 +93,9 @@ export class Simulator {
 
   /** A new simulator in which `init` receives the result of `coin`, also in plain runs. */
   withCoin(coin: () => number | undefined): Simulator {
-    const tossing = (algorithm: Algorithm): Algorithm => withCoin(algorithm, coin);
-    const plain = this.plain && wrappedProgram(this.plain, tossing);
-    return new Simulator(tossing(this.algorithm), this.model, this.recorder, this.effects, plain);
+    const addCoin = (algorithm: Algorithm): Algorithm => withCoin(algorithm, coin);
+    const plain = this.plain && wrappedProgram(this.plain, addCoin);
+    return new Simulator(addCoin(this.algorithm), this.model, this.recorder, this.effects, plain);
   }
 
   /** A simulator whose runs are plain. That is this one if there is no other way to make them. */
@@ -160,9 +164,9 @@ export class Simulator {
   /** Reruns an execution, and returns a fault if the outcome differs. */
   repeat(outcome: Outcome): Trial {
     this.#begin(outcome.execution);
-    const again = this.#try(outcome.execution, 'frozen');
-    const fault = again.kind === 'faulty' ? again.fault : nondeterminism(outcome, again);
-    return fault ? { kind: 'faulty', fault } : again;
+    const rerun = this.#try(outcome.execution, 'frozen');
+    const fault = rerun.kind === 'faulty' ? rerun.fault : nondeterminism(outcome, rerun);
+    return fault ? { kind: 'faulty', fault } : rerun;
   }
 
   /** Runs an execution exactly once, without tables, and calls `observer` after each round. */
@@ -178,16 +182,16 @@ export class Simulator {
   }
 
   /** Modifying a frozen inbox throws. A rerun with a mutable inbox shows if that was the cause. */
-  #try(execution: Execution, inboxes: Inboxes): Trial {
+  #try(execution: Execution, inboxes: InboxMode): Trial {
     const trial = this.#attempt(execution, inboxes);
     if (trial.kind === 'ran') return trial;
     const { fault } = trial;
     const isSuspect = fault.code === 'algorithm.threw' && fault.call.function === 'receive';
-    const closer = isSuspect ? this.#attempt(execution, 'compared') : trial;
-    return closer.kind === 'faulty' ? closer : trial;
+    const recheck = isSuspect ? this.#attempt(execution, 'compared') : trial;
+    return recheck.kind === 'faulty' ? recheck : trial;
   }
 
-  #attempt(execution: Execution, inboxes: Inboxes, observer?: RoundObserver): Trial {
+  #attempt(execution: Execution, inboxes: InboxMode, observer?: RoundObserver): Trial {
     try {
       return { kind: 'ran', execution, decisions: this.#simulate(execution, inboxes, observer) };
     } catch (error) {
@@ -196,11 +200,11 @@ export class Simulator {
   }
 
   #faultOf(error: unknown, execution: Execution): MisbehaviourFault {
-    if (error instanceof NoAnswer) throw error;
+    if (error instanceof AlgorithmFaultError) throw error;
     const call = this.recorder.call!;
-    if (error instanceof GivesPromise) return { code: 'algorithm.async', execution, call };
+    if (error instanceof ReturnedPromise) return { code: 'algorithm.async', execution, call };
     if (error instanceof InboxChanged) return { code: 'algorithm.inbox-changed', execution, call };
-    if (error instanceof NotData) {
+    if (error instanceof NotPlainData) {
       const { message: reason, hint } = error;
       return { code: 'algorithm.message', execution, call, reason, ...(hint && { hint }) };
     }
@@ -210,7 +214,7 @@ export class Simulator {
     }
     if (error instanceof ImpossibleForgery)
       return { code: 'execution.signature', execution, call, ...error.forgery };
-    if (error instanceof NoDecision)
+    if (error instanceof InvalidDecisionError)
       return { code: 'algorithm.decision', execution, call, found: error.message };
     const thrown = error instanceof ThrownByAlgorithm ? error : undefined;
     const { frames: stack = [], details = [], place } = thrown ?? {};
@@ -229,7 +233,7 @@ export class Simulator {
 
   #simulate(
     execution: Execution,
-    inboxes: Inboxes,
+    inboxes: InboxMode,
     observer?: RoundObserver,
   ): readonly (Decision | undefined)[] {
     const { model } = this;
@@ -239,9 +243,9 @@ export class Simulator {
     this.#init(execution);
     this.#sent.latest = 0;
     for (let round = 0; round <= model.rounds; round++) {
-      const computing = this.#computing(round);
-      if (round > 0) this.#receive(round, computing, this.#deliver(round, computing), inboxes);
-      if (this.#early || round === model.rounds) this.#ask(round, computing, decisions);
+      const active = this.#activeProcesses(round);
+      if (round > 0) this.#receive(round, active, this.#deliver(round, active), inboxes);
+      if (this.#early || round === model.rounds) this.#collectDecisions(round, active, decisions);
       observer?.(
         round,
         this.#states.map((it, p) => (this.#pattern.computes(p, round) ? it : undefined)),
@@ -255,9 +259,10 @@ export class Simulator {
   /** The algorithm together with the execution's forged messages, and the rules for signatures. */
   #behaviourIn(execution: Execution): Algorithm {
     const { algorithm, model, recorder } = this;
-    const forged = this.#uncounted.size > 0 ? forging(algorithm, execution, recorder) : algorithm;
+    const forged =
+      this.#uncounted.size > 0 ? withForgedMessages(algorithm, execution, recorder) : algorithm;
     if (!hasSignatures(model)) return forged;
-    return signing(forged, execution, recorder, () => {
+    return withSignatureChecks(forged, execution, recorder, () => {
       this.#sent.isSigned = true;
     });
   }
@@ -270,22 +275,22 @@ export class Simulator {
     }
   }
 
-  #computing(round: number): readonly number[] {
-    const computing: number[] = [];
-    for (let p = 0; p < this.model.n; p++) if (this.#pattern.computes(p, round)) computing.push(p);
-    return computing;
+  #activeProcesses(round: number): readonly number[] {
+    const active: number[] = [];
+    for (let p = 0; p < this.model.n; p++) if (this.#pattern.computes(p, round)) active.push(p);
+    return active;
   }
 
   /** All messages of the round that reach a process that takes its step. */
-  #deliver(round: number, computing: readonly number[]): Mailbox {
+  #deliver(round: number, active: readonly number[]): Mailbox {
     const [algorithm, pattern, recorder] = [this.#calls, this.#pattern, this.recorder];
-    const mailbox = new Mailbox(this.model.n, computing);
-    for (const q of this.#computing(round - 1)) {
+    const mailbox = new Mailbox(this.model.n, active);
+    for (const q of this.#activeProcesses(round - 1)) {
       const state = this.#states[q];
       const isWhole = pattern.computes(q, round) && !has(pattern.omitted, q);
       const others = isWhole
-        ? computing.toSpliced(computing.indexOf(q), 1)
-        : computing.filter((p) => pattern.hears(p, q, round));
+        ? active.toSpliced(active.indexOf(q), 1)
+        : active.filter((p) => pattern.hears(p, q, round));
       recorder.enter('send', q, round);
       const count = mailbox.send(q, others, (to) => algorithm.send(state, round, to));
       if (!this.#uncounted.has(q)) this.#sent.latest += count;
@@ -293,15 +298,15 @@ export class Simulator {
     return mailbox;
   }
 
-  #receive(round: number, computing: readonly number[], mailbox: Mailbox, inboxes: Inboxes): void {
-    for (const p of computing) {
+  #receive(round: number, active: readonly number[], mailbox: Mailbox, inboxes: InboxMode): void {
+    for (const p of active) {
       this.recorder.enter('receive', p, round);
-      this.#states[p] = this.#receiveOwn(p, round, mailbox, inboxes);
+      this.#states[p] = this.#receiveCopy(p, round, mailbox, inboxes);
     }
   }
 
   /** Passes the algorithm a copy of the inbox, and checks afterwards that it is unchanged. */
-  #receiveOwn(p: number, round: number, mailbox: Mailbox, inboxes: Inboxes): unknown {
+  #receiveCopy(p: number, round: number, mailbox: Mailbox, inboxes: InboxMode): unknown {
     const isFrozen = inboxes === 'frozen';
     const own = isFrozen
       ? mailbox.inbox(p)
@@ -315,14 +320,18 @@ export class Simulator {
     }
   }
 
-  #ask(round: number, computing: readonly number[], decisions: (Decision | undefined)[]): void {
-    for (const p of computing) {
+  #collectDecisions(
+    round: number,
+    active: readonly number[],
+    decisions: (Decision | undefined)[],
+  ): void {
+    for (const p of active) {
       if (decisions[p] !== undefined) continue;
       this.recorder.enter('decide', p, round);
       const answer: unknown = this.#calls.decide(this.#states[p]);
       if (answer === undefined) continue;
       const value = decidedValue(answer, this.model);
-      if (value === undefined) throw new NoDecision(describe(answer));
+      if (value === undefined) throw new InvalidDecisionError(describe(answer));
       decisions[p] = { value, round };
     }
   }

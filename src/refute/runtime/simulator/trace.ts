@@ -58,7 +58,9 @@ export function trace(
   const messageText = (it: unknown): Texts => {
     const texts = textsOf(algorithm, 'message', it, describe);
     const signed = signedMessage(algorithm, simulator.model, it);
-    return signed === undefined ? texts : { ...texts, shown: safeSnippet(() => signed, LONGEST) };
+    return signed === undefined
+      ? texts
+      : { ...texts, shown: safeSnippet(() => signed, MAX_TEXT_LENGTH) };
   };
   const notes = Array.from({ length: rounds + 1 }, () => Array.from({ length: n }, emptyNotes));
   runWatched(simulator, execution, {
@@ -66,19 +68,19 @@ export function trace(
       notes[round]![p]!.sends[to] = message === undefined ? undefined : messageText(message);
     },
     stepped(p, round, inbox, state) {
-      const its = notes[round]![p]!;
-      for (const { from, message } of inbox) its.receives[from] = messageText(message);
-      its.state = stateText(state);
+      const note = notes[round]![p]!;
+      for (const { from, message } of inbox) note.receives[from] = messageText(message);
+      note.state = stateText(state);
     },
     answered: (p, round, answer) => {
       notes[round]![p]!.decides = answer === undefined ? 'nothing' : describe(answer);
     },
   });
-  return notes.map((its, round) => ({ round, steps: its.flatMap(stepOf) }));
+  return notes.map((roundNotes, round) => ({ round, steps: roundNotes.flatMap(stepOf) }));
 }
 
 /** Maximum number of characters in a state or message that an algorithm displays itself. */
-const LONGEST = 4000;
+const MAX_TEXT_LENGTH = 4000;
 
 interface Texts {
   readonly text: string;
@@ -102,8 +104,8 @@ function textsOf(
   };
   const shown = displayed(algorithm, kind, value);
   return {
-    text: show ? safeSnippet(own, LONGEST) : describe(value),
-    shown: shown && safeSnippet(() => shown, LONGEST),
+    text: show ? safeSnippet(own, MAX_TEXT_LENGTH) : describe(value),
+    shown: shown && safeSnippet(() => shown, MAX_TEXT_LENGTH),
   };
 }
 
@@ -125,8 +127,8 @@ function emptyNotes(): Notes {
 function stepOf({ sends, receives, state, decides }: Notes, process: number): TracedStep[] {
   const step = {
     process,
-    sends: grouped(sends),
-    receives: grouped(receives),
+    sends: groupMessages(sends),
+    receives: groupMessages(receives),
     state: state?.text,
     ...(state?.shown && { shownState: state.shown }),
     decides,
@@ -135,7 +137,7 @@ function stepOf({ sends, receives, state, decides }: Notes, process: number): Tr
 }
 
 /** Groups equal messages, and lists all their peers. */
-function grouped(messages: ByPeer): readonly TracedMessage[] {
+function groupMessages(messages: ByPeer): readonly TracedMessage[] {
   const groups = new Map<string, TracedMessage>();
   for (const [peer, texts] of messages.entries()) {
     if (texts === undefined) continue;

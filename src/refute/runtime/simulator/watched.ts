@@ -51,14 +51,14 @@ export function runWatched(simulator: Simulator, execution: Execution, watcher: 
 }
 
 /** Executions with more processes or messages are neither drawn nor explained. */
-const MOST = { processes: 64, messages: 100_000 };
+const LIMITS = { processes: 64, messages: 100_000 };
 
 /** Runs an execution and lists the messages sent in each round, including lost ones. */
-export function runNotingSent(
+export function runRecordingSent(
   simulator: Simulator,
   execution: Execution,
 ): { readonly trial: Trial; readonly sent?: readonly SentMessage[] } {
-  if (!isNoted(simulator)) return { trial: simulator.run(execution) };
+  if (!isRecordable(simulator)) return { trial: simulator.run(execution) };
   const byzantine = byzantineIn(execution);
   let sent: SentMessage[] = [];
   const trial = runWatched(simulator, execution, {
@@ -76,6 +76,6 @@ export function runNotingSent(
   return { trial, sent };
 }
 
-export function isNoted({ model: { n, rounds } }: Simulator): boolean {
-  return n <= MOST.processes && n * n * rounds <= MOST.messages;
+export function isRecordable({ model: { n, rounds } }: Simulator): boolean {
+  return n <= LIMITS.processes && n * n * rounds <= LIMITS.messages;
 }

@@ -54,8 +54,8 @@ export class EditList {
     return byRound;
   }
 
-  /** Lists the edits, or those of as many random messages as `mostWork` allows. */
-  *fill(mostWork: number): Work<void> {
+  /** Lists the edits, or those of as many random messages as `maxWork` allows. */
+  *fill(maxWork: number): Work<void> {
     const { tables } = this.searched[0]!.space;
     const random = new Random(SEED);
     const found = new Map<string, ListedEdit & { readonly kind: EditKind }>();
@@ -68,7 +68,7 @@ export class EditList {
       if (!known || EDIT_KINDS.indexOf(edit.kind) < EDIT_KINDS.indexOf(known.kind))
         found.set(name, edit);
       spent += COST.edit + COST.character * name.length;
-      this.#isAll = spent <= mostWork;
+      this.#isAll = spent <= maxWork;
       if (!this.#isAll) break;
       if (!known && found.size % 256 === 0) yield 0;
     }

@@ -9,7 +9,7 @@ import { COST } from '../../runtime/work-meter.js';
 import type { SearchSpace } from '../products/space.js';
 
 /** Maximum number of mixtures of one form: without signatures, and with them. */
-const MOST_MIXTURES = { plain: 4096, signed: 20_000 };
+const MAX_MIXTURES = { plain: 4096, signed: 20_000 };
 
 /**
  * The messages that a Byzantine process can choose from in one round. Menu p is that of process p.
@@ -43,8 +43,8 @@ export class Menus {
   /** The distinct whole messages. Old signatures stay valid, so earlier rounds count with those. */
   readonly whole = once((): readonly number[] => {
     const rounds = this.space.signatures ? this.round : 1;
-    const sent = Array.from({ length: rounds }, (_, back) =>
-      this.#processes.flatMap((p) => [...this.space.sentBy(p, this.round - back)]),
+    const sent = Array.from({ length: rounds }, (_, roundsBack) =>
+      this.#processes.flatMap((p) => [...this.space.sentBy(p, this.round - roundsBack)]),
     );
     return [...new Set(sent.flat())];
   });
@@ -67,17 +67,15 @@ export class Menus {
   readonly growth = once((): number => {
     const { tables } = this.space;
     const [count, whole] = [this.forms().count(), new Set(this.whole().map(this.#keyOf)).size];
-    if (count > Math.max(whole, MOST_MIXTURES.plain)) return Number.POSITIVE_INFINITY;
+    if (count > Math.max(whole, MAX_MIXTURES.plain)) return Number.POSITIVE_INFINITY;
     return Math.max(1, ((count + 1) / (whole + 1)) ** tables.model.f);
   });
 
   /** Whether the menus have mixtures that are not whole messages, or might have. */
   get addsMixtures(): boolean {
     const { repertoire, signatures } = this.space;
-    if (repertoire.mostGrowth === 1) return false;
-    return (
-      signatures !== undefined || (this.growth() > 1 && this.growth() <= repertoire.mostGrowth)
-    );
+    if (repertoire.maxGrowth === 1) return false;
+    return signatures !== undefined || (this.growth() > 1 && this.growth() <= repertoire.maxGrowth);
   }
 
   /** A counterexample uses the first message that works, so the most natural ones come first. */
@@ -150,10 +148,10 @@ export class Menus {
       tables.recorder.noteStep();
       tables.meter.spend(COST.mixture);
     };
-    const most = MOST_MIXTURES[power ? 'signed' : 'plain'];
+    const most = MAX_MIXTURES[power ? 'signed' : 'plain'];
     const whole = new Set(this.whole().map(this.#keyOf));
     const all = mixturesOf(this.forms(), { most, power, onBuilt });
-    if (power && this.#growthWith(all, power) > repertoire.mostGrowth)
+    if (power && this.#growthWith(all, power) > repertoire.maxGrowth)
       throw new LimitReached('there are too many mixtures');
     return this.#numbered(all.filter(({ key }) => !whole.has(key)));
   }
@@ -182,12 +180,12 @@ export class Menus {
 
   #numbered(invented: readonly MessageTerm[]): readonly number[] {
     return invented.flatMap((it) => {
-      if (!this.#numbers.has(it)) this.#numbers.set(it, this.#built(it));
+      if (!this.#numbers.has(it)) this.#numbers.set(it, this.#buildMessage(it));
       return this.#numbers.get(it) ?? [];
     });
   }
 
-  #built(term: MessageTerm): number | undefined {
+  #buildMessage(term: MessageTerm): number | undefined {
     const { tables } = this.space;
     tables.recorder.noteStep();
     tables.meter.spend(COST.mixture + tables.meter.perCall);

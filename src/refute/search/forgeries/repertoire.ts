@@ -8,7 +8,7 @@ export interface Repertoire {
    */
   readonly sources: 'own' | 'whole';
   /** Mixtures are added in a round unless they multiply the number of inboxes by more than this. */
-  readonly mostGrowth: number;
+  readonly maxGrowth: number;
   /** Further messages, indexed by round and then by sender. */
   readonly damaged?: readonly (readonly (readonly MessageTerm[])[])[];
   /**
@@ -22,4 +22,4 @@ export interface Repertoire {
   readonly skipsExceptions?: boolean;
 }
 
-export const OWN_MESSAGES: Repertoire = { sources: 'own', mostGrowth: 1 };
+export const OWN_MESSAGES: Repertoire = { sources: 'own', maxGrowth: 1 };

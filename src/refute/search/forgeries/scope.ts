@@ -103,13 +103,13 @@ function firstUncovered(searched: readonly Menus[]): ForgeryScope['uncovered'] {
 
 /** The damaged forms of a few messages, indexed by round and then by sender. */
 export function damagedMessages(searched: readonly Menus[]): readonly (readonly MessageTerm[])[][] {
-  const ofRound = (menus: Menus) =>
+  const damagedInRound = (menus: Menus) =>
     menus.own().map((_, p) => {
       const damaged = damagedSamples(menus, p);
       const misplaced = searched.flatMap((other) => samplesOf(other, p));
       return [...damaged, ...misplaced].filter((it) => !menus.forms().includes(it));
     });
-  return [[], ...searched.map(ofRound)];
+  return [[], ...searched.map(damagedInRound)];
 }
 
 function damagedSamples(menus: Menus, process: number): readonly MessageTerm[] {

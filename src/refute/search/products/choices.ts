@@ -24,9 +24,9 @@ export function* choicesWithin<T extends Costed>(
   const n = lists.length;
   const picked: T[] = new Array(n);
   const indexes: number[] = new Array(n).fill(-1);
-  const least = lists.map((list) => list.reduce((min, it) => Math.min(min, it.cost), cost + 1));
+  const minCosts = lists.map((list) => list.reduce((min, it) => Math.min(min, it.cost), cost + 1));
   // Entry p is what is left after pick p, once the cheapest option of every list is paid for.
-  const slack: number[] = new Array(n + 1).fill(least.reduce((left, it) => left - it, cost));
+  const slack: number[] = new Array(n + 1).fill(minCosts.reduce((left, it) => left - it, cost));
   const onsetsLeft: number[] = new Array(n + 1).fill(onsets);
   for (let p = n - 1; p < n; ) {
     const option = lists[p]![++indexes[p]!];
@@ -34,7 +34,7 @@ export function* choicesWithin<T extends Costed>(
       p++;
       continue;
     }
-    slack[p] = slack[p + 1]! - option.cost + least[p]!;
+    slack[p] = slack[p + 1]! - option.cost + minCosts[p]!;
     onsetsLeft[p] = onsetsLeft[p + 1]! - (option.onset ?? 0);
     if (slack[p]! < 0 || onsetsLeft[p]! < 0) continue;
     picked[p] = option;

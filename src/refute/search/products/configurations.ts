@@ -7,19 +7,19 @@ import { isFaulty, type Member, type MemberSets } from './members.js';
  */
 export function* configurationsIn(
   lists: readonly (readonly Member[])[],
-  mostFaulty: number,
+  maxFaulty: number,
   isSymmetric = false,
 ): Generator<Member[]> {
   const options = new Map(
     lists.map((list) => [list, list.map((member) => ({ member, cost: Number(isFaulty(member)) }))]),
   );
   const all = lists.map((list) => options.get(list)!);
-  for (const picked of choicesWithin(all, { cost: mostFaulty, isSymmetric }))
+  for (const picked of choicesWithin(all, { cost: maxFaulty, isSymmetric }))
     yield picked.map(({ member }) => member);
 }
 
 /** A configuration of a product with as few faulty processes as possible. */
-export function mildestIn(product: Int32Array, sets: MemberSets): Member[] {
+export function leastFaultyIn(product: Int32Array, sets: MemberSets): Member[] {
   return Array.from(
     product,
     (set) => sets.members(set).find((it) => !isFaulty(it)) ?? sets.at(set, 0),

@@ -8,7 +8,7 @@ import { COST } from '../../runtime/work-meter.js';
 import { type PackedDecision, unpackDecision, withoutRound } from '../tables/packed-decision.js';
 import type { StepTables } from '../tables/step-tables.js';
 import { configurationsIn } from './configurations.js';
-import type { Judge, JudgedPlace } from './judge.js';
+import type { CheckContext, PropertyChecker } from './judge.js';
 import type { Product } from './layer.js';
 import { inputOf, isFaulty, localOf, type Member, statusOf } from './members.js';
 
@@ -21,8 +21,8 @@ const CONFIGURATIONS_PER_YIELD = 64;
  * A custom property or a check may depend on anything, so members keep their inputs, and a
  * product's configurations are checked one by one. Products overlap, so those that passed are kept.
  */
-export class CustomJudge implements Judge {
-  readonly starts: Judge['starts'];
+export class CustomChecker implements PropertyChecker {
+  readonly starts: PropertyChecker['starts'];
   readonly keepsInputs = true;
   readonly #invariants: readonly RoundInvariant[];
   /** A row has the round, the tally and the members. */
@@ -50,15 +50,15 @@ export class CustomJudge implements Judge {
     return LOST;
   }
 
-  looksAt(round: number): boolean {
+  checksRound(round: number): boolean {
     return this.#invariants.length > 0 || round === this.model.rounds;
   }
 
-  *violationIn({ sets, tally }: Product, place: JudgedPlace): Work<readonly Member[] | undefined> {
-    const { round, mostFaulty, tables } = place;
+  *violationIn({ sets, tally }: Product, place: CheckContext): Work<readonly Member[] | undefined> {
+    const { round, maxFaulty, tables } = place;
     const lists = Array.from(sets, (set) => this.#distinct(place.sets.members(set), tables));
     let count = 0;
-    for (const members of configurationsIn(lists, mostFaulty)) {
+    for (const members of configurationsIn(lists, maxFaulty)) {
       tables.meter.spend(COST.branch);
       tables.recorder.noteStep();
       if (++count % CONFIGURATIONS_PER_YIELD === 0) yield 0;
@@ -88,7 +88,7 @@ export class CustomJudge implements Judge {
   #holds(
     members: readonly Member[],
     isMessageLost: boolean,
-    { round, tables }: JudgedPlace,
+    { round, tables }: CheckContext,
   ): boolean {
     const decided = members.map((it) => unpackDecision(tables.decisionOf(localOf(it))));
     const outcome = () => ({

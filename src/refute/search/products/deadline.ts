@@ -1,5 +1,5 @@
 import { unpackDecision } from '../tables/packed-decision.js';
-import type { JudgedPlace } from './judge.js';
+import type { CheckContext } from './judge.js';
 import type { Product } from './layer.js';
 import { isFaulty, localOf, type Member } from './members.js';
 
@@ -8,10 +8,10 @@ import { isFaulty, localOf, type Member } from './members.js';
  * failures never mean an earlier deadline, so it is enough to try the one with the fewest, in which
  * every correct process decides as late as it can.
  */
-export function lateIn(
+export function findMissedDeadline(
   product: Product,
   deadline: readonly number[],
-  { mostFaulty, tables, sets }: JudgedPlace,
+  { maxFaulty, tables, sets }: CheckContext,
 ): readonly Member[] | undefined {
   const roundOf = (member: Member): number =>
     isFaulty(member) ? -1 : (unpackDecision(tables.decisionOf(localOf(member)))?.round ?? 0);
@@ -19,6 +19,6 @@ export function lateIn(
     sets.members(set).reduce((a, b) => (roundOf(b) > roundOf(a) ? b : a)),
   );
   const faulty = latest.filter(isFaulty).length;
-  const due = faulty <= mostFaulty ? deadline[faulty] : undefined;
+  const due = faulty <= maxFaulty ? deadline[faulty] : undefined;
   return due !== undefined && latest.some((member) => roundOf(member) > due) ? latest : undefined;
 }

@@ -18,24 +18,24 @@ export class DecisionStatistics {
 
   constructor(
     readonly space: SearchSpace,
-    mostFaulty: number,
+    maxFaulty: number,
   ) {
-    this.lastDecisions = new Array(mostFaulty + 1).fill(0);
+    this.lastDecisions = new Array(maxFaulty + 1).fill(0);
   }
 
   /** A correct member goes with any number of failures that the other processes' sets allow. */
   add({ sets }: Product): void {
     const { lastDecisions } = this;
-    let [fewest, most] = [0, 0];
+    let [minFaulty, maxFaulty] = [0, 0];
     for (const set of sets) {
       const { hasCorrect, hasFaulty } = this.#factsOf(set);
-      if (!hasCorrect) fewest++;
-      if (hasFaulty) most++;
+      if (!hasCorrect) minFaulty++;
+      if (hasFaulty) maxFaulty++;
     }
     for (const set of sets) {
       const { hasFaulty, latest } = this.#factsOf(set);
-      const last = Math.min(lastDecisions.length - 1, most - Number(hasFaulty));
-      for (let faulty = fewest; faulty <= last; faulty++)
+      const last = Math.min(lastDecisions.length - 1, maxFaulty - Number(hasFaulty));
+      for (let faulty = minFaulty; faulty <= last; faulty++)
         lastDecisions[faulty] = Math.max(lastDecisions[faulty]!, latest);
     }
   }

@@ -7,21 +7,21 @@ import type { Member, MemberSets } from './members.js';
 import type { Memory } from './space.js';
 
 /** Checks the properties on products. A product's tally has no meaning outside its judge. */
-export interface Judge extends Memory {
-  readonly starts: readonly JudgedStart[];
+export interface PropertyChecker extends Memory {
+  readonly starts: readonly InitialProduct[];
   /** Whether members must keep their inputs. */
   readonly keepsInputs: boolean;
   /** Whether `violationIn` has anything to check after this round. */
-  looksAt(round: number): boolean;
+  checksRound(round: number): boolean;
   /**
    * A configuration of the product that violates a property, as a member for each process.
-   * @throws NoAnswer if a custom property misbehaves
+   * @throws AlgorithmFaultError if a custom property misbehaves
    */
-  violationIn(product: Product, at: JudgedPlace): Work<readonly Member[] | undefined>;
+  violationIn(product: Product, at: CheckContext): Work<readonly Member[] | undefined>;
 }
 
 /** An initial product. */
-export interface JudgedStart {
+export interface InitialProduct {
   /**
    * Every process may have any of these. High values come first, so that counterexamples resemble
    * those of the proof.
@@ -33,14 +33,17 @@ export interface JudgedStart {
 }
 
 /** The inputs that a process may have in an initial product. */
-export function inputsAt({ inputs, senderInput }: JudgedStart, process: number): readonly Value[] {
+export function inputsAt(
+  { inputs, senderInput }: InitialProduct,
+  process: number,
+): readonly Value[] {
   return process === 0 && senderInput !== undefined ? [senderInput] : inputs;
 }
 
 /** Where a product is, and what its numbers mean. */
-export interface JudgedPlace {
+export interface CheckContext {
   readonly round: number;
-  readonly mostFaulty: number;
+  readonly maxFaulty: number;
   readonly tables: StepTables;
   readonly sets: MemberSets;
 }

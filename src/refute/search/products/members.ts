@@ -16,14 +16,14 @@ export type Member = number;
 export const MISBEHAVED: Member = -1;
 
 const PER_LOCAL = STATUSES.length * MAX_VALUES;
-const MOST_LOCALS = Math.floor(2 ** 31 / PER_LOCAL);
+const MAX_LOCALS = Math.floor(2 ** 31 / PER_LOCAL);
 
 export function memberOf(local: LocalState, status: ProcessStatus, input: Value = 0): Member {
   return withLocal(input * STATUSES.length + STATUSES.indexOf(status), local);
 }
 
 export function withLocal(member: Member, local: LocalState): Member {
-  if (local >= MOST_LOCALS) throw new LimitReached();
+  if (local >= MAX_LOCALS) throw new LimitReached();
   return local * PER_LOCAL + (member % PER_LOCAL);
 }
 

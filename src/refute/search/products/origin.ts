@@ -5,7 +5,7 @@ import { statusesIn } from '../../adversary/fate.js';
 import { summaryOf } from '../../algorithm/property.js';
 import { adversaryState } from '../forgeries/adversary-state.js';
 import { follow, type Inboxes } from '../tables/follow.js';
-import { inputsAt, type Judge } from './judge.js';
+import { inputsAt, type PropertyChecker } from './judge.js';
 import type { Product } from './layer.js';
 import { isFaulty, type Member, memberOf, statusOf } from './members.js';
 import type { SearchSpace } from './space.js';
@@ -21,7 +21,7 @@ export interface SearchOrigin {
 }
 
 /** Before the first round, with any inputs and any set of Byzantine processes. */
-export function anyInputs(space: SearchSpace, judge: Judge): SearchOrigin {
+export function initialOrigin(space: SearchSpace, judge: PropertyChecker): SearchOrigin {
   const { tables, sets, adversary } = space;
   const { n, rounds } = tables.model;
   const membersOf = (p: number, input: Value): Member[] => {
@@ -55,9 +55,9 @@ export function anyInputs(space: SearchSpace, judge: Judge): SearchOrigin {
  * After `round` rounds of one execution. A process that has been correct so far may still turn out
  * to be Byzantine. This needs tables without symmetry.
  */
-export function continuing(
+export function originAfter(
   { tables, sets, adversary, signatures }: SearchSpace,
-  judge: Judge,
+  judge: PropertyChecker,
   {
     past,
     round,

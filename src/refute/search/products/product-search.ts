@@ -22,13 +22,13 @@ import { IntList } from '../../../collections/int-list.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import { LimitReached, type Work } from '../../../work.js';
-import { type Misbehaviour, misbehaviourOf } from '../../algorithm/misbehaviour.js';
+import { catchMisbehaviour, type Misbehaviour } from '../../algorithm/misbehaviour.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { Menus } from '../forgeries/menus.js';
-import { mildestIn } from './configurations.js';
+import { leastFaultyIn } from './configurations.js';
 import { DecisionStatistics } from './decision-statistics.js';
 import { distinctSenders } from './distinct-senders.js';
-import type { Judge } from './judge.js';
+import type { PropertyChecker } from './judge.js';
 import { Layer, type Product, type Products } from './layer.js';
 import { type Member, MISBEHAVED } from './members.js';
 import type { SearchOrigin } from './origin.js';
@@ -44,17 +44,17 @@ export interface SearchFinding {
 
 export interface ProductSearchOptions {
   readonly space: SearchSpace;
-  readonly judge: Judge;
+  readonly checker: PropertyChecker;
   readonly origin: SearchOrigin;
   /** The model's f, or less to search only the executions with fewer failures. */
   readonly budget: number;
   /** Maximum number of products, after joining. */
-  readonly mostStates: number;
+  readonly maxStates: number;
   /** Whether to keep products with different numbers of messages apart, which is slower. */
   readonly countsMessages?: boolean;
 }
 
-type Ending = TrailEnd & Pick<SearchFinding, 'misbehaviour'>;
+type FindingEnd = TrailEnd & Pick<SearchFinding, 'misbehaviour'>;
 
 export class ProductSearch {
   /** The number of products after each completed round, starting with the origin. */
@@ -74,12 +74,12 @@ export class ProductSearch {
   /** What could be forged in each round that has begun. Empty if nothing can be. */
   readonly menus: Menus[] = [];
   readonly #rounds: SearchedRound[] = [];
-  readonly #mostFaulty: number;
+  readonly #maxFaulty: number;
 
   constructor(readonly options: ProductSearchOptions) {
     const { space, budget } = options;
-    this.#mostFaulty = failuresOf(space.tables.model).blamesProcesses ? budget : 0;
-    this.statistics = new DecisionStatistics(space, this.#mostFaulty);
+    this.#maxFaulty = failuresOf(space.tables.model).blamesProcesses ? budget : 0;
+    this.statistics = new DecisionStatistics(space, this.#maxFaulty);
   }
 
   /**
@@ -98,7 +98,7 @@ export class ProductSearch {
     return { execution, misbehaviour: ending.misbehaviour };
   }
 
-  *#begin(): Work<Ending | undefined> {
+  *#begin(): Work<FindingEnd | undefined> {
     const { origin, space } = this.options;
     space.tables.recorder.beginState();
     this.progress.round = origin.round;
@@ -111,7 +111,7 @@ export class ProductSearch {
     return undefined;
   }
 
-  *#nextRound(): Work<Ending | undefined> {
+  *#nextRound(): Work<FindingEnd | undefined> {
     const { space, budget, countsMessages = false } = this.options;
     const { model, meter, isAnonymous } = space.tables;
     const { progress, products: from } = this;
@@ -133,7 +133,7 @@ export class ProductSearch {
       if (!reached.add(next)) continue;
       parents.push(next.branch.parent);
       progress.reached = reached.length;
-      const ending = yield* this.#endingIn(round, next);
+      const ending = yield* this.#findingEndIn(round, next);
       if (ending) return ending;
     }
     this.#rounds.push({ round: progress.round, from, menus: round.menus, reached, parents });
@@ -158,21 +158,21 @@ export class ProductSearch {
     this.products = products;
     this.states.push(products.length);
     this.progress.done = 0;
-    if (this.states.reduce((sum, it) => sum + it) > this.options.mostStates)
+    if (this.states.reduce((sum, it) => sum + it) > this.options.maxStates)
       throw new LimitReached();
   }
 
   /** All members send before any receives, because a Byzantine process can copy their messages. */
-  *#send({ senders, round }: Round): Work<Ending | undefined> {
+  *#send({ senders, round }: Round): Work<FindingEnd | undefined> {
     const { sets, tables } = this.options.space;
     for (const chunk of distinctSenders(this.products, sets, tables)) {
       if (tables.isBatched) tables.announceSends(chunk, round);
       for (const { member, process, position, index } of chunk) {
         tables.recorder.noteStep();
-        const misbehaviour = misbehaviourOf(() => senders.send(member, process));
+        const misbehaviour = catchMisbehaviour(() => senders.send(member, process));
         if (!misbehaviour) continue;
         const product = this.products.at(index)!;
-        const members = mildestIn(product.sets, sets).with(position, member);
+        const members = leastFaultyIn(product.sets, sets).with(position, member);
         return { members, tally: product.tally, known: product.known, events: [], misbehaviour };
       }
       yield 0;
@@ -180,7 +180,7 @@ export class ProductSearch {
     return undefined;
   }
 
-  *#endingIn(round: Round, next: Successor): Work<Ending | undefined> {
+  *#findingEndIn(round: Round, next: Successor): Work<FindingEnd | undefined> {
     const { sets } = this.options.space;
     const { misbehaviour } = round.receivers;
     const culprit = misbehaviour
@@ -197,10 +197,10 @@ export class ProductSearch {
   }
 
   *#violationIn(product: Product): Work<readonly Member[] | undefined> {
-    const { judge, space } = this.options;
+    const { checker: judge, space } = this.options;
     const [{ round }, { tables, sets }] = [this.progress, space];
     if (round === tables.model.rounds) this.statistics.add(product);
-    if (!judge.looksAt(round)) return undefined;
-    return yield* judge.violationIn(product, { round, mostFaulty: this.#mostFaulty, tables, sets });
+    if (!judge.checksRound(round)) return undefined;
+    return yield* judge.violationIn(product, { round, maxFaulty: this.#maxFaulty, tables, sets });
   }
 }

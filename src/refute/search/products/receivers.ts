@@ -79,7 +79,7 @@ export class Receivers {
 
   /** The node for a question. Its answer is known after `settle`. */
   ask(receiver: number, set: number, losses: number): number {
-    this.#pose(receiver, set, losses);
+    this.#setQuestion(receiver, set, losses);
     return this.#node();
   }
 
@@ -111,15 +111,15 @@ export class Receivers {
     target: Member | undefined,
     [receiver, set, losses]: readonly [receiver: number, set: number, losses: number],
   ): { readonly inbox: Int32Array; readonly member: Member | undefined } {
-    this.#pose(receiver, set, losses);
-    const leadsThere = (): boolean => {
+    this.#setQuestion(receiver, set, losses);
+    const reachesTarget = (): boolean => {
       const reached = this.answerOf(this.#nodes.find(this.#store())!);
       return target === undefined
         ? this.#sets.sizeOf(reached) > 0
         : this.#sets.has(reached, target);
     };
     while (!this.#isLeaf())
-      if (!this.#someChild(leadsThere)) throw new Error('no inbox leads to a reachable member');
+      if (!this.#someChild(reachesTarget)) throw new Error('no inbox leads to a reachable member');
     const inbox = this.#key.slice(0, this.#n);
     const members = this.#sets.members(this.#key[this.#n]!);
     this.#store();
@@ -129,7 +129,7 @@ export class Receivers {
     };
   }
 
-  #pose(receiver: number, set: number, losses: number): void {
+  #setQuestion(receiver: number, set: number, losses: number): void {
     const [key, n] = [this.#key, this.#n];
     key[n] = set;
     key[n + 1] = this.#tables.isAnonymous ? 0 : receiver;

@@ -21,11 +21,11 @@ interface Branch {
   /** The message n·from + to that the network loses in any case, or `NONE`. */
   readonly lost: number;
   /** How many more messages the network may lose. */
-  readonly mostLosses: number;
+  readonly maxLosses: number;
   readonly tally: number;
   readonly messages: number;
   readonly known: number;
-  /** For each receiver in turn, its node for 0, 1, … `mostLosses` lost messages. */
+  /** For each receiver in turn, its node for 0, 1, … `maxLosses` lost messages. */
   readonly nodes: number[];
   /** The menu of edited messages, if the adversary may still send one. */
   readonly editMenu: number | undefined;
@@ -53,10 +53,10 @@ interface LossOption {
 const NONE = -1;
 
 /** Branches are answered together once there are this many, or once their backlog is this large. */
-const [MOST_WAITING, MOST_BACKLOG] = [256, 1 << 13];
+const [MAX_WAITING, MAX_BACKLOG] = [256, 1 << 13];
 
 /** The receivers' answers are only a cache, which is dropped when it has this many cells. */
-const MOST_CACHED = 1 << 22;
+const MAX_CACHED = 1 << 22;
 
 /**
  * One round of the search, from products to products.
@@ -71,7 +71,7 @@ export class Round {
   receivers: Receivers;
   readonly #n: number;
   readonly #bounds: ChoiceBounds;
-  readonly #mostLost: number;
+  readonly #maxLost: number;
   readonly #next: Int32Array;
 
   /** @param budget the model's f, or less to search only some of its executions */
@@ -91,7 +91,7 @@ export class Round {
       onsets: mostAtOnce,
       isSymmetric: isAnonymous,
     };
-    this.#mostLost = blamesProcesses ? 0 : budget;
+    this.#maxLost = blamesProcesses ? 0 : budget;
     this.#next = new Int32Array(model.n);
   }
 
@@ -101,19 +101,19 @@ export class Round {
    * @throws Misbehaviour from `send`. One from `receive` leads to `MISBEHAVED` instead
    */
   *successors(products: Products): Generator<Successor | undefined, void> {
-    const waiting: Branch[] = [];
+    const pending: Branch[] = [];
     for (let parent = 0; parent < products.length; parent++) {
       this.space.tables.recorder.beginState();
       const product = products.at(parent)!;
       const lists: (readonly SenderClass[])[] = [];
       for (let p = 0; p < this.#n; p++) lists.push(this.senders.classesOf(product.sets[p]!, p));
       for (const picked of choicesWithin(lists, this.#bounds)) {
-        this.#addBranches(waiting, parent, product, picked.slice());
-        if (waiting.length >= MOST_WAITING || this.receivers.backlog >= MOST_BACKLOG)
-          yield* this.#answer(waiting.splice(0));
+        this.#addBranches(pending, parent, product, picked.slice());
+        if (pending.length >= MAX_WAITING || this.receivers.backlog >= MAX_BACKLOG)
+          yield* this.#answer(pending.splice(0));
       }
     }
-    yield* this.#answer(waiting);
+    yield* this.#answer(pending);
   }
 
   /**
@@ -172,12 +172,12 @@ export class Round {
    * each message, because the sets alone do not show a loss that changes nothing.
    */
   #addBranches(
-    waiting: Branch[],
+    pending: Branch[],
     parent: number,
     product: Product,
     picked: readonly SenderClass[],
   ): void {
-    const [n, most] = [this.#n, this.#mostLost];
+    const [n, maxLost] = [this.#n, this.#maxLost];
     const known = this.#knownAfter(product, picked);
     const classes = this.space.signatures ? this.#withSignedMenus(picked, known) : picked;
     let [faulty, messages] = [0, product.messages];
@@ -187,14 +187,14 @@ export class Round {
     }
     const isTight = faulty === this.#bounds.cost;
     const editMenu = this.#editMenuFor(picked, known);
-    const add = (tally: number, lost: number, mostLosses: number) =>
-      waiting.push(
-        this.#asked({
+    const add = (tally: number, lost: number, maxLosses: number) =>
+      pending.push(
+        this.#fillNodes({
           parent,
           classes,
           isTight,
           lost,
-          mostLosses,
+          maxLosses,
           tally,
           messages,
           known,
@@ -203,10 +203,10 @@ export class Round {
           editNodes: editMenu === undefined ? undefined : [],
         }),
       );
-    const lossy = most === 0 ? product.tally : this.space.memory.lose(product.tally);
-    add(product.tally, NONE, lossy === product.tally ? most : 0);
+    const lossy = maxLost === 0 ? product.tally : this.space.memory.lose(product.tally);
+    add(product.tally, NONE, lossy === product.tally ? maxLost : 0);
     for (let lost = 0; lossy !== product.tally && lost < n * n; lost++)
-      if (lost % (n + 1) !== 0) add(lossy, lost, most - 1);
+      if (lost % (n + 1) !== 0) add(lossy, lost, maxLost - 1);
   }
 
   /** The adversary sees every message, including those of the current round. */
@@ -234,9 +234,9 @@ export class Round {
   }
 
   /** Fills in a branch's nodes. Interchangeable receivers of one class ask the same question. */
-  #asked(branch: Branch): Branch {
-    const { classes, nodes, lost, mostLosses } = branch;
-    const levels = Math.min(mostLosses + 1, this.#n);
+  #fillNodes(branch: Branch): Branch {
+    const { classes, nodes, lost, maxLosses } = branch;
+    const levels = Math.min(maxLosses + 1, this.#n);
     const hasTwins = this.#bounds.isSymmetric && lost === NONE;
     for (let to = 0; to < this.#n; to++) {
       const isTwin = hasTwins && to > 0 && classes[to] === classes[to - 1];
@@ -288,7 +288,7 @@ export class Round {
       if (!mayBeEmpty || sets.every(hasMembers)) yield { sets, tally, messages, known, branch };
       if (branch.editNodes) yield* this.#withEdit(branch, branch.editNodes);
     }
-    if (this.receivers.size * this.#n > MOST_CACHED) this.receivers = new Receivers(this.senders);
+    if (this.receivers.size * this.#n > MAX_CACHED) this.receivers = new Receivers(this.senders);
     yield undefined;
   }
 
@@ -310,19 +310,19 @@ export class Round {
 
   /** A receiver's sets grow with its losses, so only shares that cannot be raised are needed. */
   *#shareLosses(branch: Branch): Generator<Successor, void> {
-    const { nodes, mostLosses, tally, messages } = branch;
+    const { nodes, maxLosses, tally, messages } = branch;
     const [sets, levels] = [this.#next, nodes.length / this.#n];
     const known = new Map<number, readonly LossOption[]>();
     const all = Array.from(sets, (_, p) => {
       const own = nodes.slice(p * levels, (p + 1) * levels);
       return known.get(own[0]!) ?? known.set(own[0]!, this.#optionsOf(own)).get(own[0]!)!;
     });
-    const isAmple = all.reduce((sum, options) => sum + options.at(-1)!.cost, 0) <= mostLosses;
-    const lists = isAmple ? all.map((options) => options.slice(-1)) : all;
-    for (const picked of choicesWithin(lists, { ...this.#bounds, cost: mostLosses })) {
+    const fitsBudget = all.reduce((sum, options) => sum + options.at(-1)!.cost, 0) <= maxLosses;
+    const lists = fitsBudget ? all.map((options) => options.slice(-1)) : all;
+    for (const picked of choicesWithin(lists, { ...this.#bounds, cost: maxLosses })) {
       this.space.tables.meter.spend(COST.lookup + COST.cell * sets.length);
       this.space.tables.recorder.noteStep();
-      const left = picked.reduce((rest, { cost }) => rest - cost, mostLosses);
+      const left = picked.reduce((rest, { cost }) => rest - cost, maxLosses);
       if (picked.some(({ upgrade }) => upgrade <= left)) continue;
       for (let p = 0; p < sets.length; p++) sets[p] = picked[p]!.set;
       yield { sets, tally, messages, branch, losses: picked.map(({ cost }) => cost) };

@@ -54,7 +54,7 @@ interface OfferedMove extends Move {
 }
 
 /** Moves and classes are only a cache, which is dropped when it has this many members times n. */
-const MOST_CACHED = 1 << 18;
+const MAX_CACHED = 1 << 18;
 
 /** The first half of a round: what each process may send, and what may happen to it. */
 export class Senders {
@@ -129,7 +129,7 @@ export class Senders {
 
   #makeRoomFor(members: number): void {
     this.#cachedMembers += members;
-    if (this.#cachedMembers * this.space.tables.model.n <= MOST_CACHED) return;
+    if (this.#cachedMembers * this.space.tables.model.n <= MAX_CACHED) return;
     for (const known of [...this.#moves, ...this.#classes]) known.clear();
     this.#rows = new Rows(this.#row.length);
     this.#offers.length = 0;

@@ -7,8 +7,8 @@ import type { Problem } from '../../algorithm/property.js';
 import { COST } from '../../runtime/work-meter.js';
 import { type PackedDecision, unpackDecision, withoutRound } from '../tables/packed-decision.js';
 import { Opaque } from '../values/kind.js';
-import { lateIn } from './deadline.js';
-import type { Judge, JudgedPlace } from './judge.js';
+import { findMissedDeadline } from './deadline.js';
+import type { CheckContext, PropertyChecker } from './judge.js';
 import type { Product } from './layer.js';
 import { inputOf, isFaulty, localOf, type Member } from './members.js';
 
@@ -39,8 +39,8 @@ interface Prefix {
  * and none for each input vector. Only atomic commit needs to know that some input really occurs.
  * A broadcast has one initial product for each input of p0, which is the only input in its tally.
  */
-export class StandardJudge implements Judge {
-  readonly starts: Judge['starts'];
+export class StandardChecker implements PropertyChecker {
+  readonly starts: PropertyChecker['starts'];
   readonly keepsInputs: boolean;
   readonly #isBroadcast: boolean;
   readonly #otherValues = new Map<string, number>();
@@ -83,21 +83,23 @@ export class StandardJudge implements Judge {
       : tally;
   }
 
-  looksAt(round: number): boolean {
+  checksRound(round: number): boolean {
     return round === this.model.rounds;
   }
 
   // biome-ignore lint/correctness/useYield: one product takes microseconds
-  *violationIn(product: Product, place: JudgedPlace): Work<readonly Member[] | undefined> {
+  *violationIn(product: Product, place: CheckContext): Work<readonly Member[] | undefined> {
     let prefixes: readonly Prefix[] = [{ tally: product.tally, faulty: 0 }];
     for (let p = 0; p < product.sets.length; p++)
       prefixes = this.#extended(prefixes, p, product.sets[p]!, place);
     let worst: Prefix | undefined;
     for (const it of prefixes)
-      if (this.isBroken(it.tally) && !(worst && worst.faulty <= it.faulty)) worst = it;
+      if (this.isViolated(it.tally) && !(worst && worst.faulty <= it.faulty)) worst = it;
     const { deadline } = this.problem;
     if (worst === undefined)
-      return deadline && this.#checks.termination ? lateIn(product, deadline, place) : undefined;
+      return deadline && this.#checks.termination
+        ? findMissedDeadline(product, deadline, place)
+        : undefined;
     const members: Member[] = [];
     for (let it = worst; it.rest; it = it.rest) members.unshift(it.member!);
     return members;
@@ -107,7 +109,7 @@ export class StandardJudge implements Judge {
     prefixes: readonly Prefix[],
     process: number,
     set: number,
-    { mostFaulty, tables, sets }: JudgedPlace,
+    { maxFaulty, tables, sets }: CheckContext,
   ): readonly Prefix[] {
     const next: Prefix[] = [];
     const members = sets.members(set);
@@ -121,7 +123,7 @@ export class StandardJudge implements Judge {
         const tally = rest.tally | bits[i]!;
         const faulty = rest.faulty + Number(isFaulty(member));
         const known = next.findIndex((it) => it.tally === tally);
-        if (faulty <= (known < 0 ? mostFaulty : next[known]!.faulty - 1))
+        if (faulty <= (known < 0 ? maxFaulty : next[known]!.faulty - 1))
           next[known < 0 ? next.length : known] = { tally, faulty, member, rest };
       }
     return next;
@@ -146,7 +148,7 @@ export class StandardJudge implements Judge {
     return others.get(key)!;
   }
 
-  isBroken(tally: number): boolean {
+  isViolated(tally: number): boolean {
     const { agreement, uniform, validity, termination } = this.#checks;
     const decided = (tally >> BY_ANY) & VALUES;
     return (
@@ -171,7 +173,7 @@ export class StandardJudge implements Judge {
     if (validity === 'weak' && hasFailure) return VALUES;
     if (validity !== 'commit') return sizeOf(proposed) === 1 ? proposed : VALUES;
     const [no, yes] = [1, 2];
-    const isRefused = (proposed & no) !== 0 || hasFailure;
-    return (proposed === yes ? yes : 0) | (isRefused ? no : 0);
+    const mayAbort = (proposed & no) !== 0 || hasFailure;
+    return (proposed === yes ? yes : 0) | (mayAbort ? no : 0);
   }
 }

@@ -2,7 +2,7 @@ import type { IntList } from '../../../collections/int-list.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { withFailures } from '../../../lower-bound/failures/omissions.js';
 import type { Work } from '../../../work.js';
-import { tidyForgeries } from '../../adversary/byzantine/forgery.js';
+import { normalizeForgeries } from '../../adversary/byzantine/forgery.js';
 import { type RoundEvents, withRound } from '../../adversary/fate.js';
 import type { Menus } from '../forgeries/menus.js';
 import { placeIn } from './configurations.js';
@@ -52,7 +52,7 @@ export function* executionAlong(
       searched,
       trail,
     );
-  const order = isAnonymous ? byFailure(trail) : [...trail.members.keys()];
+  const order = isAnonymous ? orderByFailure(trail) : [...trail.members.keys()];
   const start = origin.executionTo(
     order.map((p) => trail.members[p]!),
     trail.tally,
@@ -63,7 +63,7 @@ export function* executionAlong(
   );
   // The origin marks every Byzantine process, which only those without a forgery still need.
   return space.adversary.forging
-    ? withFailures(execution.inputs, execution.crashes, tidyForgeries(execution))
+    ? withFailures(execution.inputs, execution.crashes, normalizeForgeries(execution))
     : execution;
 }
 
@@ -97,7 +97,7 @@ function* stepBack(
 }
 
 /** Interchangeable processes are numbered in the order in which they fail, as in the proof. */
-function byFailure({ members, events }: TrailEnd): readonly number[] {
+function orderByFailure({ members, events }: TrailEnd): readonly number[] {
   const correctRounds = (p: number) =>
     events.filter(({ fates }) => fates[p]!.status === 'correct').length;
   return [...members.keys()].sort((p, q) => correctRounds(p) - correctRounds(q));

@@ -15,7 +15,7 @@ export type Inboxes = readonly (readonly Received<unknown>[])[];
 
 /**
  * Each process's inboxes in a real run.
- * @throws NoAnswer
+ * @throws AlgorithmFaultError
  */
 export function inboxesIn(simulator: Simulator, execution: Execution): readonly Inboxes[] {
   const all = execution.inputs.map((): Inboxes[number][] => []);

@@ -2,7 +2,7 @@ import { IntList } from '../../../collections/int-list.js';
 import { Rows } from '../../../collections/rows.js';
 import type { Value } from '../../../kernel/model/execution.js';
 import type { Received } from '../../algorithm/algorithm.js';
-import { NotData } from '../../algorithm/message.js';
+import { NotPlainData } from '../../algorithm/message.js';
 import { Misbehaviour } from '../../algorithm/misbehaviour.js';
 import { COST } from '../../runtime/work-meter.js';
 import { MessageNumbers } from '../values/message-numbers.js';
@@ -21,13 +21,13 @@ const UNSENT = -1;
 const UNKNOWN = -1;
 
 /** A state is stored after this many replays, which together cost about as much as storing it. */
-const MOST_REPLAYS = 4;
+const MAX_REPLAYS = 4;
 
 /** States made of many small objects are slower to copy than to compute, so they are not stored. */
-const FEWEST_PARTS_PER_OBJECT = 4;
+const MIN_PARTS_PER_OBJECT = 4;
 
 /** Maximum number of messages cached as objects. */
-const MOST_ENTRIES = 1 << 12;
+const MAX_ENTRIES = 1 << 12;
 
 /**
  * Step tables for a full-information algorithm, whose states are too large and too rarely equal to
@@ -122,10 +122,10 @@ export class HistoryTables extends StepTables implements RecordingTables {
     if (this.decisionOf(history) === UNKNOWN) {
       this.recorder.noteStep();
       this.meter.spend(this.values.takeCost());
-      const isNeeded = isOver || this.isAsked(round, decided);
-      const state = isNeeded ? this.#arrive(history, process, round, false) : undefined;
+      const isNeeded = isOver || this.callsDecide(round, decided);
+      const state = isNeeded ? this.#stateBeforeDecide(history, process, round, false) : undefined;
       this.#decisions.set(history, this.decide(state, round, decided));
-      if (!isOver && this.sample.wants(round))
+      if (!isOver && this.sample.shouldSample(round))
         this.sample.add(round, process, this.#numberOfState(history));
     }
     return history;
@@ -166,19 +166,26 @@ export class HistoryTables extends StepTables implements RecordingTables {
     return before === START ? 0 : this.decisionOf(before);
   }
 
-  /** The state at the end of the round. With `isApart`, it shares no message with another state. */
-  #replay(history: number, process: number, round: number, isApart = false): unknown {
-    const state = this.#arrive(history, process, round, isApart);
+  /**
+   * The state at the end of the round. With `isUnshared`, it shares no message with another state.
+   */
+  #replay(history: number, process: number, round: number, isUnshared = false): unknown {
+    const state = this.#stateBeforeDecide(history, process, round, isUnshared);
     if (this.decide(state, round, this.#decidedBefore(history)) !== this.decisionOf(history))
       throw new Misbehaviour('it decides differently on the same view');
     return state;
   }
 
   /** The state before `decide` is called, which may change it. */
-  #arrive(history: number, process: number, round: number, isApart: boolean): unknown {
+  #stateBeforeDecide(
+    history: number,
+    process: number,
+    round: number,
+    isUnshared: boolean,
+  ): unknown {
     if (round === 0) return this.#init(process, this.#histories.cell(history, 2));
-    const state = this.#afterSending(this.#histories.cell(history, 0), process, round, isApart);
-    return this.#receiveIn(state, history, process, round, isApart);
+    const state = this.#afterSending(this.#histories.cell(history, 0), process, round, isUnshared);
+    return this.#receiveIn(state, history, process, round, isUnshared);
   }
 
   #init(process: number, input: Value): unknown {
@@ -186,13 +193,13 @@ export class HistoryTables extends StepTables implements RecordingTables {
     return this.algorithm.init(process, this.model.n, this.model.f, input);
   }
 
-  #receiveIn(state: unknown, history: number, process: number, round: number, isApart: boolean) {
+  #receiveIn(state: unknown, history: number, process: number, round: number, isUnshared: boolean) {
     const inbox: Received<unknown>[] = [];
     let parts = 0;
     for (let from = 0; from < this.model.n; from++) {
       const message = this.#histories.cell(history, 1 + from);
       if (message === 0) continue;
-      inbox.push(isApart ? this.#newEntry(message, from) : this.#entry(message, from, round));
+      inbox.push(isUnshared ? this.#newEntry(message, from) : this.#entry(message, from, round));
       parts += this.#messages.sizeOf(message);
     }
     // A state holds every message received, so a step costs about as much as reading its inbox.
@@ -200,9 +207,9 @@ export class HistoryTables extends StepTables implements RecordingTables {
     return this.deliver(state, round, inbox, process);
   }
 
-  #afterSending(history: number, process: number, round: number, isApart: boolean): unknown {
+  #afterSending(history: number, process: number, round: number, isUnshared: boolean): unknown {
     const spare = this.#spare[process];
-    if (spare?.history === history && !isApart) {
+    if (spare?.history === history && !isUnshared) {
       this.#spare[process] = undefined;
       return spare.state;
     }
@@ -210,16 +217,16 @@ export class HistoryTables extends StepTables implements RecordingTables {
     if (stored < 0) return this.values.copyOf(-1 - stored);
     this.#stored.set(history, stored + 1);
     const { partsRead, objectsRead } = this.values;
-    if (stored < MOST_REPLAYS || partsRead < FEWEST_PARTS_PER_OBJECT * objectsRead)
-      return this.#replaySending(history, process, round, isApart);
+    if (stored < MAX_REPLAYS || partsRead < MIN_PARTS_PER_OBJECT * objectsRead)
+      return this.#replaySending(history, process, round, isUnshared);
     const state = this.#replaySending(history, process, round, true);
-    const again = this.#replaySending(history, process, round, true);
-    this.#stored.set(history, -1 - this.values.numberOfAnswer(state, again));
+    const replayed = this.#replaySending(history, process, round, true);
+    this.#stored.set(history, -1 - this.values.numberOfAnswer(state, replayed));
     return state;
   }
 
-  #replaySending(history: number, process: number, round: number, isApart: boolean): unknown {
-    const state = this.#replay(history, process, round - 1, isApart);
+  #replaySending(history: number, process: number, round: number, isUnshared: boolean): unknown {
+    const state = this.#replay(history, process, round - 1, isUnshared);
     this.#sendUnread(state, process, round);
     return state;
   }
@@ -250,7 +257,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
 
   #assertUnchanged(message: unknown, number: number): void {
     if (this.#messages.numberOf(message) !== number)
-      throw new NotData('an object that changes after it was sent');
+      throw new NotPlainData('an object that changes after it was sent');
   }
 
   /** Sender and round are part of the key, so no process receives one object twice. */
@@ -258,7 +265,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
     const key = (message * this.model.rounds + round) * this.model.n + from;
     const known = this.#entries.get(key);
     if (known) return known;
-    if (this.#entries.size === MOST_ENTRIES) this.#entries.clear();
+    if (this.#entries.size === MAX_ENTRIES) this.#entries.clear();
     const entry = this.#newEntry(message, from);
     this.#entries.set(key, entry);
     return entry;

@@ -2,14 +2,14 @@
  * All distinct permutations of a list of numbers, in lexicographic order (Knuth 7.2.1.2, algorithm
  * L). The array that it yields is reused.
  */
-export function* ordersOf(list: Int32Array): Generator<Int32Array> {
+export function* permutationsOf(list: Int32Array): Generator<Int32Array> {
   const order = list.toSorted();
   do yield order;
-  while (advance(order));
+  while (nextPermutation(order));
 }
 
-/** The number of lists that `ordersOf` yields, which is a multinomial coefficient. */
-export function countOrders(list: Int32Array): number {
+/** The number of lists that `permutationsOf` yields, which is a multinomial coefficient. */
+export function countPermutations(list: Int32Array): number {
   const sorted = list.toSorted();
   let count = 1;
   for (let i = 1, equal = 1; i < sorted.length; i++) {
@@ -20,7 +20,7 @@ export function countOrders(list: Int32Array): number {
 }
 
 /** Changes the list to its next permutation. Returns false if it is the last one. */
-function advance(order: Int32Array): boolean {
+function nextPermutation(order: Int32Array): boolean {
   let low = order.length - 2;
   while (low >= 0 && order[low]! >= order[low + 1]!) low--;
   if (low < 0) return false;

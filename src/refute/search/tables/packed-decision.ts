@@ -1,9 +1,9 @@
-import { Interned } from '../../../collections/interned.js';
+import { Interner } from '../../../collections/interned.js';
 import type { Value } from '../../../kernel/model/execution.js';
 import { MAX_ROUNDS, MAX_VALUES, type Model } from '../../../kernel/model/model.js';
 import { decidedValue, isValue, valueKey } from '../../algorithm/decided-value.js';
 import { describe } from '../../algorithm/describe.js';
-import { NoDecision } from '../../algorithm/misbehaviour.js';
+import { InvalidDecisionError } from '../../algorithm/misbehaviour.js';
 import type { Decision } from '../../algorithm/outcome.js';
 import { Opaque } from '../values/kind.js';
 
@@ -14,18 +14,18 @@ export type PackedDecision = number;
  * Decisions that are not input values, numbered by content. Numbers are shared by all searches, so
  * that a packed decision can be read without knowing where it comes from.
  */
-const otherValues = new Interned<{ readonly value: Value }>(({ value }) => valueKey(value));
+const otherValues = new Interner<{ readonly value: Value }>(({ value }) => valueKey(value));
 
 const ROUNDS = MAX_ROUNDS + 1;
 /** The first packed decision that is not an input value, and the last that fits in a table. */
 const [FIRST_OTHER, LAST_OTHER] = [1 + MAX_VALUES * ROUNDS, 2 ** 31 - 1];
 
-/** @throws NoDecision if the result of `decide` is not a valid decision in the model */
+/** @throws InvalidDecisionError if the result of `decide` is not a valid decision in the model */
 export function packDecision(answer: unknown, round: number, model: Model): PackedDecision {
   if (answer === undefined) return 0;
   if (isValue(answer, model)) return 1 + answer + MAX_VALUES * round;
   const value = decidedValue(answer, model);
-  if (value === undefined) throw new NoDecision(describe(answer));
+  if (value === undefined) throw new InvalidDecisionError(describe(answer));
   const packed = FIRST_OTHER + round + ROUNDS * otherValues.numberOf({ value });
   if (packed > LAST_OTHER) throw new Opaque('too many different decisions');
   return packed;

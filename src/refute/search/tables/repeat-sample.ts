@@ -1,7 +1,7 @@
 import { Rows } from '../../../collections/rows.js';
 
 /** Always sample this many initial histories per round, since they differ in few messages. */
-const FIRST = 16;
+const ALWAYS_SAMPLED = 16;
 
 /**
  * Estimates how many histories lead to the same state, by sampling about 2√N of a round's N
@@ -14,11 +14,11 @@ export class RepeatSample {
   repeats = 0;
 
   /** Counts a new history, and returns whether its state should be sampled. */
-  wants(round: number): boolean {
+  shouldSample(round: number): boolean {
     this.#rounds[round] ??= { seen: 0, next: 0, repeats: 0 };
     const counts = this.#rounds[round];
     if (++counts.seen < counts.next) return false;
-    if (counts.seen >= FIRST) counts.next = counts.seen + Math.sqrt(counts.seen);
+    if (counts.seen >= ALWAYS_SAMPLED) counts.next = counts.seen + Math.sqrt(counts.seen);
     return true;
   }
 

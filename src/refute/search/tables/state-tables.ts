@@ -3,12 +3,12 @@ import { Rows } from '../../../collections/rows.js';
 import type { Value } from '../../../kernel/model/execution.js';
 import { ThrownByAlgorithm } from '../../algorithm/describe.js';
 import { copyMessage, isObject, readingError, sameData } from '../../algorithm/message.js';
-import { misbehaviourOf } from '../../algorithm/misbehaviour.js';
+import { catchMisbehaviour } from '../../algorithm/misbehaviour.js';
 import { languageOf } from '../../runtime/language.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { DeadFields } from '../values/dead-fields.js';
 import { InboxEntries, NotAnonymous } from './inbox-entries.js';
-import { countOrders, ordersOf } from './orders.js';
+import { countPermutations, permutationsOf } from './orders.js';
 import { type PackedDecision, packDecision } from './packed-decision.js';
 import type { RecordedStep, RecordingTables } from './step-tables.js';
 import {
@@ -41,7 +41,7 @@ interface Sent {
 }
 
 /** A call of `receive`, which is row `entry` of the table. */
-interface Receipt {
+interface ReceiveCall {
   readonly entry: number;
   readonly local: LocalState;
   readonly round: number;
@@ -50,7 +50,7 @@ interface Receipt {
 }
 
 /** Whether this is the first or the second call with these arguments. */
-type Time = 0 | 1;
+type CallIndex = 0 | 1;
 
 /** The result of a step that is announced, or that broke a rule. */
 const UNKNOWN = -1;
@@ -69,7 +69,7 @@ const BATCH = 512;
 export class StateTables extends StepTables implements RecordingTables {
   readonly #locals = new Rows(2);
   readonly #localKey = new Int32Array(2);
-  readonly #begun = new Map<number, LocalState>();
+  readonly #initialStates = new Map<number, LocalState>();
   readonly #sends = new Rows(3);
   readonly #sendKey = new Int32Array(3);
   readonly #sent = new IntList();
@@ -79,7 +79,7 @@ export class StateTables extends StepTables implements RecordingTables {
   /** The two calls of `receive` get separate copies of each message. */
   readonly #inboxes: readonly [InboxEntries, InboxEntries];
   readonly #batched = languageOf(this.algorithm).batched;
-  #announced: Receipt[] = [];
+  #announced: ReceiveCall[] = [];
   /** The objects of the state that the latest call was given. */
   #lent: object[] = [];
   /** Stands for every exception in a batch, since a real run reports the one that matters. */
@@ -127,13 +127,15 @@ export class StateTables extends StepTables implements RecordingTables {
   }
 
   begin(process: number, input: Value): LocalState {
-    const p = this.#isOneForAll ? 0 : process;
+    const p = this.#isSharedByAll ? 0 : process;
     const key = input * this.model.n + p;
-    return this.#begun.get(key) ?? this.#begun.set(key, this.#begin(p, input)).get(key)!;
+    return (
+      this.#initialStates.get(key) ?? this.#initialStates.set(key, this.#begin(p, input)).get(key)!
+    );
   }
 
   send(local: LocalState, sender: number, round: number): Outbox {
-    const process = this.#isOneForAll ? 0 : sender;
+    const process = this.#isSharedByAll ? 0 : sender;
     const key = this.#sendKey;
     key[0] = local;
     key[1] = process;
@@ -163,7 +165,7 @@ export class StateTables extends StepTables implements RecordingTables {
 
   knownOutbox(local: LocalState, sender: number, round: number): Outbox | undefined {
     const key = this.#sendKey;
-    key.set([local, this.#isOneForAll ? 0 : sender, round]);
+    key.set([local, this.#isSharedByAll ? 0 : sender, round]);
     const entry = this.#sends.find(key);
     return entry === undefined || this.#sent.at(entry) === UNKNOWN
       ? undefined
@@ -177,7 +179,7 @@ export class StateTables extends StepTables implements RecordingTables {
       this.recorder.noteStep();
     };
     // If a call fails, `send` repeats it and so locates the failure.
-    misbehaviourOf(() => this.#batched?.prepareSends({ round, n: this.model.n, steps, onCall }));
+    catchMisbehaviour(() => this.#batched?.prepareSends({ round, n: this.model.n, steps, onCall }));
   }
 
   override announce(local: LocalState, round: number, inbox: Int32Array, process: number): void {
@@ -196,7 +198,7 @@ export class StateTables extends StepTables implements RecordingTables {
     if (this.#received.at(entry) < 0) {
       const { size } = this.#locals;
       this.#received.set(entry, this.#receive({ entry, local, round, inbox, process }));
-      if (!this.#isOver(round)) {
+      if (!this.#discardsState(round)) {
         this.#kept.all++;
         this.#kept.new += this.#locals.size - size;
       }
@@ -220,26 +222,30 @@ export class StateTables extends StepTables implements RecordingTables {
     return this.#locals.intern(this.#localKey);
   }
 
-  get #isOneForAll(): boolean {
+  get #isSharedByAll(): boolean {
     return this.options.anonymous === 'given-order';
   }
 
-  #isOver(round: number): boolean {
+  #discardsState(round: number): boolean {
     return round === this.model.rounds && !this.options.keepsLast;
   }
 
   /** The local state for a newly created state. `make` returns a fresh one on each call. */
-  #newLocal(make: (time: Time) => unknown, round: number, decided: PackedDecision): LocalState {
+  #newLocal(
+    make: (time: CallIndex) => unknown,
+    round: number,
+    decided: PackedDecision,
+  ): LocalState {
     const { values, options, recorder } = this;
     const state = make(0);
     const decision = this.decide(state, round, decided);
-    if (this.#isOver(round)) return this.stopped(decision);
+    if (this.#discardsState(round)) return this.stopped(decision);
     if (typeof state === 'function') values.hasFunctionAsState = true;
     if (!isObject(state)) return this.#intern(values.numberOf(state), decision);
     const number = this.#numberOfAnswer(state, () => {
-      const again = make(1);
-      this.decide(again, round, decided);
-      return again;
+      const second = make(1);
+      this.decide(second, round, decided);
+      return second;
     });
     return this.#intern(
       options.deadFields?.pruned(number, recorder.process, round) ?? number,
@@ -248,7 +254,7 @@ export class StateTables extends StepTables implements RecordingTables {
   }
 
   /** A copy of a state for a call that may change it. */
-  #lend(local: LocalState): unknown {
+  #mutableCopy(local: LocalState): unknown {
     this.#lent = [];
     return this.values.copyOf(this.numberOf(local), this.#lent);
   }
@@ -269,7 +275,7 @@ export class StateTables extends StepTables implements RecordingTables {
 
   #begin(p: number, input: Value): LocalState {
     const local = this.#beginAs(p, input);
-    for (let q = 1; this.#isOneForAll && q < this.model.n; q++)
+    for (let q = 1; this.#isSharedByAll && q < this.model.n; q++)
       if (this.#beginAs(q, input) !== local) throw new NotAnonymous('it stores process numbers');
     return local;
   }
@@ -286,7 +292,7 @@ export class StateTables extends StepTables implements RecordingTables {
 
   #send(local: LocalState, process: number, round: number): Sent {
     const sent = this.#sendAs(process, local, round);
-    if (!this.#isOneForAll) return sent;
+    if (!this.#isSharedByAll) return sent;
     const message = sent.messages[1] ?? 0;
     for (let p = 0; p < this.model.n; p++) {
       const { messages, after } = p === 0 ? sent : this.#sendAs(p, local, round);
@@ -300,7 +306,7 @@ export class StateTables extends StepTables implements RecordingTables {
     this.#charge(2);
     this.recorder.enter('send', process, round);
     const messages = new Int32Array(this.model.n);
-    const make = () => this.#sendFrom(this.#lend(local), process, round, messages);
+    const make = () => this.#sendFrom(this.#mutableCopy(local), process, round, messages);
     const state = make();
     const number = isObject(state)
       ? this.#numberOfAnswer(state, make)
@@ -331,18 +337,18 @@ export class StateTables extends StepTables implements RecordingTables {
   #ordersOf(inbox: Int32Array): Iterable<Int32Array> {
     const messages = this.isAnonymous ? inbox.filter((message) => message !== 0) : inbox;
     const isPermuted = this.options.anonymous === 'any-order';
-    this.#charge(isPermuted ? countOrders(messages) : 1);
-    return isPermuted ? ordersOf(messages) : [messages];
+    this.#charge(isPermuted ? countPermutations(messages) : 1);
+    return isPermuted ? permutationsOf(messages) : [messages];
   }
 
-  #receive({ local, round, inbox, process }: Receipt): LocalState {
+  #receive({ local, round, inbox, process }: ReceiveCall): LocalState {
     let after = UNKNOWN;
     this.#unlessSenderRead(() => {
       for (const order of this.#ordersOf(inbox)) {
         this.recorder.noteStep();
-        const make = (time: Time) =>
-          this.deliver(this.#lend(local), round, this.#inboxes[time].listOf(order), process);
-        after = agreed(after, this.#newLocal(make, round, this.decisionOf(local)));
+        const make = (time: CallIndex) =>
+          this.deliver(this.#mutableCopy(local), round, this.#inboxes[time].listOf(order), process);
+        after = assertSameResult(after, this.#newLocal(make, round, this.decisionOf(local)));
       }
     });
     return after;
@@ -364,25 +370,25 @@ export class StateTables extends StepTables implements RecordingTables {
   #receiveAnnounced(): void {
     const receipts = this.#announced.splice(0);
     const results = new Map<number, LocalState>();
-    const calls: Receipt[] = [];
+    const calls: ReceiveCall[] = [];
     const receiveAll = (): void => {
       for (const receipt of receipts)
         for (const order of this.#ordersOf(receipt.inbox))
           if (calls.push({ ...receipt, inbox: order.slice() }) === BATCH)
-            this.#receiveTogether(calls.splice(0), results);
-      if (calls.length > 0) this.#receiveTogether(calls, results);
+            this.#receiveBatch(calls.splice(0), results);
+      if (calls.length > 0) this.#receiveBatch(calls, results);
     };
-    if (misbehaviourOf(() => this.#unlessSenderRead(receiveAll))) return;
+    if (catchMisbehaviour(() => this.#unlessSenderRead(receiveAll))) return;
     for (const [entry, after] of results) this.#received.set(entry, after);
   }
 
-  #receiveTogether(calls: readonly Receipt[], results: Map<number, LocalState>): void {
+  #receiveBatch(calls: readonly ReceiveCall[], results: Map<number, LocalState>): void {
     const { round } = calls[0]!;
-    const keepsStates = !this.#isOver(round);
+    const keepsStates = !this.#discardsState(round);
     const steps = calls.map(({ local, inbox }) => ({
       state: this.stateOf(local),
       inbox: this.#inboxes[0].listOf(inbox),
-      isAsked: this.isAsked(round, this.decisionOf(local)),
+      isAsked: this.callsDecide(round, this.decisionOf(local)),
     }));
     const onCall = (step: number, called: 'receive' | 'decide'): void => {
       this.recorder.enter(called, calls[step]!.process, round);
@@ -400,13 +406,13 @@ export class StateTables extends StepTables implements RecordingTables {
         ? packDecision(answer, round, this.model)
         : this.decisionOf(local);
       const after = this.#intern(keepsStates ? this.values.numberOf(state) : 0, decision);
-      results.set(entry, agreed(results.get(entry) ?? UNKNOWN, after));
+      results.set(entry, assertSameResult(results.get(entry) ?? UNKNOWN, after));
     }
   }
 }
 
 /** @throws NotAnonymous if another order of the same inbox gave a different result */
-function agreed(before: LocalState, after: LocalState): LocalState {
+function assertSameResult(before: LocalState, after: LocalState): LocalState {
   if (before === UNKNOWN || before === after) return after;
   throw new NotAnonymous('its states depend on the order of messages');
 }

@@ -138,12 +138,12 @@ export abstract class StepTables implements TableContext {
   }
 
   /** Whether `decide` is called after this round. */
-  protected isAsked(round: number, decided: PackedDecision): boolean {
+  protected callsDecide(round: number, decided: PackedDecision): boolean {
     return decided === 0 && (round === this.model.rounds || this.algorithm.early === true);
   }
 
   protected decide(state: unknown, round: number, decided: PackedDecision): PackedDecision {
-    if (!this.isAsked(round, decided)) return decided;
+    if (!this.callsDecide(round, decided)) return decided;
     this.recorder.enter('decide', this.recorder.process, round);
     return packDecision(this.algorithm.decide(state), round, this.model);
   }

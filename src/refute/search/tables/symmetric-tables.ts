@@ -46,20 +46,24 @@ export class SymmetricTables extends StepTables {
   }
 
   override announceSends(senders: readonly Sender[], round: number): void {
-    const asEach = ({ local }: Sender) =>
+    const perProcess = ({ local }: Sender) =>
       Array.from({ length: this.model.n }, (_, process) => ({
-        local: this.#as(process, local),
+        local: this.#entryFor(process, local),
         process,
       }));
-    this.each.announceSends(senders.flatMap(asEach), round);
+    this.each.announceSends(senders.flatMap(perProcess), round);
   }
 
   override announce(local: LocalState, round: number, inbox: Int32Array): void {
-    for (let p = 0; p < this.model.n; p++) this.each.announce(this.#as(p, local), round, inbox, p);
+    for (let p = 0; p < this.model.n; p++)
+      this.each.announce(this.#entryFor(p, local), round, inbox, p);
   }
 
   receive(local: LocalState, round: number, inbox: Int32Array): LocalState {
-    return this.#localOf((p) => this.each.receive(this.#as(p, local), round, inbox, p), local);
+    return this.#localOf(
+      (p) => this.each.receive(this.#entryFor(p, local), round, inbox, p),
+      local,
+    );
   }
 
   stopped(decision: PackedDecision): LocalState {
@@ -67,14 +71,14 @@ export class SymmetricTables extends StepTables {
   }
 
   decisionOf(local: LocalState): PackedDecision {
-    return this.each.decisionOf(this.#as(0, local));
+    return this.each.decisionOf(this.#entryFor(0, local));
   }
 
   stateOf(local: LocalState, process: number): unknown {
-    return this.each.stateOf(this.#as(process, local));
+    return this.each.stateOf(this.#entryFor(process, local));
   }
 
-  #as(process: number, local: LocalState): LocalState {
+  #entryFor(process: number, local: LocalState): LocalState {
     return this.#locals.cell(local, process);
   }
 
@@ -82,7 +86,8 @@ export class SymmetricTables extends StepTables {
   #localOf(step: (process: number) => LocalState, from?: LocalState): LocalState {
     const all = new Int32Array(this.model.n);
     for (let p = 0; p < all.length; p++) {
-      const isTwin = from !== undefined && p > 0 && this.#as(p, from) === this.#as(p - 1, from);
+      const isTwin =
+        from !== undefined && p > 0 && this.#entryFor(p, from) === this.#entryFor(p - 1, from);
       all[p] = isTwin ? all[p - 1]! : step(p);
       if (isTwin) continue;
       this.meter.spend(COST.lookup + COST.cell * all.length);
@@ -96,7 +101,7 @@ export class SymmetricTables extends StepTables {
     const [each, { n }] = [this.each, this.model];
     const messages = new Set<number>();
     const after = this.#localOf((p) => {
-      const outbox = each.send(this.#as(p, local), p, round);
+      const outbox = each.send(this.#entryFor(p, local), p, round);
       for (let to = 0; to < n; to++) if (to !== p) messages.add(each.messageIn(outbox, to));
       return each.afterSending(outbox);
     });

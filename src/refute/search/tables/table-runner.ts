@@ -20,30 +20,30 @@ import { StateTables } from './state-tables.js';
 import type { Outbox } from './step-tables.js';
 
 /** With fewer processes, calling the algorithm is about as fast as using tables. */
-const FEWEST_PROCESSES = 16;
+const MIN_PROCESSES = 16;
 
 /** A state or message with more parts takes longer to compare than to compute. */
-const MOST_PARTS = 256;
+const MAX_PARTS = 256;
 
 /** Tables with more cells are discarded and rebuilt. */
-const MOST_CELLS = 1 << 23;
+const MAX_CELLS = 1 << 23;
 
 /** Filling in a table entry costs about as much as this many calls to the algorithm. */
 const COST_OF_ANSWER = 32;
 
 /** Tables start empty, so they get this many executions to warm up before they must save time. */
-const FREE_EXECUTIONS = 8;
+const WARM_UP_EXECUTIONS = 8;
 
 /** The local state of a process that takes no more steps. */
 const STOPPED = -1;
 
 /** The reasons to give up on tables. */
-const EXPECTED = [Misbehaviour, NotAnonymous, Opaque, LimitReached];
+const EXPECTED_ERRORS = [Misbehaviour, NotAnonymous, Opaque, LimitReached];
 
 /** A new simulator that looks up steps in tables, if that is sound and saves time. */
 export function withTables(simulator: Simulator): Simulator {
   const { algorithm, model, recorder, effects } = simulator;
-  const isWorthwhile = model.n >= FEWEST_PROCESSES && languageOf(algorithm).states !== 'histories';
+  const isWorthwhile = model.n >= MIN_PROCESSES && languageOf(algorithm).states !== 'histories';
   const isSound = !adversaryOf(model).forging && isDeterministic(effects) && !whyUnmerged(effects);
   return isWorthwhile && isSound
     ? simulator.withRunner(new TableRunner(algorithm, model, recorder))
@@ -51,7 +51,7 @@ export function withTables(simulator: Simulator): Simulator {
 }
 
 /** A round of the previous execution. Bisecting and shrinking change few rounds at a time. */
-interface KnownRound {
+interface CachedRound {
   readonly before: readonly number[];
   /** See `lossesIn`. */
   readonly losses: readonly number[];
@@ -67,7 +67,7 @@ export class TableRunner implements DecisionRunner {
   #tables: StateTables;
   /** The number of process steps served from the current tables. */
   #steps = 0;
-  #rounds: KnownRound[] = [];
+  #rounds: CachedRound[] = [];
   readonly #inbox: Int32Array;
 
   constructor(
@@ -82,7 +82,7 @@ export class TableRunner implements DecisionRunner {
   /** Returns undefined if tables are unsound for this algorithm or save no time. */
   run(pattern: PackedExecution): Outcome['decisions'] | undefined {
     const { n, rounds } = this.model;
-    if (this.#tables.answers * n > MOST_CELLS) this.#tables = this.#newTables();
+    if (this.#tables.answers * n > MAX_CELLS) this.#tables = this.#newTables();
     const tables = this.#tables;
     try {
       let locals: readonly number[] = pattern.inputs.map((input, p) => tables.begin(p, input));
@@ -99,7 +99,7 @@ export class TableRunner implements DecisionRunner {
       );
     } catch (error) {
       // If the algorithm misbehaved, a rerun without tables locates the fault.
-      if (EXPECTED.some((it) => error instanceof it)) return undefined;
+      if (EXPECTED_ERRORS.some((it) => error instanceof it)) return undefined;
       throw error;
     }
   }
@@ -112,7 +112,7 @@ export class TableRunner implements DecisionRunner {
       algorithm,
       model,
       recorder,
-      values: new Values(MOST_PARTS),
+      values: new Values(MAX_PARTS),
       meter: new WorkMeter(),
       isDeterministic: true,
     };
@@ -152,7 +152,7 @@ export class TableRunner implements DecisionRunner {
       if (isLossy) next++;
       const isTwin = !isLossy && twin >= 0 && before[p] === before[twin];
       if (!pattern.computes(p, round)) after[p] = STOPPED;
-      else if (isTwin && hearAlike(pattern, p, twin, lossy, round)) after[p] = after[twin]!;
+      else if (isTwin && haveSameSenders(pattern, p, twin, lossy, round)) after[p] = after[twin]!;
       else {
         const inbox = this.#inboxOf(p, pattern, round, outboxes);
         after[p] = tables.receive(tables.afterSending(outboxes[p]!), round, inbox, p);
@@ -172,7 +172,7 @@ export class TableRunner implements DecisionRunner {
 
   #send(round: number, locals: readonly number[]): readonly Outbox[] {
     const { n, rounds } = this.model;
-    const affordable = FREE_EXECUTIONS * n * rounds + this.#steps / COST_OF_ANSWER;
+    const affordable = WARM_UP_EXECUTIONS * n * rounds + this.#steps / COST_OF_ANSWER;
     const outboxes = locals.slice();
     for (let q = 0, local = STOPPED, outbox = 0; q < n; q++) {
       if (locals[q] === STOPPED) continue;
@@ -216,7 +216,7 @@ function lossesIn(pattern: PackedExecution, round: number, lossy: readonly numbe
   return losses;
 }
 
-function hearAlike(
+function haveSameSenders(
   pattern: PackedExecution,
   p: number,
   q: number,

@@ -8,7 +8,7 @@ export interface Kind {
   /** A unique identifier for this kind. */
   readonly number: number;
   /** Everything that the object holds, in order. */
-  readonly read: (object: object, lock: Lock) => readonly unknown[];
+  readonly read: (object: object, level: IntegrityLevel) => readonly unknown[];
   /** Creates an object of the same class from copies of the parts that its constructor needs. */
   readonly make: (content: Content) => object;
   /** Fills in copies of the remaining parts, which may refer to the object itself. */
@@ -24,9 +24,9 @@ interface Content {
 }
 
 /** An object's integrity level: extensible (0), non-extensible (1), sealed (2) or frozen (3). */
-export type Lock = 0 | 1 | 2 | 3;
+export type IntegrityLevel = 0 | 1 | 2 | 3;
 
-export function lockOf(object: object): Lock {
+export function integrityLevelOf(object: object): IntegrityLevel {
   if (Object.isExtensible(object)) return 0;
   // V8 calls an empty array frozen even if its length can be changed.
   if (Object.isFrozen(object) && !isLengthWritable(object)) return 3;
@@ -37,10 +37,10 @@ function isLengthWritable(object: object): boolean {
   return Object.getOwnPropertyDescriptor(object, 'length')?.writable === true;
 }
 
-export function locked(object: object, lock: Lock): object {
-  if (lock === 0) return object;
-  if (lock === 1) return Object.preventExtensions(object);
-  return lock === 2 ? Object.seal(object) : Object.freeze(object);
+export function withIntegrityLevel(object: object, level: IntegrityLevel): object {
+  if (level === 0) return object;
+  if (level === 1) return Object.preventExtensions(object);
+  return level === 2 ? Object.seal(object) : Object.freeze(object);
 }
 
 const kinds = new Map<object | null, Kind>();
@@ -58,9 +58,9 @@ export function kindOf(object: object): Kind {
 }
 
 /** @throws Opaque if the object has hidden content, or a built-in prototype without its content */
-export function contentOf(object: object, kind: Kind, lock: Lock): readonly unknown[] {
+export function contentOf(object: object, kind: Kind, level: IntegrityLevel): readonly unknown[] {
   try {
-    return kind.read(object, lock);
+    return kind.read(object, level);
   } catch (error) {
     // A built-in method rejects an object that only inherits from its class, or a detached buffer.
     throw error instanceof TypeError ? new Opaque('an unreadable built-in object') : error;
@@ -77,13 +77,13 @@ function kindWith(prototype: object | null): Access {
     if (access && base === prototype) return access;
     if (access)
       return { ...access, make: (it) => Object.setPrototypeOf(access.make(it), prototype) };
-    refuseHiding(base);
+    assertNoPrivateFields(base);
   }
   return { read: fields, make: () => Object.create(prototype), fill: fillFields, layout: 'fields' };
 }
 
 /** Private fields cannot be read from outside, so they are detected in the class's source. */
-function refuseHiding(prototype: object): void {
+function assertNoPrivateFields(prototype: object): void {
   const made: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
   if (typeof made !== 'function') {
     // Generators and iterators have a hidden position and no class.
@@ -118,7 +118,7 @@ const VIEWS = [
  */
 const BUILT_IN = new Map<object, Access>(VIEWS.map((View) => [View.prototype, viewAccess(View)]))
   .set(Array.prototype, {
-    read: (array, lock) => elements(array as unknown[], lock),
+    read: (array, level) => elements(array as unknown[], level),
     make: () => [],
     fill: (array, content) => fillArray(array as unknown[], content),
     layout: 'elements',
@@ -148,7 +148,7 @@ const BUILT_IN = new Map<object, Access>(VIEWS.map((View) => [View.prototype, vi
 
 function viewAccess(View: (typeof VIEWS)[number]): Access {
   return {
-    read: (view) => placeOf(view as Uint8Array),
+    read: (view) => viewRangeOf(view as Uint8Array),
     make: ({ copy }) => new View(copy(0) as ArrayBuffer, copy(1) as number, copy(2) as number),
   };
 }
@@ -168,15 +168,15 @@ function withoutFields(object: object, content: readonly unknown[]): readonly un
 /** Marks a hole in a sparse array. */
 const HOLE = Symbol('an element that is not there');
 
-function elements(array: readonly unknown[], lock: Lock): readonly unknown[] {
+function elements(array: readonly unknown[], level: IntegrityLevel): readonly unknown[] {
   if (!Array.isArray(array)) throw new Opaque('an array-like object');
-  if (isLengthWritable(array) !== lock < 3) throw new Opaque('an array with a read-only length');
+  if (isLengthWritable(array) !== level < 3) throw new Opaque('an array with a read-only length');
   const content: unknown[] = new Array(array.length);
   let held = 0;
   for (let i = 0; i < array.length; i++) {
     const element = Object.getOwnPropertyDescriptor(array, i);
     if (element) held++;
-    content[i] = element ? ordinaryValue(element, lock) : HOLE;
+    content[i] = element ? ordinaryValue(element, level) : HOLE;
   }
   // Its own keys are its elements and `length`.
   if (Reflect.ownKeys(array).length > held + 1) throw new Opaque('an array with extra properties');
@@ -210,7 +210,7 @@ function bufferOf(text: string): ArrayBuffer {
 /** The prototype shared by all typed array classes. */
 const VIEW: object = Object.getPrototypeOf(Uint8Array.prototype);
 
-function placeOf(view: Uint8Array): readonly unknown[] {
+function viewRangeOf(view: Uint8Array): readonly unknown[] {
   const [buffer, start, length] = ['buffer', 'byteOffset', 'length'].map((name) =>
     Reflect.get(VIEW, name, view),
   );
@@ -219,20 +219,20 @@ function placeOf(view: Uint8Array): readonly unknown[] {
 }
 
 /** Objects that only have properties, read as alternating names and values. */
-function fields(object: object, lock: Lock): readonly unknown[] {
+function fields(object: object, level: IntegrityLevel): readonly unknown[] {
   const content: unknown[] = [];
   for (const key of Reflect.ownKeys(object)) {
     if (typeof key === 'symbol') throw new Opaque('an object with a hidden field');
-    content.push(key, ordinaryValue(Object.getOwnPropertyDescriptor(object, key)!, lock));
+    content.push(key, ordinaryValue(Object.getOwnPropertyDescriptor(object, key)!, level));
   }
   return content;
 }
 
 /** The value of a property that has the usual attributes for this integrity level. */
-function ordinaryValue(field: PropertyDescriptor, lock: Lock): unknown {
+function ordinaryValue(field: PropertyDescriptor, level: IntegrityLevel): unknown {
   if (!field.enumerable || field.get || field.set)
     throw new Opaque('an object with a hidden field');
-  if (field.writable !== lock < 3 || field.configurable !== lock < 2)
+  if (field.writable !== level < 3 || field.configurable !== level < 2)
     throw new Opaque('an object with a read-only field');
   return field.value;
 }

@@ -1,11 +1,11 @@
 import { doubled, Sequences } from '../../../collections/rows.js';
-import { isPlainObject, MAX_DEPTH, NotData, readingError } from '../../algorithm/message.js';
+import { isPlainObject, MAX_DEPTH, NotPlainData, readingError } from '../../algorithm/message.js';
 
 /** The two lowest bits of a number give its type. */
 const [PRIMITIVE, INTEGER, LIST, RECORD] = [0, 1, 2, 3];
 
 /** The bits of an integer that is stored in its own number. A search reserves negative numbers. */
-const SMALL = 2 ** 28 - 1;
+const SMALL_INT_BITS = 2 ** 28 - 1;
 
 /**
  * Numbers messages by the content that `copyMessage` delivers. Unlike a state, a message has no
@@ -19,7 +19,9 @@ export class MessageNumbers {
   /** A stack holding the parts of the lists that are still being numbered. */
   #parts = new Int32Array(1 << 10);
 
-  /** @throws NotData unless the message consists of primitives, plain objects and dense arrays */
+  /**
+   * @throws NotPlainData unless the message consists of primitives, plain objects and dense arrays
+   */
   numberOf(message: unknown): number {
     try {
       return this.#numberOf(message, 0, 0);
@@ -47,15 +49,16 @@ export class MessageNumbers {
   }
 
   #numberOf(data: unknown, start: number, depth: number): number {
-    if (typeof data === 'number' && Object.is(data & SMALL, data)) return (data << 2) | INTEGER;
+    if (typeof data === 'number' && Object.is(data & SMALL_INT_BITS, data))
+      return (data << 2) | INTEGER;
     if (typeof data !== 'object' || data === null) return this.#numberOfPrimitive(data);
-    if (depth > MAX_DEPTH) throw new NotData('data that is nested too deeply');
+    if (depth > MAX_DEPTH) throw new NotPlainData('data that is nested too deeply');
     const list = partsOf(data);
     const end = start + list.length;
     while (end > this.#parts.length) this.#parts = doubled(this.#parts);
     for (let i = 0; i < end - start; i++) {
       const part = list[i];
-      if (part === undefined && !(i in list)) throw new NotData('a sparse array');
+      if (part === undefined && !(i in list)) throw new NotPlainData('a sparse array');
       const number = this.#numberOf(part, end, depth + 1);
       this.#parts[start + i] = number;
     }
@@ -66,7 +69,7 @@ export class MessageNumbers {
   #numberOfPrimitive(data: unknown): number {
     const known = this.#primitives.get(data);
     if (known !== undefined) return known;
-    if (typeof data === 'function' || typeof data === 'symbol') throw new NotData(typeof data);
+    if (typeof data === 'function' || typeof data === 'symbol') throw new NotPlainData(typeof data);
     const number = (this.#items.push(data) - 1) << 2;
     this.#primitives.set(data, number);
     return number;
@@ -78,5 +81,5 @@ function partsOf(data: object): readonly unknown[] {
   if (Array.isArray(data)) {
     if (data.constructor === Array && data.map === Array.prototype.map) return data;
   } else if (isPlainObject(data)) return Object.entries(data);
-  throw new NotData('a class instance');
+  throw new NotPlainData('a class instance');
 }

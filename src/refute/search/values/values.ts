@@ -1,7 +1,15 @@
 import { doubled, Sequences } from '../../../collections/rows.js';
 import { isObject } from '../../algorithm/message.js';
 import { COST } from '../../runtime/work-meter.js';
-import { contentOf, type Kind, kindOf, type Lock, locked, lockOf, Opaque } from './kind.js';
+import {
+  contentOf,
+  type IntegrityLevel,
+  integrityLevelOf,
+  type Kind,
+  kindOf,
+  Opaque,
+  withIntegrityLevel,
+} from './kind.js';
 
 /** Lets `DeadFields` put a proxy in front of each copied object that has a hidden part. */
 export interface CopyGuard {
@@ -11,7 +19,7 @@ export interface CopyGuard {
 }
 
 /** Objects are read recursively, so deeper ones would overflow the stack. */
-const MOST_DEPTH = 2000;
+const MAX_DEPTH = 2000;
 
 /**
  * Numbers an algorithm's states and messages so that two get the same number only if no function in
@@ -40,7 +48,7 @@ export class Values {
   readonly #objects = new Sequences();
   readonly #kinds: Kind[] = [];
   /** The objects in the value being numbered, in the order visited. */
-  #met = new Map<object, number>();
+  #visited = new Map<object, number>();
   /** A stack holding the parts of the objects that are still being numbered. */
   #parts = new Int32Array(1 << 10);
   #end = 0;
@@ -56,8 +64,8 @@ export class Values {
   /** Set if a whole state is a function, whose variables can be neither compared nor copied. */
   hasFunctionAsState = false;
 
-  /** @param mostParts a value with more parts and characters is rejected */
-  constructor(readonly mostParts = Number.POSITIVE_INFINITY) {
+  /** @param maxParts a value with more parts and characters is rejected */
+  constructor(readonly maxParts = Number.POSITIVE_INFINITY) {
     this.numberOf(undefined);
   }
 
@@ -65,25 +73,27 @@ export class Values {
   numberOf(value: unknown): number {
     this.#size = 0;
     if (!isObject(value)) return this.#numberOfKept(value);
-    this.#met = new Map();
+    this.#visited = new Map();
     this.#end = 0;
     return this.#numberOfObject(value, 0);
   }
 
   /**
-   * Numbers a result of the module. `again` is the result of the same call on copied arguments.
+   * Numbers a result of the module. `repeated` is the result of the same call on copied arguments.
    * @throws Opaque if the results differ or cannot be numbered
    */
-  numberOfAnswer(answer: unknown, again: unknown): number {
+  numberOfAnswer(answer: unknown, repeated: unknown): number {
     const number = this.numberOf(answer);
-    const objects = this.#met;
-    if (isObject(answer) && objects.size === 1 && !this.guard && isShallowCopy(answer, again))
+    const objects = this.#visited;
+    if (isObject(answer) && objects.size === 1 && !this.guard && isShallowCopy(answer, repeated))
       return number;
-    const other = this.numberOf(again);
-    const constants = isObject(answer) ? [...this.#met.keys()].filter((it) => objects.has(it)) : [];
+    const other = this.numberOf(repeated);
+    const constants = isObject(answer)
+      ? [...this.#visited.keys()].filter((it) => objects.has(it))
+      : [];
     if (constants.length > 0) {
       for (const it of constants) this.numberOfConstant(it);
-      return this.numberOfAnswer(answer, again);
+      return this.numberOfAnswer(answer, repeated);
     }
     if (number === other) return number;
     const last = typeof this.#items.at(-1);
@@ -101,7 +111,7 @@ export class Values {
     const identities = this.#identities;
     const number = this.numberOf(answer);
     let i = 0;
-    for (const object of this.#met.keys()) {
+    for (const object of this.#visited.keys()) {
       const copy = copied[i++];
       if (copy === undefined || object !== (this.guard?.unwrap(copy) ?? copy)) return undefined;
     }
@@ -145,7 +155,7 @@ export class Values {
 
   #count(parts: number): void {
     this.#size += parts;
-    if (this.#size > this.mostParts) throw new Opaque('too many parts');
+    if (this.#size > this.maxParts) throw new Opaque('too many parts');
   }
 
   #numberOfKept(value: unknown): number {
@@ -168,16 +178,16 @@ export class Values {
   }
 
   #numberOfObject(given: object, depth: number): number {
-    if (depth > MOST_DEPTH) throw new Opaque('data that is nested too deeply');
+    if (depth > MAX_DEPTH) throw new Opaque('data that is nested too deeply');
     const object = this.guard?.unwrap(given) ?? given;
     const constant = this.#hasConstants ? this.#kept.get(object) : undefined;
     if (constant !== undefined) return constant;
-    const before = this.#met.get(object);
+    const before = this.#visited.get(object);
     if (before !== undefined) return -1 - before;
-    this.#met.set(object, this.#met.size);
+    this.#visited.set(object, this.#visited.size);
     const kind = kindOf(object);
     this.#kinds[kind.number] = kind;
-    const lock = lockOf(object);
+    const lock = integrityLevelOf(object);
     const content = contentOf(object, kind, lock);
     this.#count(content.length);
     this.objectsRead++;
@@ -207,26 +217,26 @@ export class Values {
     return number % 2 === 0 ? this.#items[number / 2] : this.#copy(number, copied);
   }
 
-  /** @param met copies of the objects already visited in the same value */
-  #copy(number: number, met: object[]): object {
-    if (number < 0) return met[-1 - number]!;
+  /** @param visited copies of the objects already visited in the same value */
+  #copy(number: number, visited: object[]): object {
+    if (number < 0) return visited[-1 - number]!;
     const objects = this.#objects;
-    const head = objects.cell(number >> 1, 0);
-    const kind = this.#kinds[head >> 2]!;
+    const header = objects.cell(number >> 1, 0);
+    const kind = this.#kinds[header >> 2]!;
     const content = {
       length: objects.lengthOf(number >> 1) - 1,
       copy: (i: number) => {
         const part = objects.cell(number >> 1, i + 1);
-        return part >= 0 && part % 2 === 0 ? this.#items[part / 2] : this.#copy(part, met);
+        return part >= 0 && part % 2 === 0 ? this.#items[part / 2] : this.#copy(part, visited);
       },
     };
-    const place = met.push(UNFINISHED) - 1;
+    const place = visited.push(UNFINISHED) - 1;
     const object = kind.make(content);
     const shown = this.#hasHiddenPart(number) ? this.guard!.wrap(object) : object;
     if (shown !== object) this.#cost += COST.proxy;
-    met[place] = shown;
+    visited[place] = shown;
     kind.fill?.(object, content);
-    locked(object, (head & 3) as Lock);
+    withIntegrityLevel(object, (header & 3) as IntegrityLevel);
     this.#cost += (COST.object + COST.part * content.length) / 2;
     return shown;
   }

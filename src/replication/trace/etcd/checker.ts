@@ -1,23 +1,23 @@
 import type { RaftEvent, TraceHeader } from '../event.js';
 import { MAX_SERVERS } from '../header-fault.js';
-import type { TraceJudge, TraceSummary } from '../judge.js';
+import type { TraceSummary, TraceVerifier } from '../judge.js';
 import { Backlog, type EventOrder, type Halt, type Logged } from '../order.js';
-import { orderedJudge, RaftChecker } from '../raft/checker.js';
+import { orderedVerifier, RaftChecker } from '../raft/checker.js';
 import type { RaftHistory } from '../raft/history.js';
 import type { RaftServer } from '../raft/server.js';
 import type { RaftState } from '../raft/state.js';
-import { early, fault, type TraceFault } from '../rule.js';
+import { earlyFault, fault, type TraceFault } from '../rule.js';
 import { EtcdDurability } from './durability.js';
 import type { EtcdEvent } from './event.js';
 
 /** Creates a checker for an etcd-io/raft trace. */
-export function etcdJudge(header: TraceHeader, history?: RaftHistory): TraceJudge<EtcdEvent> {
+export function etcdVerifier(header: TraceHeader, history?: RaftHistory): TraceVerifier<EtcdEvent> {
   const checker = new EtcdChecker(header, history);
-  const judge = orderedJudge(header, checker);
+  const verifier = orderedVerifier(header, checker);
   return {
-    ...judge,
-    order: new WhenReady(judge.order, checker),
-    unchecked: [...judge.unchecked, 'Not checked in an etcd trace: commands and executions.'],
+    ...verifier,
+    order: new ReadyOrder(verifier.order, checker),
+    unchecked: [...verifier.unchecked, 'Not checked in an etcd trace: commands and executions.'],
   };
 }
 
@@ -26,13 +26,13 @@ export function etcdJudge(header: TraceHeader, history?: RaftHistory): TraceJudg
  * the server's next `Ready`. Lines therefore take effect at that `Ready`, and an earlier restart
  * discards them.
  */
-class WhenReady implements EventOrder<EtcdEvent> {
+class ReadyOrder implements EventOrder<EtcdEvent> {
   readonly #unstored = new Map<string, Logged<EtcdLine>[]>();
   readonly #backlog = new Backlog();
   /**
    * False if `Ready` was filtered out. Once a message arrives, lines then take effect immediately.
    */
-  #tellsReady: boolean | undefined;
+  #logsReady: boolean | undefined;
 
   /** Restarts by line number, because a restart may only prove invalid at the end of the trace. */
   readonly #restarts = new Map<number, Logged<EtcdLine>>();
@@ -42,18 +42,18 @@ class WhenReady implements EventOrder<EtcdEvent> {
     readonly checker: EtcdChecker,
   ) {}
 
-  add({ event: told, record }: Logged<EtcdEvent>): Halt | undefined {
-    const { name, nid: server } = told;
-    if (name === 'Ready') this.#tellsReady = true;
-    else if (name.startsWith('Receive') || name === 'BecomeLeader') this.#tellsReady ??= false;
+  add({ event: traced, record }: Logged<EtcdEvent>): Halt | undefined {
+    const { name, nid: server } = traced;
+    if (name === 'Ready') this.#logsReady = true;
+    else if (name.startsWith('Receive') || name === 'BecomeLeader') this.#logsReady ??= false;
     if (name === 'InitState') this.#take(server);
-    const logged = { event: { server, told }, record };
+    const logged = { event: { server, told: traced }, record };
     if (name === 'InitState') this.#restarts.set(record.line, logged);
     if (!this.#unstored.has(server)) this.#unstored.set(server, []);
     this.#unstored.get(server)!.push(logged);
     const halt = this.#backlog.add(logged);
     if (halt) return halt;
-    if (this.#tellsReady === false) return this.#storeAll();
+    if (this.#logsReady === false) return this.#storeAll();
     return name === 'Ready' || name === 'InitState' ? this.#store(this.#take(server)) : undefined;
   }
 
@@ -95,7 +95,7 @@ interface EtcdLine {
  */
 class EtcdChecker {
   #checker: RaftChecker;
-  #hasBegun = false;
+  #hasStarted = false;
   /** The servers that have taken part in an election or heard of a leader. */
   readonly #active = new Set<string>();
   /** For each server, the index just before the entries in the last request it received. */
@@ -104,7 +104,7 @@ class EtcdChecker {
   /**
    * Stays false if received responses were filtered out. Every write is then durable immediately.
    */
-  #tellsReceipts = false;
+  #logsReceipts = false;
 
   constructor(
     readonly header: TraceHeader,
@@ -131,31 +131,32 @@ class EtcdChecker {
     return this.#check(told, line);
   }
 
-  #check(told: EtcdEvent, line: number): TraceFault | undefined {
-    const name = told.nid;
+  #check(traced: EtcdEvent, line: number): TraceFault | undefined {
+    const name = traced.nid;
     const { state } = this.#checker;
-    for (const other of [...told.conf.flat(), told.msg?.to ?? name]) state.join(other);
+    for (const other of [...traced.conf.flat(), traced.msg?.to ?? name]) state.join(other);
     const server = state.join(name);
     if (state.servers.size > MAX_SERVERS)
       return fault('trace.servers', [], `a trace can have at most ${MAX_SERVERS} servers`);
     const own = this.#durabilityOf(server);
-    if (told.name === 'InitState') {
-      const event = own.restart(told.log, line);
+    if (traced.name === 'InitState') {
+      const event = own.restart(traced.log, line);
       return 'code' in event ? event : this.#checker.push(event, line);
     }
-    if (told.name === 'ReceiveAppendEntriesRequest') this.#previous.set(name, told.msg?.index ?? 0);
+    if (traced.name === 'ReceiveAppendEntriesRequest')
+      this.#previous.set(name, traced.msg?.index ?? 0);
     const previous = this.#previous.get(name) ?? 0;
     return (
-      this.#pushAll(own.observe(told, previous, line), line) ??
-      this.#pushAll(this.#receive(told), line) ??
-      this.#pushAll(eventsOf(state, server, told, previous), line) ??
-      this.#pushAll(this.#tellsReceipts ? own.persists() : persistAll(server), line)
+      this.#pushAll(own.observe(traced, previous, line), line) ??
+      this.#pushAll(this.#receive(traced), line) ??
+      this.#pushAll(eventsOf(state, server, traced, previous), line) ??
+      this.#pushAll(this.#logsReceipts ? own.persists() : persistAll(server), line)
     );
   }
 
   #receive({ name, msg }: EtcdEvent): Iterable<RaftEvent> {
     if (!/^Receive.*Response$/.test(name) || msg?.from === undefined) return [];
-    this.#tellsReceipts = true;
+    this.#logsReceipts = true;
     const sender = this.#checker.state.servers.get(msg.from);
     if (sender === undefined || msg.reject) return [];
     const durability = this.#durabilityOf(sender);
@@ -181,26 +182,26 @@ class EtcdChecker {
    * The first candidate's log is taken as every server's initial log. The trace omits its terms.
    */
   #activate({ name, nid, log }: EtcdEvent): TraceFault | undefined {
-    if (!this.#hasBegun) {
+    if (!this.#hasStarted) {
       if (name !== 'BecomeCandidate')
-        return early('trace.start', [], `${nid} acts before any election; ${FROM_THE_START}`);
+        return earlyFault('trace.start', [], `${nid} acts before any election; ${FROM_START_HINT}`);
       this.#checker = new RaftChecker(
         { ...this.header, with: ['persist'], start: { index: log, term: 0 } },
         this.history,
       );
-      this.#hasBegun = true;
+      this.#hasStarted = true;
     }
     const { index } = this.#checker.state.root;
     if (log > index && !name.startsWith('Send')) {
       const message = `${nid} starts with ${log} entries, but the first candidate has ${index}; `;
-      return fault('trace.start', [], message + FROM_THE_START);
+      return fault('trace.start', [], message + FROM_START_HINT);
     }
     this.#active.add(nid);
     return undefined;
   }
 }
 
-const FROM_THE_START = 'the trace must cover all servers from cluster startup';
+const FROM_START_HINT = 'the trace must cover all servers from cluster startup';
 
 function isSetup({ name }: EtcdEvent): boolean {
   return ['InitState', 'BecomeFollower', 'ApplyConfChange', 'Ready'].includes(name);
@@ -213,12 +214,12 @@ function* persistAll({ name, log, disk }: RaftServer): Generator<RaftEvent> {
 function* eventsOf(
   state: RaftState,
   own: RaftServer,
-  told: EtcdEvent,
+  traced: EtcdEvent,
   previous: number,
 ): Generator<RaftEvent> {
-  const { name, nid: server, msg, log } = told;
-  const { term, commit } = told.state;
-  if (told.role === 'StateLeader') yield* ofLeader(own, told);
+  const { name, nid: server, msg, log } = traced;
+  const { term, commit } = traced.state;
+  if (traced.role === 'StateLeader') yield* leaderEvents(own, traced);
   if (msg && !msg.reject) {
     if (name === 'SendRequestVoteResponse')
       yield { event: 'vote', server, term: msg.term, candidate: msg.to };
@@ -236,7 +237,7 @@ function* eventsOf(
  * A configuration change and its entry are not always traced, so both are inferred from later
  * lines.
  */
-function* ofLeader(
+function* leaderEvents(
   own: RaftServer,
   { name, nid: server, conf, log, state: { term } }: EtcdEvent,
 ): Generator<RaftEvent> {
@@ -247,12 +248,12 @@ function* ofLeader(
   const next = own.log.index + 1;
   if (name === 'Replicate') yield { event: 'append', server, index: next, term };
   else
-    for (let index = Math.max(next, log - MOST_UNTRACED); index <= log; index++)
+    for (let index = Math.max(next, log - MAX_UNTRACED); index <= log; index++)
       yield { event: 'append', server, index, term };
 }
 
 /** If a leader's last index jumps by more than this, its log has a gap. */
-const MOST_UNTRACED = 8;
+const MAX_UNTRACED = 8;
 
 /** A follower's acknowledgement shows that it has stored the leader's log through that index. */
 function* acknowledged(
@@ -261,10 +262,10 @@ function* acknowledged(
   { term: currentTerm, index: last }: NonNullable<EtcdEvent['msg']>,
   previous: number,
 ): Generator<RaftEvent> {
-  const led = state.term(currentTerm).leader?.log;
-  const known = Math.max(previous, own.committed, led ? own.log.commonIndex(led) : 0);
+  const leaderLog = state.term(currentTerm).leader?.log;
+  const known = Math.max(previous, own.committed, leaderLog ? own.log.commonIndex(leaderLog) : 0);
   for (let index = known + 1; index <= last; index++) {
-    const term = led?.at(index)?.term.name ?? currentTerm;
+    const term = leaderLog?.at(index)?.term.name ?? currentTerm;
     yield { event: 'append', server: own.name, index, term, currentTerm };
     // Otherwise a leader that sends acknowledgements could create an unbounded number of entries.
     if (own.leads()) return;

@@ -28,7 +28,7 @@ export class EtcdDurability {
    * is assumed until a line shows otherwise. This holds the other versions and the writes that
    * produced them.
    */
-  #doubt: { assumed: RaftEntry; logs: RaftEntry[]; writes: readonly LogWrite[] } | undefined;
+  #ambiguity: { assumed: RaftEntry; logs: RaftEntry[]; writes: readonly LogWrite[] } | undefined;
   #isStarting = false;
 
   constructor(
@@ -77,13 +77,13 @@ export class EtcdDurability {
       disk!.log = this.#proven.findLast((log) => log.index === index) ?? guaranteed.at(index)!;
     }
     this.#proven = [];
-    const earlier = this.#doubt?.assumed === disk!.log ? this.#doubt : undefined;
-    const fitting = [...disk!.versions, ...(earlier?.logs ?? [])].filter(
+    const earlier = this.#ambiguity?.assumed === disk!.log ? this.#ambiguity : undefined;
+    const candidates = [...disk!.versions, ...(earlier?.logs ?? [])].filter(
       (it) => it.index === index,
     );
-    const [assumed = server.log.at(index) ?? server.log, ...logs] = new Set(fitting);
+    const [assumed = server.log.at(index) ?? server.log, ...logs] = new Set(candidates);
     const writes = [...(earlier?.writes ?? []), ...disk!.pending];
-    this.#doubt = logs.length > 0 ? { assumed, logs, writes } : undefined;
+    this.#ambiguity = logs.length > 0 ? { assumed, logs, writes } : undefined;
     this.#isStarting = true;
     const last = { lastIndex: assumed.index, lastTerm: assumed.term.name };
     return { event: 'recover', server: name, ...last };
@@ -92,14 +92,14 @@ export class EtcdDurability {
   /**
    * Revises the assumed outcome of the last restart, using evidence from one of the server's lines.
    */
-  *observe(told: EtcdEvent, previous: number, line: number): Generator<RaftEvent> {
-    if (this.#isStarting && told.name === 'BecomeFollower') this.#loadVote(told.state, line);
-    if (this.#doubt === undefined) return;
+  *observe(traced: EtcdEvent, previous: number, line: number): Generator<RaftEvent> {
+    if (this.#isStarting && traced.name === 'BecomeFollower') this.#loadVote(traced.state, line);
+    if (this.#ambiguity === undefined) return;
     const { state } = this;
-    const { msg, name } = told;
+    const { msg, name } = traced;
     const has = (entry?: RaftEntry) => this.#revise((log) => !entry || log.has(entry));
     // Without a message that changes the log, the commit index refers to the log as it was loaded.
-    if (msg === undefined) yield* has(state.committed.at(told.state.commit));
+    if (msg === undefined) yield* has(state.committed.at(traced.state.commit));
     if (msg === undefined || msg.reject || !name.startsWith('Send')) return;
     const term = state.term(msg.term);
     if (msg.type === 'MsgVote') yield* has(state.entry(msg.index, state.term(msg.logTerm ?? 0)));
@@ -111,12 +111,12 @@ export class EtcdDurability {
   /** Switches to another version of the loaded log if the assumed one does not fit. */
   *#revise(fits: (log: RaftEntry) => boolean): Generator<RaftEvent> {
     const { server } = this;
-    const doubt = this.#doubt;
-    if (doubt?.assumed !== server.log || fits(doubt.assumed)) return;
-    const [assumed, ...logs] = doubt.logs.filter(fits);
+    const ambiguity = this.#ambiguity;
+    if (ambiguity?.assumed !== server.log || fits(ambiguity.assumed)) return;
+    const [assumed, ...logs] = ambiguity.logs.filter(fits);
     if (assumed === undefined) return;
-    this.#doubt = { ...doubt, assumed, logs };
-    server.disk!.pending.push(...doubt.writes.filter(({ log }) => assumed.has(log)));
+    this.#ambiguity = { ...ambiguity, assumed, logs };
+    server.disk!.pending.push(...ambiguity.writes.filter(({ log }) => assumed.has(log)));
     server.log = assumed;
     yield this.#persist(assumed);
   }

@@ -1,4 +1,4 @@
-import { name, whole } from '../fields.js';
+import { integer, name } from '../fields.js';
 
 /** The fields read from an etcd-io/raft `TracingEvent` (state_trace.go, build tag `with_tla`). */
 export interface EtcdEvent {
@@ -29,26 +29,26 @@ export function etcdEventIn(line: object): object | undefined {
     : undefined;
 }
 
-const count = whole(0, '');
+const count = integer(0, '');
 
 const list = (items: object) => ({ type: 'array', items });
-const having = (properties: object, optional = {}) => ({
+const objectWith = (properties: object, optional = {}) => ({
   type: 'object',
   properties: { ...properties, ...optional },
   required: Object.keys(properties),
 });
 
-export const etcdSchema = having(
+export const etcdSchema = objectWith(
   {
     name: name.schema,
     nid: name.schema,
     role: name.schema,
-    state: having({ term: count.schema, commit: count.schema }),
+    state: objectWith({ term: count.schema, commit: count.schema }),
     log: count.schema,
     conf: { ...list(list(name.schema)), maxItems: 2 },
   },
   {
-    msg: having(
+    msg: objectWith(
       { type: name.schema, term: count.schema, to: name.schema, index: count.schema },
       { from: name.schema, logTerm: count.schema, reject: { type: 'boolean' } },
     ),

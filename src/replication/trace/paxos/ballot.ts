@@ -12,7 +12,7 @@ export class BallotRecord extends Rank {
   /** The first "prepare" or "propose" in each slot. Its server owns the ballot there. */
   readonly uses = new Coverage<{ readonly place: number; readonly line: number }>();
   /** The line on which phase 1 starts in each slot. */
-  readonly begunIn = new Coverage<number>();
+  readonly startedIn = new Coverage<number>();
   /** Each server's promises. `isAnswer` means that a "prepare" for one of its slots came first. */
   readonly promises = new Map<
     number,
@@ -21,7 +21,7 @@ export class BallotRecord extends Rank {
 
   /** Forgets the individual slots below `first`, and returns whether any others remain. */
   dropBelow(first: number): boolean {
-    const all = [this.uses, this.begunIn, ...this.promises.values()];
+    const all = [this.uses, this.startedIn, ...this.promises.values()];
     return all.map((coverage) => coverage.dropBelow(first)).includes(true);
   }
 }

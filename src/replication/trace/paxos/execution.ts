@@ -7,8 +7,8 @@ import {
   showValue,
   type TraceValue,
 } from '../event.js';
-import { early, fault, type TraceFault } from '../rule.js';
-import { quorumWords } from './quorum.js';
+import { earlyFault, fault, type TraceFault } from '../rule.js';
+import { quorumText } from './quorum.js';
 import type { ServerRecord } from './server.js';
 import type { ProposalRecord, SlotRecord } from './slot.js';
 import type { PaxosContext, TraceState } from './state.js';
@@ -24,27 +24,31 @@ export function checkChosen(at: PaxosContext, event: ChosenEvent): TraceFault | 
   if (candidates.some((it) => it.isChosen)) return undefined;
   const words = `${server.name} learns ${showValue(event.value)} for slot ${event.slot}`;
   if (slot.chosen !== undefined && !sameTraceValue(slot.chosen.value, event.value)) {
-    const message = `${words}, but ${choice(slot)}, in ballot ${slot.chosen.ballot.name}`;
+    const message = `${words}, but ${describeChoice(slot)}, in ballot ${slot.chosen.ballot.name}`;
     return fault('trace.chosen-differs', ['value'], message);
   }
   const where = ballot === undefined ? '' : ` in ballot ${ballot.name}`;
-  const message = `${words}${where}, but ${acceptances(state, event.slot, candidates)}`;
-  return early('trace.chosen-without-quorum', ['value'], message);
+  const message = `${words}${where}, but ${describeAcceptances(state, event.slot, candidates)}`;
+  return earlyFault('trace.chosen-without-quorum', ['value'], message);
 }
 
-function choice({ chosen, chosenIn }: SlotRecord): string {
+function describeChoice({ chosen, chosenIn }: SlotRecord): string {
   return `${showValue(chosen!.value)} was chosen on line ${chosenIn}`;
 }
 
 /** Which servers have accepted these proposals, and how many are needed. */
-function acceptances(state: TraceState, slot: number, all: readonly ProposalRecord[]): string {
+function describeAcceptances(
+  state: TraceState,
+  slot: number,
+  all: readonly ProposalRecord[],
+): string {
   const who = all.flatMap(({ accepts, acceptedIn, ballot }) => {
     const names = acceptedIn.flatMap((line, i) => (line ? `${state.names[i]} (line ${line})` : []));
     return accepts > 0 ? `${names.join(' and ')} in ballot ${ballot.name}` : [];
   });
   const voters = state.voters(slot);
   const subject = who.length === 0 ? 'no server has' : `only ${who.join(', and ')}`;
-  return `${subject} accepted it, and ${quorumWords(voters, voters.accepts)}`;
+  return `${subject} accepted it, and ${quorumText(voters, voters.accepts)}`;
 }
 
 /** A server executes the next slot, or skips its request because it was already applied. */
@@ -53,16 +57,16 @@ export function checkExecute(at: PaxosContext, event: ExecuteEvent): TraceFault 
   const slot = state.slot(event.slot);
   if ('code' in slot) return slot;
   const executing = { state, server, line, event, slot };
-  const broken = isOutOfOrder(executing) ?? isNotChosen(executing) ?? checkOnce(executing);
+  const broken = orderFault(executing) ?? notChosenFault(executing) ?? checkOnce(executing);
   return broken ?? server.reach(event.slot, line);
 }
 
-interface Executing extends PaxosContext {
+interface ExecuteContext extends PaxosContext {
   readonly event: ExecuteEvent;
   readonly slot: SlotRecord;
 }
 
-function isOutOfOrder({ state, server, event }: Executing): TraceFault | undefined {
+function orderFault({ state, server, event }: ExecuteContext): TraceFault | undefined {
   const { name, executed, executedIn } = server;
   if (event.slot === executed + 1) return undefined;
   const done =
@@ -77,20 +81,25 @@ function isOutOfOrder({ state, server, event }: Executing): TraceFault | undefin
       );
 }
 
-function isNotChosen({ state, server, event, slot }: Executing): TraceFault | undefined {
+function notChosenFault({ state, server, event, slot }: ExecuteContext): TraceFault | undefined {
   if (slot.chosen && sameTraceValue(slot.chosen.value, event.value)) return undefined;
-  const but = `${server.name} executes ${showValue(event.value)} in slot ${event.slot}, but`;
-  if (slot.chosen) return fault('trace.execute-differs', ['value'], `${but} ${choice(slot)}`);
-  const votes = acceptances(state, event.slot, slot.proposing(event.value));
-  return early('trace.execute-unchosen', ['slot'], `${but} nothing is chosen there yet: ${votes}`);
+  const prefix = `${server.name} executes ${showValue(event.value)} in slot ${event.slot}, but`;
+  if (slot.chosen)
+    return fault('trace.execute-differs', ['value'], `${prefix} ${describeChoice(slot)}`);
+  const votes = describeAcceptances(state, event.slot, slot.proposing(event.value));
+  return earlyFault(
+    'trace.execute-unchosen',
+    ['slot'],
+    `${prefix} nothing is chosen there yet: ${votes}`,
+  );
 }
 
 /** The first server to execute a slot determines whether it is skipped. All others must agree. */
-function checkOnce({ state, line, event, slot }: Executing): TraceFault | undefined {
+function checkOnce({ state, line, event, slot }: ExecuteContext): TraceFault | undefined {
   const { value, skipped = false } = event;
   if (slot.isApplied === !skipped) return undefined;
   if (slot.isApplied !== undefined) {
-    const message = butItWas(
+    const message = describeConflict(
       event,
       `${skipped ? 'applied' : 'skipped'} on line ${slot.executedIn}`,
     );
@@ -108,18 +117,18 @@ function checkOnce({ state, line, event, slot }: Executing): TraceFault | undefi
 function repeatsRequest({ requests }: TraceState, event: ExecuteEvent): TraceFault | undefined {
   const before = isRequest(event.value) ? requests.slotOf(event.value) : undefined;
   if (before === undefined) return undefined;
-  const message = butItWas(event, `applied in slot ${before}`);
+  const message = describeConflict(event, `applied in slot ${before}`);
   return fault('trace.request-executed-twice', ['value'], message);
 }
 
 function losesRequest({ requests }: TraceState, event: ExecuteEvent): TraceFault | undefined {
   if (isRequest(event.value) && requests.isOutdated(event.value)) return undefined;
-  return fault('trace.request-skipped', ['skipped'], butItWas(event, 'never applied'));
+  return fault('trace.request-skipped', ['skipped'], describeConflict(event, 'never applied'));
 }
 
-function butItWas({ server, skipped, value, slot }: ExecuteEvent, what: string): string {
-  const does = skipped ? 'skips' : 'applies';
-  return `${server} ${does} ${showValue(value)} in slot ${slot}, but it was ${what}`;
+function describeConflict({ server, skipped, value, slot }: ExecuteEvent, what: string): string {
+  const verb = skipped ? 'skips' : 'applies';
+  return `${server} ${verb} ${showValue(value)} in slot ${slot}, but it was ${what}`;
 }
 
 function isRequest(value: TraceValue): value is ClientRequest {
@@ -176,5 +185,5 @@ function unexecuted(state: TraceState, words: string): TraceFault {
     state.executed < state.firstSlot
       ? 'no server has executed anything yet'
       : `no server has executed past slot ${state.executed}`;
-  return early('trace.snapshot-unexecuted', ['slot'], `${words}, but ${who}`);
+  return earlyFault('trace.snapshot-unexecuted', ['slot'], `${words}, but ${who}`);
 }

@@ -1,13 +1,13 @@
 import type { BallotName, TraceEvent, TraceHeader } from '../event.js';
-import { IF_MERGED, type TraceJudge, UNCHECKED_IF_MERGED } from '../judge.js';
+import { MERGED_HINT, type TraceVerifier, UNCHECKED_IF_MERGED } from '../judge.js';
 import {
-  asWritten,
   Backlog,
   ByServer,
   type CheckEvent,
+  checkOrHalt,
   type EventOrder,
   type Halt,
-  halting,
+  inWrittenOrder,
   type Logged,
 } from '../order.js';
 import { canonicalName, Rank } from '../rank.js';
@@ -17,7 +17,7 @@ import { TRACE_RULES } from './reasons.js';
 import { UnknownReports } from './unknown-reports.js';
 
 /** Checks a Paxos trace. `kept` collects the events that follow the rules. */
-export function paxosJudge(header: TraceHeader, kept?: TraceEvent[]): TraceJudge<TraceEvent> {
+export function paxosVerifier(header: TraceHeader, kept?: TraceEvent[]): TraceVerifier<TraceEvent> {
   const checker = new TraceChecker(header);
   const reports = header.mapping && new UnknownReports(checker);
   const check: CheckEvent<TraceEvent> = (event, line) => {
@@ -26,7 +26,7 @@ export function paxosJudge(header: TraceHeader, kept?: TraceEvent[]): TraceJudge
     return broken;
   };
   const { order } = header;
-  const ordered = order ? reordering(header, check, checker) : asWritten(check);
+  const ordered = order ? reordering(header, check, checker) : inWrittenOrder(check);
   return {
     checker: reports ?? checker,
     order: reports?.watching(ordered) ?? ordered,
@@ -34,12 +34,13 @@ export function paxosJudge(header: TraceHeader, kept?: TraceEvent[]): TraceJudge
       const ofOrder = order === 'servers' ? UNCHECKED_IF_MERGED : UNCHECKED_IF_RECEIVED;
       return [...(order ? [ofOrder] : []), ...(reports?.unchecked ?? [])];
     },
-    hint: (broken) => TRACE_RULES[broken.code as keyof typeof TRACE_RULES] + advice(header, broken),
+    hint: (broken) =>
+      TRACE_RULES[broken.code as keyof typeof TRACE_RULES] + hintFor(header, broken),
   };
 }
 
 /** The rules that a correct system can appear to violate if messages are logged on arrival. */
-const OF_ORDER: readonly string[] = [
+const ORDER_RULES: readonly string[] = [
   'trace.ballot-not-higher',
   'trace.ballot-reused',
   'trace.promise-before-prepare',
@@ -54,14 +55,14 @@ const OF_ORDER: readonly string[] = [
 
 const UNCHECKED_IF_RECEIVED =
   'Not checked with "order":"received": the order in which a server sends messages (' +
-  `${OF_ORDER.map((code) => code.slice('trace.'.length)).join(', ')}), ` +
+  `${ORDER_RULES.map((code) => code.slice('trace.'.length)).join(', ')}), ` +
   'and whether it acts too early.';
 
-function advice({ order }: TraceHeader, { code, isEarly }: TraceFault): string {
+function hintFor({ order }: TraceHeader, { code, isEarly }: TraceFault): string {
   const isOfMerging = order === undefined && (isEarly || code.includes('-before-'));
-  const isOfArrival = order !== 'received' && OF_ORDER.includes(code);
+  const isOfArrival = order !== 'received' && ORDER_RULES.includes(code);
   const ifReceived = '; if messages are logged on arrival, add "order":"received" to the header';
-  return (isOfMerging ? IF_MERGED : '') + (isOfArrival ? ifReceived : '');
+  return (isOfMerging ? MERGED_HINT : '') + (isOfArrival ? ifReceived : '');
 }
 
 /**
@@ -75,7 +76,7 @@ function reordering(
 ): EventOrder<TraceEvent> {
   const isReceived = order === 'received';
   const inner = isReceived
-    ? new AsReceived(servers, check, checker)
+    ? new ReceiptOrder(servers, check, checker)
     : new ByServer<Extract<TraceEvent, { server: string }>>(servers, check);
   return {
     end: () => inner.end(),
@@ -100,7 +101,7 @@ const PHASES = ['prepare', 'promise', 'propose', 'accept'];
  * not show the order in which they were sent. A correct acceptor's ballot never decreases, so a
  * correct run stays correct when sorted by ballot. Local events follow in log order.
  */
-class AsReceived implements EventOrder<TraceEvent> {
+class ReceiptOrder implements EventOrder<TraceEvent> {
   readonly #ballots = new Map<BallotName, Message[]>();
   readonly #chosen: Message[] = [];
   readonly #local: Message[] = [];
@@ -137,7 +138,7 @@ class AsReceived implements EventOrder<TraceEvent> {
       if (halt) return halt;
     }
     for (const message of [...this.#chosen, ...this.#local]) {
-      const halt = halting(this.check, message);
+      const halt = checkOrHalt(this.check, message);
       if (halt) return halt;
     }
     return undefined;
@@ -150,7 +151,7 @@ class AsReceived implements EventOrder<TraceEvent> {
   }
 
   /** A late promise may report a proposal of its own ballot, so one pass is not always enough. */
-  #checkBallot(messages: readonly Message[], passes = MOST_PASSES): Halt | undefined {
+  #checkBallot(messages: readonly Message[], passes = MAX_PASSES): Halt | undefined {
     const waiting: Message[] = [];
     let first: Halt | undefined;
     for (const message of messages) {
@@ -162,20 +163,20 @@ class AsReceived implements EventOrder<TraceEvent> {
     }
     if (first === undefined || waiting.length === messages.length) return first;
     if (passes > 1) return this.#checkBallot(waiting, passes - 1);
-    const message = `more than ${MOST_PASSES} promises for this ballot depend on each other`;
+    const message = `more than ${MAX_PASSES} promises for this ballot depend on each other`;
     return { ...first, fault: { code: 'trace.order', path: [], message } };
   }
 
   #checkMessage(message: Message): Halt | undefined {
     const { event, report } = message;
-    if (report === undefined || event.event !== 'accept') return halting(this.check, message);
+    if (report === undefined || event.event !== 'accept') return checkOrHalt(this.check, message);
     if (this.checker.mayReport(event.server, event)) return undefined;
-    const halt = halting(this.check, message);
+    const halt = checkOrHalt(this.check, message);
     return halt && { ...halt, fault: { ...halt.fault, path: ['accepted', report] } };
   }
 }
 
-const MOST_PASSES = 100;
+const MAX_PASSES = 100;
 
 function phaseOf({ event, report }: Message): number {
   return report === undefined ? PHASES.indexOf(event.event) : PHASES.length;

@@ -5,7 +5,7 @@ import {
   sameTraceValue,
   showValue,
 } from '../event.js';
-import { early, fault, type TraceFault } from '../rule.js';
+import { earlyFault, fault, type TraceFault } from '../rule.js';
 import type { BallotRecord } from './ballot.js';
 import { Coverage, type SlotSet, slotsAbove } from './coverage.js';
 import { showVote } from './slot.js';
@@ -21,17 +21,19 @@ export function checkPrepare(at: PaxosContext, event: PrepareEvent): TraceFault 
   if ('code' in ballot) return ballot;
   const range = slotsAbove(event, state.truncated);
   const preparing = { state, server, line, ballot, range };
-  const isNew = ballot.begunIn.find(range) === undefined;
+  const isNew = ballot.startedIn.find(range) === undefined;
   const broken =
     claimBallot(at, ballot, range) ??
-    (isNew ? (beginsLower(preparing) ?? beginsLate(preparing)) : reuses(preparing));
+    (isNew
+      ? (lowerBallotFault(preparing) ?? latePrepareFault(preparing))
+      : reusedBallotFault(preparing));
   if (broken) return broken;
-  ballot.begunIn.add(range, line);
-  server.begun.add(range, { ballot, line });
+  ballot.startedIn.add(range, line);
+  server.started.add(range, { ballot, line });
   return undefined;
 }
 
-interface Preparing extends PaxosContext {
+interface PrepareContext extends PaxosContext {
   readonly ballot: BallotRecord;
   readonly range: SlotSet;
 }
@@ -53,8 +55,8 @@ export function claimBallot(
   return fault('trace.ballot-of-another', ['ballot'], message);
 }
 
-function beginsLower({ server, ballot, range }: Preparing): TraceFault | undefined {
-  const before = server.begun.over(range);
+function lowerBallotFault({ server, ballot, range }: PrepareContext): TraceFault | undefined {
+  const before = server.started.over(range);
   if (before === undefined || !ballot.isBelow(before.ballot)) return undefined;
   const message =
     `${server.name} begins ballot ${ballot.name}, but it began ballot ${before.ballot.name} on ` +
@@ -63,7 +65,12 @@ function beginsLower({ server, ballot, range }: Preparing): TraceFault | undefin
 }
 
 /** An acceptor may promise more slots than it was asked for, but must have been asked for one. */
-function beginsLate({ state, server, ballot, range }: Preparing): TraceFault | undefined {
+function latePrepareFault({
+  state,
+  server,
+  ballot,
+  range,
+}: PrepareContext): TraceFault | undefined {
   if (!state.isOrdered) return undefined;
   for (const [place, promises] of ballot.promises) {
     const unasked = promises.find(range, ({ isAnswer }) => !isAnswer);
@@ -76,12 +83,17 @@ function beginsLate({ state, server, ballot, range }: Preparing): TraceFault | u
   return undefined;
 }
 
-function reuses({ state, server, ballot, range }: Preparing): TraceFault | undefined {
+function reusedBallotFault({
+  state,
+  server,
+  ballot,
+  range,
+}: PrepareContext): TraceFault | undefined {
   if (state.areProposersStable) return undefined;
-  const begunIn = ballot.begunIn.find(range, (line) => server.hasCrashedSince(line));
-  if (begunIn === undefined) return undefined;
+  const startedIn = ballot.startedIn.find(range, (line) => server.hasCrashedSince(line));
+  if (startedIn === undefined) return undefined;
   const message =
-    `${server.name} began ballot ${ballot.name} on line ${begunIn}, crashed on line ` +
+    `${server.name} began ballot ${ballot.name} on line ${startedIn}, crashed on line ` +
     `${server.crashedIn}, and begins it again`;
   return fault('trace.ballot-reused', ['ballot'], message);
 }
@@ -91,32 +103,36 @@ export function checkPromise(at: PaxosContext, event: PromiseEvent): TraceFault 
   const { state, server, line } = at;
   const ballot = server.lacksRole('acceptor') ?? state.ballots.find(event.ballot);
   if ('code' in ballot) return ballot;
-  const promise: Promising = { ...at, ballot, reported: new Map() };
+  const promise: PromiseContext = { ...at, ballot, reported: new Map() };
   for (const [i, report] of (event.accepted ?? []).entries()) {
     const broken = checkReport(promise, report, i);
     if (broken) return broken;
   }
   const range = slotsAbove(event, state.truncated);
-  const lower = isBelowPromise(promise, range);
+  const lower = belowPromiseFault(promise, range);
   if (lower) return lower;
   for (const slot of [...range.slots, ...server.accepted.from(range.from)]) {
-    const broken = ignoresVote(promise, slot);
+    const broken = ignoredVoteFault(promise, slot);
     if (broken) return broken;
   }
   server.promised.add(range, { ballot, line });
   if (!ballot.promises.has(server.place)) ballot.promises.set(server.place, new Coverage());
-  const isAnswer = ballot.begunIn.find(range) !== undefined;
+  const isAnswer = ballot.startedIn.find(range) !== undefined;
   ballot.promises.get(server.place)!.add(range, { line, isAnswer });
   return undefined;
 }
 
-interface Promising extends PaxosContext {
+interface PromiseContext extends PaxosContext {
   readonly ballot: BallotRecord;
   /** For each slot, the highest ballot that the promise reports. */
   readonly reported: Map<number, BallotRecord>;
 }
 
-function checkReport(at: Promising, report: ReportedProposal, i: number): TraceFault | undefined {
+function checkReport(
+  at: PromiseContext,
+  report: ReportedProposal,
+  i: number,
+): TraceFault | undefined {
   const { state, server, reported } = at;
   const { slot, value } = report;
   const ballot = state.ballots.find(report.ballot, ['accepted', i, 'ballot']);
@@ -127,7 +143,7 @@ function checkReport(at: Promising, report: ReportedProposal, i: number): TraceF
   const accepted = state.slots.get(slot)?.find(ballot);
   if (!accepted?.mayBeKnownTo(server.place)) {
     const message = `${words()}, but it accepted nothing for that slot in that ballot`;
-    return early('trace.promise-reports-unaccepted', ['accepted', i, 'ballot'], message);
+    return earlyFault('trace.promise-reports-unaccepted', ['accepted', i, 'ballot'], message);
   }
   if (!sameTraceValue(accepted.value, value)) {
     const line = accepted.acceptedIn[server.place] || accepted.line;
@@ -138,7 +154,7 @@ function checkReport(at: Promising, report: ReportedProposal, i: number): TraceF
   return undefined;
 }
 
-function isBelowPromise(at: Promising, range: SlotSet): TraceFault | undefined {
+function belowPromiseFault(at: PromiseContext, range: SlotSet): TraceFault | undefined {
   const before = at.server.promised.over(range);
   if (before === undefined || !at.ballot.isBelow(before.ballot)) return undefined;
   const how = `promises ballot ${at.ballot.name}, but it promised ballot ${before.ballot.name}`;
@@ -149,7 +165,7 @@ function isBelowPromise(at: Promising, range: SlotSet): TraceFault | undefined {
  * Rejects a promise if the server accepted a higher ballot in the slot, or fails to report its
  * highest vote from a lower ballot.
  */
-function ignoresVote(at: Promising, number: number): TraceFault | undefined {
+function ignoredVoteFault(at: PromiseContext, number: number): TraceFault | undefined {
   const { state, server, ballot } = at;
   const { name, place } = server;
   const slot = state.slots.get(number);

@@ -1,14 +1,17 @@
 import { plural } from '../../../text/count.js';
 import { type AcceptEvent, type ProposeEvent, sameTraceValue, showValue } from '../event.js';
-import { early, fault, type TraceFault, unknownServer } from '../rule.js';
+import { earlyFault, fault, type TraceFault, unknownServer } from '../rule.js';
 import type { BallotRecord } from './ballot.js';
 import { claimBallot } from './phase-one.js';
-import { quorumWords, type Voters } from './quorum.js';
+import { quorumText, type Voters } from './quorum.js';
 import { ProposalRecord, type SlotRecord, showVote } from './slot.js';
 import type { PaxosContext } from './state.js';
 
 /** A proposer asks the acceptors to accept a value, or an acceptor accepts it. */
-export function checkPhaseTwo(at: PaxosContext, event: Voting['event']): TraceFault | undefined {
+export function checkPhaseTwo(
+  at: PaxosContext,
+  event: PhaseTwoContext['event'],
+): TraceFault | undefined {
   const { state, server, line } = at;
   const role = event.event === 'accept' ? server.lacksRole('acceptor') : undefined;
   const ballot = role ?? state.ballots.find(event.ballot);
@@ -16,46 +19,52 @@ export function checkPhaseTwo(at: PaxosContext, event: Voting['event']): TraceFa
   const slot = state.slot(event.slot);
   if ('code' in slot) return slot;
   const voting = { state, server, line, event, ballot, slot };
-  if (event.event === 'accept') return isOutdated(voting) ?? accept(voting);
+  if (event.event === 'accept') return outdatedFault(voting) ?? accept(voting);
   const range = { slots: [event.slot], from: Number.POSITIVE_INFINITY };
   return claimBallot(at, ballot, range) ?? propose(voting, event.promises);
 }
 
-interface Voting extends PaxosContext {
+interface PhaseTwoContext extends PaxosContext {
   readonly event: ProposeEvent | AcceptEvent;
   readonly ballot: BallotRecord;
   readonly slot: SlotRecord;
 }
 
-function words({ server, event, ballot }: Voting): string {
+function describeEvent({ server, event, ballot }: PhaseTwoContext): string {
   return `${server.name} ${event.event}s ${showVote(event.value, ballot, event.slot)}`;
 }
 
-function propose(at: Voting, promises: readonly string[] | undefined): TraceFault | undefined {
+function propose(
+  at: PhaseTwoContext,
+  promises: readonly string[] | undefined,
+): TraceFault | undefined {
   const known = at.slot.find(at.ballot);
   const broken = known
-    ? (differs(at, known) ?? isTooLate(at, known))
-    : (goesOnAfterCrash(at) ?? namesOutsider(at, promises) ?? whyUnsafe(at, promises));
+    ? (otherValueFault(at, known) ?? lateProposalFault(at, known))
+    : (afterCrashFault(at) ?? unknownPromiseFault(at, promises) ?? whyUnsafe(at, promises));
   if (!broken) (known ?? addProposal(at)).proposedIn ||= at.line;
   return broken;
 }
 
 /** If the proposal has not been logged yet, the acceptance implies it. */
-function accept(at: Voting): TraceFault | undefined {
+function accept(at: PhaseTwoContext): TraceFault | undefined {
   const known = at.slot.find(at.ballot);
-  const broken = known ? differs(at, known) : whyUnsafe(at);
+  const broken = known ? otherValueFault(at, known) : whyUnsafe(at);
   if (!broken) addVote(at, known ?? addProposal(at));
   return broken;
 }
 
-function addProposal({ state, line, event, ballot, slot }: Voting): ProposalRecord {
+function addProposal({ state, line, event, ballot, slot }: PhaseTwoContext): ProposalRecord {
   const proposal = new ProposalRecord(ballot, event.value, line, state.names.length);
   slot.proposals.push(proposal);
   state.proposed = Math.max(state.proposed, event.slot);
   return proposal;
 }
 
-function addVote({ state, server, line, event, slot }: Voting, proposal: ProposalRecord): void {
+function addVote(
+  { state, server, line, event, slot }: PhaseTwoContext,
+  proposal: ProposalRecord,
+): void {
   if (proposal.isAcceptedBy(server.place)) return;
   if (slot.acceptedBy(server.place) === undefined) server.accepted.add(event.slot);
   proposal.acceptedIn[server.place] = line;
@@ -72,61 +81,76 @@ function addVote({ state, server, line, event, slot }: Voting, proposal: Proposa
  * After a crash, a proposer may continue in a ballot that had already begun in this slot only if it
  * keeps its proposals in stable storage.
  */
-function goesOnAfterCrash(at: Voting): TraceFault | undefined {
+function afterCrashFault(at: PhaseTwoContext): TraceFault | undefined {
   const { state, server, event, ballot } = at;
   if (server.crashedIn === 0 || state.areProposersStable) return undefined;
-  const signs = [ballot.uses, ...(state.isOrdered ? ballot.promises.values() : [])];
-  const lines = signs.flatMap((coverage) => coverage.at(event.slot)?.line ?? []);
+  const coverages = [ballot.uses, ...(state.isOrdered ? ballot.promises.values() : [])];
+  const lines = coverages.flatMap((coverage) => coverage.at(event.slot)?.line ?? []);
   if (!lines.some((line) => server.hasCrashedSince(line))) return undefined;
   const message =
-    `${words(at)}, but this ballot predates its crash on line ${server.crashedIn}, and the ` +
+    `${describeEvent(at)}, but this ballot predates its ` +
+    `crash on line ${server.crashedIn}, and the ` +
     'header does not say that proposers have stable storage';
   return fault('trace.ballot-reused', ['ballot'], message);
 }
 
 /** Rejects an acceptance if the acceptor has promised or accepted a higher ballot in this slot. */
-function isOutdated({ server, event, ballot, slot }: Voting): TraceFault | undefined {
-  const but = (did: string) => `accepts ballot ${ballot.name} in slot ${event.slot}, but it ${did}`;
+function outdatedFault({ server, event, ballot, slot }: PhaseTwoContext): TraceFault | undefined {
+  const explain = (action: string) =>
+    `accepts ballot ${ballot.name} in slot ${event.slot}, but it ${action}`;
   const promised = server.promised.at(event.slot);
   if (promised !== undefined && ballot.isBelow(promised.ballot)) {
-    const how = but(`promised ballot ${promised.ballot.name}`);
+    const how = explain(`promised ballot ${promised.ballot.name}`);
     return server.contradicts(promised.line, 'trace.accept-below-promise', 'ballot', how);
   }
   const accepted = slot.acceptedBy(server.place);
   if (accepted === undefined || !ballot.isBelow(accepted.ballot)) return undefined;
   const line = accepted.acceptedIn[server.place]!;
-  const how = but(`accepted ballot ${accepted.ballot.name} there`);
+  const how = explain(`accepted ballot ${accepted.ballot.name} there`);
   return server.contradicts(line, 'trace.accept-below-accepted', 'ballot', how);
 }
 
-function differs(at: Voting, { value, line }: ProposalRecord): TraceFault | undefined {
+function otherValueFault(
+  at: PhaseTwoContext,
+  { value, line }: ProposalRecord,
+): TraceFault | undefined {
   if (sameTraceValue(value, at.event.value)) return undefined;
   const why = `this ballot already has the value ${showValue(value)} on line ${line}`;
-  return fault('trace.two-values-in-ballot', ['value'], `${words(at)}, but ${why}`);
+  return fault('trace.two-values-in-ballot', ['value'], `${describeEvent(at)}, but ${why}`);
 }
 
 /** A proposer may accept its own proposal before logging the proposal. Other servers may not. */
-function isTooLate(at: Voting, { proposedIn, acceptedIn }: ProposalRecord): TraceFault | undefined {
+function lateProposalFault(
+  at: PhaseTwoContext,
+  { proposedIn, acceptedIn }: ProposalRecord,
+): TraceFault | undefined {
   if (proposedIn > 0) return undefined;
-  if (!at.state.isOrdered) return goesOnAfterCrash(at);
+  if (!at.state.isOrdered) return afterCrashFault(at);
   const other = acceptedIn.findIndex((line, place) => line > 0 && place !== at.server.place);
   if (other < 0) return undefined;
   const why = `${at.state.names[other]} already accepted it on line ${acceptedIn[other]}`;
-  return fault('trace.accept-before-propose', ['ballot'], `${words(at)}, but ${why}`);
+  return fault('trace.accept-before-propose', ['ballot'], `${describeEvent(at)}, but ${why}`);
 }
 
 /** Rejects a proposal that cites a promise that was never made. */
-function namesOutsider(at: Voting, names: readonly string[] = []): TraceFault | undefined {
+function unknownPromiseFault(
+  at: PhaseTwoContext,
+  names: readonly string[] = [],
+): TraceFault | undefined {
   const { servers } = at.state;
   const unknown = names.findIndex((name) => !servers.has(name));
   if (unknown >= 0) return unknownServer(names[unknown]!, ['promises', unknown]);
   const outsider = names.find((name) => !hasPromised(at, servers.get(name)!.place));
   if (outsider === undefined) return undefined;
   const why = `cites a promise from ${outsider}, which has not promised that ballot for the slot`;
-  return early('trace.propose-without-quorum', ['promises'], `${words(at)} and ${why}`);
+  return earlyFault(
+    'trace.propose-without-quorum',
+    ['promises'],
+    `${describeEvent(at)} and ${why}`,
+  );
 }
 
-function hasPromised({ ballot, event }: Voting, place: number): boolean {
+function hasPromised({ ballot, event }: PhaseTwoContext, place: number): boolean {
   return ballot.promises.get(place)?.at(event.slot) !== undefined;
 }
 
@@ -138,7 +162,7 @@ function hasPromised({ ballot, event }: Voting, place: number): boolean {
  * the quorum must consist of those servers. The first ballot needs no promises, because there is no
  * lower ballot to ask about.
  */
-function whyUnsafe(at: Voting, members?: readonly string[]): TraceFault | undefined {
+function whyUnsafe(at: PhaseTwoContext, members?: readonly string[]): TraceFault | undefined {
   const { state, event, ballot, slot } = at;
   if (members === undefined && state.ballots.isFirst(ballot)) return undefined;
   const voters = state.voters(event.slot);
@@ -160,15 +184,16 @@ function whyUnsafe(at: Voting, members?: readonly string[]): TraceFault | undefi
   const highest = votes.reduce((a, b) => (a.ballot.isBelow(b.ballot) ? b : a));
   const by = promised[reports.indexOf(highest)]!;
   const message =
-    `${words(at)}, but the highest ballot reported to it is ${highest.ballot.name}: ` +
+    `${describeEvent(at)}, but the highest ballot reported to it is ${highest.ballot.name}: ` +
     `${state.names[by]} accepted ${showValue(highest.value)} on line ${highest.acceptedIn[by]}`;
-  return early('trace.propose-not-highest', ['value'], message);
+  return earlyFault('trace.propose-not-highest', ['value'], message);
 }
 
-function lacksQuorum(at: Voting, promised: readonly number[], voters: Voters): TraceFault {
+function lacksQuorum(at: PhaseTwoContext, promised: readonly number[], voters: Voters): TraceFault {
   const names = promised.map((place) => at.state.names[place]).join(' and ');
   const who = names ? `only ${names} ${plural(promised.length, 'has', 'have')}` : 'no server has';
-  const quorum = quorumWords(voters, voters.promises);
-  const message = `${words(at)}, but ${who} promised that ballot for the slot, and ${quorum}`;
-  return early('trace.propose-without-quorum', ['ballot'], message);
+  const quorum = quorumText(voters, voters.promises);
+  const message =
+    `${describeEvent(at)}, but ${who} promised that ` + `ballot for the slot, and ${quorum}`;
+  return earlyFault('trace.propose-without-quorum', ['ballot'], message);
 }

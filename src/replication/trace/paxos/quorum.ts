@@ -32,7 +32,7 @@ export function weightOf(weights: readonly number[]): number {
  * intersect (Flexible Paxos). The check fails if the servers can be partitioned into one quorum of
  * each kind, so it computes the subset sums of the weights.
  */
-export function doMeet({ weights, promises, accepts }: Voters): boolean {
+export function quorumsIntersect({ weights, promises, accepts }: Voters): boolean {
   const total = weightOf(weights);
   if (promises + accepts > total) return true;
   const possible = weights.reduce((sums, weight) => sums | (sums << BigInt(weight)), 1n);
@@ -42,7 +42,7 @@ export function doMeet({ weights, promises, accepts }: Voters): boolean {
 }
 
 /** Describes the quorum size for a diagnostic. */
-export function quorumWords({ weights }: Voters, size: number): string {
+export function quorumText({ weights }: Voters, size: number): string {
   return weights.some((weight) => weight > 1)
     ? `a quorum needs weight ${size}`
     : `a quorum needs ${size}`;

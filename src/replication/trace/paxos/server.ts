@@ -10,7 +10,7 @@ export class ServerRecord extends TracedServer {
   /** The slots in which it has accepted a value. */
   readonly accepted = new SlotList();
   /** The ballots that it has begun as a proposer. */
-  readonly begun = new HighestBallots();
+  readonly started = new HighestBallots();
   /** A server that is not an acceptor in the header can become one later. */
   readonly roles = { proposer: true, acceptor: true };
 

@@ -3,15 +3,15 @@ import {
   ballot,
   eventShapes,
   type Field,
+  integer,
   list,
   name,
   object,
   objectTest,
   value,
-  whole,
 } from '../fields.js';
 
-const slot = whole(0, 'Slots are numbered from 1, or from "firstSlot" in the header.');
+const slot = integer(0, 'Slots are numbered from 1, or from "firstSlot" in the header.');
 
 /** Maximum voting weight. */
 const MAX_WEIGHT = 1000;
@@ -23,10 +23,10 @@ const report: Field = { schema: object(REPORT), isValid: objectTest(REPORT) };
 
 const range = {
   slots: list(slot, 'Individual slots. Without "slots" and "from", all slots are covered.'),
-  from: whole(0, 'This slot and all later ones.'),
+  from: integer(0, 'This slot and all later ones.'),
 };
 
-const weight = whole(0, 'The voting weight of a server.');
+const weight = integer(0, 'The voting weight of a server.');
 
 /** The voting weights of individual servers. */
 const weights: Field = {
@@ -42,7 +42,7 @@ const weights: Field = {
     Object.values(it).every((own) => weight.isValid(own) && (own as number) <= MAX_WEIGHT),
 };
 
-const size = whole(0, 'The quorum size, as a number of servers or a weight.');
+const size = integer(0, 'The quorum size, as a number of servers or a weight.');
 const SIZES = { promises: size, accepts: size } as const;
 
 const quorum: Field = {
@@ -105,7 +105,7 @@ export const EVENT_FIELDS = eventShapes<TraceEvent['event']>({
     description: 'A server restarts. Its promises and accepted values are in stable storage.',
     fields: {
       ...by,
-      executed: whole(
+      executed: integer(
         -1,
         'The last slot that the recovered state machine reflects. Default: unchanged.',
       ),
@@ -162,5 +162,5 @@ export const PAXOS_HEADER = {
     description:
       'The ballot of a pre-agreed first leader. It needs no promises, and no ballot may be lower.',
   },
-  firstSlot: whole(0, 'The number of the first slot. Default: 1.').schema,
+  firstSlot: integer(0, 'The number of the first slot. Default: 1.').schema,
 } as const;

@@ -85,10 +85,10 @@ export class TraceState {
 
   truncate(through: number, line: number): void {
     for (let number = this.truncated + 1; number <= through; number++) this.slots.delete(number);
-    for (const { accepted, promised, begun } of this.servers.values()) {
+    for (const { accepted, promised, started } of this.servers.values()) {
       accepted.dropBelow(through + 1);
       promised.dropBelow(through + 1);
-      begun.dropBelow(through + 1);
+      started.dropBelow(through + 1);
     }
     this.ballots.dropBelow(through + 1);
     this.truncated = through;

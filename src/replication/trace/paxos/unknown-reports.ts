@@ -31,7 +31,7 @@ export class UnknownReports {
     if (record === undefined) return checker.push(event, line);
     if (this.#held === undefined) {
       const fault = checker.push(event, line);
-      if (fault === undefined || !OF_REPORTS.includes(fault.code)) return fault;
+      if (fault === undefined || !REPORT_RULES.includes(fault.code)) return fault;
       this.#held = { halt: { event, record, fault }, summary: checker.summary };
     }
     return checker.push(event, line, { ignoreOmissions: true });
@@ -55,7 +55,7 @@ export class UnknownReports {
   }
 }
 
-const OF_REPORTS: readonly TraceFault['code'][] = [
+const REPORT_RULES: readonly TraceFault['code'][] = [
   'trace.promise-hides-accepted',
   'trace.accepted-forgotten',
 ];

@@ -1,7 +1,12 @@
 import { groupedCount } from '../../../text/count.js';
 import type { RaftEvent, RaftVoters, TermName, TraceHeader } from '../event.js';
-import { IF_MERGED, type TraceJudge, type TraceSummary, UNCHECKED_IF_MERGED } from '../judge.js';
-import { asWritten, ByServer, type CheckEvent } from '../order.js';
+import {
+  MERGED_HINT,
+  type TraceSummary,
+  type TraceVerifier,
+  UNCHECKED_IF_MERGED,
+} from '../judge.js';
+import { ByServer, type CheckEvent, inWrittenOrder } from '../order.js';
 import { serverIn } from '../rank.js';
 import { type TraceFault, unknownServer } from '../rule.js';
 import { checkCommit } from './commitment.js';
@@ -100,14 +105,14 @@ function check(at: RaftContext, event: RaftEvent): TraceFault | undefined {
 }
 
 /** The event fields that can name a server. */
-interface Naming
+interface ServerFields
   extends Partial<Record<'term' | 'lastTerm' | 'voterLastTerm' | 'currentTerm', TermName>> {
   readonly server: string;
   readonly candidate?: string;
   readonly voters?: RaftVoters;
 }
 
-function unknownName({ servers }: RaftState, event: Naming): TraceFault | undefined {
+function unknownName({ servers }: RaftState, event: ServerFields): TraceFault | undefined {
   const at = (field: string, name: string | undefined): TraceFault | undefined =>
     name === undefined || servers.has(name) ? undefined : unknownServer(name, [field]);
   const voter = event.voters?.flat().find((name) => !servers.has(name));
@@ -122,14 +127,14 @@ function unknownName({ servers }: RaftState, event: Naming): TraceFault | undefi
 }
 
 /** Checks a Raft log that uses sameview's event vocabulary. */
-export function raftJudge(header: TraceHeader, checker: RaftChecker): TraceJudge<RaftEvent> {
-  const judge = orderedJudge(header, checker);
+export function raftVerifier(header: TraceHeader, checker: RaftChecker): TraceVerifier<RaftEvent> {
+  const verifier = orderedVerifier(header, checker);
   return {
-    ...judge,
-    order: new InstallFirst(checker.state, judge.order),
-    hint: (fault) => judge.hint(fault) + parallelWriteHint(checker.state, fault),
+    ...verifier,
+    order: new InstallFirst(checker.state, verifier.order),
+    hint: (fault) => verifier.hint(fault) + parallelWriteHint(checker.state, fault),
     get unchecked() {
-      return [...judge.unchecked, ...uncheckedSoFar(checker.state)];
+      return [...verifier.unchecked, ...uncheckedSoFar(checker.state)];
     },
   };
 }
@@ -146,14 +151,14 @@ function* uncheckedSoFar(state: RaftState): Generator<string> {
 }
 
 /** Feeds a Raft or etcd checker its events in the order that the header specifies. */
-export function orderedJudge<Event extends { readonly server: string }>(
+export function orderedVerifier<Event extends { readonly server: string }>(
   { order, servers, without = [] }: TraceHeader,
   checker: { readonly push: CheckEvent<Event>; readonly summary: TraceSummary },
-): TraceJudge<Event> {
+): TraceVerifier<Event> {
   const check: CheckEvent<Event> = (event, line) => checker.push(event, line);
   return {
     checker,
-    order: order ? new ByServer(servers, check) : asWritten(check),
+    order: order ? new ByServer(servers, check) : inWrittenOrder(check),
     unchecked: [
       ...(order ? [UNCHECKED_IF_MERGED] : []),
       ...(without.includes('vote') ? ['Not checked without "vote": how leaders are elected.'] : []),
@@ -162,6 +167,6 @@ export function orderedJudge<Event extends { readonly server: string }>(
         : []),
     ],
     hint: ({ code, isEarly }) =>
-      RAFT_RULES[code as keyof typeof RAFT_RULES] + (isEarly && !order ? IF_MERGED : ''),
+      RAFT_RULES[code as keyof typeof RAFT_RULES] + (isEarly && !order ? MERGED_HINT : ''),
   };
 }

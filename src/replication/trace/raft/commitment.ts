@@ -1,6 +1,6 @@
 import { plural } from '../../../text/count.js';
 import { list } from '../../../text/list.js';
-import { early, fault, type TraceFault } from '../rule.js';
+import { earlyFault, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
 import { type RaftEntry, type RaftTerm, showEntry } from './entry.js';
 import type { RaftContext } from './state.js';
@@ -27,32 +27,33 @@ export function countCopies(
   // By the time a write completes, the server's own log may have moved on.
   const whole = server.disk ? leader.log : server.log;
   const log = whole.at(quorumIndex(leader.voters, leader.stored)) ?? whole;
-  const broken = differs(at, log, 'completes a majority for');
+  const broken = mismatchFault(at, log, 'completes a majority for');
   if (broken || log.index <= state.committed.index) return broken;
   state.commit(log, term, line);
   leader.hasCommitted = true;
   return undefined;
 }
 
-/** A server treats its entries through `index` as committed. `does` is the verb for diagnostics. */
-export function checkCommit(at: RaftContext, index: number, does: string): TraceFault | undefined {
+/** A server treats its entries through `index` as committed. `verb` is the verb for diagnostics. */
+export function checkCommit(at: RaftContext, index: number, verb: string): TraceFault | undefined {
   const { state, server } = at;
   if (!state.hasEntries || index <= server.committed) return undefined;
   const log = server.log.at(index);
   if (log === undefined) {
     const next = server.log.index + 1;
-    const message = `${server.name} ${does} entry ${index}, but lacks entry ${next}`;
+    const message = `${server.name} ${verb} entry ${index}, but lacks entry ${next}`;
     return fault('trace.commit-past-log', ['index'], message);
   }
-  if (!state.committed.has(log)) return differs(at, log, does) ?? uncommitted(at, log, does);
+  if (!state.committed.has(log))
+    return mismatchFault(at, log, verb) ?? uncommittedFault(at, log, verb);
   server.committed = index;
   return undefined;
 }
 
-function differs(
+function mismatchFault(
   { state, server }: RaftContext,
   log: RaftEntry,
-  does: string,
+  verb: string,
 ): TraceFault | undefined {
   const { committed } = state;
   const index = log.commonIndex(committed) + 1;
@@ -61,31 +62,35 @@ function differs(
   if (own === undefined || other === undefined) return undefined;
   const later = own === log ? '' : `entry ${log.index}, which follows `;
   const message =
-    `${server.name} ${does} ${later}its ${showEntry(own)}, but the one from term ` +
+    `${server.name} ${verb} ${later}its ${showEntry(own)}, but the one from term ` +
     `${other.term.name} ` +
     `was committed ${inLine(other.committedIn)}`;
   return fault('trace.commit-differs', ['index'], message);
 }
 
-function uncommitted({ state, server }: RaftContext, entry: RaftEntry, does: string): TraceFault {
+function uncommittedFault(
+  { state, server }: RaftContext,
+  entry: RaftEntry,
+  verb: string,
+): TraceFault {
   const holders = [...state.servers.values()]
     .filter(({ log }) => log.has(entry))
     .map(({ name }) => name);
   const voters = state.votersOf(server);
-  const words = `${server.name} ${does} ${showEntry(entry)}`;
+  const words = `${server.name} ${verb} ${showEntry(entry)}`;
   const have = `${list(holders)} ${plural(holders.length, 'has', 'have')}`;
   if (setWithoutMajority(voters, (name) => holders.includes(name))) {
     const message = `${words}, which only ${have}; the voters are ${showVoters(voters)}`;
-    return early('trace.commit-without-quorum', ['index'], message);
+    return earlyFault('trace.commit-without-quorum', ['index'], message);
   }
   const unwritten = holders.filter((name) => !state.servers.get(name)!.hasDurably(entry));
   if (setWithoutMajority(voters, (name) => holders.includes(name) && !unwritten.includes(name))) {
     const message =
       `${words}, which is not durable on a majority because ${list(unwritten)} ` +
       `${plural(unwritten.length, 'has', 'have')} appended it but not persisted it`;
-    return early('trace.commit-without-quorum', ['index'], message);
+    return earlyFault('trace.commit-without-quorum', ['index'], message);
   }
-  return early(
+  return earlyFault(
     entry.term.isBelow(server.term) ? 'trace.commit-old-term' : 'trace.commit-without-quorum',
     ['index'],
     `${words}, which ${have}, but no majority stored it during that term`,

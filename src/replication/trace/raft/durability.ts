@@ -16,7 +16,7 @@ export function checkPersist(
   if (server.disk === undefined) return unannounced('persist');
   if (index <= state.root.index) return undefined;
   const last = term === undefined ? server.log.at(index) : state.entry(index, state.term(term));
-  if (last && server.hasHad(last)) return countWrites(at, server.disk.flush(last));
+  if (last && server.everHeld(last)) return countWrites(at, server.disk.flush(last));
   const entry = `entry ${index}${term === undefined ? '' : ` of term ${term}`}`;
   const message = `${server.name} persists ${entry}, which it has not appended`;
   return fault('trace.persist-unknown', ['index'], message);
@@ -32,9 +32,9 @@ export function reloadLog(
   const guaranteed = guaranteedLog(state, server);
   let last = guaranteed;
   if (state.hasEntries && lastIndex !== undefined && lastTerm !== undefined) {
-    const told = { index: lastIndex, term: state.term(lastTerm) };
-    const entry = lastIndex === 0 ? state.root : state.entry(lastIndex, told.term);
-    const words = `${name} restarts with ${showEntry(told)}`;
+    const reported = { index: lastIndex, term: state.term(lastTerm) };
+    const entry = lastIndex === 0 ? state.root : state.entry(lastIndex, reported.term);
+    const words = `${name} restarts with ${showEntry(reported)}`;
     if (!entry || !(disk?.versions ?? [server.log]).some((log) => log.has(entry)))
       return fault('trace.recovered-ahead', ['lastIndex'], `${words}, which was not in its log`);
     if (lastIndex < guaranteed.index || !entry.has(guaranteed)) {
@@ -83,7 +83,7 @@ export function parallelWriteHint(state: RaftState, { code }: TraceFault): strin
     : '';
 }
 
-const ABOUT_OWN_LOG: readonly TraceFault['code'][] = [
+const OWN_LOG_RULES: readonly TraceFault['code'][] = [
   'trace.append-past-gap',
   'trace.commit-past-log',
   'trace.lead-incomplete',
@@ -93,7 +93,7 @@ const ABOUT_OWN_LOG: readonly TraceFault['code'][] = [
 
 /** Points out when a fault may only come from assuming that a crash lost all pending writes. */
 export function notingAssumedLoss(broken: TraceFault, { assumedLossIn }: RaftServer): TraceFault {
-  if (assumedLossIn === 0 || !ABOUT_OWN_LOG.includes(broken.code)) return broken;
+  if (assumedLossIn === 0 || !OWN_LOG_RULES.includes(broken.code)) return broken;
   const note =
     `if entries without "persist" survived the restart on line ${assumedLossIn}, add ` +
     '"lastIndex" and "lastTerm" to that line';

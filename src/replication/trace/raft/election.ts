@@ -1,7 +1,7 @@
 import { list } from '../../../text/list.js';
 import type { RaftEventOf, TermName } from '../event.js';
 import { serverIn } from '../rank.js';
-import { early, fault, type TraceFault } from '../rule.js';
+import { earlyFault, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
 import { isOlder, type LogEnd, type RaftTerm, showEntry } from './entry.js';
 import type { RaftServer } from './server.js';
@@ -36,7 +36,7 @@ export function checkLead(at: RaftContext, event: RaftEventOf<'lead'>): TraceFau
     termDecreases(server, term, 'leads', 'term') ??
     votesTwice(server, term, name, 'leads', 'term') ??
     lacksVotes(at, term) ??
-    hasRival(server, term) ??
+    secondLeaderFault(server, term) ??
     lacksEntry(at, term);
   if (broken) return broken;
   server.vote(term, name, line);
@@ -56,12 +56,12 @@ export function checkLead(at: RaftContext, event: RaftEventOf<'lead'>): TraceFau
 export function termDecreases(
   server: RaftServer,
   term: RaftTerm,
-  does: string,
+  verb: string,
   field: string,
 ): TraceFault | undefined {
   if (!term.isBelow(server.term)) return undefined;
   const message =
-    `${server.name} ${does} in term ${term.name}, but was in term ${server.term.name} ` +
+    `${server.name} ${verb} in term ${term.name}, but was in term ${server.term.name} ` +
     server.when(server.termIn);
   return fault('trace.term-decreased', [field], message);
 }
@@ -70,13 +70,13 @@ function votesTwice(
   server: RaftServer,
   term: RaftTerm,
   candidate: string,
-  does: string,
+  verb: string,
   field: string,
 ): TraceFault | undefined {
   const before = server.votes.get(term);
   if (before === undefined || before.candidate === candidate) return undefined;
   const message =
-    `${server.name} ${does} term ${term.name}, but voted for ${before.candidate} ` +
+    `${server.name} ${verb} term ${term.name}, but voted for ${before.candidate} ` +
     server.when(before.line);
   return fault('trace.voted-twice', [field], message);
 }
@@ -132,13 +132,13 @@ function compareLogs(
     const message =
       `${name} votes for ${candidate}, which had ${showEntry(claimed ?? had)} before term ` +
       `${term.name}, but ${name} has ${showEntry(log)} ${server.when(server.logIn)}`;
-    return (claimed ? fault : early)('trace.vote-outdated', ['candidate'], message);
+    return (claimed ? fault : earlyFault)('trace.vote-outdated', ['candidate'], message);
   }
   if (!claimed || !isOlder(had, claimed)) return undefined;
   const message =
     `${name} votes for ${candidate}, which claims ${showEntry(claimed)}, but never had more ` +
     `than ${showEntry(had)}`;
-  return early('trace.vote-outdated', ['lastIndex'], message);
+  return earlyFault('trace.vote-outdated', ['lastIndex'], message);
 }
 
 function lacksVotes({ state, server }: RaftContext, term: RaftTerm): TraceFault | undefined {
@@ -151,10 +151,10 @@ function lacksVotes({ state, server }: RaftContext, term: RaftTerm): TraceFault 
   const message =
     `${name} leads term ${term.name} with ${votes.length} of ${voters.length} votes` +
     (votes.length > 0 ? `, from ${list(votes)}` : '');
-  return early('trace.lead-without-quorum', ['term'], message);
+  return earlyFault('trace.lead-without-quorum', ['term'], message);
 }
 
-function hasRival({ name }: RaftServer, term: RaftTerm): TraceFault | undefined {
+function secondLeaderFault({ name }: RaftServer, term: RaftTerm): TraceFault | undefined {
   const rival = term.leader?.server ?? serverIn(term.name) ?? name;
   if (rival === name) return undefined;
   const why = term.leader ? `has led it since line ${term.leader.line}` : 'owns this term';

@@ -21,7 +21,7 @@ export interface Leadership {
 }
 
 /** The command at an index, once a line has revealed it. */
-export interface ToldValue {
+export interface LoggedValue {
   value: TraceValue | undefined;
   valueIn: number;
 }
@@ -31,12 +31,12 @@ export interface ToldValue {
  * so all logs form one tree and none is ever copied. The root represents all entries that precede
  * the trace.
  */
-export class RaftEntry implements ToldValue {
+export class RaftEntry implements LoggedValue {
   value: TraceValue | undefined;
   valueIn = 0;
   committedIn = 0;
   /** The voters from the first line, on any server, that lists voters for this entry. */
-  toldVoters: { readonly voters: VoterSets; readonly line: number } | undefined;
+  loggedVoters: { readonly voters: VoterSets; readonly line: number } | undefined;
   /** The last configuration entry in this log. */
   readonly configuration: RaftEntry | undefined;
   /** The last entry in this log from an earlier term. */

@@ -1,5 +1,5 @@
 import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
-import { early, fault, type TraceFault } from '../rule.js';
+import { earlyFault, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
 import { checkCommit } from './commitment.js';
 import { reloadLog } from './durability.js';
@@ -13,7 +13,7 @@ export function checkExecute(
   { index, value }: RaftEventOf<'execute'>,
 ): TraceFault | undefined {
   const { state, server, line } = at;
-  const broken = isOutOfOrder(at, index) ?? checkCommit(at, index, 'executes');
+  const broken = orderFault(at, index) ?? checkCommit(at, index, 'executes');
   if (broken) return broken;
   const known = state.valueAt(server.log, index);
   if (value !== undefined && known.value !== undefined && !sameTraceValue(known.value, value)) {
@@ -22,7 +22,7 @@ export function checkExecute(
       `${showValue(known.value)} on line ${known.valueIn}`;
     return fault('trace.execute-differs', ['value'], message);
   }
-  if (known.value === undefined) state.tell(server.log, index, value, line);
+  if (known.value === undefined) state.recordValue(server.log, index, value, line);
   return server.reach(index, line);
 }
 
@@ -45,7 +45,7 @@ export function checkInstall(
   const { state, server, line } = at;
   const { index } = event;
   if (state.hasEntries) {
-    const broken = mayNotInstall(at, event);
+    const broken = installFault(at, event);
     if (broken) return broken;
     const last = state.committed.at(index)!;
     if (!server.log.has(last)) server.store(last, line);
@@ -65,7 +65,7 @@ export function checkRestore(
   if (!state.hasRestores) return unannounced('restore');
   if (index < server.executed && !server.mayReplay) {
     const message = `${server.name} restores a snapshot through entry ${index}, but `;
-    return fault('trace.snapshot-older', ['index'], message + progress(server));
+    return fault('trace.snapshot-older', ['index'], message + describeProgress(server));
   }
   return checkCommit(at, index, 'restores a snapshot through') ?? server.reach(index, line);
 }
@@ -80,9 +80,9 @@ export function checkRecover(
   const lost = reloadLog(at, event);
   if (lost) return lost;
   if (executed === undefined) server.mayReplay = true;
-  else if (state.hasEntries && isUnreached(at, executed)) {
+  else if (state.hasEntries && unreachedFault(at, executed)) {
     const message = `${server.name} recovers with the state after entry ${executed}, but `;
-    return fault('trace.recovered-ahead', ['executed'], message + progress(server));
+    return fault('trace.recovered-ahead', ['executed'], message + describeProgress(server));
   } else server.reach(executed, line);
   if (!server.isDown) server.crashedIn = line;
   server.isDown = false;
@@ -90,14 +90,15 @@ export function checkRecover(
 }
 
 /** A state machine may be ahead of the durable log, or start from a snapshot it never loaded. */
-function isUnreached({ state, server }: RaftContext, index: number): boolean {
+function unreachedFault({ state, server }: RaftContext, index: number): boolean {
   if (index <= server.executed || (state.hasRestores && index <= server.installed.index))
     return false;
   return index > server.log.index || state.unexecuted(server, index) !== undefined;
 }
 
-function isOutOfOrder({ state, server }: RaftContext, index: number): TraceFault | undefined {
-  const words = (): string => `${server.name} executes entry ${index}, but ${progress(server)}`;
+function orderFault({ state, server }: RaftContext, index: number): TraceFault | undefined {
+  const words = (): string =>
+    `${server.name} executes entry ${index}, but ${describeProgress(server)}`;
   if (index <= server.executed && !server.mayReplay)
     return fault('trace.executed-twice', ['index'], words());
   const next = index > server.log.index ? undefined : state.unexecuted(server, index - 1);
@@ -112,7 +113,7 @@ function isOutOfOrder({ state, server }: RaftContext, index: number): TraceFault
   return fault('trace.execute-past-gap', ['index'], `${words()}, so entry ${next} must come next`);
 }
 
-function mayNotInstall(
+function installFault(
   { state, server }: RaftContext,
   { index, term }: RaftEventOf<'install'>,
 ): TraceFault | undefined {
@@ -120,7 +121,7 @@ function mayNotInstall(
   const last = state.committed.at(index);
   if (last === undefined) {
     const message = `${words}, but entry ${state.committed.index + 1} is not committed`;
-    return early('trace.commit-without-quorum', ['index'], message);
+    return earlyFault('trace.commit-without-quorum', ['index'], message);
   }
   if (term !== undefined && term !== last.term.name) {
     const other = `the one from term ${last.term.name} was committed ${inLine(last.committedIn)}`;
@@ -129,11 +130,11 @@ function mayNotInstall(
   const { snapshot, executed } = server;
   const bySnapshot = server.mayReplay || state.hasRestores;
   if (index >= (bySnapshot ? snapshot : executed)) return undefined;
-  const why = bySnapshot ? `has a snapshot through entry ${snapshot}` : progress(server);
+  const why = bySnapshot ? `has a snapshot through entry ${snapshot}` : describeProgress(server);
   return fault('trace.snapshot-older', ['index'], `${words}, but ${why}`);
 }
 
-function progress({ executed, executedIn }: RaftServer): string {
+function describeProgress({ executed, executedIn }: RaftServer): string {
   return executed === 0
     ? 'has executed nothing'
     : `has executed through entry ${executed} ${inLine(executedIn)}`;

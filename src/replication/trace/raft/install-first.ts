@@ -30,7 +30,7 @@ export class InstallFirst implements EventOrder<RaftEvent> {
     return this.#release(0) ?? this.next.end();
   }
 
-  #release(mostWaiting: number): Halt | undefined {
+  #release(maxWaiting: number): Halt | undefined {
     const waiting = this.#waiting;
     while (waiting.length > 0) {
       const { event } = waiting[0]!;
@@ -38,7 +38,7 @@ export class InstallFirst implements EventOrder<RaftEvent> {
       if (isClaim(event) && this.#claimsMissing(event)) {
         const i = waiting.findIndex((it) => it.event.server === event.server && !isClaim(it.event));
         const following = waiting[i]?.event;
-        if (following === undefined && waiting.length <= mostWaiting) return undefined;
+        if (following === undefined && waiting.length <= maxWaiting) return undefined;
         if (following?.event === 'install' && following.index >= event.index) turn = i;
       }
       const halt = this.next.add(waiting.splice(turn, 1)[0]!);

@@ -23,7 +23,7 @@ export class RaftServer extends TracedServer {
   /** The last snapshot that it has installed, which its state machine may not have loaded yet. */
   installed = { index: 0, line: 0 };
   /** The last entry that the server has ever held from each term, sorted by term. */
-  readonly #had: RaftEntry[];
+  readonly #lastByTerm: RaftEntry[];
 
   constructor(
     name: string,
@@ -34,7 +34,7 @@ export class RaftServer extends TracedServer {
     super(name, place, log.index);
     this.committed = log.index;
     this.lastVote = term;
-    this.#had = [log];
+    this.#lastByTerm = [log];
   }
 
   leads(term = this.term): boolean {
@@ -59,9 +59,9 @@ export class RaftServer extends TracedServer {
     this.logIn = line;
     for (let entry: RaftEntry | undefined = log; entry; entry = entry.ofEarlierTerm) {
       const i = this.#termsBelow(entry.term);
-      const known = this.#had[i];
-      if (known?.term !== entry.term) this.#had.splice(i, 0, entry);
-      else if (known.index < entry.index) this.#had[i] = entry;
+      const known = this.#lastByTerm[i];
+      if (known?.term !== entry.term) this.#lastByTerm.splice(i, 0, entry);
+      else if (known.index < entry.index) this.#lastByTerm[i] = entry;
       else return;
     }
   }
@@ -72,8 +72,8 @@ export class RaftServer extends TracedServer {
     return term.isBelow(this.lastVote) ? this.lastVote : term;
   }
 
-  hasHad(entry: RaftEntry): boolean {
-    return this.#had[this.#termsBelow(entry.term)]?.has(entry) ?? false;
+  everHeld(entry: RaftEntry): boolean {
+    return this.#lastByTerm[this.#termsBelow(entry.term)]?.has(entry) ?? false;
   }
 
   hasDurably(entry: RaftEntry): boolean {
@@ -82,7 +82,7 @@ export class RaftServer extends TracedServer {
 
   /** The most up-to-date log that the server could have had when it requested votes in a term. */
   newestBefore(term: RaftTerm): RaftEntry | undefined {
-    return this.#had[this.#termsBelow(term) - 1];
+    return this.#lastByTerm[this.#termsBelow(term) - 1];
   }
 
   override reach(index: number, line: number): undefined {
@@ -91,6 +91,6 @@ export class RaftServer extends TracedServer {
   }
 
   #termsBelow(term: RaftTerm): number {
-    return bisect(0, this.#had.length, (i) => !this.#had[i]!.term.isBelow(term));
+    return bisect(0, this.#lastByTerm.length, (i) => !this.#lastByTerm[i]!.term.isBelow(term));
   }
 }

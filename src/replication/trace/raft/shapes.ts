@@ -1,5 +1,5 @@
 import type { RaftEvent } from '../event.js';
-import { eventShapes, type Field, name, object, value, whole } from '../fields.js';
+import { eventShapes, type Field, integer, name, object, value } from '../fields.js';
 
 const PAIR = /^(?:0|[1-9]\d{0,14})\../s;
 
@@ -14,8 +14,8 @@ const term: Field = {
   isValid: (it) => (typeof it === 'string' ? PAIR.test(it) : through.isValid(it)),
 };
 
-const index = whole(1, 'Entries count from 1.');
-const through = whole(0, 'The index of an entry, or 0 for none.');
+const index = integer(1, 'Entries count from 1.');
+const through = integer(0, 'The index of an entry, or 0 for none.');
 
 const NAMES = { type: 'array', items: name.schema, minItems: 1 };
 const areNames = (it: unknown): boolean =>

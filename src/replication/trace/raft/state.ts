@@ -1,7 +1,7 @@
 import { bisect } from '../../../collections/bisect.js';
 import type { TermName, TraceHeader, TraceValue } from '../event.js';
 import { RaftDisk } from './disk.js';
-import { RaftEntry, RaftTerm, type ToldValue } from './entry.js';
+import { type LoggedValue, RaftEntry, RaftTerm } from './entry.js';
 import { announces } from './opt-in.js';
 import { RaftServer } from './server.js';
 import { type VoterSets, voterSets } from './voters.js';
@@ -30,7 +30,7 @@ export class RaftState {
   /** The term that committed each range of entries. */
   readonly #commits: { readonly by: RaftTerm; through: number }[] = [];
   /** The commands at indexes whose entries do not appear in the trace. */
-  readonly #values = new Map<number, ToldValue>();
+  readonly #values = new Map<number, LoggedValue>();
   /** The indexes at which some log has a command, in increasing order. */
   readonly #commands: number[] = [];
 
@@ -93,17 +93,17 @@ export class RaftState {
   }
 
   /** What is known about the command at an index in a log. */
-  valueAt(log: RaftEntry, index: number): ToldValue {
+  valueAt(log: RaftEntry, index: number): LoggedValue {
     if (this.hasEntries && index > this.root.index) return log.at(index)!;
     if (!this.#values.has(index)) this.#values.set(index, { value: undefined, valueIn: 0 });
     return this.#values.get(index)!;
   }
 
-  tell(log: RaftEntry, index: number, value: TraceValue | undefined, line: number): void {
-    const told = this.valueAt(log, index);
-    if (value === undefined || told.value !== undefined) return;
-    told.value = value;
-    told.valueIn = line;
+  recordValue(log: RaftEntry, index: number, value: TraceValue | undefined, line: number): void {
+    const recorded = this.valueAt(log, index);
+    if (value === undefined || recorded.value !== undefined) return;
+    recorded.value = value;
+    recorded.valueIn = line;
     if (value === null || !this.hasEntries) return;
     const i = this.#commandsThrough(index);
     if (this.#commands[i - 1] !== index) this.#commands.splice(i, 0, index);

@@ -1,12 +1,12 @@
 import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
-import { early, fault, type TraceFault } from '../rule.js';
+import { earlyFault, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
 import { countCopies, countCopy } from './commitment.js';
 import { termDecreases } from './election.js';
 import { RaftEntry, type RaftTerm, showEntry } from './entry.js';
 import type { RaftServer } from './server.js';
 import type { RaftContext, RaftState } from './state.js';
-import { alwaysMeet, sameVoters, showVoters, type VoterSets, voterSets } from './voters.js';
+import { quorumsIntersect, sameVoters, showVoters, type VoterSets, voterSets } from './voters.js';
 
 type Append = RaftEventOf<'append'>;
 
@@ -19,20 +19,20 @@ export function checkAppend(at: RaftContext, event: Append): TraceFault | undefi
   const term = currentTerm === undefined ? latest : state.term(currentTerm);
   const entry =
     termDecreases(server, term, 'stores an entry', 'currentTerm') ??
-    isOutOfReach(server, index, own, term) ??
+    termOrGapFault(server, index, own, term) ??
     state.entry(index, own) ??
     create(at, event, own, term);
   if ('code' in entry) return entry;
-  const differs = hasOtherValue(state, entry, event) ?? hasOtherVoters(state, entry, event);
+  const differs = otherValueFault(state, entry, event) ?? otherVotersFault(state, entry, event);
   if (differs) return differs;
   if (!server.log.has(entry)) {
     const isTermKnown = currentTerm !== undefined || own === term;
-    const broken = mismatches(server, entry) ?? mayNotRemove(at, index, term, isTermKnown);
+    const broken = mismatches(server, entry) ?? removalFault(at, index, term, isTermKnown);
     if (broken) return broken;
     server.store(entry, line, term);
   }
-  state.tell(entry, index, event.value, line);
-  if (event.voters) entry.toldVoters ??= { voters: voterSets(event.voters), line };
+  state.recordValue(entry, index, event.value, line);
+  if (event.voters) entry.loggedVoters ??= { voters: voterSets(event.voters), line };
   server.enter(term, line);
   return own === term ? acknowledge(at, entry) : undefined;
 }
@@ -46,14 +46,14 @@ export function checkRemove(
   const term = currentTerm === undefined ? server.term : state.term(currentTerm);
   const broken =
     termDecreases(server, term, 'removes entries', 'currentTerm') ??
-    mayNotRemove(at, index, term, currentTerm !== undefined);
+    removalFault(at, index, term, currentTerm !== undefined);
   if (broken) return broken;
   if (index <= server.log.index) server.store(server.log.at(index - 1)!, line, term);
   server.enter(term, line);
   return undefined;
 }
 
-function isOutOfReach(
+function termOrGapFault(
   { name, log }: RaftServer,
   index: number,
   own: RaftTerm,
@@ -89,7 +89,7 @@ function create(
       ? `${leader.server} has led that term since line ${leader.line} and has no such entry`
       : 'no server leads that term';
   const message = `${server.name} stores entry ${index} of term ${own.name}, but ${why}`;
-  return early('trace.append-unknown', ['term'], message);
+  return earlyFault('trace.append-unknown', ['term'], message);
 }
 
 /** Followers may hold entries that their leader lost in a crash, so it must stop leading. */
@@ -100,13 +100,13 @@ function lostOwnEntries(server: RaftServer, term: RaftTerm): TraceFault | undefi
   return fault('trace.log-forgotten', ['index'], message);
 }
 
-function hasOtherVoters(
+function otherVotersFault(
   state: RaftState,
   entry: RaftEntry,
   { index, term, voters }: Append,
 ): TraceFault | undefined {
   // The root represents many entries, whose voters may differ.
-  const known = entry === state.root ? undefined : entry.toldVoters;
+  const known = entry === state.root ? undefined : entry.loggedVoters;
   if (!voters || !known || sameVoters(known.voters, voterSets(voters))) return undefined;
   const message =
     `entry ${index} of term ${term} has the voters ${showVoters(voterSets(voters))} here, but ` +
@@ -114,7 +114,7 @@ function hasOtherVoters(
   return fault('trace.two-values-in-entry', ['voters'], message);
 }
 
-function hasOtherValue(
+function otherValueFault(
   state: RaftState,
   entry: RaftEntry,
   { index, term, value }: Append,
@@ -141,7 +141,7 @@ function mismatches(
 }
 
 /** Unless `isTermKnown`, the server may be in a later term, whose leader is not known. */
-function mayNotRemove(
+function removalFault(
   { state, server }: RaftContext,
   index: number,
   term: RaftTerm,
@@ -163,7 +163,7 @@ function mayNotRemove(
       `${server.name} removes ${showEntry(first)}, but ${why}`,
     );
   const { leader, name } = term;
-  if (leader === undefined) return needless(early, `no server leads term ${name}`);
+  if (leader === undefined) return needless(earlyFault, `no server leads term ${name}`);
   const leads = `has led term ${name} since line ${leader.line}`;
   if (server.leads(term)) return needless(fault, `it ${leads}`);
   return leader.log.has(first)
@@ -194,7 +194,7 @@ export function checkReconfigure(
 ): TraceFault | undefined {
   const { server } = at;
   const voters = voterSets(event.voters);
-  const broken = server.leads() ? mayNotMeet(at, voters) : undefined;
+  const broken = server.leads() ? disjointQuorumsFault(at, voters) : undefined;
   if (broken) return broken;
   server.voters = voters;
   if (!server.leads()) return undefined;
@@ -206,19 +206,26 @@ export function checkReconfigure(
 function unsafeChange(at: RaftContext, voters: VoterSets): TraceFault | undefined {
   const { state, server } = at;
   const tooEarly = (why: string): TraceFault =>
-    early('trace.reconfigured-early', ['voters'], `${server.name} changes the voters, but ${why}`);
+    earlyFault(
+      'trace.reconfigured-early',
+      ['voters'],
+      `${server.name} changes the voters, but ${why}`,
+    );
   const present = server.voters ? undefined : server.log.configuration;
   if (present && !state.committed.has(present))
     return tooEarly(`the change in entry ${present.index} is not committed`);
   const isJoint = voters.length > 1 || state.votersOf(server).length > 1;
   if (!isJoint && !server.term.leader!.hasCommitted)
     return tooEarly(`has committed nothing in term ${server.term.name}`);
-  return mayNotMeet(at, voters);
+  return disjointQuorumsFault(at, voters);
 }
 
-function mayNotMeet({ state, server }: RaftContext, after: VoterSets): TraceFault | undefined {
+function disjointQuorumsFault(
+  { state, server }: RaftContext,
+  after: VoterSets,
+): TraceFault | undefined {
   const before = state.votersOf(server);
-  if (alwaysMeet(before, after)) return undefined;
+  if (quorumsIntersect(before, after)) return undefined;
   const message =
     `${server.name} changes the voters from ${showVoters(before)} to ${showVoters(after)}, ` +
     'whose majorities may be disjoint';

@@ -28,7 +28,7 @@ export function quorumIndex(voters: VoterSets, reached: ReadonlyMap<string, numb
 }
 
 /** True if every quorum before a change shares a server with every quorum after it. */
-export function alwaysMeet(before: VoterSets, after: VoterSets): boolean {
+export function quorumsIntersect(before: VoterSets, after: VoterSets): boolean {
   return before.some((a) =>
     after.some((b) => majority(a) + majority(b) > new Set([...a, ...b]).size),
   );

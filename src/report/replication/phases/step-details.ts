@@ -21,7 +21,7 @@ export function stepDetails(step: MergedStep, focus: SlotFocus): readonly StepDe
   const { kind, events } = step;
   if (kind === 'promise' || kind === 'prepare') {
     const reports = reportsOf(step).map((it) => ({ ...it, suffix: ` @${it.ballot}` }));
-    const own = entryLines(reports, focus, MOST_LINES);
+    const own = entryLines(reports, focus, MAX_LINES);
     if (kind === 'promise') return own;
     const asked = askedLines(events.filter((it) => it.event === 'prepare'));
     return [...asked, ...(own.length > 0 ? [{ text: 'has accepted:' }] : []), ...own];
@@ -30,7 +30,7 @@ export function stepDetails(step: MergedStep, focus: SlotFocus): readonly StepDe
   const shown = { accept: 'propose', accepted: 'accept' }[kind as string] ?? 'chosen';
   const entries = events.flatMap((it) => ('value' in it && it.event === shown ? it : []));
   return [
-    ...entryLines(entries, focus, kind === 'accept' ? MOST_LINES : 1),
+    ...entryLines(entries, focus, kind === 'accept' ? MAX_LINES : 1),
     ...(executed.length === 0 || focus.isSingle
       ? []
       : [{ text: `executes ${slotsText(executed)}` }]),
@@ -38,7 +38,7 @@ export function stepDetails(step: MergedStep, focus: SlotFocus): readonly StepDe
 }
 
 /** Maximum number of slots that a box lists one by one, and of ranges in a line. */
-const [MOST_LINES, MOST_RANGES] = [3, 2];
+const [MAX_LINES, MAX_RANGES] = [3, 2];
 
 /** Maximum number of characters in a value. */
 const LONGEST_VALUE = 16;
@@ -55,7 +55,7 @@ function entryLines(all: readonly Entry[], focus: SlotFocus, most: number): read
   const listed = [
     ...entries.filter(({ slot }) => slot === focus.violated),
     ...entries.filter(({ slot }) => slot !== focus.violated && focus.adopted.has(slot)),
-  ].slice(0, MOST_LINES);
+  ].slice(0, MAX_LINES);
   const rest = entries.filter((it) => !listed.includes(it));
   const isGap = (it: Entry): boolean => most > 1 && it.value === null && it.suffix === undefined;
   const [gaps, others] = [rest.filter(isGap), rest.filter((it) => !isGap(it))];
@@ -79,10 +79,10 @@ function askedLines(prepares: readonly PrepareEvent[]): readonly StepDetail[] {
   const listed = slotRanges(slots);
   const from = prepares.find((it) => it.from !== undefined)?.from;
   if (listed.length === 0 && (from ?? 1) <= 1) return [];
-  const some = listed.length > MOST_RANGES + 1 ? [...listed.slice(0, MOST_RANGES), '…'] : listed;
+  const some = listed.length > MAX_RANGES + 1 ? [...listed.slice(0, MAX_RANGES), '…'] : listed;
   const all = [...some, ...(from === undefined ? [] : [`${from}+`])];
   const noun = from === undefined && slots.length === 1 ? 'slot' : 'slots';
-  if (all.length <= MOST_RANGES) return [{ text: `${noun} ${all.join(', ')}` }];
+  if (all.length <= MAX_RANGES) return [{ text: `${noun} ${all.join(', ')}` }];
   return [{ text: `${noun} ${all[0]},` }, { text: all.slice(1).join(', ') }];
 }
 
@@ -97,7 +97,7 @@ function slotsOf(entries: readonly Entry[]): string {
 function slotsText(slots: readonly number[], prefix = ''): string {
   const distinct = sorted(slots);
   const found = slotRanges(distinct);
-  return found.length > MOST_RANGES ? count(distinct.length, 'slot') : prefix + found.join(', ');
+  return found.length > MAX_RANGES ? count(distinct.length, 'slot') : prefix + found.join(', ');
 }
 
 function sorted(slots: readonly number[]): readonly number[] {

@@ -60,7 +60,7 @@ function write(draft: ByteWriter, it: Exclude<Piece, { kind: 'take' }>, before: 
     const [low, high] = [it.from, it.to]
       .map((at) => at % (before.length + 1))
       .sort((a, b) => a - b) as [number, number];
-    draft.again(low, high);
+    draft.repeat(low, high);
     return before.subarray(low, high);
   }
   if (it.kind === 'number') draft.number(it.value);

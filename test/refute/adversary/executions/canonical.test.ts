@@ -6,7 +6,7 @@ import {
   canonicalExecutions,
   countCanonical,
 } from '../../../../src/refute/adversary/executions/canonical.js';
-import { CONSENSUS, DEMANDS } from '../../../../src/refute/algorithm/property.js';
+import { CONSENSUS, STANDARD_PROPERTIES } from '../../../../src/refute/algorithm/property.js';
 import { largest, law } from '../../../law.js';
 import { everyExecution } from '../../../oracle/enumerate.js';
 import { isBroken, run } from '../../../oracle/run.js';
@@ -40,7 +40,7 @@ const aModel = fc.constantFrom(
   ...largest({ n: 3, f: 2, rounds: 2 }, { n: 3, f: 3, rounds: 1 }),
 );
 
-law([aDraw, aModel, fc.boolean(), fc.constantFrom(...DEMANDS)], { numRuns: 150 })(
+law([aDraw, aModel, fc.boolean(), fc.constantFrom(...STANDARD_PROPERTIES)], { numRuns: 150 })(
   'an algorithm that breaks a property in any execution at all breaks it in a canonical one',
   (draw, model, early, property) => {
     const algorithm = { ...asModule(drawn(draw), model.rounds), early };

@@ -4,7 +4,7 @@ import { choicesWithin } from '../../../../src/refute/search/products/choices.js
 import { placeIn } from '../../../../src/refute/search/products/configurations.js';
 import { Layer } from '../../../../src/refute/search/products/layer.js';
 import { MemberSets } from '../../../../src/refute/search/products/members.js';
-import { countOrders, ordersOf } from '../../../../src/refute/search/tables/orders.js';
+import { countPermutations, permutationsOf } from '../../../../src/refute/search/tables/orders.js';
 import { runToEnd } from '../../../../src/work.js';
 import { law } from '../../../law.js';
 
@@ -31,8 +31,8 @@ law([fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 5 })])(
   'the permutations of a list are listed once each, and counted',
   (list) => {
     const all = [...new Set(texts(permutations(list)))].sort();
-    expect(texts(ordersOf(Int32Array.from(list)))).toEqual(all);
-    expect(countOrders(Int32Array.from(list))).toBe(all.length);
+    expect(texts(permutationsOf(Int32Array.from(list)))).toEqual(all);
+    expect(countPermutations(Int32Array.from(list))).toBe(all.length);
   },
 );
 

@@ -9,9 +9,9 @@ import {
 import { ALGORITHM_FAILURES } from '../../../../src/lower-bound/failures/failure-kinds.js';
 import type { Algorithm, RoundSnapshot } from '../../../../src/refute/algorithm/algorithm.js';
 import {
-  DEMANDS,
   type OwnProperty,
   type Problem,
+  STANDARD_PROPERTIES,
   VALIDITIES,
 } from '../../../../src/refute/algorithm/property.js';
 import { seeds } from '../../../law.js';
@@ -64,8 +64,11 @@ const OWN: readonly OwnProperty[] = [
 
 const aProblem: fc.Arbitrary<Problem> = fc.record({
   properties: fc.oneof(
-    { weight: 3, arbitrary: fc.subarray([...DEMANDS], { minLength: 1, maxLength: 2 }) },
-    { weight: 1, arbitrary: fc.subarray([...DEMANDS, ...OWN], { minLength: 1, maxLength: 2 }) },
+    { weight: 3, arbitrary: fc.subarray([...STANDARD_PROPERTIES], { minLength: 1, maxLength: 2 }) },
+    {
+      weight: 1,
+      arbitrary: fc.subarray([...STANDARD_PROPERTIES, ...OWN], { minLength: 1, maxLength: 2 }),
+    },
   ),
   agreement: fc.constantFrom(1, 2),
   validity: fc.constantFrom(...VALIDITIES),

@@ -1,8 +1,12 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { DEMANDS, VALIDITIES, violationIn } from '../../../../src/refute/algorithm/property.js';
+import {
+  STANDARD_PROPERTIES,
+  VALIDITIES,
+  violationIn,
+} from '../../../../src/refute/algorithm/property.js';
 import { inputsAt } from '../../../../src/refute/search/products/judge.js';
-import { StandardJudge } from '../../../../src/refute/search/products/standard-judge.js';
+import { StandardChecker } from '../../../../src/refute/search/products/standard-judge.js';
 import { packDecision } from '../../../../src/refute/search/tables/packed-decision.js';
 import { law } from '../../../law.js';
 
@@ -20,7 +24,7 @@ law(
       { minLength: 1, maxLength: 5 },
     ),
     fc.record({
-      properties: fc.subarray([...DEMANDS]),
+      properties: fc.subarray([...STANDARD_PROPERTIES]),
       agreement: fc.constantFrom(1, 2, 3),
       validity: fc.constantFrom(...VALIDITIES),
     }),
@@ -33,7 +37,7 @@ law(
     isCorrect: processes.map(({ isCorrect }) => isCorrect),
   };
   const model = { n: 5, f: 5, rounds: 1, values: VALUES };
-  const judge = new StandardJudge(problem, model);
+  const judge = new StandardChecker(problem, model);
   const bits = processes.reduce(
     (sum, { input, decision, isCorrect }, p) =>
       sum | judge.bitsOf(packDecision(decision, 1, model), isCorrect, input, p),
@@ -43,6 +47,6 @@ law(
   const starts = judge.starts.filter((start) =>
     summary.inputs.every((it, p) => inputsAt(start, p).includes(it)),
   );
-  const isBroken = starts.some(({ tally }) => judge.isBroken(tally | bits));
+  const isBroken = starts.some(({ tally }) => judge.isViolated(tally | bits));
   expect(isBroken).toBe(violationIn(summary, problem) !== undefined);
 });

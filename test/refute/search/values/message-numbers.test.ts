@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { copyMessage, NotData } from '../../../../src/refute/algorithm/message.js';
+import { copyMessage, NotPlainData } from '../../../../src/refute/algorithm/message.js';
 import { MessageNumbers } from '../../../../src/refute/search/values/message-numbers.js';
 import { Values } from '../../../../src/refute/search/values/values.js';
 import { law } from '../../../law.js';
@@ -37,5 +37,5 @@ test('a message that cannot be copied exactly is rejected', () => {
   const circle: unknown[] = [];
   circle.push(circle);
   for (const it of [new Array(1), new (class extends Array {})(), new Map(), () => 0, circle])
-    expect(() => new MessageNumbers().numberOf({ it })).toThrow(NotData);
+    expect(() => new MessageNumbers().numberOf({ it })).toThrow(NotPlainData);
 });
