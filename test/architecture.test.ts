@@ -11,7 +11,7 @@ const BUDGETS = [
   { what: 'model and chain', folders: ['kernel/model/', 'kernel/chain/'], most: 780 },
   { what: 'proof', folders: ['kernel/proof/'], most: 750 },
   { what: 'set-agreement', folders: ['kernel/set-agreement/'], most: 250 },
-  { what: 'liars', folders: ['kernel/lying/'], most: 120 },
+  { what: 'Byzantine proofs', folders: ['kernel/byzantine/'], most: 120 },
 ];
 
 test('every module is in one layer', () => {

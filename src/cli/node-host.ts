@@ -5,7 +5,7 @@ import type { HostWithoutStreams } from '../commands/framework/capture.js';
 import type { CommandHost, Stream } from '../commands/framework/host.js';
 import type { PageAssets } from '../explorer/html.js';
 import { PLAIN, type Style } from '../report/style.js';
-import { permissionsIn } from '../scenario/rights.js';
+import { permissionsIn } from '../scenario/permissions.js';
 import { shellOf } from '../text/shell.js';
 import { DiskFiles } from './disk-files.js';
 import { yieldToEventLoop } from './interrupts.js';

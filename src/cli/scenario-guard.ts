@@ -1,7 +1,7 @@
 import { realpath } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { CommandError } from '../commands/framework/command-error.js';
-import { isWithin, permissionsIn } from '../scenario/rights.js';
+import { isWithin, permissionsIn } from '../scenario/permissions.js';
 import type { Io } from './io.js';
 
 const TRUST_HINT = 'add --trust if you trust the author of the scenario';

@@ -6,13 +6,12 @@ import { checkChain } from './check/chain-file.js';
 import { assertShardOptions, type CheckFile, type CheckOptions } from './check/options.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
+import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { openFile, readFrom } from './framework/input.js';
 import { otherCommand } from './framework/other-command.js';
-import type { Declare } from './framework/question.js';
 import { strategyOption } from './options/chain.js';
 import { claimOption, whyOption } from './options/claim.js';
-import { withRequirements } from './options/demands.js';
 import {
   asChainOptions,
   failuresOrByzantineOption,
@@ -24,6 +23,7 @@ import {
 } from './options/model.js';
 import { numberBetween, parseWholeNumber } from './options/number.js';
 import { assertHasChains, rejectProblem, withProblemChoice } from './options/problem.js';
+import { withRequirements } from './options/requirements.js';
 import { shardOption } from './options/shard.js';
 import { reporterOption } from './reporters/report.js';
 
@@ -31,7 +31,7 @@ import { reporterOption } from './reporters/report.js';
 const CHECKS: Partial<Record<FormatName, () => Promise<{ readonly check: CheckFile }>>> = {
   proof: () => import('./check/proof-file.js'),
   simplices: () => import('./check/simplices-file.js'),
-  windows: () => import('./lying.js'),
+  windows: () => import('./byzantine.js'),
 };
 
 const HELP = `
@@ -125,7 +125,7 @@ async function checkFile(
   if (format && format.name in CHECKS) rejectProblem(given, FORMATS[format.name].title);
   const options =
     given.failures === 'lying' ? forCrashes(given, format?.name) : asChainOptions(given);
-  if (options === undefined) return (await import('./lying.js')).check(file, given);
+  if (options === undefined) return (await import('./byzantine.js')).check(file, given);
   const module = format && (await CHECKS[format.name]?.());
   return (module?.check ?? checkChain)(file, options, context);
 }

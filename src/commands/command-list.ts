@@ -1,4 +1,4 @@
-import type { Declare } from './framework/question.js';
+import type { Declare } from './framework/declaration.js';
 
 /** A top-level command. Its module is loaded only when the command is used. */
 interface CommandEntry {

@@ -1,8 +1,8 @@
 import { Argument } from '@commander-js/extra-typings';
 import { SCRIPTS, SHELLS, type Shell, suggestionLine } from './completion/shell.js';
 import { suggestions } from './completion/suggest.js';
+import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import type { Declare } from './framework/question.js';
 
 const HELP = `
 To enable completion permanently:

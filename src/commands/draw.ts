@@ -22,11 +22,11 @@ import { namedExcerpt } from './draw/named.js';
 import { type DrawOptions, type GivenOptions, selectionOf } from './draw/options.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
+import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { exists } from './framework/files.js';
 import { type InputFile, openFor } from './framework/input.js';
 import { perform } from './framework/perform.js';
-import type { Declare } from './framework/question.js';
 import { chainFor, strategyOption } from './options/chain.js';
 import {
   asChainOptions,
@@ -163,7 +163,7 @@ async function drawWindows(
   file?: InputFile,
 ): Promise<Drawn> {
   rejectProblem(options, 'a Byzantine proof');
-  const { ringOf, windowsOf } = await import('./lying.js');
+  const { ringOf, windowsOf } = await import('./byzantine.js');
   const checked = await windowsOf(options, file);
   const [picture, { fault }] = [ringOf(checked, file?.name), checked];
   if (fault) await context.note((style) => `${renderDiagnostic(fault, file?.name, style)}\n`);

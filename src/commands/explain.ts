@@ -2,15 +2,15 @@ import { createRequire } from 'node:module';
 import { readableText } from '../input/bytes.js';
 import { CODES, type Code } from '../input/codes.js';
 import { EARLIER_CODES } from '../input/earlier-codes.js';
-import { TRACE_RULES } from '../replication/trace/paxos/reasons.js';
-import { RAFT_RULES } from '../replication/trace/raft/reasons.js';
+import { TRACE_RULES } from '../replication/trace/paxos/rules.js';
+import { RAFT_RULES } from '../replication/trace/raft/rules.js';
 import type { Answer } from '../report/answer.js';
 import { renderCodeList, renderExplanation } from '../report/explanation.js';
 import { closest } from '../text/closest.js';
 import { usageError } from './framework/command-error.js';
+import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import type { Files } from './framework/files.js';
-import type { Declare } from './framework/question.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Explain an error, with an example and a fix', 'explain link.view-differs'],

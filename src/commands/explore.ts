@@ -5,13 +5,13 @@ import type { GeneratedChain } from '../explorer/subject/subject.js';
 import { commandOf } from '../isolation/load/modules.js';
 import { isAdversary } from '../lower-bound/failures/adversary.js';
 import { shellWord } from '../text/shell.js';
+import { windowsSubject } from './byzantine.js';
 import { fileSubject, problemSubject } from './explore/file-subject.js';
 import type { SubjectOptions } from './explore/options.js';
 import { type CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
+import type { Declare, OutputForm } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import type { Declare, OutputForm } from './framework/question.js';
-import { windowsSubject } from './lying.js';
 import {
   ALGORITHMS,
   coinOption,
@@ -21,6 +21,7 @@ import {
   withProblem,
 } from './options/algorithm.js';
 import { assertBuilt, strategyOption } from './options/chain.js';
+import { withCompletions } from './options/completions.js';
 import { logOptionIn, withLogOptions } from './options/log.js';
 import {
   type AlgorithmModelOptions,
@@ -32,7 +33,6 @@ import {
   processesOption,
   roundsOption,
 } from './options/model.js';
-import { withCompletions } from './options/offered.js';
 import { outputOption } from './options/output.js';
 import { assertHasChains, withChosenProblem } from './options/problem.js';
 import { headerOption } from './options/trace.js';

@@ -18,9 +18,9 @@ import { chainText } from './chain/chain-text.js';
 import { problemChain } from './chain/problem-chain.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
+import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { performWithinLimit } from './framework/perform.js';
-import type { Declare } from './framework/question.js';
 import { FORMATS, type GenerateOptions } from './generate/options.js';
 import { assertBuilt, withExecutions } from './options/chain.js';
 import {
@@ -88,7 +88,7 @@ export const declare: Declare = (command, context, toAction) => {
 async function generate(context: Context, given: OrByzantine<GenerateOptions>): Promise<Content> {
   assertHasChains(given);
   const options = asChainOptions(given);
-  if (options === undefined) return (await import('./lying.js')).windowsText(given);
+  if (options === undefined) return (await import('./byzantine.js')).windowsText(given);
   const { agreement = 1, strategy } = options;
   if (agreement !== 1) {
     const { simplicesText } = await import('./generate/simplices-text.js');

@@ -18,9 +18,9 @@ import { grouped } from '../text/count.js';
 import { LimitReached } from '../work.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
+import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { performWithinLimit } from './framework/perform.js';
-import type { Declare } from './framework/question.js';
 import {
   type AlgorithmModelOptions,
   algorithmModelOf,

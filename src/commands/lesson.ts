@@ -1,6 +1,6 @@
 import { declare as declareExplore } from './explore.js';
+import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import type { Declare } from './framework/question.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Write sameview.html and open it in a browser', 'lesson'],

@@ -7,10 +7,10 @@ import { visible, visibleLines } from '../text/escape.js';
 import { shellWord, type UserShell } from '../text/shell.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
+import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { type Files, unwritable } from './framework/files.js';
 import { needsShell } from './framework/host.js';
-import type { Declare } from './framework/question.js';
 import { outputOption } from './options/output.js';
 
 /**

@@ -8,9 +8,9 @@ import type { Judgement, Refuted, TooSlow } from '../refute/plan/refutation.js';
 import type { Method } from '../refute/plan/request.js';
 import { whyUnmerged } from '../refute/runtime/side-effects.js';
 import { ordinaryExecution } from '../refute/stages/overview.js';
-import { malformedReproduction, reproductionOf, runCommand } from '../report/refute/again.js';
 import { judgementAnswer } from '../report/refute/answer.js';
 import { isVacuous } from '../report/refute/judgement.js';
+import { malformedReproduction, reproductionOf, runCommand } from '../report/refute/reproduce.js';
 import { mayFinish } from '../report/refute/stop.js';
 import { trialsPlot } from '../report/refute/trials.js';
 import {
@@ -20,15 +20,15 @@ import {
   reportForm,
   withCounterexample,
 } from './algorithm/figure.js';
-import { algorithmError, runSearch } from './algorithm/judgement.js';
 import { bundledList } from './algorithm/list.js';
-import { optionWarnings } from './algorithm/wrong-question.js';
+import { optionWarnings } from './algorithm/option-warnings.js';
+import { algorithmError, runSearch } from './algorithm/run-search.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import { withExtraOptions } from './framework/command-line.js';
 import type { Context } from './framework/context.js';
+import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
-import type { Declare, Reply } from './framework/question.js';
 import {
   algorithmArgument,
   COIN_HINT,

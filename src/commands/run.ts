@@ -9,14 +9,14 @@ import type { Replayed, ReplaySetting } from '../refute/replay.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { replayAnswer } from '../report/refute/answer.js';
 import { type FigureOptions, figureReply, isDrawn, reportForm } from './algorithm/figure.js';
-import { algorithmError, performIsolated, settingError } from './algorithm/judgement.js';
-import { warnOfNameClash } from './algorithm/namesake.js';
+import { warnOfNameClash } from './algorithm/name-clash.js';
+import { algorithmError, performIsolated, settingError } from './algorithm/run-search.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
+import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
 import { readLine, STDIN } from './framework/input.js';
-import type { Declare, Reply } from './framework/question.js';
 import {
   algorithmArgument,
   coinOption,

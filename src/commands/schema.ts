@@ -10,8 +10,8 @@ import { refutationSchema, runResultSchema } from '../report/refute/refutation-s
 import { valenceSchema } from '../report/valence/schema.js';
 import { scenarioSchema } from '../scenario/scenario.js';
 import { jsonDocument } from '../text/json.js';
+import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import type { Declare } from './framework/question.js';
 
 const SCHEMAS = {
   chain: chainSchema,

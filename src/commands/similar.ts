@@ -1,5 +1,5 @@
+import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
 import { similarity } from '../kernel/chain/similarity.js';
-import type { ProcessComparison } from '../kernel/chain/standing.js';
 import { writtenModel } from '../lower-bound/chain/variant.js';
 import type { ProblemChoice } from '../lower-bound/problem/problem.js';
 import type { Answer } from '../report/answer.js';
@@ -7,8 +7,8 @@ import { renderComparisons, similarityText } from '../report/chain/similarity.js
 import { count } from '../text/count.js';
 import { visible } from '../text/escape.js';
 import { CommandError } from './framework/command-error.js';
+import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import type { Declare } from './framework/question.js';
 import { executionArgument, parseArgument } from './options/execution.js';
 import { type ExecutionModelOptions, inferredModel } from './options/inferred-model.js';
 import { withExecutionModel } from './options/model.js';

@@ -11,9 +11,9 @@ import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { boundsAnswer, earliestAnswer } from '../report/solve.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
+import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { perform } from './framework/perform.js';
-import type { Declare, Reply } from './framework/question.js';
 import {
   type AlgorithmModelOptions,
   algorithmFailuresOption,

@@ -6,16 +6,16 @@ import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { settingOf } from '../refute/algorithm/setting.js';
 import { MAX_CONFIGURATIONS, type Valences } from '../refute/valence/valence.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
-import { runCommand } from '../report/refute/again.js';
+import { runCommand } from '../report/refute/reproduce.js';
 import { valenceAnswer } from '../report/valence/answer.js';
 import { valenceTree } from '../report/valence/picture.js';
 import { groupedCount } from '../text/count.js';
 import { isDrawn, reportForm } from './algorithm/figure.js';
-import { algorithmError, performIsolated, settingError } from './algorithm/judgement.js';
+import { algorithmError, performIsolated, settingError } from './algorithm/run-search.js';
 import { CommandError, usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
+import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import type { Declare, Reply } from './framework/question.js';
 import {
   algorithmArgument,
   coinOption,

@@ -12,8 +12,8 @@ import {
 import { list } from '../text/list.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
+import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
-import type { Declare, Reply } from './framework/question.js';
 import { pathsIn } from './grade/student-files.js';
 import { strategyOption } from './options/chain.js';
 import { faultyOption, modelOf, processesOption, roundsOption } from './options/model.js';

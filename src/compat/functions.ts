@@ -1,7 +1,7 @@
 import type { TextSource } from '../input/input.js';
 import type * as loading from '../isolation/load/load.js';
+import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
 import * as similarities from '../kernel/chain/similarity.js';
-import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import { ProofChecker } from '../kernel/proof/checker.js';

@@ -1,6 +1,6 @@
 import { type DrawnStep, type Picture, strip } from '../draw/model/picture.js';
+import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
 import { similarity } from '../kernel/chain/similarity.js';
-import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
 import type { ChainDemands } from '../lower-bound/chain/demands.js';

@@ -10,6 +10,7 @@ import { lastLinks } from './last-links.js';
 import { missingExecution } from './missing-execution.js';
 import { legacyChosen, legacyProposals, mayBeChosen, proposals } from './multi-paxos.js';
 import { nextExecution } from './next-execution.js';
+import { noWitnessExercise } from './no-witness.js';
 import {
   dominoExercise,
   legacyDominoes,
@@ -19,10 +20,9 @@ import {
   uselessExercise,
 } from './recovery.js';
 import { saltedSeed } from './salted-seed.js';
-import { viewExercise } from './seen-by.js';
 import { shorterChain } from './shorter-chain.js';
 import { en, type SheetTexts } from './texts/en.js';
-import { noWitnessExercise } from './too-big-step.js';
+import { viewExercise } from './view-exercise.js';
 import { wrongStep } from './wrong-step.js';
 
 /** All exercises, by command-line name. The subject determines the title and preface. */

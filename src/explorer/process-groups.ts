@@ -1,6 +1,6 @@
 import { groupBy } from '../collections/groups.js';
-import type { ProcessComparison } from '../kernel/chain/standing.js';
-import { faultyText } from '../lower-bound/chain/explain-standing.js';
+import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
+import { faultyText } from '../lower-bound/chain/explain-difference.js';
 import type { Comparison } from '../lower-bound/link/comparison.js';
 import { plural } from '../text/count.js';
 

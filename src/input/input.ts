@@ -1,8 +1,8 @@
 import { bytesOf, GrowingBuffer, leadingSpaces } from './bytes.js';
 import { type Diagnostic, diagnosticOf } from './diagnostic.js';
 import { toUtf8 } from './encoding.js';
-import { withoutFence } from './frame.js';
 import { LineEndings, MAX_LINE_BYTES, tooLong } from './lines.js';
+import { withoutFence } from './pasted-text.js';
 import { Reading } from './reading.js';
 import { type Recognized, recognize } from './recognize.js';
 

@@ -1,8 +1,8 @@
 import { readableText } from './bytes.js';
 import { decode } from './encoding.js';
-import { withoutColours } from './frame.js';
 import { linesOf, type TextSource } from './input.js';
 import { LineSplitter, MAX_LINE_BYTES } from './lines.js';
+import { withoutColours } from './pasted-text.js';
 import { Reading } from './reading.js';
 
 /**

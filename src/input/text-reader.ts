@@ -2,7 +2,6 @@ import { normalizeLine } from '../text/lookalike.js';
 import { type Diagnostic, type Invalid, invalid, type Position, toInvalid } from './diagnostic.js';
 import { type Decoded, decode } from './encoding.js';
 import { FORMATS, type FormatName, firstLine } from './format.js';
-import { withoutColours } from './frame.js';
 import {
   firstLineHint,
   type ModelGrammar,
@@ -11,6 +10,7 @@ import {
   readModelLine,
 } from './header.js';
 import { LineSplitter, type TextLine, textLine } from './lines.js';
+import { withoutColours } from './pasted-text.js';
 import type { Reader } from './reader.js';
 import { Reading } from './reading.js';
 

@@ -4,8 +4,8 @@ import { type Model, modelFault } from '../kernel/model/model.js';
 import { adversaryOf } from '../refute/adversary/adversaries.js';
 import { mayBeIllFormed } from '../refute/adversary/byzantine/ill-formed.js';
 import type { Algorithm } from '../refute/algorithm/algorithm.js';
-import { modelOf } from '../refute/algorithm/judged-model.js';
 import type { Limits } from '../refute/algorithm/limits.js';
+import { modelOf } from '../refute/algorithm/setting-model.js';
 import { bundled } from '../refute/bundled/bundled.js';
 import { excludesMalformed } from '../refute/counterexample/malformed.js';
 import type { Refutation } from '../refute/plan/refutation.js';
@@ -14,7 +14,7 @@ import type { Replay, ReplaySetting } from '../refute/replay.js';
 import { whyProofDoesNotApply } from '../refute/stages/chain.js';
 import type { ValenceRequest, ValenceResult } from '../refute/valence/valence.js';
 import { runToEnd } from '../work.js';
-import { jobSteps } from './job/judge.js';
+import { jobSteps } from './job/run-job.js';
 import { largestModel, type Task, type TaskResult } from './job/task.js';
 
 /**

@@ -9,17 +9,17 @@
  * @module sameview/kernel
  */
 
+export * from './byzantine/checker.js';
 export * from './chain/checker.js';
-export * from './chain/similarity.js';
 export type {
   Cause,
   FirstDifference,
   ProcessComparison,
   /** @deprecated Use ProcessComparison. */ ProcessComparison as Standing,
   Side,
-} from './chain/standing.js';
+} from './chain/process-comparison.js';
+export * from './chain/similarity.js';
 export * from './chain/verdict.js';
-export * from './lying/checker.js';
 export * from './model/execution.js';
 export {
   type AgreementProblem,

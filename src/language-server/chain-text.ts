@@ -1,8 +1,8 @@
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { textLine } from '../input/lines.js';
 import { TextReader } from '../input/text-reader.js';
+import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
 import { similarity } from '../kernel/chain/similarity.js';
-import type { ProcessComparison } from '../kernel/chain/standing.js';
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model, Path } from '../kernel/model/model.js';
 import { PackedExecution } from '../kernel/model/packed-execution.js';

@@ -4,14 +4,14 @@ import { readRun } from '../events/format/read.js';
 import type { Diagnostic } from '../input/diagnostic.js';
 import { type Input, openInput } from '../input/input.js';
 import { Reading } from '../input/reading.js';
+import { checkWindows } from '../lower-bound/byzantine/format.js';
 import { judgeChain } from '../lower-bound/chain/chain-judge.js';
 import { explainFaults } from '../lower-bound/chain/explain-fault.js';
 import { explainLinkFault, isLinkFault } from '../lower-bound/chain/explain-rejection.js';
-import { checkWindows } from '../lower-bound/lying/format.js';
 import { checkingProof, explainVerdict } from '../lower-bound/proof/check.js';
 import { readProof } from '../lower-bound/proof/format/read.js';
 import { lineOf } from './chain-text.js';
-import { runTimeSliced, timeSlicedChunks } from './in-steps.js';
+import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
 
 /** The supported formats. Each name is also the file extension. */
 const CHECKS = {

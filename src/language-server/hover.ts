@@ -1,12 +1,12 @@
 import type { Hover, Position } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { readRun } from '../events/format/read.js';
-import { describeByzantine } from '../lower-bound/lying/explain.js';
-import { checkWindows } from '../lower-bound/lying/format.js';
+import { describeByzantine } from '../lower-bound/byzantine/explain.js';
+import { checkWindows } from '../lower-bound/byzantine/format.js';
 import { knownInputs, processView, renderProcessView } from '../report/chain/process-view.js';
 import { renderComparisons, similarityText } from '../report/chain/similarity.js';
 import { typedLink } from '../report/chain/typed-link.js';
-import { EXTENT_WORDS, rollbackText, verdictText } from '../report/rollback-recovery/words.js';
+import { EXTENT_WORDS, rollbackText, verdictText } from '../report/rollback-recovery/text.js';
 import { PLAIN } from '../report/style.js';
 import { withCrashes } from '../rollback-recovery/pattern.js';
 import { recover } from '../rollback-recovery/recovery.js';
@@ -20,7 +20,7 @@ import {
   witnessIn,
 } from './chain-text.js';
 import { formatOf } from './diagnose.js';
-import { runTimeSliced, timeSlicedChunks } from './in-steps.js';
+import { runTimeSliced, timeSlicedChunks } from './time-slicing.js';
 
 /** Returns the hover text for a position, or null if there is none. */
 export async function hover(

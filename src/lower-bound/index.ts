@@ -15,6 +15,8 @@ export {
   /** @deprecated Now called runToEnd. */ runToEnd as finish,
   type Work,
 } from '../work.js';
+export { lyingProof, type NamedWindows } from './byzantine/construction.js';
+export { type CheckedWindows, checkWindows, formatWindows } from './byzantine/format.js';
 export {
   /** @deprecated Now called stepAt. */ at,
   at as stepAt,
@@ -44,6 +46,7 @@ export {
   reverse,
   title,
 } from './chain/derivation.js';
+export { explainStanding } from './chain/explain-difference.js';
 export {
   type Explanation,
   explainExecutionFault,
@@ -51,7 +54,6 @@ export {
 } from './chain/explain-execution.js';
 export { explainFault, explainFaults, type Hints } from './chain/explain-fault.js';
 export { explainRejection } from './chain/explain-rejection.js';
-export { explainStanding } from './chain/explain-standing.js';
 export { readChain } from './chain/format/read.js';
 export type { ChainSink, InvalidExecution, ReadResult } from './chain/format/result.js';
 export { chainSchema } from './chain/format/schema.js';
@@ -107,8 +109,6 @@ export type {
   /** @deprecated Now called RoundOutcome. */ RoundOutcome as Ways,
 } from './failures/failure-kind.js';
 export { FAILURES, failuresOf as failureModelOf } from './failures/failure-kinds.js';
-export { lyingProof, type NamedWindows } from './lying/construction.js';
-export { type CheckedWindows, checkWindows, formatWindows } from './lying/format.js';
 export { expand } from './proof/expand.js';
 export { readProof } from './proof/format/read.js';
 export type { ProofResult, ReadProof } from './proof/format/result.js';

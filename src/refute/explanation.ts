@@ -1,6 +1,6 @@
 import type { Execution } from '../kernel/model/execution.js';
 import type { Model } from '../kernel/model/model.js';
-import { omittingText } from '../lower-bound/chain/explain-standing.js';
+import { omittingText } from '../lower-bound/chain/explain-difference.js';
 import { quotedExecution } from '../lower-bound/chain/notation.js';
 import { byzantineIn } from '../lower-bound/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../lower-bound/failures/bounds.js';

@@ -6,18 +6,18 @@ import { affordableSample } from './adversary/executions/sample.js';
 import { counterexample, type Problem } from './algorithm/property.js';
 import { shrinkExecution } from './counterexample/shrink.js';
 import { EDIT_KINDS } from './messages/edits.js';
-import { searchAllMerged } from './plan/follow.js';
+import { searchAllMerged } from './plan/follow-plan.js';
 import { whyUnmerged } from './runtime/side-effects.js';
 import type { Simulator } from './runtime/simulator/simulator.js';
 import { DEFAULT_LIMITS } from './search/extent.js';
 import { searchOptions, tableContext, unlessUnfit, untilLimit } from './search/full-search.js';
-import { hasInvariant } from './search/products/judge.js';
 import { originAfter } from './search/products/origin.js';
 import {
   ProductSearch,
   type ProductSearchOptions,
   type SearchFinding,
 } from './search/products/product-search.js';
+import { hasInvariant } from './search/products/property-checker.js';
 import { inboxesIn } from './search/tables/follow.js';
 import { StateTables } from './search/tables/state-tables.js';
 import { MergedSearches } from './stages/merged.js';

@@ -76,7 +76,6 @@ export type {
   UnloadableFault,
   UnreadableMessageFault,
 } from './algorithm/fault.js';
-export type { NoModel, Setting } from './algorithm/judged-model.js';
 export type { Limits } from './algorithm/limits.js';
 export type { Decision, Outcome } from './algorithm/outcome.js';
 export type {
@@ -89,6 +88,7 @@ export type {
   Validity,
   Violation,
 } from './algorithm/property.js';
+export type { NoModel, Setting } from './algorithm/setting-model.js';
 export { bundled } from './bundled/bundled.js';
 export type { MalformedAttack } from './counterexample/malformed.js';
 export type { Shrunk } from './counterexample/shrink.js';

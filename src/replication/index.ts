@@ -96,8 +96,8 @@ export type {
   TruncateEvent,
 } from './trace/event.js';
 export { headerFault } from './trace/header-fault.js';
-export type { TraceSummary } from './trace/judge.js';
 export { TraceChecker } from './trace/paxos/checker.js';
-export { TRACE_RULES as REPLICATION_RULES } from './trace/paxos/reasons.js';
+export { TRACE_RULES as REPLICATION_RULES } from './trace/paxos/rules.js';
 export type { TraceFault } from './trace/rule.js';
 export { replicationTraceSchema } from './trace/schema.js';
+export type { TraceSummary } from './trace/verifier.js';

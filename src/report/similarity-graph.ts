@@ -3,7 +3,7 @@ import { length } from '../lower-bound/chain/derivation.js';
 import { notBuilt } from '../lower-bound/chain/strategy.js';
 import { textbook } from '../lower-bound/chain/textbook.js';
 import { writtenModel } from '../lower-bound/chain/variant.js';
-import { problemName } from '../lower-bound/problem/words.js';
+import { problemName } from '../lower-bound/problem/describe.js';
 import type { Extent } from '../lower-bound/similarity-graph/quotient/counts.js';
 import type { Sizes, Survey } from '../lower-bound/similarity-graph/survey.js';
 import { grouped, groupedCount } from '../text/count.js';

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createRequire } from 'node:module';
-import { environmentOf, type ScenarioPermissions } from './rights.js';
+import { environmentOf, type ScenarioPermissions } from './permissions.js';
 
 const PROGRAM = createRequire(import.meta.url).resolve('#program');
 

@@ -2,8 +2,8 @@ import { availableParallelism } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import type { Diagnostic } from '../input/diagnostic.js';
 import { commandsOf } from './command-line.js';
+import type { ScenarioPermissions } from './permissions.js';
 import { type PipelineResult, PipelineStopped, runPipeline } from './pipeline.js';
-import type { ScenarioPermissions } from './rights.js';
 import type { Scenario } from './scenario.js';
 
 /** A scenario, and the folder in which it was found and is replayed. */

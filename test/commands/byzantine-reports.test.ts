@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseByzantineExecution } from '../../src/lower-bound/chain/notation.js';
+import { describeByzantineSends } from '../../src/report/refute/byzantine-sends.js';
 import { refutationSchema, runResultSchema } from '../../src/report/refute/refutation-schema.js';
-import { describeByzantineSends } from '../../src/report/refute/told.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { algorithmFile } from './algorithm-files.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CODES } from '../../src/input/codes.js';
-import { TRACE_RULES } from '../../src/replication/trace/paxos/reasons.js';
-import { RAFT_RULES } from '../../src/replication/trace/raft/reasons.js';
+import { TRACE_RULES } from '../../src/replication/trace/paxos/rules.js';
+import { RAFT_RULES } from '../../src/replication/trace/raft/rules.js';
 import { sameview } from '../cli/sameview.js';
 
 const explain = async (...words: string[]): Promise<string> =>

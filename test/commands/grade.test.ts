@@ -16,7 +16,7 @@ import { describe, expect, test } from 'vitest';
 import { gradebookCsv } from '../../src/exercises/gradebook/grade-table.js';
 import { gradingAnswer } from '../../src/exercises/gradebook/grading-answer.js';
 import { gradeClass } from '../../src/exercises/grading/grade-class.js';
-import type { SubmittedFile } from '../../src/exercises/handed-in/submission.js';
+import type { SubmittedFile } from '../../src/exercises/submissions/submission.js';
 import { en } from '../../src/exercises/texts/en.js';
 import { bytesOf } from '../../src/input/bytes.js';
 import { invalid } from '../../src/input/diagnostic.js';

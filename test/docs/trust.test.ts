@@ -17,13 +17,13 @@ const JUDGES: Readonly<Record<string, readonly string[]>> = {
     'kernel/set-agreement/checker.ts',
     'lower-bound/set-agreement/format.ts',
   ],
-  '`check` of windows': ['lower-bound/lying/format.ts'],
+  '`check` of windows': ['lower-bound/byzantine/format.ts'],
   '`merge`': ['lower-bound/chain/shard/merge.ts', 'lower-bound/chain/shard/read.ts'],
   '`graph`': ['lower-bound/similarity-graph/survey.ts'],
   '`recover`': ['rollback-recovery/recovery.ts', 'events/format/read.ts'],
   '`replicate trace`': ['replication/trace/check.ts'],
   '`replicate explore`': ['replication/search/explore.ts'],
-  '`refute`, `run`': ['isolation/job/judge.ts', 'isolation/isolate.ts'],
+  '`refute`, `run`': ['isolation/job/run-job.ts', 'isolation/isolate.ts'],
 };
 
 const [SECTION] = /^## What each verdict .*?^## /ms.exec(readFileSync(PAGE, 'utf8'))!;

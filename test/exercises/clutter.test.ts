@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect } from 'vitest';
 import { MemoryFiles } from '../../src/commands/framework/memory-files.js';
-import { listSubmittedFiles } from '../../src/commands/grade/submitted.js';
+import { listSubmittedFiles } from '../../src/commands/grade/submitted-files.js';
 import type { AlgorithmTester } from '../../src/exercises/algorithms/candidate.js';
 import { gradingAnswer } from '../../src/exercises/gradebook/grading-answer.js';
 import { pointsOf } from '../../src/exercises/grading/grade.js';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type Roster, rosterOf } from '../../src/exercises/class/roster.js';
 import { seatsOf } from '../../src/exercises/class/seats.js';
 import { readTable, type SavedTable } from '../../src/exercises/class/table.js';
-import { PartNames } from '../../src/exercises/handed-in/sections.js';
+import { PartNames } from '../../src/exercises/submissions/sections.js';
 import { bytesOf } from '../../src/input/bytes.js';
 import { law } from '../law.js';
 import { graded, ONE, SHEET, TWO, WRONG } from './graded.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ChainPart } from '../../src/explorer/chain-part.js';
-import { describeSpread } from '../../src/explorer/lesson/step-words.js';
+import { describeSpread } from '../../src/explorer/lesson/step-sentences.js';
 import { purposeOf, recursionAt } from '../../src/explorer/purpose.js';
 import { at } from '../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { refuteIsolated } from '../../src/isolation/isolate.js';
 import { performConfirmed } from '../../src/isolation/job/confirm.js';
-import { jobSteps } from '../../src/isolation/job/judge.js';
+import { jobSteps } from '../../src/isolation/job/run-job.js';
 import type { TaskResult } from '../../src/isolation/job/task.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { CONSENSUS } from '../../src/refute/algorithm/property.js';

@@ -1,4 +1,4 @@
-import type { WindowProof } from '../../src/kernel/lying/checker.js';
+import type { WindowProof } from '../../src/kernel/byzantine/checker.js';
 
 /**
  * Judges a proof about liars by its meaning: it runs all doubles together, runs each window as a

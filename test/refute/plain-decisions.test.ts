@@ -5,7 +5,7 @@ import { floodset } from '../../src/refute/bundled/floodset.js';
 import { explainViolation } from '../../src/refute/explanation.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
-import { reproductionOf, runCommand } from '../../src/report/refute/again.js';
+import { reproductionOf, runCommand } from '../../src/report/refute/reproduce.js';
 import { law } from '../law.js';
 import { x } from '../notation.js';
 

@@ -2,7 +2,7 @@ import { Command, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import { nodeIo } from '../../src/cli/io.js';
 import { shellHost } from '../../src/cli/node-host.js';
 import { COMMANDS } from '../../src/commands/command-list.js';
-import { declareProgram } from '../../src/commands/framework/ask.js';
+import { declareProgram } from '../../src/commands/framework/dispatch.js';
 import { contextOf } from '../../src/commands/framework/respond.js';
 
 /** The program with the arguments and options of every command, for generating documentation. */

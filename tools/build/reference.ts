@@ -2,8 +2,8 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { CODES } from '../../src/input/codes.js';
 import { EARLIER_CODES } from '../../src/input/earlier-codes.js';
-import { TRACE_RULES } from '../../src/replication/trace/paxos/reasons.js';
-import { RAFT_RULES } from '../../src/replication/trace/raft/reasons.js';
+import { TRACE_RULES } from '../../src/replication/trace/paxos/rules.js';
+import { RAFT_RULES } from '../../src/replication/trace/raft/rules.js';
 import { declaredProgram, helpOf } from './program.js';
 
 /*

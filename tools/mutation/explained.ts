@@ -34,7 +34,7 @@ export const EXPLAINED: readonly Explained[] = [
         ],
         'for (let i = 0; i < this.#changes; i++)': ['for (let i = 0; i <= this.#changes; i++)'],
       },
-      'src/kernel/chain/standing.ts': {
+      'src/kernel/chain/process-comparison.ts': {
         'for (let p = 0; p < n; p++)': ['for (let p = 0; p <= n; p++)'],
         'for (let p = 0; p < n; p++) {': ['for (let p = 0; p <= n; p++) {'],
         'for (let sender = 0; sender < a.model.n; sender++) {': [

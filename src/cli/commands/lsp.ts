@@ -1,6 +1,6 @@
 import { Readable, Writable } from 'node:stream';
+import type { Declare } from '../../commands/framework/declaration.js';
 import { type HelpExample, withExamples } from '../../commands/framework/examples.js';
-import type { Declare } from '../../commands/framework/question.js';
 import { serve } from '../../language-server/server.js';
 import type { Io } from '../io.js';
 

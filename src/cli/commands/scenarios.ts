@@ -1,9 +1,9 @@
 import { Argument } from '@commander-js/extra-typings';
+import type { Declare } from '../../commands/framework/declaration.js';
 import { type HelpExample, withExamples } from '../../commands/framework/examples.js';
 import type { Stream } from '../../commands/framework/host.js';
-import type { Declare } from '../../commands/framework/question.js';
+import { withCompletions } from '../../commands/options/completions.js';
 import { numberBetween } from '../../commands/options/number.js';
-import { withCompletions } from '../../commands/options/offered.js';
 import { reporterOption } from '../../commands/reporters/report.js';
 import {
   brokenText,

@@ -1,4 +1,4 @@
-import { problemName } from '../../lower-bound/problem/words.js';
+import { problemName } from '../../lower-bound/problem/describe.js';
 import type { Judgement, Refuted } from '../../refute/plan/refutation.js';
 import type { Answer } from '../../report/answer.js';
 import { modelPhrase } from '../../report/chain/conclusion.js';
@@ -8,7 +8,7 @@ import { visible } from '../../text/escape.js';
 import { tooFewProcesses } from '../explore/too-few-processes.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import type { OutputForm, Reply } from '../framework/question.js';
+import type { OutputForm, Reply } from '../framework/declaration.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';

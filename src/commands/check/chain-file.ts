@@ -10,7 +10,7 @@ import {
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { InputFile } from '../framework/input.js';
-import { requirementsFrom } from '../options/demands.js';
+import { requirementsFrom } from '../options/requirements.js';
 import { type CheckFile, type CheckOptions, poolFor } from './options.js';
 import { saveResult } from './result-file.js';
 

@@ -44,7 +44,7 @@ export async function checkGeneratedChain(
   given: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
   const options = asChainOptions(given);
-  if (options === undefined) return (await import('../lying.js')).check(undefined, given);
+  if (options === undefined) return (await import('../byzantine.js')).check(undefined, given);
   const chain = await chainOf(context, options);
   const fileOnlyOption = firstFileOnlyOption(options);
   if (fileOnlyOption !== undefined)

@@ -7,8 +7,8 @@ import type { Answer } from '../../report/answer.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { InputFile } from '../framework/input.js';
-import type { RequirementOptions } from '../options/demands.js';
 import type { ModelOptions, OrByzantine } from '../options/model.js';
+import type { RequirementOptions } from '../options/requirements.js';
 
 export interface CheckOptions extends Partial<ModelOptions>, RequirementOptions {
   readonly claim?: Claim | undefined;

@@ -1,5 +1,5 @@
 import type { Argument, CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { completionsFor } from '../options/offered.js';
+import { completionsFor } from '../options/completions.js';
 
 /** A possible completion of the word at the cursor. */
 export interface Suggestion {

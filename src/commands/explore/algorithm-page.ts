@@ -1,5 +1,5 @@
+import { describeSearch } from '../../explorer/algorithm/describe-search.js';
 import { type AlgorithmSubject, MAX_EXPLORED } from '../../explorer/algorithm/place.js';
-import { describeSearch } from '../../explorer/algorithm/search-words.js';
 import { explorerPage } from '../../explorer/html.js';
 import { generatedChainSubject } from '../../explorer/subject/generated-chain.js';
 import { diagnosticOf } from '../../input/diagnostic.js';
@@ -14,7 +14,7 @@ import type { Refuted } from '../../refute/plan/refutation.js';
 import type { Method } from '../../refute/plan/request.js';
 import { ordinaryExecution } from '../../refute/stages/overview.js';
 import { visible } from '../../text/escape.js';
-import { algorithmError, runSearch } from '../algorithm/judgement.js';
+import { algorithmError, runSearch } from '../algorithm/run-search.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';

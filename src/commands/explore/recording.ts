@@ -1,7 +1,7 @@
 import { type ShownRun, shownRun } from '../../explorer/algorithm/shown-run.js';
 import { replayIsolated } from '../../isolation/isolate.js';
 import type { Execution } from '../../kernel/model/execution.js';
-import { algorithmError, performIsolated } from '../algorithm/judgement.js';
+import { algorithmError, performIsolated } from '../algorithm/run-search.js';
 import type { Context } from '../framework/context.js';
 import { type LimitOptions, type SettingOptions, settingFrom } from '../options/algorithm.js';
 

@@ -2,8 +2,8 @@ import type { Chunks } from '../../input/input.js';
 import type { Screen } from '../../report/answer.js';
 import { type CommandError, usageError } from './command-error.js';
 import type { System } from './context.js';
+import type { Declare } from './declaration.js';
 import type { Sink } from './files.js';
-import type { Declare } from './question.js';
 
 /** What a command line runs in: a shell, a program that uses the library, or the playground. */
 export interface CommandHost extends System {

@@ -5,8 +5,8 @@
 
 import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { list } from '../../text/list.js';
+import type { CommandAnswer } from './declaration.js';
 import { DIAGRAM_OPTIONS } from './option-groups.js';
-import type { CommandAnswer } from './question.js';
 
 const IMAGES = ['svg', 'png', 'pdf'];
 const LATEX = ['tikz', 'beamer'];

@@ -1,12 +1,12 @@
 import { Reading, type ReadingNote } from '../../input/reading.js';
 import type { Answer } from '../../report/answer.js';
 import { visible } from '../../text/escape.js';
-import { dispatch } from './ask.js';
 import { CommandError } from './command-error.js';
 import type { Context } from './context.js';
-import { upgradeArguments } from './earlier-arguments.js';
+import { dispatch } from './dispatch.js';
 import type { CommandHost } from './host.js';
 import { STDIN } from './input.js';
+import { upgradeArguments } from './legacy-arguments.js';
 import { performOnStream } from './perform.js';
 import { Sources } from './sources.js';
 import { writeAnswer } from './write-answer.js';

@@ -8,11 +8,11 @@ import type { AsyncWork } from '../../work.js';
 import { namingOf } from '../options/naming.js';
 import type { Reporter } from '../reporters/report.js';
 import { usageError } from './command-error.js';
+import type { CommandAnswer, OutputForm } from './declaration.js';
 import { tooLarge } from './drawable.js';
 import type { Sink } from './files.js';
 import { type CommandHost, needsShell, type Stream } from './host.js';
 import { perform } from './perform.js';
-import type { CommandAnswer, OutputForm } from './question.js';
 import { Sources } from './sources.js';
 
 /** The one place that writes answers: text, reports, documents and diagrams. */

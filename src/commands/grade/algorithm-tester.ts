@@ -12,7 +12,7 @@ import type { Task } from '../../isolation/job/task.js';
 import { timeLimit } from '../../isolation/stopwatch.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import type { Limits } from '../../refute/algorithm/limits.js';
-import { runCommand } from '../../report/refute/again.js';
+import { runCommand } from '../../report/refute/reproduce.js';
 import type { Context, ScratchSpace } from '../framework/context.js';
 import { checkPython, checkRules, pythonVersion } from './preflight.js';
 

@@ -1,5 +1,5 @@
 import { relative, resolve, sep } from 'node:path';
-import type { SubmittedFile } from '../../exercises/handed-in/submission.js';
+import type { SubmittedFile } from '../../exercises/submissions/submission.js';
 
 /** Files typically found at the top level of a repository, next to the answers folder. */
 const REPOSITORY_FILE =

@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path';
 import { readTable, type SavedTable } from '../../exercises/class/table.js';
 import { fillGradebook } from '../../exercises/gradebook/fill-gradebook.js';
-import { changesFrom, withManualEdits } from '../../exercises/gradebook/hand-edits.js';
+import { changesFrom, withManualEdits } from '../../exercises/gradebook/manual-edits.js';
 import type { PlatformGradebook } from '../../exercises/gradebook/platform-gradebook.js';
 import type { Gradebook } from '../../exercises/grading/grade.js';
 import { list } from '../../text/list.js';

@@ -12,9 +12,9 @@ import { STANDARD_PROPERTIES } from '../../refute/algorithm/property.js';
 import type { FullSetting } from '../../refute/algorithm/setting.js';
 import { bundled } from '../../refute/bundled/bundled.js';
 import { usageError } from '../framework/command-error.js';
+import { withCompletions } from './completions.js';
 import { type AlgorithmModelOptions, agreementOption, valuesOption } from './model.js';
 import { numberBetween, parseWholeNumber } from './number.js';
-import { withCompletions } from './offered.js';
 import { withProblemChoice } from './problem.js';
 
 export function algorithmArgument() {

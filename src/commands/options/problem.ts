@@ -5,8 +5,8 @@ import {
   modelFault,
   VALIDITIES,
 } from '../../kernel/model/model.js';
+import { problemFields } from '../../lower-bound/problem/describe.js';
 import { chosenProblem, type ProblemChoice } from '../../lower-bound/problem/problem.js';
-import { problemFields } from '../../lower-bound/problem/words.js';
 import { usageError } from '../framework/command-error.js';
 import { itemsOf } from './list.js';
 import { modelError } from './model.js';

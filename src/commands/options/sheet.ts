@@ -22,10 +22,10 @@ import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import { perform } from '../framework/perform.js';
 import { chainFor } from './chain.js';
+import { withCompletions } from './completions.js';
 import { itemsOf } from './list.js';
 import { type ModelOptions, modelOf } from './model.js';
 import { numberBetween } from './number.js';
-import { withCompletions } from './offered.js';
 
 /** The options that determine a worksheet, apart from its seed. */
 export interface SheetChoice extends Partial<ModelOptions> {

@@ -21,10 +21,10 @@ import {
 import { garbage, uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { patternOf } from '../../rollback-recovery/pattern.js';
 import { recover } from '../../rollback-recovery/recovery.js';
+import type { Declare, OutputForm } from '../framework/declaration.js';
 import { assertDrawable } from '../framework/drawable.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { sourceName } from '../framework/input.js';
-import type { Declare, OutputForm } from '../framework/question.js';
 import { namingOf } from '../options/naming.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';

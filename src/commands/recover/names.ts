@@ -1,6 +1,6 @@
 import { groupBy } from '../../collections/groups.js';
 import { checkpointLabels, type NamedRun, nameOf } from '../../events/named-run.js';
-import { shortList } from '../../report/rollback-recovery/words.js';
+import { shortList } from '../../report/rollback-recovery/text.js';
 import { type Checkpoint, withCrashes } from '../../rollback-recovery/pattern.js';
 import { count } from '../../text/count.js';
 import { quote } from '../../text/json.js';

@@ -12,12 +12,12 @@ import { POLICIES, type PolicyName, simulate } from '../../rollback-recovery/sim
 import { workload } from '../../rollback-recovery/workload.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
+import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
-import type { Declare } from '../framework/question.js';
+import { withCompletions } from '../options/completions.js';
 import { itemsOf } from '../options/list.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';
-import { withCompletions } from '../options/offered.js';
 import { formatOf, formatOption, outputOption } from '../options/output.js';
 import { themeOption } from '../options/picture.js';
 

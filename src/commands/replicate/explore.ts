@@ -14,12 +14,12 @@ import {
 } from '../../report/replication/exploration.js';
 import { explorationFinding } from '../../report/replication/findings.js';
 import type { MessagesChoice } from '../../report/replication/picture.js';
-import { violationText } from '../../report/replication/words.js';
+import { violationText } from '../../report/replication/text.js';
 import { jsonDocument } from '../../text/json.js';
 import { usageError } from '../framework/command-error.js';
+import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
-import type { Declare } from '../framework/question.js';
 import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';

@@ -1,9 +1,9 @@
 import { stableLeader } from '../../replication/search/stable-leader.js';
 import { livenessText } from '../../report/replication/exploration.js';
 import { livenessFinding } from '../../report/replication/findings.js';
+import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
-import type { Declare } from '../framework/question.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { reporterOption } from '../reporters/report.js';
 import { instanceCommand, instanceOf } from './cluster-options.js';

@@ -1,9 +1,9 @@
 import { svg } from '../../draw/render/svg.js';
 import { BACK_OFFS, runContests } from '../../replication/search/backoff.js';
 import { contestPlot, contestsText } from '../../report/replication/contests.js';
+import type { Declare } from '../framework/declaration.js';
 import { type HelpExample, withExamples } from '../framework/examples.js';
 import { perform } from '../framework/perform.js';
-import type { Declare } from '../framework/question.js';
 import { numberBetween, parseWholeNumber } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { themeOption } from '../options/picture.js';

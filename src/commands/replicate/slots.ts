@@ -7,7 +7,7 @@ import { MAX_TABLES, type SlotHistory, slotTables } from '../../report/replicati
 import { slotColours } from '../../report/replication/story.js';
 import { groupedCount, plural } from '../../text/count.js';
 import { CommandError, usageError } from '../framework/command-error.js';
-import type { OutputForm } from '../framework/question.js';
+import type { OutputForm } from '../framework/declaration.js';
 import { namingOf } from '../options/naming.js';
 import { parseWholeNumber } from '../options/number.js';
 

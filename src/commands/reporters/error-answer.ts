@@ -3,7 +3,7 @@ import type { Answer } from '../../report/answer.js';
 import { renderDiagnostic } from '../../report/diagnostic.js';
 import { REFUTATION, RUN_RESULT, VALENCE } from '../../report/refute/formats.js';
 import type { CommandError } from '../framework/command-error.js';
-import type { CommandAnswer } from '../framework/question.js';
+import type { CommandAnswer } from '../framework/declaration.js';
 import { isReporter, type Reporter } from './report.js';
 
 /** The JSON headers of the commands for which `--json` is short for `--reporter json`. */

@@ -1,6 +1,6 @@
+import { formatWindows } from '../../lower-bound/byzantine/format.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { excerpt } from '../../lower-bound/chain/excerpt.js';
-import { formatWindows } from '../../lower-bound/lying/format.js';
 import type { Impossibility } from '../../refute/solve/evidence.js';
 import type { RoundBounds } from '../../refute/solve/solve.js';
 import type { Answer, Content } from '../../report/answer.js';
@@ -8,11 +8,11 @@ import { chainPicture, lemmasOf, MAX_STRIP_LINKS } from '../../report/pictures/c
 import type { Drawable, PictureFormat } from '../../report/pictures/render.js';
 import { visible } from '../../text/escape.js';
 import { runToEnd } from '../../work.js';
+import { ringOf } from '../byzantine.js';
 import { chainText } from '../chain/chain-text.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
-import type { Reply } from '../framework/question.js';
-import { ringOf } from '../lying.js';
+import type { Reply } from '../framework/declaration.js';
 
 /** Where `solve` writes its two halves. */
 export interface EvidenceFiles {

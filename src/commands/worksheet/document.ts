@@ -7,8 +7,8 @@ import { unpagedSvg } from '../../exercises/sheet-figure.js';
 import { pictureLabels, type SheetStyle, wholeForm } from '../../exercises/sheet-text.js';
 import type { Worksheet } from '../../exercises/worksheet.js';
 import { renderPicture } from '../../report/pictures/render.js';
+import type { Reply } from '../framework/declaration.js';
 import type { Files } from '../framework/files.js';
-import type { Reply } from '../framework/question.js';
 
 export const FORMATS = ['markdown', 'latex', 'html', 'pdf', 'moodle', 'form'] as const;
 export type SheetFormat = (typeof FORMATS)[number];

@@ -4,7 +4,7 @@ import { box, line, text } from '../layout/items.js';
 import { drawnPart } from '../layout/layout.js';
 import { type LegendEntry, legendOf, MIDDLE } from '../layout/legend.js';
 import { moved } from '../layout/plane.js';
-import { equality } from '../layout/signs.js';
+import { equality } from '../layout/symbols.js';
 import type { Arrow, Diagram, Mark, Row } from '../model/diagram.js';
 import { comparedRows } from '../model/execution-diagram.js';
 import {

@@ -5,7 +5,7 @@ import { box, text } from '../layout/items.js';
 import { layOutPanel } from '../layout/layout.js';
 import { legendBlock } from '../layout/legend.js';
 import { moved } from '../layout/plane.js';
-import { contradiction, disc, equality } from '../layout/signs.js';
+import { contradiction, disc, equality } from '../layout/symbols.js';
 import { elements } from '../render/svg.js';
 import {
   type Board,

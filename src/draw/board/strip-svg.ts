@@ -1,7 +1,7 @@
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { escapeXml } from '../../text/escape.js';
-import { disc as discItems } from '../layout/signs.js';
+import { disc as discItems } from '../layout/symbols.js';
 import { elements } from '../render/svg.js';
 import { properties } from '../render/svg-style.js';
 

@@ -5,7 +5,7 @@ import type { Room } from '../layout/geometry.js';
 import { box, group, line, text } from '../layout/items.js';
 import { type LegendEntry, legendBlock, MIDDLE } from '../layout/legend.js';
 import { moved } from '../layout/plane.js';
-import { dot } from '../layout/signs.js';
+import { dot } from '../layout/symbols.js';
 import { measure } from '../model/label.js';
 import type { ChainNode, DrawnGraph } from './drawn-graph.js';
 import { type GraphLayout, layOutGraph } from './graph-layout.js';

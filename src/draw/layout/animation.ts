@@ -9,8 +9,8 @@ import { box, group, text } from './items.js';
 import { footerBlocks } from './lay-out-picture.js';
 import { legendBlock, legendOf } from './legend.js';
 import { METRICS } from './metrics.js';
-import { disc, dot } from './signs.js';
 import { stepSlides } from './slides.js';
+import { disc, dot } from './symbols.js';
 import { titleBlock } from './title.js';
 
 /** A chain as a sequence of scenes, each of which shows two of its executions. */

@@ -13,7 +13,7 @@ import type { Block } from './figure.js';
 import { box, line, text } from './items.js';
 import { type ItemCache, layOut } from './layout.js';
 import { METRICS, type Metrics, type Size } from './metrics.js';
-import { implies } from './signs.js';
+import { implies } from './symbols.js';
 
 const FONTS = {
   full: { name: 17, relation: 24, witness: 14, decision: 14, slot: 44, gap: 18 },

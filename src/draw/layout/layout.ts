@@ -19,8 +19,8 @@ import type { Metrics } from './metrics.js';
 import { slice, withLetters } from './panels.js';
 import { along, moved } from './plane.js';
 import { recoveryLine, rollbackArrows } from './rollback-marks.js';
-import { arrow, bar, contradiction, cross, disc, dot, equality, halo } from './signs.js';
 import { isBoxed, maxBoxHeight, stepBox } from './step-box.js';
+import { arrow, bar, contradiction, cross, disc, dot, equality, halo } from './symbols.js';
 import { hasValueHeadings, valueHeadings } from './value-headings.js';
 
 /**

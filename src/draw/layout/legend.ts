@@ -14,8 +14,8 @@ import {
   shownEmphasis,
 } from './layout.js';
 import { stepNumber } from './rollback-marks.js';
-import { arrow, bar, contradiction, cross, disc, dot, equality, halo, implies } from './signs.js';
 import { isBoxed } from './step-box.js';
+import { arrow, bar, contradiction, cross, disc, dot, equality, halo, implies } from './symbols.js';
 import { hasValueHeadings } from './value-headings.js';
 
 /** The size of a legend symbol. */

@@ -3,7 +3,7 @@ import { flowedRows, padded, stack, textBlock } from './arrange.js';
 import type { Block, Figure, Point, SimpleItem } from './figure.js';
 import { box, group, text } from './items.js';
 import { distance } from './plane.js';
-import { arrow } from './signs.js';
+import { arrow } from './symbols.js';
 
 /** Processes arranged in a ring, and windows on the ring that are highlighted in turn. */
 export interface Ring {

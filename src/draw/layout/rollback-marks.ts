@@ -4,7 +4,7 @@ import type { CentredBox, Item, Point } from './figure.js';
 import type { Geometry } from './geometry.js';
 import { box, line, text } from './items.js';
 import { along, moved } from './plane.js';
-import { arrow } from './signs.js';
+import { arrow } from './symbols.js';
 
 /** The recovery line, from above the first row to below the last, if it is in this panel. */
 export function recoveryLine(geometry: Geometry): readonly Item[] {

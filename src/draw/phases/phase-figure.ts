@@ -1,7 +1,7 @@
 import { flowedRows, padded, stack, textBlock } from '../layout/arrange.js';
 import type { Block, Figure, Item } from '../layout/figure.js';
 import { box, line, text } from '../layout/items.js';
-import { arrow, bar, contradiction, cross } from '../layout/signs.js';
+import { arrow, bar, contradiction, cross } from '../layout/symbols.js';
 import { measure } from '../model/label.js';
 import { describePhases, PHASE_KEYS, type PhaseDiagram } from './phase-diagram.js';
 import { PhaseGrid } from './phase-grid.js';

@@ -1,7 +1,7 @@
 import type { Block, Item, Point, Role } from '../layout/figure.js';
 import { box, group, line, text } from '../layout/items.js';
 import { along, moved } from '../layout/plane.js';
-import { arrow, bar, contradiction, cross, dot } from '../layout/signs.js';
+import { arrow, bar, contradiction, cross, dot } from '../layout/symbols.js';
 import { measure } from '../model/label.js';
 import type { PhaseDiagram, PhaseMessage, PhaseStep } from './phase-diagram.js';
 import { BOX_FONT, BOX_LINE, hasBox, type PhaseGrid } from './phase-grid.js';

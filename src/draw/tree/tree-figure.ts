@@ -1,7 +1,7 @@
 import { flow, padded, stack, textBlock } from '../layout/arrange.js';
 import type { Block, Figure, Item, Point, Role } from '../layout/figure.js';
 import { box, text } from '../layout/items.js';
-import { arrow } from '../layout/signs.js';
+import { arrow } from '../layout/symbols.js';
 import { measure } from '../model/label.js';
 import { type ConfigurationTree, nodeText, type TreeNode } from './configuration-tree.js';
 

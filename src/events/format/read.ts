@@ -1,7 +1,7 @@
 import { readableText } from '../../input/bytes.js';
 import { decode } from '../../input/encoding.js';
-import { withoutSpecialSpaces, withoutWrappers } from '../../input/frame.js';
 import type { TextSource } from '../../input/input.js';
+import { withoutSpecialSpaces, withoutWrappers } from '../../input/pasted-text.js';
 import { read, WholeReader } from '../../input/reader.js';
 import { TextReader } from '../../input/text-reader.js';
 import { withVisibleNames } from '../named-run.js';

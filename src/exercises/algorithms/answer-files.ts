@@ -1,6 +1,6 @@
 import { readableText } from '../../input/bytes.js';
 import type { Diagnostic } from '../../input/diagnostic.js';
-import { type NamedFile, SOURCE_FILE, TEST_FILE } from '../handed-in/submission.js';
+import { type NamedFile, SOURCE_FILE, TEST_FILE } from '../submissions/submission.js';
 import { DOCUMENT, mayBeAlgorithm } from './source-scan.js';
 import { isLater } from './uploads.js';
 

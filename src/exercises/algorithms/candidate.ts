@@ -3,12 +3,12 @@ import type { Diagnostic } from '../../input/diagnostic.js';
 import { quote } from '../../text/json.js';
 import type { AlgorithmTask } from '../grading/assignment.js';
 import { hasFault, type Marking, type TestResult } from '../grading/grade.js';
-import { MAX_TEXT_MIB, tooLarge } from '../handed-in/read-files.js';
-import { type NamedFile, SOURCE_FILE } from '../handed-in/submission.js';
 import { sumOf } from '../points.js';
+import { MAX_TEXT_MIB, tooLarge } from '../submissions/read-files.js';
+import { type NamedFile, SOURCE_FILE } from '../submissions/submission.js';
 import { type CandidateFile, MAX_CANDIDATES } from './answer-files.js';
-import { markForReview } from './open-causes.js';
 import { programOf, type StudentProgram } from './program.js';
+import { markForReview } from './review-reasons.js';
 import { importerOfBundled } from './source-scan.js';
 
 /** Runs a part's tests on a program. The host decides where, and whether that is allowed. */

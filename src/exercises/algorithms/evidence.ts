@@ -7,7 +7,7 @@ import type { Assumption } from '../../refute/algorithm/assumption.js';
 import type { AlgorithmFault, Unjudged } from '../../refute/algorithm/fault.js';
 import type { Judgement, NotFound, Proven } from '../../refute/plan/refutation.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
-import type { ReviewReason } from './open-causes.js';
+import type { ReviewReason } from './review-reasons.js';
 
 /** How one test of a student's program ended. `stopped` means that it was ended from outside. */
 export type TestRun =

@@ -2,9 +2,9 @@ import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
 import type { AlgorithmTask } from '../grading/assignment.js';
 import { type Grade, type Marking, simpleMarking } from '../grading/grade.js';
-import { MAX_FILES, tooLarge } from '../handed-in/read-files.js';
-import type { PartNames } from '../handed-in/sections.js';
-import type { NamedFile } from '../handed-in/submission.js';
+import { MAX_FILES, tooLarge } from '../submissions/read-files.js';
+import type { PartNames } from '../submissions/sections.js';
+import type { NamedFile } from '../submissions/submission.js';
 import {
   alternativesIn,
   answersIn,
@@ -14,7 +14,7 @@ import {
   possibleAnswerFiles,
 } from './answer-files.js';
 import { type AlgorithmTester, type TestedCandidate, testCandidate } from './candidate.js';
-import { markForReview } from './open-causes.js';
+import { markForReview } from './review-reasons.js';
 import { currentFiles } from './uploads.js';
 
 /**

@@ -1,5 +1,5 @@
-import { MAX_TEXT_MIB } from '../handed-in/read-files.js';
-import { type NamedFile, SOURCE_FILE } from '../handed-in/submission.js';
+import { MAX_TEXT_MIB } from '../submissions/read-files.js';
+import { type NamedFile, SOURCE_FILE } from '../submissions/submission.js';
 import { DOCUMENT } from './source-scan.js';
 
 /** A student's algorithm with the files that it may use. */

@@ -3,7 +3,7 @@
  * one more test, but the grade of an answer comes from running it.
  */
 
-import { type NamedFile, SOURCE_FILE, TEST_FILE } from '../handed-in/submission.js';
+import { type NamedFile, SOURCE_FILE, TEST_FILE } from '../submissions/submission.js';
 
 const ARCHIVE = /\.(?:zip|tar|t?gz|bz2|xz|7z|rar|jar|zst)$/i;
 

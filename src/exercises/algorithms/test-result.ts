@@ -8,18 +8,18 @@ import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import { brokenProperty, explainViolation } from '../../refute/explanation.js';
 import type { NotFound, Proven, Refuted } from '../../refute/plan/refutation.js';
 import { render } from '../../report/pictures/render.js';
-import { type Reproduction, reproduceLine, reproductionOf } from '../../report/refute/again.js';
 import { assumptionSentences } from '../../report/refute/assumptions.js';
 import { faultDiagnostic } from '../../report/refute/fault.js';
 import { executionFigure } from '../../report/refute/figure.js';
 import { renderJudgement } from '../../report/refute/judgement.js';
+import { type Reproduction, reproduceLine, reproductionOf } from '../../report/refute/reproduce.js';
 import { PLAIN } from '../../report/style.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
 import type { TestResult } from '../grading/grade.js';
 import { type Evidence, evidenceOf, type RunContext, type TestRun } from './evidence.js';
-import { REVIEW_REASONS, reviewOf } from './open-causes.js';
+import { REVIEW_REASONS, reviewOf } from './review-reasons.js';
 
 /** Where a program was run, and the command line that repeats one of its executions. */
 export interface TestContext extends RunContext {

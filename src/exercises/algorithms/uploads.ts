@@ -1,7 +1,7 @@
 import { groupBy } from '../../collections/groups.js';
 import { foldCase } from '../class/student.js';
-import type { PartNames } from '../handed-in/sections.js';
-import { type NamedFile, SOURCE_FILE } from '../handed-in/submission.js';
+import type { PartNames } from '../submissions/sections.js';
+import { type NamedFile, SOURCE_FILE } from '../submissions/submission.js';
 
 /**
  * A student's files under the names that the student gave them, without those that a later upload

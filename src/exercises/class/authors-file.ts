@@ -1,6 +1,6 @@
 import type { Invalid } from '../../input/diagnostic.js';
 import { quote } from '../../text/json.js';
-import type { Submission } from '../handed-in/submission.js';
+import type { Submission } from '../submissions/submission.js';
 import { finderOf } from './matching.js';
 import type { Roster } from './roster.js';
 import { foldCase, type Student } from './student.js';

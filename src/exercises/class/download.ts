@@ -3,7 +3,7 @@ import { readableText } from '../../input/bytes.js';
 import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
-import type { SubmittedFile } from '../handed-in/submission.js';
+import type { SubmittedFile } from '../submissions/submission.js';
 import { type DownloadLayout, type LearningPlatform, PLATFORMS } from './platforms.js';
 import type { Student } from './student.js';
 import { wordsOf } from './student-index.js';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../collections/groups.js';
-import type { Submission } from '../handed-in/submission.js';
+import type { Submission } from '../submissions/submission.js';
 import type { AuthorOverrides } from './authors-file.js';
 import type { Clue } from './label-match.js';
 import { isRuledOut, matcherOf, type RosterMatch } from './matching.js';

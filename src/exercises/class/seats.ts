@@ -1,11 +1,11 @@
-import type { PartNames } from '../handed-in/sections.js';
+import type { PartNames } from '../submissions/sections.js';
 import {
   isOneProject,
   type Submission,
   type SubmittedFile,
   singleSubmission,
   submissionsIn,
-} from '../handed-in/submission.js';
+} from '../submissions/submission.js';
 import { type AuthorsFile, authorOverridesFrom } from './authors-file.js';
 import { readDownload } from './download.js';
 import type { Roster } from './roster.js';

@@ -1,8 +1,8 @@
 import { type Invalid, invalid } from '../../input/diagnostic.js';
-import { withoutWrappers } from '../../input/frame.js';
+import { withoutWrappers } from '../../input/pasted-text.js';
 import { Reading } from '../../input/reading.js';
 import { withoutFormulas } from '../../text/escape.js';
-import { decodeSavedText, notText } from './saved-text.js';
+import { decodeSavedText, notText } from './decode-text.js';
 
 /** A CSV file, without its empty rows. */
 export interface SavedTable {

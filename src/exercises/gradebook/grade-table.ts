@@ -13,9 +13,9 @@ import {
   type StudentGrades,
   totalOf,
 } from '../grading/grade.js';
-import { htmlText } from '../handed-in/attempt.js';
 import { pointsIn } from '../points.js';
 import { checkDigits } from '../salted-seed.js';
+import { htmlText } from '../submissions/attempt.js';
 import { firstErrors, linesHtml } from './feedback.js';
 
 /** The first columns match Moodle's English grading worksheet. */

@@ -6,8 +6,8 @@ import type { AlgorithmTester } from '../algorithms/candidate.js';
 import { gradeAlgorithm } from '../algorithms/grade-algorithm.js';
 import type { Seat } from '../class/seating.js';
 import { type ClassFiles, seatsOf } from '../class/seats.js';
-import { PartNames } from '../handed-in/sections.js';
-import { type NamedFile, SOURCE_FILE } from '../handed-in/submission.js';
+import { PartNames } from '../submissions/sections.js';
+import { type NamedFile, SOURCE_FILE } from '../submissions/submission.js';
 import { type Assignment, isAlgorithmTask, type Part, type TextPart } from './assignment.js';
 import {
   type Grade,

@@ -2,11 +2,15 @@ import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
 import { quote } from '../../text/json.js';
 import { list } from '../../text/list.js';
-import { type Attempt, isNewer, newest } from '../handed-in/attempt.js';
-import { readFiles } from '../handed-in/read-files.js';
-import { ALL_ANSWERS, type PartNames } from '../handed-in/sections.js';
-import { hasNotation, relevantSkippedLine, type SkippedLine } from '../handed-in/skipped-lines.js';
-import type { NamedFile } from '../handed-in/submission.js';
+import { type Attempt, isNewer, newest } from '../submissions/attempt.js';
+import { readFiles } from '../submissions/read-files.js';
+import { ALL_ANSWERS, type PartNames } from '../submissions/sections.js';
+import {
+  hasNotation,
+  relevantSkippedLine,
+  type SkippedLine,
+} from '../submissions/skipped-lines.js';
+import type { NamedFile } from '../submissions/submission.js';
 import type { TextPart } from './assignment.js';
 import { type Grade, hasFault, type Marking, simpleMarking } from './grade.js';
 import { markChain } from './mark-chain.js';

@@ -19,8 +19,8 @@ import { formatExecution, parseExecution } from '../../lower-bound/chain/notatio
 import { hasSameMessages, isSame } from '../../lower-bound/chain/same-execution.js';
 import { exerciseConclusion } from '../../report/chain/conclusion.js';
 import { count } from '../../text/count.js';
-import type { Attempt } from '../handed-in/attempt.js';
-import { MAX_TEXT_LENGTH } from '../handed-in/sections.js';
+import type { Attempt } from '../submissions/attempt.js';
+import { MAX_TEXT_LENGTH } from '../submissions/sections.js';
 import type { ChainTask } from './assignment.js';
 import { type Marking, simpleMarking } from './grade.js';
 

@@ -7,7 +7,7 @@ import { renameProcesses } from '../../report/pictures/naming.js';
 import { quote } from '../../text/json.js';
 import { normalizeLine } from '../../text/lookalike.js';
 import { answerText, isCorrectAnswer, lineLabel, type Question, shiftChoice } from '../exercise.js';
-import { FORM_LINE, isProse, MAX_TEXT_LENGTH } from '../handed-in/sections.js';
+import { FORM_LINE, isProse, MAX_TEXT_LENGTH } from '../submissions/sections.js';
 import { LANGUAGES } from '../texts/languages.js';
 import type { FormTask } from './assignment.js';
 import { type Marking, simpleMarking } from './grade.js';

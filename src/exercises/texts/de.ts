@@ -1,4 +1,4 @@
-import type { ProcessComparison } from '../../kernel/chain/standing.js';
+import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import { count, plural } from '../../text/count.js';
 import type { SheetTexts } from './en.js';
 

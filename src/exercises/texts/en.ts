@@ -1,8 +1,8 @@
 import type { LegendWords } from '../../draw/layout/legend.js';
 import type { Code } from '../../input/codes.js';
-import type { ProcessComparison } from '../../kernel/chain/standing.js';
+import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Model } from '../../kernel/model/model.js';
-import { explainStanding, standingText } from '../../lower-bound/chain/explain-standing.js';
+import { explainStanding, standingText } from '../../lower-bound/chain/explain-difference.js';
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 

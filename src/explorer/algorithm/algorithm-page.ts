@@ -5,7 +5,7 @@ import { failuresName, isByzantine } from '../../lower-bound/failures/adversary.
 import { crashRound } from '../../lower-bound/failures/delivery.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { settingOf } from '../../refute/algorithm/setting.js';
-import { runCommand } from '../../report/refute/again.js';
+import { runCommand } from '../../report/refute/reproduce.js';
 import { count } from '../../text/count.js';
 import { button } from '../browser/controls.js';
 import { each, fill, h, set } from '../browser/dom.js';

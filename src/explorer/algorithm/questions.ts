@@ -17,6 +17,7 @@ import { valenceInSteps } from '../../refute/valence/valence.js';
 import { coinText, searchScope } from '../../report/refute/judgement.js';
 import { grouped } from '../../text/count.js';
 import type { Work } from '../../work.js';
+import { describeSearch } from './describe-search.js';
 import { failedRun } from './failed-run.js';
 import {
   honestMessages,
@@ -26,7 +27,6 @@ import {
   type MessageTable,
 } from './messages.js';
 import type { AlgorithmSubject, RunPlace } from './place.js';
-import { describeSearch } from './search-words.js';
 import { type ShownRun, shownRun } from './shown-run.js';
 
 /** The valences that the page shows for an execution. */

@@ -1,11 +1,11 @@
 import { linkCount } from '../../draw/model/outline.js';
 import { count } from '../../text/count.js';
-import { formatFragment, type PageFragment, parseFragment } from '../address.js';
 import { embeddedChain, refutedIn, rejectionOf } from '../embedded-chain.js';
 import { type ComparedLink, ComparedLinks, type IndexedChain } from '../indexed-chain.js';
 import { hasLesson } from '../lesson/scenes.js';
 import { clamp, positionText } from '../position.js';
 import type { ChainSubject, PageRejection } from '../subject/subject.js';
+import { formatFragment, type PageFragment, parseFragment } from '../url-fragment.js';
 import type { AddressBar, HistoryMode } from './address-bar.js';
 import { each, fill, h, label, set } from './dom.js';
 import { listenTo, presenterKeys } from './keys.js';

@@ -1,7 +1,7 @@
-import { currentFragment, modeOf } from '../address.js';
 import { refutedIn } from '../embedded-chain.js';
 import { hasLesson } from '../lesson/scenes.js';
 import type { ChainSubject } from '../subject/subject.js';
+import { currentFragment, modeOf } from '../url-fragment.js';
 import { AddressBar } from './address-bar.js';
 import { ChainPage } from './chain-page.js';
 import { set } from './dom.js';

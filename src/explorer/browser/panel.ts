@@ -1,8 +1,8 @@
 import type { Figure } from '../../draw/layout/figure.js';
 import type { Decisions } from '../../draw/model/execution-diagram.js';
-import type { PageFragment } from '../address.js';
 import type { ComparedLink, IndexedChain } from '../indexed-chain.js';
 import type { ChainSubject } from '../subject/subject.js';
+import type { PageFragment } from '../url-fragment.js';
 import type { HistoryMode } from './address-bar.js';
 import { textButton } from './controls.js';
 import { fill, h, set } from './dom.js';

@@ -1,6 +1,6 @@
-import { formatFragment, parseFragment } from '../address.js';
 import { clamp } from '../position.js';
 import type { SteppedSubject } from '../subject/subject.js';
+import { formatFragment, parseFragment } from '../url-fragment.js';
 import { AddressBar, type HistoryMode } from './address-bar.js';
 import { textButton } from './controls.js';
 import { each, fill, h, label, set } from './dom.js';

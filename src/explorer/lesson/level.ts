@@ -3,7 +3,7 @@ import { at, type Chain } from '../../lower-bound/chain/chain.js';
 import { ChainPart } from '../chain-part.js';
 import { claimOf, claimProof, claimTitle, type LevelClaim } from './claim.js';
 import { type BoardPair, chainBoard, pairOf } from './pair.js';
-import { describeSpread, stillZero } from './step-words.js';
+import { describeSpread, stillZero } from './step-sentences.js';
 
 /** One level of the textbook chain's recursion: the whole chain, a sub-proof or a single link. */
 export class ProofLevel {

@@ -2,7 +2,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import type { Puzzle, PuzzleState } from './scene.js';
-import { alphaName } from './step-words.js';
+import { alphaName } from './step-sentences.js';
 
 /** One execution in the overview of a short chain. */
 export interface TrailStop {

@@ -17,7 +17,7 @@ import type { Outcome } from '../../refute/algorithm/outcome.js';
 import { brokenProperty, explainRefutation, explainViolation } from '../../refute/explanation.js';
 import type { Refuted } from '../../refute/plan/refutation.js';
 import { impossibility } from '../../report/chain/conclusion.js';
-import { capitalize } from '../../text/sentence.js';
+import { capitalize } from '../../text/capitalize.js';
 import { LimitReached, runToEnd } from '../../work.js';
 import type { ExecutionGraph, GeneratedChain, RefutedAlgorithm } from './subject.js';
 

@@ -6,11 +6,11 @@ import {
   recoveryStages,
   withMessageLabels,
 } from '../../report/rollback-recovery/picture.js';
-import { checkpointList, EXTENT_WORDS, verdictText } from '../../report/rollback-recovery/words.js';
+import { checkpointList, EXTENT_WORDS, verdictText } from '../../report/rollback-recovery/text.js';
 import { uselessCheckpoints } from '../../rollback-recovery/garbage.js';
 import { type Recovery, recover } from '../../rollback-recovery/recovery.js';
+import { capitalize } from '../../text/capitalize.js';
 import { grouped, groupedCount } from '../../text/count.js';
-import { capitalize } from '../../text/sentence.js';
 import { type RunStep, runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
 /** Builds the page subject for a run's recovery. The steps show the run, then each rollback. */

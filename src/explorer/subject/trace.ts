@@ -4,11 +4,11 @@ import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import type { SlotStep } from '../../report/replication/slot-grid.js';
 import { slotsByEvent } from '../../report/replication/story-slots.js';
+import { SAFETY_WORDS, violationText } from '../../report/replication/text.js';
 import { traceConclusion } from '../../report/replication/trace-answer.js';
 import { traceSlots } from '../../report/replication/trace-slots.js';
-import { SAFETY_WORDS, violationText } from '../../report/replication/words.js';
+import { capitalize } from '../../text/capitalize.js';
 import { count, grouped, plural } from '../../text/count.js';
-import { capitalize } from '../../text/sentence.js';
 import type { AnnotatedRun, RunStep } from './subject.js';
 import { runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 

@@ -4,7 +4,7 @@ import { comparedRows, executionDiagram, lastRoundOf } from '../../draw/model/ex
 import type { Viewport } from '../../draw/model/viewport.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { standingText } from '../../lower-bound/chain/explain-standing.js';
+import { standingText } from '../../lower-bound/chain/explain-difference.js';
 import { type Comparison, compare } from '../../lower-bound/link/comparison.js';
 import { marksOf } from '../../lower-bound/link/link-marks.js';
 import { silenceAfter } from '../../lower-bound/link/link-reason.js';

@@ -3,7 +3,7 @@ import type { Call } from '../../refute/algorithm/fault.js';
 import type { SearchProgress } from '../../refute/algorithm/limits.js';
 import { type CurrentCall, Recorder } from '../../refute/runtime/recorder.js';
 import { DEFAULT_OPTIONS } from '../external/options.js';
-import { runJob, watchBuiltIns } from '../job/judge.js';
+import { runJob, watchBuiltIns } from '../job/run-job.js';
 import { largestModel, type Task, type TaskResult } from '../job/task.js';
 import { loadTask } from '../load/load-task.js';
 import { place } from './place.js';

@@ -2,8 +2,8 @@ import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { isPython } from '../load/modules.js';
 import type { Platform } from '../platform.js';
 import { importModule, moduleReader } from './import-module.js';
-import { performInWorker } from './own-worker.js';
 import { place } from './place.js';
+import { performInWorker } from './run-in-worker.js';
 
 const NO_PYTHON = {
   reason: 'this copy of the playground can only run JavaScript and TypeScript',

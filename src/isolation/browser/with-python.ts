@@ -1,8 +1,8 @@
 import { describe } from '../../refute/algorithm/describe.js';
 import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { loadPython } from '../external/python.js';
-import { MAX_INTERPRETERS } from '../external/python-apart.js';
 import type { PythonHost } from '../external/python-host.js';
+import { MAX_INTERPRETERS } from '../external/python-per-process.js';
 import { OTHER_HASH_SEEDS } from '../external/python-plain.js';
 import { readReference } from '../load/reference.js';
 import { existsSync, place } from './place.js';

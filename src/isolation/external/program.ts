@@ -5,7 +5,7 @@ import {
   receiveMessageOnPort,
   Worker,
 } from 'node:worker_threads';
-import { killGroup } from '../node/end-processes.js';
+import { killGroup } from '../node/kill-processes.js';
 
 /** How to start a child process. */
 export interface ProgramLaunch {

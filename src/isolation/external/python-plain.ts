@@ -5,7 +5,7 @@ import { guardedExternal } from '../../refute/runtime/guarded.js';
 import type { PlainProgram } from '../../refute/runtime/plain-program.js';
 import { COST } from '../../refute/runtime/work-meter.js';
 import { adapterOf, type LoadedClass, messageStructureOf } from './python-adapter.js';
-import { inOwnInterpreters } from './python-apart.js';
+import { inOwnInterpreters } from './python-per-process.js';
 import type { PythonSession } from './python-session.js';
 import { fromPython, type PythonState, type StepResult, stepsOf } from './python-steps.js';
 

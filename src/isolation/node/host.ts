@@ -14,7 +14,6 @@ import type { Task, TaskResult, ThreadMessage, WorkerInput } from '../job/task.j
 import { largestModel, stoppedFault, withSearchProgress } from '../job/task.js';
 import type { Translations } from '../load/modules.js';
 import { Stopwatch } from '../stopwatch.js';
-import { killGroup, killMarked, MARKER_VARIABLE } from './end-processes.js';
 import {
   type HostInput,
   type HostReport,
@@ -22,6 +21,7 @@ import {
   REPORT_FD,
   readHostLine,
 } from './host-report.js';
+import { killGroup, killMarked, MARKER_VARIABLE } from './kill-processes.js';
 
 /*
  * The watchdog: the main thread of the child process that own-process.ts starts. The algorithm runs

@@ -6,7 +6,7 @@ import type { Limits } from '../../refute/algorithm/limits.js';
 import { moduleCodeOf } from '../../refute/runtime/language.js';
 import { Recorder } from '../../refute/runtime/recorder.js';
 import type { Work } from '../../work.js';
-import { jobSteps } from '../job/judge.js';
+import { jobSteps } from '../job/run-job.js';
 import { type JobResult, largestModel, stoppedFault, type Task } from '../job/task.js';
 
 /** Milliseconds of work before yielding to timers. */

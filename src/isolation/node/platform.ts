@@ -10,5 +10,5 @@ export const platform: Platform = {
     (await import('../external/load-external.js')).loadExternal(...given),
   // Small jobs never start a process, so they do not load this code either.
   performSupervised: async (task, limits) =>
-    (await import('./own-process.js')).performInProcess(task, limits),
+    (await import('./run-in-process.js')).performInProcess(task, limits),
 };

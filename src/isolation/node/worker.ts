@@ -1,6 +1,6 @@
 import { workerData } from 'node:worker_threads';
 import { Recorder } from '../../refute/runtime/recorder.js';
-import { runJob, watchBuiltIns } from '../job/judge.js';
+import { runJob, watchBuiltIns } from '../job/run-job.js';
 import type { ThreadMessage, WorkerInput } from '../job/task.js';
 import { loadTask } from '../load/load-task.js';
 

@@ -3,7 +3,7 @@ import { isWithin, type Model } from '../model/model.js';
 import { PackedExecution } from '../model/packed-execution.js';
 import { Difference } from './difference.js';
 import { areForcedApart, forcedValue } from './problem.js';
-import { compareEach } from './standing.js';
+import { compareEach } from './process-comparison.js';
 import {
   assertClaim,
   type Claim,

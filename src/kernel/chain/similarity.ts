@@ -1,7 +1,7 @@
 import type { Execution, ExecutionFault } from '../model/execution.js';
 import type { Model } from '../model/model.js';
 import { PackedExecution } from '../model/packed-execution.js';
-import { compareEach, type ProcessComparison, type Side } from './standing.js';
+import { compareEach, type ProcessComparison, type Side } from './process-comparison.js';
 
 export type Similarity =
   | {

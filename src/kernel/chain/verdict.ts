@@ -1,6 +1,6 @@
 import type { Execution, ExecutionFault } from '../model/execution.js';
 import type { Model, Path } from '../model/model.js';
-import type { ProcessComparison } from './standing.js';
+import type { ProcessComparison } from './process-comparison.js';
 
 /**
  * What a chain claims.

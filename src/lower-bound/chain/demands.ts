@@ -3,7 +3,7 @@ import type { Claim } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../kernel/model/model.js';
 import { count, plural } from '../../text/count.js';
-import { problemFields } from '../problem/words.js';
+import { problemFields } from '../problem/describe.js';
 import type { Explanation } from './explain-execution.js';
 import { briefExecution } from './notation.js';
 import { normalizeModel } from './variant.js';

@@ -1,13 +1,13 @@
-import type { ProcessComparison } from '../../kernel/chain/standing.js';
+import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { ClaimFault, Fault, LinkFault, Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { range } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import { hasMoreWitnesses, whyNoWitness } from '../problem/deadline-witness.js';
-import { whyForced, whyNotForced } from '../problem/words.js';
+import { whyForced, whyNotForced } from '../problem/describe.js';
+import { describePropagation, sideName, standingText } from './explain-difference.js';
 import { type Explanation, explainExecution } from './explain-execution.js';
-import { describePropagation, sideName, standingText } from './explain-standing.js';
 import { briefExecution } from './notation.js';
 
 /** Maximum number of processes to list in a message. */

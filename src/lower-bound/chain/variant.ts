@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { type AlgorithmModel, failuresName } from '../failures/adversary.js';
+import { problemFields } from '../problem/describe.js';
 import { chosenProblem } from '../problem/problem.js';
-import { problemFields } from '../problem/words.js';
 
 /** Whether the model has only crashes and binary inputs. */
 export function isBinaryCrashModel(model: Model): boolean {

@@ -1,6 +1,6 @@
 import { Difference } from '../../kernel/chain/difference.js';
+import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import { similarity } from '../../kernel/chain/similarity.js';
-import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model, OmissionKind } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';

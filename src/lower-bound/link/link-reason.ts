@@ -1,4 +1,4 @@
-import type { ProcessComparison } from '../../kernel/chain/standing.js';
+import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Crash, Value } from '../../kernel/model/execution.js';
 import type { OmissionKind } from '../../kernel/model/model.js';
 import { NEVER } from '../../kernel/model/packed-execution.js';

@@ -1,9 +1,9 @@
 /* Witnesses that only a deadline or uniform agreement allows, and those that it does not. */
 
-import type { ProcessComparison, Side } from '../../kernel/chain/standing.js';
+import type { ProcessComparison, Side } from '../../kernel/chain/process-comparison.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { sideName } from '../chain/explain-standing.js';
+import { sideName } from '../chain/explain-difference.js';
 import { crashRound } from '../failures/delivery.js';
 import { faultyIn } from '../failures/omissions.js';
 import type { Comparison } from '../link/comparison.js';

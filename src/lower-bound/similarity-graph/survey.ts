@@ -6,7 +6,7 @@ import { isBinaryCrashModel } from '../chain/variant.js';
 import { failuresName } from '../failures/adversary.js';
 import { failuresOf } from '../failures/failure-kinds.js';
 import { allPropose } from '../failures/omissions.js';
-import { estimateEnumerated, shortestEnumerated, surveyEnumerated } from './listed.js';
+import { estimateEnumerated, shortestEnumerated, surveyEnumerated } from './enumerated.js';
 import { estimate as estimatePseudospheres } from './pseudospheres/pseudospheres.js';
 import { shortestByPseudospheres, surveyPseudospheres } from './pseudospheres/survey.js';
 import {

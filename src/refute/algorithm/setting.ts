@@ -1,6 +1,6 @@
 import { type AlgorithmModel, failuresName } from '../../lower-bound/failures/adversary.js';
-import type { Setting } from './judged-model.js';
 import type { Demands } from './property.js';
+import type { Setting } from './setting-model.js';
 
 /** The options that determine what happens in an execution, and how it is checked. */
 export interface RunSetting extends Setting, Demands {

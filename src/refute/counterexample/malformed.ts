@@ -1,7 +1,7 @@
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
 import type { Work } from '../../work.js';
 import { Attacker } from '../adversary/byzantine/random-attacks.js';
-import { sideSimulator } from '../adversary/byzantine/side-run.js';
+import { sideSimulator } from '../adversary/byzantine/side-simulator.js';
 import { affordableSample } from '../adversary/executions/sample.js';
 import { problemFor } from '../adversary/problem.js';
 import type { Algorithm } from '../algorithm/algorithm.js';

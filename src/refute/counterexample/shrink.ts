@@ -7,7 +7,7 @@ import {
   normalizeForgeries,
   withForgedText,
 } from '../adversary/byzantine/forgery.js';
-import { NaturalMessages } from '../adversary/byzantine/natural.js';
+import { NaturalMessages } from '../adversary/byzantine/natural-messages.js';
 import { activeReceivers } from '../adversary/executions/canonical.js';
 import {
   type Counterexample,

@@ -4,7 +4,7 @@ import { COINS, checkedCoin } from '../algorithm/coin.js';
 import type { Unjudged } from '../algorithm/fault.js';
 import { faultWithCoin } from '../algorithm/fault.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
-import { followPlan } from './follow.js';
+import { followPlan } from './follow-plan.js';
 import type { PlanQuestion } from './question.js';
 import type { Judgement, NotFound, Proven, TooSlow } from './refutation.js';
 

@@ -14,7 +14,7 @@ import { adapted } from './guarded.js';
 import type { ExternalCode } from './language.js';
 import { languageOf } from './language.js';
 import { attemptToLoad, instancesOf } from './module-state/instances.js';
-import { varyingVariable } from './module-state/varying.js';
+import { varyingVariable } from './module-state/varying-variable.js';
 import { WatchedModule } from './module-state/watched-module.js';
 import { wrappedProgram } from './plain-program.js';
 import type { SideEffects } from './side-effects.js';

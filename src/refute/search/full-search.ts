@@ -11,16 +11,16 @@ import { SECOND_OF_WORK, WorkMeter } from '../runtime/work-meter.js';
 import type { MergedExtent, SearchStop } from './extent.js';
 import type { Repertoire } from './forgeries/repertoire.js';
 import { SignedTables } from './forgeries/signed-tables.js';
-import { CustomChecker } from './products/custom-judge.js';
-import { hasCustomProperty } from './products/judge.js';
+import { CustomChecker } from './products/custom-checker.js';
 import { initialOrigin } from './products/origin.js';
 import {
   ProductSearch,
   type ProductSearchOptions,
   type SearchFinding,
 } from './products/product-search.js';
+import { hasCustomProperty } from './products/property-checker.js';
 import { SearchSpace } from './products/space.js';
-import { StandardChecker } from './products/standard-judge.js';
+import { StandardChecker } from './products/standard-checker.js';
 import { NotAnonymous } from './tables/inbox-entries.js';
 import type { StepTables, TableContext } from './tables/step-tables.js';
 import { Opaque } from './values/kind.js';

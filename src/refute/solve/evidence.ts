@@ -1,12 +1,12 @@
 /* Nothing in `solve` is trusted: a result counts once the kernel or `refute` has confirmed it. */
 
 import { bytesOf } from '../../input/bytes.js';
+import { windowProofFault } from '../../kernel/byzantine/checker.js';
 import { Checker } from '../../kernel/chain/checker.js';
-import { windowProofFault } from '../../kernel/lying/checker.js';
 import type { Model } from '../../kernel/model/model.js';
+import { lyingProof, type NamedWindows } from '../../lower-bound/byzantine/construction.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { failuresName } from '../../lower-bound/failures/adversary.js';
-import { lyingProof, type NamedWindows } from '../../lower-bound/lying/construction.js';
 import { checkingProof } from '../../lower-bound/proof/check.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { textbookProof } from '../../lower-bound/proof/textbook.js';

@@ -1,6 +1,6 @@
 import type { Work } from '../../work.js';
 import { sampledExecutions } from '../adversary/adversaries.js';
-import { requireSignatures } from '../adversary/byzantine/unsigned.js';
+import { requireSignatures } from '../adversary/byzantine/require-signatures.js';
 import { problemFor } from '../adversary/problem.js';
 import type { AlgorithmFault } from '../algorithm/fault.js';
 import { CONSENSUS, counterexample } from '../algorithm/property.js';

@@ -10,7 +10,11 @@ import { languageOf } from '../runtime/language.js';
 import { checksOf } from '../runtime/simulator/invariant.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import type { SearchExtent } from '../search/extent.js';
-import { hasCustomProperty, hasInvariant, isSymmetric } from '../search/products/judge.js';
+import {
+  hasCustomProperty,
+  hasInvariant,
+  isSymmetric,
+} from '../search/products/property-checker.js';
 import type { AlgorithmSummary, LoadedAlgorithm, Shortcut, StageResult } from './stage.js';
 
 /** An algorithm, ready to run, and the properties that it must satisfy. */

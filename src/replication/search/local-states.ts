@@ -1,4 +1,4 @@
-import { Interner } from '../../collections/interned.js';
+import { Interner } from '../../collections/interner.js';
 import type { Instance } from '../protocol/instance.js';
 import type { PaxosMessage } from '../protocol/message.js';
 import { campaignBallot } from '../protocol/proposer.js';

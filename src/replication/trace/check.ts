@@ -3,8 +3,8 @@ import type { TextSource } from '../../input/input.js';
 import { MAX_LINE_BYTES } from '../../input/lines.js';
 import { read, WholeReader } from '../../input/reader.js';
 import type { TraceHeader } from './event.js';
-import type { TraceSummary } from './judge.js';
 import type { HeaderResult, ReadTrace, TraceReader, TraceSettings } from './reader.js';
+import type { TraceSummary } from './verifier.js';
 
 /** The result of checking a trace. `summary` covers the events before any violation. */
 export type TraceVerdict =

@@ -10,12 +10,12 @@ import type { TraceHeader } from './event.js';
 import { type EventShapes, isEventOf } from './fields.js';
 import { withExactIntegers } from './large-integers.js';
 import { Mapper } from './mapping.js';
-import type { SkippedLines } from './passed-lines.js';
 import { EVENT_FIELDS } from './paxos/shapes.js';
 import { mappedRaftFields } from './raft/opt-in.js';
 import { RAFT_FIELDS } from './raft/shapes.js';
-import { fieldPosition, type LogRecord } from './record-cutter.js';
+import { fieldPosition, type LogRecord } from './record-splitter.js';
 import { eventSchema } from './schema.js';
+import type { SkippedLines } from './skipped-lines.js';
 
 /** Converts log records to well-formed events. */
 export interface EventReader {

@@ -1,5 +1,5 @@
 import { grouped } from '../../text/count.js';
-import type { LogRecord } from './record-cutter.js';
+import type { LogRecord } from './record-splitter.js';
 import { fault, type TraceFault, unknownServer } from './rule.js';
 
 /** An event and the record that it came from. */

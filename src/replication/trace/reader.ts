@@ -19,18 +19,18 @@ import { etcdEventIn } from './etcd/event.js';
 import type { RaftEvent, TraceEvent, TraceHeader } from './event.js';
 import { type EventReader, etcdReader, eventReader } from './event-reader.js';
 import { headerFault } from './header-fault.js';
-import type { TraceVerifier } from './judge.js';
 import { withExactIntegers } from './large-integers.js';
 import type { Halt, Logged } from './order.js';
-import { SkippedLines } from './passed-lines.js';
-import { paxosVerifier } from './paxos/judge.js';
-import { TRACE_RULES } from './paxos/reasons.js';
+import { TRACE_RULES } from './paxos/rules.js';
+import { paxosVerifier } from './paxos/verifier.js';
 import { RaftChecker, raftVerifier } from './raft/checker.js';
 import { RaftHistory } from './raft/history.js';
-import { fieldPosition, type LogRecord, RecordSplitter } from './record-cutter.js';
+import { fieldPosition, type LogRecord, RecordSplitter } from './record-splitter.js';
 import { isRule } from './rule.js';
 import { headerSchema } from './schema.js';
-import { UsageMistakes } from './usage-slips.js';
+import { SkippedLines } from './skipped-lines.js';
+import { UsageMistakes } from './usage-mistakes.js';
+import type { TraceVerifier } from './verifier.js';
 
 /**
  * The result of reading a trace: every event follows the rules, an event violates a rule, or the

@@ -1,8 +1,8 @@
 import type { Code } from '../../input/codes.js';
 import type { Path } from '../../kernel/model/model.js';
 import { quote } from '../../text/json.js';
-import { TRACE_RULES } from './paxos/reasons.js';
-import { RAFT_RULES } from './raft/reasons.js';
+import { TRACE_RULES } from './paxos/rules.js';
+import { RAFT_RULES } from './raft/rules.js';
 
 export type TraceRule = keyof typeof TRACE_RULES | keyof typeof RAFT_RULES;
 

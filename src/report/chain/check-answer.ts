@@ -1,12 +1,12 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
-import type { FirstDifference, ProcessComparison } from '../../kernel/chain/standing.js';
+import type { FirstDifference, ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Rejected } from '../../kernel/chain/verdict.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { heard } from '../../kernel/model/view.js';
 import type { FaultyChain } from '../../lower-bound/chain/chain-judge.js';
+import { describePropagation } from '../../lower-bound/chain/explain-difference.js';
 import { linkHeadline } from '../../lower-bound/chain/explain-rejection.js';
-import { describePropagation } from '../../lower-bound/chain/explain-standing.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { formatShard } from '../../lower-bound/chain/shard/shard.js';
 import { hasMoreWitnesses, whyNoWitness } from '../../lower-bound/problem/deadline-witness.js';

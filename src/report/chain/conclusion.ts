@@ -12,10 +12,10 @@ import { failureFields } from '../../lower-bound/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../../lower-bound/failures/bounds.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
-import { deadlineClause, problemName, whyForced } from '../../lower-bound/problem/words.js';
+import { deadlineClause, problemName, whyForced } from '../../lower-bound/problem/describe.js';
+import { capitalize } from '../../text/capitalize.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
-import { capitalize } from '../../text/sentence.js';
 
 /** An accepted chain, or a proof that expands to one. `shard` is set for part of a chain. */
 export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {

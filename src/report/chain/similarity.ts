@@ -1,15 +1,15 @@
+import type { ProcessComparison } from '../../kernel/chain/process-comparison.js';
 import type { Similarity } from '../../kernel/chain/similarity.js';
-import type { ProcessComparison } from '../../kernel/chain/standing.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { explainStanding, faultyText } from '../../lower-bound/chain/explain-standing.js';
+import { explainStanding, faultyText } from '../../lower-bound/chain/explain-difference.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import {
   hasMoreWitnesses,
   whyNoWitness,
   whyWitness,
 } from '../../lower-bound/problem/deadline-witness.js';
-import { problemName } from '../../lower-bound/problem/words.js';
+import { problemName } from '../../lower-bound/problem/describe.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';

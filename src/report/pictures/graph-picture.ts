@@ -6,8 +6,8 @@ import {
   type SimilarityGraph,
   shortestPath,
 } from '../../lower-bound/similarity-graph/similarity-graph.js';
+import { capitalize } from '../../text/capitalize.js';
 import { grouped, groupedCount } from '../../text/count.js';
-import { capitalize } from '../../text/sentence.js';
 import { modelPhrase } from '../chain/conclusion.js';
 
 /** The facets connected to α^0 or α^n, with a shortest chain between the two if there is one. */

@@ -1,7 +1,7 @@
 import type { Ring } from '../../draw/layout/ring.js';
-import type { WindowProof } from '../../kernel/lying/checker.js';
-import type { NamedWindows } from '../../lower-bound/lying/construction.js';
-import { describeByzantine } from '../../lower-bound/lying/explain.js';
+import type { WindowProof } from '../../kernel/byzantine/checker.js';
+import type { NamedWindows } from '../../lower-bound/byzantine/construction.js';
+import { describeByzantine } from '../../lower-bound/byzantine/explain.js';
 import { plural } from '../../text/count.js';
 import { processNames, processRanges } from '../../text/list.js';
 

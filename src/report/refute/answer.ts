@@ -11,8 +11,8 @@ import type { Replayed } from '../../refute/replay.js';
 import { count, groupedCount } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import type { Style } from '../style.js';
-import { reproduceLine } from './again.js';
 import { assumptionSentences, conditionText } from './assumptions.js';
+import { describeByzantineSends } from './byzantine-sends.js';
 import { renderDecisions } from './decisions.js';
 import { illFormedWords, malformedText, SUGGESTIONS } from './forgeries.js';
 import { judgementData, replayData } from './json.js';
@@ -31,10 +31,10 @@ import {
   searchScope,
   setting,
 } from './judgement.js';
+import { reproduceLine } from './reproduce.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
-import { testedWords } from './tested.js';
-import { describeByzantineSends } from './told.js';
+import { testedWords } from './tested-code.js';
 import { renderTrace } from './trace.js';
 import { trialsText } from './trials.js';
 import { directSearchWords } from './why.js';

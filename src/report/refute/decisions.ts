@@ -1,6 +1,6 @@
 import type { Crash, Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { omittingText } from '../../lower-bound/chain/explain-standing.js';
+import { omittingText } from '../../lower-bound/chain/explain-difference.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import { byzantineIn } from '../../lower-bound/failures/adversary.js';
 import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
@@ -17,8 +17,8 @@ import { outcomePicture } from '../pictures/outcome-picture.js';
 import { renderPicture } from '../pictures/render.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
+import { describeByzantineSends } from './byzantine-sends.js';
 import { sentRun } from './sent-run.js';
-import { describeByzantineSends } from './told.js';
 
 /** Above this many processes, the table lists only those involved in the violation. */
 const MAX_ROWS = 20;

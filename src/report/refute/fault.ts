@@ -3,8 +3,8 @@ import { isFailureFree } from '../../lower-bound/failures/omissions.js';
 import { diagnoseNumbered } from '../../refute/algorithm/diagnose.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
 import { type RunSetting, settingOf } from '../../refute/algorithm/setting.js';
-import type { Reproduction } from './again.js';
 import { OWN_MESSAGE } from './forgeries.js';
+import type { Reproduction } from './reproduce.js';
 
 /** Explains why an algorithm cannot be checked. Exceptions get a stack trace and a command. */
 export function faultDiagnostic(

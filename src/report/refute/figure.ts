@@ -10,9 +10,9 @@ import { explainViolation } from '../../refute/explanation.js';
 import type { Judgement } from '../../refute/plan/refutation.js';
 import { list } from '../../text/list.js';
 import { type Naming, renameProcesses } from '../pictures/naming.js';
+import { describeByzantineSends } from './byzantine-sends.js';
 import { coinText, violatedName } from './judgement.js';
 import { type FigureStyle, type MarkedOutcome, markedPicture } from './marked-picture.js';
-import { describeByzantineSends } from './told.js';
 
 /** What an algorithm did in one execution. */
 export interface DrawnOutcome extends MarkedOutcome {

@@ -15,7 +15,7 @@ import type {
 import { grouped, groupedCount, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
-import { describeByzantineSends } from './told.js';
+import { describeByzantineSends } from './byzantine-sends.js';
 
 /* What reports say about the messages that Byzantine processes can forge. */
 

@@ -19,10 +19,10 @@ import type { ProvenOverview } from '../../refute/stages/overview.js';
 import type { Trials } from '../../refute/stages/trials.js';
 import { exactNumber } from '../../text/json.js';
 import { assumptionsData } from './assumptions.js';
+import { describeByzantineSends } from './byzantine-sends.js';
 import { boundedBy, earliestGoal } from './coverage.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 import { scopeOf } from './judgement.js';
-import { describeByzantineSends } from './told.js';
 
 /*
  * Builds the `sameview/refutation` and `sameview/run-result` documents. Executions are written in

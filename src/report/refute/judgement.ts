@@ -24,7 +24,7 @@ import {
 } from './forgeries.js';
 import { sideEffectWords } from './side-effects.js';
 import { stopWords } from './stop.js';
-import { testedWords } from './tested.js';
+import { testedWords } from './tested-code.js';
 import { renderTrace } from './trace.js';
 import { chainTrialsWords } from './trials.js';
 import { whyParagraphs } from './why.js';

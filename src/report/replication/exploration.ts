@@ -9,7 +9,7 @@ import { count, grouped, groupedCount } from '../../text/count.js';
 import type { Style } from '../style.js';
 import type { Account } from './phases/phase-picture.js';
 import { deliveredOnly, type MessagesChoice, replayToRun, smallPicture } from './picture.js';
-import { describeInstance, SAFETY_WORDS, violationText } from './words.js';
+import { describeInstance, SAFETY_WORDS, violationText } from './text.js';
 
 /** An exploration that has found a state in which safety is violated. */
 export type Violated = Exploration & {

@@ -5,7 +5,7 @@ import type { Liveness } from '../../replication/search/stable-leader.js';
 import type { StoryOutcome } from '../../replication/story/story.js';
 import { grouped } from '../../text/count.js';
 import type { Finding } from '../answer.js';
-import { SAFETY_WORDS, violationText } from './words.js';
+import { SAFETY_WORDS, violationText } from './text.js';
 
 /** Findings refer to the built-in Multi-Paxos, possibly with one rule broken. */
 const SOURCE = 'Multi-Paxos';

@@ -7,7 +7,7 @@ import type { Transition } from '../../replication/protocol/step.js';
 import type { Story, StoryEvent, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
-import { describeSlots, ranges, reasonText, storyEventText, votesText } from './words.js';
+import { describeSlots, ranges, reasonText, storyEventText, votesText } from './text.js';
 
 /**
  * Narrates a story: each campaign, the promises, the proposals with their reasons, and the values

@@ -9,7 +9,7 @@ import type { Action } from '../../replication/protocol/step.js';
 import { renamePicture } from '../pictures/naming.js';
 import { render } from '../pictures/render.js';
 import { type Account, phasePicture } from './phases/phase-picture.js';
-import { transitionText } from './words.js';
+import { transitionText } from './text.js';
 
 /** Whether a diagram has one arrow per phase and receiver (the default), or every message. */
 export interface MessagesChoice {

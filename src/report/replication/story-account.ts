@@ -4,7 +4,7 @@ import type { Story, StoryOutcome } from '../../replication/story/story.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 import type { Account } from './phases/phase-picture.js';
-import { ranges, violationText } from './words.js';
+import { ranges, violationText } from './text.js';
 
 /** The title and caption of a story's figure, which say what happens. */
 export function storyAccount(story: Story, found: StoryOutcome): Account {

@@ -12,7 +12,7 @@ import {
   type SlotState,
   type SlotStep,
 } from './slot-grid.js';
-import { describeSlots, ranges, storyEventText, violationText } from './words.js';
+import { describeSlots, ranges, storyEventText, violationText } from './text.js';
 
 /** The slots of a story after each of its events. */
 export function slotsByEvent(story: Story, { events, violation }: StoryOutcome): SlotHistory {

@@ -13,7 +13,7 @@ import { narrative } from './narrative.js';
 import { type MessagesChoice, smallPicture } from './picture.js';
 import { slotTables } from './slot-grid.js';
 import { storyHistory, storyName } from './story-slots.js';
-import { SAFETY_WORDS, storyEventText, violationText } from './words.js';
+import { SAFETY_WORDS, storyEventText, violationText } from './text.js';
 
 /**
  * Narrates a story between its initial and final slot tables, with a diagram if it is small.

@@ -1,5 +1,5 @@
 import type { TraceVerdict } from '../../replication/trace/check.js';
-import type { TraceSummary } from '../../replication/trace/judge.js';
+import type { TraceSummary } from '../../replication/trace/verifier.js';
 import { groupedCount, plural } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { quote } from '../../text/json.js';

@@ -9,7 +9,7 @@ import {
   type SlotState,
   type SlotStep,
 } from './slot-grid.js';
-import { traceEventText } from './words.js';
+import { traceEventText } from './text.js';
 
 /** How the servers' logs change in a Raft log or Paxos trace. */
 export function traceSlots(trace: RecordedTrace): SlotHistory {

@@ -1,7 +1,7 @@
 import { type NamedRun, nameOf } from '../../events/named-run.js';
 import { isTotal, type Recovery, totalLoss } from '../../rollback-recovery/recovery.js';
 import { count, plural } from '../../text/count.js';
-import { shortList } from './words.js';
+import { shortList } from './text.js';
 
 /** The title of a recovery's figure, which says how far the rollback spreads. */
 export function recoveryTitle({ names }: NamedRun, recovery: Recovery): string {

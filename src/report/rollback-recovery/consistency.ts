@@ -10,7 +10,7 @@ import type { ZigzagPaths } from '../../rollback-recovery/zigzag.js';
 import { count } from '../../text/count.js';
 import type { Answer, Finding } from '../answer.js';
 import { PLAIN, type Style } from '../style.js';
-import { checkpointText, shortList, stateText } from './words.js';
+import { checkpointText, shortList, stateText } from './text.js';
 
 /** Maximum number of orphans to list in text. */
 const MAX_LISTED = 10;

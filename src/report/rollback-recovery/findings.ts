@@ -15,7 +15,7 @@ import {
   shortList,
   stateText,
   verdictText,
-} from './words.js';
+} from './text.js';
 
 /** The recovery of a run, its useless checkpoints, and what can be deleted. */
 export interface Findings {

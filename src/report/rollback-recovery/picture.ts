@@ -7,7 +7,7 @@ import type { Recovery } from '../../rollback-recovery/recovery.js';
 import { renameProcesses } from '../pictures/naming.js';
 import { recoveryCaption, recoveryTitle } from './caption.js';
 import { withNames } from './row-names.js';
-import { rollbackText } from './words.js';
+import { rollbackText } from './text.js';
 
 /** Limits beyond which a text diagram is too large to be useful. */
 const [MAX_PROCESSES, MAX_EVENTS] = [60, 180];

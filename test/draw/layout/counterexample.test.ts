@@ -5,7 +5,7 @@ import { layOutPicture } from '../../../src/draw/layout/lay-out-picture.js';
 import { lookOf } from '../../../src/draw/layout/looks.js';
 import { METRICS } from '../../../src/draw/layout/metrics.js';
 import { arrowHead, distance } from '../../../src/draw/layout/plane.js';
-import { disc } from '../../../src/draw/layout/signs.js';
+import { disc } from '../../../src/draw/layout/symbols.js';
 import { titleBlock } from '../../../src/draw/layout/title.js';
 import { readRun } from '../../../src/explorer/algorithm/place.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { unfold } from '../../../src/events/unfold.js';
 import { sameView } from '../../../src/events/view.js';
+import type { ProcessComparison } from '../../../src/kernel/chain/process-comparison.js';
 import { similarity } from '../../../src/kernel/chain/similarity.js';
-import type { ProcessComparison } from '../../../src/kernel/chain/standing.js';
 import type { Execution } from '../../../src/kernel/model/execution.js';
 import type { Model } from '../../../src/kernel/model/model.js';
 import {

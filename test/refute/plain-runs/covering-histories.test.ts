@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { modelWith, type Setting } from '../../../src/refute/algorithm/judged-model.js';
+import { modelWith, type Setting } from '../../../src/refute/algorithm/setting-model.js';
 import { bundled } from '../../../src/refute/bundled/bundled.js';
 import { CoveringHistories } from '../../../src/refute/plain-runs/covering-histories.js';
 import { guarded } from '../../../src/refute/runtime/guarded.js';

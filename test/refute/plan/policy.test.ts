@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { modelWith } from '../../../src/refute/algorithm/judged-model.js';
+import { modelWith } from '../../../src/refute/algorithm/setting-model.js';
 import { nextStage } from '../../../src/refute/plan/policy.js';
 import type { Request } from '../../../src/refute/plan/request.js';
 import { verdictOf } from '../../../src/refute/plan/verdict.js';

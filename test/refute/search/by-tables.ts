@@ -2,7 +2,7 @@ import type { Model } from '../../../src/kernel/model/model.js';
 import type { Algorithm } from '../../../src/refute/algorithm/algorithm.js';
 import type { Problem } from '../../../src/refute/algorithm/property.js';
 import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
-import { searchAllMerged } from '../../../src/refute/plan/follow.js';
+import { searchAllMerged } from '../../../src/refute/plan/follow-plan.js';
 import { guarded } from '../../../src/refute/runtime/guarded.js';
 import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
 import type { SearchLimits } from '../../../src/refute/search/extent.js';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../collections/groups.js';
-import { Interner } from '../../../collections/interned.js';
+import { Interner } from '../../../collections/interner.js';
 import type { Event, Message, Run } from '../../run.js';
 import { CHECKPOINT as CHECKPOINT_WORD } from '../notes.js';
 import { searchEach } from '../time-limit.js';

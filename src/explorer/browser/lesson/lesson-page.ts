@@ -1,9 +1,9 @@
 import { LessonProgress } from '../../lesson/game.js';
 import { ProofLevel } from '../../lesson/level.js';
-import { ChainWalkthrough } from '../../lesson/ride.js';
 import type { Scene } from '../../lesson/scene.js';
 import { trick } from '../../lesson/scenes/two-crashes.js';
 import { ENDING, SCENES, sceneNamed } from '../../lesson/scenes.js';
+import { ChainWalkthrough } from '../../lesson/walkthrough.js';
 import type { AddressBar } from '../address-bar.js';
 import { textButton, themeButton } from '../controls.js';
 import { each, fill, h, set } from '../dom.js';
@@ -14,9 +14,9 @@ import { emphasised } from './emphasised.js';
 import { endingView } from './ending-view.js';
 import { LevelsView } from './levels-view.js';
 import { PuzzleView } from './puzzle-view.js';
-import { WalkthroughView } from './ride-view.js';
 import { siteUrl } from './site.js';
 import type { LessonStage, SceneView } from './stage.js';
+import { WalkthroughView } from './walkthrough-view.js';
 
 /** The lesson, one scene at a time. */
 export class LessonPage implements Mode, LessonStage {

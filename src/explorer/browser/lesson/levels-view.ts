@@ -1,7 +1,7 @@
 import type { Execution } from '../../../kernel/model/execution.js';
 import { count, groupedCount } from '../../../text/count.js';
 import type { ProofLevel } from '../../lesson/level.js';
-import { alphaName } from '../../lesson/step-words.js';
+import { alphaName } from '../../lesson/step-sentences.js';
 import { textButton } from '../controls.js';
 import { each, fill, h, set } from '../dom.js';
 import { emphasised } from './emphasised.js';

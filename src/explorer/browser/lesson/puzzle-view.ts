@@ -4,8 +4,8 @@ import { ownTrail } from '../../lesson/trail.js';
 import type { BoardView } from '../board-view.js';
 import { textButton } from '../controls.js';
 import { set } from '../dom.js';
-import { SingleBoardView } from './lone-view.js';
 import { PairView } from './pair-view.js';
+import { SingleBoardView } from './single-board-view.js';
 import type { LessonStage, SceneView } from './stage.js';
 import { TrailView } from './trail-view.js';
 

@@ -2,7 +2,7 @@ import { type GraphLayout, layOutGraph } from '../../../draw/graph/graph-layout.
 import type { Point } from '../../../draw/layout/figure.js';
 import { text } from '../../../draw/layout/items.js';
 import { distance, moved } from '../../../draw/layout/plane.js';
-import { disc } from '../../../draw/layout/signs.js';
+import { disc } from '../../../draw/layout/symbols.js';
 import { linkCount } from '../../../draw/model/outline.js';
 import { elements } from '../../../draw/render/svg.js';
 import { grouped } from '../../../text/count.js';

@@ -4,7 +4,7 @@ import type { Model } from '../../../kernel/model/model.js';
 import { compare } from '../../../lower-bound/link/comparison.js';
 import { applyMove, crashIn } from '../move.js';
 import type { Puzzle, PuzzleState } from '../scene.js';
-import { withVerb } from '../step-words.js';
+import { withVerb } from '../step-sentences.js';
 
 /* The reader plays against FloodSet, and wins in two rounds but not in three. */
 

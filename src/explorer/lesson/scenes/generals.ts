@@ -1,7 +1,7 @@
 import { isUnanimous } from '../../../kernel/model/execution.js';
 import { input, message } from '../move.js';
 import type { Puzzle } from '../scene.js';
-import { describeSpread, stillZero } from '../step-words.js';
+import { describeSpread, stillZero } from '../step-sentences.js';
 
 /** The same proof in another model, without help. */
 export const generals: Puzzle = {

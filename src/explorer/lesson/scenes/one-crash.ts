@@ -3,7 +3,7 @@ import { type Execution, isUnanimous } from '../../../kernel/model/execution.js'
 import { failureCount, input, isSent, message, messagesOf } from '../move.js';
 import { ownChain } from '../own-chain.js';
 import type { Puzzle, PuzzleState, Walkthrough } from '../scene.js';
-import { describeSpread, stillZero } from '../step-words.js';
+import { describeSpread, stillZero } from '../step-sentences.js';
 
 /* Scenes showing that one round cannot tolerate one crash. */
 

@@ -1,6 +1,6 @@
 import { messagesOf } from '../move.js';
 import type { Puzzle, PuzzleState } from '../scene.js';
-import { describeSpread, firstToNotice } from '../step-words.js';
+import { describeSpread, firstToNotice } from '../step-sentences.js';
 
 /** The proof fails, as it must, when there is one more round than there are crashes. */
 export const secondRound: Puzzle = {

@@ -2,7 +2,7 @@ import type { Handle } from '../../../draw/board/board.js';
 import { crashIn, input, isSent, message, messagesOf, renamed } from '../move.js';
 import { backwards, ownChain } from '../own-chain.js';
 import type { Puzzle, PuzzleState, Walkthrough } from '../scene.js';
-import { describeSpread, stillZero } from '../step-words.js';
+import { describeSpread, stillZero } from '../step-sentences.js';
 
 /*
  * Scenes showing that two rounds cannot tolerate two crashes. The reader discovers the recursion.

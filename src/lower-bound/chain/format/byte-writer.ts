@@ -1,4 +1,4 @@
-import { type Literal, viewOf } from './spelling.js';
+import { type Literal, viewOf } from './literals.js';
 
 const ZERO = 0x30;
 const FOUR_SPACES = 0x20202020;

@@ -16,7 +16,7 @@ import type { Crash, Execution, Omission } from '../../../kernel/model/execution
 import type { Model, Path } from '../../../kernel/model/model.js';
 import { withFailures } from '../../failures/omissions.js';
 import { modelDiagnostic } from '../explain-execution.js';
-import { closed, DocumentSplitter, type HeaderText, type Unclosed } from './document-cutter.js';
+import { closed, DocumentSplitter, type HeaderText, type Unclosed } from './document-splitter.js';
 import {
   type ChainReader,
   type ChainSink,

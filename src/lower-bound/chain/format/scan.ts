@@ -9,7 +9,7 @@ import {
   ROUND,
   viewOf,
   WITNESS,
-} from './spelling.js';
+} from './literals.js';
 
 const NONE: Uint8Array = new Uint8Array(0);
 const [SPACE, BACKSLASH, QUOTE, COMMA, CLOSE, BRACE] = [0x20, 0x5c, 0x22, 0x2c, 0x5d, 0x7d];

@@ -5,9 +5,9 @@ import { type ChainHeading, heading } from '../heading.js';
 import { compareOmissions, formatCrash, formatOmission } from '../notation.js';
 import { modelText } from '../variant.js';
 import { ByteWriter, type Written } from './byte-writer.js';
+import { literal } from './literals.js';
 import { OUTLINE_INDENT } from './outline.js';
 import { versionOf } from './schema.js';
-import { literal } from './spelling.js';
 
 /** The column where comments begin, unless the execution is longer. */
 const COMMENT_COLUMN = 24;

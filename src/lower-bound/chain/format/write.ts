@@ -3,8 +3,8 @@ import type { Model } from '../../../kernel/model/model.js';
 import { normalizeModel } from '../variant.js';
 import { ByteWriter, type Written } from './byte-writer.js';
 import { CoqWriter } from './coq.js';
+import { CRASHES, INPUTS, literal, NAME, PROCESS, REACHES, ROUND, WITNESS } from './literals.js';
 import { versionOf } from './schema.js';
-import { CRASHES, INPUTS, literal, NAME, PROCESS, REACHES, ROUND, WITNESS } from './spelling.js';
 import { TextWriter } from './text-writer.js';
 
 export type ChainFormat = 'chain' | 'json' | 'ndjson' | 'coq';

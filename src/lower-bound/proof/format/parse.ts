@@ -15,7 +15,7 @@ import type {
   Statement,
   Sum,
 } from '../../../kernel/proof/proof.js';
-import { SourcePositions } from './places.js';
+import { SourcePositions } from './source-positions.js';
 import { attempt, Cursor, type Line, ParseError, tokenize } from './tokens.js';
 
 /** Maximum nesting depth of blocks. */

@@ -1,4 +1,4 @@
-import type { Double } from '../../../kernel/lying/checker.js';
+import type { Double } from '../../../kernel/byzantine/checker.js';
 import type { Received } from '../../algorithm/algorithm.js';
 import { decidedValue } from '../../algorithm/decided-value.js';
 import { describe } from '../../algorithm/describe.js';

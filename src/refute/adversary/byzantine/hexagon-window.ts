@@ -1,4 +1,4 @@
-import type { Double, WindowProof } from '../../../kernel/lying/checker.js';
+import type { Double, WindowProof } from '../../../kernel/byzantine/checker.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Forgery } from '../../../lower-bound/failures/adversary.js';
 import { withFailures } from '../../../lower-bound/failures/omissions.js';

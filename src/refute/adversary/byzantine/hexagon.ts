@@ -4,8 +4,8 @@
  * window is a real execution in which the other processes are Byzantine.
  */
 
-import type { WindowProof } from '../../../kernel/lying/checker.js';
-import { lyingProof } from '../../../lower-bound/lying/construction.js';
+import type { WindowProof } from '../../../kernel/byzantine/checker.js';
+import { lyingProof } from '../../../lower-bound/byzantine/construction.js';
 import { grouped } from '../../../text/count.js';
 import { AlgorithmFaultError, nondeterminism, outcomeOf } from '../../algorithm/fault.js';
 import type { Outcome } from '../../algorithm/outcome.js';

@@ -10,7 +10,7 @@ import type { Recorder } from '../../runtime/recorder.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import { declaredMessages } from './declared-messages.js';
 import { Attacker } from './random-attacks.js';
-import { sideSimulator } from './side-run.js';
+import { sideSimulator } from './side-simulator.js';
 
 /** A forged message that no correct process was seen to send in its round, even in parts. */
 export interface IllFormedMessage {

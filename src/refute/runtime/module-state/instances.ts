@@ -1,13 +1,13 @@
 import { once } from '../../../collections/lazy.js';
 import type { Algorithm } from '../../algorithm/algorithm.js';
-import { modelOf, type Setting } from '../../algorithm/judged-model.js';
+import { modelOf, type Setting } from '../../algorithm/setting-model.js';
 import { guarded } from '../guarded.js';
 import { moduleCodeOf } from '../language.js';
 import type { PlainProgram } from '../plain-program.js';
 import type { Simulator } from '../simulator/simulator.js';
 import type { StateCell } from './cells.js';
 import { withOwnCells, withOwnInstances } from './per-process.js';
-import { varyingVariable } from './varying.js';
+import { varyingVariable } from './varying-variable.js';
 
 const COST = { start: 10, call: 2 };
 

@@ -15,8 +15,8 @@ import {
   type StateCell,
 } from './cells.js';
 import { freeVariablesOf } from './free-variables.js';
+import { isHarmlessNodeScript, isNative, isStandard, whyOpaque } from './inspectable.js';
 import { constantsSetBy } from './set-by-init.js';
-import { isHarmlessNodeScript, isNative, isStandard, whyOpaque } from './understood.js';
 
 /** Beyond these numbers of functions and objects, a snapshot would take seconds. */
 const LIMITS = { functions: 2000, objects: 200_000 };

@@ -6,7 +6,7 @@
  * sound only if nothing else changes. So `snapshot.ts` lists everything that the algorithm can
  * reach, and `watch.ts` compares it after every step. If something changes, the plan starts again,
  * one execution at a time, with separate module state for each process (`per-process.ts`). What
- * the snapshot cannot see (`understood.ts`) is left to the comparison with plain runs.
+ * the snapshot cannot see (`inspectable.ts`) is left to the comparison with plain runs.
  */
 
 import type { Algorithm } from '../../algorithm/algorithm.js';

@@ -1,7 +1,7 @@
 import { unpackDecision } from '../tables/packed-decision.js';
-import type { CheckContext } from './judge.js';
 import type { Product } from './layer.js';
 import { isFaulty, localOf, type Member } from './members.js';
+import type { CheckContext } from './property-checker.js';
 
 /**
  * A configuration of the product in which a correct process decides after its deadline. More

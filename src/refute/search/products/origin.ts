@@ -5,9 +5,9 @@ import { statusesIn } from '../../adversary/fate.js';
 import { summaryOf } from '../../algorithm/property.js';
 import { adversaryState } from '../forgeries/adversary-state.js';
 import { follow, type Inboxes } from '../tables/follow.js';
-import { inputsAt, type PropertyChecker } from './judge.js';
 import type { Product } from './layer.js';
 import { isFaulty, type Member, memberOf, statusOf } from './members.js';
+import { inputsAt, type PropertyChecker } from './property-checker.js';
 import type { SearchSpace } from './space.js';
 
 /** Where a search begins. */

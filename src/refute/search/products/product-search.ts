@@ -25,16 +25,16 @@ import { LimitReached, type Work } from '../../../work.js';
 import { catchMisbehaviour, type Misbehaviour } from '../../algorithm/misbehaviour.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { Menus } from '../forgeries/menus.js';
+import { executionAlong, type SearchedRound, type TrailEnd } from './backtrack.js';
 import { leastFaultyIn } from './configurations.js';
 import { DecisionStatistics } from './decision-statistics.js';
 import { distinctSenders } from './distinct-senders.js';
-import type { PropertyChecker } from './judge.js';
 import { Layer, type Product, type Products } from './layer.js';
 import { type Member, MISBEHAVED } from './members.js';
 import type { SearchOrigin } from './origin.js';
+import type { PropertyChecker } from './property-checker.js';
 import { Round, type Successor } from './round.js';
 import type { SearchSpace } from './space.js';
-import { executionAlong, type SearchedRound, type TrailEnd } from './trail.js';
 
 /** An execution that violates a property, or in which the algorithm misbehaves. */
 export interface SearchFinding {

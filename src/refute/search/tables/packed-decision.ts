@@ -1,4 +1,4 @@
-import { Interner } from '../../../collections/interned.js';
+import { Interner } from '../../../collections/interner.js';
 import type { Value } from '../../../kernel/model/execution.js';
 import { MAX_ROUNDS, MAX_VALUES, type Model } from '../../../kernel/model/model.js';
 import { decidedValue, isValue, valueKey } from '../../algorithm/decided-value.js';

@@ -8,8 +8,8 @@ import { languageOf } from '../../runtime/language.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { DeadFields } from '../values/dead-fields.js';
 import { InboxEntries, NotAnonymous } from './inbox-entries.js';
-import { countPermutations, permutationsOf } from './orders.js';
 import { type PackedDecision, packDecision } from './packed-decision.js';
+import { countPermutations, permutationsOf } from './permutations.js';
 import type { RecordedStep, RecordingTables } from './step-tables.js';
 import {
   type LocalState,

@@ -1,12 +1,12 @@
 import type { RaftEvent, TraceHeader } from '../event.js';
 import { MAX_SERVERS } from '../header-fault.js';
-import type { TraceSummary, TraceVerifier } from '../judge.js';
 import { Backlog, type EventOrder, type Halt, type Logged } from '../order.js';
 import { orderedVerifier, RaftChecker } from '../raft/checker.js';
 import type { RaftHistory } from '../raft/history.js';
 import type { RaftServer } from '../raft/server.js';
 import type { RaftState } from '../raft/state.js';
 import { earlyFault, fault, type TraceFault } from '../rule.js';
+import type { TraceSummary, TraceVerifier } from '../verifier.js';
 import { EtcdDurability } from './durability.js';
 import type { EtcdEvent } from './event.js';
 

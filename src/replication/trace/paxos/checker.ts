@@ -1,8 +1,8 @@
 import type { ReconfigureEvent, ReportedProposal, TraceEvent, TraceHeader } from '../event.js';
 import { votersFault } from '../header-fault.js';
-import type { TraceSummary } from '../judge.js';
 import { canonicalName } from '../rank.js';
 import { fault, type TraceFault, unknownServer } from '../rule.js';
+import type { TraceSummary } from '../verifier.js';
 import {
   checkChosen,
   checkExecute,

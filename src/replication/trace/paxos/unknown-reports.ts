@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../event.js';
-import type { TraceSummary } from '../judge.js';
 import type { EventOrder, Halt, Logged } from '../order.js';
 import type { TraceFault } from '../rule.js';
+import type { TraceSummary } from '../verifier.js';
 import type { TraceChecker } from './checker.js';
 
 /**

@@ -1,14 +1,14 @@
 import { groupedCount } from '../../../text/count.js';
 import type { RaftEvent, RaftVoters, TermName, TraceHeader } from '../event.js';
+import { ByServer, type CheckEvent, inWrittenOrder } from '../order.js';
+import { serverIn } from '../rank.js';
+import { type TraceFault, unknownServer } from '../rule.js';
 import {
   MERGED_HINT,
   type TraceSummary,
   type TraceVerifier,
   UNCHECKED_IF_MERGED,
-} from '../judge.js';
-import { ByServer, type CheckEvent, inWrittenOrder } from '../order.js';
-import { serverIn } from '../rank.js';
-import { type TraceFault, unknownServer } from '../rule.js';
+} from '../verifier.js';
 import { checkCommit } from './commitment.js';
 import { checkPersist, notingAssumedLoss, parallelWriteHint } from './durability.js';
 import { checkLead, checkVote } from './election.js';
@@ -22,7 +22,7 @@ import {
 } from './execution.js';
 import type { RaftHistory } from './history.js';
 import { InstallFirst } from './install-first.js';
-import { RAFT_RULES } from './reasons.js';
+import { RAFT_RULES } from './rules.js';
 import { type RaftContext, RaftState } from './state.js';
 import { checkAppend, checkReconfigure, checkRemove } from './storage.js';
 

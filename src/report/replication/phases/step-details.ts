@@ -2,7 +2,7 @@ import type { StepDetail } from '../../../draw/phases/phase-diagram.js';
 import type { PrepareEvent, TraceValue } from '../../../replication/trace/event.js';
 import { shortName } from '../../../replication/trace/trace-of.js';
 import { count, plural } from '../../../text/count.js';
-import { slotRanges } from '../words.js';
+import { slotRanges } from '../text.js';
 import { reportsOf } from './adoptions.js';
 import type { MergedStep } from './merge-phases.js';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ByteWriter } from '../../../../src/lower-bound/chain/format/byte-writer.js';
-import { literal } from '../../../../src/lower-bound/chain/format/spelling.js';
+import { literal } from '../../../../src/lower-bound/chain/format/literals.js';
 import { unicodeText } from '../../../any-text.js';
 import { law } from '../../../law.js';
 

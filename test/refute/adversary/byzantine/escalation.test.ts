@@ -6,8 +6,8 @@ import {
 import { problemFor } from '../../../../src/refute/adversary/problem.js';
 import type { Algorithm, Summary } from '../../../../src/refute/algorithm/algorithm.js';
 import { outcomeOf } from '../../../../src/refute/algorithm/fault.js';
-import { modelWith, type Setting } from '../../../../src/refute/algorithm/judged-model.js';
 import { counterexample } from '../../../../src/refute/algorithm/property.js';
+import { modelWith, type Setting } from '../../../../src/refute/algorithm/setting-model.js';
 import { dolevStrong } from '../../../../src/refute/bundled/dolev-strong.js';
 import { shrink } from '../../../../src/refute/counterexample/shrink.js';
 import { refute } from '../../../../src/refute/refute.js';

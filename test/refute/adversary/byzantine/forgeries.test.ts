@@ -7,8 +7,8 @@ import { randomAttacks } from '../../../../src/refute/adversary/byzantine/random
 import { problemFor } from '../../../../src/refute/adversary/problem.js';
 import type { Algorithm } from '../../../../src/refute/algorithm/algorithm.js';
 import { outcomeOf } from '../../../../src/refute/algorithm/fault.js';
-import { modelWith } from '../../../../src/refute/algorithm/judged-model.js';
 import { counterexample } from '../../../../src/refute/algorithm/property.js';
+import { modelWith } from '../../../../src/refute/algorithm/setting-model.js';
 import { guarded } from '../../../../src/refute/runtime/guarded.js';
 import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
 import { limitsFor } from '../../../../src/refute/search/extent.js';

@@ -10,8 +10,8 @@ import { randomAttacks } from '../../../../src/refute/adversary/byzantine/random
 import { problemFor } from '../../../../src/refute/adversary/problem.js';
 import { type Algorithm, always, sometimes } from '../../../../src/refute/algorithm/algorithm.js';
 import { outcomeOf } from '../../../../src/refute/algorithm/fault.js';
-import { modelWith } from '../../../../src/refute/algorithm/judged-model.js';
 import { counterexample, summaryOf } from '../../../../src/refute/algorithm/property.js';
+import { modelWith } from '../../../../src/refute/algorithm/setting-model.js';
 import { shrink } from '../../../../src/refute/counterexample/shrink.js';
 import { failureAfter } from '../../../../src/refute/failure-after.js';
 import type { Request } from '../../../../src/refute/plan/request.js';

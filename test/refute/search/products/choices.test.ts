@@ -4,7 +4,10 @@ import { choicesWithin } from '../../../../src/refute/search/products/choices.js
 import { placeIn } from '../../../../src/refute/search/products/configurations.js';
 import { Layer } from '../../../../src/refute/search/products/layer.js';
 import { MemberSets } from '../../../../src/refute/search/products/members.js';
-import { countPermutations, permutationsOf } from '../../../../src/refute/search/tables/orders.js';
+import {
+  countPermutations,
+  permutationsOf,
+} from '../../../../src/refute/search/tables/permutations.js';
 import { runToEnd } from '../../../../src/work.js';
 import { law } from '../../../law.js';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkTrace } from '../../../../src/replication/trace/check.js';
 import type { TraceHeader } from '../../../../src/replication/trace/event.js';
-import { RAFT_RULES } from '../../../../src/replication/trace/raft/reasons.js';
+import { RAFT_RULES } from '../../../../src/replication/trace/raft/rules.js';
 import { outcome } from '../log.js';
 
 /** Logs are written as text here, an event between two semicolons. */

@@ -10,7 +10,7 @@ import { list } from '../../text/list.js';
 import { withExtraOptions } from '../framework/command-line.js';
 import type { Context } from '../framework/context.js';
 import type { ProblemOptions } from '../options/algorithm.js';
-import { nameClashNotes } from './namesake.js';
+import { nameClashNotes } from './name-clash.js';
 
 /** Warnings for right after the verdict, each with a command that asks the other question. */
 export async function optionWarnings(

@@ -1,4 +1,8 @@
-import type { FirstDifference, ProcessComparison, Side } from '../../kernel/chain/standing.js';
+import type {
+  FirstDifference,
+  ProcessComparison,
+  Side,
+} from '../../kernel/chain/process-comparison.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { plural } from '../../text/count.js';
 import { omittedBy } from '../failures/omissions.js';

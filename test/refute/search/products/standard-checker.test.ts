@@ -5,8 +5,8 @@ import {
   VALIDITIES,
   violationIn,
 } from '../../../../src/refute/algorithm/property.js';
-import { inputsAt } from '../../../../src/refute/search/products/judge.js';
-import { StandardChecker } from '../../../../src/refute/search/products/standard-judge.js';
+import { inputsAt } from '../../../../src/refute/search/products/property-checker.js';
+import { StandardChecker } from '../../../../src/refute/search/products/standard-checker.js';
 import { packDecision } from '../../../../src/refute/search/tables/packed-decision.js';
 import { law } from '../../../law.js';
 

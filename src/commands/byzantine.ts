@@ -4,11 +4,15 @@ import type { RingSubject } from '../explorer/subject/subject.js';
 import { bytesOf } from '../input/bytes.js';
 import { CODES } from '../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../input/diagnostic.js';
-import type { WindowProof } from '../kernel/lying/checker.js';
+import type { WindowProof } from '../kernel/byzantine/checker.js';
+import { lyingProof } from '../lower-bound/byzantine/construction.js';
+import { byzantineModel, windowsConclusion } from '../lower-bound/byzantine/explain.js';
+import {
+  type CheckedWindows,
+  checkWindows,
+  formatWindows,
+} from '../lower-bound/byzantine/format.js';
 import type { Hints } from '../lower-bound/chain/explain-fault.js';
-import { lyingProof } from '../lower-bound/lying/construction.js';
-import { byzantineModel, windowsConclusion } from '../lower-bound/lying/explain.js';
-import { type CheckedWindows, checkWindows, formatWindows } from '../lower-bound/lying/format.js';
 import type { Answer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';
 import { MAX_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';

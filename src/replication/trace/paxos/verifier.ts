@@ -1,5 +1,4 @@
 import type { BallotName, TraceEvent, TraceHeader } from '../event.js';
-import { MERGED_HINT, type TraceVerifier, UNCHECKED_IF_MERGED } from '../judge.js';
 import {
   Backlog,
   ByServer,
@@ -12,8 +11,9 @@ import {
 } from '../order.js';
 import { canonicalName, Rank } from '../rank.js';
 import { fault, type TraceFault } from '../rule.js';
+import { MERGED_HINT, type TraceVerifier, UNCHECKED_IF_MERGED } from '../verifier.js';
 import { TraceChecker } from './checker.js';
-import { TRACE_RULES } from './reasons.js';
+import { TRACE_RULES } from './rules.js';
 import { UnknownReports } from './unknown-reports.js';
 
 /** Checks a Paxos trace. `kept` collects the events that follow the rules. */

@@ -1,6 +1,6 @@
 import { grouped } from '../../../text/count.js';
-import type { ChainWalkthrough } from '../../lesson/ride.js';
 import { chainTrail } from '../../lesson/trail.js';
+import type { ChainWalkthrough } from '../../lesson/walkthrough.js';
 import { button, textButton } from '../controls.js';
 import { h, set } from '../dom.js';
 import { PairView } from './pair-view.js';

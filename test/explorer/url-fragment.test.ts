@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { formatFragment, modeOf, parseFragment } from '../../src/explorer/address.js';
+import { formatFragment, modeOf, parseFragment } from '../../src/explorer/url-fragment.js';
 import { law } from '../law.js';
 
 describe('the page’s URL', () => {

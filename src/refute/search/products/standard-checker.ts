@@ -8,9 +8,9 @@ import { COST } from '../../runtime/work-meter.js';
 import { type PackedDecision, unpackDecision, withoutRound } from '../tables/packed-decision.js';
 import { Opaque } from '../values/kind.js';
 import { findMissedDeadline } from './deadline.js';
-import type { CheckContext, PropertyChecker } from './judge.js';
 import type { Product } from './layer.js';
 import { inputOf, isFaulty, localOf, type Member } from './members.js';
+import type { CheckContext, PropertyChecker } from './property-checker.js';
 
 /*
  * The standard properties depend only on a few sets, which a tally holds as bits: the inputs, the

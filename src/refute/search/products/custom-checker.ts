@@ -8,9 +8,9 @@ import { COST } from '../../runtime/work-meter.js';
 import { type PackedDecision, unpackDecision, withoutRound } from '../tables/packed-decision.js';
 import type { StepTables } from '../tables/step-tables.js';
 import { configurationsIn } from './configurations.js';
-import type { CheckContext, PropertyChecker } from './judge.js';
 import type { Product } from './layer.js';
 import { inputOf, isFaulty, localOf, type Member, statusOf } from './members.js';
+import type { CheckContext, PropertyChecker } from './property-checker.js';
 
 /** The tally only says whether the network has lost a message. */
 const LOST = 1;

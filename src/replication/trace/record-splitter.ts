@@ -9,7 +9,7 @@ import type { Path } from '../../kernel/model/model.js';
 import { damagedJsonTest } from './damaged-line.js';
 import type { TraceMapping } from './event.js';
 import { type LogRecord, parseLines, type UnparsedLine } from './line-parser.js';
-import type { SkippedLines } from './passed-lines.js';
+import type { SkippedLines } from './skipped-lines.js';
 
 export type { LogRecord };
 

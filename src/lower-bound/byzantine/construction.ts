@@ -1,4 +1,4 @@
-import type { WindowProof } from '../../kernel/lying/checker.js';
+import type { WindowProof } from '../../kernel/byzantine/checker.js';
 
 /** A proof together with its doubles' names, such as `p1=0`. */
 export interface NamedWindows extends WindowProof {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { type WindowProof, windowProofFault } from '../../../src/kernel/lying/checker.js';
-import { lyingProof } from '../../../src/lower-bound/lying/construction.js';
-import { checkWindows, formatWindows } from '../../../src/lower-bound/lying/format.js';
+import { type WindowProof, windowProofFault } from '../../../src/kernel/byzantine/checker.js';
+import { lyingProof } from '../../../src/lower-bound/byzantine/construction.js';
+import { checkWindows, formatWindows } from '../../../src/lower-bound/byzantine/format.js';
 import { Random } from '../../../src/random.js';
 import { IN_CI } from '../../law.js';
 import { provesLiars } from '../../oracle/windows.js';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { SubmittedBytes, SubmittedFile } from '../../exercises/handed-in/submission.js';
+import type { SubmittedBytes, SubmittedFile } from '../../exercises/submissions/submission.js';
 import { GrowingBuffer } from '../../input/bytes.js';
 import { type Invalid, invalid } from '../../input/diagnostic.js';
 import { grouped } from '../../text/count.js';

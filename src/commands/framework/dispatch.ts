@@ -10,12 +10,12 @@ import { COMMANDS } from '../command-list.js';
 import { checkExtension, formatIn } from '../options/output.js';
 import { usageError } from './command-error.js';
 import type { Context } from './context.js';
+import type { CommandAnswer, Declare, OutputForm, Reply, ToAction } from './declaration.js';
 import { quotedFor } from './examples.js';
 import { GET_STARTED, HELP_LAYOUT, useShortHelp } from './help.js';
 import { type CommandHost, needsShell } from './host.js';
 import { ignoredOptionNotes } from './ignored-options.js';
 import { groupOptions } from './option-groups.js';
-import type { CommandAnswer, Declare, OutputForm, Reply, ToAction } from './question.js';
 import { versionText } from './version.js';
 
 /**

@@ -1,7 +1,7 @@
 import { strip } from '../draw/model/picture.js';
 import type { Run } from '../events/run.js';
 import { unfold } from '../events/unfold.js';
-import type { ProcessComparison } from '../kernel/chain/standing.js';
+import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
 import {
   comparisons,
   drawnSteps,
@@ -11,7 +11,7 @@ import {
 } from './chain-steps.js';
 import { type MakeExercise, processChoices, sizeFor } from './exercise.js';
 import { findTriple } from './missing-execution.js';
-import { sendersTo } from './seen-by.js';
+import { sendersTo } from './view-exercise.js';
 
 /**
  * Shows two executions that every correct process can distinguish, and asks why there is no

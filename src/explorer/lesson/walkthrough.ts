@@ -4,7 +4,7 @@ import { count, grouped } from '../../text/count.js';
 import { type IndexedChain, indexChain } from '../indexed-chain.js';
 import { purposeOf } from '../purpose.js';
 import { type BoardPair, chainBoard, contradictionPair, endsPair, pairOf } from './pair.js';
-import { describeSpread, firstToNotice, stillZero } from './step-words.js';
+import { describeSpread, firstToNotice, stillZero } from './step-sentences.js';
 import { viewsTable } from './views.js';
 
 /**

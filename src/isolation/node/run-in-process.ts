@@ -9,8 +9,8 @@ import type { Limits } from '../../refute/algorithm/limits.js';
 import type { CurrentCall } from '../../refute/runtime/recorder.js';
 import { stoppedFault, type Task, type TaskResult } from '../job/task.js';
 import { Stopwatch } from '../stopwatch.js';
-import { killGroup, killMarked, MARKER_VARIABLE } from './end-processes.js';
 import { type HostReport, hostLine, REPORT_FD, readHostLine } from './host-report.js';
+import { killGroup, killMarked, MARKER_VARIABLE } from './kill-processes.js';
 
 /** The built host script, which is used even when this file runs from source. */
 const HOST = createRequire(import.meta.url).resolve('#refute-host');

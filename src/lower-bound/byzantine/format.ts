@@ -11,7 +11,7 @@ import type { TextSource } from '../../input/input.js';
 import type { TextLine } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
 import { type Normalizer, type TextGrammar, TextReader } from '../../input/text-reader.js';
-import { type WindowFault, windowProofFault } from '../../kernel/lying/checker.js';
+import { type WindowFault, windowProofFault } from '../../kernel/byzantine/checker.js';
 import { quote } from '../../text/json.js';
 import { lookalikeIn } from '../../text/lookalike.js';
 import { modelDiagnostic } from '../chain/explain-execution.js';

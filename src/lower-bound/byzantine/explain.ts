@@ -1,4 +1,4 @@
-import type { WindowFault, WindowProof } from '../../kernel/lying/checker.js';
+import type { WindowFault, WindowProof } from '../../kernel/byzantine/checker.js';
 import { count, plural, range } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import type { NamedWindows } from './construction.js';

@@ -1,6 +1,6 @@
 import { posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
-import { isWithin } from '../../src/scenario/rights.js';
+import { isWithin } from '../../src/scenario/permissions.js';
 
 test.each([
   ['C:\\course\\a', true],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Interner } from '../../src/collections/interned.js';
+import { Interner } from '../../src/collections/interner.js';
 
 test('equal items get the same number, assigned in order of first appearance', () => {
   const words = new Interner<string>((word) => word.toLowerCase());

@@ -2,7 +2,7 @@ import { decodeHTML } from 'entities/lib/decode.js';
 import { bytesOf, readableText } from '../../input/bytes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import type { Reading } from '../../input/reading.js';
-import { decodeSavedText, notText } from '../class/saved-text.js';
+import { decodeSavedText, notText } from '../class/decode-text.js';
 import { MAX_TEXT_LENGTH, type PartNames, sectionsOf } from './sections.js';
 import { hasNotation, type SkippedLine } from './skipped-lines.js';
 import type { NamedFile } from './submission.js';

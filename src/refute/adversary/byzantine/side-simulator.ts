@@ -1,7 +1,7 @@
 import type { Algorithm } from '../../algorithm/algorithm.js';
 import { COINS, withCoin } from '../../algorithm/coin.js';
-import { modelOf } from '../../algorithm/judged-model.js';
 import type { RunSetting } from '../../algorithm/setting.js';
+import { modelOf } from '../../algorithm/setting-model.js';
 import { adapted } from '../../runtime/guarded.js';
 import { languageOf } from '../../runtime/language.js';
 import type { Recorder } from '../../runtime/recorder.js';
