@@ -1,6 +1,5 @@
 import { configDefaults, defineConfig } from 'vitest/config';
 import { SkippedTests } from './test/skipped-tests.js';
-import { SLOW_FILES } from './test/slow-files.js';
 import { SlowFilesFirst } from './test/slow-files-first.js';
 
 const HOOKS = JSON.stringify(new URL('test/typescript-hooks.mjs', import.meta.url));
@@ -17,7 +16,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     experimental: { viteModuleRunner: !NATIVE.includes(mode), nodeLoader: false },
     include: ['test/**/*.test.ts'],
-    exclude: [...configDefaults.exclude, ...(mode === 'quick' ? SLOW_FILES : [])],
+    exclude: [...configDefaults.exclude, ...(mode === 'quick' ? ['**/*.{e2e,slow}.test.ts'] : [])],
     setupFiles: 'test/seed.ts',
     // These limits only catch hangs. Tests that talk to Python can take a minute on a busy machine.
     testTimeout: 300_000,

@@ -27,7 +27,10 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** These write gigabytes, or wait for a SAT solver. */
-const SLOW = ['test/rejects/generated.test.ts', 'test/kernel/set-agreement/decisions.test.ts'];
+const SLOW = [
+  'test/rejects/generated.e2e.test.ts',
+  'test/kernel/set-agreement/decisions.slow.test.ts',
+];
 
 const path = process.argv[2] ?? 'src/kernel';
 const [part, tests] = Object.entries(TESTS).find(([it]) => path.startsWith(it)) ?? [];

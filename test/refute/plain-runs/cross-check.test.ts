@@ -10,6 +10,7 @@ import { refute } from '../../../src/refute/refute.js';
 import { replay } from '../../../src/refute/replay.js';
 import { guarded } from '../../../src/refute/runtime/guarded.js';
 import { sharedFolder, writerIn } from '../../folder.js';
+import { slowTest, tried } from '../../law.js';
 import { x } from '../../notation.js';
 import { exhaustive } from '../request.js';
 import { HIDDEN_STORES, loadedFrom } from '../runtime/module-state/stateful.js';
@@ -58,7 +59,7 @@ test('a search is discarded if a plain run’s message differs, even if no decis
   });
 });
 
-test('if plain runs differ and are too many to search, the result says so and is no proof', () => {
+slowTest('if plain runs differ and are too many to search, the result is no proof', () => {
   const louder = {
     ...floodmin,
     send: (v: number) => v + 0.125,
@@ -86,7 +87,7 @@ test.each<[string, Partial<Algorithm<number, number>>]>([
   expect(refute(posing({ ...floodset, ...own }, floodset), { n: 3, f: 1 }).kind).toBe('proven');
 });
 
-test.each(Object.keys(HIDDEN_STORES))('a bug that hides in %s is found', async (store) => {
+test.each(tried(Object.keys(HIDDEN_STORES)))('a bug that hides in %s is found', async (store) => {
   const receive = 'if (round === 2 && inbox.length < 2) set(s, 1)';
   const parts = { store, place: 'inline', receive } as const;
   const wrong = await loadedFrom(folder, { ...parts, decision: 'get(s) ? 1 : least' });
@@ -97,7 +98,7 @@ test.each(Object.keys(HIDDEN_STORES))('a bug that hides in %s is found', async (
   );
 });
 
-test.each([
+slowTest.each([
   ['an arrow function', 'get', 'an arrow function that uses "this"'],
   ['a bound generator', 'next', 'a bound function'],
   ['WebAssembly', 'read', 'a native function'],
