@@ -52,9 +52,9 @@ export const TABS: readonly Tab[] = [
       {
         example: 'examples/first-steps/my_algorithm.py',
         hint:
-          'The example stops as soon as its value is unchanged, which is too early. To wait for ' +
-          'a round without a new crash, replace “least == self.value” with ' +
-          '“len(inbox) == self.heard”. For an empty class, see Examples.',
+          'Write one process, and sameview tests it against all failures. This example decides ' +
+          'too early. Fix it by replacing “least == self.value” with ' +
+          '“len(inbox) == self.heard”, or pick an empty class from Examples.',
       },
       {
         example: 'refute-my-module',
@@ -81,7 +81,7 @@ export const TABS: readonly Tab[] = [
       },
       {
         title: 'Broadcast',
-        note: 'They decide the same value, which must be p0’s input if p0 is correct.',
+        note: 'They agree, on p0’s input if p0 is correct. With n ≥ f+2, that takes f+1 rounds.',
         line: 'solve -n 3 -f 1 --validity sender',
       },
       {
@@ -171,7 +171,7 @@ export const TABS: readonly Tab[] = [
 
 /** The list of examples. */
 export const EXAMPLES: readonly { readonly title: string; readonly example: string }[] = [
-  { title: 'An empty class in Python', example: 'examples/first-steps/empty.py' },
+  { title: 'An empty class in Python', example: 'examples/first-steps/my_consensus.py' },
   { title: 'FloodSet in Python', example: 'examples/floodset/floodset.py' },
   { title: 'FloodSet in TypeScript', example: 'examples/floodset/floodset.ts' },
   { title: 'Signed broadcast in Python', example: 'examples/signed-broadcast/broadcast.py' },

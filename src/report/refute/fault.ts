@@ -6,6 +6,9 @@ import { type RunSetting, settingOf } from '../../refute/algorithm/setting.js';
 import { OWN_MESSAGE } from './forgeries.js';
 import type { Reproduction } from './reproduce.js';
 
+/** The errors of Python and JavaScript for an item that is not there. */
+const MISSING_ITEM = /^(KeyError|IndexError|StopIteration)|\bundefined\b/;
+
 /** Explains why an algorithm cannot be checked. Exceptions get a stack trace and a command. */
 export function faultDiagnostic(
   fault: AlgorithmFault,
@@ -18,7 +21,8 @@ export function faultDiagnostic(
   if (fault.code !== 'algorithm.threw' || fault.model === undefined) return diagnostic;
   const { execution, model, coin, stack = [] } = fault;
   const setting = settingOf(asked, { model, coin });
-  const mayMissOwn = fault.call.function === 'receive' && isFailureFree(execution);
+  const mayMissOwn =
+    fault.call.function === 'receive' && isFailureFree(execution) && MISSING_ITEM.test(fault.error);
   const note = mayMissOwn ? `${OWN_MESSAGE}\n` : '';
   const reproduce = `${note}Reproduce: ${reproduceCommand({ execution, setting })}`;
   if (fault.details) return { ...diagnostic, hint: `${diagnostic.hint}\n${reproduce}` };

@@ -1,4 +1,4 @@
-# Test it: sameview refute empty.py -n 3 -f 1
+# Test it: sameview refute my_consensus.py -n 3 -f 1
 class Process:
     # p is 0 to n-1, and the input value is 0 or 1.
     def __init__(self, p, n, f, value):
