@@ -52,7 +52,7 @@ import {
 const EXAMPLES: readonly HelpExample[] = [
   ['Draw one execution with two rounds', 'draw "0110 p0@1-p3" -r 2'],
   ['Compare two executions', 'draw "0000 p0@1-p3" "0000 p0@1:p1"'],
-  ['Draw an execution from the slides', 'draw "alpha_1^2" -n 4 -f 1 --messages silenced'],
+  ['Draw an execution of the one-round proof', 'draw "alpha_1^2" -n 4 -f 1 --messages silenced'],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
   ['Draw the proof that Byzantine agreement needs n > 3f', 'draw -n 3 -f 1 --failures byzantine'],
   ['Animate a short chain', 'draw -n 3 -f 1 --animate -o proof.svg'],
