@@ -24,9 +24,9 @@ ${places.map((place) => (place.name === undefined ? lane(place) : module(place))
 }
 
 function modulesOf(layer, level) {
-  return Array.from(layer.matchAll(/\["(.*?)<br\/>(.*?)"\]/g), ([, name, lines], i) => {
-    const width = 8 * Math.max(name.length, 0.8 * lines.length) + 20;
-    return { name, lines, level, width, x: 100 * i, above: [], below: [] };
+  return Array.from(layer.matchAll(/\["([a-z-]+)"\]/g), ([, name], i) => {
+    const width = 8 * name.length + 20;
+    return { name, level, width, x: 100 * i, above: [], below: [] };
   });
 }
 
@@ -104,10 +104,9 @@ function lane({ x, level }) {
   return `<path d="M${x} ${FLOOR * level}v${ROOM}"/>`;
 }
 
-function module({ name, lines, x, width, level, above }) {
+function module({ name, x, width, level, above }) {
   const y = FLOOR * level;
   const head = above.length === 0 ? '' : `<path class="head" d="M${x} ${y}l-4 -8h8z"/>`;
   return `${head}<rect x="${x - width / 2}" y="${y}" width="${width}" height="${ROOM}" rx="6"/>
-<text x="${x}" y="${y + 18}" class="name">${name}</text>
-<text x="${x}" y="${y + 34}">${lines}</text>`;
+<text x="${x}" y="${y + 26}" class="name">${name}</text>`;
 }
