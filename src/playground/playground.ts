@@ -10,6 +10,7 @@ import { type PythonSupport, SessionRunner } from './result/session-runner.js';
 import {
   type Example,
   formatSession,
+  isInLine,
   isSameSession,
   mainFile,
   parseSession,
@@ -144,7 +145,10 @@ class Playground {
   }
 
   #show(tab: Tab, delay = 0): void {
-    if (tab !== this.#tab) this.#runner.result.show(undefined);
+    if (tab !== this.#tab) {
+      this.#runner.result.show(undefined);
+      this.#source.mark([]);
+    }
     this.#tab = tab;
     if (location.hash !== `#${tab.id}`) history.replaceState(undefined, '', `#${tab.id}`);
     for (const [i, it] of this.#tabButtons.entries())
@@ -193,7 +197,9 @@ class Playground {
         files: { ...this.#session.files, ...files },
       });
     const { current } = this.#histories.get(tab)!;
-    const { line } = withRenamed(current, mainFile(current) ?? '', name);
+    // A command line that names no file would give a verdict on something else.
+    const base = isInLine(current, mainFile(current) ?? '') ? current : this.#startOf(tab);
+    const { line } = withRenamed(base, mainFile(base)!, name);
     this.#load(tab, { line, files }, name);
   }
 

@@ -46,8 +46,12 @@ export function textFiles({ files }: Session): readonly string[] {
 /** The file that the command line is about. */
 export function mainFile(session: Session): string | undefined {
   const names = textFiles(session);
-  const words = commandsOf(session.line).flat();
-  return names.find((name) => words.some((word) => pathIn(word) === name)) ?? names[0];
+  return names.find((name) => isInLine(session, name)) ?? names[0];
+}
+
+/** Whether the command line names a file. */
+export function isInLine({ line }: Session, name: string): boolean {
+  return commandsOf(line).some((words) => words.some((word) => pathIn(word) === name));
 }
 
 /** Renames a file, in the command line too. */

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { COMMANDS } from '../../src/commands/command-list.js';
 import { CODES } from '../../src/input/codes.js';
+import { sameview } from '../cli/sameview.js';
 import { ROOT } from '../folder.js';
 import { tool } from '../tool.js';
 import { refresh } from './refresh.js';
@@ -45,6 +46,16 @@ describe.each(PAGES)('the page %s', (page) => {
     );
     expect(links.filter((link) => !existsSync(link))).toEqual([]);
   });
+});
+
+test('the README’s one-line examples of draw and solve do what it says', async () => {
+  const readme = textOf('README.md');
+  const [, draw] = /`npx sameview (draw .*?) -o chain\.svg`/.exec(readme)!;
+  expect((await sameview(`${draw} --format svg`)).stdout).toMatch(/^<svg/);
+  const [, solve, rounds] = /`npx sameview (solve .*?)` finds that broadcast needs (\d+)/.exec(
+    readme,
+  )!;
+  expect((await sameview(solve!)).stdout).toContain(`broadcast needs exactly ${rounds} rounds`);
 });
 
 test('the README has at most 140 lines', () => {

@@ -19,7 +19,7 @@ async function open(session?: Session, options = {}): Promise<Visit> {
   return visit;
 }
 
-/** Waits until what is shown is the answer to what stands there. */
+/** Waits until the result belongs to the current input. */
 async function answered({ page }: Visit): Promise<void> {
   await page.locator('.result:not([aria-busy]) > *').first().waitFor();
 }
@@ -163,6 +163,40 @@ test('opens a file in the tab for its kind, whatever tab is shown', async () => 
   expect(await visit.text('nav [aria-pressed=true]')).toBe('Algorithm');
   expect(await visit.saved('Download')).toEqual({ name: 'my king.js', text: MINE });
   await visit.page.locator('.picture svg').waitFor();
+});
+
+test('tests an opened file, even if the command line was about a bundled algorithm', async () => {
+  const visit = await open({ ...mine(MINE), line: 'refute floodset -n 3 -f 1' });
+  expect(await verdict(visit)).toBe('Proven');
+  const file = { name: 'king.js', mimeType: 'text/plain', buffer: Buffer.from(MINE) };
+  await visit.page.locator('[type=file]').setInputFiles(file);
+  await expect.poll(() => visit.page.getByLabel('Command line').inputValue()).toContain('king.js');
+  await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
+});
+
+test('offers the words of the file, and survives a change of tab while typing', async () => {
+  const visit = await open(mine(`${MINE}\n`));
+  const { page } = visit;
+  await page.locator('.cm-content').focus();
+  await visit.press('Control+End', 'r', 'e', 'c');
+  await page.locator('.cm-completionLabel', { hasText: 'receive' }).waitFor();
+  await page.evaluate(async () => {
+    document.execCommand('insertText', false, ' own');
+    // The editor has now seen the text, and its search for completions is still to come.
+    await new Promise(requestAnimationFrame);
+    document.querySelector<HTMLElement>('nav button')!.click();
+  });
+  await page.locator('.verdict', { hasText: 'Accepted' }).waitFor();
+});
+
+test('the errors of one tab are not listed in the next', async () => {
+  const visit = await open(mine('export default own own'));
+  expect(await remarks(visit)).toHaveLength(1);
+  const listed = await visit.page.getByRole('button', { name: 'Proof' }).evaluate((tab) => {
+    (tab as HTMLElement).click();
+    return document.querySelectorAll('.remarks li').length;
+  });
+  expect(listed).toBe(0);
 });
 
 test('the menus change the problem, and with it the bound and its chain', async () => {

@@ -210,6 +210,7 @@ print("loaded")`);
     expect(await output(visit)).toMatch(
       /^(proven|refuted).*This assumes.*with PYTHONHASHSEED=\d it decides/s,
     );
+    expect(await visit.text('.printed')).toMatch(/^loaded\n/);
   });
 
   test('run gives each process its own copy of a library’s data', async () => {

@@ -32,7 +32,7 @@ const summing: Algorithm<number, number> = {
 const SMALL = { n: 3, f: 1 };
 
 test.each(tried(FAILURES))(
-  'with %s, checks see the same snapshots in the merged search as in single executions',
+  'with %s, checks get the same snapshots in the merged search as in single executions',
   (failures) => {
     const model = { n: 3, f: failures === 'crash' ? 2 : 1, rounds: 2, failures };
     const simulator = new Simulator(summing, model);

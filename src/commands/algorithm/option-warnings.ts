@@ -51,8 +51,8 @@ function cutShortWarnings(judgement: Judgement, rounds: number | undefined): rea
   if (violation.property !== 'termination' || 'deadline' in violation) return [];
   if (!isFailureFree(execution)) return [];
   return [
-    `-r ${rounds} ends the execution, but does not make a process decide. To test a faster ` +
-      `algorithm, change its code to decide by round ${rounds}.`,
+    `-r ${rounds} ends the execution, but does not make a process decide. The code itself must ` +
+      `decide by round ${rounds}.`,
   ];
 }
 

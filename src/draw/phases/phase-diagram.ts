@@ -2,7 +2,7 @@ import { list } from '../../text/list.js';
 
 /**
  * A space-time diagram of a protocol that works in ballots. A step is a box on its server's line,
- * and stands for all that the server does in one phase of one ballot.
+ * and stands for everything the server does in one phase of one ballot.
  */
 export interface PhaseDiagram {
   readonly title: string;

@@ -1,7 +1,7 @@
 import { type Child, h, headerRow } from '../../explorer/browser/dom.js';
 import type { TracedRound, TracedStep } from '../../refute/runtime/simulator/trace.js';
 import { shownTrace } from '../../report/refute/shown-trace.js';
-import { messageTexts } from '../../report/refute/trace.js';
+import { messageTexts, splitByMarks } from '../../report/refute/trace.js';
 
 /** A counterexample's messages and states, round by round. What led to the violation is marked. */
 export function traceTable(rounds: readonly TracedRound[]): HTMLElement {
@@ -18,17 +18,10 @@ const HEADS = ['p', 'Sends', 'Receives', 'State', 'Decides'];
 
 function rowOf(step: TracedStep, n: number): HTMLElement {
   const { process, state = 'crashes', decides = '', marks } = step;
-  const messages = (kind: 'sends' | 'receives'): Child => {
-    const marked = marks?.[kind] ?? [];
-    const missing = marked.filter((p) => !step[kind].some(({ peers }) => peers.includes(p)));
-    return [...step[kind], { message: '(missing)', peers: missing }].flatMap(({ message, peers }) =>
-      [false, true].map((isMarked) => {
-        const part = { message, peers: peers.filter((p) => marked.includes(p) === isMarked) };
-        if (part.peers.length === 0) return undefined;
-        return h('div', {}, markedIf(isMarked, messageTexts([part], n)[0]!));
-      }),
+  const messages = (kind: 'sends' | 'receives'): Child =>
+    splitByMarks(step[kind], marks?.[kind] ?? []).map((part) =>
+      h('div', {}, markedIf(part.isMarked, messageTexts([part], n)[0]!)),
     );
-  };
   const cells = [
     messages('sends'),
     messages('receives'),

@@ -8,7 +8,7 @@ import {
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { pythonLanguage } from '@codemirror/lang-python';
 import { indentUnit } from '@codemirror/language';
-import { type Extension, Prec } from '@codemirror/state';
+import { EditorState, type Extension, Prec } from '@codemirror/state';
 import { hoverTooltip, keymap } from '@codemirror/view';
 import { languageOf } from '../../editor/language.js';
 import { h } from '../../explorer/browser/dom.js';
@@ -17,19 +17,21 @@ import { notationWords } from './notation-words.js';
 
 /** Highlighting and indentation for a file. One that is not an algorithm has a sameview format. */
 export function languageIn(name: string): Extension {
-  if (isPython(name)) return [pythonLanguage, indentUnit.of('    '), completion];
-  if (/\.[cm]?[jt]s$/.test(name)) return [typescriptLanguage, completion];
-  return [languageOf(name), notationOnHover(name)];
+  if (isPython(name)) return [pythonLanguage, indentUnit.of('    '), wordsOfFile, completion];
+  if (/\.[cm]?[jt]s$/.test(name)) return [typescriptLanguage, wordsOfFile, completion];
+  return [languageOf(name), notationOnHover(name), completion];
 }
 
-/** Offers the words of the file. Only Tab accepts one, so that Enter always starts a new line. */
+const wordsOfFile: Extension = EditorState.languageData.of(() => [
+  { autocomplete: completeAnyWord },
+]);
+
+/**
+ * Only Tab accepts a completion, so that Enter always starts a new line. Every file has this
+ * extension, because its timers may fire after the user has switched to another file.
+ */
 const completion: Extension = [
-  autocompletion({
-    override: [completeAnyWord],
-    filterStrict: true,
-    defaultKeymap: false,
-    icons: false,
-  }),
+  autocompletion({ filterStrict: true, defaultKeymap: false, icons: false }),
   Prec.highest(
     keymap.of([
       { key: 'Tab', run: acceptCompletion },

@@ -50,12 +50,26 @@ function markedMessages(
   all: readonly TracedMessage[],
   marks: readonly number[],
 ): readonly TracedMessage[] {
+  return splitByMarks(all, marks).map(({ message, peers, isMarked }) => ({
+    message: isMarked ? `${message} ${MARK}` : message,
+    peers,
+  }));
+}
+
+/** Separates each message's marked peers from the others, and adds the marked missing messages. */
+export function splitByMarks(
+  all: readonly TracedMessage[],
+  marks: readonly number[],
+): readonly (TracedMessage & { readonly isMarked: boolean })[] {
   const missing = marks.filter((p) => !all.some(({ peers }) => peers.includes(p)));
   return [...all, { message: '(missing)', peers: missing }]
-    .flatMap(({ message, peers }) => [
-      { message, peers: peers.filter((p) => !marks.includes(p)) },
-      { message: `${message} ${MARK}`, peers: peers.filter((p) => marks.includes(p)) },
-    ])
+    .flatMap(({ message, peers }) =>
+      [false, true].map((isMarked) => ({
+        message,
+        peers: peers.filter((p) => marks.includes(p) === isMarked),
+        isMarked,
+      })),
+    )
     .filter(({ peers }) => peers.length > 0)
     .sort((a, b) => a.peers[0]! - b.peers[0]!);
 }

@@ -21,3 +21,19 @@ test('refute explains that -r does not make an algorithm decide earlier', async 
   const disagreeing = await sameview('refute floodset -n 3 -f 1 -r 1');
   expect(disagreeing.stdout).not.toContain('ends the execution');
 });
+
+test('run says when it adds rounds because the execution names a later one', async () => {
+  const { stdout } = await sameview(['run', 'floodmin', '0111 p0@3', '-f2', '--agreement', '2']);
+  expect(stdout).toContain('takes 2 rounds here, but ran for 3');
+});
+
+test.each([
+  ['a missing message', 'inbox[2].message', true],
+  ['anything else', 'inbox.values.nothing()', false],
+])('the hint about a process’s own message fits an error on %s', async (name, code, isHinted) => {
+  const file = `${folder}/${name}.mjs`;
+  writeFileSync(file, DECIDES_AFTER_TWO_ROUNDS.replace('Math.min(least,', `Math.min(${code},`));
+  const { stderr } = await sameview(['refute', file, '-n3', '-f1']);
+  expect(stderr).toContain('algorithm.threw');
+  expect(stderr.includes('its own message')).toBe(isHinted);
+});
