@@ -48,7 +48,7 @@ describe('inside refute', () => {
       moduleOf(file) === 'refute' && pattern.test(text) ? file : [],
     );
 
-  test('no layer above the adversary inspects the Byzantine settings directly', () => {
+  test('no folder in a layer above adversary/ reads the Byzantine settings directly', () => {
     const asking = filesWith(/\b(isByzantine|hasSignatures|forgeOf)\(/);
     expect(asking.filter((file) => levelOf(file) > FOLDERS.indexOf('adversary'))).toEqual([]);
   });
@@ -62,7 +62,7 @@ describe('inside refute', () => {
   });
 });
 
-test('commands reach files, streams and processes only through their host', () => {
+test('src/commands does not import Node’s file, stream or process modules', () => {
   const isOutside = /^node:(fs|child_process|tty|process|stream)/;
   const own = imports.filter(({ file }) => moduleOf(file) === 'commands');
   expect(own.filter(({ target }) => isOutside.test(target))).toEqual([]);
@@ -143,7 +143,7 @@ describe('the architecture checks detect', () => {
     ['lower-bound/a.ts', 'replication/a.ts', false],
     ['index.ts', 'cli/a.ts', false],
     ['elsewhere/a.ts', 'kernel/a.ts', false],
-  ])('whether %s is allowed to import %s', (file, target, isRight) => {
+  ])('whether the layer order allows %s to import %s', (file, target, isRight) => {
     expect(isAllowed({ file, target })).toBe(isRight);
   });
 

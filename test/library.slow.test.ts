@@ -7,7 +7,7 @@ import { moduleExports } from './module-exports.js';
 
 const root = moduleExports('src/index.ts');
 
-test('the root exports at most 45 current names, and each is used in an example', () => {
+test('"sameview" exports at most 45 non-deprecated names, and each is used in an example', () => {
   const page = readFileSync(`${ROOT}docs/reference/library.md`, 'utf8');
   const examples = [...page.matchAll(/^```ts \S+\n([\s\S]*?)^```$/gm)].map(([, code]) => code);
   const imported = new Set(

@@ -19,11 +19,17 @@ const LINES = readFileSync(new URL('command-lines.txt', import.meta.url), 'utf8'
   .split('\n')
   .map((line) => line.split(/ +\| /));
 
-test.each(LINES)('exits with %s and prints %s, as it always has: %s', async (exit, text, line) => {
-  const [words = []] = commandsOf(line!);
-  const found = await pipeline([words.map((word) => word.replace('OUT', out))], FILES);
-  expect([found.exit, found.stderr]).toEqual([Number(exit), expect.not.stringContaining('usage')]);
-  const written = readdirSync(out).map((name) => readFileSync(join(out, name), 'utf8'));
-  expect(found.stdout + written.join('')).toContain(text);
-  for (const name of readdirSync(out)) rmSync(join(out, name));
-});
+test.each(LINES)(
+  'an old command line still exits with code %s and prints "%s": %s',
+  async (exit, text, line) => {
+    const [words = []] = commandsOf(line!);
+    const found = await pipeline([words.map((word) => word.replace('OUT', out))], FILES);
+    expect([found.exit, found.stderr]).toEqual([
+      Number(exit),
+      expect.not.stringContaining('usage'),
+    ]);
+    const written = readdirSync(out).map((name) => readFileSync(join(out, name), 'utf8'));
+    expect(found.stdout + written.join('')).toContain(text);
+    for (const name of readdirSync(out)) rmSync(join(out, name));
+  },
+);

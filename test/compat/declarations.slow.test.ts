@@ -25,6 +25,9 @@ test.each([
   [{ 'read()': ['1'] }, { 'read()': ['1', '2'] }, ['read() now requires 2']],
   [{ 'read()': ['1'] }, { 'read()': ['1?', '2?'] }, []],
   [{ Sink: ['model'] }, { Sink: ['model', 'end?'], Other: ['x'] }, []],
-])('from %j to %j, the breaking changes are %j', (old, current, expected) => {
-  expect(breakingChanges(old, current)).toEqual(expected);
-});
+])(
+  'if the declarations change from %j to %j, the breaking changes are %j',
+  (old, current, expected) => {
+    expect(breakingChanges(old, current)).toEqual(expected);
+  },
+);

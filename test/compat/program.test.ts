@@ -26,9 +26,12 @@ test.each([
       executions: [0, 1, 2].map(() => ({ inputs: '000' })),
     }),
   ],
-])('the old sink method isToReadOn still works for %s chains', async (_, text) => {
-  let calls = 0;
-  const sink = { model() {}, execution: () => [], isToReadOn: () => ++calls > 0 };
-  expect(await names.readChain([Buffer.from(text)], sink)).toMatchObject({ kind: 'complete' });
-  expect(calls).toBe(3);
-});
+])(
+  'readChain still calls a callback with the old name isToReadOn for %s chains',
+  async (_, text) => {
+    let calls = 0;
+    const sink = { model() {}, execution: () => [], isToReadOn: () => ++calls > 0 };
+    expect(await names.readChain([Buffer.from(text)], sink)).toMatchObject({ kind: 'complete' });
+    expect(calls).toBe(3);
+  },
+);

@@ -6,7 +6,7 @@ import { LAYERS } from '../layers.js';
 
 const page = readFileSync(`${ROOT}docs/explanation/architecture.md`, 'utf8');
 
-test('the map has the modules, layers and arrows of the code (npm run docs draws it)', () => {
+test('the architecture diagram matches the code’s imports (npm run docs draws it)', () => {
   expect(MAP.exec(page)?.[0]).toBe(layerMap());
 });
 

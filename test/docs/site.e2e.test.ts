@@ -169,8 +169,11 @@ test.for([
   ['docs/tutorials/first-proof', 'light'],
   ['docs/reference/diagnostics/chains', 'dark'],
   ['docs/explanation/architecture', 'light'],
-] as const)('axe-core finds no violations in /%s, %s', async ([path, colorScheme], context) => {
-  await chromium.start(context);
-  const visit = await chromium.visit(site.home + path, { colorScheme });
-  expect(await visit.violations()).toEqual([]);
-});
+] as const)(
+  'the page /%s has no accessibility violations in %s mode',
+  async ([path, colorScheme], context) => {
+    await chromium.start(context);
+    const visit = await chromium.visit(site.home + path, { colorScheme });
+    expect(await visit.violations()).toEqual([]);
+  },
+);

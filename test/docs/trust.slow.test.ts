@@ -61,7 +61,7 @@ test('the trust page lists the trusted code for each verdict', () => {
 });
 
 test.each(Object.entries(JUDGES))(
-  '%s depends on exactly the code listed in its row',
+  'the verdict %s depends on exactly the code that the trust page lists for it',
   (verdict, judges) => {
     const paths = ROWS.get(verdict)!;
     const reached = reachedFrom(judges);

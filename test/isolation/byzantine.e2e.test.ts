@@ -57,11 +57,14 @@ posixTest.for([
   ['Tuples', '(0–4, 0 or 1)'],
   ['Dicts', '{sender: 0–4, value: 0 or 1}'],
   ['Asserting', 'For example, receive for p'],
-])('a proof of the Python class %s says "%s"', ([name, words], context) => {
-  const output = forgeries(name!, context);
-  expect(output).toMatch(/^proven: /);
-  expect(output).toContain(words);
-});
+])(
+  'the Python class %s is proven with Byzantine failures, and the verdict says "%s"',
+  ([name, words], context) => {
+    const output = forgeries(name!, context);
+    expect(output).toMatch(/^proven: /);
+    expect(output).toContain(words);
+  },
+);
 
 posixTest.for([
   ['Believing', '-n 5'],
@@ -72,7 +75,7 @@ posixTest.for([
     (name) => [name, '-n 4 --property termination'],
   ),
 ])(
-  'the Python class %s is refuted with %s, and the command reproduces it',
+  'the Python class %s is refuted with the options %s, and the printed command reproduces it',
   ([name, more], context) => {
     const output = forgeries(name!, context, more);
     expect(output).toMatch(/^refuted: /);
@@ -93,7 +96,7 @@ posixTest('a signature cannot be forged by sending a constant of the module', (c
 });
 
 posixTest.for(['py', 'ts'])(
-  'the signed starter in .%s is proven unconditionally',
+  'the .%s template from "new signed-broadcast" is proven without assumptions',
   (type, context) => {
     if (type === 'py') tool('Python', context);
     inShell(`sameview new signed-broadcast -o signed.${type}`, folder);
@@ -102,10 +105,15 @@ posixTest.for(['py', 'ts'])(
   },
 );
 
-posixTest('an external program’s messages are forged only whole, and never signed', (context) => {
-  expect(refute(c('', context), 5).output).toContain('neither mixed nor damaged');
-  expect(refute(`${c('', context)} --signatures`, 5).output).toMatch(/algorithm.unsigned.*opaque/);
-});
+posixTest(
+  'the adversary never edits an external program’s messages, and --signatures is an error',
+  (context) => {
+    expect(refute(c('', context), 5).output).toContain('neither mixed nor damaged');
+    expect(refute(`${c('', context)} --signatures`, 5).output).toMatch(
+      /algorithm.unsigned.*opaque/,
+    );
+  },
+);
 
 posixTest('a message from byzantine_messages can make a correct process raise', (context) => {
   const found = refute(python('Trusting', context), 5);

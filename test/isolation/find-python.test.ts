@@ -17,9 +17,12 @@ test.each([
     { VIRTUAL_ENV: 'C:\\my env', CONDA_PREFIX: 'C:\\conda' },
     ['C:\\my env\\Scripts\\python.exe', 'C:\\conda\\python.exe'],
   ],
-])('on %s with %j, the active environment comes before the PATH', (platform, env, first) => {
-  expect(pythonCandidates(env, platform)).toEqual([...first, 'python3', 'python', 'py']);
-});
+])(
+  'on %s with the variables %j, an active Python environment is tried before the PATH',
+  (platform, env, first) => {
+    expect(pythonCandidates(env, platform)).toEqual([...first, 'python3', 'python', 'py']);
+  },
+);
 
 describe.skipIf(process.platform === 'win32')('with shell scripts as interpreters', () => {
   function start(scripts: Readonly<Record<string, string>>, python?: string) {

@@ -22,19 +22,22 @@ const LIMITS: Limits = { timeout: 20_000, memory: 1024 };
 const judged = (reference: string, limits: Partial<Limits> = {}) =>
   refuteIsolated(reference, MODULES, exhaustive(3, 1, ['validity']), { ...LIMITS, ...limits });
 
-test.each([20, ...largest(60)])('the chain for n=%i is bisected within 1 GiB', async (n) => {
-  const model = { n, f: n - 2, rounds: n - 2 };
-  const refutation = await refuteIsolated(
-    'floodset',
-    MODULES,
-    { ...model, shrinkLimit: 0 },
-    LIMITS,
-  );
-  if (refutation.kind !== 'refuted') throw new Error(`not refuted: ${refutation.kind}`);
-  const links = length(textbook(model).derivation);
-  expect(refutation.runs).toBeLessThanOrEqual(links.toString(2).length + 2);
-  expect(refutation.counterexample.violation.property).toBe('agreement');
-});
+test.each([20, ...largest(60)])(
+  'binary search along the chain refutes f-round FloodSet for n=%i within 1 GiB',
+  async (n) => {
+    const model = { n, f: n - 2, rounds: n - 2 };
+    const refutation = await refuteIsolated(
+      'floodset',
+      MODULES,
+      { ...model, shrinkLimit: 0 },
+      LIMITS,
+    );
+    if (refutation.kind !== 'refuted') throw new Error(`not refuted: ${refutation.kind}`);
+    const links = length(textbook(model).derivation);
+    expect(refutation.runs).toBeLessThanOrEqual(links.toString(2).length + 2);
+    expect(refutation.counterexample.violation.property).toBe('agreement');
+  },
+);
 
 test('an infinite loop is stopped and reported with its call and execution', async () => {
   let timeout = 150;
@@ -127,7 +130,7 @@ test('a module that hangs while loading is reported without an execution', async
   expect(await judged('./stuck.mjs', { timeout: 300 })).toEqual({ kind: 'faulty', fault });
 });
 
-test('a changed inbox is noticed even where writing to it does not throw', async () => {
+test('modifying the inbox is reported, even if the write does not throw', async () => {
   expect(await answerTo('./required.cjs')).toMatch(/^algorithm.inbox-changed/);
 });
 

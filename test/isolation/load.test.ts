@@ -67,7 +67,7 @@ describe('the shape of an algorithm', () => {
     [{ ...floodset, decide: undefined }, 'it has no function "decide"'],
     [{ ...floodset, early: 'yes' }, '"early" is not true or false'],
     [floodset, undefined],
-  ])('is checked for %o', (candidate, fault) => {
+  ])('is validated, and any missing or wrong field of %o is named', (candidate, fault) => {
     expect(shapeFault(candidate)).toBe(fault);
   });
 });
@@ -82,7 +82,7 @@ test.each([
   ['functions exported one by one', parts, 'mine'],
   ['an algorithm without a name', { default: parts }, 'mine'],
   ['one of several in CommonJS', { default: { one: floodset } }, 'FloodSet'],
-])('%s is taken as the algorithm', (_, module, name) => {
+])('among a module’s exports, %s is chosen as the algorithm', (_, module, name) => {
   const choice = chooseAlgorithm(module, undefined, './some/mine.ts');
   expect('algorithm' in choice && choice.algorithm.name).toBe(name);
 });

@@ -21,7 +21,7 @@ test.each([
   ['CALL other.bat', false],
   ['%JAVA_HOME%\\bin\\java x', false],
   ['jaba x || mine', false],
-])('if cmd.exe runs %s and exits with 1, the command is missing: %s', (command, expected) => {
+])('when cmd.exe runs %s and exits with 1, isMissingCommand returns %s', (command, expected) => {
   expect(isMissingCommand(command, 1, { cwd, env, platform: 'win32' })).toBe(expected);
 });
 
@@ -31,6 +31,9 @@ test.each([
   ['linux', 126, true],
   ['linux', 127, true],
   ['linux', 1, false],
-] as const)('on %s, exit code %i means that a command is missing: %s', (platform, code, is) => {
-  expect(isMissingCommand('jaba', code, { cwd, env, platform })).toBe(is);
-});
+] as const)(
+  'on %s, for a command that exits with code %i, isMissingCommand returns %s',
+  (platform, code, is) => {
+    expect(isMissingCommand('jaba', code, { cwd, env, platform })).toBe(is);
+  },
+);

@@ -32,7 +32,7 @@ test.each([
   'export default function f() {}',
   'export const { a } = {}',
   'const a: number = 1',
-])('%j is left to the transpiler', (source) => {
+])('the quick conversion to CommonJS leaves %j to the transpiler', (source) => {
   expect(selfContainedAsCommonJs(source)).toBeUndefined();
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Stopwatch } from '../../src/isolation/stopwatch.js';
 
-test('a stopwatch counts short gaps in full, and a suspension hardly at all', () => {
+test('the stopwatch counts a long gap between readings as 100 ms, and short gaps in full', () => {
   let now = 0;
   const stopwatch = new Stopwatch(() => now);
   const after = (gap: number) => {

@@ -119,7 +119,7 @@ law([models])('the kernel and refute agree on which decision validity forces', (
     expect(forcedValue(oneRound, execution)).toBe(spelledOut(oneRound, execution).forced);
 });
 
-test('a witness that crashes in the round of its deadline has not decided', () => {
+test('a process that crashes in the round of its decision deadline cannot justify a link', () => {
   const problem = { validity: 'proposed', uniform: true, deadline: [1] } as const;
   const faultOf = (second: string) => {
     const checker = new Checker({ n: 3, f: 2, rounds: 3, problem });
@@ -137,7 +137,7 @@ test.each([
   [{ problem: { validity: 'weak', deadline: [2, 1] } }, 'deadline'],
   [{ problem: { validity: 'weak', deadline: [0.5] } }, 'deadline'],
   [{ failures: 'message-loss', problem: { validity: 'weak', deadline: [1] } }, 'failures'],
-])('the model %j is invalid because of %s', (fields, key) => {
+])('a model with the settings %j is rejected for its field %s', (fields, key) => {
   const model = { n: 3, f: 1, rounds: 1, ...fields } as Model;
   expect(modelFault(model)).toMatchObject({ code: 'model.problem', path: [key] });
 });

@@ -138,7 +138,7 @@ test.each([
   ['answer.txt', WINDOWS.replace('f=1', 'f=0'), 'window.too-small'],
   ['answer.windows', `${WINDOWS}p0`, 'format.syntax'],
   ['answer.run', 'p0: a!\np1: a? b?\n', 'run.received-unsent'],
-])('the diagnostic for %s with the text %j is %s', async (name, text, code) => {
+])('the file %s with the text %j gets the diagnostic code %s', async (name, text, code) => {
   const editor = await Editor.open(name);
   const [first] = await editor.write(text);
   expect(first?.code).toBe(code);

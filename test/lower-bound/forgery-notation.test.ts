@@ -63,9 +63,12 @@ law([data], { numRuns: 500 })('message text has no characters special to Windows
   expect(writeData(it)).not.toMatch(/["%“”„\p{C}]/u);
 });
 
-law([anExecution, fc.nat(1)], { numRuns: 400 })('forgeries round-trip', (execution, first) => {
-  expect(parsed(formatNumbered(execution, first), first)).toEqual(execution);
-});
+law([anExecution, fc.nat(1)], { numRuns: 400 })(
+  'an execution with forged messages reads back unchanged from its notation',
+  (execution, first) => {
+    expect(parsed(formatNumbered(execution, first), first)).toEqual(execution);
+  },
+);
 
 test('a process’s forged messages for one round may be written in several parts', () => {
   expect(parsed('000 p0* p0*1:p2=1 p1*2=0 p0*1:p1=nothing')).toEqual(
@@ -96,13 +99,16 @@ law([fc.constantFrom('', 'p0*', 'p0*1=', 'p0*1:p1='), noise], { numRuns: 4000 })
 
 const MODEL = { n: 4, f: 4, rounds: 2, failures: 'send-omission', adversary: 'byzantine' } as const;
 
-law([anExecution])('the recorder keeps forged messages', (execution) => {
-  const recorder = Recorder.sized(MODEL);
-  recorder.begin(execution);
-  expect(recorder.execution).toEqual(execution);
-});
+law([anExecution])(
+  'the record of the running execution, kept to report hangs, includes forged messages',
+  (execution) => {
+    const recorder = Recorder.sized(MODEL);
+    recorder.begin(execution);
+    expect(recorder.execution).toEqual(execution);
+  },
+);
 
-test('the recorder reports no execution if its forged messages are too long to store', () => {
+test('the running execution is not recorded if its forged messages are too long to store', () => {
   const recorder = Recorder.sized(MODEL);
   recorder.begin(parsed(`0000 p0*1=${'x'.repeat(100_000)}`));
   expect(recorder.current).toMatchObject({ execution: undefined });

@@ -57,7 +57,7 @@ test('the oracle’s one-round views match a worked example', () => {
   expect(nestedView(x('101 p0@1:p2'), 1, 1)).toBe('((p1 0) [p2 (p2 1)])');
 });
 
-test('the oracle finds the correct processes and witnesses of the slides’ first links', () => {
+test('the oracle finds the correct processes with unchanged views in one-round examples', () => {
   expect([0, 1, 2, 3].map((p) => isCorrect(x('0000 p0@1-p3'), p))).toEqual([
     false,
     true,

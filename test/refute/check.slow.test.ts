@@ -32,7 +32,7 @@ const summing: Algorithm<number, number> = {
 const SMALL = { n: 3, f: 1 };
 
 test.each(tried(FAILURES))(
-  'with %s, checks get the same snapshots in the merged search as in single executions',
+  'with %s failures, custom checks see the same states whether or not executions are merged',
   (failures) => {
     const model = { n: 3, f: failures === 'crash' ? 2 : 1, rounds: 2, failures };
     const simulator = new Simulator(summing, model);
@@ -63,7 +63,7 @@ test.each(tried(FAILURES))(
 );
 
 test.each(['exhaustive', 'random'] as const)(
-  '%s finds an invariant that breaks for one round',
+  'the %s search finds an invariant that is violated for only one round',
   (kind) => {
     const checks = [
       always(() => true),
@@ -81,7 +81,7 @@ test.each(['exhaustive', 'random'] as const)(
 );
 
 test.each<Algorithm>([floodset, withPrivateFields])(
-  '$name is proven only if every "sometimes" check is reached',
+  '$name is proven only if each "sometimes" check holds in some execution',
   (algorithm) => {
     const lost = sometimes('lost', (it) => it.inputs[2] === 0 && it.decisions.includes(1));
     const split = sometimes('split', (it) => it.decisions.includes(0) && it.decisions.includes(1));
@@ -93,7 +93,7 @@ test.each<Algorithm>([floodset, withPrivateFields])(
   },
 );
 
-test('one coin can satisfy a "sometimes" check, but sampled coins cannot rule it out', () => {
+test('a "sometimes" check that no sampled coin value satisfies is "not-seen", not "never"', () => {
   const checks = [0.25, 0.3].map((coin) => sometimes(`${coin}`, (it) => it.states[0] === coin));
   const algorithm = {
     ...summing,
@@ -125,7 +125,7 @@ test.each<[string, unknown]>([
   ['a list in the list', [[never]]],
   ['a set', new Set([never])],
   ['a function', () => [never]],
-])('checks in %s are rejected, not skipped', (_, checks) => {
+])('custom checks that are wrapped in %s are rejected, not skipped', (_, checks) => {
   const result = refute({ ...floodset, checks: checks as AlgorithmCheck[] }, SMALL);
   expect(result).toMatchObject({ fault: { code: 'algorithm.shape' } });
 });
@@ -145,9 +145,12 @@ test.each<[string, Record<string, unknown>, string]>([
   ['next to it in CommonJS', { default: { mine: floodset, checks: [never] } }, 'reason'],
   ['overridden', { mine: { ...floodset, checks: [] }, checks: [never] }, 'algorithm'],
   ['owned by another', { mine: floodset, default: { ...floodset, checks: [never] } }, 'algorithm'],
-])('for an algorithm chosen by name, only stray checks are rejected: %s', (_, module, field) => {
-  expect(chooseAlgorithm(module, 'mine', './a.ts')).toHaveProperty(field);
-});
+])(
+  'exported checks are rejected only if they belong to no algorithm in the module: %s',
+  (_, module, field) => {
+    expect(chooseAlgorithm(module, 'mine', './a.ts')).toHaveProperty(field);
+  },
+);
 
 test('a method of the algorithm that happens to be called checks is left alone', () => {
   const checks = (state: unknown) => state !== undefined;

@@ -113,7 +113,7 @@ test('FloodSet needs exactly one round with clean crashes', () => {
   expect([verdict(0), verdict(1)]).toEqual(['refuted', 'proven']);
 });
 
-test('a crash is unclean only if running processes can notice it', () => {
+test('a crash is clean if it reaches all running processes, but not just some of them', () => {
   const run = (text: string) => replay(floodset, x(text), { f: 2, failures });
   expect(run('0111 p0@1 p1@2:p2,p3').kind).toBe('replayed');
   expect(run('0111 p0@1 p1@2:p2')).toMatchObject({

@@ -33,7 +33,7 @@ test('an algorithm that reads the coin without declaring it gets no verdict', ()
 test.each<[string, Init]>([
   ['forwards all arguments', (...all) => floodset.init(...all)],
   ['keeps a constant in a fifth parameter', (_p, _n, _f, input, one = 1) => one << input],
-])('an init that %s takes no coin', (_, init) => {
+])('an algorithm whose init %s is not treated as randomised', (_, init) => {
   expect(judged({ init }).kind).toBe('proven');
 });
 
@@ -46,7 +46,7 @@ test('an error in the algorithm is reported with the coin that caused it', () =>
   expect(judged({ init })).toMatchObject({ fault: { code: 'algorithm.decision', coin: 0 } });
 });
 
-test('trials fail with the expected probability, even the first trial of small seeds', () => {
+test('repeated runs with random coins fail at the expected rate, within and across seeds', () => {
   const failures = (trials: number, seed: number) =>
     (replay({ ...floodset, init: unlucky }, x('11'), { f: 0, trials, seed }) as Replayed).trials!
       .failures;
@@ -57,7 +57,7 @@ test('trials fail with the expected probability, even the first trial of small s
   );
 });
 
-test('each coin makes random-threshold fail in exactly one execution of the chain', () => {
+test('for each coin, the random-threshold algorithm fails in one execution of the chain', () => {
   const method = { kind: 'proof', trials: 200 } as const;
   const request = { n: 2, f: 1, failures: 'message-loss', validity: 'weak', method } as const;
   const { along, worst } = (refute(randomThreshold, request) as Refuted).trials!;

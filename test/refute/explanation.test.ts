@@ -28,7 +28,7 @@ test('the explanation of a refutation follows the steps of the lower-bound proof
   ]);
 });
 
-test('an algorithm that fails at an end of the chain has no tipping link', () => {
+test('a violation at an end of the chain is explained by validity alone, without a link', () => {
   const { algorithm, counterexample, ...rest } = refuted('absent-is-zero', byProof(4, 2, 0));
   expect(explainRefutation({ algorithm, counterexample, ...rest })).toEqual([
     'In α^4, nothing fails and all inputs are 1, so validity requires deciding 1.',
@@ -57,11 +57,14 @@ test.each<[string, string, Failures, string]>([
   ],
   ['two-phase-commit', '111 p0@1', 'crash', 'p1 decides nothing because p0 crashed in round 1 and'],
   ['own-value', '100', 'crash', 'No process fails'],
-])('the violation of %s in %s is explained by its cause', (name, text, failures, words) => {
-  const model = { n: 3, f: 1, rounds: name === 'two-phase-commit' ? 2 : 1, failures };
-  const result = replay(bundled.get(name)!, readRun(text, model) as Execution, {
-    ...model,
-    explain: true,
-  });
-  expect(result.kind === 'replayed' && result.causes?.[0]).toContain(words);
-});
+])(
+  'the explanation of why the algorithm %s fails in the execution %s names the cause',
+  (name, text, failures, words) => {
+    const model = { n: 3, f: 1, rounds: name === 'two-phase-commit' ? 2 : 1, failures };
+    const result = replay(bundled.get(name)!, readRun(text, model) as Execution, {
+      ...model,
+      explain: true,
+    });
+    expect(result.kind === 'replayed' && result.causes?.[0]).toContain(words);
+  },
+);

@@ -11,19 +11,22 @@ import { runToEnd } from '../../src/work.js';
 import { IN_CI, tried } from '../law.js';
 import { withPrivateFields, withSets } from './literature/flooding.js';
 
-test.each(tried(FAILURES))('with %s, a violating continuation is found if any', (failures) => {
-  const isOmission = failures.endsWith('omission');
-  const model = { n: isOmission ? 3 : 4, f: isOmission ? 1 : 3, rounds: 2, failures };
-  const drawn = randomExecutions(model, 1);
-  for (let i = 0; i < (IN_CI ? 24 : 6); i++) {
-    const simulator = new Simulator(i % 3 === 0 ? withPrivateFields : withSets, model);
-    const given = drawn.next().value;
-    const past = upToRound(given, 1);
-    const found = runToEnd(failureAfter(simulator, CONSENSUS, given, 1));
-    const isNone = typeof found === 'string';
-    const all = isNone ? adversaryOf(model).all!.after(past, 1) : [found];
-    const ran = runToEnd(runInTurn({ simulator, problem: CONSENSUS }, all, { limit: 1e6 }));
-    expect(ran).toHaveProperty(isNone ? 'isComplete' : 'found');
-    if (!isNone) expect(upToRound(found, 1)).toEqual(past);
-  }
-});
+test.each(tried(FAILURES))(
+  'with %s failures, a given first round is extended to a violation whenever one exists',
+  (failures) => {
+    const isOmission = failures.endsWith('omission');
+    const model = { n: isOmission ? 3 : 4, f: isOmission ? 1 : 3, rounds: 2, failures };
+    const drawn = randomExecutions(model, 1);
+    for (let i = 0; i < (IN_CI ? 24 : 6); i++) {
+      const simulator = new Simulator(i % 3 === 0 ? withPrivateFields : withSets, model);
+      const given = drawn.next().value;
+      const past = upToRound(given, 1);
+      const found = runToEnd(failureAfter(simulator, CONSENSUS, given, 1));
+      const isNone = typeof found === 'string';
+      const all = isNone ? adversaryOf(model).all!.after(past, 1) : [found];
+      const ran = runToEnd(runInTurn({ simulator, problem: CONSENSUS }, all, { limit: 1e6 }));
+      expect(ran).toHaveProperty(isNone ? 'isComplete' : 'found');
+      if (!isNone) expect(upToRound(found, 1)).toEqual(past);
+    }
+  },
+);

@@ -86,7 +86,7 @@ describe('executions drawn at random', () => {
   });
 });
 
-test('the recorder keeps the execution in which an algorithm hangs', () => {
+test('the execution that is recorded to report a hang keeps its crashes and omissions', () => {
   const model = { n: 4, f: 4, rounds: 3, failures: 'general-omission' } as const;
   const recorder = Recorder.sized(model);
   for (const execution of [

@@ -12,7 +12,7 @@ test('FloodMin solves k-set agreement in ⌊f/k⌋+1 rounds', () => {
   });
 });
 
-test('a copy of FloodMin keeps its own functions, which get no extra arguments', () => {
+test('a rounds function that overrides FloodMin’s is used, and is given only n and f', () => {
   const copy = { ...floodmin, rounds: (...all: number[]) => all.length + 3 };
   expect(replay(copy, x('012'), { f: 1, agreement: 2 })).toMatchObject({ model: { rounds: 5 } });
 });
@@ -34,7 +34,7 @@ test('init can depend on the number of values', () => {
   });
 });
 
-test('processes cannot agree through a variable of forProblem', () => {
+test('a variable shared inside the forProblem hook is reported as a side effect', () => {
   const cheating: Algorithm<number, number> = {
     ...floodmin,
     forProblem() {
@@ -55,7 +55,7 @@ test('processes cannot agree through a variable of forProblem', () => {
 });
 
 test.each([() => 3, () => ({ rounds: 3 }), () => ({ early: () => true }), () => JSON.parse('')])(
-  'a forProblem that returns no functions is reported: %s',
+  'a forProblem hook that throws or returns invalid overrides is an error: %s',
   (forProblem) => {
     expect(refute({ ...floodmin, forProblem } as Algorithm, { n: 2, f: 0 })).toMatchObject({
       fault: { code: 'algorithm.shape', reason: expect.stringContaining('forProblem failed') },

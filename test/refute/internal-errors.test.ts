@@ -34,7 +34,7 @@ test.each([
   expect(job).toThrow(BUG);
 });
 
-test('an internal bug in the hexagon construction is not swallowed', () => {
+test('an internal bug in applying the n ≤ 3f impossibility proof is not swallowed', () => {
   class Failing extends Recorder {
     override enter(...call: Parameters<Recorder['enter']>): void {
       if (this.double !== undefined) throw BUG;

@@ -68,7 +68,7 @@ law([aDraw, aModel, aProblem], { numRuns: 300 })(
 );
 
 law([aDraw, aModel], { numRuns: 100 })(
-  'the search reaches exactly the possible outcomes',
+  'the search reaches the same inputs and decisions as running every pattern of losses',
   (draw, model) => {
     const algorithm = inStyle(draw, model.rounds);
     const noting = (seen: Set<string>): Problem => {
@@ -124,16 +124,20 @@ test.each([
   ['4 2 3', 'proven'],
   ['4 3 5', 'refuted'],
   ...largest(['4 3 40', 'refuted']),
-] as const)('as theory predicts, FloodSet with n, f and rounds %s is %s', (size, kind) =>
-  expect(refute(floodset, lossy(size)).kind).toBe(kind),
+] as const)(
+  'as theory predicts, FloodSet with (n f rounds) = (%s) gets the verdict %s',
+  (size, kind) => expect(refute(floodset, lossy(size)).kind).toBe(kind),
 );
 
 test.each([
   ['commit', 'proven'],
   ['weak', 'proven'],
   ['proposed', 'refuted'],
-] as const)('with validity "%s", aborting after a lost message is %s', (validity, kind) => {
-  expect(
-    refute(handshake, { ...lossy('2 1 3'), validity, properties: ['validity'] }),
-  ).toMatchObject(kind === 'proven' ? { kind, coverage: { kind: 'merged' } } : { kind });
-});
+] as const)(
+  'with validity "%s", an algorithm that aborts after a lost message gets the verdict %s',
+  (validity, kind) => {
+    expect(
+      refute(handshake, { ...lossy('2 1 3'), validity, properties: ['validity'] }),
+    ).toMatchObject(kind === 'proven' ? { kind, coverage: { kind: 'merged' } } : { kind });
+  },
+);

@@ -22,7 +22,7 @@ const VALUES = [0, '0', 2, 0.5, null, 'null', Number.NaN, false, '', [], {}, [nu
 const anIndex = fc.nat(VALUES.length - 1);
 
 law([anIndex, anIndex, fc.constantFrom(1, 2)], { numRuns: 100 })(
-  'renaming the decisions changes the verdict only if both get the same name',
+  'deciding other values in place of 0 and 1 changes the verdict only if they are equal',
   (i, j, rounds) => {
     const [zero, one] = [VALUES[i], VALUES[j]];
     const algorithm = renamed(
@@ -58,7 +58,7 @@ test('a decision that is not an input violates validity, and is escaped and repr
   );
 });
 
-test('a counterexample can be confirmed from its model alone', () => {
+test('replaying a counterexample with string decisions needs only its execution and model', () => {
   const algorithm = renamed(
     () => 'no',
     () => 'yes',
@@ -72,7 +72,7 @@ test('a counterexample can be confirmed from its model alone', () => {
 test.each([
   ['a string without a custom property', 'yes', undefined],
   ['a Set', new Set(), properties],
-])('%s is not a decision', (_, value, selected) => {
+])('deciding %s is an error', (_, value, selected) => {
   const result = replay(
     renamed(() => value),
     x('000'),

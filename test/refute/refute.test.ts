@@ -76,18 +76,21 @@ test('a proof that is too large to build is reported', () => {
   expect(refute(floodset, request)).toHaveProperty('because', expect.stringContaining('too large'));
 });
 
-test('a counterexample among the spot checks counts if the search ends at its limit', () => {
+test('a counterexample from the initial samples counts even if the search hits its limit', () => {
   const method = { kind: 'exhaustive', limit: 1 } as const;
   expect(refute(ownValue, { n: 3, f: 1, method }).kind).toBe('refuted');
 });
 
-test.each(largest(32))('with n=%i, a search replaces the oversized proof', (n) => {
-  const request = { n, f: 2, rounds: 1, agreement: 2 };
-  expect(refute(floodset, request)).toMatchObject({
-    kind: 'refuted',
-    notByProof: 'the proof is too large (n=32 exceeds the limit of 31 processes)',
-  });
-});
+test.each(largest(32))(
+  'with n=%i, the k-set agreement proof is too large, so a search refutes FloodSet',
+  (n) => {
+    const request = { n, f: 2, rounds: 1, agreement: 2 };
+    expect(refute(floodset, request)).toMatchObject({
+      kind: 'refuted',
+      notByProof: 'the proof is too large (n=32 exceeds the limit of 31 processes)',
+    });
+  },
+);
 
 test.each(['init', 'send', 'receive', 'decide'] as const)(
   'an async %s is a mistake in the module, and refutes nothing',

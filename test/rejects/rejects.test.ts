@@ -13,7 +13,7 @@ const EXITS = { accepted: EXIT.holds, rejected: EXIT.fails, invalid: EXIT.invali
 const refused = CASES.filter((it) => it.kind !== 'accepted');
 
 test.each(refused.map((it) => [it.kind, it.code, it.at, it.title, it] as const))(
-  'check reports %s with %s at %s for: %s',
+  'check gives the verdict %s with the code %s at position %s for: %s',
   async (kind, code, at, _, it) => {
     expect(await judge(it)).toMatchObject({ kind, exit: EXITS[kind], code, at });
   },
@@ -22,7 +22,7 @@ test.each(refused.map((it) => [it.kind, it.code, it.at, it.title, it] as const))
 const demanding = refused.filter((it) => it.options.length > 0);
 
 test.each(demanding.map((it) => [it.options.join(' '), it.title, it.bytes] as const))(
-  'a rejected chain is accepted without the option %s: %s',
+  'a chain that is rejected with the option %s is accepted without it: %s',
   async (_options, _title, bytes) => {
     expect(await judged('-', [], bytes)).toMatchObject({ kind: 'accepted' });
   },

@@ -44,7 +44,7 @@ wordsStay(
 );
 
 test.each(['p2 000 p0@1-p1', 'P2 000 p0@1-p1', '2 000 p0@1-p1', '000 p0@1-p1'])(
-  'the hint for "%s" is the same line, corrected',
+  'the link "%s", which lacks its ~, gets a hint with the corrected line',
   async (line) => {
     const { stdout } = await check(START + line);
     const [, fixed] = /hint: write "(.*)"/.exec(stdout) ?? [];
@@ -58,12 +58,15 @@ test('a syntax error quotes the line as typed, not in plain notation', async () 
   expect((await check(`${START}~p1 000 p0@x–P2`)).stdout).toContain('found "x–P2"');
 });
 
-test.each([1, 2])('in version %i, the number of rounds defaults to f', async (version) => {
-  const chain = `sameview/chain ${version}\nn=4 f=2\n0000\n~p1 0000 p0@2-p3\n`;
-  expect(await judged('-', ['-r', '2'], chain)).toMatchObject({ kind: 'accepted', links: 1 });
-});
+test.each([1, 2])(
+  'in version %i of the chain format, the number of rounds defaults to f',
+  async (version) => {
+    const chain = `sameview/chain ${version}\nn=4 f=2\n0000\n~p1 0000 p0@2-p3\n`;
+    expect(await judged('-', ['-r', '2'], chain)).toMatchObject({ kind: 'accepted', links: 1 });
+  },
+);
 
-test('a faulty witness is said to have the same view only if it does not crash', async () => {
+test('the error for a faulty witness says its view is the same, unless it crashes', async () => {
   const model = 'sameview/chain 2\nn=2 f=1 failures=general-omission\n';
   const hint = 'p0 has the same view in both';
   expect((await check(`${model}00 p0?1\n~p0 01 p1@1`)).stdout).toContain(hint);

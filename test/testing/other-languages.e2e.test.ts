@@ -82,7 +82,7 @@ describe.skipIf(process.platform !== 'linux')('no process is left behind', () =>
     ['SIGINT', 'sameview', command],
     ['SIGKILL', 'sameview', command],
     ['SIGKILL', 'a script', loading(`exec:${STUCK}`)],
-  ] as const)('after %s to %s', async (signal, _, args) => {
+  ] as const)('after the signal %s is sent to %s', async (signal, _, args) => {
     const child = node(args);
     const pid = await startedProcess();
     child.kill(signal);

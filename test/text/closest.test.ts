@@ -8,7 +8,7 @@ test.each([
   ['floodset', 'floodset'],
   ['paxos', undefined],
   ['', undefined],
-])('the suggestion for "%s" is %s', (meant, word) => {
+])('the spelling suggestion for "%s" is %s', (meant, word) => {
   expect(closest(meant, ['floodset', 'eig', 'early-floodset'])).toBe(word);
 });
 

@@ -98,21 +98,24 @@ describe.each(['Twins.java', 'twins.c'])('%s agrees with the TypeScript version'
     ] as const),
   ] as const;
 
-  test.for(cases)('%s with %s is %s', async ([name, model, verdict], context) => {
-    const command = `${compiled(`${PROGRAMS}/${source}`, context)} ${name}`;
-    const [twin, options] = [`${PROGRAMS}/twins.ts#${name}`, model.split(' ')];
-    expect(await verdictOf(['refute', twin, '-n3', ...options])).toMatchObject({ verdict });
-    // Java starts slowly, and printed states do not depend on the language.
-    for (const it of source.endsWith('.c') ? [command, `${command} state`] : [command]) {
-      const found = await verdictOf(['refute', '--exec', it, '-n3', ...options]);
-      expect(found.verdict, it).toBe(verdict);
-      if (verdict === 'proven') continue;
-      const { execution = '', violation, decisions } = found;
-      expect(violation).not.toEqual([]);
-      for (const algorithm of it === command ? [['--exec', it], [twin]] : [[twin]]) {
-        const run = await verdictOf(['run', ...algorithm, execution, ...options]);
-        expect(run).toMatchObject({ exit: 1, violation, decisions });
+  test.for(cases)(
+    'the algorithm %s with the options %s gets the verdict %s',
+    async ([name, model, verdict], context) => {
+      const command = `${compiled(`${PROGRAMS}/${source}`, context)} ${name}`;
+      const [twin, options] = [`${PROGRAMS}/twins.ts#${name}`, model.split(' ')];
+      expect(await verdictOf(['refute', twin, '-n3', ...options])).toMatchObject({ verdict });
+      // Java starts slowly, and printed states do not depend on the language.
+      for (const it of source.endsWith('.c') ? [command, `${command} state`] : [command]) {
+        const found = await verdictOf(['refute', '--exec', it, '-n3', ...options]);
+        expect(found.verdict, it).toBe(verdict);
+        if (verdict === 'proven') continue;
+        const { execution = '', violation, decisions } = found;
+        expect(violation).not.toEqual([]);
+        for (const algorithm of it === command ? [['--exec', it], [twin]] : [[twin]]) {
+          const run = await verdictOf(['run', ...algorithm, execution, ...options]);
+          expect(run).toMatchObject({ exit: 1, violation, decisions });
+        }
       }
-    }
-  });
+    },
+  );
 });

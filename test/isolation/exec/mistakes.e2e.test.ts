@@ -79,13 +79,13 @@ posixTest('"run" sends a number of protocol commands that is linear in the round
 posixTest.each([
   ["printf 'sameview 1\\nsend all \\200\\n'; cat", 'bytes that are not valid UTF-8'],
   ['echo sameview 1; yes ""', 'blank lines in a row'],
-])('the program %s is told that it printed %s', async (command, reason) => {
+])('the program %s gets a protocol error for printing %s', async (command, reason) => {
   const { exit, output } = await refuteProgram(command, '-n 3 -f 1');
   expect(output).toMatch(new RegExp(`algorithm.protocol: .*${reason}`));
   expect(exit).toBe(2);
 });
 
-test('printed states let the search merge views, and the verdict says it trusts them', async () => {
+test('the search merges the states that a program prints, and says it trusts them', async () => {
   const { output } = await refuteProgram(floodset('state'), '-n 3 -f 1 --why');
   expect(output).toMatch(/^proven: [\s\S]*its printed state is complete/);
   const unmerged = await refuteProgram(floodset(''), '-n 3 -f 1 --why');
@@ -93,7 +93,7 @@ test('printed states let the search merge views, and the verdict says it trusts 
   expect(statesIn(output)).toBeLessThan(statesIn(unmerged.output));
 });
 
-test('an incomplete state does not turn a wrong algorithm into a proven one', async () => {
+test('a wrong program that prints only part of its state gets an error, not a proof', async () => {
   expect((await refuteProgram(floodset('hidden'))).output).toMatch(/^refuted: /);
   const { exit, output } = await refuteProgram(floodset('hidden state'));
   expect(output).toMatch(/the printed state is incomplete[\s\S]*reset .*\| round 2.*\n.*reset /);
@@ -101,7 +101,7 @@ test('an incomplete state does not turn a wrong algorithm into a proven one', as
 });
 
 test.each(['', ' --exhaustive', ' --random --seed 1'])(
-  'an incomplete state does not refute a correct algorithm (-n 3 -f 1%s)',
+  'a correct program that prints only part of its state is not refuted (-n 3 -f 1%s)',
   async (method) => {
     const { exit, output } = await refuteProgram(floodset('silent'), `-n 3 -f 1${method}`);
     expect(output).toContain('the printed state is incomplete');
@@ -109,14 +109,14 @@ test.each(['', ' --exhaustive', ' --random --seed 1'])(
   },
 );
 
-test('valence states its assumption, and rejects an incomplete state', async () => {
+test('"valence" says that it trusts printed states, and rejects incomplete ones', async () => {
   const valence = (it: string) => sameview(['valence', '--exec', floodset(it), '-n3', '-f1']);
   expect((await valence('state')).stdout).toMatch(/011[\s\S]*its printed state is complete/);
   for (const it of ['hidden state', 'silent'])
     expect((await valence(it)).stderr).toContain('the printed state is incomplete');
 });
 
-test('a program is told k only if its greeting asks for the problem', async () => {
+test('a program is told the k of k-set agreement only if its first line asks for it', async () => {
   const roundsOf = async (it: string) => {
     const { output } = await refuteProgram(floodset(it), '-n 2 -f 2 --agreement 2 --json');
     return JSON.parse(output).model.rounds;

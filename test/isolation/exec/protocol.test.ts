@@ -26,7 +26,7 @@ function turnOf(lines: readonly string[]): ProgramTurn {
 }
 
 law([fc.array(anyLine, { maxLength: 3 })], { numRuns: 4000 })(
-  'any output is either a valid turn, or a protocol error that is safe to print',
+  'any program output is either a valid reply, or a protocol error that is safe to print',
   (lines) => {
     let turn: ProgramTurn;
     try {
@@ -64,34 +64,37 @@ test.each([
   [['decide null'], '"null" after "decide"'],
   [['byzantine 0 x'], '"0" after "byzantine"'],
   [['rounds'], '"" after "rounds"'],
-])('the turn %j is rejected', (lines, reason) => {
+])('a program’s reply with the lines %j is rejected', (lines, reason) => {
   expect(() => turnOf(lines)).toThrow(reason);
 });
 
-test('the greeting has a version, and may declare early decisions', () => {
+test('a program’s first line gives the protocol version, and may declare early decisions', () => {
   expect(parseGreeting('sameview 1')).toEqual([]);
   expect(parseGreeting('sameview 1 early')).toEqual(['early']);
   expect(parseGreeting('sameview 1 problem early')).toEqual(['problem', 'early']);
   expect(() => parseGreeting('sameview 1 late')).toThrow('not the greeting');
 });
 
-test('a round command counts its messages, including empty ones', () => {
+test('the "round" command sent to a program gives the number of messages, even empty ones', () => {
   const inbox = [' a b', ''].map((message, from) => ({ from, message }));
   expect(roundCommand(2, inbox)).toBe('round 2 2\n0  a b\n1 \n');
 });
 
-test('an undeclared "byzantine" line is rejected', () => {
+test('a "byzantine" line is rejected unless the program has declared that it prints them', () => {
   expect(() => new ProgramTurn(N, false).add('byzantine 1 x')).toThrow('unexpected');
 });
 
 const awkward = fc.string({ unit: fc.constantFrom(...'[](), \'"\\a', 'nothing') });
 
-law([fc.oneof(text, awkward)])('any line round-trips as a message in an execution', (line) => {
-  const written = LINE_TEXT.write(line);
-  expect(endOfMessage(`${written},p1=0`, 0)).toBe(written.length);
-  expect(written).not.toBe('nothing');
-  expect(LINE_TEXT.read(written)).toBe(line);
-});
+law([fc.oneof(text, awkward)])(
+  'any one-line message can be written in execution notation and read back unchanged',
+  (line) => {
+    const written = LINE_TEXT.write(line);
+    expect(endOfMessage(`${written},p1=0`, 0)).toBe(written.length);
+    expect(written).not.toBe('nothing');
+    expect(LINE_TEXT.read(written)).toBe(line);
+  },
+);
 
 test('a message is quoted only if necessary, and cannot add a line', () => {
   expect(['1', '[0, 1]', '0,1', ''].map(LINE_TEXT.write)).toEqual(['1', '[0, 1]', "'0,1'", "''"]);

@@ -16,7 +16,7 @@ function sameview(line: string, env: NodeJS.ProcessEnv = {}) {
   });
 }
 
-test("the messages that an instructor's rules declare reach a Python algorithm", () => {
+test('the Byzantine messages that a --rules file declares are sent to a Python algorithm', () => {
   const file = source(`
 class Process:
     def __init__(self, p, n, f, value): self.value = 0
@@ -31,7 +31,7 @@ class Process:
   expect([status, stdout]).toEqual([1, expect.stringContaining('violates "zero"')]);
 });
 
-test("an instructor's property replaces a Python algorithm's own in plain runs too", () => {
+test('in both refute and run, a --rules property overrides a Python one of the same name', () => {
   const file = source('\nProcess = FloodSet\nproperties = {"ones": lambda outcome: True}');
   const ones = 'export const properties = { ones: (it) => !it.decisions.includes(0) };';
   for (const line of [`refute ${file} -n 3`, `run ${file} 000`]) {

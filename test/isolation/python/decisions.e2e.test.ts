@@ -23,9 +23,12 @@ test.each([
   ['[0.5, Fraction(1, 3)][v]', 'd * 2 == 1 or type(d) is Fraction'],
   ['(True, [v], {"a": None})', 'd[0] is True and d[1:] in [([v], {"a": None}) for v in (0, 1)]'],
   ['[{0: v, 8: {0, 8}}, {8: {8, 0}, 0: float(v)}][p % 2]', 'd[8] == {0, 8}'],
-])('a property sees the decision %s, and equal decisions agree', async (decision, property) => {
-  expect(await verdict(deciding(decision, property), MINE)).toBe('proven');
-});
+])(
+  'the Python decision %s reaches a custom property intact, and is compared by value',
+  async (decision, property) => {
+    expect(await verdict(deciding(decision, property), MINE)).toBe('proven');
+  },
+);
 
 test('a tuple and a list are different decisions', async () => {
   expect(await verdict(deciding('[(v,), [v]][p % 2]', 'True'), MINE)).toBe('refuted');
@@ -41,7 +44,7 @@ test('without a custom property, a decision must be an input value', async () =>
   expect(await verdict(deciding('("a", v)', 'True'))).toMatch(/^algorithm\.decision.*\('a', 1\)/);
 });
 
-test('parameters named k and values are filled in, unless they have a default', async () => {
+test('parameters named k and values get the problem’s settings, or keep a default', async () => {
   const code = `
 class Process(FloodSet):
     def __init__(self, p, n, f, value, values, k=7):

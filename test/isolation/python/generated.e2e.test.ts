@@ -123,7 +123,7 @@ class Process:
   );
 }
 
-test('hidden state gives an error or the same verdict as separate processes would', async () => {
+test('data outside the state gives an error, an assumption or the correct verdict', async () => {
   const verdicts: string[] = [];
   const agrees = async (parts: Parts) => {
     const file = written(parts);

@@ -34,7 +34,7 @@ class Skipping(Process):
   expect(await verdict(code)).toBe('refuted');
 });
 
-test('the common coin reaches __init__, and passing with eight coins is no proof', async () => {
+test('__init__ gets the common coin, and passing on sampled coins is not a proof', async () => {
   const code = (limit: number) => `
 class Process(FloodSet):
     def __init__(self, p, n, f, value, coin):
@@ -53,7 +53,7 @@ test.each([
   ['always = {"a": lambda it: all(len(it.states[p].seen) == 1 for p in it.correct)}', 'refuted'],
   ['sometimes = {"a": lambda it: None in it.states and 1 in it.decisions}', 'proven'],
   ['sometimes = {"a": lambda it: {0, 1} <= set(it.decisions)}', 'not-found'],
-])('an algorithm with the check %s is %s', async (check, expected) => {
+])('FloodSet with the custom check %s gets the verdict %s', async (check, expected) => {
   expect(await verdict(`\nclass Process(FloodSet): pass\n${check}`)).toBe(expected);
 });
 
@@ -62,7 +62,7 @@ test.each([
   ['1 not in it.decisions or "somebody decides 1"', /^refuted/],
   ['1 / 0', /^algorithm.property: property "mine" threw ZeroDivisionError/],
   ['None', /^algorithm.property: property "mine" returned None/],
-])('the property %s gives %s', async (body, expected) => {
+])('FloodSet with the custom property %s gets a result that matches %s', async (body, expected) => {
   const code = `\nclass Process(FloodSet): properties = {"mine": lambda it: ${body}}`;
   expect(await verdict(code, { properties: ['mine'] })).toMatch(expected);
 });

@@ -36,11 +36,14 @@ test.each([
   ],
   ['a subclass of set', 'class Few(set):\n def __init__(s, a, b): s.update([a, b])', 'Few(n, f)'],
   ['a subclass of list', 'class Log(list):\n def append(s, v): 1 / 0', 'Log([n])'],
-])('a state with %s is copied and merged', async (_, declarations, value) => {
-  const text = await refuting(holding(declarations, value), '-n 4 -f 2');
-  expect(text).toMatch(UNCONDITIONAL);
-  expect(text).not.toContain('replaying');
-});
+])(
+  'the search can copy a state that holds %s, and proves the algorithm',
+  async (_, declarations, value) => {
+    const text = await refuting(holding(declarations, value), '-n 4 -f 2');
+    expect(text).toMatch(UNCONDITIONAL);
+    expect(text).not.toContain('replaying');
+  },
+);
 
 test.each([
   ['self.extra holds a generator object', '', '(it for it in range(3))'],
@@ -50,12 +53,15 @@ test.each([
     'class Key:\n def __init__(s): s.a = 1; s.all = {s}\n def __hash__(s): return s.a',
     'Key()',
   ],
-])('a state is rebuilt from its history if %s', async (reason, declarations, value) => {
-  const code = holding(declarations, value);
-  expect(await refuting(code)).toMatch(new RegExp(`^proven.*histories, because ${reason}`, 's'));
-  expect(await refuting(code, '-n 3 -f 1 -r 1')).toMatch(/^refuted/);
-  expect(await refuting(code, '-n 4 -f 1')).toMatch(/^proven/);
-});
+])(
+  'the search rebuilds a state by replaying its messages, not by copying, if %s',
+  async (reason, declarations, value) => {
+    const code = holding(declarations, value);
+    expect(await refuting(code)).toMatch(new RegExp(`^proven.*histories, because ${reason}`, 's'));
+    expect(await refuting(code, '-n 3 -f 1 -r 1')).toMatch(/^refuted/);
+    expect(await refuting(code, '-n 4 -f 1')).toMatch(/^proven/);
+  },
+);
 
 test('a named tuple may be defined in a method', async () => {
   const code = `
@@ -80,7 +86,7 @@ class Process(FloodSet):
   expect(await refuting(code)).toMatch(/^refuted.*A faster search was discarded/s);
 });
 
-test('a list that is made from a set may have another order in a copy', async () => {
+test('an algorithm that sends list(a_set) is proven, though copies may reorder it', async () => {
   const code = `
 class Process:
     def __init__(self, p, n, f, value):
@@ -123,18 +129,21 @@ test.each([
     'twice (a function',
   ],
   ['', 'id(self) and 0', 'id(), which'],
-])('a proof for code with %j is conditional', async (declarations, value, words) => {
-  const text = await refuting(holding(declarations, value));
-  expect(text).toMatch(/^proven.* under 1 assumption\n/);
-  expect(text).toContain(`This assumes that ${words}`);
-});
+])(
+  'the verdict "proven" states an assumption if the code contains %j',
+  async (declarations, value, words) => {
+    const text = await refuting(holding(declarations, value));
+    expect(text).toMatch(/^proven.* under 1 assumption\n/);
+    expect(text).toContain(`This assumes that ${words}`);
+  },
+);
 
 test('a module that only the __main__ block uses adds no assumption', async () => {
   const code = `${holding('import os, sys', 'sys.maxsize')}\nif __name__ == "__main__": os.abort()`;
   expect(await refuting(code)).toMatch(UNCONDITIONAL);
 });
 
-test('a fork does not corrupt the protocol', async () => {
+test('an algorithm that calls os.fork() can still be proven', async () => {
   expect(await refuting(holding('import os', 'os.fork() and 0'))).toMatch(/^proven/);
 });
 
@@ -215,7 +224,7 @@ test.for([
 });
 
 test.for(['~np.bool_(0 in s.seen)', 'np.array([*s.seen]).min()'])(
-  'a decision may be %s, and NumPy is an assumption',
+  'an algorithm that decides %s is proven, with an assumption about NumPy',
   async (decision, context) => {
     const code = `
 import numpy as np
@@ -280,25 +289,28 @@ test.each([
   ['for q in inbox.keys()', '-n 3 -f 1', 1],
   ['for q in inbox.keys()', '-n 3 -f 1 -r 1', 1],
   ['for q in inbox.keys() - {"me"}', '-n 3 -f 1', 7],
-])('code with "%s" and %s starts %i interpreters', async (loop, options, expected) => {
-  const log = write(`starts${expected}${options.length}.txt`, '');
-  const python = write(
-    `python${expected}${options.length}`,
-    `#!/bin/sh\necho >> '${log}'\nexec python3 "$@"\n`,
-  );
-  chmodSync(python, 0o755);
-  const file = write(
-    `keys${expected}.py`,
-    `def rounds(n, f): return f + 1
+])(
+  'testing code that contains "%s" with the options %s starts %i Python interpreters',
+  async (loop, options, expected) => {
+    const log = write(`starts${expected}${options.length}.txt`, '');
+    const python = write(
+      `python${expected}${options.length}`,
+      `#!/bin/sh\necho >> '${log}'\nexec python3 "$@"\n`,
+    );
+    chmodSync(python, 0o755);
+    const file = write(
+      `keys${expected}.py`,
+      `def rounds(n, f): return f + 1
 class Process:
     def __init__(self, p, n, f, value): self.value = value
     def send(self, round, to): return {"value": self.value}
     def receive(self, round, inbox):
         ${loop}: self.value = min(self.value, inbox[q]["value"])
     def decide(self): return self.value`,
-  );
-  expect(await output('refute', file, `${options} --python ${python}`)).toMatch(
-    /^(proven|refuted)/,
-  );
-  expect(readFileSync(log, 'utf8')).toHaveLength(expected);
-});
+    );
+    expect(await output('refute', file, `${options} --python ${python}`)).toMatch(
+      /^(proven|refuted)/,
+    );
+    expect(readFileSync(log, 'utf8')).toHaveLength(expected);
+  },
+);

@@ -37,37 +37,48 @@ test.each([
   ['p1=1 hears', 'p1=1 sees', 'format.syntax 6:6'],
   ['f=1', 'f=4', 'model.faulty 2:5'],
   [/p1=1/g, 'P1＝1b', 'accepted'],
-])('with %s changed to "%s", the proof gives %s', async (from, to, expected) => {
-  const read = await checkWindows([Buffer.from(SEVEN_LINES.replace(from, to))]);
-  const fault = read.kind === 'invalid' ? read.diagnostic : read.fault;
-  expect(fault ? `${fault.code} ${fault.at?.line}:${fault.at?.column}` : 'accepted').toBe(expected);
-});
+])(
+  'replacing %s with "%s" in a Byzantine impossibility proof gives the result %s',
+  async (from, to, expected) => {
+    const read = await checkWindows([Buffer.from(SEVEN_LINES.replace(from, to))]);
+    const fault = read.kind === 'invalid' ? read.diagnostic : read.fault;
+    expect(fault ? `${fault.code} ${fault.at?.line}:${fault.at?.column}` : 'accepted').toBe(
+      expected,
+    );
+  },
+);
 
-test('an empty window is rejected as too small, even if f = n', () => {
+test('a window (a scenario’s correct processes) is rejected if it is empty, even if f = n', () => {
   const proof = { n: 1, f: 1, doubles: [], windows: [[]] };
   expect(windowProofFault(proof)?.code).toBe('window.too-small');
 });
 
-test.each([-1, 0.5])('a window with the invalid process copy %d is rejected', (index) => {
-  const proof = { ...lyingProof({ n: 2, f: 1 })!, windows: [[index]] };
-  expect(windowProofFault(proof)?.code).toBe('window.unknown');
-});
+test.each([-1, 0.5])(
+  'a proof that refers to a process copy by the invalid index %d is rejected',
+  (index) => {
+    const proof = { ...lyingProof({ n: 2, f: 1 })!, windows: [[index]] };
+    expect(windowProofFault(proof)?.code).toBe('window.unknown');
+  },
+);
 
-test.each(['hexagon', 'short'] as const)('the %s proof holds exactly for n ≤ 3f', async (shape) => {
-  for (let n = 2; n <= 12; n++)
-    for (let f = 0; f <= n; f++) {
-      const proof = { ...lyingProof({ n, f: n }, shape)!, f };
-      expect(lyingProof({ n, f }, shape)).toEqual(n <= 3 * f ? proof : undefined);
-      expect(provesLiars(proof)).toBe(n <= 3 * f);
-      const fault = n <= 3 * f ? undefined : { code: 'window.too-small' };
-      expect(await checkWindows([Buffer.from(formatWindows(proof))])).toMatchObject({
-        proof,
-        fault,
-      });
-    }
-});
+test.each(['hexagon', 'short'] as const)(
+  'the %s proof that Byzantine consensus is impossible is accepted exactly for n ≤ 3f',
+  async (shape) => {
+    for (let n = 2; n <= 12; n++)
+      for (let f = 0; f <= n; f++) {
+        const proof = { ...lyingProof({ n, f: n }, shape)!, f };
+        expect(lyingProof({ n, f }, shape)).toEqual(n <= 3 * f ? proof : undefined);
+        expect(provesLiars(proof)).toBe(n <= 3 * f);
+        const fault = n <= 3 * f ? undefined : { code: 'window.too-small' };
+        expect(await checkWindows([Buffer.from(formatWindows(proof))])).toMatchObject({
+          proof,
+          fault,
+        });
+      }
+  },
+);
 
-test('the kernel and a naive replay of the windows agree on mutated Byzantine proofs', () => {
+test('the kernel and a naive checker agree on mutated Byzantine impossibility proofs', () => {
   const random = new Random(Number(process.env['SEED'] ?? 1));
   const verdicts = new Set<string | undefined>();
   for (let i = 0; i < (IN_CI ? 100_000 : 5000); i++) {

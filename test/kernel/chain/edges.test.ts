@@ -15,7 +15,7 @@ function compare(
   return answer;
 }
 
-test('the slides’ first link: p0 is faulty, p3 misses a message, p1 and p2 are witnesses', () => {
+test('if p0 crashes and only p3 misses its message, p1 and p2 keep their views', () => {
   const { standings, witnesses } = compare(1, 1, '0000', '0000 p0@1-p3');
   expect(witnesses).toEqual([1, 2]);
   expect(standings).toEqual([

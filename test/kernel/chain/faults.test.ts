@@ -16,9 +16,9 @@ describe('with n=3, f=2 and 2 rounds, the checker rejects this faulty chain:', (
       claim?: Claim,
     ]
   >([
-    ['nothing at all', 'chain.empty', []],
-    ['nothing at all that claims the bound', 'chain.empty', [], undefined, 'bound'],
-    ['a witness of no link', 'link.first', ['000'], 1],
+    ['an empty chain', 'chain.empty', []],
+    ['an empty chain that claims the bound', 'chain.empty', [], undefined, 'bound'],
+    ['a witness on the first execution', 'link.first', ['000'], 1],
     ['a witness p3', 'link.witness-range', ['000', '000'], 3],
     ['a witness p−1', 'link.witness-range', ['000', '000'], -1],
     ['a witness that is no number', 'link.witness-range', ['000', '000'], 0.5],
@@ -31,11 +31,29 @@ describe('with n=3, f=2 and 2 rounds, the checker rejects this faulty chain:', (
       'similar',
     ],
     ['a witness that crashed on both sides', 'link.witness-faulty', ['000 p0@1', '000 p0@1'], 0],
-    ['a witness that can tell', 'link.view-differs', ['000', '000 p0@2-p2'], 2],
-    ['a step that every process can tell', 'link.no-witness', ['000', '000 p0@2-p2', '111']],
-    ['a bound that does not start at α^0', 'claim.start', ['001', '001'], undefined, 'bound'],
-    ['a bound that starts with a crash', 'claim.start', ['000 p0@2-'], undefined, 'bound'],
-    ['a bound that ends elsewhere', 'claim.end', ['000', '000 p0@2-', '000'], undefined, 'bound'],
+    ['a witness whose view changes', 'link.view-differs', ['000', '000 p0@2-p2'], 2],
+    ['a link that changes every view', 'link.no-witness', ['000', '000 p0@2-p2', '111']],
+    [
+      'a lower-bound proof that does not start at α^0',
+      'claim.start',
+      ['001', '001'],
+      undefined,
+      'bound',
+    ],
+    [
+      'a lower-bound proof that starts with a crash',
+      'claim.start',
+      ['000 p0@2-'],
+      undefined,
+      'bound',
+    ],
+    [
+      'a lower-bound proof that does not end at α^n',
+      'claim.end',
+      ['000', '000 p0@2-', '000'],
+      undefined,
+      'bound',
+    ],
   ])('%s', (...[, code, chain, witness, claim]) => {
     // The fault is in the last execution, unless it is about the start.
     const index = code === 'claim.start' ? 0 : Math.max(0, chain.length - 1);
@@ -55,12 +73,15 @@ test.each<[Fault['code'], string, string, number?]>([
   ['link.witness-faulty', '000', '000 p0@2-', 0],
   ['link.view-differs', '000', '000 p0@2-p2', 2],
   ['link.no-witness', '000', '111'],
-])('%s reports the status of every process', (code, before, after, witness) => {
-  const steps = [
-    { execution: x(before), witness: undefined },
-    { execution: x(after), witness },
-  ];
-  const compared = similarity(MODEL, x(before), x(after));
-  const standings = compared.kind === 'compared' && compared.standings;
-  expect(check(MODEL, steps)).toMatchObject({ fault: { code, standings } });
-});
+])(
+  'the error %s says of each process whether it is faulty and whether its view differs',
+  (code, before, after, witness) => {
+    const steps = [
+      { execution: x(before), witness: undefined },
+      { execution: x(after), witness },
+    ];
+    const compared = similarity(MODEL, x(before), x(after));
+    const standings = compared.kind === 'compared' && compared.standings;
+    expect(check(MODEL, steps)).toMatchObject({ fault: { code, standings } });
+  },
+);

@@ -62,7 +62,7 @@ law([neighbours(anyVariant)], { numRuns: 2000 })(
 );
 
 law([pairs(smallVariant)], { numRuns: 1000 })(
-  'the witnesses have the same view in the slides’ sense, as a subsequence of events',
+  'the witnesses are the correct processes with the same sequence of events in both executions',
   (pair) => {
     const { model, a, b } = pair;
     const [runA, runB] = [unfold(a, model.rounds), unfold(b, model.rounds)];

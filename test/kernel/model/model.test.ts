@@ -13,7 +13,7 @@ describe('model validation', () => {
     ['rounds', 'model.rounds', [-1, 1001, 1 / 0]],
     ['values', 'model.values', [1, 11]],
     ['failures', 'model.failures', ['byzantine']],
-  ])('rejects an invalid %s with %s: %o', (key, code, values) => {
+  ])('rejects an invalid field %s with the code %s, for the values %o', (key, code, values) => {
     for (const found of values)
       expect(modelFault({ n: 3, f: 0, rounds: 0, [key]: found })).toEqual({
         code,

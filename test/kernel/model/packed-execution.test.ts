@@ -35,7 +35,7 @@ describe('with n=3, f=2 and 2 rounds, an invalid execution is rejected', () => {
     ],
     ['crashed-twice', ['crashes', 1, 'process'], x('000 p1@1 p1@2'), { process: 1 }],
     ['too-many-crashes', ['crashes', 2], x('000 p2@1 p0@1 p1@2'), { found: 3 }],
-  ])('with %s at %j: %j', (code, path, execution, details) => {
+  ])('with the code %s at the path %j, for the execution %j', (code, path, execution, details) => {
     const fault = { code: `execution.${code}`, path, ...details };
     expect(new PackedExecution(MODEL).load(execution)).toEqual(fault);
     expect(faultsOf(MODEL, execution)).toEqual([`${fault.code} ${fault.path.join('/')}`]);

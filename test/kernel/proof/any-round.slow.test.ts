@@ -97,12 +97,15 @@ law([aMutantOf(written), fc.constantFrom(...MODELS)], { numRuns: 4000 })(
   },
 );
 
-test.each([...nearlyAlike.entries()])('lemma %i is checked in each round', (_, { written }) => {
-  for (const model of MODELS) {
-    const [one, each] = [resolvedOf(written)!, resolvedOf(withRounds(written))!];
-    expect(gist(check(one, model))).toEqual(gist(check(each, model)));
-  }
-});
+test.each([...nearlyAlike.entries()])(
+  'sample lemma %i gets the same verdict as when each round is checked separately',
+  (_, { written }) => {
+    for (const model of MODELS) {
+      const [one, each] = [resolvedOf(written)!, resolvedOf(withRounds(written))!];
+      expect(gist(check(one, model))).toEqual(gist(check(each, model)));
+    }
+  },
+);
 
 const silence = await proofOf(
   `${BEGINNING}theorem:\n  let p be the lowest other\n  silence(p) from round 1\n`,

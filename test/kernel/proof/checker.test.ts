@@ -422,9 +422,12 @@ test.each([
   ['≤', [true, true, false]],
   ['>', [false, false, true]],
   ['≥', [false, true, true]],
-] as const)('comparing 1, 2 and 3 with "%s 2" gives %j', (relation, answers) => {
-  expect([1, 2, 3].map((left) => holds(left, relation, 2))).toEqual(answers);
-});
+] as const)(
+  'in a proof, the condition "x %s 2" evaluates to %j for x = 1, 2 and 3',
+  (relation, answers) => {
+    expect([1, 2, 3].map((left) => holds(left, relation, 2))).toEqual(answers);
+  },
+);
 
 test('a sum evaluates to its constant plus and minus the referenced variables', () => {
   expect(evaluate({ constant: 1, plus: [0, 2], minus: [1] }, [10, 4, 3])).toBe(10);

@@ -38,9 +38,11 @@ const FAULTS: readonly (readonly [
   ['let c be the lowest other', size(2, 1, 1), 'proof.too-few', [], undefined],
 ];
 
-test.each(FAULTS)('"%s" in %j fails with %s, processes %j and number %j', async (...row) => {
-  const [statement, model, code, processes, found] = row;
-  const { proof } = await proofOf(`sameview/proof 1
+test.each(FAULTS)(
+  'the statement "%s" in the model %j fails with the code %s, naming processes %j and value %j',
+  async (...row) => {
+    const [statement, model, code, processes, found] = row;
+    const { proof } = await proofOf(`sameview/proof 1
 lemma hush(p) from round k:
   from: nobody fails
   to: p is silent from round k
@@ -62,8 +64,9 @@ theorem:
   let b be the lowest other
   ${statement.replaceAll('\n', '\n  ')}
 `);
-  expect(check(proof, model)).toMatchObject({ fault: { code, processes, found } });
-});
+    expect(check(proof, model)).toMatchObject({ fault: { code, processes, found } });
+  },
+);
 
 test('an error in the theorem reports the processes bound to names at that point', async () => {
   const { proof } = await proofOf(

@@ -85,22 +85,25 @@ undo silence(p) from round k+1`,
   ],
 ];
 
-test.each(LEMMAS)('a lemma that %s holds in round %i, and not in %i', async (...row) => {
-  const [, right, wrong, body] = row;
-  const kindWith = async (...rounds: readonly number[]): Promise<string> => {
-    const uses = rounds.map((round) => `  lemma_(a) from round ${round}\n`);
-    const { proof } = await proofOf(
-      `sameview/proof 1${KNOWN}lemma lemma_(p) from round k:\n  from: nobody fails\n` +
-        `  to: nobody fails\n  ${body.replaceAll('\n', '\n  ')}\ntheorem:\n` +
-        `  let a be the lowest other\n${uses.join('')}`,
-    );
-    return check(proof, MODEL).kind;
-  };
-  expect(await kindWith(right)).toBe('accepted');
-  expect(await kindWith(wrong)).toBe('rejected');
-  expect(await kindWith(right, wrong)).toBe('rejected');
-  expect(await kindWith(wrong, right)).toBe('rejected');
-});
+test.each(LEMMAS)(
+  'a lemma that %s is accepted for round %i, but rejected for round %i',
+  async (...row) => {
+    const [, right, wrong, body] = row;
+    const kindWith = async (...rounds: readonly number[]): Promise<string> => {
+      const uses = rounds.map((round) => `  lemma_(a) from round ${round}\n`);
+      const { proof } = await proofOf(
+        `sameview/proof 1${KNOWN}lemma lemma_(p) from round k:\n  from: nobody fails\n` +
+          `  to: nobody fails\n  ${body.replaceAll('\n', '\n  ')}\ntheorem:\n` +
+          `  let a be the lowest other\n${uses.join('')}`,
+      );
+      return check(proof, MODEL).kind;
+    };
+    expect(await kindWith(right)).toBe('accepted');
+    expect(await kindWith(wrong)).toBe('rejected');
+    expect(await kindWith(right, wrong)).toBe('rejected');
+    expect(await kindWith(wrong, right)).toBe('rejected');
+  },
+);
 
 test('a lemma that calls an unknown lemma throws a RangeError', async () => {
   const { proof } = await proofOf(

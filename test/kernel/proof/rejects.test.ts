@@ -325,13 +325,16 @@ const IN_JSON: ByCode<readonly [part: string, instead: string, pointer: string]>
   'proof.not-missing': [['"kind":"remove"', '"kind":"restore"', '/lemmas/0/body/0/then/1/body/1']],
 };
 
-test.each(rowsOf(IN_JSON))('JSON proof error %s for %j', async (code, [part, instead, pointer]) => {
-  const { written, model } = await proofOf(PAGE);
-  const page = JSON.stringify(JSON.parse(writeProofJson(written, model)));
-  expect(page).toContain(part);
-  const verdict = await judged('-', [], page.replace(part, instead));
-  expect(verdict).toMatchObject({ code, at: expect.stringMatching(new RegExp(`#${pointer}$`)) });
-});
+test.each(rowsOf(IN_JSON))(
+  'a JSON proof is rejected with the code %s after the edit %j',
+  async (code, [part, instead, pointer]) => {
+    const { written, model } = await proofOf(PAGE);
+    const page = JSON.stringify(JSON.parse(writeProofJson(written, model)));
+    expect(page).toContain(part);
+    const verdict = await judged('-', [], page.replace(part, instead));
+    expect(verdict).toMatchObject({ code, at: expect.stringMatching(new RegExp(`#${pointer}$`)) });
+  },
+);
 
 test.each([
   ['-n 5 -f 3', 0, '1805 links'],

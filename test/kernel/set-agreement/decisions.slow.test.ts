@@ -110,9 +110,12 @@ law([fc.constantFrom(...PROOFS), fc.infiniteStream(fc.nat(9))], { numRuns: 100 }
 );
 
 for (const model of largest({ n: 7, f: 4, rounds: 2, agreement: 2 }))
-  law([fc.infiniteStream(fc.nat(9))], { numRuns: 3 })('Sperner holds for two rounds', (draws) => {
-    expect(tornApart(simplicesOf(model), model, draws) % 2).toBe(1);
-  });
+  law([fc.infiniteStream(fc.nat(9))], { numRuns: 3 })(
+    'with two rounds too, an odd number of simplices decide all k+1 values',
+    (draws) => {
+      expect(tornApart(simplicesOf(model), model, draws) % 2).toBe(1);
+    },
+  );
 
 const PROOF_AND_CHANGED = fc
   .constantFrom(...PROOFS)

@@ -38,7 +38,7 @@ law([randomWalks(smallModel)])(
   },
 );
 
-test('the claim is still checked against the chain’s ends after an invalid link', async () => {
+test('a wrong final execution is reported even after an invalid link', async () => {
   const chain = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p2 000 p0@1-p2\n';
   const judgement = await judgeChain([Buffer.from(chain)], { claim: 'bound' }, true);
   const codes =

@@ -4,7 +4,7 @@ import { type Chain, Walk } from '../../../src/lower-bound/chain/chain.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 import { provable } from './sizes.js';
 
-test('for n = 3, the executions have the same names as on the slides', () => {
+test('for n = 3, the executions have the textbook names α^i, α_j^i and β_j^i, in order', () => {
   const turn = (i: number) => [`α_1^${i}`, `α_2^${i}`, `β_2^${i}`, `β_1^${i}`, `α^${i + 1}`];
   expect(named({ n: 3, rounds: 1 }).map(({ name }) => name)).toEqual([
     'α^0',
@@ -17,7 +17,7 @@ test('for n = 3, the executions have the same names as on the slides', () => {
 describe.each([3, 4, 5, 6, 7])('in one round among %i processes', (n) => {
   const all = named({ n, rounds: 1 });
 
-  test('each execution matches the slides’ definition of its name', () => {
+  test('each execution matches the textbook definition of its name (α^i, α_j^i or β_j^i)', () => {
     for (const { name, execution } of all)
       expect({ name, execution }).toEqual({ name, execution: meant(n, name) });
   });
@@ -53,7 +53,7 @@ describe.each(provable(5))('with $n processes and $rounds rounds', ({ n, rounds 
     }
   });
 
-  test('a name begins with α^i until p_i proposes 1, and with β^i from then on', () => {
+  test('a name begins with α^i until p_i’s input becomes 1, and with β^i from then on', () => {
     for (const { name, execution } of all.filter((it) => it.execution.crashes.length > 0)) {
       const [, letter, i] = /^([αβ])(?:_\d+)?\^(\d+)/.exec(name)!;
       const ones = execution.inputs.filter((input) => input === 1).length;

@@ -80,7 +80,7 @@ test.each<[string, string]>([
   ['0000 p0?2-p1,p2', '0000 p0?2:p3'],
   ['0000 p2?2 p2?1 p2!2 p0@1 p1!1', '0000 p0@1 p1!1 p2?1 p2!2 p2?2'],
   ['9876 p0!001-p03', '9876 p0!1-p3'],
-])('%s is printed as %s', (written, printed) => {
+])('the execution %s is printed in normal form as %s', (written, printed) => {
   expect(formatExecution(x(written))).toBe(printed);
 });
 

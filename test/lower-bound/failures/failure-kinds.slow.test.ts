@@ -86,7 +86,10 @@ function correctViews(execution: Execution, packed: PackedExecution): string {
   return views.map((view, p) => (packed.isFaulty(p) ? '-' : view)).join();
 }
 
-test.each([undefined, { n: 3 }])('a second crash in one round is explained in %j', (it) => {
-  const fault = { code: 'execution.crash-round-taken', path: [], process: 1, round: 1 } as const;
-  expect(explainExecutionFault(fault, it).message).toContain('at most one process crashes');
-});
+test.each([undefined, { n: 3 }])(
+  'the error for a second crash in one round states the rule, given the model %j',
+  (it) => {
+    const fault = { code: 'execution.crash-round-taken', path: [], process: 1, round: 1 } as const;
+    expect(explainExecutionFault(fault, it).message).toContain('at most one process crashes');
+  },
+);

@@ -59,7 +59,7 @@ test('a shortest chain that exceeds the size limit throws LimitReached', () => {
   expect(() => runToEnd(shortest(lossy(2, 1, 4), { limit: 1000 }))).toThrow(LimitReached);
 });
 
-test('the chain has n(2n−1)^r links, and ends in α^n', () => {
+test('the chain for r rounds has n(2n−1)^r links, and ends with all inputs 1 and no losses', () => {
   for (let n = 2; n <= 6; n++)
     for (let rounds = 0; rounds <= 40; rounds++) {
       const chain = textbook(lossy(n, n - 1, rounds));

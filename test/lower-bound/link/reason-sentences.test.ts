@@ -27,7 +27,7 @@ describe('the sentence that describes the change between two executions', () => 
       'p2 crashes in round 3, reaching p3; previously it crashes in round 1, reaching p0 and p1.',
     ],
     ['0110', '0110', 'No process could notice the change.'],
-  ])('%s to %s: %s', (first, second, expected) => {
+  ])('with crashes, from %s to %s, is "%s"', (first, second, expected) => {
     expect(words(first, second)).toBe(expected);
   });
 
@@ -54,7 +54,7 @@ describe('the sentence that describes the change between two executions', () => 
       'p0 has input 2 instead of 0. p0 omits to send to p2 in round 1. p0’s round-3 message ' +
         'to p1 is lost.',
     ],
-  ])('%s to %s: %s', (first, second, expected) => {
+  ])('with omissions, from %s to %s, is "%s"', (first, second, expected) => {
     expect(changeSentences(linkReason(compare(general, x(first), x(second)))).join(' ')).toBe(
       expected,
     );
@@ -104,7 +104,7 @@ describe('the sentence that says which processes notice a change, and why others
     ['0000', '0000', ''],
     ['0000', '0000 p0@2-p3', 'p3 notices it in round 2. p3 tells p1 and p2 about it in round 3.'],
     ['0000', '0000 p0@1', 'p1–p3 notice it in round 1.'],
-  ])('%s to %s: %s', (first, second, expected) => {
+  ])('for the link from %s to %s, is "%s"', (first, second, expected) => {
     const comparison = compare({ n: 4, f: 4, rounds: 3 }, x(first), x(second));
     expect(propagationSentences(linkReason(comparison)).join(' ')).toBe(expected);
   });

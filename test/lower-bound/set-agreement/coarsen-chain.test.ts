@@ -20,21 +20,25 @@ function unfit(rounds: number, one: Execution, other: Execution): readonly numbe
   );
 }
 
-test.each(MODELS)('coarsening the chain of %j gives the fewest possible steps', (model) => {
-  const chain = textbook(model);
-  const executions = [...stepsFrom(chain)].map(({ execution }) => execution);
-  for (let most = model.f + 1; most < model.n; most++) {
-    const { steps, unfit: sets } = runToEnd(coarsenChain(chain, most));
-    const places = steps.map((step) => executions.findIndex((it) => sameExecution(it, step)));
-    expect([places[0], places.at(-1)]).toEqual([0, executions.length - 1]);
-    for (const [i, set] of sets.entries()) {
-      const expected = unfit(model.rounds, steps[i]!, steps[i + 1]!);
-      expect(set).toBe(expected.reduce((sum, p) => sum | (1 << p), 0));
-      expect(expected.length).toBeLessThanOrEqual(most);
+test.each(MODELS)(
+  'the chain for %j is shortened to the fewest steps that each affect a ' +
+    'bounded number of processes',
+  (model) => {
+    const chain = textbook(model);
+    const executions = [...stepsFrom(chain)].map(({ execution }) => execution);
+    for (let most = model.f + 1; most < model.n; most++) {
+      const { steps, unfit: sets } = runToEnd(coarsenChain(chain, most));
+      const places = steps.map((step) => executions.findIndex((it) => sameExecution(it, step)));
+      expect([places[0], places.at(-1)]).toEqual([0, executions.length - 1]);
+      for (const [i, set] of sets.entries()) {
+        const expected = unfit(model.rounds, steps[i]!, steps[i + 1]!);
+        expect(set).toBe(expected.reduce((sum, p) => sum | (1 << p), 0));
+        expect(expected.length).toBeLessThanOrEqual(most);
+      }
+      expect(steps.length - 1).toBe(fewestLinks(executions, model.rounds, most));
     }
-    expect(steps.length - 1).toBe(fewestLinks(executions, model.rounds, most));
-  }
-});
+  },
+);
 
 /** By trying all links forward from every execution that is reached so far. */
 function fewestLinks(executions: readonly Execution[], rounds: number, most: number): number {

@@ -50,7 +50,10 @@ test.each<Model>([
     expect(runToEnd(survey(model, options)).shortestUnanimous).toBe(links);
 });
 
-test.each([1, 2, 3, 4])('the two generals can decide 1/3^r apart after %i rounds', (rounds) => {
-  const found = runToEnd(survey({ n: 2, f: 1, rounds, failures: 'message-loss' }));
-  expect(found.shortestUnanimous).toBe(3 ** rounds + 1);
-});
+test.each([1, 2, 3, 4])(
+  'for two generals and r=%i rounds, the shortest chain between unanimous inputs has length 3^r+1',
+  (rounds) => {
+    const found = runToEnd(survey({ n: 2, f: 1, rounds, failures: 'message-loss' }));
+    expect(found.shortestUnanimous).toBe(3 ** rounds + 1);
+  },
+);

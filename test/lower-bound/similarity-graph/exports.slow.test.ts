@@ -23,7 +23,7 @@ const graph = runToEnd(similarityGraph(small));
 const drawn = runToEnd(outline(graph, { isRenamed: true }));
 
 describe('the exported graph', () => {
-  test('without renaming has a node per facet and an edge wherever there is a witness', () => {
+  test('has a node per class of executions with equal views, and an edge per valid link', () => {
     const { nodes, edges } = runToEnd(outline(graph, { isRenamed: false }));
     const executions = nodes.map(({ execution }) => x(execution));
     const expected = executions.flatMap((a, from) =>
@@ -35,7 +35,7 @@ describe('the exported graph', () => {
     expect(edges).toEqual(expected);
   });
 
-  test('up to renaming represents every facet and preserves the distances', () => {
+  test('still covers every execution and preserves distances if symmetric nodes are merged', () => {
     const { nodes, edges, chain } = drawn;
     expect(nodes).toHaveLength(21);
     expect(nodes.reduce((sum, { facets }) => sum + facets, 0)).toBe(92);

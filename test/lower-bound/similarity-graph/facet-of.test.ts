@@ -10,7 +10,8 @@ const MODEL = { n: 3, f: 2, rounds: 2 };
 const graph = runToEnd(similarityGraph(MODEL));
 
 law([anExecution(MODEL), anExecution(MODEL)])(
-  'two executions’ facets share a process’s view exactly if that process is a witness',
+  'two executions’ graph nodes share a view exactly if its process is correct ' +
+    'and cannot tell them apart',
   (a, b) => {
     const rows = [a, b].map((execution) =>
       graph.views.subarray(facetOf(graph, execution) * 3, (facetOf(graph, execution) + 1) * 3),

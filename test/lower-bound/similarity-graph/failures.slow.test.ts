@@ -71,7 +71,7 @@ const NAMED = MODELS.map((model) => [nameOf(model), model] as const);
 describe.each(tried(NAMED))('the similarity graph of %s', (_, model) => {
   const figures = failingFigures(model);
 
-  test('has the same statistics as a brute-force search when every facet is listed', () => {
+  test('has the same statistics as a brute-force search when it is built node by node', () => {
     expect(plain(listed(model))).toEqual(figures);
   });
 
@@ -86,7 +86,7 @@ describe.each(tried(NAMED))('the similarity graph of %s', (_, model) => {
   });
 });
 
-test('pseudospheres and the list of facets agree on two rounds of general omission', () => {
+test('compressing the graph keeps its statistics for two rounds of general omission', () => {
   const model = { n: 3, f: 2, rounds: 2, failures: 'general-omission' } as const;
   expect(plain(runToEnd(survey(model, { eccentricity: true })))).toEqual(plain(listed(model)));
 });
@@ -127,7 +127,7 @@ describe.each(
 )('an execution of %s', (_, model) => {
   const graph = runToEnd(similarityGraph(model));
 
-  test('that represents a facet is accepted by the kernel and maps back to that facet', () => {
+  test('that represents a graph node is accepted by the kernel and maps back to that node', () => {
     const pattern = new PackedExecution(model);
     for (let facet = 0; facet < graph.facetCount; facet++) {
       const execution = executionWith(graph, facet);
@@ -136,7 +136,7 @@ describe.each(
     }
   });
 
-  test('shares a facet with another exactly if the correct processes have the same views', () => {
+  test('shares a node with another exactly if the correct processes have the same views', () => {
     const names = new Names();
     const facets = new Map<string, number>();
     for (const failing of everyFailing(model)) {
@@ -200,7 +200,7 @@ test('finding a shortest chain needs no more memory with more input values', () 
   }
 });
 
-test('a survey stops at the state limit, and does not start if far above the limit', () => {
+test('exploring the graph stops at the state limit, and does not start if far above it', () => {
   const model = { n: 4, f: 2, rounds: 2, failures: 'general-omission' } as const;
   for (const limit of [10, 60_000, 100_000])
     expect(() => runToEnd(survey(model, { limit }))).toThrow(LimitReached);

@@ -12,10 +12,13 @@ test.each([
   { n: 4, f: 2, rounds: 2 },
   { n: 5, f: 2, rounds: 2 },
   { n: 4, f: 3, rounds: 3 },
-])('pseudospheres and states up to renaming give the same statistics for crashes: %j', (model) => {
-  const { kept: _, ...figures } = runToEnd(surveyPseudospheres(model, true, 1e6));
-  expect(runToEnd(survey(model, { eccentricity: true }))).toMatchObject(figures);
-});
+])(
+  'compressing the graph into products of views or by symmetry gives the same statistics: %j',
+  (model) => {
+    const { kept: _, ...figures } = runToEnd(surveyPseudospheres(model, true, 1e6));
+    expect(runToEnd(survey(model, { eccentricity: true }))).toMatchObject(figures);
+  },
+);
 
 test.each(PROCESS_FAILURES.filter((it) => it !== 'crash'))(
   'the estimated state count for %s is never too low, and at most 20 percent too high',
@@ -27,7 +30,7 @@ test.each(PROCESS_FAILURES.filter((it) => it !== 'crash'))(
   },
 );
 
-test('a union of pseudospheres may have more facets than fit in 32 bits', () => {
+test('the compressed graph counts the nodes in a group exactly, even if there are 255^4', () => {
   // With a single value there is one vector of inputs, not 4,096.
   const model = { n: 12, f: 4, rounds: 1, failures: 'send-omission', values: 1 } as const;
   const found = runToEnd(pseudospheresOf(model, 1e6));

@@ -22,7 +22,7 @@ const sizes = (most: number, rounds: number): Model[] =>
     ),
   );
 
-describe.each([true, false])('with executions taken up to renaming: %s,', (isRenamed) => {
+describe.each([true, false])('with symmetry reduction set to %s,', (isRenamed) => {
   const options = { isRenamed };
 
   test.each(FIGURES)(
@@ -32,7 +32,7 @@ describe.each([true, false])('with executions taken up to renaming: %s,', (isRen
     },
   );
 
-  test('the statistics match those of the graph that lists every facet', () => {
+  test('the statistics match those of the graph that is built node by node', () => {
     for (const model of sizes(4, 3))
       expect(runToEnd(survey(model, { ...options, eccentricity: true }))).toMatchObject({
         model,
@@ -80,7 +80,7 @@ describe.each([true, false])('with executions taken up to renaming: %s,', (isRen
   });
 });
 
-test('the graph statistics are the same with and without renaming', () => {
+test('the graph statistics are the same with and without symmetry reduction', () => {
   for (const model of [
     { n: 5, f: 3, rounds: 3 },
     { n: 6, f: 2, rounds: 1 },

@@ -134,7 +134,7 @@ describe.each(ALGORITHM_FAILURES)('%s', (failures) => {
     },
   );
 
-  test('a proof states caveats that differ from those of every other failure model', () => {
+  test('the caveats of a "proven" verdict differ from those of every other failure model', () => {
     const caveatsOf = (name: typeof failures) =>
       adversaryOf({ n: 4, f: 1, rounds: 2, ...failureFields(name) }).caveats(false);
     const { proof, search } = caveatsOf(failures);

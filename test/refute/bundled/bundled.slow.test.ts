@@ -40,9 +40,12 @@ const WRONG = [
   ['waits-for-all', '1111 p0@1', 'termination'],
 ] as const;
 
-test.each(WRONG)('%s is refuted by %s, which violates %s', (name, execution, property) => {
-  expect(simplest(refute(bundled.get(name)!, exhaustive(4, 2)))).toEqual([execution, property]);
-});
+test.each(WRONG)(
+  'the algorithm %s is refuted by the execution %s, which violates %s',
+  (name, execution, property) => {
+    expect(simplest(refute(bundled.get(name)!, exhaustive(4, 2)))).toEqual([execution, property]);
+  },
+);
 
 const COMMIT = ['two-phase-commit', 'three-phase-commit'];
 
@@ -83,7 +86,8 @@ test.each([1, 2, 3, 10])('a handshake of %i rounds fails if its last message is 
 });
 
 test.each([0, 1, 2, 3])(
-  'with %i rounds, exactly one of random-threshold’s thresholds fails in each execution',
+  'with %i rounds, each execution makes the random-threshold algorithm fail ' +
+    'for exactly one threshold',
   (rounds) => {
     const model = { n: 2, f: 1, rounds, failures: 'message-loss' } as const;
     const algorithm = bundled.get('random-threshold')!;
@@ -110,9 +114,12 @@ const BYZANTINE = [
   ['stubborn-phase-king', 5, 'refuted'],
 ] as const;
 
-test.each(BYZANTINE)('%s with n=%i and a Byzantine process is %s', (name, n, kind) => {
-  expect(refute(bundled.get(name)!, { n, f: 1, failures: 'byzantine' }).kind).toBe(kind);
-});
+test.each(BYZANTINE)(
+  'the algorithm %s with n=%i and one Byzantine process gets the verdict %s',
+  (name, n, kind) => {
+    expect(refute(bundled.get(name)!, { n, f: 1, failures: 'byzantine' }).kind).toBe(kind);
+  },
+);
 
 test.each(BYZANTINE.filter(([, , kind]) => kind === 'proven'))(
   '%s tolerates malformed messages',
@@ -136,7 +143,7 @@ const BROADCAST = [
 ] as const;
 
 test.each(BROADCAST)(
-  '%s with n=%i, f=%i and signatures: %s is %s',
+  'the broadcast algorithm %s with n=%i, f=%i and signatures=%s gets the verdict %s',
   (name, n, f, signatures, kind) => {
     const request = { n, f, failures: 'byzantine', validity: 'sender', signatures } as const;
     // The correct ones must also cope with damaged messages.

@@ -37,7 +37,7 @@ test('the data of a trace keeps the actual values next to the readable ones', ()
   });
 });
 
-test('a copied algorithm keeps its formatting only with the same init, send and receive', () => {
+test('a copy of FloodSet loses its trace formatting if init, send or receive is replaced', () => {
   expect(shownFor({ ...floodset, name: 'copy', rounds: () => 1 })).toEqual(['{0}', '{0, 1}']);
   const init = () => 2;
   expect(shownFor({ ...floodset, init })).toEqual(['2', '2']);
@@ -47,7 +47,7 @@ test('a copied algorithm keeps its formatting only with the same init, send and 
   expect(shownFor({ ...floodset, receive: () => 2 })).toEqual(['1', '2']);
 });
 
-test('a copied algorithm’s own showState takes precedence, and is not renumbered', () => {
+test('a showState added to a copy of FloodSet is used, and its output is shown unchanged', () => {
   expect(shownFor({ ...floodset, showState: () => 'p0' }, 1)).toEqual(['{0}', 'p0']);
 });
 

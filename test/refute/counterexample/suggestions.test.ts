@@ -36,9 +36,12 @@ test.each([
     ['signature-field'],
   ]),
   ...['signal', 'design'].map((it) => [it, []]),
-] as [string, string[]][])('a forged field %s gives the suggestions %j', (field, expected) => {
-  expect(suggestionsOn(following((p) => ({ [field]: p })))).toEqual(expected);
-});
+] as [string, string[]][])(
+  'a counterexample that forges a field named %s gets the signature hints %j',
+  (field, expected) => {
+    expect(suggestionsOn(following((p) => ({ [field]: p })))).toEqual(expected);
+  },
+);
 
 test('a counterexample gets a suggestion if a signature holds only its signer', () => {
   const withProof = (more: object) => following((signer) => ({ proof: { signer, ...more } }));

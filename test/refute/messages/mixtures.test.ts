@@ -25,7 +25,8 @@ const aMessage = around(around(aLeaf));
 const textsOf = (all: readonly unknown[]) => all.map((it) => JSON.stringify(it)).sort();
 
 law([fc.array(aMessage, { minLength: 1, maxLength: 5 }), aMessage, fc.nat()], { numRuns: 400 })(
-  'listing, counting, recognising and sampling mixed messages agree with a naive oracle',
+  'forgeries that combine parts of real messages are listed, counted, ' +
+    'recognised and sampled correctly',
   (messages, other, seed) => {
     const [forms, expected] = [formsOf(messages), textsOf(naiveMixtures(messages))];
     const bounds = { most: 1e6, power: undefined, onBuilt: () => undefined };

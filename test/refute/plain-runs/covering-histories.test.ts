@@ -15,7 +15,8 @@ test.each([
   ['eig', 'histories', { n: 4, f: 1 }],
   ['phase-king', 'states', { n: 5, f: 1, failures: 'byzantine' }],
 ] as const)(
-  'the histories chosen for %s with %s tables cover every transition, and can all occur',
+  'the message histories replayed to confirm a proof of %s (%s search) cover every ' +
+    'transition, and can all occur',
   (name, kind, setting: Setting) => {
     const algorithm = guarded(bundled.get(name)!);
     const model = modelWith(setting, algorithm.rounds(setting.n, setting.f));

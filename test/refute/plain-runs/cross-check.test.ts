@@ -46,7 +46,7 @@ test('a proof is cross-checked on all executions if they are few, or else on a s
   expect(refute(floodset, exhaustive(6, 3))).toMatchObject({ plainRuns: { isAll: false } });
 });
 
-test('a search is discarded if a plain run’s message differs, even if no decision does', () => {
+test('a search is discarded if running the algorithm directly sends a different message', () => {
   const louder = {
     ...floodset,
     send: (seen: number) => seen | 4,
@@ -59,20 +59,25 @@ test('a search is discarded if a plain run’s message differs, even if no decis
   });
 });
 
-slowTest('if plain runs differ and are too many to search, the result is no proof', () => {
-  const louder = {
-    ...floodmin,
-    send: (v: number) => v + 0.125,
-    decide: (v: number) => Math.floor(v),
-  };
-  const request = { n: 7, f: 3, method: { kind: 'exhaustive', limit: 2000 } } as const;
-  expect(refute(posing(floodmin, louder), request)).toMatchObject({
-    kind: 'not-found',
-    sideEffects: { discarded: { reason: expect.stringContaining('sends 0.125 to p1 in round 1') } },
-  });
-});
+slowTest(
+  'there is no proof if direct runs contradict the search and executions are too many to run',
+  () => {
+    const louder = {
+      ...floodmin,
+      send: (v: number) => v + 0.125,
+      decide: (v: number) => Math.floor(v),
+    };
+    const request = { n: 7, f: 3, method: { kind: 'exhaustive', limit: 2000 } } as const;
+    expect(refute(posing(floodmin, louder), request)).toMatchObject({
+      kind: 'not-found',
+      sideEffects: {
+        discarded: { reason: expect.stringContaining('sends 0.125 to p1 in round 1') },
+      },
+    });
+  },
+);
 
-test('a proof for Byzantine failures is also cross-checked with plain runs', () => {
+test('a proof for Byzantine failures is cross-checked by running the algorithm directly', () => {
   const request = { ...exhaustive(5, 1), failures: 'byzantine' } as const;
   expect(refute(posing(phaseKing, phaseKing), request).kind).toBe('proven');
   expect(refute(posing(phaseKing, { ...phaseKing, decide: () => 0 }), request).kind).toBe(
@@ -83,9 +88,12 @@ test('a proof for Byzantine failures is also cross-checked with plain runs', () 
 test.each<[string, Partial<Algorithm<number, number>>]>([
   ['a counterexample', { decide: () => 0 }],
   ['an exception', { send: () => JSON.parse('') }],
-])('%s that a plain run does not reproduce is discarded', (_, own) => {
-  expect(refute(posing({ ...floodset, ...own }, floodset), { n: 3, f: 1 }).kind).toBe('proven');
-});
+])(
+  '%s from the search is discarded if running the algorithm directly does not reproduce it',
+  (_, own) => {
+    expect(refute(posing({ ...floodset, ...own }, floodset), { n: 3, f: 1 }).kind).toBe('proven');
+  },
+);
 
 test.each(tried(Object.keys(HIDDEN_STORES)))('a bug that hides in %s is found', async (store) => {
   const receive = 'if (round === 2 && inbox.length < 2) set(s, 1)';
@@ -115,7 +123,7 @@ slowTest.each([
   });
 });
 
-test('a package’s variable makes a proof conditional, and is not shared in a run', async () => {
+test('a package’s variable makes a proof conditional, and is not shared in a replay', async () => {
   const parts = { store: 'kept', place: 'package', decision: 'get(s) ? 1 : least' } as const;
   const unused = await loadedFrom(folder, { ...parts, init: 'if (v > 1) set(s, 1)' });
   expect(refute(unused, { n: 3, f: 1 })).toMatchObject({
@@ -153,11 +161,14 @@ test.each([
   'init(p, n, f, v) { N = n; return v; }',
   'init: (p, n, f, v) => ((N = Math.max(n, f + 1)), v)',
   'init(p, n, f, v) { const all = new Set([v]), size = n; [N] = [size]; return [...all][0]; }',
-])('the variable that "%s" sets is a constant', async (init) => {
-  const algorithm = await floodMin('let N;', `${init}, decide: (v) => (N === 5 ? v : 0)`);
-  const result = refute(algorithm, { n: 5, f: 3 });
-  expect(result).toMatchObject({ kind: 'proven', coverage: { kind: 'merged' }, assumptions: [] });
-});
+])(
+  'the module variable that "%s" sets counts as a constant, so the proof needs no assumption',
+  async (init) => {
+    const algorithm = await floodMin('let N;', `${init}, decide: (v) => (N === 5 ? v : 0)`);
+    const result = refute(algorithm, { n: 5, f: 3 });
+    expect(result).toMatchObject({ kind: 'proven', coverage: { kind: 'merged' }, assumptions: [] });
+  },
+);
 
 test.each([
   'init(p, n, f, v) { N = p; return v; }',
@@ -167,7 +178,7 @@ test.each([
   'init(p, n, f, v) { N = n; if (v) N = f; return v; }',
   'init(p, n, f, v) { N = [n]; return v; }',
   'init(p, n, f, v) { N = n; return v; }, send(v) { N--; return v; }',
-])('the variable that "%s" sets is not a constant', async (functions) => {
+])('the module variable that "%s" sets is reported as a side effect', async (functions) => {
   const algorithm = await floodMin('let N; const peek = () => N;', functions);
   expect(refute(algorithm, { n: 3, f: 1 })).toMatchObject({ sideEffects: { changes: 'N' } });
 });
@@ -185,7 +196,7 @@ test.each([
   expect(result).toMatchObject({ kind: 'proven', coverage: { kind: 'merged' }, assumptions: [] });
 });
 
-test('an exception in a plain run has the line of the source', async () => {
+test('an exception in a replayed execution is reported with its original source line', async () => {
   const algorithm = await floodMin(
     "\nconst fail = () => null.x;\nimport 'node:path';",
     'send: fail',
@@ -195,7 +206,7 @@ test('an exception in a plain run has the line of the source', async () => {
   });
 });
 
-test('a proof reports how many distinct transitions were re-checked in plain runs', () => {
+test('a proof reports how many transitions were re-checked by running the code directly', () => {
   const stepsOf = (algorithm: Algorithm, n: number, f: number) => {
     const result = refute(algorithm, exhaustive(n, f));
     return result.kind === 'proven' ? result.plainRuns!.steps! : expect.fail(result.kind);
@@ -206,7 +217,7 @@ test('a proof reports how many distinct transitions were re-checked in plain run
   expect(stepsOf(eig, 4, 2)).toEqual(many);
 });
 
-test('a transition that differs in a plain run voids a proof, however rare it is', () => {
+test('a proof is discarded if even one rare transition differs when the code runs directly', () => {
   // Only p4 can hear p0 and p2 alone in round 1, and only if two others crash without reaching it.
   const rare = (wrong: number): Algorithm<{ p: number; least: number }, number> => ({
     name: 'rare',

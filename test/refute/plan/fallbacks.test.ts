@@ -78,7 +78,7 @@ test('a property may sort the list that it is given', () => {
   expect(refute(sorted, exhaustive(3, 1, ['sorts', 'termination'])).kind).toBe('proven');
 });
 
-test('a violation that only the merged search sees leads to a search with plain runs', () => {
+test('if a violation appears only with copied states, every execution is run directly', () => {
   class Same {
     constructor(it: object) {
       // biome-ignore lint/correctness/noConstructorReturn: this adds a private field to `it`

@@ -105,7 +105,11 @@ function planned(
 
 describe('with crashes', () => {
   test.each<[string, Record<string, object[]>, string]>([
-    ['a proof needs a search and plain runs', {}, 'random symmetric plain-runs summary: proven'],
+    [
+      'a proof needs a search and a cross-check that runs the algorithm directly',
+      {},
+      'random symmetric plain-runs summary: proven',
+    ],
     [
       'a counterexample on the chain ends the search',
       { chain: [VIOLATED] },
@@ -126,7 +130,11 @@ describe('with crashes', () => {
       { random: [VIOLATED], symmetric: [LIMIT] },
       'random symmetric counterexample: refuted',
     ],
-    ['an exception is confirmed', { random: [THREW] }, 'random fault: faulty'],
+    [
+      'an exception in a random execution is confirmed before it is reported',
+      { random: [THREW] },
+      'random fault: faulty',
+    ],
     [
       'executions that cannot be merged are run one by one',
       { symmetric: [UNFIT], states: [UNFIT] },
@@ -143,7 +151,7 @@ describe('with crashes', () => {
       'random symmetric states histories states plain-runs summary: proven',
     ],
     [
-      'dead-field pruning restarts if a pruned field is read',
+      'the search restarts if a state field that it dropped as unused is read',
       {
         symmetric: [UNFIT],
         states: [{ ...UNFIT, suggests: 'pruned' }],
@@ -152,12 +160,12 @@ describe('with crashes', () => {
       'random symmetric states pruned pruned plain-runs summary: proven',
     ],
     [
-      'a search that differs from plain runs is discarded',
+      'a search is discarded if running the algorithm directly contradicts it',
       { 'plain-runs': [DIFFERS], each: [{ kind: 'limit', extent: { kind: 'each' } }] },
       'random symmetric plain-runs separate chain each summary: not-found',
     ],
     [
-      'there is no verdict if plain runs differ twice',
+      'there is no verdict if running the algorithm directly contradicts two searches',
       { 'plain-runs': [DIFFERS, DIFFERS] },
       'random symmetric plain-runs separate chain each plain-runs: faulty',
     ],
@@ -216,10 +224,20 @@ describe('with Byzantine failures', () => {
   const EXAMPLE = { ...VIOLATED, example: 'it violates agreement' };
 
   test.each<[string, Record<string, object[]>, string, string[]]>([
-    ['without edits, mixed messages are tried after whole ones', {}, 'whole mixed', []],
-    ['too many mixed messages do not affect a proof', { mixed: [LIMIT] }, 'whole mixed', []],
     [
-      'edited messages are tried first, then mixed messages, then random attacks',
+      'if no message can be edited, real messages are forged first, then combinations of them',
+      {},
+      'whole mixed',
+      [],
+    ],
+    [
+      'a proof stands even if combinations of real messages are too many to search',
+      { mixed: [LIMIT] },
+      'whole mixed',
+      [],
+    ],
+    [
+      'edited messages are tried first, then combinations of messages, then random attacks',
       { whole: withEdits({ replaced: 9, added: 9 }) },
       'whole replaced added-skipping mixed edited',
       [],
@@ -237,7 +255,7 @@ describe('with Byzantine failures', () => {
       ['whole-messages'],
     ],
     [
-      'a violation that needs a longer vector becomes an assumption',
+      'a violation that needs an overlong forged list only makes the proof conditional',
       { whole: withEdits({ longer: 9 }), 'longer-skipping': [EXAMPLE] },
       'whole longer-skipping mixed edited',
       ['vector-length'],
@@ -286,7 +304,7 @@ describe('with Byzantine failures', () => {
       'whole own fault: faulty',
     ],
     [
-      'a longer vector refutes the algorithm if malformed messages are requested',
+      'an overlong forged list refutes the algorithm if malformed messages are requested',
       { whole: withEdits({ longer: 9 }), longer: [EXAMPLE] },
       { forge: 'malformed' },
       'whole longer counterexample: refuted',
@@ -303,7 +321,7 @@ describe('with Byzantine failures', () => {
     );
   });
 
-  test('edited messages are searched in growing batches, and the verdict counts them', () => {
+  test('edited copies of real messages are forged in growing batches, and are counted', () => {
     const whole = withEdits({ replaced: 1000 }, { work: 200_000 });
     const passed = { ...PASSED, work: 300_000 };
     const { verdict } = planned({ whole, replaced: [passed, passed, LIMIT] }, BYZANTINE);

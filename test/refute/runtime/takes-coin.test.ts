@@ -13,6 +13,6 @@ test.each([
   ['(p, n, f, v = [..."coin"]) => "arguments"', false],
   ['(...all) => all', undefined],
   ['function (p) { return arguments[4]; }', undefined],
-])('whether %s takes the coin is %s', (source, expected) => {
+])('takesCoin tells whether the init function %s has a coin parameter (%s)', (source, expected) => {
   expect(takesCoin({ init: new Function(`return ${source}`)() })).toBe(expected);
 });

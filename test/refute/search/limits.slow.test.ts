@@ -34,7 +34,7 @@ test('a search stops at the same point every time, and says how far it got', () 
   });
 });
 
-test('a symmetric search with too many message orders stops before it tries them', () => {
+test('with n=60, a search reports its limit instead of trying every ordering of an inbox', () => {
   expect(searchedWith(100_000, floodset, 60, 1)).toMatchObject({
     kind: 'limit',
     extent: { isAnonymous: true },
@@ -81,7 +81,7 @@ test.each([
     { n: 6, f: 1 },
   ],
   ['finds nothing if no size is complete', 'crash', () => 'not-found', undefined],
-])('the search for a smaller size %s', (_, failures, kindAt, expected) => {
+])('the search for a smaller n and f that can be proven %s', (_, failures, kindAt, expected) => {
   const model = { n: 9, f: 4, rounds: 5, ...(failures === 'byzantine' && { adversary: failures }) };
   // biome-ignore lint/correctness/useYield: it stands for a search
   const judge = function* (size: SystemSize) {
@@ -94,17 +94,20 @@ test.each([
   [4.4, true, 'about 4 times as long, or more'],
   [12_345, false, 'about 10,000 times as long, so this size is out of reach'],
   [undefined, false, 'probably out of reach'],
-])('with %s times the work left, the report gives an estimate', (factor, isFeasible, words) => {
-  const stop = { round: 2, statesByRound: [3, 1200], seconds: 20, factor };
-  const notFound = {
-    model: { rounds: 3 },
-    looked: { kind: 'merged', stop },
-    provable: { n: 4, f: 1 },
-  } as unknown as NotFound;
-  expect(stopWords(notFound)).toEqual([
-    'The search stopped in round 2 of 3. Number of states: 3 at the start, 1,200 after round 1.',
-    expect.stringContaining(words),
-    expect.stringContaining('-n 4 -f 1'),
-  ]);
-  expect(mayFinish(notFound)).toBe(isFeasible);
-});
+])(
+  'a stopped search says whether it could finish, if the estimated work factor is %s',
+  (factor, isFeasible, words) => {
+    const stop = { round: 2, statesByRound: [3, 1200], seconds: 20, factor };
+    const notFound = {
+      model: { rounds: 3 },
+      looked: { kind: 'merged', stop },
+      provable: { n: 4, f: 1 },
+    } as unknown as NotFound;
+    expect(stopWords(notFound)).toEqual([
+      'The search stopped in round 2 of 3. Number of states: 3 at the start, 1,200 after round 1.',
+      expect.stringContaining(words),
+      expect.stringContaining('-n 4 -f 1'),
+    ]);
+    expect(mayFinish(notFound)).toBe(isFeasible);
+  },
+);

@@ -136,7 +136,7 @@ const PROBLEMS: readonly Problem[] = [
 const DETERMINISTIC = [...bundled].filter(([name]) => name !== 'random-threshold');
 
 test.each(tried(DETERMINISTIC))(
-  'merging gives the same verdict with %s, for any failures and properties',
+  'merging equal states does not change the verdict on %s, for any failures and properties',
   (_, it) => {
     const rounds = it.rounds(3, 1);
     // With omissions the number of executions doubles with each message.

@@ -338,14 +338,17 @@ const SHORTCUTS = Object.keys(MARKS).flatMap((name) => [
   ['pruned', name] as const,
 ]);
 
-test.each(SHORTCUTS)('a search with %s tables finds a bug hidden in %s', (kind, name) => {
-  const algorithm = noticing(MARKS[name]!, { process: 0, round: 1, heard: 1 << 2, seen: 1 });
-  try {
-    expect(searchBy(kind, algorithm, { n: 3, f: 1, rounds: 2 }).kind).not.toBe('passed');
-  } catch (error) {
-    if (!(error instanceof Opaque)) throw error;
-  }
-});
+test.each(SHORTCUTS)(
+  'the optimised search "%s" never passes an algorithm with a bug hidden in %s',
+  (kind, name) => {
+    const algorithm = noticing(MARKS[name]!, { process: 0, round: 1, heard: 1 << 2, seen: 1 });
+    try {
+      expect(searchBy(kind, algorithm, { n: 3, f: 1, rounds: 2 }).kind).not.toBe('passed');
+    } catch (error) {
+      if (!(error instanceof Opaque)) throw error;
+    }
+  },
+);
 
 test('a bug is found even if the algorithm learns the senders by printing its inbox', () => {
   const reading: Algorithm<{ readonly least: number; readonly isRare: boolean }, number> = {

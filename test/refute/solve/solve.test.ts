@@ -85,7 +85,8 @@ async function finish<T>(work: AsyncWork<T>): Promise<T> {
 }
 
 test.each(tried(QUESTIONS))(
-  'for $failures, n=$n, f=$f, $validity, uniform: $uniform, the shortest chains have $links links',
+  'with $failures failures, n=$n, f=$f, $validity validity and uniform=$uniform, the ' +
+    'shortest chains for 1, 2, … rounds have $links links',
   async ({ failures, n, f, validity, uniform, isSolved, links }) => {
     const at = (rounds: number) => modelOf(failures, n, f, { validity, uniform }, rounds);
     const search = (rounds: number) => runToEnd(searchShortest(at(rounds), DEFAULT_SEARCH_LIMIT));
@@ -123,7 +124,8 @@ const DEADLINES = EARLIEST.flatMap(([n, f, ...deadlines]) =>
 );
 
 test.each(tried(DEADLINES))(
-  'for n=$n, f=$f, $validity, uniform: $uniform, one algorithm meets all the deadlines $deadline',
+  'with n=$n, f=$f, $validity validity and uniform=$uniform, the earliest decision rounds ' +
+    'for 0, 1, … crashes are $deadline, and one algorithm meets them all',
   async ({ n, f, validity, uniform, deadline }) => {
     const model = modelOf('crash', n, f, { validity, uniform }, f + 1);
     const { rows, together } = await finish(earliestDeadlines(model, DEFAULT_SEARCH_LIMIT));

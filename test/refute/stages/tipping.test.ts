@@ -55,7 +55,8 @@ law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 300 })(
 );
 
 law([fc.record({ draw: aDraw, model: aProvableModel })], { numRuns: 100 })(
-  'the tipping link is on the chain, and its witness has the same view and decision on both sides',
+  'binary search along the chain ends at a link across which some correct process ' +
+    'keeps its view and decision',
   ({ draw, model }) => {
     const chain = textbook(model);
     const links = length(chain.derivation);
@@ -84,7 +85,7 @@ test.each(Array.from({ length: 10 }, (_, i) => i + 3))(
   },
 );
 
-test('the theorem says nothing about an algorithm that takes more rounds', () => {
+test('the lower-bound proof does not refute an algorithm with more than min(f, n−2) rounds', () => {
   expect(refute(floodset, byProof(4, 2))).toEqual({
     kind: 'too-slow',
     algorithm: 'FloodSet',

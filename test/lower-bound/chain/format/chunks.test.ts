@@ -41,9 +41,12 @@ law([files, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 6 
   },
 );
 
-law([files], { numRuns: 300 })('reading a file byte by byte changes nothing', async (bytes) => {
-  expect(await read(singly(bytes))).toEqual(await read([bytes]));
-});
+law([files], { numRuns: 300 })(
+  'reading a file byte by byte gives the same result as reading it at once',
+  async (bytes) => {
+    expect(await read(singly(bytes))).toEqual(await read([bytes]));
+  },
+);
 
 test('every invalid test file gives the same result when read byte by byte', async () => {
   for (const { title, bytes } of tried(CASES)) {

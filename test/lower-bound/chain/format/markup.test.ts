@@ -55,8 +55,13 @@ test.each([
   ['\\sim_{p_2} 1000 p_0@x', '5:20: format.syntax', 'LaTeX was read'],
   ['~p2 1000\n   p0@7', '6:7: execution.', 'a wrapped line was joined'],
   ['~p2\n1000\n p0@1:p1 x', '7:10: format.syntax', 'a wrapped line was joined'],
-])('an error in %j is reported at %s', async (line, place, note) => {
-  const { stdout, stderr } = await sameview('check -', { stdin: `${HEADER}1000 p0@1\n${line}\n` });
-  expect(stdout).toContain(`<stdin>:${place}`);
-  expect(stderr).toContain(note);
-});
+])(
+  'an error in the line %j, which has markup, is reported at its original position %s',
+  async (line, place, note) => {
+    const { stdout, stderr } = await sameview('check -', {
+      stdin: `${HEADER}1000 p0@1\n${line}\n`,
+    });
+    expect(stdout).toContain(`<stdin>:${place}`);
+    expect(stderr).toContain(note);
+  },
+);

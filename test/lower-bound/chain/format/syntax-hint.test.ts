@@ -73,14 +73,17 @@ const SLIPS: readonly (readonly [line: string, column: number, message: string])
   ['000 p0@1-p2', 1, 'expected "~" before "000 p0@1-p2"'],
 ];
 
-test.each(SLIPS)('the error in %s is reported at column %i', async (line, column, message) => {
-  const stdin = `sameview/chain 1\nn=3 f=1 rounds=1\n000\n${line}\n`;
-  const { exit, stdout } = await sameview('check - --strict', { stdin });
-  expect([exit, stdout.split('\n')[0]]).toEqual([
-    2,
-    `<stdin>:4:${column}: format.syntax: ${message}`,
-  ]);
-});
+test.each(SLIPS)(
+  'the syntax error in the line %s is reported at column %i',
+  async (line, column, message) => {
+    const stdin = `sameview/chain 1\nn=3 f=1 rounds=1\n000\n${line}\n`;
+    const { exit, stdout } = await sameview('check - --strict', { stdin });
+    expect([exit, stdout.split('\n')[0]]).toEqual([
+      2,
+      `<stdin>:4:${column}: format.syntax: ${message}`,
+    ]);
+  },
+);
 
 test.each([
   ['0 0 0', 3, 'the inputs "0 0 0" must be written without separators'],
@@ -89,13 +92,16 @@ test.each([
     10,
     'arrows are not supported; write p0@1:p2 to reach only p2, or p0@1-p2 to reach all but p2',
   ],
-])('a command-line argument gets the same error: %s', async (execution, column, message) => {
-  const { exit, stderr } = await sameview(['view', execution, '-f', '1']);
-  expect([exit, stderr.split('\n')[0]]).toEqual([
-    2,
-    `the execution:1:${column}: format.syntax: ${message}`,
-  ]);
-});
+])(
+  'the malformed execution %s gets a syntax error with its column on the command line too',
+  async (execution, column, message) => {
+    const { exit, stderr } = await sameview(['view', execution, '-f', '1']);
+    expect([exit, stderr.split('\n')[0]]).toEqual([
+      2,
+      `the execution:1:${column}: format.syntax: ${message}`,
+    ]);
+  },
+);
 
 test('too few inputs are reported as such, not as a reference to an unknown process', async () => {
   const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 00 p0@1-p2\n';

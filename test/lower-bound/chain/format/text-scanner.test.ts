@@ -81,9 +81,12 @@ const sinks = fc.constantFrom(
 
 law([fc.oneof(odd, odd, usual, damaged(usual)), fc.constantFrom(70, 150, 9999), fc.nat(9), sinks], {
   numRuns: 2000,
-})('the fast and the plain reader agree on any input, errors included', async (...given) => {
-  expect(await told(...given, true)).toEqual(await told(...given, false));
-});
+})(
+  'reading any input gives the same result with and without the fast scanner, errors included',
+  async (...given) => {
+    expect(await told(...given, true)).toEqual(await told(...given, false));
+  },
+);
 
 test('a reused buffer does not make the scanner repeat an earlier crash', async () => {
   const head = 'sameview/chain 1\nn=4 f=2 rounds=2\n0000\n'.padEnd(59, ' ');
@@ -110,14 +113,17 @@ test.each([
   [4, '-f 3 -r 3 --failures message-loss'],
   [5, '-f 3 --failures one-per-round'],
   [6, '-f 4 --strategy short'],
-])('no line of "generate -n %i %s" needs the plain reader', async (n, options) => {
-  const { stdout } = await sameview(`generate -n ${n} ${options} --count 100`);
-  const lines = stdout.slice(stdout.indexOf('\n~') + 1).split(/(?<=\n)/);
-  const [bytes, scanner] = [Buffer.from(lines.join('')), new TextScanner(n, 0)];
-  let end = -1;
-  expect(lines.length).toBeGreaterThanOrEqual(99);
-  for (const line of lines) {
-    end = scanner.scan(bytes, end + 1);
-    expect(end, line).toBeGreaterThan(0);
-  }
-});
+])(
+  'the fast scanner reads every link of "generate -n %i %s" without the fallback parser',
+  async (n, options) => {
+    const { stdout } = await sameview(`generate -n ${n} ${options} --count 100`);
+    const lines = stdout.slice(stdout.indexOf('\n~') + 1).split(/(?<=\n)/);
+    const [bytes, scanner] = [Buffer.from(lines.join('')), new TextScanner(n, 0)];
+    let end = -1;
+    expect(lines.length).toBeGreaterThanOrEqual(99);
+    for (const line of lines) {
+      end = scanner.scan(bytes, end + 1);
+      expect(end, line).toBeGreaterThan(0);
+    }
+  },
+);

@@ -43,7 +43,7 @@ law([fc.integer({ min: 1, max: 130 }), fc.nat(130), anyPeers], { numRuns: 400 })
   },
 );
 
-test('each lemma is stated once, where it begins', async () => {
+test('a generated chain names each lemma in one comment, where the lemma begins', async () => {
   expect((await sameview('generate -n 4 -f 2 --count 8')).stdout).toBe(`sameview/chain 1
 n=4 f=2 rounds=2
 
@@ -75,7 +75,7 @@ const CHAINS: readonly (readonly [string, Chain])[] = [
 ];
 
 law([fc.constantFrom(...CHAINS), fc.bigInt(0n, 10n ** 40n), fc.nat(300)])(
-  'reading the comments gives every execution its full name, wherever the file begins',
+  'an execution’s full name is recovered from the comments in any part of a generated chain',
   async ([options, chain], start, skipped) => {
     const last = length(chain.derivation);
     const from = start % (last + 1n);

@@ -65,11 +65,14 @@ test('an empty list of omissions is left out of JSON', () => {
   expect(line).toBe('{"inputs":"000"}');
 });
 
-test.each([...FORMATS, 'coq' as const])('%s: length counts the buffered bytes', (format) => {
-  const writer = chainWriter(format);
-  writer.begin(SMALL);
-  const { length } = writer;
-  expect(length).toBeGreaterThan(0);
-  expect(writer.take().length).toBe(length);
-  expect(writer.length).toBe(0);
-});
+test.each([...FORMATS, 'coq' as const])(
+  'the %s writer’s length is the number of bytes in its buffer',
+  (format) => {
+    const writer = chainWriter(format);
+    writer.begin(SMALL);
+    const { length } = writer;
+    expect(length).toBeGreaterThan(0);
+    expect(writer.take().length).toBe(length);
+    expect(writer.length).toBe(0);
+  },
+);

@@ -20,7 +20,7 @@ function set(search: QuotientSearch, state: number, position: number, distance: 
   search.distances[search.first[state]! + position] = distance;
 }
 
-test('an execution’s distance is the minimum distance of its views', () => {
+test('an execution’s distance from the start of the search is that of its nearest view', () => {
   const search = searched();
   set(search, search.zero, 0, 5);
   expect(runToEnd(search.eccentricity())).toBe(1);

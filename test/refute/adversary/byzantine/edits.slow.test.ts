@@ -79,7 +79,7 @@ test('a forged dictionary can combine the entries of several processes', () => {
   expect(verdict(algorithm)).toBe('refuted');
 });
 
-test('a Byzantine process can send out of turn under its own name, with the right phase', () => {
+test('a Byzantine process can send a plausible message when it should be silent', () => {
   const send = (p: number, value: number, round: number) =>
     round === 1 || p === 0 ? { phase: round, sender: p, value } : undefined;
   const isOutOfTurn = (it: Json, from: number) => it.phase === 2 && it.sender === from && from > 0;
@@ -94,7 +94,7 @@ test('a forged sparse array keeps its holes', () => {
   expect(verdict(fragile(sparse, (it, from) => !(from in it)))).toBe('refuted');
 });
 
-test('a mixed message that cannot be written as text makes the proof conditional', () => {
+test('a proof is conditional if a forgery that combines real messages has no text form', () => {
   const messageText = {
     write: ([value]: Json) => String(value),
     read: (text: string) => [Number(text), Number(text)],
@@ -109,13 +109,16 @@ test('a mixed message that cannot be written as text makes the proof conditional
   });
 });
 
-test.each([0, 3, 6])('malformed messages include damage at index %i of 7', (index) => {
-  const algorithm = fragile(
-    (_, value) => new Array(7).fill(value),
-    (it) => it[index] === -1,
-  );
-  expect(verdict(algorithm, { ...BYZANTINE, forge: 'malformed' })).toBe('refuted');
-});
+test.each([0, 3, 6])(
+  'malformed forgeries of a 7-element list include one with a wrong value at index %i',
+  (index) => {
+    const algorithm = fragile(
+      (_, value) => new Array(7).fill(value),
+      (it) => it[index] === -1,
+    );
+    expect(verdict(algorithm, { ...BYZANTINE, forge: 'malformed' })).toBe('refuted');
+  },
+);
 
 describe('with signatures', () => {
   test('two values in one message refute an algorithm that relays only the last value', () => {

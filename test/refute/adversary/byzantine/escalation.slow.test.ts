@@ -50,7 +50,8 @@ function naming(fails: 'send' | 'receive' | 'decide'): Algorithm<{ p: number; is
 }
 
 test.each(['send', 'receive', 'decide'] as const)(
-  'an exception in %s caused by forging another process’s message counts only in malformed mode',
+  'if %s throws only on a message copied from another sender, that is an error ' +
+    'only with forge: "malformed"',
   (step) => {
     const fault = { code: 'algorithm.threw', call: { function: step } };
     expect(refute(naming(step), BYZANTINE)).toMatchObject({
@@ -64,7 +65,7 @@ test.each(['send', 'receive', 'decide'] as const)(
   },
 );
 
-test('an ignored exception does not hide a later one that a sender’s own messages cause', () => {
+test('an exception on a genuine message is reported even after one on a forgery is ignored', () => {
   const early = naming('receive');
   const both: typeof early = {
     ...early,
@@ -77,7 +78,7 @@ test('an ignored exception does not hide a later one that a sender’s own messa
   expect(found).toMatchObject({ fault: { error: 'Error: missing' } });
 });
 
-test('with too many well-formed messages, the sender’s own messages still refute', () => {
+test('with too many forgeries to search, reusing a sender’s real messages finds the bug', () => {
   const gossip: Algorithm<string, string> = {
     name: 'gossip',
     rounds: () => 3,
@@ -101,7 +102,7 @@ test('Dolev–Strong needs three rounds for two Byzantine processes', () => {
 test.each([
   ['1111 p0*1:p1=-7', '1111 p0*1:p1=0'],
   ['1111 p0*1:p1=nothing', '1111 p0*1:p1=nothing'],
-])('shrinking turns %s into %s', (given, expected) => {
+])('the Byzantine counterexample %s shrinks to %s', (given, expected) => {
   const following: Algorithm<number, number> = {
     name: 'follows p0',
     rounds: () => 1,

@@ -80,7 +80,7 @@ test.each(BATCHES)(
   },
 );
 
-test('refuting some variants needs other processes’ messages, and some need mixed ones', () => {
+test('some phase king variants fail only if a forgery copies or combines others’ messages', () => {
   const needed = new Set<string | undefined>();
   for (let seed = 0; !needed.has('whole') || !needed.has('mixtures'); seed++) {
     const breaks = (messages: OracleSetting['messages']) =>

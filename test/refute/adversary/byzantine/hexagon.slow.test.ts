@@ -82,16 +82,19 @@ test.each([
   [0, 0],
   [2, 1],
   [4, 2],
-])('an algorithm that follows p%i fails in the hexagon’s scenario %i', (leader, violated) => {
-  expect(hexagonOf(confirmed(following(leader, 4), { n: 6, f: 2 }))).toMatchObject({ violated });
-});
+])(
+  'an algorithm that adopts p%i’s value fails in scenario %i of the n ≤ 3f proof',
+  (leader, violated) => {
+    expect(hexagonOf(confirmed(following(leader, 4), { n: 6, f: 2 }))).toMatchObject({ violated });
+  },
+);
 
 test('a counterexample lists only the messages that deviate from the algorithm', () => {
   const { counterexample } = confirmed(following(0, 4), { n: 3, f: 1 });
   expect(formatExecution(counterexample.execution)).toBe('100 p0*');
 });
 
-test('a Byzantine process sends its hexagon copy’s messages even if its own code throws', () => {
+test('a Byzantine process follows the n ≤ 3f proof even if its own code throws', () => {
   // The copy of p0 hears p1 with input 1, but the real p0 hears p1 with input 0.
   const base = following(0, 3);
   const algorithm: typeof base = {
@@ -111,12 +114,12 @@ test.each<Partial<Request>>([
   { method: { kind: 'proof' } },
   { properties: ['validity', 'uniform'] },
   { validity: 'proposed' },
-])('the hexagon construction refutes an algorithm with the options %j', (request) => {
+])('the n ≤ 3f impossibility proof refutes an algorithm with the options %j', (request) => {
   const refuted = confirmed(phaseKing3, { n: 12, f: 4, shrinkLimit: 0, ...request });
   expect(hexagonOf(refuted)).toBeDefined();
 });
 
-test('termination alone is checked by the search, not by the hexagon construction', () => {
+test('termination alone is checked by the search, not by the n ≤ 3f impossibility proof', () => {
   const request = { n: 3, f: 1, failures, properties: ['termination'] } as const;
   expect(refute(following(0, 2), request).kind).toBe('proven');
 });
@@ -129,7 +132,7 @@ test('too few rounds give a counterexample with crashes only', () => {
   }
 });
 
-test('a large refutation runs the hexagon once and confirms only one execution', () => {
+test('refuting n=30, f=10 simulates the n ≤ 3f proof once and confirms only one execution', () => {
   let steps = 0;
   const receive: typeof phaseKing3.receive = (...given) => {
     steps++;
@@ -141,7 +144,7 @@ test('a large refutation runs the hexagon once and confirms only one execution',
   expect([kind, steps]).toEqual(['refuted', (40 + 10 + 2 * 30) * 33]);
 });
 
-test('all process copies in the hexagon get the same coin', () => {
+test('all process copies in the n ≤ 3f proof get the same common coin', () => {
   const algorithm: Algorithm<number> = {
     name: 'coin',
     rounds: () => 3,
@@ -158,14 +161,17 @@ test.each([
   ['algorithm.message', { send: (it: number[], r: number) => (it[0] && r > 1 ? new Map() : 0) }],
   ['algorithm.decision', { decide: () => 7 }],
   ['algorithm.inbox-changed', { receive: (it: number[], _: number, m: []) => m.splice(0) && it }],
-])('an error in a hexagon copy is reported as %s in a real execution', (code, change) => {
-  const algorithm = { ...following(1, 3), ...change } as Algorithm;
-  expect(refute(algorithm, { n: 3, f: 1, failures })).toMatchObject({
-    fault: { code, execution: { inputs: { length: 3 } } },
-  });
-});
+])(
+  'an error in a process copy of the n ≤ 3f proof is reported as %s in a real execution',
+  (code, change) => {
+    const algorithm = { ...following(1, 3), ...change } as Algorithm;
+    expect(refute(algorithm, { n: 3, f: 1, failures })).toMatchObject({
+      fault: { code, execution: { inputs: { length: 3 } } },
+    });
+  },
+);
 
-test('an algorithm that behaves differently in the real execution gets no verdict', () => {
+test('an algorithm gets no verdict if a replay of its counterexample decides differently', () => {
   let calls = 0;
   // The four doubles decide 0, and every later call decides 1.
   const algorithm = { ...following(1, 3), decide: () => (++calls <= 4 ? 0 : 1) };
@@ -186,19 +192,22 @@ test.each([
     `const box = new (class { #it; get() { return this.#it; } set(it) { this.#it = it; } })();
      const get = () => box.get(), set = (it) => box.set(it);`,
   ],
-])('two hexagon copies of a process do not share module state (%s)', async (name, store) => {
-  const source = `${store} export default { name: 'stateful', rounds: () => 2,
+])(
+  'two copies of a process in the n ≤ 3f proof do not share module state (%s)',
+  async (name, store) => {
+    const source = `${store} export default { name: 'stateful', rounds: () => 2,
     init(p, n, f, input) { set(input); return p; }, send: () => get(), decide: () => get(),
     receive(p, round, inbox) {
       set(inbox.find((it) => it.from === 1)?.message ?? get());
       return p;
     },
   };`;
-  writeFileSync(join(folder, `${name}.mjs`), source);
-  const refuted = confirmed(await loaded(`./${name}.mjs`, folder), { n: 3, f: 1 });
-  expect(refuted.sideEffects?.changes).toBeDefined();
-  expect(hexagonOf(refuted)).toEqual(hexagonOf(confirmed(following(1, 2), { n: 3, f: 1 })));
-});
+    writeFileSync(join(folder, `${name}.mjs`), source);
+    const refuted = confirmed(await loaded(`./${name}.mjs`, folder), { n: 3, f: 1 });
+    expect(refuted.sideEffects?.changes).toBeDefined();
+    expect(hexagonOf(refuted)).toEqual(hexagonOf(confirmed(following(1, 2), { n: 3, f: 1 })));
+  },
+);
 
 test('a Python algorithm is refuted, and a new interpreter confirms it', async (context) => {
   tool('Python', context);

@@ -85,7 +85,8 @@ function compareWithOracle(seed: number): number {
 }
 
 test.each(tried(Array.from({ length: 20 }, (_, i) => 25 * i)))(
-  'forging only a sender’s own messages, search and oracle agree on 25 algorithms from seed %i',
+  'if Byzantine processes send only what they could send when correct, the search matches ' +
+    'brute force on 25 algorithms from seed %i',
   (first) => {
     const holding = Array.from({ length: 25 }, (_, i) => compareWithOracle(first + i));
     const share = holding.reduce((sum, it) => sum + it) / (4 * 25);
@@ -190,15 +191,18 @@ test.each([
   ['0000 p3*1=1', 1, false],
   ['0000 p0*1=1', 1, true],
   ['0000', 4, false],
-])('whether "%s" can be continued after round %i to a violation: %s', (text, round, exists) => {
-  const simulator = simulatorOf(king, 4, 1);
-  const problem = problemFor(simulator, {});
-  const found = runToEnd(failureAfter(simulator, problem, parsed(text), round));
-  if (typeof found === 'string') return expect([found, exists]).toEqual(['none', false]);
-  expect(exists).toBe(true);
-  expect(counterexample(outcomeOf(simulator.run(found)), problem)).toBeDefined();
-  expect(upToRound(found, round)).toEqual(parsed(text));
-});
+])(
+  'the search finds whether the execution "%s" can continue after round %i to a violation (%s)',
+  (text, round, exists) => {
+    const simulator = simulatorOf(king, 4, 1);
+    const problem = problemFor(simulator, {});
+    const found = runToEnd(failureAfter(simulator, problem, parsed(text), round));
+    if (typeof found === 'string') return expect([found, exists]).toEqual(['none', false]);
+    expect(exists).toBe(true);
+    expect(counterexample(outcomeOf(simulator.run(found)), problem)).toBeDefined();
+    expect(upToRound(found, round)).toEqual(parsed(text));
+  },
+);
 
 describe('for large sizes', () => {
   test.each([

@@ -38,7 +38,7 @@ function cached(cache = new Map<number, number | undefined>()): Algorithm<number
   };
 }
 
-test('a shared memo does not hide a bug, in any method, however often it is tested', async () => {
+test('a cache that processes share hides no bug from any search, even a repeated one', async () => {
   const algorithm = firstHeard();
   for (const request of [random(3, 1, 1, 100), exhaustive(3, 1), exhaustive(3, 1)])
     expect(refute(algorithm, request)).toMatchObject({
@@ -183,7 +183,7 @@ test.each<[string, (seen: number) => number]>([
   });
 });
 
-test('`this` in an arrow function is an assumption, but changes to an instance are found', () => {
+test('an arrow function’s `this` makes a proof conditional, unless it is seen to change', () => {
   class Counting {
     readonly calls = [0];
     readonly send = (seen: number) => this.calls.push(0) && seen;

@@ -48,7 +48,8 @@ const aGroup = fc.tuple(
 law([fc.array(aGroup, { minLength: 1, maxLength: 3 }), fc.nat(5), fc.nat(3), fc.boolean()], {
   numRuns: 400,
 })(
-  'choicesWithin lists every combination within both budgets, up to symmetry if requested',
+  'choicesWithin lists every way to pick one option per list within the cost limits, up ' +
+    'to symmetry if requested',
   (groups, cost, onsets, isSymmetric) => {
     const lists = groups.flatMap(([options, copies]) =>
       new Array(copies).fill(options.map((it, index) => ({ ...it, index }))),
@@ -75,7 +76,7 @@ const aSet = fc.subarray([0, 1, 2], { minLength: 1 });
 const aProduct = fc.array(aSet, { minLength: 3, maxLength: 3 });
 
 law([fc.array(fc.tuple(aProduct, fc.nat(1)), { maxLength: 30, size: 'max' })], { numRuns: 300 })(
-  'joining products preserves the set of configurations for each tally',
+  'merging Cartesian products of process states neither adds nor loses a configuration',
   (products) => {
     const sets = new MemberSets();
     const layer = new Layer(3, false, false);
@@ -95,7 +96,7 @@ law([fc.array(fc.tuple(aProduct, fc.nat(1)), { maxLength: 30, size: 'max' })], {
 );
 
 law([aProduct, fc.array(fc.nat(2), { minLength: 3, maxLength: 3 })], { numRuns: 300 })(
-  'with symmetry, a configuration is placed in a product if any order of it fits',
+  'with symmetry, a list of states matches a list of state sets if some permutation of it does',
   (lists, members) => {
     const sets = new MemberSets();
     const cells = Int32Array.from(lists, (it) => sets.numberOf([...it]));

@@ -28,7 +28,7 @@ const rounds = fc.array(fc.integer({ min: 1, max: ROUNDS }), { minLength: 1, max
 const failures = fc.constantFrom('crash', 'one-per-round', 'clean-crash', 'receive-omission');
 
 law([rounds, rounds, failures, fc.constantFrom('termination', 'anything')])(
-  'the search reports a missed deadline if and only if some execution misses it',
+  'the search reports a late decision exactly if some execution misses the deadline',
   (waits, unsorted, kind, property) => {
     const [algorithm, deadline] = [waiting(waits), unsorted.toSorted()];
     const f = kind === 'receive-omission' ? 1 : 2;

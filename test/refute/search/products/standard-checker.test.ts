@@ -30,23 +30,26 @@ law(
     }),
   ],
   { numRuns: 3000 },
-)('a bit-packed outcome gets the same verdict as the full outcome', (processes, problem) => {
-  const summary = {
-    inputs: processes.map(({ input }) => input),
-    decisions: processes.map(({ decision }) => decision),
-    isCorrect: processes.map(({ isCorrect }) => isCorrect),
-  };
-  const model = { n: 5, f: 5, rounds: 1, values: VALUES };
-  const judge = new StandardChecker(problem, model);
-  const bits = processes.reduce(
-    (sum, { input, decision, isCorrect }, p) =>
-      sum | judge.bitsOf(packDecision(decision, 1, model), isCorrect, input, p),
-    0,
-  );
-  // An execution is searched from every initial product that has its inputs.
-  const starts = judge.starts.filter((start) =>
-    summary.inputs.every((it, p) => inputsAt(start, p).includes(it)),
-  );
-  const isBroken = starts.some(({ tally }) => judge.isViolated(tally | bits));
-  expect(isBroken).toBe(violationIn(summary, problem) !== undefined);
-});
+)(
+  'inputs and decisions packed into bits violate a property exactly if the originals do',
+  (processes, problem) => {
+    const summary = {
+      inputs: processes.map(({ input }) => input),
+      decisions: processes.map(({ decision }) => decision),
+      isCorrect: processes.map(({ isCorrect }) => isCorrect),
+    };
+    const model = { n: 5, f: 5, rounds: 1, values: VALUES };
+    const judge = new StandardChecker(problem, model);
+    const bits = processes.reduce(
+      (sum, { input, decision, isCorrect }, p) =>
+        sum | judge.bitsOf(packDecision(decision, 1, model), isCorrect, input, p),
+      0,
+    );
+    // An execution is searched from every initial product that has its inputs.
+    const starts = judge.starts.filter((start) =>
+      summary.inputs.every((it, p) => inputsAt(start, p).includes(it)),
+    );
+    const isBroken = starts.some(({ tally }) => judge.isViolated(tally | bits));
+    expect(isBroken).toBe(violationIn(summary, problem) !== undefined);
+  },
+);

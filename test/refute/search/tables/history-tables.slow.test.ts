@@ -21,7 +21,7 @@ function searched(algorithm: Algorithm, model = MODEL) {
   return { end, tables, isReplayed: isLast && tables instanceof HistoryTables };
 }
 
-test('a full-information algorithm is searched by replaying histories', () => {
+test('the search rebuilds full-information states by replaying the received messages', () => {
   expect(searched(eig)).toMatchObject({
     end: {
       kind: 'passed',
@@ -33,20 +33,23 @@ test('a full-information algorithm is searched by replaying histories', () => {
   });
 });
 
-test.each([-1, -7, 2 ** 29 - 1])('the message %i is delivered like any other', (word) => {
-  const alarm: Algorithm<number, number> = {
-    name: 'floods a 0',
-    rounds: () => 2,
-    init: (_p, _n, _f, input) => input,
-    send: (least) => (least === 0 ? word : undefined),
-    receive: (least, _round, inbox) => (inbox.some((it) => it.message === word) ? 0 : least),
-    decide: (least) => least,
-  };
-  const kinds = [1, 2].map((rounds) => searchBy('histories', alarm, { ...SMALL, rounds }).kind);
-  expect(kinds).toEqual(['violated', 'passed']);
-});
+test.each([-1, -7, 2 ** 29 - 1])(
+  'a message that is the negative or large number %i is delivered like any other',
+  (word) => {
+    const alarm: Algorithm<number, number> = {
+      name: 'floods a 0',
+      rounds: () => 2,
+      init: (_p, _n, _f, input) => input,
+      send: (least) => (least === 0 ? word : undefined),
+      receive: (least, _round, inbox) => (inbox.some((it) => it.message === word) ? 0 : least),
+      decide: (least) => least,
+    };
+    const kinds = [1, 2].map((rounds) => searchBy('histories', alarm, { ...SMALL, rounds }).kind);
+    expect(kinds).toEqual(['violated', 'passed']);
+  },
+);
 
-test('the time limit applies to one replay, and not to all the sends of a round', () => {
+test('the time limit applies to rebuilding one state, not to all the sends of a round', () => {
   const steps = vi.spyOn(Recorder.prototype, 'noteStep');
   const sendsByStep = new Map<number, number>();
   const counting: typeof eig = {
@@ -63,7 +66,7 @@ test('the time limit applies to one replay, and not to all the sends of a round'
   expect(Math.max(...sendsByStep.values())).toBeLessThan(4 * model.n * model.rounds);
 });
 
-test('a bug in one view is found even if no sorted inputs lead to it', () => {
+test('a bug in a single view is found even if it needs inputs in the unsorted order 0101', () => {
   const view = '=1,/0=0,/2=0,/0/2=0,/0/3=1';
   const slipping: typeof eig = {
     ...eig,
@@ -81,7 +84,7 @@ test('a bug in one view is found even if no sorted inputs lead to it', () => {
   ).toBe(true);
 });
 
-test('the search by histories still merges states that become equal in later rounds', () => {
+test('a search that rebuilds states by replay still merges those that later become equal', () => {
   const vectors: Algorithm<readonly number[], readonly number[]> = {
     name: 'floods a long vector',
     rounds: () => 3,
@@ -129,7 +132,7 @@ test('a message that changes after it was sent is rejected', () => {
   });
 });
 
-test('a stored state keeps the identity of what `send` has put into it', () => {
+test('an object that send stores in the state is the same object when receive reads it', () => {
   const SENT = { a: 0, b: 0 };
   const marking: Algorithm<
     { mark?: object; readonly isKept: boolean; readonly p: number },

@@ -38,20 +38,23 @@ law(
     fc.nat(),
   ],
   { numRuns: 400 },
-)('a table-driven run matches the naive simulator, or gives up', (algorithm, failures, seed) => {
-  const model = { n: 6, f: 3, rounds: 2, failures };
-  const tables = new TableRunner(algorithm, model, Recorder.sized(model));
-  const executions = randomExecutions(model, seed);
-  const pattern = new PackedExecution(model);
-  for (let i = 0; i < 6; i++) {
-    for (const execution of withNeighbours(executions.next().value)) {
-      pattern.load(execution);
-      const decisions = tables.run(pattern);
-      if (decisions === undefined) return;
-      expect(decisions).toEqual(run(algorithm, execution, model));
+)(
+  'a run with cached transitions decides as the naive simulator does, or gives up',
+  (algorithm, failures, seed) => {
+    const model = { n: 6, f: 3, rounds: 2, failures };
+    const tables = new TableRunner(algorithm, model, Recorder.sized(model));
+    const executions = randomExecutions(model, seed);
+    const pattern = new PackedExecution(model);
+    for (let i = 0; i < 6; i++) {
+      for (const execution of withNeighbours(executions.next().value)) {
+        pattern.load(execution);
+        const decisions = tables.run(pattern);
+        if (decisions === undefined) return;
+        expect(decisions).toEqual(run(algorithm, execution, model));
+      }
     }
-  }
-});
+  },
+);
 
 /** As in shrinking: executions that share their first or their last rounds with the one before. */
 function withNeighbours(execution: Execution): readonly Execution[] {
@@ -95,7 +98,7 @@ test.each([
   expect(shared.calls).toBeLessThan(share * apart.calls);
 });
 
-test('an algorithm with opaque states is checked without tables', () => {
+test('an algorithm that hides its state in a WeakMap is refuted like its ordinary version', () => {
   const hidden = new WeakMap<object, number>();
   const read = (state: object) => hidden.get(state) ?? 1;
   const hide = (seen: number) => {

@@ -68,18 +68,21 @@ const READS: Readonly<Record<string, (notes: Notes) => boolean>> = {
   },
 };
 
-test.each(Object.keys(READS))('a field that is read two rounds later by %s is kept', (name) => {
-  const algorithm = noting(READS[name]!);
-  const found = searchBy('pruned', algorithm, MODEL);
-  if (found.kind !== 'violated') throw new Error(found.kind);
-  expect(
-    isBroken(
-      found.counterexample.execution,
-      run(algorithm, found.counterexample.execution, MODEL),
-      CONSENSUS,
-    ),
-  ).toBe(true);
-});
+test.each(Object.keys(READS))(
+  'the search does not drop a state field that is read two rounds later by %s',
+  (name) => {
+    const algorithm = noting(READS[name]!);
+    const found = searchBy('pruned', algorithm, MODEL);
+    if (found.kind !== 'violated') throw new Error(found.kind);
+    expect(
+      isBroken(
+        found.counterexample.execution,
+        run(algorithm, found.counterexample.execution, MODEL),
+        CONSENSUS,
+      ),
+    ).toBe(true);
+  },
+);
 
 test('states that differ only in fields that are never read are merged', () => {
   const statesOf = (kind: 'states' | 'pruned') => {
@@ -95,7 +98,7 @@ test('states that differ only in fields that are never read are merged', () => {
   expect(statesOf('pruned')).toBeLessThan(statesOf('states') / 2);
 });
 
-test('code that fails on a proxy is searched without dead-field pruning', () => {
+test('unread state fields are not dropped if the code fails on the proxy that tracks reads', () => {
   const cloning = noting((it) => structuredClone(it).heard === 9);
   expect([
     searchBy('pruned', cloning, MODEL).kind,
@@ -103,7 +106,7 @@ test('code that fails on a proxy is searched without dead-field pruning', () => 
   ]).toEqual(['unfit', 'passed']);
 });
 
-test('a clone inside "try" cannot hide a bug from dead-field pruning', () => {
+test('unread state fields are not dropped if the code calls structuredClone inside "try"', () => {
   const cloning = noting((it) => {
     try {
       return structuredClone(it).heard === 1;
@@ -133,12 +136,15 @@ test.each([
     )(types.isProxy),
     false,
   ],
-])('pruning is used only if code cannot detect proxies: code with %s', (_, read, isPruned) => {
-  const runner = new StageRunner(new Simulator(guarded(noting(read)), MODEL), MODEL);
-  const { loaded } = runToEnd(runner.run({ kind: 'load', mode: 'watched', known: {} }));
-  runner.close();
-  expect(loaded!.shortcuts.includes('pruned')).toBe(isPruned);
-});
+])(
+  'unread state fields are dropped only if code cannot detect proxies: code with %s',
+  (_, read, isPruned) => {
+    const runner = new StageRunner(new Simulator(guarded(noting(read)), MODEL), MODEL);
+    const { loaded } = runToEnd(runner.run({ kind: 'load', mode: 'watched', known: {} }));
+    runner.close();
+    expect(loaded!.shortcuts.includes('pruned')).toBe(isPruned);
+  },
+);
 
 slowTest('phase king that keeps all votes in its state is proven by default', () => {
   expect(refute(king, { n: 9, f: 2, failures: 'byzantine' }).kind).toBe('proven');

@@ -22,16 +22,19 @@ const { data } = fc.letrec<{ data: unknown; list: unknown[] }>((tie) => ({
   list: fc.array(tie('data'), { maxLength: 2 }),
 }));
 
-law([fc.array(data)], { numRuns: 200 })('an interned message equals the one delivered', (all) => {
-  const [messages, values] = [new MessageNumbers(), new Values()];
-  for (const message of all) {
-    const number = messages.numberOf(message);
-    const copy = messages.copyOf(number);
-    expect(values.numberOf(copy), inspect(copy)).toBe(values.numberOf(copyMessage(message)));
-    expect(messages.numberOf(copy)).toBe(number);
-    expect(number).toBeGreaterThanOrEqual(0);
-  }
-});
+law([fc.array(data)], { numRuns: 200 })(
+  'a message that the search stores by number and restores equals the one delivered',
+  (all) => {
+    const [messages, values] = [new MessageNumbers(), new Values()];
+    for (const message of all) {
+      const number = messages.numberOf(message);
+      const copy = messages.copyOf(number);
+      expect(values.numberOf(copy), inspect(copy)).toBe(values.numberOf(copyMessage(message)));
+      expect(messages.numberOf(copy)).toBe(number);
+      expect(number).toBeGreaterThanOrEqual(0);
+    }
+  },
+);
 
 test('a message that cannot be copied exactly is rejected', () => {
   const circle: unknown[] = [];

@@ -114,7 +114,7 @@ law([aValue], { numRuns: 500 })('a copy equals its original and shares no object
   expect(new Set(all.flatMap((it) => [...it])).size).toBe(3 * all[0]!.size);
 });
 
-test('an object shared by two results belongs to the module and is not copied', () => {
+test('an object that two identical calls both return counts as global and is not copied', () => {
   const values = new Values();
   const status = { name: 'alone' };
   const number = values.numberOfAnswer({ status }, { status });
