@@ -16,7 +16,7 @@ test('no worker pool is created for a single job', () => {
 test.each([
   ['on threads', undefined],
   ['on the main thread if no worker can start', join(folder, 'missing.js')],
-])('each task gets its own result %s', async (_, script) => {
+])('a worker pool returns the right result for each task %s', async (_, script) => {
   const pool = checkPool(2, script)!;
   const sizes = [140n, 1n, 77n, 2n, 30n];
   const results = await Promise.all(

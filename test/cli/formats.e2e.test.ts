@@ -87,7 +87,7 @@ async function answer(command: string, path: string): Promise<string> {
 const named = (text: string, path: string) =>
   new RegExp(`read it with: sameview (.*) '?${path}'?\n`).exec(text)?.[1];
 
-describe.each(files)('the sample file $name', ({ format, path }) => {
+describe.each(files)('given the input file $name', ({ format, path }) => {
   const { title, readBy }: Format = FORMATS[format];
   const isDeclared = !path.endsWith('short.run');
 
@@ -114,7 +114,7 @@ test('the error for a wrong format prefers a variant of the command that was typ
   expect(named(await answer('check', log), log)).toBe('recover --log');
 });
 
-test('the JSON report of check suggests the right command for a run on stdin', async () => {
+test('check’s JSON report suggests "recover" if stdin holds a rollback-recovery run', async () => {
   const stdin = FILES.run['a.run']!;
   const { exit, stdout } = await sameview('check - --reporter json', { stdin });
   expect([exit, JSON.parse(stdout).diagnostics]).toEqual([

@@ -66,7 +66,7 @@ test('a command detects that it lost its lock, and does not remove the new lock'
 slowTest.each([
   ['this version', 'another ID'],
   ['an earlier version', ''],
-])('a lock left by a killed process of %s is removed', async (_, id) => {
+])('a stale lock file that %s of sameview left behind is removed', async (_, id) => {
   writeFileSync(join(folder, LOCK), id);
   await (await resultFile(join(folder, 'result.json'))).write('saved');
   expect(readdirSync(folder)).toEqual(['result.json']);

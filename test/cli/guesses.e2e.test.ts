@@ -114,7 +114,7 @@ test.each([
   ['draw alpha^1 -n 4', 'draw alpha^1 -n 4 -f 1'],
   ['draw 011 -n 3', 'draw 011'],
   ['check proof.chain -n 3 --to alpha^n', 'check proof.chain -n 3 --to 111'],
-])('"%s" means "%s"', async (line, plain) => {
+])('the command "%s" gives the same output as "%s"', async (line, plain) => {
   expect(await run(line)).toEqual({ ...(await run(plain)), exit: 0 });
 });
 
@@ -122,7 +122,7 @@ test.each([
   ['view alpha^1', 'alpha^1 requires -n'],
   ['view alpha_7^1 -n 3', 'there is no execution alpha_7^1 with n=3'],
   ['run floodset 0000 -n 3 -f 1', '-n is 3, but the execution has 4 inputs'],
-])('"%s" is an error', async (line, message) => {
+])('the command "%s" is rejected with an explanation', async (line, message) => {
   expect(await run(line)).toMatchObject({ exit: 2, stderr: expect.stringContaining(message) });
 });
 

@@ -177,9 +177,12 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
 };
 
 describe.each(Object.entries(REFUSED))('invalid arguments of sameview %s', (command, cases) => {
-  test.each(cases)('%s is rejected: %s', async (options, reason) => {
-    const { exit, stdout, stderr } = await sameview(`${command} ${options}`);
-    expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
-    expect(stderr).toContain(reason);
-  });
+  test.each(cases)(
+    'the arguments "%s" are rejected with the message "%s"',
+    async (options, reason) => {
+      const { exit, stdout, stderr } = await sameview(`${command} ${options}`);
+      expect({ exit, stdout }).toEqual({ exit: 2, stdout: '' });
+      expect(stderr).toContain(reason);
+    },
+  );
 });

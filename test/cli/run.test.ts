@@ -75,10 +75,13 @@ test.each([
   [{ stdoutIsTerminal: true, env: { TERM: 'dumb' } }, false],
   [{ env: { FORCE_COLOR: '1' } }, true],
   [{ stdoutIsTerminal: true, env: { FORCE_COLOR: '0' } }, false],
-] as const)('with %j, output is coloured: %s', async (world, coloured) => {
-  const { stdout } = await sameview('check -', { stdin: CHAIN, ...world });
-  expect(stdout.includes('\u001b[')).toBe(coloured);
-});
+] as const)(
+  'the environment %j determines whether output is coloured (%s)',
+  async (world, coloured) => {
+    const { stdout } = await sameview('check -', { stdin: CHAIN, ...world });
+    expect(stdout.includes('\u001b[')).toBe(coloured);
+  },
+);
 
 test('Ctrl-C exits with 130, and a closed pipe exits quietly with 0', async () => {
   const aborted = (reason: Error): World => ({ signal: AbortSignal.abort(reason) });

@@ -50,9 +50,12 @@ test.each([
   ['linux', true, {}, undefined],
   ['darwin', true, {}, 'open'],
   ['darwin', true, { BROWSER: 'none' }, undefined],
-])('on %s (terminal: %s) with %o a page is opened by %s', (platform, stdoutIsTerminal, env, it) => {
-  expect(openerOf(testIo({ stdoutIsTerminal, env }), platform)).toBe(it);
-});
+])(
+  'on %s (terminal: %s) with the environment %o, the command that opens a page is %s',
+  (platform, stdoutIsTerminal, env, it) => {
+    expect(openerOf(testIo({ stdoutIsTerminal, env }), platform)).toBe(it);
+  },
+);
 
 test('with -o, advice on opening the file is printed only at a terminal', async () => {
   const terminal = {

@@ -47,12 +47,15 @@ test('each typical mistake gets a usage error that explains it, and writes no fi
   await expect(transcript).toMatchFileSnapshot('words/slips.txt');
 });
 
-test.each([...SPLIT_EXECUTIONS, 'similar 000'])('the hint for "%s" runs', async (line) => {
-  const [, fixed = ''] = /try: sameview (.*)/.exec((await sameview(line)).stderr) ?? [];
-  const { exit, stderr } = await sameview(fixed);
-  expect(stderr).toBe('');
-  expect(exit).toBeLessThanOrEqual(1);
-});
+test.each([...SPLIT_EXECUTIONS, 'similar 000'])(
+  'the error for the command "%s" suggests a corrected command that works',
+  async (line) => {
+    const [, fixed = ''] = /try: sameview (.*)/.exec((await sameview(line)).stderr) ?? [];
+    const { exit, stderr } = await sameview(fixed);
+    expect(stderr).toBe('');
+    expect(exit).toBeLessThanOrEqual(1);
+  },
+);
 
 test('the value of a numeric option is not mistaken for the inputs of an execution', async () => {
   const { exit, stderr } = await sameview('view -f 1 p0@1');

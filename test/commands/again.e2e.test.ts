@@ -72,7 +72,7 @@ test.each([
   ...ALGORITHM_FAILURES.map(
     (it) => [it, `waits-for-all -n 4 -f 1 -r 1 --failures ${it} --property termination`] as const,
   ),
-])('the Reproduce line keeps %s, as in refute %s', async (_, line) => {
+])('the Reproduce line repeats a failure that depends on %s (refute %s)', async (_, line) => {
   const [name = '', ...options] = line.split(' ');
   const { stdout } = await sameview([
     'refute',

@@ -30,10 +30,13 @@ test('run says when it adds rounds because the execution names a later one', asy
 test.each([
   ['a missing message', 'inbox[2].message', true],
   ['anything else', 'inbox.values.nothing()', false],
-])('the hint about a process’s own message fits an error on %s', async (name, code, isHinted) => {
-  const file = `${folder}/${name}.mjs`;
-  writeFileSync(file, DECIDES_AFTER_TWO_ROUNDS.replace('Math.min(least,', `Math.min(${code},`));
-  const { stderr } = await sameview(['refute', file, '-n3', '-f1']);
-  expect(stderr).toContain('algorithm.threw');
-  expect(stderr.includes('its own message')).toBe(isHinted);
-});
+])(
+  'the hint that the inbox lacks a process’s own message is given only if relevant (error on %s)',
+  async (name, code, isHinted) => {
+    const file = `${folder}/${name}.mjs`;
+    writeFileSync(file, DECIDES_AFTER_TWO_ROUNDS.replace('Math.min(least,', `Math.min(${code},`));
+    const { stderr } = await sameview(['refute', file, '-n3', '-f1']);
+    expect(stderr).toContain('algorithm.threw');
+    expect(stderr.includes('its own message')).toBe(isHinted);
+  },
+);

@@ -42,7 +42,7 @@ test.each(['json', 'github', 'junit', 'sarif'])('%s reports list assumptions', a
   expect(strict.exit).toBe(3);
 });
 
-test('a plain algorithm has no assumptions, even with forged messages', async () => {
+test('an ordinary algorithm’s proof has no assumptions, even with forged messages', async () => {
   for (const [algorithm, options] of [
     [plain, '-n 3 -f 1'],
     ['phase-king', '-n 5 -f 1 --failures byzantine'],
@@ -125,7 +125,7 @@ test.each([
   ['three-phase-commit', '-n 3 -f 1 --validity commit --property all', false],
   [late, '-n 4 -f 2 --agreement 2 --property all', false],
 ])(
-  'whether the report for %s with %s mentions the textbook bound: %s',
+  'the report for %s with %s cites the textbook early-stopping bound only if it applies (%s)',
   async (name, options, isShown) => {
     const { stdout } = await refuting(name, `${options} --exhaustive --why`);
     expect(stdout).toContain('last decision after');

@@ -34,7 +34,10 @@ test.each([
   [`${GENERATE} -o a.json`, 2, 'only the text format'],
   [`${GENERATE} | draw - --process-names A,B,C --value-names no,yes`, 0, '[A=yes]'],
   [`${GENERATE} | draw - --format mermaid`, 0, 'w2n3(["p0=1"]):::lit'],
-])('with Byzantine failures, "%s" exits with %i', async (line, code, words) => {
-  const { exit, stdout, stderr } = await sameview(line, { files });
-  expect([exit, stdout + stderr]).toEqual([code, expect.stringContaining(words)]);
-});
+])(
+  'with Byzantine failures, the command "%s" exits with %i and explains the result',
+  async (line, code, words) => {
+    const { exit, stdout, stderr } = await sameview(line, { files });
+    expect([exit, stdout + stderr]).toEqual([code, expect.stringContaining(words)]);
+  },
+);

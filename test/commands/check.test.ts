@@ -28,7 +28,7 @@ describe('check', () => {
   test.each([
     ['~p2', /^ +000 p0@1:p1,p2 +000 p0@1:p1$/m],
     ['~p0', /first +000 p0@1:p1,p2\n +second +000 p0@1:p1\n/],
-  ])('the table for the witness %s shows both executions as they were typed', async (link, row) => {
+  ])('the error for the link %s shows both executions as they were typed', async (link, row) => {
     const stdin = `sameview/chain 1\nn=3 f=1\n000 p0@1:p1,p2\n\n# next\n${link} 000  p0@1:p1 # x\n`;
     expect((await sameview('check -', { stdin })).stdout).toMatch(row);
   });
@@ -38,7 +38,7 @@ describe('check', () => {
     expect((await sameview('check -', { stdin })).stdout).toMatch(/^ +000 +000 p0@1-p2$/m);
   });
 
-  test('states the bound for a complete chain, even if less is claimed', async () => {
+  test('states the lower bound for a complete chain, even with --claim similar', async () => {
     const stdin = (await sameview('generate -n 3 -f 1')).stdout;
     const { stdout } = await sameview('check - --claim similar', { stdin });
     expect(stdout).not.toContain('not the lower bound');
@@ -103,7 +103,7 @@ const head = (n: number, f: number, rounds = f) =>
   `sameview/chain 1\nn=${n} f=${f} rounds=${rounds}\n\n`;
 
 describe('check with requirements and several files', () => {
-  test('a generated chain meets all requirements, with --from crashes in any order', async () => {
+  test('a generated chain meets --from, --to, --min-links and --require-witnesses', async () => {
     const { stdout: stdin } = await sameview('generate -n 4 -f 2 --from 3 --count 30');
     const [first, ...others] = stdin
       .split('\n')

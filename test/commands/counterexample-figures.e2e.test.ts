@@ -63,7 +63,7 @@ const mermaid = async (args: readonly string[]) =>
 const linesWith = (lines: readonly string[], words: string) =>
   lines.filter((line) => line.includes(words)).map((line) => line.trim().split(':')[0]);
 
-test('a figure traces a hidden value to the process it reaches and the one it misses', async () => {
+test('a figure shows how an input reaches one disagreeing process but not the other', async () => {
   const lines = await mermaid(FLOODSET);
   expect(lines[1]).toBe(`title: "${TITLE}"`);
   expect(linesWith(lines, "path of p3's 0")).toEqual([
@@ -83,13 +83,13 @@ test('a forged value is followed through the correct processes that pass it on',
   expect(linesWith(lines, 'affected by p0')).toEqual(['p2->>p1']);
 });
 
-test('a message that does not depend on the hidden value is not on its path', async () => {
+test('an input’s highlighted path omits messages that do not depend on that input', async () => {
   const run = ['run', 'floodset', '011 p0@2-p1 p0!1', '-f1', '--failures', 'general-omission'];
   const path = linesWith(await mermaid(run), "path of p0's 0");
   expect(path).toEqual(['Note over p0', 'p0--xp1', 'p0--xp1', 'p0->>p2']);
 });
 
-test('the figure names k-set agreement, and follows every hidden value', async () => {
+test('a figure names k-set agreement, and traces each input that a process misses', async () => {
   const lines = await mermaid('refute floodmin -n 5 -f 2 -r 1 --agreement 2'.split(' '));
   expect(lines[1]).toContain('violates 2-set agreement');
   expect(linesWith(lines, "paths of p3's 1 and p4's 0")).toEqual(
@@ -97,7 +97,7 @@ test('the figure names k-set agreement, and follows every hidden value', async (
   );
 });
 
-test('a crash is marked if the messages that it prevents later are to blame', async () => {
+test('a figure marks a crash that causes the violation by preventing later messages', async () => {
   const lines = await mermaid('refute two-phase-commit -n 3 -f 1 --validity commit'.split(' '));
   expect(lines).toContain('  Note over p0: crashes (leads to the violation)');
 });

@@ -45,7 +45,7 @@ test.each([
   [['110 p2*2:p1=0', '-r1'], 'execution.'],
   [['110 p2*1:p1=0', '--failures', 'crash'], 'marks a Byzantine process'],
   [['-n3', '-f1', '--failures', 'clean-crash'], 'requires an execution'],
-])('draw %j explains what is wrong', async (args, words) => {
+])('draw rejects the arguments %j and explains what is wrong', async (args, words) => {
   const { exit, stderr } = await sameview(['draw', ...args]);
   expect(exit).toBe(2);
   expect(stderr).toContain(words);
@@ -60,7 +60,7 @@ test('forged messages are drawn, with or without --failures byzantine', async ()
 });
 
 test.each([['draw'], ['view'], ['similar', '111']])(
-  '%s accepts a clean crash, and rejects a partial one',
+  'with --failures clean-crash, %s rejects only a crash in the middle of a broadcast',
   async (...command) => {
     const withCrash = (crash: string, ...options: string[]) =>
       sameview([...command, `110 ${crash}`, ...options]);

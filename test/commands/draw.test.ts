@@ -136,7 +136,7 @@ describe('a chain in a file that cannot be drawn is rejected', () => {
     ],
     ['draw -', 'sameview/chain 1\nn=3 f=1 rounds=1\n', 'chain.empty'],
     ['draw -', 'hello', 'format.syntax'],
-  ])('"%s" with the input %j reports: %s', async (line, stdin, reason) => {
+  ])('the command "%s" with the input %j reports the error "%s"', async (line, stdin, reason) => {
     expect(await sameview(line, { stdin })).toMatchObject({
       exit: 2,
       stdout: '',

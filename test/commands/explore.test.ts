@@ -21,12 +21,15 @@ describe('explore', () => {
     ['--algorithm floodset', '-n and -f', '--algorithm floodset -n 4 -f 2'],
     ['--algorithm floodset -n 3 -r 1', '-f', '--algorithm floodset -n 3 -f 1 -r 1'],
     ['-f 1 --failures send-omission', '-n', '-n 3 -f 1 --failures send-omission'],
-  ])('explore %s lacks %s, and suggests a command that works', async (given, missing, complete) => {
-    const { exit, stderr } = await sameview(`explore ${given}`);
-    expect([exit, stderr]).toEqual([2, expect.stringContaining(`missing ${missing}\n`)]);
-    expect(stderr).toContain(`sameview explore ${complete}\n`);
-    expect((await sameview(`explore ${complete}`)).exit).toBe(0);
-  });
+  ])(
+    'with the options "%s", the error names the missing %s and suggests a working command',
+    async (given, missing, complete) => {
+      const { exit, stderr } = await sameview(`explore ${given}`);
+      expect([exit, stderr]).toEqual([2, expect.stringContaining(`missing ${missing}\n`)]);
+      expect(stderr).toContain(`sameview explore ${complete}\n`);
+      expect((await sameview(`explore ${complete}`)).exit).toBe(0);
+    },
+  );
 
   test.each([
     ['', 'format.syntax'],
@@ -80,7 +83,7 @@ describe('explore', () => {
     expect((await sameview('explore -', { stdin: smaller })).stdout).not.toContain('The run has');
   });
 
-  test('the page includes the graph and a shortest chain only for small models', async () => {
+  test('only a small model’s page has the execution graph and a shortest chain', async () => {
     const { graph } = await subject('explore -n 3 -f 1');
     expect([graph.nodes.length, graph.chain.length, graph.shortest.length]).toEqual([92, 16, 9]);
     expect(await subject('explore -n 7 -f 5')).not.toHaveProperty('graph');
@@ -92,7 +95,7 @@ describe('explore', () => {
     ['-n 8 -f 6', 400_000, false],
     ['-n 100 -f 98', 400_000, false],
   ])(
-    'the page of %s is ASCII, and under %d bytes without the editor',
+    'the page for the options %s is ASCII, and under %d bytes without the editor',
     async (size, most, edits) => {
       const { stdout } = await sameview(`explore ${size}`);
       const page = stdout.replace(/<script type="text\/plain" id="editor">.*?<\/script>/s, '');

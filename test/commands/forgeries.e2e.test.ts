@@ -53,7 +53,7 @@ async function data(...given: Parameters<typeof refute>) {
 const TAGGED = '({ sender: s.p, value: s.value })';
 
 describe('--forge', () => {
-  test('out-of-turn messages are forged by default and with --random, not with own', async () => {
+  test('out-of-turn messages are forged, even with --random, unless --forge is "own"', async () => {
     const file = king('anyone', { order: 'inbox[0]' });
     const exits = ['', '--random --seed 1', '--forge own'].map(
       async (it) => (await refute(file, it)).exit,
@@ -101,7 +101,7 @@ describe('--forge', () => {
     expect((await refute(file, '--forge malformed')).stderr).toContain('algorithm.threw');
   });
 
-  test("an exception that a process's own messages cause is an error", async () => {
+  test('an exception that occurs without any impersonation is reported as an error', async () => {
     const order =
       'inbox.filter((it) => it.from === king)[0] ?? (s.p === king ? null : null.message)';
     expect((await refute(king('needy', { order }))).stderr).toContain('algorithm.threw');
@@ -134,10 +134,13 @@ test.each([
   ['1100 p2*2=[1]', '', true],
   ['1100 p2*1=[0] p2*2=[1,0,1]', '', false],
   ['1100 p2*1=1', '--forge malformed', false],
-])('whether EIG in "%s" %s warns of a malformed message: %s', async (execution, flags, warns) => {
-  const { exit, stdout } = await run('eig-majority', execution, flags);
-  expect([exit, stdout.includes('does not look well-formed')]).toEqual([0, warns]);
-});
+])(
+  'run warns only of unexpected malformed messages (execution "%s", options "%s", warning: %s)',
+  async (execution, flags, warns) => {
+    const { exit, stdout } = await run('eig-majority', execution, flags);
+    expect([exit, stdout.includes('does not look well-formed')]).toEqual([0, warns]);
+  },
+);
 
 describe('--signatures', () => {
   const SIGNED = '--signatures --validity sender';
@@ -149,10 +152,13 @@ describe('--signatures', () => {
     ['111 p1*1=[{signer:2,value:{signer:0,value:1}}]', 2],
     ['111 p1*2=[{signer:1,value:{signer:0,value:0}}]', 2],
     ["111 p1*2=[{signer:'0',value:0}]", 2],
-  ])('run of "%s" exits with %i', async (execution, expected) => {
-    const { exit, stderr } = await run('dolev-strong', execution, SIGNED);
-    expect([exit, /1:\d+: execution.signature/.test(stderr)]).toEqual([expected, expected === 2]);
-  });
+  ])(
+    'run rejects an execution only if it forges a signature: "%s" exits with %i',
+    async (execution, expected) => {
+      const { exit, stderr } = await run('dolev-strong', execution, SIGNED);
+      expect([exit, /1:\d+: execution.signature/.test(stderr)]).toEqual([expected, expected === 2]);
+    },
+  );
 
   test('reports show a chain of signatures as textbooks do', async () => {
     const { stdout } = await run('dolev-strong', '111', `${SIGNED} --trace`);
@@ -162,7 +168,7 @@ describe('--signatures', () => {
   test.each([
     ['--format text', '⟨1⟩₀,₂'],
     ['--format tikz', '$\\langle$1$\\rangle$$_0$,$_2$'],
-  ])('a diagram with %s shows a forged chain as %s', async (flags, text) => {
+  ])('a diagram with %s shows a Byzantine process’s signature chain as %s', async (flags, text) => {
     const execution = '111 p2*2=[{signer:2,value:{signer:0,value:1}}]';
     expect((await run('dolev-strong', execution, `${SIGNED} ${flags}`)).stdout).toContain(text);
   });
@@ -172,7 +178,7 @@ describe('--signatures', () => {
     expect(stderr).toMatch(/algorithm.unsigned.*\{ signer: p, value \}/s);
   });
 
-  test('a counterexample mentions the option that was forgotten', async () => {
+  test('a counterexample suggests a forgotten --signatures or --validity sender', async () => {
     const notesOf = async (algorithm: string, flags: string, n: number) =>
       String((await data(algorithm, flags, `-n ${n} -f 1`)).notes);
     expect(await notesOf('dolev-strong', '--validity sender', 3)).toContain('use --signatures');

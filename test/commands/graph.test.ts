@@ -10,7 +10,7 @@ import { testIo } from '../io.js';
 const folder = sharedFolder();
 
 describe('graph', () => {
-  test('reports all-0 and all-1 as disconnected, and how to export an algorithm', async () => {
+  test('if no chain joins all-0 to all-1 inputs, it says how to export an algorithm', async () => {
     const { exit, stdout } = await sameview('graph -n 3 -f 2 --no-symmetry');
     expect(exit).toBe(0);
     expect(stdout).toMatch(/^ {2}shortest +none /m);
@@ -125,7 +125,7 @@ describe('graph', () => {
     },
   );
 
-  test('prints no counts at the limit if the model has no formulas', async () => {
+  test('prints no counts on reaching --limit if there is no closed formula for them', async () => {
     const [text, json] = await Promise.all(
       ['', ' --json'].map((rest) =>
         sameview(`graph -n 4 -f 2 --failures send-omission --limit 10${rest}`),
@@ -202,7 +202,7 @@ describe('the figure of a graph', () => {
     expect(JSON.parse(await written(' --json')).shortest).toBe(8);
   });
 
-  test('says so if there is no chain, and counts the facets that it leaves out', async () => {
+  test('says so if there is no chain, and counts the nodes that it leaves out', async () => {
     const { stdout } = await sameview('graph -n 3 -f 2 --format svg');
     expect(textsOf(stdout)).toEqual(expect.arrayContaining(['α0', 'αn', 'no chain']));
     expect(textsOf(stdout)).not.toContain('a shortest chain');

@@ -16,7 +16,7 @@ test.each([
   ['recover line RUN --crash p0 --logged', 'm3,m5'],
   ['recover RUN --cut', 'p0.1,p1.1'],
   ['recover RUN --zigzag', 'p0.1,p1.2'],
-])('%s %s also accepts the list separated by spaces', async (line, list) => {
+])('the command "%s %s" also accepts spaces instead of commas in the list', async (line, list) => {
   const words = line.split(' ').map((word) => (word === 'RUN' ? run : word));
   const withCommas = await sameview([...words, list]);
   expect(withCommas.exit).toBeLessThan(2);

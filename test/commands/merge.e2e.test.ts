@@ -229,7 +229,7 @@ describe('merge', () => {
 test.each([
   ['-r 1', 0],
   ['-r 2', 1],
-])('the verdict on a proof checked with %s carries over to merge', async (rounds, exit) => {
+])('merge repeats the verdict saved by checking a proof file with %s', async (rounds, exit) => {
   const stdin = textbookProof({ n: 3, f: 1, rounds: 1 });
   await sameview(`check - ${rounds} --result ${at('1.json')}`, { stdin });
   expect((await sameview(`merge ${folder}`)).exit).toBe(exit);

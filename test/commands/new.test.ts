@@ -11,14 +11,14 @@ test.each([
   ['typescript', 'floodset.ts'],
   ['java', 'FloodSet.java'],
   ['c', 'floodset.c'],
-])('the %s starter is the example %s, and has fewer than 60 lines', async (language, name) => {
+])('"new %s" prints the example file %s, which has fewer than 60 lines', async (language, name) => {
   const { exit, stdout } = await sameview(['new', language]);
   expect(exit).toBe(0);
   expect(stdout).toBe(readFileSync(`${ROOT}examples/floodset/${name}`, 'utf8'));
   expect(stdout.split('\n').length).toBeLessThan(60);
 });
 
-test('the command on the first line names the output file', async () => {
+test('a starter file begins with a refute command that uses the file’s own name', async () => {
   const file = join(folder, 'my $& algorithm.py');
   expect((await sameview(['new', 'python', '-o', file])).exit).toBe(0);
   expect(readFileSync(file, 'utf8').split('\n')[0]).toBe(

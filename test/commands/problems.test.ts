@@ -39,7 +39,7 @@ test.each(['chain', 'json', 'ndjson'])('%s files record the problem variant', as
 });
 
 test.each(['commit', 'sender', 'unanimous'])(
-  'the textbook chain for %s needs no search',
+  'the generated chain proves the lower bound with --validity %s, even for n=30',
   async (validity) => {
     for (const model of ['-n 30 -f 1', '-n 4 -f 2', '-n 2 -f 1 -r 3 --failures message-loss'])
       expect((await sameview(`check ${model} --validity ${validity} --claim bound`)).exit).toBe(0);
@@ -85,7 +85,7 @@ test.each([
   ['refute floodset -n 3 -f 1 --deadline 2,1', 'do not decrease'],
   ['similar 000 100 --uniform --failures clean-crash', 'clean crashes'],
   ['solve -n 4 -f 1 --uniform --failures byzantine', 'byzantine'],
-])('%s is an error', async (line, reason) => {
+])('the unsupported command "%s" is rejected with a reason', async (line, reason) => {
   const { exit, stderr } = await sameview(line);
   expect([exit, stderr]).toEqual([2, expect.stringContaining(reason)]);
 });
@@ -112,9 +112,12 @@ test.each([
     3,
     { verdict: 'incomplete', rounds: null, atMost: null },
   ],
-])('solve %s exits with %d', async (options, exit, data) => {
-  expect(await sameview(`solve ${options}`)).toMatchObject({ exit, data });
-});
+])(
+  'solve with the options %s gives the expected verdict and exits with %d',
+  async (options, exit, data) => {
+    expect(await sameview(`solve ${options}`)).toMatchObject({ exit, data });
+  },
+);
 
 test('solve writes a chain that check accepts, its figure, and the algorithm', async () => {
   const question = '-n 2 -f 1 --failures send-omission --uniform --validity commit';

@@ -105,7 +105,7 @@ describe('recover line', () => {
     [0, 'beamer'],
     [0, 'dot'],
     [0, 'run'],
-  ])('a domino effect gives exit code %i for %s', async (exit, format) => {
+  ])('a domino effect gives exit code %i with --format %s', async (exit, format) => {
     expect((await recover(`- --format ${format}`)).exit).toBe(exit);
   });
 

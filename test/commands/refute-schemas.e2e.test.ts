@@ -53,12 +53,15 @@ test.each([
   ['run floodset 00x -f 1', 2, 'invalid'],
   ["run floodset '000 p0@7' -f 1", 2, 'invalid'],
   ['run FOLDER/throws.mjs 000 -f 1', 2, 'invalid'],
-])('%s --json exits with %i and verdict %s, and fits the schema', async (line, code, verdict) => {
-  const { exit, stdout } = await sameview(`${line.replace('FOLDER', folder)} --json`);
-  const answer = JSON.parse(stdout);
-  expect({ exit, verdict: answer.verdict }).toEqual({ exit: code, verdict });
-  CHECKERS[line.startsWith('run') ? 'run' : 'refute'](answer);
-});
+])(
+  'the command "%s --json" exits with %i, gives the verdict %s, and matches the JSON schema',
+  async (line, code, verdict) => {
+    const { exit, stdout } = await sameview(`${line.replace('FOLDER', folder)} --json`);
+    const answer = JSON.parse(stdout);
+    expect({ exit, verdict: answer.verdict }).toEqual({ exit: code, verdict });
+    CHECKERS[line.startsWith('run') ? 'run' : 'refute'](answer);
+  },
+);
 
 test('these tests notice a field that the schema does not declare', async () => {
   const answer = await dataOf('refute floodset -n 3 -f 1');

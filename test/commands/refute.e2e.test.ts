@@ -11,7 +11,7 @@ import { algorithmFile } from './algorithm-files.js';
 const folder = sharedFolder();
 const algorithm = (name: string, change: string) => algorithmFile(folder, name, change);
 
-test('--why explains the proof, and shows both sides of the link', async () => {
+test('--why shows both executions of the link at which the decision changes', async () => {
   const { stdout } = await sameview('refute floodset -n 4 -f 2 -r 2 --why');
   expect(stdout).toContain('p2 has the same view in both executions');
   expect(stdout).toMatch(/^ {2}before {2}1110 p0@2:p1 p3@1:p0 {2}p1:0 p2:1 {2}← violation$/m);
@@ -44,16 +44,19 @@ test.each([
     'changes',
     /^The algorithm changes its decision: p0 decides 0 after .*Only the first decision counts/m,
   ],
-])('the report says which decisions of %s are ignored', async (name, said) => {
-  const changing =
-    'early: true, rounds: () => 2, init: () => 0, receive: (own) => own + 1, ' +
-    'decide: (own) => (own === 2 ? 1 : 0)';
-  const file = name === 'changes' ? algorithm(name, changing) : name;
-  const { stdout } = await sameview(
-    `refute ${file} -n 3 -f 1 --exhaustive --property agreement --property uniform`,
-  );
-  expect(stdout).toMatch(said);
-});
+])(
+  'the report notes that it ignores an early or changed decision (algorithm "%s")',
+  async (name, said) => {
+    const changing =
+      'early: true, rounds: () => 2, init: () => 0, receive: (own) => own + 1, ' +
+      'decide: (own) => (own === 2 ? 1 : 0)';
+    const file = name === 'changes' ? algorithm(name, changing) : name;
+    const { stdout } = await sameview(
+      `refute ${file} -n 3 -f 1 --exhaustive --property agreement --property uniform`,
+    );
+    expect(stdout).toMatch(said);
+  },
+);
 
 test('a mistyped property gets a suggestion', async () => {
   const { exit, stderr } = await sameview('refute floodset -n 3 -f 1 --property agrement');
@@ -101,7 +104,7 @@ test('a diagram shows only the messages that were sent, even when it wraps', asy
   );
 });
 
-test('a "sometimes" check that never holds fails even with --accept-unproven', async () => {
+test('an unmet reachability ("sometimes") check fails even with --accept-unproven', async () => {
   const file = algorithm('idle', "checks: [{ kind: 'sometimes', name: 'x', holds: () => false }]");
   const line = `refute ${file} -n 2 -f 1 --property validity --accept-unproven`;
   expect(await sameview(line)).toMatchObject({

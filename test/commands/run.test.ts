@@ -70,7 +70,7 @@ test('--first 1 does not renumber a decision that is the name of a process', asy
   expect(causes.join()).toContain(cause('p0', 'p2'));
 });
 
-test('the table mentions only messages that the algorithm sent', async () => {
+test('the table of processes mentions only messages that the algorithm really sent', async () => {
   const file = algorithmFile(folder, 'to-p1', 'send: (own, _, to) => (to === 1 ? own : undefined)');
   const crash = await sameview(`run ${file} '0000 p0@1-p3' -f 1`);
   expect(crash.stdout).toMatch(/crashes in round 1, reaches p1$/m);

@@ -63,9 +63,12 @@ test.each([
     'FOLDER/cautious.mjs -n 4 -f 2 -r 2',
     { proof: { path: [{ round: 0 }], counterexample: { violation: { property: 'termination' } } } },
   ],
-])('valence %s --json reports the expected result', async (line, expected) => {
-  expect(await dataOf(line)).toMatchObject(expected);
-});
+])(
+  'valence with the arguments %s reports the expected valences as JSON',
+  async (line, expected) => {
+    expect(await dataOf(line)).toMatchObject(expected);
+  },
+);
 
 test.each([
   ['floodset -f 1', 2, 'usage'],
@@ -81,7 +84,7 @@ test.each([
   expect(await dataOf(line)).toMatchObject({ exit, diagnostics: [{ code }] });
 });
 
-test('the proof ends in two executions that "run" and "similar" confirm', async () => {
+test('the run and similar commands confirm the bivalence proof’s last two executions', async () => {
   const line = 'floodset -n 5 -f 3 -r 3';
   const { similar, counterexample, path } = (await dataOf(line)).proof;
   expect(path).toHaveLength(3);
@@ -96,7 +99,7 @@ test('the proof ends in two executions that "run" and "similar" confirm', async 
 });
 
 test.each(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid'])(
-  'the tree in %s format names each valence, with the chosen names',
+  'the valence tree in %s format labels valences using custom process and value names',
   async (format) => {
     const names = '--process-names Ann,Bob,Cy,Di --value-names no,yes';
     const { stdout } = await sameview(
@@ -107,7 +110,7 @@ test.each(['text', 'ascii', 'svg', 'tikz', 'beamer', 'mermaid'])(
   },
 );
 
-test('the tree says that a clean crash reached everyone if it did', async () => {
+test('the valence tree says "crashes after sending" if a crash loses no message', async () => {
   const { stdout } = await sameview(
     'valence majority -n 3 -f 2 -r 2 --failures clean-crash --format svg',
   );

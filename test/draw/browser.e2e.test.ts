@@ -98,7 +98,7 @@ test('no text overlaps another or leaves the frame, in any size', async (context
   }
 });
 
-test('no text overlaps another or leaves the frame in any of the pictures', async (context) => {
+test('no text overlaps other text or leaves the frame in any example figure', async (context) => {
   const page = await open(context);
   for (const [name, picture] of Object.entries(PICTURES).filter(([name]) => name !== 'bare')) {
     expect(await measured(page, layOutPicture(picture)), name).toEqual([]);

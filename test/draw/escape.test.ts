@@ -58,7 +58,7 @@ function elements(element: XmlElement): readonly XmlElement[] {
 }
 
 law([anyName])(
-  'an XML parser reads the name from the SVG, and no element that comes from the name',
+  'a user-supplied name appears as text in an SVG, and cannot inject an element',
   (name) => {
     const root = parseXml(svg(layOutPicture(named(name)))).root!;
     const all = elements(root);
@@ -117,7 +117,7 @@ law([anyName])('in a terminal, a name does not move the cursor or reorder the te
   expect(text(named(name), { ascii: true })).toMatch(/^[\n -~]*$/);
 });
 
-test('names as in the slides are set as mathematics', () => {
+test('textbook names such as α_1^0 and p2 are typeset as mathematics', () => {
   expect(labelParts('α_1^0 ~p2 β^12')).toEqual([
     { kind: 'symbol', base: 'α', below: '1', above: '0' },
     { kind: 'plain', text: ' ' },
@@ -131,7 +131,7 @@ test('names as in the slides are set as mathematics', () => {
   );
 });
 
-test('in TeX, text stays text, and only what no usual font has gets a substitute', () => {
+test('TeX output keeps accented text, and replaces only characters that common fonts lack', () => {
   expect(tex('p0’s message to Jörg, “Łukasz” and Şükrü')).toBe(
     '$p_{0}$’s message to Jörg, “Łukasz” and Şükrü',
   );

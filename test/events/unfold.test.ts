@@ -87,7 +87,7 @@ const executions = smallVariant.chain((model) =>
 );
 
 law([executions])(
-  'a run delivers exactly the messages that the definition delivers',
+  'an execution’s receive events match the reference definition of message delivery',
   ({ model, execution }) => {
     const run = unfold(execution, model.rounds);
     for (const p of execution.inputs.keys()) {

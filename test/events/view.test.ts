@@ -8,7 +8,7 @@ import { allProcesses, viewsOfBoth } from '../oracle/similar.js';
 import { runIn } from './format/run-in.js';
 
 law([pairs(smallVariant)], { numRuns: 500 })(
-  'two views of a process that does not crash are the same if and only if the definition says so',
+  'views computed from events are equal exactly if the full-information views are equal',
   (pair) => {
     const { model, a, b } = pair;
     const [last, lastInB] = viewsOfBoth(model, a, b).map((views) => views[model.rounds]!);
@@ -54,10 +54,13 @@ test.each([
   ['(0) a!', '(1) a!', false],
   ['(0) a!', '(0) a!', true],
   ['.@1 a!', '.@2 a!', false],
-])('senders doing "%s" and "%s" give the receiver equal views: %s', async (one, other, isSame) => {
-  const telling = (events: string) => runIn(`p0: =0 ${events}\np1: =0 a?`);
-  expect(sameView(await telling(one), await telling(other), 1)).toBe(isSame);
-});
+])(
+  'a receiver’s view reflects only computation before the send ("%s" and "%s", same view: %s)',
+  async (one, other, isSame) => {
+    const telling = (events: string) => runIn(`p0: =0 ${events}\np1: =0 a?`);
+    expect(sameView(await telling(one), await telling(other), 1)).toBe(isSame);
+  },
+);
 
 test('receiving the same messages in a different order gives a different view', async () => {
   const inOrder = (events: string) => runIn(`p0: =0 a!\np1: =0 b!\np2: =0 ${events}`);

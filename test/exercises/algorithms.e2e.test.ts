@@ -88,7 +88,7 @@ test('each submission gets its own verdict, whatever the others do', async () =>
   expect(readFileSync(join(folder, 'notes/fast too.1.svg'), 'utf8')).toContain('violates');
 });
 
-test('an answer whose helper was submitted under another name needs review', async () => {
+test('a submission needs manual review if a file that it imports was renamed', async () => {
   const { marks } = await grade({
     'hw.json': assignment({ tests: [SMALL] }),
     'in/ada-flood.mjs': module('send: same', "import { same } from './same.mjs';"),
@@ -98,7 +98,7 @@ test('an answer whose helper was submitted under another name needs review', asy
   expect(marks).toMatchObject({ ada: 'null algorithm.unloadable', bob: '0 algorithm.unloadable' });
 });
 
-test('only an error in a step of the algorithm costs points', async () => {
+test('an error costs points only if it is in the algorithm, not in surrounding code', async () => {
   const { marks, data, folder } = await grade({
     'hw.json': assignment({ tests: [SMALL] }),
     'in/throws/flood.mjs': module('decide: (v) => v.no.field'),
@@ -264,7 +264,7 @@ test("a student's backup adds no points on Gradescope, with or without --single"
   });
 });
 
-test('weights give partial credit, and a test can accept an assumption', async () => {
+test('test weights give partial credit, and a test may accept a conditional proof', async () => {
   const tests = [
     { ...SMALL, weight: 1, accept: ['opaque'] },
     { ...SMALL, weight: 2, failures: 'byzantine' },
@@ -291,7 +291,7 @@ test("the instructor's properties replace a submission's, also in the Reproduce 
   expect((await sameview([...run, '--rules', join(folder, 'rules.mjs')])).exit).toBe(1);
 });
 
-test('with --rules, a submission’s messageText cannot exclude a forged message', async () => {
+test('with --rules, a submission’s own message parser cannot filter out a forgery', async () => {
   const write = writerIn(root);
   const file = write('narrow.mjs', module('messageText: { write: String, read: () => 1 }'));
   const rules = write('rules.mjs', 'export const properties = {};');

@@ -85,10 +85,13 @@ test.each([
   ['chair', '010', 1, 1, 0],
   ['deputies', '01-1', 0, 2, 1],
   ['deputies', '1101', 1, 2, 0],
-] as const)('rule %s on %s (bias %d, p%d) decides %d', (name, text, value, process, decision) => {
-  const known = [...text].map((it) => (it === '-' ? undefined : Number(it)));
-  expect(DECISION_RULES[name](known, { value, process })).toBe(decision);
-});
+] as const)(
+  'the decision rule "%s" with the known inputs %s (preferred value %d, process p%d) decides %d',
+  (name, text, value, process, decision) => {
+    const known = [...text].map((it) => (it === '-' ? undefined : Number(it)));
+    expect(DECISION_RULES[name](known, { value, process })).toBe(decision);
+  },
+);
 
 test.each([
   ['0', '0-valent'],

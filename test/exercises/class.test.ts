@@ -86,15 +86,18 @@ test.each([
   ['jo-lee', -1],
   ['kim-lee-2', -1],
   ['jo-lee-2', 2],
-])('a login at the end of %s does not override a name or student number', (name, place) => {
-  const students = [
-    { name: 'Al Lee', logins: ['lee@example.org'] },
-    { name: 'Kim Lee', number: '10003' },
-    { name: 'Jo Lee', number: '2' },
-    { name: 'Jo Lee', number: '3' },
-  ].map((it) => ({ ...it, participant: undefined }));
-  expect(finderOf(students)({ name, participant: undefined })).toBe(students[place]);
-});
+])(
+  'a login at the end of the folder name %s does not override a name or student number',
+  (name, place) => {
+    const students = [
+      { name: 'Al Lee', logins: ['lee@example.org'] },
+      { name: 'Kim Lee', number: '10003' },
+      { name: 'Jo Lee', number: '2' },
+      { name: 'Jo Lee', number: '3' },
+    ].map((it) => ({ ...it, participant: undefined }));
+    expect(finderOf(students)({ name, participant: undefined })).toBe(students[place]);
+  },
+);
 
 test.each([
   ['anna-meier lee', 'anna-meier'],
@@ -104,17 +107,22 @@ test.each([
   ['paxos-meier paxos-lee', ''],
   ['consensus-octocat', ''],
   ['bernd-meier blatt3-lee', ''],
-])('among the folders %s, "%s" is not matched by login suffix', async (folders, unlisted) => {
-  const files = Object.fromEntries(folders.split(' ').map((it) => [`in/${it}/answer1.chain`, ONE]));
-  const roster = 'name,login\nBernd Otto Meier,meier\nAl Lee,lee\nJo Wu,wu\nMo Li,octocat';
-  const { points } = await graded(
-    { ...files, roster },
-    `grade 7 in ${SHEET} --roster roster --variants 1`,
-  );
-  expect(Object.keys(points).slice(4).join(' ')).toBe(unlisted);
-});
+])(
+  'among the folders %s, "%s" is not credited to a student just for ending in their login',
+  async (folders, unlisted) => {
+    const files = Object.fromEntries(
+      folders.split(' ').map((it) => [`in/${it}/answer1.chain`, ONE]),
+    );
+    const roster = 'name,login\nBernd Otto Meier,meier\nAl Lee,lee\nJo Wu,wu\nMo Li,octocat';
+    const { points } = await graded(
+      { ...files, roster },
+      `grade 7 in ${SHEET} --roster roster --variants 1`,
+    );
+    expect(Object.keys(points).slice(4).join(' ')).toBe(unlisted);
+  },
+);
 
-test("a lone folder is credited to the login that follows the assignment's title", async () => {
+test('a single folder named ASSIGNMENT-LOGIN is matched to a student by login', async () => {
   const files = {
     'in/lower-bound-octocat/answer1.chain': ONE,
     roster: 'name,login\nMo Li,octocat',
@@ -174,13 +182,16 @@ test.each([
   ['-o all.txt', 'class.csv', 'name,number\nAbe,3\nBob,2\nAda King,1'],
   ['--split all', 'class.csv', 'name,number\nAbe,3\nBob,2\nAda King,1'],
   ['-o all.txt', 'all-roster.csv', 'name,number,variant\nAbe,3,\nBob,2,2\nAda King,1,1'],
-])('with %s, a student added to %s changes no other variant', async (output, path, later) => {
-  const write = `worksheet --seed 7 ${SHEET} --format form ${output} --roster`;
-  const first = await graded({ 'class.csv': 'name,number\nAda,1\nBob,2' }, `${write} class.csv`);
-  const { text } = await graded({ ...first.written, [path]: later }, `${write} ${path}`);
-  expect(text('all-roster.csv').match(/^[\w ]+,\d/gm)).toEqual(['Abe,3', 'Bob,2', 'Ada King,1']);
-  expect(text('all-roster.csv.bak')).toContain('Ada');
-});
+])(
+  'with the option %s, adding a student to the roster %s changes nobody else’s worksheet variant',
+  async (output, path, later) => {
+    const write = `worksheet --seed 7 ${SHEET} --format form ${output} --roster`;
+    const first = await graded({ 'class.csv': 'name,number\nAda,1\nBob,2' }, `${write} class.csv`);
+    const { text } = await graded({ ...first.written, [path]: later }, `${write} ${path}`);
+    expect(text('all-roster.csv').match(/^[\w ]+,\d/gm)).toEqual(['Abe,3', 'Bob,2', 'Ada King,1']);
+    expect(text('all-roster.csv.bak')).toContain('Ada');
+  },
+);
 
 test('names keep zero-width non-joiners, and wide characters keep columns aligned', async () => {
   const names = ['Bo', 'مهدی\u200cزاده', '李小龍'];

@@ -11,14 +11,17 @@ describe.each([
     ['', null],
     ['--edition 1', 1],
     ['--edition 2', 0],
-  ])('with %j, a valid but shorter chain earns %s', async (option, earned) => {
-    const wrong = chain.replace(/~p\d/, '~');
-    const files = { 'in/ada/answer1.chain': chain, 'in/bob/answer1.chain': wrong };
-    const { points } = await graded(files, `grade ${seed} in ${sheet} ${option}`.trim());
-    expect(points).toEqual({ ada: [earned], bob: [0] });
-  });
+  ])(
+    'with the option %j, a valid but too short chain earns %s points (null: manual review)',
+    async (option, earned) => {
+      const wrong = chain.replace(/~p\d/, '~');
+      const files = { 'in/ada/answer1.chain': chain, 'in/bob/answer1.chain': wrong };
+      const { points } = await graded(files, `grade ${seed} in ${sheet} ${option}`.trim());
+      expect(points).toEqual({ ada: [earned], bob: [0] });
+    },
+  );
 
-  test('is printed only in edition 2', async () => {
+  test('is printed on the worksheet with --edition 2, but not with --edition 1', async () => {
     const printed = async (edition: number): Promise<string> => {
       const { stdout } = await graded({}, `worksheet --seed ${seed} ${sheet} --edition ${edition}`);
       return stdout.replace(/\s+/g, ' ');

@@ -50,7 +50,7 @@ const classes = UPLOADS.flatMap((a) => UPLOADS.flatMap((b) => UPLOADS.map((c) =>
   .flatMap((given) => [false, true].map((hasStranger) => ({ given, hasStranger })));
 
 test.each(Object.keys(LAYOUTS))(
-  "%s: nobody gets another's work, and a correct answer never gets a final 0",
+  'in the folder layout %s, nobody gets another’s work, and no correct answer gets a final 0',
   async (layout) => {
     for (const it of tried(classes)) await expectFairGrades(layout, it);
   },
@@ -123,24 +123,30 @@ test("an ILIAS team's files count for each member, and absent students need revi
 test.each([
   ['Sheet 7', 1],
   ['Week 7', null],
-])('another assignment in a Teams export does not displace %s', async (title, expected) => {
-  const { points, stdout } = await graded({
-    [`in/Submitted files/Al Ng/${title}/Version 1/answer1.chain`]: ONE,
-    'in/Submitted files/Al Ng/Sheet 8/Version 2/answer1.chain': WRONG,
-    'in/Working files/Al Ng/Sheet 7/answer1.chain': WRONG,
-  });
-  expect(points).toEqual({ 'Al Ng': [expected, 0] });
-  expect(stdout.includes('Select one with --title')).toBe(expected === null);
-});
+])(
+  'files for another assignment in a Teams export are not graded in place of "%s"',
+  async (title, expected) => {
+    const { points, stdout } = await graded({
+      [`in/Submitted files/Al Ng/${title}/Version 1/answer1.chain`]: ONE,
+      'in/Submitted files/Al Ng/Sheet 8/Version 2/answer1.chain': WRONG,
+      'in/Working files/Al Ng/Sheet 7/answer1.chain': WRONG,
+    });
+    expect(points).toEqual({ 'Al Ng': [expected, 0] });
+    expect(stdout.includes('Select one with --title')).toBe(expected === null);
+  },
+);
 
 test.each([
   [['ng_1001_3_answer1.chain', 'wu_1224_3_answer1.chain']],
   [['Submissions/DS_HW_3_1001/answer1.chain', 'Submissions/DS_HW_3_1224/answer1.chain']],
-])('%j is matched by student number, although it looks like a download', async (paths) => {
-  const files = Object.fromEntries(paths.map((it) => [`in/${it}`, ONE]));
-  const { points } = await graded({ r: ROSTER, ...files }, WITH_ROSTER);
-  expect(points).toEqual({ 'Al Ng': [1, 0], 'Jo Wu': [1, 0], 'Mo Li': [0, 0] });
-});
+])(
+  'the files %j are matched by student number, although they resemble a learning platform’s export',
+  async (paths) => {
+    const files = Object.fromEntries(paths.map((it) => [`in/${it}`, ONE]));
+    const { points } = await graded({ r: ROSTER, ...files }, WITH_ROSTER);
+    expect(points).toEqual({ 'Al Ng': [1, 0], 'Jo Wu': [1, 0], 'Mo Li': [0, 0] });
+  },
+);
 
 const CLASSROOM = {
   r: ROSTER,

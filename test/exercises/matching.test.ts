@@ -172,7 +172,7 @@ test('a Gradescope group shares its submission', async () => {
   expect(points).toEqual({ "Al O'Hara": [1, 0], Jo: [1, 0] });
 });
 
-test("Blackboard's newest attempt counts, and so does an answer typed into a receipt", async () => {
+test('Blackboard’s newest attempt is graded, as is an answer in its text field', async () => {
   const { points } = await graded({
     'in/HW_an_attempt_2026-03-01-10-00-00_answer1.chain': WRONG,
     'in/HW_an_attempt_2026-03-02-09-00-00_answer1.chain': ONE,

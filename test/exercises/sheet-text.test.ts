@@ -75,10 +75,13 @@ test.each([
   ['--salt tea', false],
   ['--hide-seed', false],
   ['--solution', false],
-])('with "%s", the instructor is warned about the printed seed: %s', async (options, warns) => {
-  const { stderr } = await sameview(`worksheet --seed 7 ${options}`.trim());
-  expect(stderr.includes('add --salt or --hide-seed')).toBe(warns);
-});
+])(
+  'the instructor is warned only if the printed seed gives away the solution (options "%s": %s)',
+  async (options, warns) => {
+    const { stderr } = await sameview(`worksheet --seed 7 ${options}`.trim());
+    expect(stderr.includes('add --salt or --hide-seed')).toBe(warns);
+  },
+);
 
 test('a worksheet says which exercises its model applies to, if not to all', async () => {
   const sheet = async (names: string) =>

@@ -84,15 +84,18 @@ test.each([
   ['2026-02-28 23:00', 0, '"answer1.chain" is the newest and was graded'],
   ['2026-03-01 10:00', null, 'submitted 2 times'],
   ['1980-01-02 00:00', null, 'submitted 2 times'],
-])('of two uploads in a zip, the correct one dated %s earns %s', async (mtime, earned, words) => {
-  const archive = zipSync({
-    'ada/answer1.chain': [Buffer.from(WRONG), { mtime: '2026-03-01 10:00' }],
-    'ada/answer1 (1).chain': [Buffer.from(ONE), { mtime }],
-  });
-  const { points, stdout } = await graded({ in: archive });
-  expect(points).toEqual({ ada: [earned, 0] });
-  expect(stdout).toContain(words);
-});
+])(
+  'the newer of two uploads in a zip is graded: a correct one dated %s earns %s points',
+  async (mtime, earned, words) => {
+    const archive = zipSync({
+      'ada/answer1.chain': [Buffer.from(WRONG), { mtime: '2026-03-01 10:00' }],
+      'ada/answer1 (1).chain': [Buffer.from(ONE), { mtime }],
+    });
+    const { points, stdout } = await graded({ in: archive });
+    expect(points).toEqual({ ada: [earned, 0] });
+    expect(stdout).toContain(words);
+  },
+);
 
 const PIECES = [
   ...WRONG.split(/(?<=\n)/),

@@ -86,7 +86,7 @@ const FILES = {
 `,
 };
 
-test('an edition-1 worksheet is graded as before, without its short answers', async () => {
+test('a worksheet from an earlier release is graded without its short answers', async () => {
   const { points, stdout } = await graded(FILES, `grade 11 in ${OPTIONS}`);
   expect(points).toEqual({ ada: [0, 0, 0, 0, 0, 1] });
   expect(stdout).toContain('Not graded: answer1, answer2');

@@ -11,7 +11,7 @@ describe('the in-browser chain check', () => {
     expect(answers.map(({ checked }) => checked)).toEqual([1999, 3999, 4506]);
   });
 
-  test('checks samples spread across a long chain', () => {
+  test('spot-checks 10,000 links of a chain that is too long to check in full', () => {
     const answers = [...checkChain(textbook({ n: 20, f: 18, rounds: 18 }))];
     const done = { isWhole: false, isDone: true, fault: undefined };
     expect(answers.at(-1)).toMatchObject({ checked: 10_000, ...done });
@@ -27,7 +27,7 @@ describe('the in-browser chain check', () => {
     ]);
   });
 
-  test('stops at the first sample that contains an invalid link', () => {
+  test('stops spot-checking a long chain as soon as it finds an invalid link', () => {
     const chain = textbook({ n: 20, f: 18, rounds: 18 });
     const { start } = chain;
     const lying = {

@@ -11,7 +11,7 @@ const NOTHING = { opened: new Set<string>(), closed: new Set<string>(), full: ne
 const chain = textbook({ n: 5, f: 3, rounds: 3 });
 const outline = new ChainPart(chain.derivation);
 
-describe('the outline', () => {
+describe('the tree of lemmas that make up a chain', () => {
   law([fc.bigInt({ min: 1n, max: length(chain.derivation) })])(
     'is expanded along the path to the current link, and nowhere else',
     (link) => {

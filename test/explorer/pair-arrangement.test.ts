@@ -20,8 +20,11 @@ law([shape, room])('no text of a diagram is smaller than 11 pixels', (size, spac
 test.each([
   { rows: 3, rounds: 1, width: 1100, isBeside: true },
   { rows: 8, rounds: 3, width: 733, isBeside: false },
-])('$rounds-round diagrams in $width px are side by side: $isBeside', ({ width, ...link }) => {
-  expect(arrange(drawn(link.rows, link.rounds), { width, height: 500 }).isBeside).toBe(
-    link.isBeside,
-  );
-});
+])(
+  'two $rounds-round diagrams are side by side only if they fit in $width px ($isBeside)',
+  ({ width, ...link }) => {
+    expect(arrange(drawn(link.rows, link.rounds), { width, height: 500 }).isBeside).toBe(
+      link.isBeside,
+    );
+  },
+);

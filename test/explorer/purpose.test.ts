@@ -13,11 +13,11 @@ test.each([
   [6n, 'p0 is being silenced to hide that it gets input 1 in link 19.'],
   [7n, 'p3 can send again, because it was silenced only to hide link 6.'],
   [19n, undefined],
-])('the purpose of link %d is: %s', (link, words) => {
+])('the page explains why link %d is needed: "%s"', (link, words) => {
   expect(purposeOf(lemmas, link)).toBe(words);
 });
 
-test('with three rounds, the event that a link’s purpose announces occurs where it says', () => {
+test('if a link is said to prepare for a change at a later link, that change occurs there', () => {
   const chain = textbook({ n: 5, f: 3, rounds: 3 });
   const events = { misses: 'misses', regains: 'now receives', 'gets input': 'now has input' };
   const announced = Array.from({ length: 361 }, (_, i) =>
@@ -34,7 +34,7 @@ test('with three rounds, the event that a link’s purpose announces occurs wher
   }
 });
 
-test('the recursion path names each process once, outermost lemma first', () => {
+test('the lemmas around a link are listed outermost first, with each process named once', () => {
   expect(recursionAt(lemmas, 1n)).toEqual(['silence p0']);
   expect(recursionAt(lemmas, 4n)).toEqual(['silence p0', 'silence p3']);
   expect(recursionAt(lemmas, 7n)).toEqual(['silence p0', 'restore p3']);

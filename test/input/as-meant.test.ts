@@ -46,7 +46,7 @@ async function check(stdin: string | Uint8Array, options = ''): ReturnType<typeo
 
 const { exit: EXIT, stdout: VERDICT } = await check(CHAIN);
 
-test('the plain sample chain parses, and is rejected at its last link', () => {
+test('the plain chain that these tests reformat parses, and is rejected at its last link', () => {
   expect([EXIT, VERDICT.split('\n')[0]]).toEqual([
     1,
     expect.stringContaining('<stdin>:7:2: link.'),
@@ -113,7 +113,7 @@ theorem:
 test.each([
   ['is indented as a whole', PROOF.replaceAll(/^/gm, '    ')],
   ['is quoted in an email', PROOF.replaceAll(/^(?=.)/gm, '>> ')],
-])('a proof that %s is read', async (_, stdin) => {
+])('a proof file that %s gets the same verdict as the original', async (_, stdin) => {
   const { exit, stdout } = await check(stdin, ' -n 3 -f 1 -r 0');
   const meant = await check(PROOF, ' -n 3 -f 1 -r 0');
   expect([exit, placeless(stdout)]).toEqual([meant.exit, placeless(meant.stdout)]);

@@ -37,9 +37,12 @@ test.each([
   "view '010 p0@1' -f 1 --failures message-loss",
   "view '010 p0!1' -f 1 --failures message-loss",
   "draw '000 p0@1-p2' --highlight p2",
-])('--first 1 only renumbers the processes in the output of %s', async (line) => {
-  expect(await printed(`${up(line)} --first 1`)).toBe(up(await printed(line)));
-});
+])(
+  '--first 1 changes nothing but the process numbers in the output of the command %s',
+  async (line) => {
+    expect(await printed(`${up(line)} --first 1`)).toBe(up(await printed(line)));
+  },
+);
 
 test.each([
   [' first=1\n000\n~p0 000', '4:2: format.syntax: expected p1 or higher'],

@@ -116,7 +116,7 @@ test('Back closes the explorer, and stays in the playground', async () => {
   expect(await verdict(visit)).toBe('Accepted');
 });
 
-test('a link contains the files and the command line', async () => {
+test('a shared URL restores the files and the command line', async () => {
   const files = { 'mine.chain': 'sameview/chain 1\nn=3 f=1 rounds=1\n\n000\n~p0 000 p0@1\n' };
   const visit = await open({ line: 'check mine.chain', files });
   expect(await remarks(visit)).toEqual([expect.stringContaining('link.witness-faulty')]);
@@ -174,7 +174,7 @@ test('tests an opened file, even if the command line was about a bundled algorit
   await visit.page.locator('.verdict', { hasText: 'Refuted' }).waitFor();
 });
 
-test('offers the words of the file, and survives a change of tab while typing', async () => {
+test('the editor autocompletes words, and survives a tab switch while typing', async () => {
   const visit = await open(mine(`${MINE}\n`));
   const { page } = visit;
   await page.locator('.cm-content').focus();

@@ -24,7 +24,7 @@ function edits(text: string, pattern: RegExp, replacement = ''): readonly string
   );
 }
 
-test('deleting any line of the chain that ends in -p1 or -p2 breaks a link', async () => {
+test('deleting any line that ends in -p1 or -p2 from the example chain breaks a link', async () => {
   const { hint, text, run } = tab('Chain', 'homework.chain');
   expect(hint).toContain('Delete any line that ends in -p1 or -p2');
   const all = edits(text, /^.*-p[12]\n/gm);
@@ -35,7 +35,7 @@ test('deleting any line of the chain that ends in -p1 or -p2 breaks a link', asy
     ]);
 });
 
-test('the proof needs every remove and restore, and holds for n=100', async () => {
+test('the example proof needs each "remove" and "restore" line, and holds for n=100', async () => {
   const { hint, text, run } = tab('Proof', 'shorter.proof');
   expect(hint).toMatch(/Delete any line that starts with “remove” or “restore”.* to 100/);
   const all = edits(text, /^ *(remove|restore) .*\n/gm);
@@ -44,7 +44,7 @@ test('the proof needs every remove and restore, and holds for n=100', async () =
   expect((await run(text, '-n 100')).exit).toBe(0);
 });
 
-test('moving any checkpoint one event to the right stops the domino effect', async () => {
+test('moving any checkpoint in the example one event later stops the domino effect', async () => {
   const { hint, text, run } = tab('Checkpoints', 'domino.run');
   expect(hint).toContain('Move any checkpoint one event to the right');
   const all = edits(text, /\[\] (\S+)/g, '$1 []');
@@ -53,7 +53,7 @@ test('moving any checkpoint one event to the right stops the domino effect', asy
   for (const edited of all) expect((await run(edited)).exit).toBe(0);
 });
 
-test('the leader fills any deleted slot from 1 to 10 with a no-op', async () => {
+test('the Multi-Paxos example’s leader fills any deleted slot up to 10 with a no-op', async () => {
   const { hint, text, run } = tab('Multi-Paxos', 'slides.json');
   expect(hint).toContain('Delete the line for any slot from 1 to 10');
   const all = edits(text, /^ *"(\d|10)":.*\n/gm);
@@ -62,14 +62,14 @@ test('the leader fills any deleted slot from 1 to 10 with a no-op', async () => 
     expect((await run(edited)).stdout).toContain(`slot ${i + 1}: no-op`);
 });
 
-test('the algorithm can be fixed by keeping the smallest vote for f+1 rounds', () => {
+test('the fix that the Algorithm tab suggests, keeping the minimum, needs f+1 rounds', () => {
   expect(tab('Algorithm', 'votes.ts').hint).toContain('keep the smallest vote');
   const verdict = (rounds: number) => refute(bundled.get('floodmin')!, { n: 5, f: 2, rounds }).kind;
   expect([verdict(2), verdict(3)]).toEqual(['refuted', 'proven']);
 });
 
 test.each(TABS.find(({ id }) => id === 'bounds')!.questions!)(
-  'the question "$title" has a complete answer',
+  'the preset question "$title" gets the verdict "solved" or "impossible"',
   async ({ line }) => {
     expect(['solved', 'impossible']).toContain((await sameview(line)).data?.['verdict']);
   },
@@ -84,7 +84,7 @@ test.each([
   ['generate -n 3 -f 1 | check -', undefined, 'commands'],
   ['solve -n 3 -f 1', undefined, 'bounds'],
   ['recover bank.log --log shiviz', 'bank.log', 'checkpoints'],
-])('a link to "%s" opens in its own tab', (line, file, id) => {
+])('a shared URL with the command "%s" opens the matching playground tab', (line, file, id) => {
   expect(tabFor({ line, files: file ? { [file]: '' } : {} }).id).toBe(id);
 });
 

@@ -29,7 +29,7 @@ law([aCase], { numRuns: 300 })(
 );
 
 law([aCase], { numRuns: 400 })(
-  'a state that replay can also reach is listed only once',
+  'a state restorable both from a checkpoint and by message replay is listed only once',
   ({ run, logged }) => {
     for (const states of patternOf(run, logged).states) {
       const kept = states.slice(0, -1).map((state) => state.kept);

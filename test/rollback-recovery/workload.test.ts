@@ -26,7 +26,7 @@ describe.each([2, 20])('a workload of %i processes', (processes) => {
     expect(made().messages.at(-1)!.sent / MESSAGES).toBeCloseTo(1, 1);
   });
 
-  test('has a timer for each `interval` messages that a process sends or receives', () => {
+  test('fires a checkpoint timer about once per `interval` messages sent or received', () => {
     expect((2 * MESSAGES) / subjects('timer').length / 5).toBeCloseTo(1, 1);
   });
 });

@@ -21,7 +21,7 @@ function program(rounds: number): string {
   return `node "${folder}/minimum-${rounds}.cjs"`;
 }
 
-test('the page of a program records every round of its counterexample', async () => {
+test('the page for an external program includes every round of its counterexample', async () => {
   const { recording } = (await explore('--exec', program(1))).subject;
   expect(recording?.sentences[0]).toContain('Violates agreement');
   expect(recording?.violation).toEqual({ round: 1 });
@@ -34,7 +34,7 @@ test('--run chooses the execution that is recorded', async () => {
   expect([subject.recording?.decisions, stderr]).toEqual([['–', '1', '1'], '']);
 });
 
-test('a module that cannot run in a page is recorded, without its source', async () => {
+test('if a module cannot run in a browser, the page has a replay and no source code', async () => {
   writeFileSync(
     `${folder}/reads.mjs`,
     `import 'node:fs';
@@ -54,8 +54,11 @@ test.each([
   ['mine.py', { n: 4 }, undefined],
   ['mine.py', { n: 2 }, undefined],
   ['dolev-strong', { n: 3, signatures: true }, undefined],
-])('for %s with f=1 and %j, the too-few-processes warning is: %s', (reference, size, words) => {
-  const model = { f: 1, rounds: 2, ...failureFields('byzantine'), ...size };
-  const remark = tooFewProcesses(reference, model, {});
-  expect(remark).toEqual(words && expect.stringContaining(words));
-});
+])(
+  'the page warns only if n is too small for the algorithm %s (f=1, model %j, warning: %s)',
+  (reference, size, words) => {
+    const model = { f: 1, rounds: 2, ...failureFields('byzantine'), ...size };
+    const remark = tooFewProcesses(reference, model, {});
+    expect(remark).toEqual(words && expect.stringContaining(words));
+  },
+);

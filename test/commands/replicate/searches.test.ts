@@ -17,11 +17,14 @@ test.each([
   ['schedules --count 200 --break skip-phase-1', 1, /^violated with seed \d+: agreement/],
   ['simulate --trials 2 --horizon 30', 0, 'from 0 to 30 delays'],
   ['simulate --trials 2 --format svg', 0, 'message delays'],
-])('replicate %s exits with %i and prints %s', async (line, code, said) => {
-  const { exit, stdout } = await sameview(`replicate ${line}`);
-  expect(exit).toBe(code);
-  expect(stdout).toMatch(said);
-});
+])(
+  'the Multi-Paxos search "replicate %s" exits with %i and prints text matching %s',
+  async (line, code, said) => {
+    const { exit, stdout } = await sameview(`replicate ${line}`);
+    expect(exit).toBe(code);
+    expect(stdout).toMatch(said);
+  },
+);
 
 test.each([
   ['duel', { prefix: { length: 11 }, loop: { length: 14 }, shift: 2 }],
@@ -44,11 +47,14 @@ test.each([
   ['live --limit 10', 3, 'title=replication\\.incomplete::'],
   ['schedules --count 5', 0, 'title=safe::5 random schedules are safe'],
   ['schedules --break small-quorums', 1, 'title=replication\\.unsafe::.*, with seed \\d+'],
-])('replicate %s --reporter github exits with %i and prints %s', async (line, code, said) => {
-  const { exit, stdout } = await sameview(`replicate ${line} --reporter github`);
-  expect(exit).toBe(code);
-  expect(stdout).toMatch(new RegExp(`^::(notice|error) file=Multi-Paxos,${said}[^\\n]*\\n$`));
-});
+])(
+  'the search "replicate %s" exits with %i and prints the GitHub annotation %s',
+  async (line, code, said) => {
+    const { exit, stdout } = await sameview(`replicate ${line} --reporter github`);
+    expect(exit).toBe(code);
+    expect(stdout).toMatch(new RegExp(`^::(notice|error) file=Multi-Paxos,${said}[^\\n]*\\n$`));
+  },
+);
 
 test('--reporter json writes the same as --format json', async () => {
   const line = 'replicate explore --slots 1 --ballots 1';

@@ -106,7 +106,7 @@ test.each([
   expect(physicalLocation.artifactLocation.uri).toBe(address);
 });
 
-test('a renamed code includes its original name, even with several files', () => {
+test('reports give the former name of a renamed error code, even with several files', () => {
   const diagnostic = { code: 'model.faulty', at: undefined, message: 'f=5' } as const;
   const data = { diagnostics: [diagnostic] };
   const written = {

@@ -40,7 +40,7 @@ function coversSomething(board: Board): boolean {
 }
 
 test.each([2, 3, 4, 5, 6, 7, 8, 9, 10])(
-  'on the smallest board for n=%d, labels and beads cover neither each other nor an arrowhead',
+  'in the smallest interactive diagram for n=%d, labels, buttons and arrowheads stay uncovered',
   (n) => {
     const cases = [0, 1, 2, 3].flatMap((faulty) =>
       [faulty, n].flatMap((senders) =>

@@ -37,7 +37,7 @@ test('a short arrow has its label beside it, so that it can be seen', () => {
   expect(distance).toBeGreaterThan((SIZE.width + SIZE.height) / Math.SQRT2 / 2);
 });
 
-test('a continuation letter is placed at the end where its arrow is cut', () => {
+test('an arrow that continues in another panel is labelled at the end where it is cut', () => {
   const arrow = { from: { x: 0, y: 80 }, to: { x: 300, y: 20 } };
   const [end, start] = placeLabels(
     [

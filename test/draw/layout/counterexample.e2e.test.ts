@@ -40,7 +40,7 @@ function figureOf(texts: readonly string[], width: number) {
   return flattened(layOutPicture(picture, { legend: false, width }).items);
 }
 
-test('no forged label and no frame of a decision covers an arrowhead', () => {
+test('the boxes around forged messages and decisions never cover an arrowhead', () => {
   const text = fc.stringMatching(/^[01,[\]]{1,12}$/);
   fc.assert(
     fc.property(
@@ -61,7 +61,7 @@ test('no forged label and no frame of a decision covers an arrowhead', () => {
   );
 });
 
-test('a counterexample is narrowed to fit a column, so that its path is not split', () => {
+test('a counterexample figure is narrowed to fit a column instead of being split', () => {
   const names = figureOf(['[0,1]', '[1,1]'], 460).filter(
     (it) => it.kind === 'text' && it.role === 'process',
   );
@@ -93,13 +93,13 @@ test('every label of a Byzantine counterexample is on an arrow that is not faded
   }
 });
 
-test('a broadcast on the path has one label', () => {
+test('a broadcast that leads to the violation is labelled once, not once per receiver', () => {
   const items = itemsOf('floodset', '1110 p0@2:p1 p3@1:p0', { n: 4, f: 2, rounds: 2 });
   const labels = items.flatMap((it) => (it.kind === 'text' && it.role === 'label' ? it.text : []));
   expect(labels.toSorted()).toEqual(['{0, 1}', '{0}']);
 });
 
-test('different values have discs with different fills', () => {
+test('each input value is drawn as a circle with its own fill colour', () => {
   const fills = [...'01234567'].map(
     (value) => lookOf(flattened(disc({ x: 0, y: 0 }, value, METRICS.full))[0]!).fill,
   );

@@ -21,19 +21,22 @@ const MODELS: readonly Model[] = [
   { n: 2, f: 1, rounds: 3, failures: 'message-loss' },
 ];
 
-test.each(MODELS)('the figure of %j has the facets and links that the survey counts', (model) => {
-  const { own, shortest } = runToEnd(survey(model));
-  const figure = graphFigure(graphPicture(runToEnd(similarityGraph(model))), { legend: false });
-  const items = located(figure.items);
-  const dots = items.filter(({ item }) => item.kind === 'dot' && item.emphasis === 'plain');
-  const places = new Set(dots.map(({ at }) => `${at.x} ${at.y}`));
-  expect(places.size).toBe(Number(own.facets) * (shortest === undefined ? 2 : 1));
-  expect(items.filter(({ item }) => item.role === 'reason')).toHaveLength(shortest ?? 0);
-  const isInside = ({ x, y }: Point) => x > 0 && x < figure.width && y > 0 && y < figure.height;
-  expect(items.filter(({ at }) => !isInside(at))).toEqual([]);
-});
+test.each(MODELS)(
+  'the graph figure for the model %j draws every node and each link of a shortest chain',
+  (model) => {
+    const { own, shortest } = runToEnd(survey(model));
+    const figure = graphFigure(graphPicture(runToEnd(similarityGraph(model))), { legend: false });
+    const items = located(figure.items);
+    const dots = items.filter(({ item }) => item.kind === 'dot' && item.emphasis === 'plain');
+    const places = new Set(dots.map(({ at }) => `${at.x} ${at.y}`));
+    expect(places.size).toBe(Number(own.facets) * (shortest === undefined ? 2 : 1));
+    expect(items.filter(({ item }) => item.role === 'reason')).toHaveLength(shortest ?? 0);
+    const isInside = ({ x, y }: Point) => x > 0 && x < figure.width && y > 0 && y < figure.height;
+    expect(items.filter(({ at }) => !isInside(at))).toEqual([]);
+  },
+);
 
-test('the kernel accepts each link of the marked chain with its witness', () => {
+test('each link of the highlighted chain names a correct process whose view is unchanged', () => {
   const model = { n: 4, f: 1, rounds: 1 };
   const graph = runToEnd(similarityGraph(model));
   const facets = [...componentAround(graph, graph.zero).nodeOf.keys()];

@@ -65,7 +65,7 @@ law([anyDiagram, fc.constantFrom(METRICS.full, METRICS.compact), room, fc.boolea
 );
 
 law([pairs(smallVariant), room])(
-  'on a board, a lost message passes through its bead and ends on its receiver’s line',
+  'in an interactive diagram, a lost message runs through its button to its receiver’s line',
   ({ model, a, b }, { width, height }) => {
     const shown: Board = { comparison: compare(model, a, b), marks: 'step', decisions: [] };
     const handles = boardMessages(shown);

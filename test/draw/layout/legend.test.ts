@@ -83,7 +83,7 @@ test.each([UNICODE, ASCII])('no two text symbols differ only in case or size', (
   expect(new Set(shapes).size).toBe(signs.length);
 });
 
-test('every kind of bar in an overview is in its legend', () => {
+test('the legend of a proof’s overview figure lists every kind of bar that is drawn', () => {
   const boxes = flattened(overview(OUTLINES['outline-of-hundreds']!).items).filter(
     (it) => it.kind === 'box',
   );
@@ -93,7 +93,7 @@ test('every kind of bar in an overview is in its legend', () => {
 });
 
 law([pairs(smallVariant)])(
-  '= and ≠ say whether the nested views of a process are equal',
+  'the signs = and ≠ show whether a process has the same view in both executions',
   (pair) => {
     const differences = firstDifferences(pair.model, pair.a, pair.b);
     const crashed = [...pair.a.crashes, ...pair.b.crashes].map((it) => it.process);

@@ -22,7 +22,7 @@ function fewest(edges: readonly number[], room: number, from = 0): number {
 }
 
 law([fc.array(column, { minLength: 1, maxLength: 10 }), fc.integer({ min: 3, max: 12 })])(
-  'panels hold all columns, fit, and are as few as possible',
+  'a wide diagram is split into the fewest panels that fit, and loses no column',
   (columns, room) => {
     const edges = edgesOf(columns);
     const underway = columns.map((it) => it.underway);
@@ -34,7 +34,7 @@ law([fc.array(column, { minLength: 1, maxLength: 10 }), fc.integer({ min: 3, max
   },
 );
 
-test('a panel ends where the fewest messages are under way', () => {
+test('a wide diagram is split where the fewest messages are in transit', () => {
   expect(panels([0, 1, 2, 3, 4, 5], [0, 2, 1, 2, 2], 4)).toEqual([
     [0, 2],
     [2, 5],

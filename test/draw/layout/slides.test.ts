@@ -16,7 +16,7 @@ const stripOf = (n: number, f: number) =>
 const flat = (it: Item): SimpleItem[] => (it.kind === 'group' ? it.items.flatMap(flat) : [it]);
 
 slowTest.each([409, 530])(
-  'on a slide of %d units, pictures fit with text of 11 units or more',
+  'figures fit a slide %d units wide with a font size of at least 11',
   (width) => {
     const strips = [stripOf(3, 1), stripOf(5, 3), stripOf(10, 7), stripOf(20, 9)];
     for (const picture of [...Object.values(PICTURES), ...strips])
@@ -32,7 +32,7 @@ slowTest.each([409, 530])(
   },
 );
 
-test('the slide of each link lights the view of its witness in both executions', () => {
+test('each link’s slide highlights the unchanged view in both executions', () => {
   const lit = frames(stripOf(4, 1)).map(({ cells }) =>
     cells.map(({ diagram }) => diagram.rows.findIndex((it) => it.lit === 'end')).join(),
   );
@@ -46,21 +46,24 @@ test.each([
   ['0110 p0@1-p2,p3 p1!2:p0: p2', '0110 p0@1{-}p2,p3 p1!2:p0: $p_{2}$'],
   ['a_name is_a_b x_1_y', 'a\\_name is\\_a\\_b x\\_1\\_y'],
   ['p_{\\bye}', 'p\\_\\{\\textbackslash{}bye\\}'],
-])('the name %s is set as %s', (name, set) => {
+])('the label %s is typeset in TeX as %s', (name, set) => {
   expect(tex(name)).toBe(set);
 });
 
-test.each(['chain', 'json', 'ndjson'])('the names in a %s file become titles', async (format) => {
-  const { stdout: stdin } = await sameview(`generate -n 3 -f 1 --names --format ${format}`);
-  expect((await sameview('draw - --link 2', { stdin })).stdout).toContain('α_1^0 ~p2 α_2^0');
-});
+test.each(['chain', 'json', 'ndjson'])(
+  'execution names in a %s file become diagram titles',
+  async (format) => {
+    const { stdout: stdin } = await sameview(`generate -n 3 -f 1 --names --format ${format}`);
+    expect((await sameview('draw - --link 2', { stdin })).stdout).toContain('α_1^0 ~p2 α_2^0');
+  },
+);
 
 test('a comment becomes an execution’s title, and its processes are not renumbered', async () => {
   const { stdout } = await sameview(['draw', '000 p1@1 # no p1@9!', '--first', '1']);
   expect(stdout).toMatch(/^ *no p1@9!\n *round 1\np1 /);
 });
 
-test('≈ is drawn only if every link between the ends holds', async () => {
+test('a chain’s two ends are drawn as connected (≈) only if every link is valid', async () => {
   const ends = (witness: string) =>
     sameview('draw - --ends', {
       stdin: `sameview/chain 1\nn=3 f=1 rounds=1\n000\n~${witness} 000 p0@1-p2\n~p2 000 p0@1\n`,
@@ -75,7 +78,7 @@ test('≈ is drawn only if every link between the ends holds', async () => {
 const namesIn = (name: keyof typeof PICTURES) =>
   frames(PICTURES[name]).map(({ cells }) => cells.map((cell) => cell.name));
 
-test('a strip shows each execution beside the one before', () => {
+test('each slide of a chain shows an execution next to the previous one', () => {
   const names = PICTURES.strip.cells.map((cell) => cell.name);
   expect(namesIn('strip')).toEqual(names.slice(1).map((name, i) => [names[i], name]));
   expect(frames(PICTURES.strip)[1]!.cells[0]!.diagram.arrows.some((it) => it.changed)).toBe(false);

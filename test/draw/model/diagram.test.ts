@@ -25,7 +25,7 @@ law([anyRun])('every message of a run is drawn once, from its sender to its rece
 });
 
 law([anyRun])(
-  'a message that is cut into panels is drawn in those of its sender and of its receiver',
+  'a message that spans panels is drawn only in those where it is sent and received',
   (any) => {
     const whole = diagram(any);
     const panels = whole.columns.map((_, column) => slice(whole, column, column + 1));
@@ -77,16 +77,19 @@ test('a message sent after a decision starts to the right of the decision’s bo
   expect(x).toBeGreaterThanOrEqual(at.x + width / 2);
 });
 
-law([anyRun, fc.nat()])('every message that the highlighted process sees is lit', (any, p) => {
-  const highlight = p % any.events.length;
-  const lit = new Set(
-    diagram(any, { highlight }).arrows.flatMap((arrow) =>
-      arrow.emphasis === 'lit' ? [arrow.message] : [],
-    ),
-  );
-  for (const event of view(any, highlight))
-    if (event.kind === 'receive') expect(lit.has(event.message)).toBe(true);
-});
+law([anyRun, fc.nat()])(
+  'highlighting a process highlights every message that it receives',
+  (any, p) => {
+    const highlight = p % any.events.length;
+    const lit = new Set(
+      diagram(any, { highlight }).arrows.flatMap((arrow) =>
+        arrow.emphasis === 'lit' ? [arrow.message] : [],
+      ),
+    );
+    for (const event of view(any, highlight))
+      if (event.kind === 'receive') expect(lit.has(event.message)).toBe(true);
+  },
+);
 
 test(
   'every message of a run in rounds is drawn: received, lost, or sent to a process that has ' +
@@ -113,7 +116,7 @@ test('a message to a process that has crashed looks the same if its sender crash
   );
 });
 
-test('a blank diagram has lines and room for values, and nothing that tells the answer', () => {
+test('a blank diagram for students to fill in shows no inputs, messages or crashes', () => {
   const { rows, arrows, marks } = diagram(run('011 p0@1', 1), { blank: true, highlight: 1 });
   expect([arrows, marks]).toEqual([[], []]);
   expect(rows.map(({ value, crash, lit, changed }) => [value, crash, lit, changed])).toEqual(
@@ -149,13 +152,13 @@ test('a change in which message is omitted, or by which process, is marked', () 
   expect(marked(nothing, run('0000', 1))).toEqual([[], [0]]);
 });
 
-test('the name of a process says what it omits, but not in a blank diagram', () => {
+test('a process’s label marks send and receive omissions, except in a blank diagram', () => {
   const omitting = run('000 p0!1-p2 p0?1-p1 p2!1-', 1);
   expect(diagram(omitting).rows.map(rowName)).toEqual(['p0!?', 'p1', 'p2!']);
   expect(diagram(omitting, { blank: true }).rows.map(rowName)).toEqual(['p0', 'p1', 'p2']);
 });
 
-test('the description has one sentence for each omission, and counts many receivers', () => {
+test('a diagram’s description has a sentence per omission, and shortens long lists', () => {
   const words = (execution: string) =>
     describe(run(execution, 2)).replace(/^.*?No process crashes\. ?/, '');
   expect(words('0000 p0!1 p3?2:p1')).toBe(
@@ -228,7 +231,7 @@ test('a run of a thousand steps is drawn in panels, with all of its messages', (
 });
 
 slowTest.each([{ count: 200, bytes: 270_000 }, ...largest({ count: 1806, bytes: 1_500_000 })])(
-  '$count executions for (5,3) take less than $bytes bytes, because equal parts are shared',
+  'an SVG of $count executions (n=5, f=3) reuses equal parts to stay under $bytes bytes',
   ({ count, bytes }) => {
     expect(svg(layOutPicture(strip(stretch(5, 3, count)))).length).toBeLessThan(bytes);
   },

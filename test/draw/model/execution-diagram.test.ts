@@ -65,7 +65,7 @@ const OMITS_AFTER_CRASH: [Pair, number] = [
 
 describe('the diagram of an execution on the page', () => {
   law([pairs(smallVariant), fc.nat(100)], { examples: [OMITS_AFTER_CRASH] })(
-    'equals the diagram of its run, with the same differences and causal past highlighted',
+    'equals the static diagram, with the same differences and causal past highlighted',
     ({ model, a: one, b: two }, p) => {
       // A run ends when no process is left; the page goes on, so that two executions line up.
       fc.pre(one.crashes.length < model.n);

@@ -12,7 +12,7 @@ describe('the part of two executions that is drawn', () => {
     fc.integer({ min: 1, max: 3 }),
     fc.option(fc.nat(5), { nil: undefined }),
   ])(
-    'has as many processes and rounds as the zoom asks for, with those that are pinned',
+    'has as many processes and rounds as the zoom allows, including any pinned process',
     ({ model, a, b }, size, rounds, centre) => {
       const zoom = { processes: size, rounds, centre, pinned: [model.n - 1] };
       const { processes, from, to } = viewportOf(compare(model, a, b), zoom);

@@ -26,7 +26,7 @@ const figures = [
   ...Object.entries(OUTLINES).map(([name, outline]) => [name, overview(outline)] as const),
 ];
 
-test('TeX sets every picture as a document with one page, which is as large as the picture', {
+test('TeX compiles each standalone figure to a single page as wide as the figure', {
   timeout: 120_000,
 }, (context) => {
   const pdflatex = tool('LaTeX', context);
@@ -104,7 +104,7 @@ const ASKED = { isSolved: false, paper: 'letter' } as const;
 const PEOPLE = ['Jörg', 'Łukasz', 'Zoë’s', '„Wałęsa“', 'Nguyễn', 'Şule', 'Đỗ', 'Ωμέγα'];
 const SOLVED = { isSolved: true, paper: 'a4', naming: { processes: PEOPLE } } as const;
 
-test('TeX sets all exercises for 3 to 8 processes, and solutions, each on one page', {
+test('TeX compiles all exercises for 3 to 8 processes, and solutions, without overflow', {
   timeout: 300_000,
 }, (context) => {
   const pdflatex = tool('LaTeX', context);

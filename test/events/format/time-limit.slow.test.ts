@@ -43,7 +43,7 @@ test.each<[string, string, LogOptions, string]>([
   expect(await told(log, options)).toContain(`${at} log.expression: a regular expression timed`);
 });
 
-test('the time limit restarts between events, and each event is searched once', () => {
+test('the regex time limit restarts between events, and each event is searched once', () => {
   vi.restoreAllMocks();
   const searched: number[] = [];
   vi.spyOn(Date, 'now').mockImplementation(() => 60 * searched.length);

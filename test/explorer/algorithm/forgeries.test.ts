@@ -28,11 +28,11 @@ test.each([
   expect(expected.map(() => (choice = nextChoice(choice, honest, ['0', '1'])))).toEqual(expected);
 });
 
-test('a click changes a forgery that equals the honest message, and resets a typed one', () => {
+test('a click changes a forgery that equals the honest message, and undoes a typed forgery', () => {
   expect(['0', 'typed'].map((it) => nextChoice(it, '0', ['0', '1']))).toEqual(['1', undefined]);
 });
 
-test('a process stays Byzantine without forgeries, until it is made correct', () => {
+test('a process with no forged messages stays Byzantine until the user marks it correct', () => {
   const honest = withChoice(run('0011 p0*2:p1=1'), { from: 0, to: 1, round: 2 }, undefined, MODEL);
   expect(formatExecution(honest)).toBe('0011 p0*');
   expect(withByzantineToggled(run('0011 p0*1=0 p0*2=1'), 0, MODEL)).toEqual(run('0011'));
@@ -53,7 +53,7 @@ law([fc.oneof(fc.jsonValue(), fc.string({ unit: 'binary' }), fc.constant('a&roun
   },
 );
 
-test('the page offers sent and declared messages, and knows the honest ones', () => {
+test('the page lists the messages that a user can forge, and computes the honest ones', () => {
   const algorithm = { ...bundled.get('floodmin')!, byzantineMessages: () => ['junk'] };
   const simulator = new Simulator(algorithm, MODEL);
   expect(knownMessages(simulator)[1]![0]).toEqual(['0', '1', 'junk']);

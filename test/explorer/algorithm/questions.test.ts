@@ -29,7 +29,7 @@ test.each([
   expect(shown.violation?.round).toBe(round);
 });
 
-test('the board has the arrows and the early decision of the figure', () => {
+test('the interactive diagram has the same arrows and early decision as the static figure', () => {
   const model = { n: 3, f: 1, rounds: 2 };
   const [algorithm, subject, place] = asking('hasty-floodset', model, '011 p0@1-p2');
   const shown = runToEnd(QUESTIONS.run(algorithm, subject, place));
@@ -43,18 +43,18 @@ test('the board has the arrows and the early decision of the figure', () => {
   expect(boardText(board)).toContain('p2 has input 1, decides 1 after round 1.');
 });
 
-test('the board of a long run has every round and every message', () => {
+test('the interactive diagram of a long execution has every round and every message', () => {
   const model = { n: 10, f: 1, rounds: 20 };
   const { diagram } = runToEnd(QUESTIONS.run(...asking('floodmin', model, '0'.repeat(10))));
   expect([diagram.columns.length, diagram.arrows.length]).toEqual([20, 20 * 90]);
 });
 
-test('a model with too many configurations has a reason instead of valences', () => {
+test('the page says so if there are too many configurations to compute valences', () => {
   const request = asking('floodmin', { n: 10, f: 1, rounds: 2, values: 3 }, '0'.repeat(10));
   expect(runToEnd(QUESTIONS.valences(...request))).toContain('more than 50,000');
 });
 
-test('with clean crashes, one round ends bivalence', () => {
+test('if no process crashes in mid-broadcast, FloodSet is univalent after one round', () => {
   const model = { n: 4, f: 2, rounds: 1, ...failureFields('clean-crash') };
   const valences = runToEnd(QUESTIONS.valences(...asking('floodset', model, '0111 p0@1')));
   expect(valences).toEqual({ along: [[0, 1], [1]], longest: 0 });
@@ -69,11 +69,14 @@ test('a search from the current round keeps the messages forged so far', () => {
   ]);
 });
 
-test.each(['fromHere', 'anywhere'] as const)('%s says which messages it tried', (search) => {
-  const model = { n: 5, f: 1, rounds: 4, ...failureFields('byzantine') };
-  const { words } = runToEnd(QUESTIONS[search](...asking('phase-king', model, '00111 p0*', 1)));
-  expect(words).toMatch(/^(No execution|Proven).*A message is well-formed if/);
-});
+test.each(['fromHere', 'anywhere'] as const)(
+  'the counterexample search "%s" says which Byzantine messages it tried',
+  (search) => {
+    const model = { n: 5, f: 1, rounds: 4, ...failureFields('byzantine') };
+    const { words } = runToEnd(QUESTIONS[search](...asking('phase-king', model, '00111 p0*', 1)));
+    expect(words).toMatch(/^(No execution|Proven).*A message is well-formed if/);
+  },
+);
 
 describe('with signatures', () => {
   const model = { n: 3, f: 1, rounds: 2, ...failureFields('byzantine'), signatures: true } as const;
@@ -93,16 +96,19 @@ describe('with signatures', () => {
     ['dolev-strong', '111 p1*', /^No execution/],
     ['lenient-dolev-strong', '111 p1*', /^No execution/],
     ['lenient-dolev-strong', '111 p0*1=nothing', /^Found/],
-  ])('the search of %s from "%s" answers %s', (name, execution, words) => {
-    expect(runToEnd(QUESTIONS.fromHere(...signed(name, execution, 1))).words).toMatch(words);
-  });
+  ])(
+    'a counterexample search for the algorithm %s from the execution "%s" reports %s',
+    (name, execution, words) => {
+      expect(runToEnd(QUESTIONS.fromHere(...signed(name, execution, 1))).words).toMatch(words);
+    },
+  );
 });
 
 test.each([
   ['--failures clean-crash', 'requires --algorithm'],
   ['--failures clean-crash --algorithm floodset --run 0011_p0@1:p1', 'execution.unclean-crash'],
   ['--failures byzantine --algorithm floodset --run 0011_p0*_p1*', 'execution.'],
-])('explore rejects %s', async (options, reason) => {
+])('explore rejects the options %s with a reason', async (options, reason) => {
   const words = `explore -n 4 -f 1 ${options}`.split(' ').map((it) => it.replaceAll('_', ' '));
   const { stderr, exit } = await sameview(words);
   expect([stderr, exit]).toEqual([expect.stringContaining(reason), 2]);

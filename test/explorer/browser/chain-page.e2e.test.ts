@@ -24,7 +24,7 @@ describe('the page of a generated chain', () => {
     expect(visit.requests.filter((url) => url.startsWith('blob:'))).toHaveLength(1);
   });
 
-  test('shows the short chain if it was generated', async () => {
+  test('shows and checks the chain that --strategy short selects', async () => {
     const model = { n: 4, f: 2, rounds: 2 };
     const { derivation } = short(model);
     const visit = await chromium.explore('-n 4 -f 2 --strategy short #link=20');
@@ -117,7 +117,7 @@ describe('the page of a generated chain', () => {
     await expect.poll(overhang).toBeLessThanOrEqual(0);
   });
 
-  test('keeps each round number in the outline next to the word "round"', async () => {
+  test('keeps each round number in the lemma tree next to the word "round"', async () => {
     const { page } = await chromium.explore('-n 4 -f 2');
     const rounds = await page.locator('.line .title').evaluateAll((titles) =>
       titles.flatMap(({ lastChild, textContent }) => {
@@ -145,7 +145,7 @@ describe('the page of a generated chain', () => {
     expect(await widest('.changed')).toBeGreaterThanOrEqual(3 * (await widest(':not(.changed)')));
   });
 
-  test('does not re-render outline lines that a step leaves unchanged', async () => {
+  test('does not re-render lines of the lemma tree that a step leaves unchanged', async () => {
     const visit = await chromium.explore('-n 4 -f 2 #link=40');
     const { page } = visit;
     const current = page.locator('.line[aria-current]');
@@ -182,7 +182,7 @@ describe('the page of a generated chain', () => {
     expect(await nonsense.title()).toBe('Link 148');
   });
 
-  test('expands and collapses lemmas in the outline', async () => {
+  test('expands and collapses lemmas in the lemma tree', async () => {
     const visit = await chromium.explore('-n 4 -f 2');
     const items = visit.page.getByRole('treeitem');
     const before = await items.count();
@@ -222,7 +222,7 @@ describe('the page of a generated chain', () => {
       });
   });
 
-  test('collapses the outline pane and navigates with the "Jump to" menu', async () => {
+  test('collapses the lemma tree’s pane and navigates with the "Jump to" menu', async () => {
     const visit = await chromium.explore('-n 3 -f 1');
     await visit.click('Outline');
     expect(await visit.page.getByRole('tree').count()).toBe(0);
@@ -388,7 +388,7 @@ describe('the page of a chain that the user wrote', () => {
 });
 
 describe('the page of an algorithm', () => {
-  test('leads to the tipping point, with the decisions, and to the counterexample', async () => {
+  test('leads to the link where the decision changes, and to the counterexample', async () => {
     const visit = await chromium.explore('--algorithm floodset -n 4 -f 2 -r 2');
     await visit.click('Tipping point');
     expect(await visit.title()).toBe('Link 126');

@@ -71,11 +71,14 @@ test.each([
   ['phase-king -n 5 -f 2 --failures byzantine', '01011 p1*1:p0=0,p4=nothing'],
   [`dolev-strong ${SIGNED}`, '1000 p0*1:p2=nothing,p3=nothing p1*2:p3=nothing'],
   ['eig-majority -n 4 -f 1 --failures byzantine', '0011 p0*2:p3=[1,1,1]'],
-])('on a phone, labels and handles of %s overlap nothing in %s', async (options, run) => {
-  const visit = await open(['--algorithm', ...options.split(' '), '--run', run]);
-  await visit.page.locator('.board .bead, .board text.label').first().waitFor();
-  expect(await coverings(visit)).toEqual([]);
-});
+])(
+  'on a phone, message labels and click targets overlap nothing (algorithm %s, execution %s)',
+  async (options, run) => {
+    const visit = await open(['--algorithm', ...options.split(' '), '--run', run]);
+    await visit.page.locator('.board .bead, .board text.label').first().waitFor();
+    expect(await coverings(visit)).toEqual([]);
+  },
+);
 
 test('a Python counterexample is a recording that the reader steps through', async (context) => {
   const python = tool('Python', context);
@@ -105,7 +108,7 @@ def rounds(n, f): return f
   await visit.page.locator('h2.link-title:not(:empty)').waitFor();
 });
 
-test('without a counterexample, a recording says what the search found', async (context) => {
+test('the page for a correct Python algorithm says that it is proven', async (context) => {
   tool('Python', context);
   const line = 'explore --algorithm examples/floodset/floodset.py -n 3 -f 1';
   const { stdout, stderr, exit } = await sameview(line);

@@ -60,7 +60,7 @@ test('on a phone, the buttons are in view and cover no diagram, at every move', 
   }
 });
 
-test('the first scene opens on a whole execution, and three taps solve it', async () => {
+test('the lesson opens on a finished execution, and three taps break its algorithm', async () => {
   const visit = await chromium.visit(await lesson(), { reducedMotion: 'reduce' });
   await visit.page.locator('.decided').last().click({ trial: true });
   for (const name of ['Change p1’s input', 'Change p2’s input', 'message to p2'])
@@ -69,14 +69,14 @@ test('the first scene opens on a whole execution, and three taps solve it', asyn
   expect(await visit.text('.sentence[data-solved]')).toMatch(/^You broke the algorithm/);
 });
 
-test('the reader’s chain grows by a box with every link', async () => {
+test('the overview of the reader’s chain grows when the reader adds a link', async () => {
   const visit = await chromium.visit(await lesson('#lesson=first-value'));
   await expect.poll(() => visit.count('.trail [role=img]')).toBe(3);
   await visit.click('Drop p0’s round-1 message to p1');
   await expect.poll(() => visit.count('.trail [role=img]')).toBe(4);
 });
 
-test('the keyboard opens the recursion level by level, and a reload keeps the level', async () => {
+test('nested sub-proofs open with the keyboard, and stay open after a reload', async () => {
   const visit = await chromium.visit(await lesson('#lesson=crashes-3'));
   const signs = () => visit.page.locator('.sub-proofs strong').allTextContents();
   await visit.sees('1,805 links');
@@ -106,7 +106,7 @@ test('a page opens on the proof, or on the lesson if explore had no arguments', 
   await (await chromium.visit(await chromium.write('explore -o -'))).sees('1. How many rounds');
 });
 
-test('the keyboard alone plays a scene, and the focus is never lost', async () => {
+test('a lesson puzzle can be solved by keyboard alone, without losing the focus', async () => {
   const visit = await chromium.visit(await lesson('#lesson=witness'));
   await visit.press('Tab', 'Tab', 'ArrowRight', 'Enter', 'Enter');
   expect(await visit.text('.sentence')).toMatch(/^p1 misses p0’s message/);

@@ -61,7 +61,7 @@ describe('the page of a run', () => {
   });
 });
 
-test('the reader can step through the Byzantine proof’s windows, even on a phone', async () => {
+test('the reader can step through the Byzantine impossibility proof, even on a phone', async () => {
   const address = await chromium.write('explore -n 3 -f 1 --failures lying');
   const visit = await chromium.open(address, { viewport: { width: 360, height: 740 } });
   const lit = async () => (await visit.page.locator('text.process.lit').allTextContents()).join();

@@ -160,7 +160,7 @@ test.each([
   ['trick=322-031-322', 100],
   ['trick=122-122-322-031-322', 100],
   ['trick=031-nonsense-999', 148],
-])('the progress "%s" gives a chain of %d steps', (text, steps) => {
+])('the reader’s saved moves "%s" extend to a full chain of %d links', (text, steps) => {
   expect(new ChainWalkthrough(wholeChain.chain(new LessonProgress(text).solutions)).steps).toBe(
     steps,
   );
@@ -179,7 +179,7 @@ test.each([
   [/≈/, '*≈*'],
   [/α/, '*α^i*'],
   [/\bviews?\b/, '*view*'],
-])('the first scene that uses %s defines it', (term, definition) => {
+])('the lesson defines the term %s where it first uses it', (term, definition) => {
   const progress = new LessonProgress();
   const first = SCENES.find((scene) => {
     const replies = 'model' in scene ? stumble(progress, scene, []).map((it) => it.words) : [];
@@ -232,7 +232,7 @@ test.each([
   expect(stops.join(', ')).toBe(chain);
 });
 
-test('the whole chain opens on its two ends, and its views show no digits', () => {
+test('the chain walkthrough starts with both ends, and shows message contents only as "m"', () => {
   const ride = new ChainWalkthrough(wholeChain.chain(new LessonProgress().solutions));
   const { before, after, between } = ride.pair(0);
   expect([before.decisions[0], after.decisions[0], between]).toEqual(['0', '1', { links: 148 }]);
@@ -279,7 +279,7 @@ test('a scene starts with the message that the reader dropped in the previous sc
   );
 });
 
-test('the second-round scene ends only when the reader tries to stop the relaying process', () => {
+test('the two-round puzzle ends only when the reader tries to stop the relaying process', () => {
   expect(played(secondRound, '021-122').isDone).toBe(false);
   expect(played(secondRound, '021-212').isDone).toBe(true);
 });

@@ -18,7 +18,7 @@ function deepest(level: ProofLevel): ProofLevel {
   return level.isBaseCase ? level : deepest(level.deeper);
 }
 
-test('going deeper alternates between silencing a process and dropping a message', () => {
+test('nested sub-proofs alternate between silencing a process and dropping a message', () => {
   expect(deepest(whole).path.map((it) => [it.title, it.links, it.last.crashes.length])).toEqual([
     ['α^0 ≈ α^5', 1805, 0],
     ['α^1 ≈ α^2', 361, 0],
@@ -31,11 +31,11 @@ test('going deeper alternates between silencing a process and dropping a message
   ]);
 });
 
-test('going deeper reaches the last round from every level', () => {
+test('opening nested sub-proofs reaches the last round from any starting point', () => {
   for (const level of within(whole.deeper)) expect(deepest(level).title).toMatch(/in round 3$/);
 });
 
-test('opening every ≈ gives exactly the links of the chain, under the names in its outline', () => {
+test('expanding every sub-proof gives exactly the chain’s links and lemma names', () => {
   const links = within(whole).filter(({ isLink }) => isLink);
   const executions = Array.from(stepsFrom(whole.chain), (it) => formatExecution(it.execution));
   expect(links.map((it) => formatExecution(it.first))).toEqual(executions.slice(0, -1));
@@ -62,6 +62,6 @@ test.each([
   [[1, 9, 0], 'α^1 ≈ α^2'],
   [[1, 1, 0], 'change p1’s input'],
   [[1805, Number.NaN], 'α^0 ≈ α^5'],
-])('the stored position %j opens %s', (indices, opened) => {
+])('the saved position %j opens the sub-proof "%s"', (indices, opened) => {
   expect(whole.descend(indices).title).toBe(opened);
 });

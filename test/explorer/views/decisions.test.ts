@@ -17,11 +17,14 @@ describe('a decision that is forced along the chain', () => {
     ['1', 'first', '0'],
     ['1', undefined, undefined],
     ['1', 'last', undefined],
-  ] as const)('deciding %s at the end "%s" conflicts with: %s', (choice, end, demanded) => {
-    const { decisions, wrong } = forcedDecisions(choice, ZEROS, end);
-    expect(decisions).toEqual([choice, choice, choice]);
-    expect(wrong?.demanded).toBe(demanded);
-  });
+  ] as const)(
+    'violates validity only at the opposite end (decision %s, end %s, required value %s)',
+    (choice, end, demanded) => {
+      const { decisions, wrong } = forcedDecisions(choice, ZEROS, end);
+      expect(decisions).toEqual([choice, choice, choice]);
+      expect(wrong?.demanded).toBe(demanded);
+    },
+  );
 });
 
 describe('the decisions of an algorithm', () => {
@@ -42,13 +45,13 @@ describe('the decisions of an algorithm', () => {
     counterexample: { execution: '000', decisions: [], violation: '' },
   };
 
-  test('come from the sampled executions, and are unknown elsewhere', () => {
+  test('are shown for the executions on which it was run, and as "?" elsewhere', () => {
     expect(algorithmDecisions(algorithm, ZEROS, 1n, 0)).toEqual({ decisions: ['0', '0', '0'] });
     expect(algorithmDecisions(algorithm, ZEROS, 2n, 0)).toEqual({ decisions: ['?', '?', '?'] });
     expect(algorithmDecisions(algorithm, ZEROS, 3n, 0)).toEqual({ decisions: ['?', '?', '?'] });
   });
 
-  test('are marked wrong at the tipping point if a correct process disagrees', () => {
+  test('are marked wrong where the decision changes if a correct process disagrees', () => {
     const { decisions, wrong } = algorithmDecisions(algorithm, ZEROS, 4n, 0);
     expect(decisions).toEqual(['0', '1', '0']);
     expect(wrong?.processes).toEqual([1]);
@@ -83,6 +86,9 @@ test.each([
     `${SAME}, so it decides 0 in both. But p3 does not decide in one, which violates termination.`,
   ],
   ['-0-0', '-0-0', `${SAME}, but it never decides, which violates termination.`],
-])('decisions %s and then %s give the conclusion: %s', (before, after, expected) => {
-  expect(conclusionOf(before, after)).toBe(expected);
-});
+])(
+  'a link with the decisions %s before and %s after is explained as "%s"',
+  (before, after, expected) => {
+    expect(conclusionOf(before, after)).toBe(expected);
+  },
+);

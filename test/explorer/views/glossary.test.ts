@@ -7,7 +7,7 @@ const groups = parseGlossary(readFileSync(SOURCE, 'utf8'));
 const terms = groups.flatMap((group) => group.terms);
 
 describe('the glossary of the documentation', () => {
-  test('has a group of terms for each lecture, each term with its meaning', () => {
+  test('has a group of terms for each topic, each term with its meaning', () => {
     expect(groups.map(({ title }) => title)).toEqual([
       'The lower bound',
       'Rollback-recovery',

@@ -19,9 +19,9 @@ import { x } from '../../notation.js';
 import { firstDifferences, witnessesOf } from '../../oracle/similar.js';
 import { isUp, nestedView } from '../../oracle/views.js';
 
-describe('the spread of a difference', () => {
+describe('the way a link’s change propagates from process to process', () => {
   law([pairs(smallVariant), fc.nat(4)])(
-    'marks exactly the messages and timelines whose process has a different view',
+    'is drawn by marking exactly the messages and timelines whose process has a different view',
     ({ model, a, b }, asked) => {
       const round = asked % (model.rounds + 1);
       const comparison = compare(model, a, b);
@@ -50,7 +50,7 @@ describe('the spread of a difference', () => {
     },
   );
 
-  test('is described as hidden only if the link has a witness', () => {
+  test('is described as hidden only if some correct process keeps the same view', () => {
     const model = { n: 4, f: 1, rounds: 2 };
     const link = compare(model, x('0000'), x('0000 p0@2-p3'));
     expect(hidingText(link)).toBe('In this link, the change stays hidden from p1');
@@ -78,12 +78,12 @@ describe('the spread of a difference', () => {
   });
 });
 
-describe('removing what hides a link’s change', () => {
+describe('the what-if example that exposes a link’s change', () => {
   test.each([
     { n: 3, f: 1, rounds: 1 },
     { n: 4, f: 2, rounds: 2 },
     { n: 5, f: 2, rounds: 2 },
-  ])('leaves no witness, for every link of the chain of %o', (model) => {
+  ])('lets every correct process notice the change, for every link in the model %o', (model) => {
     for (const [a, b] of linksOf(model)) {
       const leak = leakOf(compare(model, a, b))!;
       const { model: changed, first, second } = leak.comparison;
@@ -91,7 +91,7 @@ describe('removing what hides a link’s change', () => {
     }
   });
 
-  test('adds a round if only the last round changes, and otherwise undoes the silencing', () => {
+  test('adds a round if only the last round changes, or else lets a silenced process send', () => {
     const model = { n: 4, f: 2, rounds: 2 };
     for (const [a, b] of linksOf(model)) {
       const [before, after] = [a, b].map(({ inputs, crashes }) =>

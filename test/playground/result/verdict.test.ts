@@ -13,6 +13,6 @@ test.each([
   ['graph -n 3 -f 1 -r 2', 'disconnected'],
   ['recover scenarios/recover-domino/domino.run', 'domino effect'],
   ['generate -n 3 -f 1', undefined],
-])('the badge of "%s" says %s', async (line, verdict) => {
+])('the verdict badge for the command "%s" says "%s"', async (line, verdict) => {
   expect(verdictOf(await sameview(line))).toBe(verdict);
 });

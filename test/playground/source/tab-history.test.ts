@@ -19,7 +19,7 @@ function memory(initial?: string): SessionStore & { text: string | null } {
 
 const opened = (store: SessionStore) => new TabHistory(store, 'key', START);
 
-test('changes, undos and redos agree with a list of versions, across any reloads', () => {
+test('any sequence of edits, undos, redos and reloads gives the expected text', () => {
   const step = fc.oneof(fc.constantFrom('undo', 'redo', 'reload'), fc.nat(5));
   fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {

@@ -48,39 +48,45 @@ function codeOf(cluster: Cluster, log: readonly PaxosEvent[]): string | undefine
   return firstFault(new TraceChecker(header), events)?.code.replace('trace.', '');
 }
 
-describe.each(Object.keys(SHOWS) as BreakableRule[])('with the mistake %s', (broken) => {
-  const [length, codes] = SHOWS[broken];
-  const cluster = { ...CLUSTER, servers: 4, broken };
-  const scheduled = (seed: number) => runToEnd(runSchedules(cluster, { count: 1, seed }));
+describe.each(Object.keys(SHOWS) as BreakableRule[])(
+  'with the bug %s planted in Multi-Paxos',
+  (broken) => {
+    const [length, codes] = SHOWS[broken];
+    const cluster = { ...CLUSTER, servers: 4, broken };
+    const scheduled = (seed: number) => runToEnd(runSchedules(cluster, { count: 1, seed }));
 
-  if (length !== undefined)
-    test('a shortest violation is found, plays as a story, and fails as a trace', async () => {
-      const instance = usualInstance(broken);
-      const { outcome, depth } = runToEnd(explore(instance, OPTIONS));
-      if (outcome.kind !== 'violated') throw new Error('nothing found');
-      expect(depth).toBe(length);
-      // A story delivers only what was sent, and ends at its first violation.
-      const { events, violation } = await played(storyOf(instance, outcome.actions, broken));
-      expect([events.at(-1)!.step + 1, violation]).toEqual([
-        outcome.actions.length,
-        outcome.violation,
-      ]);
-      const { steps } = replay(instance.cluster, startOf(instance), outcome.actions);
-      const log = steps.flatMap((it) => it.events);
-      expect(Object.keys(codes)).toContain(codeOf(instance.cluster, log));
+    if (length !== undefined)
+      test('a shortest violation is found, replayed, and rejected by the log checker', async () => {
+        const instance = usualInstance(broken);
+        const { outcome, depth } = runToEnd(explore(instance, OPTIONS));
+        if (outcome.kind !== 'violated') throw new Error('nothing found');
+        expect(depth).toBe(length);
+        // A story delivers only what was sent, and ends at its first violation.
+        const { events, violation } = await played(storyOf(instance, outcome.actions, broken));
+        expect([events.at(-1)!.step + 1, violation]).toEqual([
+          outcome.actions.length,
+          outcome.violation,
+        ]);
+        const { steps } = replay(instance.cluster, startOf(instance), outcome.actions);
+        const log = steps.flatMap((it) => it.events);
+        expect(Object.keys(codes)).toContain(codeOf(instance.cluster, log));
+      });
+
+    test('the log checker reports only rules that this bug breaks, and misses no violation', () => {
+      for (const { last, totals } of seeds(30).map(scheduled)) {
+        const code = codeOf(cluster, last);
+        if (code ?? totals.found) expect(Object.keys(codes)).toContain(code);
+      }
     });
 
-  test('a trace is rejected only for this mistake, and always if it has a violation', () => {
-    for (const { last, totals } of seeds(30).map(scheduled)) {
-      const code = codeOf(cluster, last);
-      if (code ?? totals.found) expect(Object.keys(codes)).toContain(code);
-    }
-  });
-
-  test.each(Object.entries(codes))('some schedule is rejected for %s', (code, seed) => {
-    expect(codeOf(cluster, scheduled(seed).last)).toBe(code);
-  });
-});
+    test.each(Object.entries(codes))(
+      'the log of some random schedule is rejected with the error %s',
+      (code, seed) => {
+        expect(codeOf(cluster, scheduled(seed).last)).toBe(code);
+      },
+    );
+  },
+);
 
 /** The instances above with all rules; several rules share one. */
 const UNBROKEN = new Map(
@@ -93,6 +99,9 @@ const UNBROKEN = new Map(
 
 const [SMALLEST, ...LARGER] = UNBROKEN.values();
 
-test.each([SMALLEST!, ...largest(...LARGER)])('with no rule broken, %j is safe', (instance) => {
-  expect(runToEnd(explore(instance, OPTIONS)).outcome).toEqual({ kind: 'holds' });
-});
+test.each([SMALLEST!, ...largest(...LARGER)])(
+  'without a planted bug, Multi-Paxos is safe in every reachable state of %j',
+  (instance) => {
+    expect(runToEnd(explore(instance, OPTIONS)).outcome).toEqual({ kind: 'holds' });
+  },
+);

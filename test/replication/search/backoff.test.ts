@@ -30,7 +30,7 @@ describe('leaders that pre-empt each other', () => {
   );
 
   law([fc.constantFrom(...BACK_OFFS), fc.nat()])(
-    'need only one campaign if there is a single leader',
+    'start only one ballot if there is a single leader',
     (backOff, seed) => {
       expect(
         contest({ cluster: { ...CLUSTER, leaders: 1 }, backOff, seed, horizon: HORIZON }).campaigns,

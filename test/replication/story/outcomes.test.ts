@@ -35,21 +35,24 @@ function chosenBy(servers: readonly Server[], leader: number, quorum: readonly n
 
 law([fc.nat(1e6), fc.integer({ min: 1, max: 5 }), fc.integer({ min: 5, max: 60 })], {
   numRuns: 150,
-})('a value is listed as possible iff some next leader would choose it', (seed, count, steps) => {
-  const cluster = { ...CLUSTER, servers: count, leaders: count, slots: 2 };
-  const { servers } = randomSchedule({ ...EVERY_FAULT, campaigns: 0.2, cluster, seed, steps });
-  for (const { slot, values } of outcomesOf(servers)) {
-    const found = new Set<string>();
-    for (const quorum of quorumsOf(count))
-      for (const leader of quorum) {
-        const chosen = atSlot(chosenBy(servers, leader, quorum), slot);
-        found.add(chosen === undefined ? 'any' : shortValue(chosen.value));
-      }
-    const isOpen = found.has('any') || found.has('z1');
-    expect(values === 'any').toBe(isOpen);
-    if (values !== 'any') expect(new Set(values.map(shortValue))).toEqual(found);
-  }
-});
+})(
+  'a value is listed as possible for a slot exactly if some next leader would choose it',
+  (seed, count, steps) => {
+    const cluster = { ...CLUSTER, servers: count, leaders: count, slots: 2 };
+    const { servers } = randomSchedule({ ...EVERY_FAULT, campaigns: 0.2, cluster, seed, steps });
+    for (const { slot, values } of outcomesOf(servers)) {
+      const found = new Set<string>();
+      for (const quorum of quorumsOf(count))
+        for (const leader of quorum) {
+          const chosen = atSlot(chosenBy(servers, leader, quorum), slot);
+          found.add(chosen === undefined ? 'any' : shortValue(chosen.value));
+        }
+      const isOpen = found.has('any') || found.has('z1');
+      expect(values === 'any').toBe(isOpen);
+      if (values !== 'any') expect(new Set(values.map(shortValue))).toEqual(found);
+    }
+  },
+);
 
 function quorumsOf(count: number): readonly (readonly number[])[] {
   return Array.from({ length: 2 ** count }, (_, set) =>
@@ -57,6 +60,6 @@ function quorumsOf(count: number): readonly (readonly number[])[] {
   ).filter((quorum) => 2 * quorum.length > count);
 }
 
-test('an empty list of servers has no open slots', () => {
+test('no possible slot values are listed if there are no servers', () => {
   expect(outcomesOf([])).toEqual([]);
 });

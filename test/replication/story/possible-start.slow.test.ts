@@ -33,14 +33,23 @@ law(
     fc.integer({ min: 1, max: 90 }),
   ],
   { numRuns: 150 },
-)('a story can begin in every state of a simulated run', async (seed, servers, steps) => {
-  const leaders = 1 + (seed % servers);
-  const cluster = { servers, leaders, slots: undefined, fill: 'no-op', broken: undefined } as const;
-  const run = randomSchedule({ ...EVERY_FAULT, campaigns: 0.15, cluster, seed, steps });
-  expect(await codeOf(storyFrom(run.servers, leaders))).toBe('taken');
-});
+)(
+  'any state that a simulation reaches is accepted as a Paxos script’s initial state',
+  async (seed, servers, steps) => {
+    const leaders = 1 + (seed % servers);
+    const cluster = {
+      servers,
+      leaders,
+      slots: undefined,
+      fill: 'no-op',
+      broken: undefined,
+    } as const;
+    const run = randomSchedule({ ...EVERY_FAULT, campaigns: 0.15, cluster, seed, steps });
+    expect(await codeOf(storyFrom(run.servers, leaders))).toBe('taken');
+  },
+);
 
-describe('a story’s initial state is accepted exactly if Paxos can reach it', () => {
+describe('a script’s initial state is accepted exactly if Paxos can reach it', () => {
   const corners: readonly Corner[] = [
     { servers: 3, leaders: 3, ballots: 2, values: ['a1 x=1', 'b1 x=2'] },
     ...largest(
@@ -103,7 +112,7 @@ async function promisesOf(
   return result.story.start.map(({ promised }) => promised);
 }
 
-describe('a promise that a story’s initial state leaves out', () => {
+describe('the promise inferred for a server whose initial state gives none', () => {
   test.each([3, ...largest(4)])('is the lowest that Paxos allows: %i servers', async (servers) => {
     const corner = { servers, leaders: 1, ballots: 2, values: ['a1 x=1'] };
     const wrong: object[] = [];

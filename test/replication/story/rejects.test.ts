@@ -197,7 +197,7 @@ const REJECTS = byCode({
   ],
 });
 
-describe('a story is rejected', () => {
+describe('a script for the Multi-Paxos simulator is rejected', () => {
   refusals('because', REJECTS, async (fields) => {
     const diagnostic = await refusal(story(fields));
     return diagnostic && found(diagnostic);

@@ -4,7 +4,7 @@ import { played, SLIDES } from '../setup.js';
 
 const stores = ({ servers }: StoryOutcome) => servers.map(({ machine }) => machine.store);
 
-describe('a story', () => {
+describe('a scripted Multi-Paxos execution', () => {
   test('leaves gaps in the log open until later commands fill them', async () => {
     const requests = ['e1 v=1', 'e2 v+=1'].map((request) => ({ request, to: 0 }));
     const executed = async (...more: readonly object[]) => {
@@ -16,10 +16,13 @@ describe('a story', () => {
     expect(await executed(...requests, { deliver: 'all' })).toEqual([16, 16, 16]);
   });
 
-  test.each(['constructor', '__proto__'])('may have the key %s, which starts at 0', async (key) => {
-    const { servers } = await played({ chosen: { '1-2': `a1 ${key}+=1` } });
-    expect(servers[0]!.machine.answers).toEqual({ a1: 1, a2: 2 });
-  });
+  test.each(['constructor', '__proto__'])(
+    'may use %s as a key in the replicated store, with the initial value 0',
+    async (key) => {
+      const { servers } = await played({ chosen: { '1-2': `a1 ${key}+=1` } });
+      expect(servers[0]!.machine.answers).toEqual({ a1: 1, a2: 2 });
+    },
+  );
 
   test('exposes its steps under the former name "events" too', async () => {
     const { story } = await played(SLIDES);

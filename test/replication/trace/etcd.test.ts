@@ -37,7 +37,7 @@ test.each([
   ['without Ready', RIGHT.filter(({ event }) => event.name !== 'Ready')],
   ['without the fields of a logger', RIGHT.map(({ event }) => event)],
   ['among other lines', RIGHT.flatMap((it) => [{ level: 'info', msg: 'hello' }, it])],
-])('an etcd trace is read %s', async (_, lines) => {
+])('a correct etcd trace is accepted %s', async (_, lines) => {
   expect(await checkTrace(ndjson(lines))).toMatchObject({
     kind: 'accepted',
     summary: { servers: 3, chosen: 1 },
@@ -58,7 +58,7 @@ test.each([
     'an entry that is not traced is inferred from the last index',
     [...LED, ready(1, 5), ack(5), ready(2, 5), commit(5)],
   ],
-])('%s', async (_, lines) => {
+])('an etcd trace is accepted where %s', async (_, lines) => {
   expect(await outcome(lines)).toBe('accepted');
 });
 
@@ -85,7 +85,7 @@ test.each([
   ['trace.committed-removed', [...STORED, ready(2, 3)]],
   ['trace.start', [...LED, line(3, 'BecomeCandidate', 9)]],
   ['format.schema', [...LED, line(1, 'Ready', 4, { conf: null })]],
-])('%s is found in an etcd trace (%#)', async (code, lines) => {
+])('the violation %s is found in an etcd trace (case %#)', async (code, lines) => {
   expect(await outcome(lines)).toBe(`${lines.length} ${code}`);
 });
 
@@ -139,7 +139,7 @@ test.each([
       later(3, 'Commit', 4, undefined, 4),
     ],
   ],
-])('%s', async (_, lines) => {
+])('an etcd trace with pending writes is accepted because %s', async (_, lines) => {
   expect(await outcome(lines)).toBe('accepted');
 });
 
@@ -147,11 +147,14 @@ test.each([
   ['trace.commit-without-quorum', [...WRITING, commit(4)]],
   ['trace.log-forgotten', [...WRITTEN, restart]],
   ['trace.voted-twice', [...WRITING, ...restartWithout, vote(3)]],
-])('%s is found from the responses that were received', async (code, lines) => {
-  expect(await outcome(lines)).toBe(`${lines.length} ${code}`);
-});
+])(
+  'the violation %s is inferred from the responses that a server received',
+  async (code, lines) => {
+    expect(await outcome(lines)).toBe(`${lines.length} ${code}`);
+  },
+);
 
-test('in concatenated files, an acknowledgement may refer to a post-restart copy', async () => {
+test('in concatenated logs, an ack may refer to an entry rewritten after a restart', async () => {
   const header = { protocol: 'raft', servers: ['1', '2'], order: 'servers' } as const;
   const lost = [...WRITTEN, restart].toSorted((a, b) => Number(a.event.nid) - Number(b.event.nid));
   expect(await outcome(lost, header)).toBe(`${lost.length} trace.log-forgotten`);

@@ -111,7 +111,7 @@ test('a mapping template keeps every digit of a large round number', async () =>
   expect(await outcome(log, { servers: ['a'], mapping })).toBe('2 trace.promise-not-higher');
 });
 
-test('the first ballot is exact, whether or not the header has its own file', async () => {
+test('a large firstBallot keeps every digit, in an inline or a separate header', async () => {
   const format = '"format":"sameview/replication-trace","version":1';
   const first = `{${format},"servers":["a"],"firstBallot":${HIGH}}`;
   expect(await readTraceHeader(first)).toMatchObject({ header: { firstBallot: HIGH } });

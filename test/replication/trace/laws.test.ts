@@ -120,7 +120,7 @@ function eventsOf(configurations: readonly (readonly string[])[]): readonly Trac
 }
 
 law([fc.array(voters, { minLength: 1, maxLength: 8 })], { numRuns: 300 })(
-  'the votes of a server that joins by a chosen command count from its slot on',
+  'after a reconfiguration, a new server’s votes count from the slot at which it joins',
   (configurations) => {
     const header = { servers: FIVE, roles: { acceptors: configurations[0]! } };
     const events = eventsOf(configurations);

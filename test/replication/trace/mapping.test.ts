@@ -58,7 +58,7 @@ test('a command may be any JSON value, and a server name may be a number', async
   });
 });
 
-test('"slots" may come from a field that holds a single slot', async () => {
+test('a promise’s list of slots may be mapped from a log field with a single slot', async () => {
   const lines = [6, 3].map((ballot, i) => ({ event: 'promise', server: 'a', ballot, seq: i + 1 }));
   const mapping = { fields: { slots: 'seq' } };
   expect(await check({ servers: ['a'], mapping }, ...lines)).toMatchObject({ kind: 'accepted' });
@@ -118,7 +118,7 @@ law([recorded, fc.shuffledSubarray(WORDS, { minLength: WORDS.length })], {
   numRuns: 200,
   endOnFailure: true,
 })(
-  'a log gets the same verdict as the native trace, whatever it calls its events',
+  'a log with custom event names gets the same verdict as in sameview’s own format',
   async (trace, words) => {
     const events = trace.events.filter(({ event }) => TOLD.includes(event));
     fc.pre(events.length > 0);

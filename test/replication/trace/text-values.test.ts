@@ -31,13 +31,16 @@ test.each([
   expect(read('accept', rest)).toMatchObject({ ballot: '2.a', slot: 7, value });
 });
 
-test.each(["[(7, 1, 'x')]", '[{7 1 x}]', '[[7,1,"x"]]'])('a promise may report %s', (had) => {
-  expect(read('promise', `n=2 for=[7 8] had=${had}`)).toMatchObject({
-    ballot: 2,
-    slots: [7, 8],
-    accepted: [{ slot: 7, ballot: 1, value: 'x' }],
-  });
-});
+test.each(["[(7, 1, 'x')]", '[{7 1 x}]', '[[7,1,"x"]]'])(
+  'a promise’s accepted values are parsed from the text %s',
+  (had) => {
+    expect(read('promise', `n=2 for=[7 8] had=${had}`)).toMatchObject({
+      ballot: 2,
+      slots: [7, 8],
+      accepted: [{ slot: 7, ballot: 1, value: 'x' }],
+    });
+  },
+);
 
 test('an error points at its capture group, after colour codes and a Docker prefix', async () => {
   const log = 'n-1 | a promise n=2\nhello\n\u001b[1mn-1 | a promise n=1\u001b[0m';
@@ -58,7 +61,7 @@ const rest = fc.string({
 });
 
 law([fc.constantFrom('promise', 'accept'), rest], { numRuns: 1000 })(
-  'any text gets a verdict',
+  'arbitrary text in a log line gets a verdict and never crashes the checker',
   async (event, rest) => {
     expect(await outcome(`a ${event} n=0 ${rest}`, { servers: ['a'], mapping })).toMatch(
       /^(accepted|1 trace\.)/,
@@ -87,7 +90,7 @@ test.each(['{n:2 i:7 v:put x 5} sent', "n=2 i=7 v='put x 5' sent", 'n=2 v=put x 
   },
 );
 
-test('the verdict says when an unknown key may belong to a command', async () => {
+test('the verdict notes when a logged key=value pair may be part of the command', async () => {
   const check = (v: string) => checkTrace(`a accept n=0 i=1 v=${v}`, { servers: ['a'], mapping });
   expect(await check('set x=5')).toMatchObject({ remarks: [expect.stringContaining('up to "x"')] });
   expect(await check('101 peer=2')).not.toHaveProperty('remarks');

@@ -36,7 +36,7 @@ test('without "accepted" fields, a proposal is still checked against logged vote
   expect(await outcome(log, MAPPED)).toBe('7 trace.propose-not-highest');
 });
 
-test('in a native trace, a promise without "accepted" reports no accepted values', async () => {
+test('in sameview’s own log format, a promise without "accepted" reports no votes', async () => {
   const { servers } = MAPPED;
   expect(await outcome(paxos(CHANGE), { servers })).toBe('5 trace.promise-hides-accepted');
 });

@@ -63,7 +63,7 @@ test.each<[string, string, Partial<TraceHeader>?]>([
   );
 });
 
-test('in a live stream, only start events show that servers are missing', async () => {
+test('a live log gets a hint about missing servers only if it has start events', async () => {
   const hintOf = async (log: string) => (await rejection(log, FIVE, false)).diagnostic.hint;
   expect(await hintOf(`${START}; ${ELECT}`)).toContain('d and e did not start');
   expect(await hintOf(ELECT)).not.toContain('cluster');

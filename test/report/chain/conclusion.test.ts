@@ -12,21 +12,27 @@ import { sameview } from '../../cli/sameview.js';
 test.each([
   ['check -n 3 -f 1 --why', /probability at least 1\/16,/],
   ['graph -n 4 -f 2 --why', /at least 1\/44,.*at least 1\/42 apart.*Both bounds are tight/s],
-])('%s derives probability bounds from the chain’s length', async (line, words) => {
-  expect((await sameview(line)).stdout).toMatch(words);
-});
+])(
+  'the command "%s" bounds a randomised algorithm’s error probability by the chain’s length',
+  async (line, words) => {
+    expect((await sameview(line)).stdout).toMatch(words);
+  },
+);
 
 test.each([
   ['check -n 3 -f 1 --shard 1/2 --why', /randomised|chance/],
   ['graph -n 3 -f 1 -r 2 --why', /randomised|chance|approximate/],
   ['graph -n 3 -f 1 --values 3 --why', /are tight|true/],
-])('%s claims no bound that it has not proven', async (line, words) => {
-  for (const form of ['', line.startsWith('check') ? ' --reporter json' : ' --json']) {
-    const { exit, stdout } = await sameview(line + form);
-    expect(exit).toBe(0);
-    expect(stdout).not.toMatch(words);
-  }
-});
+])(
+  'the command "%s" claims no unproven bound for randomised or approximate agreement',
+  async (line, words) => {
+    for (const form of ['', line.startsWith('check') ? ' --reporter json' : ' --json']) {
+      const { exit, stdout } = await sameview(line + form);
+      expect(exit).toBe(0);
+      expect(stdout).not.toMatch(words);
+    }
+  },
+);
 
 test('a length with many digits is exact in JSON, and not repeated in the text', () => {
   expect(chanceData(10n ** 20n)).toEqual({ failsOneIn: '100000000000000000001' });
@@ -36,24 +42,29 @@ test('a length with many digits is exact in JSON, and not repeated in the text',
 test.each<Model>([
   { n: 4, f: 2, rounds: 2 },
   { n: 2, f: 1, rounds: 2, failures: 'message-loss' },
-])('deciding by a view’s graph distance shows that both bounds are tight in %o', (model) => {
-  const graph = runToEnd(similarityGraph(model));
-  const distances = distancesFrom(graph, graph.zero);
-  const links = distances[graph.one]!;
-  // For how many of the links + 1 throws of the coin a view decides 1.
-  const ones = (view: number): number => {
-    const facets = graph.facets.subarray(graph.first[view], graph.first[view + 1]);
-    return 1 + Math.min(links, ...facets.map((x) => distances[x]!).filter((it) => it !== NONE));
-  };
-  const onesIn = (x: number) =>
-    graph.views
-      .subarray(x * model.n, (x + 1) * model.n)
-      .filter((it) => it !== NONE)
-      .map(ones);
-  const gap = Math.max(...distances.map((_, x) => Math.max(...onesIn(x)) - Math.min(...onesIn(x))));
-  const [low, high] = [Math.max(...onesIn(graph.zero)), Math.min(...onesIn(graph.one))];
-  expect(shortestData(model, links)).toMatchObject({
-    chance: { failsOneIn: (links + 1) / Math.max(gap, low, links + 1 - high) },
-    approximateAgreement: { apartOneIn: (high - low) / gap },
-  });
-});
+])(
+  'deciding by graph distance meets the randomised and approximate agreement bounds in %o',
+  (model) => {
+    const graph = runToEnd(similarityGraph(model));
+    const distances = distancesFrom(graph, graph.zero);
+    const links = distances[graph.one]!;
+    // For how many of the links + 1 throws of the coin a view decides 1.
+    const ones = (view: number): number => {
+      const facets = graph.facets.subarray(graph.first[view], graph.first[view + 1]);
+      return 1 + Math.min(links, ...facets.map((x) => distances[x]!).filter((it) => it !== NONE));
+    };
+    const onesIn = (x: number) =>
+      graph.views
+        .subarray(x * model.n, (x + 1) * model.n)
+        .filter((it) => it !== NONE)
+        .map(ones);
+    const gap = Math.max(
+      ...distances.map((_, x) => Math.max(...onesIn(x)) - Math.min(...onesIn(x))),
+    );
+    const [low, high] = [Math.max(...onesIn(graph.zero)), Math.min(...onesIn(graph.one))];
+    expect(shortestData(model, links)).toMatchObject({
+      chance: { failsOneIn: (links + 1) / Math.max(gap, low, links + 1 - high) },
+      approximateAgreement: { apartOneIn: (high - low) / gap },
+    });
+  },
+);

@@ -11,7 +11,7 @@ const any = smallVariant
   .chain((model) => fc.tuple(fc.constant(model), anExecution(model)));
 
 law([any])(
-  'a process hears, misses and knows what its full-information view says',
+  'the messages and known inputs reported for a process match its full-information view',
   ([model, execution]) => {
     const allProcesses = [...execution.inputs.keys()];
     const known = runToEnd(knownInputs(model, execution));

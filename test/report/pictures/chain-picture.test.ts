@@ -29,7 +29,7 @@ const drawn = async (line: string, stdin = '') => {
   return stdout;
 };
 
-describe('the forced decisions', () => {
+describe('the decisions that a chain’s diagram shows as forced', () => {
   const PROOFS = (
     [
       [{ n: 3, f: 1, rounds: 1 }, 15n],
@@ -95,20 +95,23 @@ describe('the forced decisions', () => {
     },
   );
 
-  test.each(['', '--strip 14..15', '--ends'])('end in a contradiction with "%s"', async (part) => {
-    const { stdout: file } = await sameview('generate -n 3 -f 1');
-    for (const source of ['-n 3 -f 1', '-'])
-      expect(await drawn(`${source} ${part} --value-names no,yes`, file)).toMatch(
-        /decides no, but validity\s+requires yes:\s+contradiction.*so no algorithm solves/s,
-      );
-  });
+  test.each(['', '--strip 14..15', '--ends'])(
+    'end in a contradiction when drawn with the options "%s"',
+    async (part) => {
+      const { stdout: file } = await sameview('generate -n 3 -f 1');
+      for (const source of ['-n 3 -f 1', '-'])
+        expect(await drawn(`${source} ${part} --value-names no,yes`, file)).toMatch(
+          /decides no, but validity\s+requires yes:\s+contradiction.*so no algorithm solves/s,
+        );
+    },
+  );
 
   test.each(['--no-decisions', '--no-values', '--blank'])('are omitted with %s', async (option) => {
     for (const part of ['', '--ends'])
       expect(await drawn(`-n 3 -f 1 ${part} ${option}`)).not.toMatch(/decides|algorithm/);
   });
 
-  test('are not added to a strip that does not ask for them', () => {
+  test('are left out of a plain sequence of executions unless requested', () => {
     expect(strip(stretch(3, 1, 16)).cells.filter((it) => it.diagram.decision)).toEqual([]);
   });
 
@@ -118,13 +121,16 @@ describe('the forced decisions', () => {
   });
 });
 
-describe('the rows of a chain', () => {
-  test.each([3, 4])('lead from α^i to α^(i+1) for n=%d, also in a text column', (n) => {
-    const picture = whole(n);
-    const ends = stagesOf(picture.cells).map((it) => [it[0]!.name, it.at(-1)!.name]);
-    expect(ends).toEqual(Array.from({ length: n }, (_, i) => [`α^${i}`, `α^${i + 1}`]));
-    for (const width of [880, 637]) expect(cellRows(picture, 'compact', width).length).toBe(n);
-  });
+describe('the rows of a chain’s diagram', () => {
+  test.each([3, 4])(
+    'each lead from one failure-free execution to the next for n=%d, even on a narrow page',
+    (n) => {
+      const picture = whole(n);
+      const ends = stagesOf(picture.cells).map((it) => [it[0]!.name, it.at(-1)!.name]);
+      expect(ends).toEqual(Array.from({ length: n }, (_, i) => [`α^${i}`, `α^${i + 1}`]));
+      for (const width of [880, 637]) expect(cellRows(picture, 'compact', width).length).toBe(n);
+    },
+  );
 
   const pictures = [whole(3), whole(4, { valueNames: ['abort', 'commit'] })];
   law([fc.constantFrom(...pictures), fc.integer({ min: 260, max: 1000 })], { numRuns: 30 })(

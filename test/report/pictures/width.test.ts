@@ -6,7 +6,7 @@ test.each([
   ['307pt', { kind: 'length', points: 307 }],
   ['0.8\\textwidth', { kind: 'tex', length: '0.8\\textwidth' }],
   ['\\linewidth', { kind: 'tex', length: '\\linewidth' }],
-])('%s is a width', (text, width) => {
+])('"%s" is parsed as a figure width', (text, width) => {
   expect(parseWidth(text)).toEqual(width);
 });
 
@@ -19,7 +19,7 @@ test('an inch is 25.4 mm, 2.54 cm, 96 pixels and 72.27 points', () => {
 });
 
 test.each(['', '0', '-3cm', '12 cm', '12em', 'textwidth', '\\textwidth}\\input{x}', '1e9'])(
-  '"%s" is not a width',
+  '"%s" is rejected as a figure width',
   (text) => {
     expect(parseWidth(text)).toBeUndefined();
   },

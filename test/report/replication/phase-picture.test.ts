@@ -44,7 +44,7 @@ async function rowsOf(fields: object): Promise<readonly string[]> {
     .map((it) => it.slice(it.indexOf('p')));
 }
 
-describe("the lecture's story", () => {
+describe('the diagram of the textbook Multi-Paxos leader change', () => {
   test('has one box per server and phase, and marks the adopted values', async () => {
     expect(await rowsOf(SLIDES)).toEqual([
       'p0 prepare @4 (slots 11–12, 14, 16+; has accepted: slot 14: c3 @2)',
@@ -71,7 +71,7 @@ describe("the lecture's story", () => {
   });
 });
 
-test('commands that are chosen one after the other share their boxes', async () => {
+test('consecutively chosen commands are drawn in one box per server and phase', async () => {
   const requests = Array.from({ length: 20 }, (_, i) => [
     { request: `a${i + 1} x=1`, to: 0 },
     { deliver: 'all' },
@@ -141,7 +141,7 @@ test('each ballot has its own colour, and every coloured box names its ballot', 
     expect(heading).toContain(`@${ballots[ballot!]}`);
 });
 
-test('the two steps that disagree are marked', async () => {
+test('two steps that choose different values for a slot are marked as unsafe', async () => {
   const steps = [
     { request: 'a1 x=1', to: 0 },
     { campaign: 0 },
@@ -155,17 +155,20 @@ test('the two steps that disagree are marked', async () => {
   ]);
 });
 
-law([anyStory])('exactly the proposals of reported values are highlighted', (story) => {
-  const merged = mergePhases(recordStory(story, playStory(story)).recording());
-  const expected = eventsOf(story).flatMap((it) =>
-    it.kind === 'propose' && it.why.kind === 'reported' ? `${it.ballot} ${it.slot}` : [],
-  );
-  const found = adoptionsIn(merged).map(({ to, slot }) => `${to.ballot} ${slot}`);
-  expect(found.toSorted()).toEqual(expected.toSorted());
-});
+law([anyStory])(
+  'a proposal is highlighted exactly if its value was adopted from a phase-1 reply',
+  (story) => {
+    const merged = mergePhases(recordStory(story, playStory(story)).recording());
+    const expected = eventsOf(story).flatMap((it) =>
+      it.kind === 'propose' && it.why.kind === 'reported' ? `${it.ballot} ${it.slot}` : [],
+    );
+    const found = adoptionsIn(merged).map(({ to, slot }) => `${to.ballot} ${slot}`);
+    expect(found.toSorted()).toEqual(expected.toSorted());
+  },
+);
 
 law([anyStory, fc.boolean()])(
-  'every message of a story or its trace joins the right lanes, and runs to the right',
+  'every message in a phase diagram runs left to right, from its sender to its receiver',
   async (story, isLogged) => {
     const trace =
       isLogged && (await recordTrace(formatTrace(traceOf(story.cluster, eventsOf(story)))));
@@ -220,7 +223,7 @@ law([anyStory, fc.integer({ min: 200, max: 1500 })], { numRuns: 40 })(
   },
 );
 
-test('a story without steps is drawn as empty lanes', async () => {
+test('a Multi-Paxos execution without steps is drawn as empty timelines', async () => {
   const picture = pictureOf((await played({})).story);
   for (const format of ['text', 'svg', 'beamer'] as const)
     expect(render(picture, { format })).not.toMatch(/NaN|Infinity|undefined/);

@@ -46,7 +46,7 @@ describe('the slot tables', () => {
     expectSlots(await logged(traceOf(cluster, events)), events.length, servers);
   });
 
-  test('show each stage of the example from the slides', async () => {
+  test('show each stage of the textbook Multi-Paxos leader change', async () => {
     const found = await played(SLIDES);
     const history = slotsByStage(found.story, found);
     const { tables, columns } = slotTables(history, changingSteps(history));

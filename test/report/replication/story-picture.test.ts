@@ -137,7 +137,7 @@ test('a figure names the messages in words, and says why a new leader keeps a va
   );
 });
 
-test('a timed run is written as JSON that can be read again', async () => {
+test('a scripted Multi-Paxos execution is written as JSON that can be read back', async () => {
   const { story, ...found } = await played({ steps: TAKEOVER });
   expect(await readRun(runToJson(runOf(story, found)))).toMatchObject({ run: {} });
 });

@@ -7,21 +7,24 @@ import { IN_CI, law } from '../../../law.js';
 import { readIn, told } from '../run-in.js';
 import { HOST_FIRST, SAMPLES, TEXT_FIRST } from './samples.js';
 
-test('every known layout has a sample', () => {
+test('every supported log layout has a test case', () => {
   const layouts = new Set(SAMPLES.map(({ layout }) => layout));
   expect(LAYOUTS.filter(({ title }) => !layouts.has(title))).toEqual([]);
 });
 
-test.each(SAMPLES)('$name: the run, layout and checkpoints are detected', async (sample) => {
-  const { layout, checkpoints = '"checkpoint written to disk"', log } = sample;
-  const result = await readIn(log, {});
-  expect(formatRun(result.run)).toBe('sameview/run 1\np0: . [] m2! m1?\np1: m2? [] m1!\n');
-  expect(result.names).toEqual(['bank', 'shop']);
-  expect(result.notes.slice(0, 2)).toEqual([
-    `layout: ${layout} (7 events)`,
-    `found 2 checkpoint events: ${checkpoints}`,
-  ]);
-});
+test.each(SAMPLES)(
+  'the layout, events and checkpoints of a log are detected: $name',
+  async (sample) => {
+    const { layout, checkpoints = '"checkpoint written to disk"', log } = sample;
+    const result = await readIn(log, {});
+    expect(formatRun(result.run)).toBe('sameview/run 1\np0: . [] m2! m1?\np1: m2? [] m1!\n');
+    expect(result.names).toEqual(['bank', 'shop']);
+    expect(result.notes.slice(0, 2)).toEqual([
+      `layout: ${layout} (7 events)`,
+      `found 2 checkpoint events: ${checkpoints}`,
+    ]);
+  },
+);
 
 describe('the layout of a log', () => {
   const read = (text: string) => readRun([Buffer.from(text)], {});
@@ -155,9 +158,12 @@ law([fc.constantFrom(...SAMPLES), fc.infiniteStream(any([' ', ...SPACES]))])(
 test.each([
   ['a\u00a0{"a":1} sent\nb {"a":1,"b":1} got it', 'log.unknown-event', 'a non-breaking space'],
   ['a{"a":1} sent\na {"a":2} sent', 'log.clock-gap', 'does not match the layout'],
-])('an error about a missing event names an ignored line: %j', async (log, code, cause) => {
-  const error = await told(`starting\n${log}`, {
-    parser: /^(?<host>\S+) (?<clock>\{.*\}) (?<event>.*)/,
-  });
-  expect(error).toMatch(new RegExp(`${code}: .*; line 2 was ignored .*${cause}`));
-});
+])(
+  'an error about a missing event points to the log line that was ignored: %j',
+  async (log, code, cause) => {
+    const error = await told(`starting\n${log}`, {
+      parser: /^(?<host>\S+) (?<clock>\{.*\}) (?<event>.*)/,
+    });
+    expect(error).toMatch(new RegExp(`${code}: .*; line 2 was ignored .*${cause}`));
+  },
+);

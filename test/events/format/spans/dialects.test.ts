@@ -32,12 +32,15 @@ describe.each([
   const failing = (stringValue: string) =>
     otlp(client({ status: { code: 2 }, attributes: [{ key, value: { stringValue } }] }), server());
 
-  test.each(['NOT_FOUND', 'not_found', '5', '-32602'])('%s has a response', async (status) => {
-    expect(await read(failing(status))).toBe(ANSWERED);
-  });
+  test.each(['NOT_FOUND', 'not_found', '5', '-32602'])(
+    'the status %s means that the server responded',
+    async (status) => {
+      expect(await read(failing(status))).toBe(ANSWERED);
+    },
+  );
 
   test.each(['DEADLINE_EXCEEDED', 'canceled', 'UNAVAILABLE', '4'])(
-    '%s has no response',
+    'the status %s means that no response arrived',
     async (status) => {
       expect(await read(failing(status))).toBe('p0 web: m1!\np1 db: m1?\n');
     },

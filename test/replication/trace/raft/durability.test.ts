@@ -32,25 +32,31 @@ law([seed, skews], { numRuns: 60 })(
   },
 );
 
-test.each(Object.entries(ASYNC_BUGS))('a server that %s breaks %s', (bug, rule) => {
-  const seeds = Array.from({ length: 200 }, (_, i) => i);
-  expect(seeds.some((it) => faultIn(run(it, bug as Bug))?.code === `trace.${rule}`)).toBe(true);
-});
+test.each(Object.entries(ASYNC_BUGS))(
+  'a server with the bug "%s" is caught breaking the rule %s',
+  (bug, rule) => {
+    const seeds = Array.from({ length: 200 }, (_, i) => i);
+    expect(seeds.some((it) => faultIn(run(it, bug as Bug))?.code === `trace.${rule}`)).toBe(true);
+  },
+);
 
-law([seed, bug], { numRuns: 100 })('checker and oracle agree on runs with a bug', (seed, bug) => {
-  const events = run(seed, bug);
-  expect(faultIn(events)).toEqual(expected(events));
-});
+law([seed, bug], { numRuns: 100 })(
+  'the checker agrees with a reference implementation on runs with a bug',
+  (seed, bug) => {
+    const events = run(seed, bug);
+    expect(faultIn(events)).toEqual(expected(events));
+  },
+);
 
 law([seed, seed, seed], { numRuns: 200 })(
-  'checker and oracle agree on runs with one changed event',
+  'the checker agrees with a reference implementation on runs with one changed event',
   (seed, at, how) => {
     const events = withOneChange(run(seed), at, how);
     expect(faultIn(events)).toEqual(expected(events));
   },
 );
 
-test('the grid shows how far a log is durable, and drops what a crash loses', async () => {
+test('the table of log entries marks durable ones, and drops those lost in a crash', async () => {
   const trace = await recording(
     [
       { event: 'lead', term: 1 },

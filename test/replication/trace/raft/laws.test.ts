@@ -38,20 +38,26 @@ law([seed, skews], { numRuns: 200 })(
   },
 );
 
-test.each(Object.entries(BUGS))('a server that %s breaks %s', (bug, rule) => {
-  const seeds = Array.from({ length: 500 }, (_, i) => i);
-  expect(seeds.some((it) => faultIn(simulate(it, bug as Bug))?.code === `trace.${rule}`)).toBe(
-    true,
-  );
-});
+test.each(Object.entries(BUGS))(
+  'a server with the bug "%s" is caught breaking the rule %s',
+  (bug, rule) => {
+    const seeds = Array.from({ length: 500 }, (_, i) => i);
+    expect(seeds.some((it) => faultIn(simulate(it, bug as Bug))?.code === `trace.${rule}`)).toBe(
+      true,
+    );
+  },
+);
 
-law([seed, bug], { numRuns: 600 })('a buggy run fails where the oracle says', (seed, bug) => {
-  const events = simulate(seed, bug);
-  expect(faultIn(events)).toEqual(firstBrokenRule(HEADER.voters, events));
-});
+law([seed, bug], { numRuns: 600 })(
+  'the checker rejects a buggy run at the same event as a reference implementation',
+  (seed, bug) => {
+    const events = simulate(seed, bug);
+    expect(faultIn(events)).toEqual(firstBrokenRule(HEADER.voters, events));
+  },
+);
 
 law([seed, seed, seed], { numRuns: 1000 })(
-  'checker and oracle agree on the first broken rule in a run with one changed event',
+  'the checker and a reference implementation find the same first error in a mutated run',
   (seed, at, how) => {
     const changed = withOneChange(simulate(seed), at, how);
     expect(faultIn(changed)).toEqual(firstBrokenRule(HEADER.voters, changed));
@@ -71,7 +77,7 @@ law([seed, bug, skews], { numRuns: 400 })(
 );
 
 law([seed], { numRuns: 40 })(
-  'the grid shows each entry as it is stored and executed',
+  'the table of log entries shows each entry as it is stored and executed',
   async (seed) => {
     const events = simulate(seed).slice(0, 40);
     const trace = await recording(events, HEADER);

@@ -192,16 +192,19 @@ test.each([
   expect(await judged(`${STORED}; c commit 1${rest}`)).toBe('5 trace.commit-past-log');
 });
 
-test.each(['persist', 'restore'] as const)('the header must declare %s events', async (event) => {
-  const log = [{ event, server: 'a', index: 0 }];
-  const header = { protocol: 'raft', servers: ['a'] } as const;
-  expect(await outcome(log, header)).toBe('1 trace.protocol');
-  expect(await outcome(log, { ...header, with: [event] })).toBe('accepted');
-  expect(await outcome(log, { ...header, mapping: { events: { [event]: event } } })).toBe(
-    'accepted',
-  );
-  expect(await outcome(log, { ...header, with: [event], without: [event] })).toMatch('protocol');
-});
+test.each(['persist', 'restore'] as const)(
+  'a log may contain "%s" events only if its header declares them',
+  async (event) => {
+    const log = [{ event, server: 'a', index: 0 }];
+    const header = { protocol: 'raft', servers: ['a'] } as const;
+    expect(await outcome(log, header)).toBe('1 trace.protocol');
+    expect(await outcome(log, { ...header, with: [event] })).toBe('accepted');
+    expect(await outcome(log, { ...header, mapping: { events: { [event]: event } } })).toBe(
+      'accepted',
+    );
+    expect(await outcome(log, { ...header, with: [event], without: [event] })).toMatch('protocol');
+  },
+);
 
 test.each<[string, string, Partial<TraceHeader>, boolean]>([
   ['without "restore"', INSTALLED, {}, true],
@@ -224,10 +227,13 @@ test.each([
   [`${LED}; b append 1@1`, true],
   [`${CREATED}; a recover; a vote 2 c`, true],
   [`${CREATED}; a vote 2 c`, false],
-])('the hint for "%s" suggests "persist" events: %s', async (log, expected) => {
-  const verdict = await checkTrace(...input(log));
-  expect('diagnostic' in verdict && verdict.diagnostic.hint!.includes('persist')).toBe(expected);
-});
+])(
+  'the hint for the log "%s" suggests "persist" events only if they could help (%s)',
+  async (log, expected) => {
+    const verdict = await checkTrace(...input(log));
+    expect('diagnostic' in verdict && verdict.diagnostic.hint!.includes('persist')).toBe(expected);
+  },
+);
 
 test('a header passed through the library is validated too', async () => {
   expect(await judged(LED, { voters: ['z'] })).toContain('trace.unknown-server');
