@@ -73,6 +73,7 @@ export function* failureAfter(
   return 'none';
 }
 
+/** Runs the exhaustive search, which merges equal states, from the end of `past`. */
 function* searchMerged(
   simulator: Simulator,
   problem: Problem,

@@ -5,9 +5,9 @@
  * `refute.ts` looks for a counterexample or a proof, `replay.ts` runs one execution, and
  * `failure-after.ts` continues one. To see how `refute` works, read three files in `plan/`:
  *
- *   follow.ts    the loop: run the next stage until there is none, and then give the verdict
- *   policy.ts    the order in which things are tried, with every restart and fallback
- *   verdict.ts   what "proven" needs, and when a proof is conditional
+ *   follow-plan.ts  the loop: run the next stage until there is none, and then give the verdict
+ *   policy.ts       the order in which things are tried, with every restart and fallback
+ *   verdict.ts      what "proven" needs, and when a proof is conditional
  *
  * Each folder imports only from those below it:
  *

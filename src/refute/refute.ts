@@ -86,7 +86,7 @@ function isOutOfReach({ looked }: NotFound): boolean {
   return looked.kind === 'merged' && (looked.stop?.seconds ?? 0) >= 10;
 }
 
-/** Follows the plan for one n and f. */
+/** Tests the algorithm for one n and f, with the methods that `plan/policy.ts` picks. */
 function* refuteAtSize(
   algorithm: Algorithm,
   request: Request,

@@ -81,7 +81,10 @@ export type Replay =
   | NoModel
   | Unjudged;
 
-/** Makes the plain run of one execution. The number of processes is the number of inputs. */
+/**
+ * Makes the plain run of one execution, in which processes share nothing and states are never
+ * copied. The number of processes is the number of inputs.
+ */
 export function replay(
   algorithm: AnyAlgorithm,
   execution: Execution,

@@ -18,7 +18,8 @@ const NOT_BYZANTINE = 'Byzantine failures were not tried; use --failures byzanti
 
 /**
  * The rules of an adversary that stops processes or loses messages, but never changes a message.
- * Its executions are enumerated and searched from the same `fates`.
+ * Its executions are enumerated and searched from the same `fates`, which list what can happen to a
+ * process in a round.
  * @param assumptions what a proof assumes about the failures, in sentences
  */
 export function benignAdversary(

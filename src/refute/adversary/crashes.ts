@@ -6,7 +6,10 @@ import { canonicalExecutions, countCanonical } from './executions/canonical.js';
 import { CRASHES_MIDWAY, type ProcessFate, STAYS_CORRECT } from './fate.js';
 import type { AdversaryRules } from './rules.js';
 
-/** Crashes with no limit per round. Canonical executions suffice only for these. */
+/**
+ * Crashes with no limit per round. Only in this model is it enough to run the canonical executions,
+ * which leave out redundant crash patterns (`executions/canonical.ts`).
+ */
 export function crashAdversary(model: Model): AdversaryRules {
   const isCountable = model.n <= 30 && model.rounds <= 40;
   return {

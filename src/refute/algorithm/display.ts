@@ -25,7 +25,10 @@ export const OWN_DISPLAY = Symbol.for('sameview.display');
 
 type OwnDisplay = { readonly steps: Steps; readonly display: Display };
 
-/** A guarded algorithm keeps its display under this key, which the simulator's wrappers copy. */
+/**
+ * A guarded algorithm (`../runtime/guarded.ts`) keeps its display under this key, which the
+ * simulator's wrappers copy.
+ */
 const DISPLAY = Symbol('display');
 
 /** Gives a display to an algorithm, and to copies with the same `init`, `send` and `receive`. */

@@ -1,3 +1,9 @@
+/*
+ * By default, a proof with Byzantine failures only covers well-formed messages. This file also
+ * tries a few damaged ones, such as a wrong type or a missing field, so that the report can warn
+ * about them.
+ */
+
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
 import type { Work } from '../../work.js';
 import { Attacker } from '../adversary/byzantine/random-attacks.js';

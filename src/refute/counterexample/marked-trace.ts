@@ -87,7 +87,10 @@ type Marks = Map<string, TraceMarks>;
 
 const UNMARKED: TraceMarks = { sends: [], receives: [], state: false, decides: false };
 
-/** Goes back from the decisions that the cure changes, along the messages that it changes. */
+/**
+ * Marks where the counterexample (`own`) differs from another execution (`fixed`). It goes back
+ * from the decisions that differ, along the messages that differ.
+ */
 function differences(own: Steps, fixed: Steps, all: readonly End[]): Marks {
   const marks: Marks = new Map();
   const at = (round: number, p: number) => marks.get(`${round} ${p}`) ?? UNMARKED;

@@ -2,8 +2,9 @@ import type { Model } from '../../kernel/model/model.js';
 import type { MessageTerm } from './term.js';
 
 /**
- * The fixed list of ways to damage the top level of a term: a number out of range, a wrong type, a
- * missing field or a wrong length.
+ * The fixed list of ways to damage the top level of a term (a message or a part of one, see
+ * `term.ts`), so that a Byzantine process can send it malformed: a number out of range, a wrong
+ * type, a missing field or a wrong length.
  * @param depth 0 for a whole message
  */
 export function damageTo(term: MessageTerm, model: Model, depth: number): readonly MessageTerm[] {
@@ -15,7 +16,10 @@ export function damageTo(term: MessageTerm, model: Model, depth: number): readon
   return [...[...new Set(literals)].flatMap((it) => term.literal(it) ?? []), ...resized(term)];
 }
 
-/** A signature keeps its signer, because without one it would escape the rule on copying. */
+/**
+ * A signature keeps its signer, because without one it would escape the rule that a correct
+ * process's signature can only be copied.
+ */
 function resized(term: MessageTerm): readonly MessageTerm[] {
   const { parts, top, signerIndex } = term;
   if (top.kind === 'record')

@@ -1,6 +1,7 @@
 /*
  * Most bugs need only one unusual message, and that message is close to a correct one. An edit
- * changes a correct message in one place, at any depth.
+ * changes a correct message in one place, at any depth, for a Byzantine process to send. The
+ * unchanged messages are called whole. Messages are handled as trees (`term.ts`).
  */
 
 import type { Model } from '../../kernel/model/model.js';

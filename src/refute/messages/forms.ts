@@ -1,3 +1,9 @@
+/*
+ * Generalises the messages of correct processes to those that a Byzantine process can assemble from
+ * their parts. A term is a message or a part of one (`term.ts`). Its form is its top level, such as
+ * the length of a list, the keys of a record or the value of a leaf.
+ */
+
 import type { MessageTerm } from './term.js';
 
 /** The terms at one position that have the same form. */

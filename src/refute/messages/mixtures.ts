@@ -1,3 +1,8 @@
+/*
+ * Builds mixtures for Byzantine processes to send. A mixture has the shape (form) of a correct
+ * message, and each of its parts may come from a different correct message. See `forms.ts`.
+ */
+
 import type { Random } from '../../random.js';
 import { LimitReached } from '../../work.js';
 import type { Forms, MessageForm } from './forms.js';

@@ -1,6 +1,6 @@
 /*
  * A Byzantine process may speak in a round in which only a leader should. If messages name their
- * sender, it must use its own name, and no whole message of that round has it.
+ * sender, it must use its own name, and no correct process's message in that round has that name.
  */
 
 import type { MessageTerm } from './term.js';
@@ -27,7 +27,10 @@ function hasSameMessages(round: SentMessages[number], other: SentMessages[number
   return isLimited && senders.every((p) => keysOf(round[p]!) === keysOf(other[p]!));
 }
 
-/** The paths whose value is always the sender. Two senders in one round rule out a phase number. */
+/**
+ * The paths inside messages whose value is always the sender's number. A path needs two senders in
+ * one round, because with a rotating leader it could otherwise be a phase number.
+ */
 function senderPaths(sent: SentMessages): ReadonlySet<string> {
   const [shared, others] = [new Set<string>(), new Set<string>()];
   for (const bySender of sent) {

@@ -1,3 +1,8 @@
+/*
+ * Signatures are modelled without cryptography. A signature is a record with a field `signer`. Only
+ * that process can create it, but others can copy it, and Byzantine processes sign for each other.
+ */
+
 import { Misbehaviour } from '../algorithm/misbehaviour.js';
 import { type MessageTerm, SIGNER } from './term.js';
 

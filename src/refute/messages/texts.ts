@@ -4,7 +4,7 @@ import { list } from '../../text/list.js';
 import type { Forms, MessageForm } from './forms.js';
 import type { MessageTerm } from './term.js';
 
-/* Messages and their forms as reports show them. */
+/* Messages, and their forms and mixtures (`forms.ts`), as reports show them. */
 
 /** Maximum numbers of values to list, and of characters in a text. */
 const LIMITS = { values: 6, characters: 160 };

@@ -1,3 +1,8 @@
+/*
+ * Repeats what a search has found in a plain run, in which each process has its own instance of the
+ * program and states are never copied (`../runtime/instances.ts`).
+ */
+
 import {
   type AlgorithmFault,
   type MisbehaviourFault,

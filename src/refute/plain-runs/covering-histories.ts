@@ -1,3 +1,9 @@
+/*
+ * Chooses what `local-steps.ts` replays to check a search. The search's tables have a row for each
+ * step, which is a call of `receive` (`../search/tables/step-tables.ts`). A real process can only
+ * reach a step through a history: an input, and an inbox for each round.
+ */
+
 import { IntList } from '../../collections/int-list.js';
 import { Rows } from '../../collections/rows.js';
 import type { Value } from '../../kernel/model/execution.js';
@@ -20,7 +26,7 @@ const MAX_LAST_STEPS = 250_000;
 const [PROCESS, ROUND, OUTBOX, GROUP, PARENT, VIA, WIDTH] = [0, 1, 2, 3, 4, 5, 6];
 const NONE = -1;
 
-/** Steps of this size visit every place in a list whose length is not a multiple of it. */
+/** A stride of this size visits every index in a list whose length is not a multiple of it. */
 const PRIME = 7919;
 
 /**

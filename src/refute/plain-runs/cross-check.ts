@@ -1,3 +1,8 @@
+/*
+ * A search copies states and lets processes share one instance of the program, which could change
+ * what the algorithm does. So a proof is compared with plain runs, which do neither.
+ */
+
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';

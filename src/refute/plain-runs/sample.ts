@@ -1,3 +1,8 @@
+/*
+ * Chooses the executions in which `cross-check.ts` compares a search with plain runs, whose
+ * processes share nothing. Work and costs are in the units of a `WorkMeter`.
+ */
+
 import type { Execution } from '../../kernel/model/execution.js';
 import { adversaryOf, sampledExecutions } from '../adversary/adversaries.js';
 import type { PlainProgram } from '../runtime/plain-program.js';

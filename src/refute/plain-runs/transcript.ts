@@ -1,3 +1,8 @@
+/*
+ * Finds the first difference between what a search computed for an execution and its plain run, in
+ * which processes share nothing and states are never copied. Any difference discards the search.
+ */
+
 import type { Execution } from '../../kernel/model/execution.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import { byzantineOf } from '../../lower-bound/failures/adversary.js';

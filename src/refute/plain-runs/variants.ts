@@ -6,7 +6,10 @@ import type { Outcome } from '../algorithm/outcome.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { differenceInOutcome } from './transcript.js';
 
-/** What must be assumed if a variant of the program does not reach one of these outcomes. */
+/**
+ * Reruns these outcomes in each variant of the program, such as Python with another hash seed. If a
+ * variant behaves differently, it returns the assumption that the verdict then needs.
+ */
 export function* assumptionsFromVariants(
   simulator: Simulator,
   outcomesOf: () => readonly Outcome[],

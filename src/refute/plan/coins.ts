@@ -8,7 +8,10 @@ import { followPlan } from './follow-plan.js';
 import type { PlanQuestion } from './question.js';
 import type { Judgement, NotFound, Proven, TooSlow } from './refutation.js';
 
-/** Follows the plan with each coin in turn. Passing with a few coins is never a proof. */
+/**
+ * Tests a randomised algorithm by following the plan (`follow-plan.ts`) for a few fixed values of
+ * its common coin. Passing with a few values is never a proof.
+ */
 export function* withEachCoin(
   given: Simulator,
   { request, model, limits }: PlanQuestion,

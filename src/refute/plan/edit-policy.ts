@@ -1,7 +1,8 @@
 /*
- * The order of the edited messages. An execution has at most one, so they can be searched in
- * separate batches. Each pass takes the same share of every kind from a shuffled list, which makes
- * an unfinished search a fair sample.
+ * The order in which to search the edited messages, which a Byzantine process makes by changing a
+ * correct (whole) message in one place (`../messages/edits.ts`). An execution has at most one, so
+ * they can be searched in separate batches. Each pass takes the same share of every kind from a
+ * shuffled list, which makes an unfinished search a fair sample.
  */
 
 import { EDIT_KINDS, type EditKind } from '../messages/edits.js';
@@ -18,8 +19,10 @@ interface EditBudget {
 }
 
 /**
- * Returns a finding, or undefined once the edits or the budget have run out.
- * @param countsLonger whether a longer vector can refute. Textbooks take its length for granted
+ * Returns a counterexample or a misbehaviour, or undefined once the edits or the budget have run
+ * out.
+ * @param countsLonger whether a list with extra items can refute the algorithm. Textbooks take the
+ * length of a vector for granted
  */
 export function* searchInBatches(
   { byKind, whole }: EditCounts,

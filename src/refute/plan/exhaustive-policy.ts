@@ -1,3 +1,10 @@
+/*
+ * The part of the policy (`policy.ts`) that tries to cover all executions. Each `yield` runs a
+ * stage and evaluates to its result. It prefers the search that merges equal states, whose tables
+ * and shortcuts `../stages/merged.ts` describes. It falls back on running executions one by one,
+ * and on random executions (draws).
+ */
+
 import type { Model } from '../../kernel/model/model.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { affordableSample, SAMPLE_LIMITS } from '../adversary/executions/sample.js';
@@ -44,7 +51,10 @@ export function* exhaustiveSearch(question: LoadedQuestion): StagePolicy {
   return yield* afterAttacks(question, limits, result);
 }
 
-/** Random executions look where a search could not: beyond its limit, or at several edits. */
+/**
+ * Random executions look where a search could not: beyond its limit, or at forged messages that
+ * differ from correct ones in several places.
+ */
 function* afterAttacks(
   { model, request: { method } }: LoadedQuestion,
   limits: SearchLimits,

@@ -14,7 +14,10 @@ import type { PlanQuestion } from './question.js';
 import type { Judgement, TooSlow } from './refutation.js';
 import { verdictOf } from './verdict.js';
 
-/** Runs the stages that the policy picks, and returns the verdict. The coin must be fixed. */
+/**
+ * The main loop of `refute`. It runs the stages (`../stages/stage.ts`) that `policy.ts` picks, and
+ * returns the verdict. For a randomised algorithm, the request must fix the coin.
+ */
 export function* followPlan(
   given: Simulator,
   question: PlanQuestion,
@@ -46,8 +49,8 @@ export function* searchAllMerged(
 }
 
 /**
- * Runs a job that needs no plan, such as a single execution. It starts again whenever the instances
- * that it was given turn out to be unsound.
+ * Runs a job that needs no plan, such as a single execution. It starts again whenever the way in
+ * which processes share the loaded program turns out to be unsound (`../runtime/instances.ts`).
  */
 export function* withInstances<T extends { readonly kind: string }>(
   instances: Instances,

@@ -6,6 +6,8 @@
  *   3. all mixtures, where they are affordable;
  *   4. random attacks with several edits, which `exhaustive-policy.ts` adds.
  *
+ * `../search/forgeries/repertoire.ts` defines these kinds of message.
+ *
  * Any forged message gives a real counterexample. `forgery-verdict.ts` says what a proof covers.
  */
 
@@ -32,8 +34,8 @@ const MAX_SHARED = 80 * SECOND_OF_WORK;
 const WHOLE_MESSAGES: StageForgeries = { sources: 'whole', maxGrowth: 1 };
 
 /**
- * Searches with the messages that the model's `forge` selects. Each numbered step has the limit to
- * itself.
+ * Searches with the messages that the model's `forge` selects. Each of the steps 1 to 3 above has
+ * its own allowance of work.
  * @param run the policy for one search, which chooses its tables
  */
 export function* withForgeries(

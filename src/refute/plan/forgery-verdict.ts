@@ -1,6 +1,7 @@
 /*
  * What a proof with Byzantine failures covers. It is unconditional only if the searches with whole
- * messages and with every single edit have passed, and nothing had to be left out of them.
+ * messages and with every single edit have passed, and nothing had to be left out of them. A whole
+ * message is one that a correct process sends, and an edit changes it in one place.
  */
 
 import type { Model } from '../../kernel/model/model.js';
@@ -52,7 +53,10 @@ export function forgeryVerdict(
   };
 }
 
-/** @param assumesLength whether the longer vectors are assumed away, so that they do not count */
+/**
+ * @param assumesLength whether the proof assumes that processes discard overlong lists, so that
+ * `longer` edits do not count
+ */
 function editsIn(
   attempts: readonly StageAttempt[],
   assumesLength: boolean,

@@ -1,3 +1,10 @@
+/*
+ * Chooses whether processes share one loaded instance of the user's program (the modes are in
+ * `../runtime/instances.ts`). If the program changes a variable outside its states, the work is
+ * discarded. The next attempt swaps each process's own content into that variable around every
+ * call, or loads an instance per process. The last resort is to let processes share the variable.
+ */
+
 import type { Discarded, InstanceChoice, InstanceMode } from '../runtime/instances.js';
 
 /** Each variable that turns out to change restarts the work, up to this many times per mode. */

@@ -6,6 +6,9 @@
  *   exhaustive-policy.ts  symmetry, shortcuts, one execution at a time, and random executions
  *   forgery-policy.ts     more and more forged messages
  *
+ * The policy is written as generators: `yield stage` has that stage (`../stages/stage.ts`) run, and
+ * evaluates to its result. An attempt is a stage together with its result.
+ *
  * A plan is for one size and one coin. `refute.ts` follows it again for other sizes and coins.
  */
 

@@ -6,7 +6,9 @@
  *      policy skips it if the processes had to share a variable, which rules out a proof;
  *   3. an execution for each `sometimes` check.
  *
- * Anything less is "not refuted". So is a proof for one value of a common coin (`coins.ts`).
+ * An attempt is a stage with its result. `../stages/stage.ts` explains roles and plain runs.
+ *
+ * Without all three, the verdict is "not refuted", as it is for one value of a coin (`coins.ts`).
  * A proof is conditional if `assumptionsIn` or `forgery-verdict.ts` lists anything.
  */
 

@@ -2,7 +2,10 @@ import { once } from '../../collections/lazy.js';
 import type { Algorithm } from '../algorithm/algorithm.js';
 import type { Assumption } from '../algorithm/assumption.js';
 
-/** How a loader makes plain runs of an algorithm. See `instances.ts`. */
+/**
+ * How a loader makes plain runs of an algorithm, in which processes share nothing and states are
+ * never copied. See `instances.ts`.
+ */
 export interface PlainProgram {
   /**
    * The algorithm with its own instance of the program for each process, which `init` creates.

@@ -30,7 +30,10 @@ export interface CurrentCall {
  * only way for another thread to learn which execution and call it is stuck in.
  */
 export class Recorder {
-  /** Identifies the caller while several copies of a process run together, as in the hexagon. */
+  /**
+   * Identifies the caller while several copies of a process run together, as in the proof for
+   * n ≤ 3f (`../adversary/byzantine/hexagon.ts`).
+   */
   double: number | undefined;
 
   constructor(readonly cells: Int32Array) {}

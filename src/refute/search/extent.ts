@@ -22,7 +22,7 @@ export function limitsFor(states = Number.POSITIVE_INFINITY): SearchLimits {
   return { states, work: Math.max(MIN_WORK, states * WORK_PER_STATE) };
 }
 
-/** How much a merged search has covered. */
+/** How much a merged search has covered. It merges executions that reach equal states. */
 export interface MergedExtent {
   /** A state is a set of local states for each process, and stands for their combinations. */
   readonly states: number;

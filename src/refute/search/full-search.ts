@@ -37,7 +37,7 @@ export interface SearchTask {
 /** The share of the work that goes to searches with fewer failures, after the first second. */
 const SHARE_OF_SMALLER = 0.05;
 
-/** What tables need for the simulator's algorithm, with a limit on their work. */
+/** The context for new step tables of the simulator's algorithm, with a limit on their work. */
 export function tableContext(
   { algorithm, model, recorder, effects }: Simulator,
   maxWork: number,
@@ -74,7 +74,8 @@ export function searchOptions(
 }
 
 /**
- * A complete search with one kind of tables.
+ * Runs the exhaustive search (`products/product-search.ts`) on one kind of step tables, which cache
+ * the algorithm's steps (`tables/step-tables.ts`).
  *
  * The product search sees no decision before its last round, so it could run out of time on an
  * algorithm that a single crash breaks. Searches with 0, 1, … failures therefore run alongside it.
@@ -177,9 +178,10 @@ export class FullSearch {
   }
 
   /**
-   * Joining products turns their message counts into an upper bound. Unless a known execution
-   * reaches that bound, a second search keeps the counts apart. Forged messages are not counted,
-   * so there is no figure for them.
+   * The maximum number of messages sent in any execution. The main search only gives an upper
+   * bound, because it combines sets of configurations with different counts. Unless a known
+   * execution reaches that bound, a second search keeps the counts apart. Forged messages are not
+   * counted, so there is no figure for them.
    * @param known the most messages that are known to be sent in a real execution
    */
   *mostMessages(known: number): Work<number | undefined> {

@@ -1,3 +1,8 @@
+/*
+ * Finds how early processes can decide when few of them fail (`solve --early`). A deadline lists
+ * the round by which correct processes must decide with 0, 1, … faulty processes.
+ */
+
 import type { Model } from '../../kernel/model/model.js';
 import type { AsyncWork } from '../../work.js';
 import type { Impossibility, Possibility } from './evidence.js';

@@ -1,4 +1,7 @@
-/* Nothing in `solve` is trusted: a result counts once the kernel or `refute` has confirmed it. */
+/*
+ * Nothing in `solve` is trusted: a result counts once the kernel (the trusted checkers in
+ * `src/kernel`) or `refute` has confirmed it.
+ */
 
 import { bytesOf } from '../../input/bytes.js';
 import { windowProofFault } from '../../kernel/byzantine/checker.js';
@@ -16,7 +19,11 @@ import type { Request } from '../plan/request.js';
 import { refuteInSteps } from '../refute.js';
 import type { WrittenAlgorithm } from './table-algorithm.js';
 
-/** Why no algorithm has this many rounds or fewer. */
+/**
+ * Why no algorithm has this many rounds or fewer. The evidence is a `chain` that was checked link
+ * by link, a `proof` that abbreviates a long chain with lemmas, or the `windows` (executions) of
+ * the hexagon argument for n ≤ 3f.
+ */
 export type Impossibility = {
   readonly kind: 'impossible';
   readonly rounds: number;
@@ -55,8 +62,8 @@ export function* checkedChain(chain: Chain): Work<Impossibility> {
 }
 
 /**
- * Has the kernel check the proof with lemmas for the crashes of `slides`. Returns undefined if the
- * check reaches its limit.
+ * Has the kernel check the textbook lower bound for crashes at this size, written as a proof with
+ * lemmas. Returns undefined if the check reaches its limit.
  * @param chain the part of the proof that the problem needs
  */
 export async function* checkedProof(

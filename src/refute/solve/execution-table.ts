@@ -21,12 +21,16 @@ interface TableLevel {
   readonly steps: IntList;
 }
 
-/** The inputs are not all equal. The lowest bit is the input of p0. */
+/**
+ * Validity needs two bits about the inputs. The lowest is p0's input, and this one is set if the
+ * inputs are not all equal.
+ */
 const MIXED = 2;
 
 /**
  * Every execution of the full-information protocol, with binary inputs. Executions are merged if
- * neither the problem nor any view can tell them apart.
+ * neither the problem nor any view can tell them apart. Executions and views are identified by
+ * their row numbers, and a step is one choice of the adversary for a round (`round-steps.ts`).
  */
 export class ExecutionTable {
   /**
@@ -41,7 +45,10 @@ export class ExecutionTable {
   /** The number of executions so far, before merging. */
   #count = 0;
 
-  /** @throws LimitReached if n is too large */
+  /**
+   * @param isLastRoundQuiet whether to leave out all failures in the last round
+   * @throws LimitReached if n is too large
+   */
   constructor(
     readonly model: Model,
     isLastRoundQuiet: boolean,
@@ -102,7 +109,7 @@ export class ExecutionTable {
     return view;
   }
 
-  /** The last view of a process, or `NO_VIEW` if agreement does not bind it. */
+  /** The last view of a process, or `NO_VIEW` if it need not agree with the others. */
   boundView(execution: number, process: number): number {
     return this.#last.cell(execution, process);
   }

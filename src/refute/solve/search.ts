@@ -1,7 +1,14 @@
 /*
- * Finds a shortest chain for a problem, or else an algorithm (docs/how-to/problems.md). A view is
- * due if a correct process has it at its deadline. It links each execution in which it is due to
- * each one in which a process that is bound by agreement has had it.
+ * Finds a shortest chain for a problem, or else an algorithm (docs/how-to/problems.md).
+ *
+ * A view is *due* if a correct process has it at its deadline, and so must have decided. A process
+ * is *bound* if it must agree with the others, as even a faulty one must with uniform agreement.
+ * Two executions are linked, and must have the same decision, if a view is due in one and a bound
+ * process has had it in the other.
+ *
+ * A chain is a path of links from an execution in which validity forces 0 to one in which it forces
+ * 1. If there is none, an algorithm can decide 0 in every execution that the search has reached,
+ * and 1 in the rest.
  */
 
 import type { Model } from '../../kernel/model/model.js';

@@ -1,7 +1,10 @@
 /*
- * How many rounds a problem needs. For each number of rounds, from the bottom up, this tries the
- * textbook's construction, then the bundled algorithms, and then a search, which finds a chain or
- * an algorithm unless it reaches its limit.
+ * Finds how many rounds a problem needs. A chain of indistinguishable executions shows that a
+ * number of rounds is too small, and a proven algorithm shows that it is enough (`evidence.ts`).
+ *
+ * For each number of rounds, in increasing order, this tries the chain of the textbook's lower
+ * bound, then the bundled algorithms, and then a search of all executions (`search.ts`), which
+ * finds a chain or an algorithm unless it reaches its limit.
  */
 
 import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
@@ -29,7 +32,13 @@ import { tableAlgorithm } from './table-algorithm.js';
 export interface RoundBounds {
   readonly impossible?: Impossibility | undefined;
   readonly possible?: Possibility | undefined;
-  /** Set if a theorem extends `impossible` to every number of rounds. */
+  /**
+   * Set if a theorem extends `impossible` to every number of rounds.
+   * - `message-loss`: the network may lose enough messages in every round to prevent a solution.
+   * - `byzantine`: there are Byzantine failures, and n ≤ 3f.
+   * - `quiet-round`: the problem has a deadline, and nothing fails in the last round of the chain's
+   *   executions, so the chain stays valid with more rounds.
+   */
   readonly theorem?: 'message-loss' | 'byzantine' | 'quiet-round';
 }
 
@@ -55,6 +64,7 @@ export async function* solve(model: Model, limit: number, asked?: number): Async
   return { impossible };
 }
 
+/** The result if the `byzantine` or `message-loss` theorem rules out every number of rounds. */
 async function* withoutSolution(model: Model, limit: number): AsyncWork<RoundBounds | undefined> {
   const { validity } = model.problem ?? {};
   // The proof for n ≤ 3f needs validity in executions with Byzantine processes.
@@ -77,6 +87,9 @@ function firstToTry(model: Model, last: number): number {
 /** Longer chains are checked as a proof with lemmas. */
 const MAX_LINKS = 200_000n;
 
+/**
+ * Whether the textbook chain applies, and can be checked link by link or as a proof with lemmas.
+ */
 function isCheckable(model: Model): boolean {
   const chain = slidesModelFor(model) && constructedChain(forKernel(model));
   return chain !== undefined && (length(chain.derivation) <= MAX_LINKS || allowsAllCrashes(model));
@@ -87,7 +100,11 @@ function allowsAllCrashes(model: Model): boolean {
   return !['one-per-round', 'message-loss'].includes(failuresName(model));
 }
 
-/** A Byzantine process can crash, and a chain for clean crashes has no crash. */
+/**
+ * The model in which the kernel, the trusted checker, checks a chain. The kernel's chains have
+ * neither Byzantine failures nor clean crashes, so both become ordinary crashes. That is sound
+ * because a Byzantine process can crash, and a chain for clean crashes contains no crash.
+ */
 function forKernel({ adversary, failures, ...model }: AlgorithmModel): Model {
   return adversary || !failures ? model : { ...model, failures };
 }
@@ -95,7 +112,10 @@ function forKernel({ adversary, failures, ...model }: AlgorithmModel): Model {
 /** A search of this many executions is instant, and finds a shorter chain than the textbook's. */
 const SMALL_SEARCH = 50_000;
 
-/** Settles one number of rounds. Returns undefined if a limit is reached first. */
+/**
+ * Decides whether the problem can be solved in the model's number of rounds, and returns the
+ * evidence. Returns undefined if neither answer is confirmed, for example because of a limit.
+ */
 export async function* settle(
   model: Model,
   limit: number,
@@ -110,7 +130,9 @@ export async function* settle(
   return found && (yield* provenAlgorithm(model, tableAlgorithm(found.table)));
 }
 
-/** Like `settle`, but only looks for a chain, which is quicker than proving an algorithm. */
+/**
+ * Like `decideSolvability`, but only looks for a chain, which is quicker than proving an algorithm.
+ */
 export async function* ruleOut(model: Model, limit: number): AsyncWork<Impossibility | undefined> {
   if (isCheckable(model)) return yield* byConstruction(model, limit);
   const found = yield* searchWithin(model, limit);
@@ -121,6 +143,7 @@ function checkedSearch(chain: Chain): Work<Impossibility> {
   return checkedChain({ ...chain, model: forKernel(chain.model) });
 }
 
+/** Rules out the model's rounds with the textbook chain, or with one that a small search finds. */
 async function* byConstruction(model: Model, limit: number): AsyncWork<Impossibility | undefined> {
   const plain = forKernel(model);
   const slides = slidesModelFor(model)!;

@@ -21,9 +21,10 @@ const LIMITS = { processes: 10, states: 100_000, replays: 30_000 };
 const REPERTOIRE: Repertoire = { sources: 'whole', maxGrowth: 1, skipsExceptions: true };
 
 /**
- * Suggests a counterexample for an algorithm with module state, which cannot be merged soundly.
- * This search merges processes that merely look the same, so it proves nothing, and its suggestion
- * must be confirmed by a real run. It finds rare failures that random executions miss.
+ * Suggests a counterexample for an algorithm whose executions cannot be merged soundly, as when it
+ * keeps data in its module's variables. This search merges processes that merely look the same, so
+ * it proves nothing, and its suggestion must be confirmed by a real run. It finds rare failures
+ * that random executions miss.
  */
 export function* suggestCounterexample(
   simulator: Simulator,
@@ -59,7 +60,10 @@ interface Observation {
   readonly messages: readonly unknown[];
 }
 
-/** A state is the index of the first history that led to the same appearance. */
+/**
+ * The algorithm with its states replaced by indexes of observations. Two histories get the same
+ * index if their process, round, decision, next messages and state print the same.
+ */
 function approximated(simulator: Simulator): Algorithm {
   const observations: Observation[] = [];
   const indices = new Map<string, number>();

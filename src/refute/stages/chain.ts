@@ -1,3 +1,8 @@
+/*
+ * The stages (`stage.ts`) that take a counterexample from an impossibility proof instead of a
+ * search: the hexagon argument for n ≤ 3f, and the lower bound's chain for too few rounds.
+ */
+
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';

@@ -15,7 +15,8 @@ import type { StageSubject } from './subject.js';
 import { algorithmSummary, isSmallModel } from './subject.js';
 
 /**
- * Shrinks a counterexample, confirms it in a plain run and, on request, explains it.
+ * Shrinks a counterexample, confirms it in a plain run and, on request, explains it. In a plain
+ * run, processes share nothing and states are never copied (`../runtime/instances.ts`).
  * @throws AlgorithmFaultError if the plain run differs
  */
 export function* confirmCounterexample(

@@ -6,8 +6,8 @@ import { type NotDeterministicFault, nondeterminism } from '../algorithm/fault.j
 import type { Outcome } from '../algorithm/outcome.js';
 
 /**
- * Maps each view to its decision. Equal views must lead to equal decisions (L1), or else the
- * algorithm uses information that no message carried.
+ * Maps each view to its decision. Equal views must lead to equal decisions, or else the algorithm
+ * uses information that no message carried.
  */
 export class DecisionsByView {
   /** A view consists of its owner and the views received in the last round, including its own. */

@@ -1,4 +1,8 @@
-/* What a merged search with Byzantine failures reports besides its result. */
+/*
+ * What an exhaustive search with Byzantine failures reports besides its result. Its menus list the
+ * messages that could be forged in each round. `../search/forgeries/repertoire.ts` defines own,
+ * whole and damaged messages, and mixtures.
+ */
 
 import { briefExecution } from '../../lower-bound/chain/notation.js';
 import { diagnose } from '../algorithm/diagnose.js';
@@ -34,8 +38,9 @@ export function forgeryFindings(
 }
 
 /**
- * Whether in some round no process has all whole messages among its own, and the least factor by
- * which a mixable round's mixtures would multiply the inboxes.
+ * Tells the policy whether a search with other messages is worthwhile. `exceedOwn` is true if, in
+ * some round, every process has fewer own messages than there are whole ones. `leastGrowth` is the
+ * least factor above 1 by which mixtures would multiply the inboxes of a round in `mixable`.
  */
 export function costsOf(
   rounds: readonly Menus[],
@@ -49,7 +54,10 @@ export function costsOf(
   };
 }
 
-/** A finding as a clause, for a proof that assumes it away. */
+/**
+ * Describes a violation or fault in a clause, which a conditional proof quotes to show why it needs
+ * its assumption.
+ */
 export function exampleOf(
   { simulator, problem }: StageSubject,
   result: StageResult,

@@ -1,3 +1,16 @@
+/*
+ * Runs the exhaustive search, which merges executions that reach equal states. A stage (`stage.ts`)
+ * names the step tables that decide which states count as equal:
+ *
+ * - `states` compares the states' whole content.
+ * - `symmetric` also ignores which process is in which state.
+ * - `histories` compares inputs and inboxes instead of states.
+ * - `pruned` ignores dead fields, which no later step reads.
+ *
+ * The last two are called shortcuts (`shortcuts.ts`). The result is `unfit` if the tables do not
+ * suit the algorithm, and the policy then picks another stage.
+ */
+
 import { allPropose } from '../../lower-bound/failures/omissions.js';
 import type { Work } from '../../work.js';
 import { describe, ThrownByAlgorithm } from '../algorithm/describe.js';
@@ -46,7 +59,7 @@ export interface PassedSearch extends SearchedTables {
 export class MergedSearches {
   /** The last search that passed and could be part of a proof. */
   passed: PassedSearch | undefined;
-  /** The edits of the whole messages, once a search with those has passed. */
+  /** The variants of correct messages with one edit, once a search without edits has passed. */
   edits: EditList | undefined;
   readonly #context: TableContext;
   readonly #states: StateTables;

@@ -1,3 +1,5 @@
+/* The stages (`stage.ts`) that run executions one at a time, without merging them. */
+
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Work } from '../../work.js';
 import { adversaryOf, sampledExecutions } from '../adversary/adversaries.js';

@@ -24,7 +24,10 @@ import type { Stage, StageResult } from './stage.js';
 import type { StageSubject } from './subject.js';
 import { algorithmSummary, loadedOf, violatedInSearch } from './subject.js';
 
-/** Runs stages for one algorithm, model and coin. Nothing else in a plan calls the user's code. */
+/**
+ * Runs stages (`stage.ts`) for one algorithm, model and coin. Nothing else in a plan calls the
+ * user's code.
+ */
 export class StageRunner {
   readonly #instances: Instances;
   /** The requested problem, and the one that the searches work on now. */
@@ -100,7 +103,10 @@ export class StageRunner {
     return this.#loaded();
   }
 
-  /** The problem is "never reach the check", so a counterexample is an execution that does. */
+  /**
+   * Switches to a `sometimes` check. The problem becomes "never reach the check", so a
+   * counterexample is an execution that does.
+   */
   #lookFor(name: string): StageResult {
     const { simulator } = this.#requested!;
     const check = checksOf(simulator.algorithm).find((it) => it.name === name)!;

@@ -1,3 +1,10 @@
+/*
+ * Decides when the exhaustive search should try a shortcut instead of comparing whole states. One
+ * shortcut identifies a process by its history of inboxes (`../search/tables/history-tables.ts`).
+ * The other, pruning, puts markers in the dead fields of a state, which no later step reads
+ * (`../search/values/dead-fields.ts`).
+ */
+
 import type { Work } from '../../work.js';
 import { sampledExecutions } from '../adversary/adversaries.js';
 import { catchMisbehaviour } from '../algorithm/misbehaviour.js';
@@ -11,7 +18,8 @@ import { StateTables } from '../search/tables/state-tables.js';
 import { DeadFields } from '../search/values/dead-fields.js';
 
 /**
- * Comparing states is pointless once this many parts have been read and nearly all states are new.
+ * Comparing states is pointless once this many of their fields and elements have been read and
+ * nearly all states are new.
  */
 const GIVE_UP_THRESHOLD = { parts: 50_000, shareOfNew: 0.9 };
 

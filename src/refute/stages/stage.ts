@@ -1,6 +1,10 @@
 /*
  * The vocabulary between the plan and the code that calls the algorithm. A stage is plain data. It
  * runs once, tries one method, and never decides what to try next.
+ *
+ * Results are confirmed by plain runs, in which each process has its own instance of the program
+ * and states are never copied (`../runtime/instances.ts`). The terms for forged messages (whole,
+ * edited, damaged) are defined in `../search/forgeries/repertoire.ts`.
  */
 
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
@@ -64,7 +68,7 @@ export interface RandomStage {
   readonly isEdited?: boolean;
 }
 
-/** Other tables that may be much faster than comparing whole states. */
+/** Step tables that may be much faster than comparing whole states. See `shortcuts.ts`. */
 export type Shortcut = 'histories' | 'pruned';
 
 /** The exhaustive search, which merges executions. All such stages share their steps and work. */
@@ -74,13 +78,16 @@ export interface MergedStage {
   readonly tables: 'symmetric' | 'states' | Shortcut;
   /** `work` limits the total of this stage and the earlier ones. */
   readonly limits: SearchLimits;
-  /** With `states`: it pauses if one of these would pay, and the next such stage resumes it. */
+  /**
+   * With `states` tables: the search pauses if one of these shortcuts looks faster. The next stage
+   * with `states` tables resumes it.
+   */
   readonly pausesFor?: readonly Shortcut[];
   /** Whether to finish a shortcut even if it turns out not to pay. Only tests need that. */
   readonly isForced?: boolean;
   /** With Byzantine failures. */
   readonly forgeries?: StageForgeries;
-  /** The exception because of which executions that throw are left out. */
+  /** If executions in which the algorithm throws are left out, the exception that led to this. */
   readonly leftOut?: ThrownFault | undefined;
 }
 

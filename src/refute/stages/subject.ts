@@ -23,7 +23,11 @@ export interface StageSubject {
   readonly problem: Problem;
 }
 
-/** @param mayNoticeProxies whether the code could see the markers for dead fields */
+/**
+ * The facts about an algorithm from which the policy picks the next stages.
+ * @param mayNoticeProxies whether the code could detect the proxies that the `pruned` shortcut puts
+ * in its states (`../search/values/dead-fields.ts`)
+ */
 export function loadedOf(subject: StageSubject, mayNoticeProxies: boolean): LoadedAlgorithm {
   const { simulator, problem } = subject;
   const { algorithm, model, effects } = simulator;
@@ -64,7 +68,10 @@ export function algorithmSummary(
   };
 }
 
-/** At most this many executions are run one by one, unless they are canonical. */
+/**
+ * At most this many executions are run one by one, unless they are the canonical ones, which leave
+ * out redundant crash patterns (`../adversary/executions/canonical.ts`).
+ */
 export const MAX_UNMERGED = 1_000_000;
 
 /**

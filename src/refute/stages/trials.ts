@@ -1,3 +1,8 @@
+/*
+ * Measures how often a randomised algorithm fails. A trial runs one execution with one value of the
+ * common coin, a random number that all processes share.
+ */
+
 import type { Execution } from '../../kernel/model/execution.js';
 import { at } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';

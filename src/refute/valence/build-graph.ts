@@ -17,7 +17,8 @@ import { ValenceGraph } from './graph.js';
 const DRAWS = 100;
 
 /**
- * Builds the valence graph if the algorithm's configurations can be merged soundly.
+ * Builds the graph of all reachable configurations and their valences (`graph.ts`), if the
+ * algorithm's configurations can be merged soundly.
  * @throws AlgorithmFaultError if they cannot, or if the algorithm misbehaves
  * @throws LimitReached if there are more than `limit` states
  */

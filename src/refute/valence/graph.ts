@@ -55,11 +55,12 @@ interface ValenceLayer {
 }
 
 /**
- * The valence of every reachable configuration. A product of configurations has no single valence,
- * so this lists them one by one: it gives the search's `Round` products of single members, and
- * takes the successors apart again. One backward pass then computes the valences. Queries name a
- * configuration by an execution that reaches it, so callers never see that symmetric configurations
- * were merged.
+ * The valence of every reachable configuration. The exhaustive search works on products, which have
+ * a set of possible states (members) for each process (`../search/products/product-search.ts`). A
+ * product has no single valence, so this class lists configurations one by one: it gives the
+ * search's `Round` products of single members, and takes the successors apart again. One backward
+ * pass then computes the valences. Queries name a configuration by an execution that reaches it, so
+ * callers never see that symmetric configurations were merged.
  */
 export class ValenceGraph {
   readonly #space: SearchSpace;
@@ -189,7 +190,7 @@ export class ValenceGraph {
       }
   }
 
-  /** Requires that the configurations after `round` are settled. */
+  /** Computes the valences before `round` from those after it, which must be known. */
   #settleBefore(round: number): Work<void> {
     const { outcomes, bivalentUntil } = this.#layers[round - 1]!;
     const after = this.#layers[round]!;

@@ -11,7 +11,7 @@ import { forgeryTo } from './forgery.js';
 
 /**
  * The message that a Byzantine process sends, as a frozen copy, or undefined for none.
- * @param power present if there are signatures
+ * @param power what the adversary can sign, if the model has signatures
  */
 export type Script = (from: number, round: number, to: number, power?: SigningPower) => unknown;
 

@@ -1,3 +1,9 @@
+/*
+ * A forgery lists what one Byzantine process sends to some receivers (its `peers`) in one round, in
+ * place of the algorithm's messages. Messages are stored as text, and an execution keeps its
+ * forgeries in `omissions`. A forgery without peers only marks its process as Byzantine.
+ */
+
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { type Forgery, forgeriesIn } from '../../../lower-bound/failures/adversary.js';

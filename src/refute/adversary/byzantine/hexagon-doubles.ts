@@ -1,3 +1,8 @@
+/*
+ * Runs the larger system of the proof for n ≤ 3f (`hexagon.ts`). It consists of doubles: copies of
+ * the processes, each of which has an input and hears from one double of every other process.
+ */
+
 import type { Double } from '../../../kernel/byzantine/checker.js';
 import type { Received } from '../../algorithm/algorithm.js';
 import { decidedValue } from '../../algorithm/decided-value.js';

@@ -1,3 +1,9 @@
+/*
+ * Turns a window of the proof for n ≤ 3f (`hexagon.ts`) into a real execution. That proof runs a
+ * system of doubles, which are copies of the processes. The doubles in a window (its members)
+ * become the correct processes, and Byzantine processes imitate the doubles outside it.
+ */
+
 import type { Double, WindowProof } from '../../../kernel/byzantine/checker.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Forgery } from '../../../lower-bound/failures/adversary.js';

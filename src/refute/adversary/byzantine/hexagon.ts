@@ -1,7 +1,9 @@
 /*
- * Refutes any algorithm with n ≤ 3f without a search (Fischer, Lynch and Merritt). The algorithm
- * runs on the doubles of `lyingProof`. One of the three windows must violate a property, and that
- * window is a real execution in which the other processes are Byzantine.
+ * Refutes any algorithm with n ≤ 3f without a search (Fischer, Lynch and Merritt). This is the
+ * hexagon argument. The algorithm runs in one larger system of *doubles*, which are copies of the
+ * processes with their own inputs. A *window* is a set of doubles that could be the correct
+ * processes of one execution. One of the three windows must violate a property, and that window is
+ * a real execution in which the other processes are Byzantine.
  */
 
 import type { WindowProof } from '../../../kernel/byzantine/checker.js';

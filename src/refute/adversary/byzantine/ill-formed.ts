@@ -1,3 +1,8 @@
+/*
+ * Finds likely typing errors in the forged messages of an execution that a user wrote. A message is
+ * suspect if it does not fit the forms of correct messages (`../../messages/forms.ts`).
+ */
+
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { forgeOf, forgeriesIn } from '../../../lower-bound/failures/adversary.js';

@@ -12,7 +12,8 @@ const MAX_TRIED = 6;
 /**
  * Ranks forged messages by how natural they are: first those that the same process sends when it is
  * correct, then none at all, then those of other correct processes, and then any others. It knows
- * the messages of a few executions only.
+ * the messages of a few executions only. Shrinking uses the ranking to make a counterexample easier
+ * to read.
  */
 export class NaturalMessages {
   /** The texts of the messages that correct processes send, by round and then by sender. */

@@ -1,3 +1,8 @@
+/*
+ * An attack is one random execution with Byzantine processes. They follow scripts, which choose
+ * their messages from what correct processes sent in earlier executions (`scripts.ts`).
+ */
+
 import type { Execution, Value } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { type Forge, forgeOf, hasSignatures } from '../../../lower-bound/failures/adversary.js';
@@ -6,7 +11,10 @@ import type { Simulator } from '../../runtime/simulator/simulator.js';
 import { type AttackRun, runAttack, type Script } from './attack-run.js';
 import { type AttackKind, Scripts } from './scripts.js';
 
-/** The kinds of attack that take turns. Lies of a process's own stay the most likely to work. */
+/**
+ * The kinds of attack that take turns. Every list has `own`, in which a Byzantine process replays
+ * its own correct messages, because that is the most likely to work.
+ */
 const ATTACK_ROTATION: Readonly<Record<Forge, readonly Forge[]>> = {
   own: ['own'],
   'well-formed': ['own', 'well-formed'],
@@ -18,7 +26,8 @@ const LEARNING = { always: 200, oneIn: 5 };
 
 /**
  * An endless, seeded stream of executions with Byzantine processes. Unless malformed messages are
- * asked for, it leaves out those in which the algorithm throws because of another's message.
+ * asked for, it leaves out those in which the algorithm throws during an attack that is not limited
+ * to each process's own messages.
  * @throws AlgorithmFaultError
  */
 export function randomAttacks(simulator: Simulator, seed: number): Generator<Execution, never> {

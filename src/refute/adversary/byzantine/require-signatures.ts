@@ -14,8 +14,8 @@ const SIGNATURE_HINT =
   '"sameview new signed-broadcast" prints an example with sign and verify';
 
 /**
- * Rejects a model with signatures if the algorithm makes none, because its own way to write them
- * would be forged.
+ * Rejects a model with signatures if the algorithm makes none, because it may represent them in
+ * another way, which the adversary would be free to forge.
  * @throws AlgorithmFaultError
  */
 export function requireSignatures(simulator: Simulator): void {

@@ -1,3 +1,9 @@
+/*
+ * A script chooses a Byzantine process's message for each round and receiver of a random attack. It
+ * starts from whole messages, which correct processes have sent. It may mix their fields, edit them
+ * in a few places or damage them (`forms.ts`, `edits.ts` and `damage.ts` in `../../messages/`).
+ */
+
 import { type Forge, hasSignatures } from '../../../lower-bound/failures/adversary.js';
 import type { Random } from '../../../random.js';
 import { copyMessage } from '../../algorithm/message.js';

@@ -17,7 +17,7 @@ import { allInputs } from './canonical.js';
 /*
  * Enumerates the executions of an adversary that forges nothing. Any two differ in an input, in the
  * round in which a process becomes faulty or crashes, or in a message to a process that takes a
- * step.
+ * step. A fate is what happens to one process in one round (`../fate.ts`).
  */
 
 /** All executions of a model, including those that only a custom property distinguishes. */

@@ -6,8 +6,9 @@ import { Random } from '../../../random.js';
 
 /**
  * An endless, seeded stream of random executions. Every second one is shaped like those of the
- * proof. For the rest, the number of faulty processes is uniform. Sampling executions uniformly
- * would mostly give many crashes with half of the messages lost, which rarely exposes a bug.
+ * lower bound's proof. For the rest, the number of faulty processes is uniform. Sampling executions
+ * uniformly would mostly give many crashes with half of the messages lost, which rarely exposes a
+ * bug.
  */
 export function* randomExecutions(model: Model, seed: number): Generator<Execution, never> {
   const random = new Random(seed);

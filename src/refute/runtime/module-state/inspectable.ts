@@ -3,8 +3,9 @@ import { once } from '../../../collections/lazy.js';
 import { sourceOfFunction } from '../function-syntax.js';
 
 /*
- * The kinds of things whose content a snapshot can list and compare: the user's own functions and
- * objects, the standard library's functions, and instances of the classes below.
+ * The kinds of things whose content a snapshot of the algorithm's module (`snapshot.ts`) can list
+ * and compare: the user's own functions and objects, the standard library's functions, and
+ * instances of the classes below.
  */
 
 const TYPED_ARRAY: object = Object.getPrototypeOf(Uint8Array);

@@ -34,8 +34,10 @@ export function attemptToLoad(load: () => Algorithm): Algorithm | undefined {
 }
 
 /**
- * Plain runs with a new instance of the module for each process. Instances still share the global
- * object, so the cells that are known to change, or that loading changes, are swapped as well.
+ * Plain runs (`../instances.ts`) with a new instance of the module for each process. Instances
+ * still share the global object, so the cells that are known to change, or that loading changes,
+ * are swapped as well. A cell is a variable or an object's content (`cells.ts`), and swapping gives
+ * each process its own content (`per-process.ts`).
  * @param shared.cells everything that is watched while the plain runs are made
  */
 export function plainProgram(

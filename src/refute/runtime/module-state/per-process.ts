@@ -6,6 +6,9 @@ import { type CellAccess, collectionAccess, comparedCell, type StateCell } from 
 /*
  * Two ways to give each process its own module state, which starts afresh in every execution. Both
  * need a simulator that runs one execution at a time, on real states.
+ *
+ * The first way swaps the content of cells, which are the variables and objects outside the
+ * processes' states (`cells.ts`). The second loads the module once per process.
  */
 
 /** Loads each process's content into the cells before its call, and saves it afterwards. */

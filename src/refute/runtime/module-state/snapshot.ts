@@ -49,9 +49,10 @@ const SKIPPED_KEYS: readonly PropertyKey[] = [
 const PROTOTYPES = [Object, Array, Map, Set, String, Number];
 
 /**
- * Everything that an algorithm's functions can reach besides their arguments, as a list of cells.
- * It follows properties, collections, private fields, and the variables that each function uses.
- * Whatever it does not fully understand becomes an assumption.
+ * Everything that an algorithm's functions can reach besides their arguments, as a list of cells:
+ * the variables and objects that can be watched for changes (`cells.ts`). It follows properties,
+ * collections, private fields, and the variables that each function uses. Whatever it does not
+ * fully understand becomes an assumption, which makes a proof conditional.
  */
 export class ModuleSnapshot {
   readonly cells: StateCell[] = [];

@@ -5,7 +5,10 @@ import type { StateCell } from './cells.js';
 /** Number of values to compare after every step. Larger tables are compared less often. */
 const BUDGET = 1000;
 
-/** Watches cells while an algorithm runs, and remembers the first one that changes. */
+/**
+ * Watches cells while an algorithm runs, and remembers the first one that changes. A cell is a
+ * variable or an object's content outside the processes' states (`cells.ts`).
+ */
 export class ModuleWatch {
   changed: StateCell | undefined;
   readonly #everyStep: StateCell[] = [];

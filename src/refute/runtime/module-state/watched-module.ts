@@ -40,7 +40,10 @@ interface ModuleParts {
   readonly effects: SideEffects;
 }
 
-/** A JavaScript module whose data is watched, and swapped between processes once it has changed. */
+/**
+ * A JavaScript module whose variables and objects (its cells, see `cells.ts`) are watched. Once a
+ * cell has changed, it is swapped if possible: each process's own content is put in for its calls.
+ */
 export class WatchedModule {
   readonly snapshot: ModuleSnapshot | undefined;
   readonly #cells: readonly StateCell[];

@@ -70,7 +70,8 @@ export class Simulator {
   #calls: Algorithm;
 
   /**
-   * @param plain how to make plain runs, if the runs of `algorithm` are not plain already
+   * @param plain how to make plain runs, if the runs of `algorithm` are not plain already. In a
+   * plain run, each process has its own instance of the program (`../instances.ts`)
    * @throws if `model` is invalid (check with `modelFault` first)
    */
   constructor(

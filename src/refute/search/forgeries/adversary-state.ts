@@ -1,6 +1,8 @@
 /**
  * What the adversary has in an execution so far, as one number: the set of signatures that correct
- * processes have sent, and whether it has used its one edited message. It starts at 0.
+ * processes have sent, and whether it has used its one edited message. It starts at 0. An edited
+ * message is a correct one that is changed in one place, and the exhaustive search allows one per
+ * execution.
  */
 export type AdversaryState = number;
 

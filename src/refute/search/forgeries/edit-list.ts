@@ -1,3 +1,9 @@
+/*
+ * Lists the edited messages that Byzantine processes can send. A whole message is one that a
+ * correct process sends, and an edit changes it in one place (`../../messages/edits.ts`). The whole
+ * messages come from the menus (`menus.ts`) of a search that has finished.
+ */
+
 import { Random } from '../../../random.js';
 import type { Work } from '../../../work.js';
 import { EDIT_KINDS, type EditKind, type MessageEdit, MessageEdits } from '../../messages/edits.js';
@@ -64,7 +70,7 @@ export class EditList {
       tables.recorder.noteStep();
       const name = `${edit.round} ${edit.term.key}`;
       const known = found.get(name);
-      // A message that is well-formed by one edit is not merely longer or damaged.
+      // If several edits give the same message, it gets the kind that is first in `EDIT_KINDS`.
       if (!known || EDIT_KINDS.indexOf(edit.kind) < EDIT_KINDS.indexOf(known.kind))
         found.set(name, edit);
       spent += COST.edit + COST.character * name.length;

@@ -1,3 +1,10 @@
+/*
+ * A menu lists the messages that a Byzantine process can send, by their numbers in the step tables,
+ * with 0 for no message. `repertoire.ts` defines the kinds of message (own, whole, mixture, edited
+ * and damaged), and selects those of a search. With signatures, a menu also depends on the
+ * adversary's power: which processes are Byzantine, and which signatures have been sent.
+ */
+
 import { once } from '../../../collections/lazy.js';
 import { LimitReached } from '../../../work.js';
 import { copyMessage } from '../../algorithm/message.js';
@@ -16,8 +23,8 @@ const MAX_MIXTURES = { plain: 4096, signed: 20_000 };
  * The other menus get numbers from n upwards: those of edited messages, and those that depend on
  * the signatures sent so far.
  *
- * Nothing may be asked until every member has sent. The answers then never change, so that a
- * counterexample can be retraced.
+ * Do not read a menu until every reachable local state has sent its messages for this round. The
+ * menus then never change, so that a counterexample can be retraced.
  */
 export class Menus {
   readonly #menus: (readonly number[])[] = [];
@@ -40,7 +47,10 @@ export class Menus {
     this.#processes.map((p) => [...this.space.sentBy(p, this.round)]),
   );
 
-  /** The distinct whole messages. Old signatures stay valid, so earlier rounds count with those. */
+  /**
+   * The distinct whole messages. With signatures, they include those of earlier rounds, because old
+   * signatures stay valid.
+   */
   readonly whole = once((): readonly number[] => {
     const rounds = this.space.signatures ? this.round : 1;
     const sent = Array.from({ length: rounds }, (_, roundsBack) =>
@@ -63,7 +73,10 @@ export class Menus {
     return forms;
   });
 
-  /** The factor by which mixtures would multiply the inboxes. It is 1 if there are no new ones. */
+  /**
+   * The factor by which mixtures would multiply the number of possible inboxes. It is 1 if there
+   * are no new ones.
+   */
   readonly growth = once((): number => {
     const { tables } = this.space;
     const [count, whole] = [this.forms().count(), new Set(this.whole().map(this.#keyOf)).size];
@@ -78,7 +91,10 @@ export class Menus {
     return signatures !== undefined || (this.growth() > 1 && this.growth() <= repertoire.maxGrowth);
   }
 
-  /** A counterexample uses the first message that works, so the most natural ones come first. */
+  /**
+   * The messages of a menu. A counterexample uses the first message that works, so the most natural
+   * ones come first.
+   */
   at(menu: number): readonly number[] {
     this.#menus[menu] ??= this.#menuOf(menu, this.#unsignedMixtures());
     return this.#menus[menu];

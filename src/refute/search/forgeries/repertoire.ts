@@ -1,6 +1,12 @@
 import type { MessageTerm } from '../../messages/term.js';
 
-/** Which messages the Byzantine processes of one search can send, besides the declared ones. */
+/**
+ * Which messages the Byzantine processes of one search can send, besides those that the algorithm
+ * declares in `byzantineMessages`. A search cannot try all data, so it starts from the messages of
+ * correct processes, which are called whole. A mixture combines the fields of whole messages, an
+ * edit changes a whole message in one place, and a damaged message has a defect such as a wrong
+ * type. See `forms.ts`, `edits.ts` and `damage.ts` in `../../messages/`.
+ */
 export interface Repertoire {
   /**
    * `own`: what the same process sends in that round if it is correct. `whole`: what any correct
@@ -9,11 +15,12 @@ export interface Repertoire {
   readonly sources: 'own' | 'whole';
   /** Mixtures are added in a round unless they multiply the number of inboxes by more than this. */
   readonly maxGrowth: number;
-  /** Further messages, indexed by round and then by sender. */
+  /** Damaged messages, indexed by round and then by sender. */
   readonly damaged?: readonly (readonly (readonly MessageTerm[])[])[];
   /**
    * Edited messages by round, of which each execution has at most one. The other Byzantine
-   * processes are silent in its inbox. The whole messages are then fixed, and come from `copySent`.
+   * processes are silent in its inbox. The whole messages are then fixed, and come from
+   * `SearchSpace.copySent`.
    */
   readonly edits?: readonly (readonly MessageTerm[] | undefined)[];
   /** Whether a local state includes the signatures that it has received. See `SignedTables`. */

@@ -1,3 +1,8 @@
+/*
+ * Describes which Byzantine messages a search has tried, so that a verdict can state its scope.
+ * `repertoire.ts` defines own, whole, edited and damaged messages, and mixtures.
+ */
+
 import type { Forge } from '../../../lower-bound/failures/adversary.js';
 import { adversaryOf } from '../../adversary/adversaries.js';
 import type { ThrownFault } from '../../algorithm/fault.js';
@@ -9,7 +14,10 @@ import { languageOf } from '../../runtime/language.js';
 import type { Simulator } from '../../runtime/simulator/simulator.js';
 import type { Menus } from './menus.js';
 
-/** The forged messages that a complete search has covered, besides none and the declared ones. */
+/**
+ * The forged messages that a complete search has covered, besides silence and the algorithm's
+ * `byzantineMessages`.
+ */
 export interface ForgeryScope {
   /** The requested kind, or `own` if the search with the others was out of reach. */
   readonly forge: Forge;
@@ -84,6 +92,7 @@ function forgedRound(menus: Menus): ForgedRound {
   return { round, whole: menus.whole().length, hasMixtures, messages };
 }
 
+/** An example of a damaged message that is neither a mixture nor declared by the algorithm. */
 function firstUncovered(searched: readonly Menus[]): ForgeryScope['uncovered'] {
   for (const menus of searched) {
     const { round, space } = menus;

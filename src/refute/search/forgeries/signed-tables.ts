@@ -57,8 +57,8 @@ export class SignatureSets {
 }
 
 /**
- * Step tables whose `send` throws `FabricatedSignature` if a process relays a signature that it has
- * not received.
+ * Wraps step tables (`../tables/step-tables.ts`), so that `send` throws `FabricatedSignature` if a
+ * process relays a signature that it has not received.
  *
  * With `isExact`, a local state includes the signatures that it has received, which multiplies the
  * states. Otherwise the tables only note which signatures are received on *every* way to a state.
@@ -159,7 +159,10 @@ export class SignedTables extends StepTables {
     return this.addOutbox(after, messages);
   }
 
-  /** @param step twice the number of completed rounds, plus 1 after sending */
+  /**
+   * The number of a place, which is one process in one local state at one point in time.
+   * @param step twice the number of completed rounds, plus 1 after sending
+   */
   #placeOf(local: LocalState, process: number, step: number): number {
     const { n, rounds } = this.model;
     return (local * 2 * rounds + step) * n + process;

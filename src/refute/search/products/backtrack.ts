@@ -1,3 +1,9 @@
+/*
+ * The exhaustive search stores sets of configurations (products), not executions. Once it finds a
+ * bad configuration, this file recovers an execution that leads there. See `product-search.ts` for
+ * products, members and tallies.
+ */
+
 import type { IntList } from '../../../collections/int-list.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import { withFailures } from '../../../lower-bound/failures/omissions.js';
@@ -23,7 +29,10 @@ export interface SearchedRound {
   readonly parents: IntList;
 }
 
-/** A configuration after the last completed round, and the events that follow it, if any. */
+/**
+ * The part of an execution that is known so far: a configuration, as one member per process, and
+ * the events of the rounds after it. `tally` and `known` are those of the configuration's product.
+ */
 export interface TrailEnd {
   readonly members: readonly Member[];
   readonly tally: number;
@@ -61,12 +70,13 @@ export function* executionAlong(
     (past, it) => withRound(model, past, renumbered(it, order)),
     start,
   );
-  // The origin marks every Byzantine process, which only those without a forgery still need.
+  // The origin marks Byzantine processes with empty forgeries. Drop the marks that are redundant.
   return space.adversary.forging
     ? withFailures(execution.inputs, execution.crashes, normalizeForgeries(execution))
     : execution;
 }
 
+/** Extends the known part of the execution backwards by one round. */
 function* stepBack(
   round: Round,
   { from, reached, parents }: SearchedRound,

@@ -1,10 +1,11 @@
-/** An option that uses up part of two budgets. */
+/** One of the adversary's options. Its `cost` counts faulty processes or lost messages. */
 export interface Costed {
   readonly cost: number;
   /** 1 if a process becomes faulty, in a model that limits this per round. */
   readonly onset?: number;
 }
 
+/** The limits on the total `cost` and the total `onset` of the picked options. */
 export interface ChoiceBounds {
   readonly cost: number;
   readonly onsets?: number;

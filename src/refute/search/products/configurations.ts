@@ -1,3 +1,8 @@
+/*
+ * Converts between products and single configurations. A product has a set of possibilities
+ * (members) for each process, and a configuration picks one from each set. See `product-search.ts`.
+ */
+
 import { choicesWithin } from './choices.js';
 import { isFaulty, type Member, type MemberSets } from './members.js';
 

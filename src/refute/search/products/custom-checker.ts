@@ -12,14 +12,18 @@ import type { Product } from './layer.js';
 import { inputOf, isFaulty, localOf, type Member, statusOf } from './members.js';
 import type { CheckContext, PropertyChecker } from './property-checker.js';
 
-/** The tally only says whether the network has lost a message. */
+/** A product's tally (`property-checker.ts`) once a message is lost. Until then it is 0. */
 const LOST = 1;
 
 const CONFIGURATIONS_PER_YIELD = 64;
 
 /**
- * A custom property or a check may depend on anything, so members keep their inputs, and a
- * product's configurations are checked one by one. Products overlap, so those that passed are kept.
+ * Checks a problem with custom properties, or with `always` and `sometimes` checks, on the products
+ * of the exhaustive search. See `product-search.ts` for products and their members.
+ *
+ * Such a property may depend on anything, so members keep their inputs, and a product's
+ * configurations are checked one by one. Products overlap, so the configurations that have passed
+ * are stored, and skipped the next time.
  */
 export class CustomChecker implements PropertyChecker {
   readonly starts: PropertyChecker['starts'];

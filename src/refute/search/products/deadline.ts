@@ -4,9 +4,10 @@ import { isFaulty, localOf, type Member } from './members.js';
 import type { CheckContext } from './property-checker.js';
 
 /**
- * A configuration of the product in which a correct process decides after its deadline. More
- * failures never mean an earlier deadline, so it is enough to try the one with the fewest, in which
- * every correct process decides as late as it can.
+ * A configuration of the product (see `product-search.ts`) in which a correct process decides after
+ * its deadline. More failures never mean an earlier deadline, so it is enough to try the
+ * configuration with the fewest failures in which every correct process decides as late as it can.
+ * @param deadline the round by which to decide with 0, 1, … faulty processes
  */
 export function findMissedDeadline(
   product: Product,

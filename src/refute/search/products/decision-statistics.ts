@@ -3,6 +3,7 @@ import type { Product } from './layer.js';
 import { isFaulty, localOf } from './members.js';
 import type { SearchSpace } from './space.js';
 
+/** A summary of one process's set of members in a product. See `product-search.ts`. */
 interface SetFacts {
   readonly hasCorrect: boolean;
   readonly hasFaulty: boolean;
@@ -23,7 +24,10 @@ export class DecisionStatistics {
     this.lastDecisions = new Array(maxFaulty + 1).fill(0);
   }
 
-  /** A correct member goes with any number of failures that the other processes' sets allow. */
+  /**
+   * Records a product. A correct member's decision round counts for every number of faulty
+   * processes that the other processes' sets allow.
+   */
   add({ sets }: Product): void {
     const { lastDecisions } = this;
     let [minFaulty, maxFaulty] = [0, 0];

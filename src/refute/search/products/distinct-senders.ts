@@ -13,7 +13,11 @@ interface PlacedSender extends Sender {
   readonly position: number;
 }
 
-/** Each process's distinct running members, in chunks. */
+/**
+ * Lists the members (`members.ts`) of these products that send in the next round, once per process,
+ * or only once if processes are interchangeable. They come in chunks, so that calls of `send` can
+ * be batched.
+ */
 export function* distinctSenders(
   products: Products,
   sets: MemberSets,

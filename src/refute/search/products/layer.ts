@@ -6,16 +6,17 @@ import type { MemberSets } from './members.js';
 
 /**
  * A set of configurations in which the processes vary independently. It stands for every way to
- * pick one member per process in which at most f members are faulty.
+ * pick one member per process in which at most f members are faulty. A member is a local state
+ * together with a failure status (`members.ts`).
  */
 export interface Product {
-  /** For each process, the number of its set of members. */
+  /** For each process, the number that identifies its set of members in `MemberSets`. */
   readonly sets: Int32Array;
-  /** What the properties need to know besides the members. See `Judge`. */
+  /** What the properties need to know besides the members. See `PropertyChecker`. */
   readonly tally: number;
   /** An upper bound on the messages that were sent on the way to these configurations. */
   readonly messages: number;
-  /** What the adversary has, if processes can be Byzantine. */
+  /** With Byzantine failures: the signatures sent so far, and whether a message was edited. */
   readonly known?: AdversaryState;
 }
 
@@ -92,7 +93,10 @@ export class Layer implements Products {
   }
 }
 
-/** A row's hash is a sum over its cells, so leaving out one process takes a subtraction. */
+/**
+ * Implements `Layer.joined`. It groups the products by their hash without one process's set. A
+ * row's hash is a sum over its cells, so leaving out one process takes a subtraction.
+ */
 class Joiner {
   remaining: readonly number[];
   readonly #width: number;

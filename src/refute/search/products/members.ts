@@ -7,8 +7,9 @@ import { COST, WorkMeter } from '../../runtime/work-meter.js';
 import type { LocalState } from '../tables/step-tables.js';
 
 /**
- * One possibility for one process, as a number: its local state, its status and its input. The
- * input is 0 unless a property depends on who had which input.
+ * One possibility for one process, as a number: its local state, its failure status and its input.
+ * The input is 0 unless a property depends on who had which input. The exhaustive search keeps a
+ * set of members for each process (`product-search.ts`).
  */
 export type Member = number;
 

@@ -10,7 +10,10 @@ import { isFaulty, type Member, memberOf, statusOf } from './members.js';
 import { inputsAt, type PropertyChecker } from './property-checker.js';
 import type { SearchSpace } from './space.js';
 
-/** Where a search begins. */
+/**
+ * Where an exhaustive search begins: at the initial configurations, or partway through a given
+ * execution. See `product-search.ts` for products, members and tallies.
+ */
 export interface SearchOrigin {
   /** The number of rounds that are already over. */
   readonly round: number;

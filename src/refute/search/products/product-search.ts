@@ -6,6 +6,10 @@
  * a product, with a set of members for each process. Being faulty is part of a member, and a
  * product stands for those combinations of its members that have at most f faulty ones.
  *
+ * A member is one possibility for one process: its local state and its failure status. For example,
+ * the product {a, b} × {c} × {d, e} stands for up to four configurations. A product also has a
+ * tally, a number in which the property checker records facts such as a lost message.
+ *
  * The invariant: after each round, the products stand for exactly the reachable configurations.
  * Counting faulty members only at the end loses nothing, because a faulty process never recovers.
  * Every member occurs in a reachable configuration, so the algorithm is only ever called with
@@ -14,8 +18,8 @@
  *   members.ts, layer.ts        members, their sets, products, and how products are joined
  *   senders.ts, receivers.ts    the two halves of a round, which round.ts puts together
  *   ../forgeries/               the messages that a Byzantine process can choose from
- *   judge.ts and the judges     find a violating configuration in a product
- *   origin.ts, trail.ts         where a search begins, and the execution that leads to a finding
+ *   *-checker.ts                find a violating configuration in a product
+ *   origin.ts, backtrack.ts     where a search begins, and the execution that leads to a finding
  */
 
 import { IntList } from '../../../collections/int-list.js';
@@ -48,12 +52,13 @@ export interface ProductSearchOptions {
   readonly origin: SearchOrigin;
   /** The model's f, or less to search only the executions with fewer failures. */
   readonly budget: number;
-  /** Maximum number of products, after joining. */
+  /** Maximum total number of products, counted after `Layer.joined` has combined them. */
   readonly maxStates: number;
   /** Whether to keep products with different numbers of messages apart, which is slower. */
   readonly countsMessages?: boolean;
 }
 
+/** The end of a finding's execution, from which `backtrack.ts` recovers the earlier rounds. */
 type FindingEnd = TrailEnd & Pick<SearchFinding, 'misbehaviour'>;
 
 export class ProductSearch {
@@ -180,6 +185,9 @@ export class ProductSearch {
     return undefined;
   }
 
+  /**
+   * Looks for a misbehaviour in the steps to a new product, and otherwise for a violation in it.
+   */
   *#findingEndIn(round: Round, next: Successor): Work<FindingEnd | undefined> {
     const { sets } = this.options.space;
     const { misbehaviour } = round.receivers;

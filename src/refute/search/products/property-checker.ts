@@ -6,8 +6,13 @@ import type { Product } from './layer.js';
 import type { Member, MemberSets } from './members.js';
 import type { Memory } from './space.js';
 
-/** Checks the properties on products. A product's tally has no meaning outside its judge. */
+/**
+ * Checks the properties on products, the sets of configurations that the exhaustive search works on
+ * (`product-search.ts`). Each product has a tally: a number in which the checker records facts that
+ * the processes' states need not show, such as a lost message. Only that checker interprets it.
+ */
 export interface PropertyChecker extends Memory {
+  /** Where the search begins. Together, these products cover every input vector. */
   readonly starts: readonly InitialProduct[];
   /** Whether members must keep their inputs. */
   readonly keepsInputs: boolean;
@@ -20,7 +25,7 @@ export interface PropertyChecker extends Memory {
   violationIn(product: Product, at: CheckContext): Work<readonly Member[] | undefined>;
 }
 
-/** An initial product. */
+/** A product before the first round, described by the inputs that it allows. */
 export interface InitialProduct {
   /**
    * Every process may have any of these. High values come first, so that counterexamples resemble
@@ -40,7 +45,7 @@ export function inputsAt(
   return process === 0 && senderInput !== undefined ? [senderInput] : inputs;
 }
 
-/** Where a product is, and what its numbers mean. */
+/** The round after which a product is checked, and the tables that decode its numbers. */
 export interface CheckContext {
   readonly round: number;
   readonly maxFaulty: number;

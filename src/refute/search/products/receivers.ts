@@ -25,13 +25,15 @@ const LEFT_OUT = -2;
 const NODES_PER_YIELD = 256;
 
 /**
- * The second half of a round: the set of members that one receiver can reach.
+ * The second half of a round of the exhaustive search: the set of members (`members.ts`) that one
+ * receiver can reach. An offer (`senders.ts`) is what the receiver may get from one sender.
  *
- * A question consists of an offer from each sender, the receiver and its set, and how many of the
- * offered messages it may miss. A question that leaves the adversary a choice is the union of the
- * questions in which one choice is made, so questions form a graph whose leaves are real inboxes.
- * Each node is answered once. Asking only builds the graph, and `settle` then answers all new nodes
- * together, so that an algorithm in another process gets its steps in batches.
+ * A question consists of an offer from each sender, the receiver and its current set of members,
+ * and how many of the offered messages it may miss. A question that leaves the adversary a choice
+ * is the union of the questions in which one choice is made, so questions form a graph whose leaves
+ * are real inboxes. Each node is answered once. Asking only builds the graph, and `answerPending`
+ * then answers all new nodes together, so that an algorithm in another process gets its steps in
+ * batches.
  */
 export class Receivers {
   /** The first misbehaviour. Its step led to `MISBEHAVED`. */
@@ -67,7 +69,7 @@ export class Receivers {
     return this.#nodes.size;
   }
 
-  /** A measure of the work that `settle` has to do. */
+  /** A measure of the work that `answerPending` has to do. */
   get backlog(): number {
     return this.#pending.length;
   }
@@ -77,7 +79,7 @@ export class Receivers {
     return this.#key;
   }
 
-  /** The node for a question. Its answer is known after `settle`. */
+  /** The node for a question. Its answer is known after `answerPending`. */
   ask(receiver: number, set: number, losses: number): number {
     this.#setQuestion(receiver, set, losses);
     return this.#node();
@@ -104,7 +106,7 @@ export class Receivers {
   }
 
   /**
-   * For a settled question, an inbox with which some member of the set reaches `target`, and that
+   * For an answered question, an inbox with which some member of the set reaches `target`, and that
    * member. Without a target, it returns the first inbox.
    */
   inboxLeadingTo(
@@ -170,6 +172,7 @@ export class Receivers {
     return this.#key[this.#n + 2] === 0 && this.#firstUncertain() === this.#n;
   }
 
+  /** The first sender whose offer leaves the adversary a choice, or n if there is none. */
   #firstUncertain(): number {
     let from = 0;
     while (from < this.#n && this.#key[from]! >= 0) from++;
@@ -222,6 +225,7 @@ export class Receivers {
     return false;
   }
 
+  /** With receive omissions, the omitting members and the other members get separate children. */
   #someStatus(accept: () => boolean): boolean {
     const [key, n] = [this.#key, this.#n];
     const whole = key[n]!;

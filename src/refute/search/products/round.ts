@@ -1,3 +1,11 @@
+/*
+ * Computes the successors of a product (see `product-search.ts` for products, members and tallies).
+ * `senders.ts` splits each process's members into classes that make the same offers, where an offer
+ * is what one receiver may get. `receivers.ts` computes the members that a receiver can reach from
+ * its offers, and identifies each such question by a node. Menus are the lists of messages that
+ * Byzantine processes choose from (`../forgeries/menus.ts`).
+ */
+
 import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import { isRunning, type RoundEvents } from '../../adversary/fate.js';
 import { writeMessage } from '../../runtime/message-text.js';
@@ -24,6 +32,7 @@ interface Branch {
   readonly maxLosses: number;
   readonly tally: number;
   readonly messages: number;
+  /** The `AdversaryState` once this round's messages have been sent. */
   readonly known: number;
   /** For each receiver in turn, its node for 0, 1, … `maxLosses` lost messages. */
   readonly nodes: number[];
@@ -46,7 +55,7 @@ export interface Successor extends Product {
 interface LossOption {
   readonly set: number;
   readonly cost: number;
-  /** What the next larger set costs in addition. */
+  /** How many more lost messages it takes to reach the next larger set. */
   readonly upgrade: number;
 }
 
@@ -168,8 +177,9 @@ export class Round {
   }
 
   /**
-   * If the properties care whether any message is lost, the first lossy round gets a branch for
-   * each message, because the sets alone do not show a loss that changes nothing.
+   * Queues the branches for one choice of classes, which is usually a single branch. If the
+   * properties care whether any message is lost, the first lossy round gets a branch for each
+   * message, because the sets alone do not show a loss that changes nothing.
    */
   #addBranches(
     pending: Branch[],
@@ -209,7 +219,10 @@ export class Round {
       if (lost % (n + 1) !== 0) add(lossy, lost, maxLost - 1);
   }
 
-  /** The adversary sees every message, including those of the current round. */
+  /**
+   * The adversary's state after these classes have sent. The adversary sees every message,
+   * including those of the current round.
+   */
   #knownAfter({ known = 0 }: Product, classes: readonly SenderClass[]): number {
     const { signatures } = this.space;
     if (!signatures) return known;
@@ -270,6 +283,7 @@ export class Round {
     return isTight ? classes[to]!.cheapSet : classes[to]!.set;
   }
 
+  /** Computes the receivers' sets for these branches, and yields the resulting products. */
   *#answer(branches: readonly Branch[]): Generator<Successor | undefined, void> {
     const [sets, { meter, recorder }] = [this.#next, this.space.tables];
     const mayBeEmpty = this.space.repertoire.skipsExceptions === true;
@@ -292,7 +306,10 @@ export class Round {
     yield undefined;
   }
 
-  /** An edit only matters if it takes its receiver to a member that whole messages do not reach. */
+  /**
+   * The successors in which one receiver gets the execution's one edited message. An edit only
+   * matters if it takes its receiver to a member that whole messages do not reach.
+   */
   *#withEdit(branch: Branch, nodes: readonly number[]): Generator<Successor, void> {
     const [sets, all, { tally, messages }] = [this.#next, this.space.sets, branch];
     const known = adversaryState(signaturesOf(branch.known), true);
@@ -308,7 +325,10 @@ export class Round {
     }
   }
 
-  /** A receiver's sets grow with its losses, so only shares that cannot be raised are needed. */
+  /**
+   * The successors for the ways to divide the lost messages among the receivers. A receiver's set
+   * grows with its losses, so a division is skipped if its unused losses could enlarge some set.
+   */
   *#shareLosses(branch: Branch): Generator<Successor, void> {
     const { nodes, maxLosses, tally, messages } = branch;
     const [sets, levels] = [this.#next, nodes.length / this.#n];

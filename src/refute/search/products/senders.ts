@@ -1,3 +1,10 @@
+/*
+ * The sending half of a round of the exhaustive search. A member is one possible local state and
+ * failure status of a process (`members.ts`). A fate is what the adversary does to the process in
+ * this round, such as a crash (`../../adversary/fate.ts`). A menu lists the messages that a
+ * Byzantine process can choose from (`../forgeries/menus.ts`).
+ */
+
 import { Rows } from '../../../collections/rows.js';
 import { failuresOf } from '../../../lower-bound/failures/failure-kinds.js';
 import { fatesOf, isRunning, type ProcessFate } from '../../adversary/fate.js';
@@ -9,9 +16,9 @@ import { inputOf, isFaulty, localOf, type Member, memberOf, statusOf } from './m
 import type { SearchSpace } from './space.js';
 
 /**
- * What a receiver may get from one sender. A number from 0 is a message that certainly arrives, and
- * a negative number lets the adversary pick: −2k − 1 among the forged messages of menu k, and −2m
- * between message m and none.
+ * What a receiver may get from one sender. 0 is no message, a positive number is a message that
+ * certainly arrives, and a negative number lets the adversary pick: −2k − 1 among the forged
+ * messages of menu k, and −2m between message m and none.
  */
 export type Offer = number;
 
@@ -42,7 +49,7 @@ export interface SenderClass extends Costed {
   readonly moves: readonly Move[];
   /** The set of members after sending. */
   readonly set: number;
-  /** The same set without the faulty members that a used-up budget rules out. */
+  /** The set to use if no further process may be faulty: only the correct members, if any. */
   readonly cheapSet: number;
   /** Whether any member goes on to receive. */
   readonly receives: boolean;
@@ -58,7 +65,7 @@ const MAX_CACHED = 1 << 18;
 
 /** The first half of a round: what each process may send, and what may happen to it. */
 export class Senders {
-  /** A row has an offer for each receiver, the number of messages, and the onset. */
+  /** A row has an offer for each receiver, the number of messages, and `Costed.onset`. */
   #rows: Rows;
   readonly #row: Int32Array;
   readonly #offers: (readonly Offer[])[] = [];
@@ -101,8 +108,8 @@ export class Senders {
   }
 
   /**
-   * Lets a running member send, and notes the messages for a forger. Returns undefined if it throws
-   * and the search leaves such executions out.
+   * Lets a running member send, and records the messages for Byzantine processes to copy. Returns
+   * undefined if it throws and the search leaves such executions out.
    * @throws Misbehaviour
    */
   send(member: Member, process: number): Outbox | undefined {

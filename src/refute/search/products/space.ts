@@ -8,15 +8,21 @@ import type { PackedDecision } from '../tables/packed-decision.js';
 import type { StepTables } from '../tables/step-tables.js';
 import { MemberSets } from './members.js';
 
-/** What the properties need a search to remember. Anything else is dropped, so that more merges. */
+/**
+ * What the properties need the exhaustive search to remember about the past. Everything else is
+ * dropped, so that more configurations become equal and merge.
+ */
 export interface Memory {
   /** What a crashed process keeps of its decision. */
   remembered(decision: PackedDecision): PackedDecision;
-  /** The tally after the network has lost a message. */
+  /** A product's tally (see `Product` in `layer.ts`) after the network has lost a message. */
   lose(tally: number): number;
 }
 
-/** What all searches with the same tables share. */
+/**
+ * What all exhaustive searches with the same step tables share: the numbered sets of members
+ * (`members.ts`), the adversary's rules, and the messages that a Byzantine process can copy.
+ */
 export class SearchSpace {
   readonly sets: MemberSets;
   readonly adversary: AdversaryRules;
@@ -48,7 +54,10 @@ export class SearchSpace {
         this.sentBy(p, round).add(this.tables.numberOfMessage(other.tables.copyOfMessage(message)));
   }
 
-  /** The messages that a process has been seen to send in a round. Only kept if it can forge. */
+  /**
+   * The messages that a process has been seen to send in a round. They are only recorded with
+   * Byzantine failures.
+   */
   sentBy(process: number, round: number): Set<number> {
     const key = round * this.tables.model.n + process;
     return this.#sent.get(key) ?? this.#sent.set(key, new Set()).get(key)!;

@@ -1,3 +1,9 @@
+/*
+ * Checks the standard properties on a product of the exhaustive search. A product has a set of
+ * members for each process, and a member is one possible local state together with a failure
+ * status. Picking one member per process gives a configuration. See `product-search.ts`.
+ */
+
 import { fullSet, membersOf, sizeOf } from '../../../collections/bits.js';
 import type { Value } from '../../../kernel/model/execution.js';
 import { MAX_VALUES, type Model } from '../../../kernel/model/model.js';
@@ -13,16 +19,20 @@ import { inputOf, isFaulty, localOf, type Member } from './members.js';
 import type { CheckContext, PropertyChecker } from './property-checker.js';
 
 /*
- * The standard properties depend only on a few sets, which a tally holds as bits: the inputs, the
- * values that correct processes decide, the values that any process decides, whether a correct
- * process fails to decide, and whether anything failed. For a broadcast, only p0's failure counts.
+ * A tally is a bit set of the few facts that these properties depend on. From the lowest bit up:
+ * the inputs, the values that correct processes decide, the values that any process decides,
+ * whether a correct process fails to decide, and whether anything failed. For a broadcast, only
+ * p0's failure counts.
  */
 const VALUES = fullSet(MAX_VALUES);
 const [BY_CORRECT, BY_ANY] = [MAX_VALUES, 2 * MAX_VALUES];
 const UNDECIDED = 1 << (3 * MAX_VALUES);
 const FAILURE = UNDECIDED << 1;
 
-/** One choice of members for the first processes of a product, as a linked list. */
+/**
+ * One choice of members for the first processes of a product, with its tally and its number of
+ * faulty members. It is a linked list that starts at the last of these processes.
+ */
 interface Prefix {
   readonly tally: number;
   readonly faulty: number;
@@ -35,9 +45,10 @@ interface Prefix {
  * process adds bits to the tally, so it is enough to know the fewest failures that give each tally.
  *
  * Validity mostly says that certain inputs rule out a decision, which then also holds for fewer
- * distinct inputs. So there is one initial product for each set of inputs that rules something out,
- * and none for each input vector. Only atomic commit needs to know that some input really occurs.
- * A broadcast has one initial product for each input of p0, which is the only input in its tally.
+ * distinct inputs. So instead of one initial product per input vector, there is one for each set of
+ * input values that rules something out, and one for all values. Only atomic commit needs to know
+ * that some input really occurs. A broadcast has one initial product for each input of p0, which is
+ * the only input in its tally.
  */
 export class StandardChecker implements PropertyChecker {
   readonly starts: PropertyChecker['starts'];
@@ -72,10 +83,12 @@ export class StandardChecker implements PropertyChecker {
         }));
   }
 
+  /** A crashed process's decision only matters for validity and uniform agreement. */
   remembered(decision: PackedDecision): PackedDecision {
     return this.#checks.validity || this.#checks.uniform ? withoutRound(decision) : 0;
   }
 
+  /** A lost message only matters for the kinds of validity that ask whether anything failed. */
   lose(tally: number): number {
     const { validity } = this.problem;
     return this.#checks.validity && (validity === 'commit' || validity === 'weak')
@@ -105,6 +118,10 @@ export class StandardChecker implements PropertyChecker {
     return members;
   }
 
+  /**
+   * Extends each prefix by each member of the next process's set. For each resulting tally, it
+   * keeps a prefix with the fewest faulty members.
+   */
   #extended(
     prefixes: readonly Prefix[],
     process: number,
@@ -148,6 +165,7 @@ export class StandardChecker implements PropertyChecker {
     return others.get(key)!;
   }
 
+  /** Whether a configuration violates a property, given the tally of all its processes. */
   isViolated(tally: number): boolean {
     const { agreement, uniform, validity, termination } = this.#checks;
     const decided = (tally >> BY_ANY) & VALUES;

@@ -1,3 +1,8 @@
+/*
+ * Replays single executions on step tables, the search's cache of the algorithm's steps
+ * (`step-tables.ts`).
+ */
+
 import { sortDescending } from '../../../collections/rows.js';
 import type { Execution } from '../../../kernel/model/execution.js';
 import type { PackedExecution } from '../../../kernel/model/packed-execution.js';

@@ -30,10 +30,10 @@ const MIN_PARTS_PER_OBJECT = 4;
 const MAX_ENTRIES = 1 << 12;
 
 /**
- * Step tables for a full-information algorithm, whose states are too large and too rarely equal to
- * be worth comparing. A local state is a process's history (its input and every inbox), so only
- * equal views are merged. When a state is needed, the process is replayed with all the calls of a
- * real execution, from `init` or from a copy of a frequently used state.
+ * Step tables (`step-tables.ts`) for a full-information algorithm, whose states are too large and
+ * too rarely equal to be worth comparing. A local state is a process's history (its input and every
+ * inbox), so only equal views are merged. When a state is needed, the process is replayed with all
+ * the calls of a real execution, from `init` or from a copy of a frequently used state.
  * @lemma L1
  */
 export class HistoryTables extends StepTables implements RecordingTables {
@@ -231,6 +231,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
     return state;
   }
 
+  /** Calls `send` only for its effect on the state, and ignores the messages. */
   #sendUnread(state: unknown, process: number, round: number): void {
     this.recorder.enter('send', process, round);
     for (let to = 0; to < this.model.n; to++)

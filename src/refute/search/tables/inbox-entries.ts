@@ -11,7 +11,10 @@ export class InboxEntries {
   /** Set if the algorithm tried to read a hidden sender, even if it caught the exception. */
   isSenderRead = false;
 
-  /** @param hidesSenders whether the positions in an inbox are made up */
+  /**
+   * @param hidesSenders whether reading `from` throws `NotAnonymous`. A search that treats
+   * processes as interchangeable needs this, because its inbox positions are not the real senders
+   */
   constructor(
     readonly values: Values,
     readonly hidesSenders: boolean,

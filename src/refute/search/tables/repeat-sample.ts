@@ -6,6 +6,7 @@ const ALWAYS_SAMPLED = 16;
 /**
  * Estimates how many histories lead to the same state, by sampling about 2√N of a round's N
  * histories. If k histories lead to each state, about 2(k−1) samples are repeats, regardless of N.
+ * A history is a process's input and all its inboxes (`history-tables.ts`).
  */
 export class RepeatSample {
   readonly #rounds: { seen: number; next: number; repeats: number }[] = [];

@@ -21,9 +21,10 @@ import {
 
 interface TableOptions {
   /**
-   * How `receive` is kept anonymous. Both kinds hide the senders. `any-order` also checks that
-   * every order of an inbox gives the same result, while `given-order` keeps the order of a real
-   * execution, and checks that `init` and `send` are the same for every process.
+   * How `receive` is kept anonymous, that is, independent of who sent each message. Both kinds hide
+   * the senders. `any-order` also checks that every order of an inbox gives the same result, while
+   * `given-order` keeps the order of a real execution, and checks that `init` and `send` are the
+   * same for every process.
    */
   readonly anonymous?: 'any-order' | 'given-order';
   /** States are kept after the last round, too. */
@@ -52,7 +53,7 @@ interface ReceiveCall {
 /** Whether this is the first or the second call with these arguments. */
 type CallIndex = 0 | 1;
 
-/** The result of a step that is announced, or that broke a rule. */
+/** The result of a step that is queued for a batch (see `announce`), or that broke a rule. */
 const UNKNOWN = -1;
 
 /** The result of a step in which the algorithm threw. Searches may meet millions of those. */
@@ -62,9 +63,10 @@ const THREW = -2;
 const BATCH = 512;
 
 /**
- * Step tables that identify equal states. Each function of the algorithm is called once per
- * distinct argument, with a fresh copy. If it returns new objects in its state, it is called
- * twice, as `Values` requires.
+ * Step tables (`step-tables.ts`) that give equal states the same number. Each function of the
+ * algorithm is called once per distinct argument, with a fresh copy. If it returns new objects in
+ * its state, it is called twice, so that `Values` can tell them from the constants of the
+ * algorithm's module.
  */
 export class StateTables extends StepTables implements RecordingTables {
   readonly #locals = new Rows(2);
@@ -74,6 +76,7 @@ export class StateTables extends StepTables implements RecordingTables {
   readonly #sendKey = new Int32Array(3);
   readonly #sent = new IntList();
   readonly #key = new Int32Array(this.model.n + 2);
+  /** The calls of `receive`, as local state, round and inbox. `#received` has their results. */
   readonly #receipts = new Rows(this.#key.length);
   readonly #received = new IntList();
   /** The two calls of `receive` get separate copies of each message. */

@@ -13,11 +13,12 @@ import {
 } from './step-tables.js';
 
 /**
- * Anonymous tables for an algorithm whose processes may store their numbers but behave identically.
- * A local state here lists the local states that p0, p1, … would have after the same input and
- * messages. Every step is run for every process, and all must send the same messages and decide the
- * same value, so it does not matter which process takes the step in an execution. A step throws
- * `NotAnonymous` otherwise.
+ * Step tables (`step-tables.ts`) for symmetry reduction, which let a search ignore which process is
+ * in which state. Processes may store their own numbers, but must behave identically. A local state
+ * here lists the local states that p0, p1, … would have after the same input and messages. Every
+ * step is run for every process, and all must send the same messages and decide the same value, so
+ * it does not matter which process takes the step in an execution. A step throws `NotAnonymous`
+ * otherwise.
  */
 export class SymmetricTables extends StepTables {
   /** The steps of the single processes. */

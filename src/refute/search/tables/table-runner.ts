@@ -59,9 +59,10 @@ interface CachedRound {
 }
 
 /**
- * Runs single executions using the merged search's tables. Processes with equal states and equal
- * inboxes share one result, both within and across executions. `Values` determines which states are
- * equal, and `StateTables` checks that no result depends on a process's number.
+ * Runs single executions on step tables, which cache the algorithm's steps (`step-tables.ts`).
+ * Processes with equal states and equal inboxes share one result, both within and across
+ * executions. `Values` determines which states are equal, and `StateTables` checks that no result
+ * depends on a process's number.
  */
 export class TableRunner implements DecisionRunner {
   #tables: StateTables;

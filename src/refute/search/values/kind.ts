@@ -1,3 +1,5 @@
+/* How `values.ts` takes apart and rebuilds each class of object that a state may contain. */
+
 import { types } from 'node:util';
 
 /** Thrown for an object that cannot be copied or compared by content. */
