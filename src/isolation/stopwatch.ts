@@ -1,4 +1,4 @@
-/** A longer gap between two looks means that this process was suspended or got no processor. */
+/** A longer gap between two readings means that this process was suspended or got no processor. */
 const MAX_GAP_MS = 500;
 const LONG_GAP_COUNTS_MS = 100;
 
@@ -24,7 +24,7 @@ export class Stopwatch {
   read(): number {
     const now = this.now();
     const gap = now - this.#lastRead;
-    // A long gap still counts a little, so that a limit is reached even if looks are rare.
+    // A long gap still counts a little, so that a limit is reached even if readings are rare.
     this.#elapsed += gap <= MAX_GAP_MS ? gap : LONG_GAP_COUNTS_MS;
     this.#lastRead = now;
     return this.#elapsed;

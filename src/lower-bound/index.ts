@@ -3,6 +3,10 @@
  * k-set agreement, shards, and the similarity graph. Processes and executions are numbered from 0,
  * and rounds from 1.
  *
+ * A chain is a sequence of executions. Each link between neighbours has a witness: a process that
+ * is correct and has the same view in both. α^i is the failure-free execution in which the first i
+ * processes have input 1 and the others 0, so a chain from α^0 to α^n proves the bound.
+ *
  * @module sameview/chain
  */
 

@@ -4,6 +4,11 @@ import type { PythonInterpreter } from '../external/python-host.js';
 import { timeLimit } from '../stopwatch.js';
 import type { PythonAssets } from './python-assets.js';
 
+/*
+ * Runs sameview's Python driver (`../external/sameview_driver/`) in Pyodide, a WebAssembly build of
+ * Python. The driver calls the user's class on request.
+ */
+
 /** What all interpreters of a task have in common. */
 export interface PyodideSetup {
   readonly assets: PythonAssets;

@@ -25,7 +25,10 @@ const FLUSH_MS = 1000;
 /** Maximum number of blank lines in a row. */
 const MAX_BLANK = 10_000;
 
-/** A program that speaks the line protocol. Any error stops it for good. */
+/**
+ * A running `--exec` program that speaks the line protocol of `protocol.ts`. It prints a greeting,
+ * and then answers each command with a turn: the lines up to "end". Any error stops it for good.
+ */
 export class ExecSession {
   readonly #program: Program;
   readonly #isMissing: (code: number) => boolean;

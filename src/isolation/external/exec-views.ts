@@ -2,6 +2,12 @@ import { safeSnippet } from '../../refute/algorithm/describe.js';
 import type { ExecSession } from './exec-session.js';
 import { type PlayedProcess, type ProgramTurn, quoteStart, resetCommand } from './protocol.js';
 
+/*
+ * An `--exec` program plays one process at a time: a reset command starts the process, and each
+ * round command delivers its messages (`protocol.ts`). A view is therefore a sequence of commands,
+ * and the program's answer to the last one, its turn, says what the process sends and decides.
+ */
+
 /** One way to reach a view: a command, sent in the previous view. */
 interface ViewOrigin {
   readonly before: CachedView | undefined;

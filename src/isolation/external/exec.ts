@@ -14,8 +14,9 @@ import { LINE_TEXT, type PlayedProcess, roundCommand } from './protocol.js';
 const MAX_INSTANCES = 16;
 
 /**
- * Starts a program that speaks the line protocol, and presents it as an algorithm. A state is the
- * number of a view.
+ * Starts a program that speaks the line protocol (`protocol.ts`), and presents it as an algorithm.
+ * A state is the number of a view, which is the sequence of commands that a process has received
+ * (`exec-views.ts`).
  * @throws AlgorithmFaultError
  */
 export function loadProgram(

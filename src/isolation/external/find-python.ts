@@ -6,6 +6,7 @@ import { timeLimit } from '../stopwatch.js';
 import type { ExternalOptions } from './options.js';
 import { Program } from './program.js';
 
+/** The folder that contains the driver, `sameview_driver`, which calls the user's Python class. */
 const DRIVER = join(createRequire(import.meta.url).resolve('#python-driver'), '..', '..');
 
 /** Prints the version, imports the driver and prints "ready". Must also parse as Python 2. */

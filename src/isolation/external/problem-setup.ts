@@ -1,6 +1,9 @@
 import type { Algorithm, ProblemParameters } from '../../refute/algorithm/algorithm.js';
 
-/** An adapter's functions that may depend on k and the number of values. */
+/**
+ * The functions of a wrapped Python class or program that may depend on the problem: the k of k-set
+ * agreement, and the number of input values.
+ */
 export type ProblemSetup<State = unknown> = Pick<
   Algorithm<State>,
   'rounds' | 'init' | 'supportsSize' | 'byzantineMessages'

@@ -16,7 +16,8 @@ export interface LoadedClass {
 }
 
 /**
- * A Python class as an algorithm.
+ * Wraps a Python class as an `Algorithm` whose functions send requests to the interpreter. States
+ * and messages stay in Python, and are represented here by their numbers.
  * @param init the request that creates a state for these steps
  */
 export function adapterOf(

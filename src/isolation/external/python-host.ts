@@ -14,7 +14,10 @@ export interface PythonHost {
   print(text: string): void;
 }
 
-/** An interpreter that runs the driver, and enforces the time limit of each call. */
+/**
+ * An interpreter that runs the driver (`sameview_driver/`), and enforces the time limit of each
+ * call.
+ */
 export interface PythonInterpreter {
   /**
    * Sends a request as JSON (see `dispatch.py`). Returns the reply, or the reason why none came.

@@ -9,13 +9,22 @@ import { inOwnInterpreters } from './python-per-process.js';
 import type { PythonSession } from './python-session.js';
 import { fromPython, type PythonState, type StepResult, stepsOf } from './python-steps.js';
 
+/*
+ * In a plain run, each process has its own instance of the user's modules and a real object that is
+ * never copied. A search normally shares one instance and copies states, so its results are checked
+ * against plain runs (see `refute/runtime/instances.ts`).
+ */
+
 /** Starting a process runs the user's file again, and a single call is a round trip. */
 const PLAIN_COST = { start: 300, call: 300, batchedCall: 15 };
 
 /** Copying a message takes about this much work for each character of its text. */
 const WORK_PER_CHARACTER = 0.3;
 
-/** Each of these reverses the order of a set of two strings with a probability of about 1/2. */
+/**
+ * Values of PYTHONHASHSEED. Each reverses the order of a set of two strings with a probability of
+ * about 1/2.
+ */
 export const OTHER_HASH_SEEDS: readonly number[] = [1, 2, 3, 4, 5, 6];
 
 /**
@@ -104,6 +113,7 @@ type PlayReply = readonly [
   size: number,
 ];
 
+/** Runs many histories in one request. A history is one process's start state and its inboxes. */
 function playerOf({ session }: LoadedClass): PlayHistories<PythonState, number> {
   return (histories, rounds, onStart) => {
     const data = histories.map(({ state, inboxes }) => [

@@ -52,7 +52,10 @@ const MAX_LINES = 20;
 const OUTPUT_HIDDEN_NOTE =
   '(Further output is hidden. "sameview run" shows all output of one execution.)\n';
 
-/** A Python interpreter that runs the driver, with a cache of its replies. */
+/**
+ * A Python interpreter that runs the driver, with a cache of its replies. The driver is the package
+ * in `sameview_driver/`, which calls the user's class on request.
+ */
 export class PythonSession {
   readonly #host: PythonHost;
   readonly #interpreter: PythonInterpreter;

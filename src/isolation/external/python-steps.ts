@@ -5,7 +5,10 @@ import type { BatchedSteps, ReceiveBatch, SendBatch } from '../../refute/runtime
 import type { ProblemSetup } from './problem-setup.js';
 import type { PythonSession } from './python-session.js';
 
-/** What the driver found in the user's file. See `describe` in `steps.py`. */
+/**
+ * What the Python driver (`sameview_driver/`) found in the user's file. See `describe` in
+ * `steps.py`.
+ */
 export interface PythonClass {
   readonly name: string;
   readonly early: boolean;

@@ -34,8 +34,10 @@ export async function performConfirmed(
 }
 
 /**
- * Whether loading the code again could show nothing that the plain run has not. Python's driver
- * reads the whole source, so it knows that. In JavaScript, the code that runs on loading is unseen.
+ * Whether a counterexample needs no confirmation in a new thread. It has already been run with a
+ * separate instance of the code for each process, which is enough if Python's driver has found
+ * nothing in the source that it cannot watch. In JavaScript, the code that runs on loading is not
+ * inspected, so a confirmation is always needed.
  */
 function isRepeatable({ reference }: Task, answer: TaskResult): boolean {
   if (!isPython(reference) || answer.kind !== 'refuted') return false;

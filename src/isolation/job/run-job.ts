@@ -72,7 +72,10 @@ function runLoadedJob(it: Loaded, job: Task['job'], recorder: Recorder): TaskRes
   }
 }
 
-/** The loader that stops another process does not know which execution was running. */
+/**
+ * Adds the current execution and call to a fault that lacks them. The code that stops a Python
+ * interpreter or another program does not know which execution was running.
+ */
 function withExecution(result: JobResult, { execution, call }: Recorder): TaskResult {
   if (result.kind !== 'faulty' || !('call' in result.fault) || result.fault.call) return result;
   return { ...result, fault: { ...(result.fault as StoppedFault), execution, call } };

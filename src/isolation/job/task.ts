@@ -22,6 +22,11 @@ export interface Task {
   /** The interpreter for a Python file. */
   readonly python?: string | undefined;
   readonly rules?: Limits['rules'];
+  /**
+   * `refute`, `valence` and `replay` run the functions with those names. `load` only lists the
+   * module's other algorithms. `malformed` attacks a proven algorithm with damaged messages, and
+   * `ill-formed` compares an execution's forged messages with those that correct processes send.
+   */
   readonly job:
     | { readonly kind: 'refute'; readonly setting: Request }
     | { readonly kind: 'load'; readonly setting: Setting }

@@ -6,7 +6,10 @@ import type { Task } from '../job/task.js';
 import { type Loaded, loadWith, unloadableFault } from './load.js';
 import type { Translations } from './modules.js';
 
-/** Loads a task's algorithm, and applies the task's rules to it. */
+/**
+ * Loads a task's algorithm, and applies the task's rules to it. Rules replace the algorithm's own
+ * properties, checks and declared Byzantine messages (see `Limits.rules`).
+ */
 export async function loadTask(
   { reference, directory, rules }: Task,
   translations: Translations,

@@ -24,8 +24,8 @@ import {
 import { killGroup, killMarked, MARKER_VARIABLE } from './kill-processes.js';
 
 /*
- * The watchdog: the main thread of the child process that own-process.ts starts. The algorithm runs
- * in another thread, so it cannot block the watchdog.
+ * The watchdog: the main thread of the child process that run-in-process.ts starts. The algorithm
+ * runs in another thread, so it cannot block the watchdog.
  */
 
 const WORKER = createRequire(import.meta.url).resolve('#refute-worker');

@@ -15,8 +15,9 @@ const PARAMETERS = ['module', 'exports', 'require', '__filename', '__dirname'];
 const MAX_PACKAGE_BYTES = 32_000;
 
 /**
- * Compiles a module and its imports once, and returns a function that runs them afresh. Large
- * packages other than the module's own are loaded only once.
+ * Compiles a module and its imports once, and returns a function that runs them afresh. Each call
+ * creates an instance with its own module-level variables, so that simulated processes do not share
+ * them. Large packages other than the module's own are loaded only once.
  */
 export function instantiator(path: string, directory: string): () => Exports {
   const modules =

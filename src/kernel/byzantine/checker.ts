@@ -1,10 +1,12 @@
 /*
  * Checks proofs that no algorithm solves consensus with n processes and up to f Byzantine failures
- * (Fischer, Lynch and Merritt, 1986). Run all doubles together for any number of rounds. Each
- * window is then a real execution: its doubles are the correct processes, and each Byzantine
- * process simulates the doubles that they hear from. So the doubles in a window decide the same
- * value, and a shared double carries that value to the next window. But validity requires 0 in the
- * first window and 1 in the last.
+ * (Fischer, Lynch and Merritt, 1986). A double is a copy of a process with a fixed input, and a
+ * window is a set of doubles.
+ *
+ * Run all doubles together for any number of rounds. Each window is then a real execution: its
+ * doubles are the correct processes, and each Byzantine process simulates the doubles that they
+ * hear from. So the doubles in a window decide the same value, and a shared double carries that
+ * value to the next window. But validity requires 0 in the first window and 1 in the last.
  */
 
 /** A copy of a process, with an input. `hears` indexes one double of each other process. */

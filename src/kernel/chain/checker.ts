@@ -16,8 +16,9 @@ import {
 /**
  * Checks a chain one execution at a time, in constant memory. Call `push` for each execution, then
  * call `verdict`. The checker compares the two executions of each link itself, and verifies any
- * witness that is named. If no claim is given, it is `bound` if validity forces different
- * decisions at the ends, as in α^0 and α^n, and `similar` otherwise.
+ * witness (a process that cannot distinguish them) that is named. If no claim is given, it is
+ * `bound` if validity forces different decisions at the ends, as in α^0 and α^n, and `similar`
+ * otherwise.
  * @lemma L3
  */
 export class Checker {
@@ -95,7 +96,8 @@ export class Checker {
   }
 
   /**
-   * A witness in the sense of the slides is one for every problem, and is quick to confirm.
+   * A process that is correct and has the same view in both executions is a witness for every
+   * problem. That is quick to confirm, so it is tried before the general rule in `carries`.
    * @lemma L2
    */
   #linkFault(witness: number | undefined): LinkFault | undefined {

@@ -31,9 +31,10 @@ export function forcedValue({ problem }: Model, execution: Execution): Value | u
 }
 
 /**
- * Whether `p` takes the decision of `a` to `b`. It is correct in `a`, so it has decided by the
- * deadline of `a`. It gets as far in `b` with the same view, so it decides the same value there.
- * The correct processes of `b` must agree with it, if it is one of them or agreement is uniform.
+ * Whether `p` forces execution `b` to have the same decision as `a`. Such a process is correct in
+ * `a`, so it has decided by the deadline of `a`. It gets as far in `b` with the same view, so it
+ * decides the same value there. The correct processes of `b` must agree with it, if it is one of
+ * them or agreement is uniform.
  * @param differsAfter the first round after which the views of `p` differ, if there is one
  * @lemma L2
  */

@@ -12,8 +12,9 @@ export type Similarity =
   | { readonly kind: 'invalid'; readonly side: Side; readonly fault: ExecutionFault };
 
 /**
- * Determines for every process p whether α ~p β, as defined in the slides. It compares who hears
- * from whom, round by round, and never builds a view.
+ * Determines for every process p whether α ~p β, which means that p is correct and has the same
+ * view in both executions. A model's `problem` may allow more such witnesses (see `carries`). This
+ * function compares who hears from whom, round by round, and never builds a view.
  * @lemma L2
  * @throws RangeError if `model` is invalid; call `modelFault` first
  */

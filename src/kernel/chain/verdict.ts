@@ -4,10 +4,11 @@ import type { ProcessComparison } from './process-comparison.js';
 
 /**
  * What a chain claims.
- * - `bound`: it leads from α^0 to α^n, so no algorithm solves consensus in the model. If the
- * model has a problem, any ends will do at which validity forces different decisions.
- * - `similar`: its ends are related by ≈, so every consensus algorithm decides the same value in
- * both.
+ * - `bound`: it leads from α^0 to α^n, the failure-free executions with all inputs 0 and all inputs
+ *   1, so no algorithm solves consensus in the model. If the model has a problem, any ends will do
+ *   at which validity forces different decisions.
+ * - `similar`: valid links connect its ends (written ≈), so every consensus algorithm decides the
+ *   same value in both.
  */
 export type Claim = 'bound' | 'similar';
 

@@ -32,9 +32,8 @@ export const CRASHES_AT_ONCE: Readonly<Partial<Record<Failures, number>>> = { 'o
 
 /**
  * The synchronous model: `n` processes p0 … p(n−1), up to `f` of which are faulty, and `rounds`
- * rounds, numbered from 1. Inputs are 0 … `values` − 1. The defaults follow the slides: crash
- * failures and two values. With `message-loss`, `f` is the maximum number of lost messages per
- * round.
+ * rounds, numbered from 1. Inputs are 0 … `values` − 1. The defaults are crash failures and two
+ * values. With `message-loss`, `f` is the maximum number of lost messages per round.
  */
 export interface Model {
   readonly n: number;
@@ -42,14 +41,17 @@ export interface Model {
   readonly rounds: number;
   readonly failures?: Failures;
   readonly values?: number;
-  /** What a chain is about, if that is not the consensus of the slides. */
+  /** The problem that a chain is about, if it is not textbook consensus. */
   readonly problem?: AgreementProblem;
 }
 
 /** The validity conditions. `forcedValue` says what each of them requires. */
 export const VALIDITIES = ['proposed', 'unanimous', 'commit', 'weak', 'sender'] as const;
 
-/** A variant of binary consensus. The slides have `weak` validity, and nothing else. */
+/**
+ * A variant of binary consensus. Textbook consensus has `weak` validity, non-uniform agreement and
+ * no deadline.
+ */
 export interface AgreementProblem {
   readonly validity: (typeof VALIDITIES)[number];
   /** Whether agreement also binds faulty processes. */

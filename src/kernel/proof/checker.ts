@@ -55,9 +55,9 @@ type Verdict = ProofVerdict | undefined;
 
 /**
  * Checks a proof in one model without walking its chain. Each lemma is checked once per combination
- * of round, number of live processes and numeric arguments. Earlier rounds and process names cannot
- * affect the result, and usually the round cannot either (see docs/how-to/proofs.md). Call
- * `advance` until it returns a verdict.
+ * of round, number of live processes and numeric arguments, which is called a case. Earlier rounds
+ * and process names cannot affect the result, and usually the round cannot either (see
+ * docs/how-to/proofs.md). Call `advance` until it returns a verdict.
  * @lemma L3
  */
 export class ProofChecker {
@@ -72,6 +72,7 @@ export class ProofChecker {
   readonly #failures: FailurePattern;
   readonly #theorem: CheckedCase;
   readonly #inputs: Value[];
+  /** The process that each name in scope is bound to. */
   readonly #named: number[] = [];
   readonly #isNamed: boolean[];
   #numbers: number[] = [];
@@ -80,6 +81,7 @@ export class ProofChecker {
   #end: Execution | undefined;
   #steps = 0;
   #stepsBefore = 0;
+  /** Set during `advance`, and left set if it throws. */
   #isInside = false;
   #answer: Verdict;
 

@@ -23,6 +23,10 @@ type Faces = Map<string, Face>;
  * Checks that a set of simplices proves that no algorithm solves k-set agreement (see
  * docs/explanation/k-set.md). Call `push` for each simplex, then call `verdict`.
  *
+ * A simplex consists of the views of k + 1 correct processes in one execution, and removing one
+ * view gives a face. A face knows the input values that occur in its views. The boundary ∂c holds
+ * the faces that belong to an odd number of members of c.
+ *
  * Let c_k be the set of all simplices. For j = k, k−1, …, 1, no face in the boundary ∂c_j may know
  * all values 0 … j, and c_(j−1) consists of the faces in ∂c_j that know no value above j−1.
  * Finally, the size of c_0 must be odd.

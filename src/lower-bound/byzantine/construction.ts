@@ -1,13 +1,20 @@
 import type { WindowProof } from '../../kernel/byzantine/checker.js';
 
+/*
+ * The hexagon argument of Fischer, Lynch and Merritt. A double is a copy of a process with a fixed
+ * input, and a window is a set of doubles that could be the correct processes of one execution.
+ * `kernel/byzantine/checker.ts` gives the argument.
+ */
+
 /** A proof together with its doubles' names, such as `p1=0`. */
 export interface NamedWindows extends WindowProof {
   readonly names: readonly string[];
 }
 
 /**
- * The groups that each copy of the groups a, b and c hears from. The short form omits the two
- * corners of the hexagon that are in no window.
+ * The processes form three groups a, b and c, and `a0` is the copy of group a with input 0. Each
+ * entry lists the other copies that a copy hears from. The short form omits the two corners of the
+ * hexagon that are in no window.
  */
 const SHAPES = {
   hexagon: { a0: 'b0 c1', b0: 'a0 c0', c0: 'a1 b0', a1: 'b1 c0', b1: 'a1 c1', c1: 'a0 b1' },

@@ -3,6 +3,11 @@ import { count, plural, range } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 import type { NamedWindows } from './construction.js';
 
+/*
+ * The messages for `kernel/byzantine/checker.ts`. A double is a copy of a process with a fixed
+ * input, and a window is a set of doubles that could be the correct processes of one execution.
+ */
+
 /** Names the processes that have no double in a window, as in "p0 is Byzantine". */
 export function describeByzantine({ n, doubles }: WindowProof, members: readonly number[]): string {
   const correct = new Set(members.map((it) => doubles[it]!.process));

@@ -18,6 +18,12 @@ import { modelDiagnostic } from '../chain/explain-execution.js';
 import type { NamedWindows } from './construction.js';
 import { describeByzantine, explainWindowFault } from './explain.js';
 
+/*
+ * The text format for proofs that Byzantine consensus needs n > 3f. A line declares either a double
+ * (a copy of a process, such as `p1=0` for p1 with input 0) or a window (the doubles that are
+ * correct in one execution). See `kernel/byzantine/checker.ts`.
+ */
+
 /** A parsed and checked proof. `fault` is the diagnostic if the kernel rejects it. */
 export interface CheckedWindows {
   readonly kind: 'windows';

@@ -15,7 +15,11 @@ import {
 } from './derivation.js';
 import { type ChainHeading, heading } from './heading.js';
 
-/** A chain of executions: its start, the links that follow, and how to name each execution. */
+/**
+ * A chain of executions: its start, the links that follow, and how to name each execution. The
+ * links are the leaves of `derivation`, a lazy tree whose inner nodes are called lemmas (see
+ * `derivation.ts`).
+ */
 export interface Chain {
   readonly model: Model;
   readonly start: Execution;

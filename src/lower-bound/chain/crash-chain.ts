@@ -25,7 +25,9 @@ export function crashChain(model: Model): Chain {
 }
 
 /**
- * Builds the chain whose turn i leads from α^i to α^(i+1). One-round chains use the slides' names.
+ * Builds a chain from n parts, called turns. Turn i flips the input of p_i, and so leads from α^i
+ * to α^(i+1), where α^i is the failure-free execution in which the first i inputs are 1. One-round
+ * chains use the textbook names instead of `naming`.
  */
 export function chainOfTurns(
   model: Model,
@@ -76,8 +78,8 @@ class Recursion {
   }
 
   /**
-   * crash(E, p, k): from E, which has no crash in round k or later, to E with p silent from round
-   * k.
+   * Leads from an execution with no crash in `round` or later to the same execution with p silent
+   * (sending nothing) from that round on.
    */
   silence(p: number, round: number, alive: readonly number[]): Lemma {
     return {
@@ -126,7 +128,10 @@ class Recursion {
     };
   }
 
-  /** C(k,c) with c = n − alive: C(r,c) = n−1−c, C(k,c) = C(k+1,c) + (n−1−c)(2·C(k+1,c+1) + 1). */
+  /**
+   * The number of links in `silence`. For round k of r, with c = n − alive earlier crashes, it is
+   * `C(r,c) = n−1−c` in the last round, and `C(k,c) = C(k+1,c) + (n−1−c)(2·C(k+1,c+1) + 1)` before.
+   */
   silenceLength(round: number, alive: number): bigint {
     if (round === this.rounds) return BigInt(alive - 1);
     const key = round * (this.n + 1) + alive;

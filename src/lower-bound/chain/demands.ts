@@ -15,8 +15,8 @@ import { normalizeModel } from './variant.js';
 export interface ChainDemands {
   readonly claim?: Claim | undefined;
   /**
-   * The given fields must match. The others default to crashes, 2 values and the slides' consensus.
-   * A chain that states no problem is checked for this one.
+   * The given fields must match. The others default to crashes, 2 values and textbook consensus. A
+   * chain that states no problem is checked for this one.
    */
   readonly model?: Partial<Model> | undefined;
   /** Like `model.problem`, but without a requirement on the rest of the model. */
@@ -57,7 +57,7 @@ export type DemandFault = { readonly path: Path } & (
   | { readonly code: 'claim.links'; readonly found: number }
 );
 
-/** What a chain with these ends proves: the bound if validity forces them apart. */
+/** What a chain with these ends proves: the bound if validity forces different decisions. */
 export function claimOf(model: Model, start: Execution, end: Execution): Claim {
   return areForcedApart(model, start, end) ? 'bound' : 'similar';
 }

@@ -7,6 +7,11 @@ import type { Execution } from '../../kernel/model/execution.js';
 import { plural } from '../../text/count.js';
 import { omittedBy } from '../failures/omissions.js';
 
+/*
+ * Puts the kernel's comparison of two executions into words. `standings` has an entry for each
+ * process, which says where it is faulty, and when and why its two views first differ.
+ */
+
 /** Maximum number of steps to show in full. A longer explanation shows only its ends. */
 const MAX_STEPS = 4;
 

@@ -9,7 +9,7 @@ import { messageTitle } from './step-titles.js';
 /**
  * The message-loss chain from α^0 to α^n, for f ≥ n−1 ≥ 1 and any number of rounds r. It has
  * n(2n−1)^r links, and in each round only one sender's messages are lost. For one round it is the
- * chain from the slides.
+ * textbook chain.
  */
 export function lossChain(model: Model): Chain {
   const recursion = new Recursion(model.n, model.rounds);
@@ -54,7 +54,10 @@ class Recursion {
     return { kind: 'lemma', title: `α^${i}`, length: this.#links[0]!, effect: [flip], parts };
   }
 
-  /** After the last round any other process is a witness. */
+  /**
+   * The links between a secret's two executions. After the last round one link is enough, because
+   * any other process is a witness.
+   */
   #join(secret: Secret): Derivation {
     const { title, process, round, from, to, flip } = secret;
     const effect: readonly Change[] = [flip ?? { kind: 'omissions', from, to }];

@@ -2,11 +2,17 @@ import { type Chain, type HeadingOf, levelOf, type Place, type WalkLevel } from 
 import { type Link, title } from './derivation.js';
 import { type ChainHeading, fullName, heading } from './heading.js';
 
+/*
+ * Names for the executions of a generated chain. α^i is the failure-free execution in which the
+ * first i inputs are 1, and turn i is the part of the chain from α^i to α^(i+1). A name is computed
+ * from the path to the execution's link in the chain's tree of lemmas (`derivation.ts`).
+ */
+
 /** How a chain names its executions. */
 export type ChainNaming = Pick<Chain, 'name' | 'outline'>;
 
 /**
- * The slides' names for one round: α^i; α_j^i, where the messages of p_i to the j highest-numbered
+ * The textbook names for one round: α^i; α_j^i, where the messages of p_i to the j highest-numbered
  * others are missing; β_j^i, the same with p_i proposing 1. α_0^i is written α^i, and β_0^i is
  * α^(i+1).
  */

@@ -2,7 +2,7 @@ import { type Chain, Walk } from './chain.js';
 import { length, linksOf, partsOf } from './derivation.js';
 import type { NumberedStep } from './excerpt.js';
 
-/** One of the slides' names: α^i, α_j^i or β_j^i. */
+/** An execution's textbook name: α^i, α_j^i or β_j^i. `name.ts` says what each one means. */
 export interface SlideName {
   readonly letter: 'α' | 'β';
   readonly i: number | 'n';

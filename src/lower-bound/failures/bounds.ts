@@ -3,6 +3,11 @@ import type { SetAgreementModel } from '../../kernel/set-agreement/model.js';
 import { count, plural } from '../../text/count.js';
 import type { Bound } from './failure-kind.js';
 
+/*
+ * For each failure model and task, the maximum number of rounds that are provably too few (`most`),
+ * and the explanation for a user who asks for a proof with more rounds (`reason`).
+ */
+
 /** Consensus with crash failures. */
 export const CRASHES: Bound<Model> = {
   most: maxConsensusRounds,

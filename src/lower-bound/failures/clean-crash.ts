@@ -41,7 +41,10 @@ function allOrNone({ faulty, must, may }: RoundOutcome): readonly RoundOutcome[]
   }));
 }
 
-/** Makes each crash reach all other processes if it reaches most of its audience, or else none. */
+/**
+ * Makes each crash reach all other processes if it reaches most of those that are still running, or
+ * else none.
+ */
 export function withCleanCrashes(execution: Execution): Execution {
   const crashes = execution.crashes.map((crash) => {
     const { reached, missed } = receiversOf(execution, crash);

@@ -93,6 +93,7 @@ function ways({ n, f }: FailedSoFar): readonly RoundOutcome[] {
   return all.map(({ must }) => ({ faulty: 0, must, may }));
 }
 
+/** The number of outcomes of a round, which is the number of sets of at most f messages. */
 function coupledWays({ n, f }: Model): number {
   let sets = 0;
   for (let lost = 0; lost <= f && Number.isFinite(sets); lost++)

@@ -24,6 +24,7 @@ export interface Comparison {
   readonly processes: readonly number[];
   readonly first: ComparedExecution;
   readonly second: ComparedExecution;
+  /** For each process, where it is faulty, where its views differ, and whether it is a witness. */
   readonly standings: readonly ProcessComparison[];
   readonly witnesses: readonly number[];
   /** Whether the views of a process differ at the end of a round; round 0 is the beginning. */

@@ -6,8 +6,9 @@ import { notBuilt, STRATEGIES, type Strategy } from '../chain/strategy.js';
 import { deadlineWith } from './problem.js';
 
 /**
- * The smallest model of the slides whose chain also proves the bound for this model's problem. A
- * chain with e failures in d rounds does, if the processes must decide by round d with e failures.
+ * The smallest model for textbook consensus (one without a `problem`) whose chain also proves the
+ * bound for this model's problem. A chain with e failures in d rounds proves it if the processes
+ * must decide by round d with e failures. Undefined if the strategy can build no such chain.
  */
 export function slidesModelFor(
   { problem, ...model }: Model,

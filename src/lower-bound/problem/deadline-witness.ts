@@ -1,4 +1,9 @@
-/* Witnesses that only a deadline or uniform agreement allows, and those that it does not. */
+/*
+ * Explains why a process is or is not a link's witness. Normally a witness is correct and has the
+ * same view in both executions. With a deadline, its views may differ after it has decided, and
+ * with uniform agreement it may be faulty in one execution. The rule itself is `carries` in
+ * `kernel/chain/problem.ts`.
+ */
 
 import type { ProcessComparison, Side } from '../../kernel/chain/process-comparison.js';
 import type { Execution } from '../../kernel/model/execution.js';
@@ -11,7 +16,7 @@ import { deadlineWith } from './problem.js';
 
 type Pair = readonly [Execution, Execution];
 
-/** Whether a problem has more witnesses than the slides' consensus. */
+/** Whether a problem has more witnesses than textbook consensus. */
 export function hasMoreWitnesses({ problem }: Model): boolean {
   return problem?.uniform === true || problem?.deadline !== undefined;
 }

@@ -74,7 +74,7 @@ export interface ProblemChoice {
   readonly deadline?: readonly number[] | undefined;
 }
 
-/** The chosen problem without its defaults, or undefined for the consensus of the slides. */
+/** The chosen problem without its defaults, or undefined for textbook consensus. */
 export function chosenProblem(choice: ProblemChoice): AgreementProblem | undefined {
   const { uniform = false, deadline = [] } = choice;
   const extras = { ...(uniform && { uniform }), ...(deadline.length > 0 && { deadline }) };

@@ -51,8 +51,13 @@ export interface LoopTurn {
   readonly steps: () => readonly BodyStep[];
 }
 
-/** Interprets a lemma's body for concrete processes, recording its links and lemma uses. */
+/**
+ * Interprets a lemma's body for concrete processes, recording its links and lemma uses. `expand.ts`
+ * builds a chain from these steps. The proof must have been accepted, because nothing is checked
+ * here. `kernel/proof/proof.ts` defines the statements.
+ */
 export class Body {
+  /** The process that each name in scope is bound to. */
   readonly #names: number[] = [];
   readonly #numbers: readonly number[];
   /** The current failures. Each change replaces the array. */
@@ -172,6 +177,7 @@ export class Body {
     if (links > 0n) this.#steps.push({ action, links, failing: this.#failing, proposals });
   }
 
+  /** Records a link that removes or restores one sender's messages in one round. */
   #send(link: Messages<number>, isRemoval: boolean): void {
     const process = this.#names[link.sender]!;
     const round = this.#number(link.round);

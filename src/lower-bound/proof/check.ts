@@ -11,7 +11,10 @@ import type { Explanation } from '../chain/explain-execution.js';
 import type { ReadProof } from './format/result.js';
 import { failures } from './format/write.js';
 
-/** Runs the kernel on a proof, one case at a time, and yields the number of steps so far. */
+/**
+ * Runs the kernel on a proof, one case at a time, and yields the number of steps so far. A case is
+ * a lemma with a particular round, number of live processes and numeric arguments.
+ */
 export function checkingProof(
   proof: Proof<number>,
   model: Model,

@@ -7,9 +7,10 @@ import type { Work } from '../../work.js';
 import { type Chain, stepsFrom } from '../chain/chain.js';
 
 /**
- * A chain from α^0 to α^n whose executions are called steps. `faulty` holds one bitset per step.
- * `unfit` holds one per link: the processes that cannot witness it, because they are faulty on
- * either side or can distinguish the two sides.
+ * A consensus chain from α^0 to α^n with some executions skipped, from which `subdivision.ts`
+ * builds its simplices. `steps` are the remaining executions, and `faulty` holds a bit set for
+ * each. `unfit` holds a bit set for each link: the processes that cannot witness it, because they
+ * are faulty on either side or can distinguish the two sides.
  */
 export interface Staircase {
   readonly steps: readonly Execution[];

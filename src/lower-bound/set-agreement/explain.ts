@@ -14,6 +14,11 @@ import {
   explainModelFault,
 } from '../chain/explain-execution.js';
 
+/*
+ * The messages for `kernel/set-agreement/checker.ts`. A simplex consists of the views of k + 1
+ * correct processes in one execution, and a face is a subset of those views.
+ */
+
 export function explainSetAgreementModelFault(
   fault: SetAgreementModelFault,
   model: SetAgreementModel,

@@ -18,7 +18,10 @@ import { formatExecution, type NotationFault, parseExecution } from '../chain/no
 import { explainSetAgreementModelFault, explainSimplicesFault } from './explain.js';
 import { setAgreementModelText } from './provable.js';
 
-/** Reads simplices from a stream of bytes. */
+/**
+ * Reads a lower-bound proof for k-set agreement from a stream of bytes. The proof is a list of
+ * simplices, each of which is an execution with k + 1 of its correct processes.
+ */
 export function readSimplices(chunks: Chunks, sink: SimplexSink): Promise<ReadResult> {
   return read<ReadResult>(
     chunks,

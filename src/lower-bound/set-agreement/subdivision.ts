@@ -20,9 +20,10 @@ const LIMITS = { processes: 31, links: 40_000, orders: 1e10, simplices: 3_000_00
  * Generates simplices that prove that k-set agreement needs more than `rounds` rounds. Call
  * `notProvable` first.
  *
- * Each point N ≥ x_1 ≥ … ≥ x_k ≥ 0 merges k executions of a consensus chain with at most `rounds`
- * failures. Kuhn's triangulation of these points is subdivided at the witnesses' views, and
- * duplicates cancel (see docs/explanation/k-set.md).
+ * A simplex is an execution with k + 1 of its correct processes. Take a consensus chain with N
+ * links and at most `rounds` failures. Each integer point N ≥ x_1 ≥ … ≥ x_k ≥ 0 stands for the
+ * execution that merges the chain's executions x_1, …, x_k. Kuhn's triangulation of these points is
+ * subdivided at the witnesses' views, and duplicates cancel (see docs/explanation/k-set.md).
  * @throws LimitReached if the proof would be too large
  */
 export function* subdivision(model: SetAgreementModel): Work<readonly Simplex[]> {
@@ -76,7 +77,10 @@ function stepsIn(top: number, k: number): number {
   return (2 * top) ** k;
 }
 
-/** A simplex that does not know some value cannot decide it, so it is dropped. */
+/**
+ * Adds a simplex modulo 2, so that two with the same views cancel. A simplex that does not know
+ * some value cannot decide it, so it is dropped.
+ */
 function toggle(
   kept: Map<string, Simplex>,
   views: Views,

@@ -9,7 +9,10 @@ export interface GraphComponent {
   readonly views: readonly (readonly number[])[];
 }
 
-/** The component of the facet `start`. `nodeOf` maps its facets to their nodes, in node order. */
+/**
+ * The component of the facet `start`, which is a node of the whole graph (`similarity-graph.ts`).
+ * `nodeOf` maps its facets to their nodes, in node order.
+ */
 export function componentAround(
   graph: SimilarityGraph,
   start: number,

@@ -8,7 +8,11 @@ import type {
   RoundOutcome,
 } from '../failures/failure-kind.js';
 
-/** Caches the possible outcomes of a round for each situation, and lists them on demand. */
+/**
+ * Caches what can happen in a round, given the bit sets of the processes that are already faulty
+ * and of those that have stopped. A `Delivery` says whom each process hears in the round, and a
+ * `RoundOutcome` describes many deliveries at once.
+ */
 export class Deliveries {
   readonly #outcomes = new Map<number, readonly RoundOutcome[]>();
   readonly #deliveries = new Map<number, readonly Delivery[]>();
@@ -19,13 +23,17 @@ export class Deliveries {
     readonly limit = Number.POSITIVE_INFINITY,
   ) {}
 
+  /** The possible deliveries in compact form. */
   ways(faulty: number, stopped: number, isLast: boolean): readonly RoundOutcome[] {
     const { n, f } = this.model;
     const situation = { n, f, faulty, stopped, isLast };
     return cached(this.#outcomes, situation, () => this.failures.ways(situation));
   }
 
-  /** @throws LimitReached if there are too many, since each leads to a distinct state */
+  /**
+   * Lists the possible deliveries one by one.
+   * @throws LimitReached if there are too many, since each leads to a distinct state
+   */
   each(faulty: number, stopped: number, isLast: boolean): readonly Delivery[] {
     return cached(
       this.#deliveries,

@@ -15,8 +15,9 @@ import {
 } from './similarity-graph.js';
 
 /*
- * The search that lists every facet. The faster searches treat the last round as a product of what
- * each process can hear; this one handles failure models where that does not hold.
+ * The search that lists every facet, that is, every node of the similarity graph. The faster
+ * searches treat the last round as a product of what each process can hear; this one handles
+ * failure models where that does not hold.
  */
 
 /** Measured memory use per facet, and per process in a facet. */

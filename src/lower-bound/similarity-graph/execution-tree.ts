@@ -5,6 +5,12 @@ import { LimitReached, type Work } from '../../work.js';
 import type { Delivery, FailureModel, History } from '../failures/failure-kind.js';
 import { Deliveries } from './deliveries.js';
 
+/*
+ * Enumerates a model's executions round by round. Equal views get the same number, so a global
+ * state is a row of numbers. After the last round only the views of the correct processes are kept.
+ * Such a row is called a facet, and is a node of the similarity graph.
+ */
+
 /** The placeholder for the view of a crashed process or, in a facet, of a faulty one. */
 export const NONE = -1;
 
@@ -118,6 +124,7 @@ export function unanimousViews({ model, views }: StateTree, value: Value): Int32
   return seen;
 }
 
+/** Builds a level by applying every possible delivery (who hears whom) to every previous state. */
 class Round implements Level {
   readonly states: Rows;
   readonly views: Rows;
@@ -127,7 +134,7 @@ class Round implements Level {
   readonly #view: Int32Array;
   readonly #state: Int32Array;
   readonly #known: Int32Array;
-  /** The entries of `#known` that the current state has filled. */
+  /** The entries of `#viewCache` that the current state has filled. */
   readonly #filled: number[] = [];
 
   constructor(

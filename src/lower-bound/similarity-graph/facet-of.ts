@@ -4,7 +4,10 @@ import { faultyIn } from '../failures/omissions.js';
 import { NONE, viewOfInput } from './execution-tree.js';
 import type { SimilarityGraph } from './similarity-graph.js';
 
-/** The index of an execution's facet. @throws if the execution is not in the graph's model */
+/**
+ * The index of an execution's facet: the graph's node with the same correct processes and views.
+ * @throws if the execution is not in the graph's model
+ */
 export function facetOf({ tree }: SimilarityGraph, execution: Execution): number {
   const { model, views, facets } = tree;
   const processes = Array.from({ length: model.n }, (_, p) => p);

@@ -1,7 +1,10 @@
 import type { Rows } from '../../collections/rows.js';
 import { NONE, type StateTree } from './execution-tree.js';
 
-/** For each view after the tree's last round, the bit set of input values that it knows. */
+/**
+ * For each view after the tree's last round, the bit set of input values that it knows. A view
+ * knows a value if it contains some process's input with that value.
+ */
 export function knownValues({ model: { n, values = 2 }, views }: StateTree): Int32Array {
   let knows: Int32Array = Int32Array.from(
     { length: values * n },
@@ -19,5 +22,8 @@ export function knownFrom(before: Int32Array, rows: Rows, n: number): Int32Array
   return knows;
 }
 
-/** What a view knows exactly if it occurs in an execution in which all inputs are 0, or all 1. */
+/**
+ * The bit sets {0} and {1}. A view knows only v if and only if it occurs in an execution in which
+ * all inputs are v.
+ */
 export const [ONLY_ZERO, ONLY_ONE] = [1 << 0, 1 << 1];

@@ -12,8 +12,8 @@ import {
 } from './similarity-graph.js';
 
 /**
- * A node of the graph: executions that no correct process can distinguish and, optionally, their
- * renamings.
+ * A node of the graph: executions that no correct process can distinguish (a facet) and,
+ * optionally, those that differ from them only by a permutation of the processes (a renaming).
  */
 export interface OutlineNode {
   /** A sample execution, in chain notation. */

@@ -23,6 +23,7 @@ interface Unanimous {
   readonly value: Value;
 }
 
+/** Derives a decision rule that solves consensus from the graph's components, if one exists. */
 export function ruleOf(graph: SimilarityGraph): Rule {
   const components = componentsOf(graph);
   const knowing = knownValues(graph.tree);

@@ -20,7 +20,7 @@ export interface SimilarityGraph {
   readonly views: Int32Array;
   readonly first: Int32Array;
   readonly facets: Int32Array;
-  /** The facets of α^0 and α^n. */
+  /** The facets of α^0 and α^n, the failure-free executions with all inputs 0 and all inputs 1. */
   readonly zero: number;
   readonly one: number;
 }

@@ -28,6 +28,13 @@ import { QuotientSearch } from './quotient/search.js';
 import { shortestChain } from './quotient/shortest.js';
 import { States } from './quotient/states.js';
 
+/*
+ * Measures the similarity graph (`similarity-graph.ts`) and finds shortest chains, with the search
+ * that suits the model: `quotient/` for crashes with binary inputs, `enumerated.ts` for message
+ * loss, and `pseudospheres/` otherwise. Only the first can use symmetry, which merges executions
+ * that differ by a renaming (permutation) of the processes.
+ */
+
 /** With more processes, there are too many renamings to list or too many sets to number. */
 export const MAX_RENAMED = 9;
 export const MAX_PROCESSES = 20;

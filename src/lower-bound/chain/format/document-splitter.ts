@@ -9,7 +9,7 @@ const [OPEN_ARRAY, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 
 /** The length of "executions" with each letter escaped. */
 const MAX_KEY_LENGTH = 6 * 'executions'.length;
 
-/** Receives the parts of a document. Returning a result stops the cutter. */
+/** Receives the parts of a document. Returning a result stops the splitter. */
 export interface DocumentParts {
   /** Called when the executions start. `header` is the text up to and including their bracket. */
   begin(header: HeaderText): ReadResult | undefined;
@@ -22,7 +22,7 @@ export interface DocumentParts {
    * Called when the object closes. `header` is its text without the executions array's elements.
    */
   close(header: HeaderText): ReadResult | undefined;
-  /** The first bytes after the object, at position `at`. The cutter reads no further. */
+  /** The first bytes after the object, at position `at`. The splitter reads no further. */
   rest(bytes: Uint8Array, at: Position): ReadResult | undefined;
 }
 

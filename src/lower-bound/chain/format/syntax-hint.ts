@@ -89,7 +89,7 @@ const FAILS = String.raw`(?!/(?!\d))${SIGN}`;
 
 const AND = String.raw`(?:\s*(?:[+&/;]|and)\s*)`;
 
-/** Common habits from lecture slides and other notations. The first match wins. */
+/** Common habits from textbooks and other notations. The first match wins. */
 const MISTAKES: readonly KnownMistake[] = [
   { pattern: /\/\//g, say: () => 'comments start with #, not //', write: '#' },
   {

@@ -141,7 +141,7 @@ export class TextScanner {
     return at;
   }
 
-  /** The crash begins with a space at `start`, and its `@` is at `sign`. */
+  /** The crash begins with a space at `start`, and its `@` is at `markerAt`. */
   #crash(bytes: Uint8Array, start: number, markerAt: number, process: number): number {
     const length = this.#lengths[process]!;
     if (length > 0 && this.#repeats(bytes, this.#offsets[process]!, start, length))

@@ -7,8 +7,9 @@ import type { CheckPool, StretchTask } from './task.js';
 const TASKS_PER_THREAD = 3;
 
 /**
- * Continues a `StretchCheck` on a pool, with `size` links per task. Results are joined in order, so
- * `known` always describes a prefix of the stretch and can be saved.
+ * Continues the check of a stretch (consecutive links of a generated chain) on a thread pool, with
+ * `size` links per task. Results are joined in order, so `known` always describes a prefix of the
+ * stretch and can be saved.
  */
 export class SplitStretchCheck {
   readonly #queue: Promise<Similar | Rejected>[] = [];

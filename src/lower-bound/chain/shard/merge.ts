@@ -53,10 +53,11 @@ interface Problem {
 }
 
 /**
- * Merges shard results into a verdict on the whole chain. This is sound if every result is true and
- * every shard ends where the next one starts, because ≈ is transitive. Since a result can be
- * forged, everything that can be checked without the links is checked too: shard numbers and
- * origins, the ends of generated shards, and whether the bound can hold at all.
+ * Merges the results for shards (separately checked parts of a chain) into a verdict on the whole
+ * chain. This is sound if every result is true and every shard ends where the next one starts,
+ * because valid chains with a common end form a valid chain. Since a result can be forged,
+ * everything that can be checked without the links is checked too: shard numbers and origins, the
+ * ends of generated shards, and whether the bound can hold at all.
  */
 export function merge(shards: readonly FiledShard[], claim?: Claim): MergeResult {
   const sorted = shards.toSorted((a, b) => Number(a.result.shard.index - b.result.shard.index));

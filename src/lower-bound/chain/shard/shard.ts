@@ -2,7 +2,10 @@ import type { Execution } from '../../../kernel/model/execution.js';
 import type { Model } from '../../../kernel/model/model.js';
 import { describeModel } from '../variant.js';
 
-/** Part `index` (from 1) of a chain that is split into `of` parts. */
+/**
+ * Part `index` (from 1) of a chain that is split into `of` parts. Shards can be checked separately,
+ * and `merge` combines their results.
+ */
 export interface Shard {
   readonly index: bigint;
   readonly of: bigint;
@@ -59,6 +62,7 @@ export interface Origin {
   readonly generated: Generated | undefined;
 }
 
+/** A part of the chain that `strategy` builds. */
 export interface Generated extends Stretch {
   readonly strategy: string;
 }
@@ -66,6 +70,7 @@ export interface Generated extends Stretch {
 /** `partial` means that the shard has not been fully checked yet. */
 export type ShardOutcome = Similar | Refused;
 
+/** The checked part of a shard: `links` valid links lead from `start` to `end`. */
 export interface Similar {
   readonly kind: 'complete' | 'partial';
   readonly links: bigint;

@@ -21,6 +21,18 @@ import {
 } from './silenced-set.js';
 import type { Split } from './split.js';
 
+/*
+ * Builds the short chain, which docs/explanation/short.md explains with a diagram. The terms are:
+ * - A turn of round k is a part of the chain that silences one set of processes from round k on
+ *   (`SilencedSet`). The turns of round k+1 are nested in those of round k.
+ * - A turn's act is the change that this silence hides. In round 1, a block of processes flips its
+ *   inputs. In a later round, the silent processes lose or regain messages of the previous round.
+ * - The other processes lose a turn's messages group by group, and regain them after the act. Each
+ *   group does so in its own turn of the next round, in the order that `GroupOrder` gives.
+ * - The split says how many processes are silenced together in each round (`split.ts`).
+ * - `above` holds the processes that the enclosing turns have silenced from an earlier round.
+ */
+
 /**
  * The crashes in one round during a turn of the next round, and the processes that are silent
  * because they crashed in this round or earlier.
@@ -428,6 +440,7 @@ export class Recursion {
     return made;
   }
 
+  /** The last-round turn during which a round-`k` turn's act takes place. */
   #last(k: number, turn: SilencedSet): SilencedSet {
     return k === this.split.rounds ? turn : this.#last(k + 1, this.#nest(k, turn));
   }

@@ -5,7 +5,9 @@ export type Processes = readonly number[];
 
 /**
  * The processes that are silent from some round on, with the previous and next such sets. `before`
- * is empty for the first set, and `after` is empty for the last.
+ * is empty for the first set, and `after` is empty for the last. The part of the short chain that
+ * silences one set is called a turn, and the change that the silence hides is its act (see
+ * `recursion.ts`).
  */
 export interface SilencedSet {
   readonly silent: Processes;

@@ -1,7 +1,8 @@
 /**
  * How the short chain distributes its crashes. In round k, `sizes[k−1]` processes are silenced at a
  * time, in addition to those silenced in earlier rounds. The lengths are derived in
- * docs/explanation/short.md.
+ * docs/explanation/short.md. An act is the change that a silent group hides: its inputs flip, or it
+ * loses or regains messages of the previous round.
  */
 export class Split {
   readonly n: number;
@@ -113,7 +114,10 @@ export function bestSplit(n: number, f: number, rounds: number): Split {
   return splits.reduce((best, split) => (split.length < best.length ? split : best));
 }
 
-/** The group sizes from some round on, and the logarithm of T for the round before. */
+/**
+ * The group sizes from some round on, and the logarithm of T (see `Split.step`) for the round
+ * before.
+ */
 interface Tail {
   readonly sizes: readonly number[];
   readonly log: number;

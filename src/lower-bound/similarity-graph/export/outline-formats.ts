@@ -2,6 +2,8 @@ import type { Model } from '../../../kernel/model/model.js';
 import { modelText } from '../../chain/variant.js';
 import type { Outline } from '../outline.js';
 
+/* Export formats for an `Outline`, which is the similarity graph as lists of nodes and edges. */
+
 /** The outline as CSV: one line per node, with its neighbours. */
 export function* csv({ nodes, edges, chain }: Outline): Generator<string> {
   const isOnChain = new Set(chain);

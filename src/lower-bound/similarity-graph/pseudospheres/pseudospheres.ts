@@ -12,11 +12,12 @@ import { NONE, type StateTree, situationOf, stateTree } from '../execution-tree.
 const PROGRESS_INTERVAL = 1 << 12;
 
 /**
- * The similarity graph without a list of facets. The executions that share a state before the last
- * round and a set of correct processes form a pseudosphere (Herlihy, Rajsbaum and Tuttle 1998):
- * each correct process hears from all correct processes and, independently, from any subset of the
- * other running ones. A pseudosphere is therefore a product of facets. Views of two different
- * processes share a facet if and only if they share a pseudosphere.
+ * The similarity graph without a list of its nodes, the facets (see `../similarity-graph.ts`). The
+ * executions that share a state before the last round and a set of correct processes form a
+ * pseudosphere (Herlihy, Rajsbaum and Tuttle 1998): each correct process hears from all correct
+ * processes and, independently, from any subset of the other running ones. A pseudosphere is
+ * therefore a product of facets. Views of two different processes share a facet if and only if they
+ * share a pseudosphere.
  *
  * An excerpt is what a process hears in the last round: the views of some processes in that state.
  * A view is an excerpt plus its receiver, and has the number n·excerpt + process.
@@ -30,8 +31,9 @@ export class Pseudospheres {
    */
   readonly hearers = new IntList();
   /**
-   * A union groups the facets that differ only in which process hears which. It consists of the
-   * excerpt of everything that their processes hear, and the set of correct processes.
+   * A union groups the facets that have the same correct processes, and in which those processes
+   * together hear the same excerpt. A row holds that excerpt and the set of correct processes.
+   * Pseudospheres overlap but unions do not, so unions are used to count the facets.
    */
   readonly unions = new Rows(2);
   /** For each union, the number of optional senders in its excerpt. */
@@ -105,7 +107,7 @@ export class Pseudospheres {
     for (const some of subsetsOf(may[hearer]!)) this.#hear(state, must[hearer]!, some, correct);
   }
 
-  /** A subset of the optional senders, together with all required ones. */
+  /** Adds the excerpt for hearing the required senders `must` and the optional senders `some`. */
   #hear(state: number, must: number, some: number, correct: number): void {
     const excerpt = this.#excerptOf(state, must | some);
     this.heard.push(excerpt);

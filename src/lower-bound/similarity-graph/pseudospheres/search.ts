@@ -20,6 +20,10 @@ const [UNTOUCHED, DONE] = [-1, -2];
 /**
  * Breadth-first search over views and pseudospheres. A view's distance is the number of links from
  * α^0 to the nearest facet that contains it.
+ *
+ * A pseudosphere holds the executions that share their correct processes and their state before the
+ * last round. An excerpt is what a process hears in the last round, and a view has the number
+ * n·excerpt + process (see `pseudospheres.ts`).
  */
 export class PseudosphereSearch {
   /** The distance of each view, or NONE if it is unreachable. */
@@ -27,9 +31,7 @@ export class PseudosphereSearch {
   /** The views of all processes in α^0 and α^n. */
   readonly zero: readonly number[];
   readonly one: readonly number[];
-  /**
-   * Excerpt e is in the pseudospheres `pseudospheres[first[e]]` … `pseudospheres[first[e+1] − 1]`.
-   */
+  /** Excerpt e is in the pseudospheres `#spheres[#first[e]]` … `#spheres[#first[e+1] − 1]`. */
   #first: Int32Array = new Int32Array();
   #spheres: Int32Array = new Int32Array();
 

@@ -7,6 +7,12 @@ import type { Extent } from '../quotient/counts.js';
 import { estimate, type Pseudospheres, pseudospheresOf } from './pseudospheres.js';
 import { PseudosphereSearch, shortestChain } from './search.js';
 
+/*
+ * Computes the statistics of `../survey.ts` without listing the last round's outcomes. See
+ * `pseudospheres.ts` for pseudospheres, excerpts and unions. `own` always refers to the component
+ * of α^0, the failure-free execution with all inputs 0.
+ */
+
 /** The statistics computed from pseudospheres, for a model with at least one round. */
 export interface PseudosphereSurvey extends Statistics {
   readonly shortest: number | undefined;

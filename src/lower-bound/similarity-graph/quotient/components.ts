@@ -9,6 +9,12 @@ import { forgetAll, originOf, type StateWithRoots, stabilizer } from './naming.j
 import { factorial, identity, Subgroup } from './renamings.js';
 import type { States } from './states.js';
 
+/*
+ * Counts and measures the similarity graph's connected components, using only the states before the
+ * last round. A state is in the same component as those that result from forgetting one of its
+ * processes. See `states.ts` for these terms, and `naming.ts` for roots and names.
+ */
+
 /** The number of states to join or count between progress reports. */
 const PROGRESS_INTERVAL = 1 << 14;
 
@@ -124,7 +130,11 @@ class Neighbours {
   }
 }
 
-/** Names are listed root by root, followed by the names of processes that no other has heard of. */
+/**
+ * Extends an assignment of names (process numbers) from a state to its neighbours, and collects the
+ * component's symmetries in `group`. A state's names are listed root by root, followed by the names
+ * of the processes that it has not heard of.
+ */
 class ComponentNaming {
   readonly #round: number;
 
@@ -149,6 +159,7 @@ class ComponentNaming {
         this.#up(above, forgetAll(this.states, this.#round, above, 1 << x), own);
   }
 
+  /** Adds the state's own symmetries, including swaps of processes that it has not heard of. */
   #stay(state: number, own: readonly number[]): void {
     const { n } = this.states.model;
     for (const images of stabilizer(this.states, this.#round, state))
@@ -184,6 +195,7 @@ class ComponentNaming {
     this.queue.push(state);
   }
 
+  /** Adds the renaming between two assignments of names to the same state. */
   #meet(names: readonly number[], others: readonly number[]): void {
     const renaming: number[] = [];
     for (const [i, name] of names.entries()) renaming[name] = others[i]!;

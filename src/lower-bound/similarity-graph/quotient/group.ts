@@ -1,19 +1,21 @@
 import { factorial, Renamings } from './renamings.js';
 
 /**
- * A stabiliser: a group of renamings of the positions 0 … size−1. `first[i]` is the lowest position
- * in the orbit of i, so positions with the same `first` are equivalent.
+ * A state's stabiliser: the renamings (permutations) of its processes that leave it unchanged. The
+ * processes are identified by their positions 0 … size−1. `representative[i]` is the lowest
+ * position to which a renaming maps i, so positions with the same entry are interchangeable.
  */
 export interface Group {
   readonly size: number;
   readonly order: number;
   readonly first: Uint8Array;
-  /** The indices of the group's renamings. */
+  /** The group's renamings, as their numbers in `Renamings`. */
   readonly elements: () => Int32Array;
-  /** The images of a renaming that maps a position to an equivalent one. */
+  /** A renaming in the group that maps `from` to `to`, given as the image of each position. */
   readonly taking: (from: number, to: number) => ArrayLike<number>;
 }
 
+/** The number of the group that contains only the identity. */
 export const TRIVIAL = 0;
 
 /** Interns groups, identifying each by a number. Number 0 is the trivial group of any size. */

@@ -2,15 +2,16 @@ import { Renamings } from './renamings.js';
 
 /**
  * The states after a round. A state holds only the views of the processes that have not crashed.
- * Forgetting a process gives another state, in which that process crashed after reaching everyone,
- * so states are partially ordered. States with more than the minimum number of processes come
- * first. Most states have the minimum; those are stored only after the last round, and only if a
- * larger state leads to them, since the rest are isolated.
+ * Forgetting a process, which means removing its view, gives another state, in which that process
+ * crashed after reaching everyone, so states are partially ordered. States with more than the
+ * minimum number of processes come first. Most states have the minimum; those are stored only after
+ * the last round, and only if a larger state leads to them, since the rest are isolated.
  *
- * Under symmetry, a state's processes are positions, and each link records how they move.
- * Forgetting position x of state u leads to `targets[start[u]+x]`. Its positions are those of u
- * without x, renumbered without gaps and then permuted by `renamings[start[u]+x]`. Without
- * symmetry, that permutation is the identity.
+ * A state's processes are identified by their positions, from 0. Under symmetry only one renaming
+ * (permutation) of each state is stored, so forgetting may reorder the positions. Forgetting
+ * position x of state u leads to `targets[start[u]+x]`. Its positions are those of u without x,
+ * renumbered without gaps and then permuted by `renamings[start[u]+x]`. Without symmetry, that
+ * permutation is the identity.
  */
 export interface QuotientLevel {
   readonly before: QuotientLevel | undefined;
@@ -23,8 +24,9 @@ export interface QuotientLevel {
   /** The size of each state's orbit, or undefined if every orbit has size 1. */
   readonly counts: Float64Array | undefined;
   /**
-   * Each state's parent and the code of the round's outcome. For an input state, the set of
-   * processes and the set of positions with input 1.
+   * Each state's parent in `before`, and the code of the outcome that leads from there (see
+   * `round-codes.ts`). For an input state, the set of processes and the set of positions with input
+   * 1.
    */
   readonly parents: Int32Array;
   readonly codes: Int32Array;
@@ -42,6 +44,7 @@ export class Forgetting {
   isPlain = true;
   readonly #places = new Uint8Array(32);
 
+  /** Forgets the positions in the bit set `forgotten`, and leaves the result in the fields. */
   run(level: QuotientLevel, state: number, forgotten: number): void {
     const size = level.sizes[state]!;
     this.state = state;

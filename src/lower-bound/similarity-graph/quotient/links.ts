@@ -5,6 +5,13 @@ import { Forgetting, type QuotientLevel } from './level.js';
 import { Renamings } from './renamings.js';
 import { placeIn } from './round-codes.js';
 
+/*
+ * The tables that `search.ts` uses to move between views. A process that misses some last-round
+ * messages sees a state in which their senders are forgotten, that is, their views are removed. A
+ * link here leads from a state to such a smaller state, and is not a link of a chain. See
+ * `states.ts` for the other terms.
+ */
+
 const PROGRESS_INTERVAL = 1 << 13;
 
 /**
@@ -17,8 +24,8 @@ function forgettable(size: number, minSize: number): readonly number[] {
 }
 
 /**
- * A move from the view of position `from` with `without` forgotten, to the view of the process at
- * `place` with set number `way` forgotten.
+ * Where a move to another view in the same execution ends: the set number `setIndex` is forgotten,
+ * and the view belongs to the process with index `place` among those that remain.
  */
 interface SymmetryStep {
   readonly way: number;
@@ -28,13 +35,17 @@ interface SymmetryStep {
 /**
  * The states before the last round, linked by forgetting one or more processes. Forgetting set
  * number w of `forgettable` in state t gives the state `target(t, w)`. The pairs (t, w) that lead
- * to a state u are stored from `uses[u]` to `uses[u+1]`, with t in `users` and w in `ways`.
+ * to a state u are stored from `uses[u]` to `uses[u+1]`, with t in `sources` and w in `setIndices`.
  */
 export class Links {
   readonly uses: Int32Array;
   readonly users: Int32Array;
   readonly ways: Uint8Array | Uint16Array;
   readonly #places: RowOffsets;
+  /**
+   * Where each state's entries begin in `#targets` and `#renamings`. Those cover only sets of
+   * several processes, because the level already has the links for single ones.
+   */
   readonly #several: Int32Array;
   readonly #targets: Int32Array;
   readonly #renamings: Int32Array | undefined;
@@ -62,6 +73,7 @@ export class Links {
     this.ways = maxSize < 8 ? new Uint8Array(links) : new Uint16Array(links);
   }
 
+  /** Fills the tables. Must run before any link is looked up. */
   *join(): Work<void> {
     const { largerCount: big } = this.level;
     for (let t = 0; t < big; t++) {
@@ -85,7 +97,7 @@ export class Links {
       : this.#targets[this.#several[t]! + way - 1 - size]!;
   }
 
-  /** The image of the remaining position with index `place`. */
+  /** The position in the target state of the process with index `place` among those that remain. */
   position(t: number, way: number, place: number): number {
     const { level } = this;
     if (way === 0 || level.renamings === undefined) return place;
@@ -101,8 +113,8 @@ export class Links {
 
   /**
    * The moves available in the last round from a state with `size` processes, starting at the view
-   * of `from` with set number `way` forgotten. Processes forgotten on either side crash. Enough
-   * must remain, including `from` and the process whose view comes next.
+   * of `from` with set number `setIndex` forgotten. Processes forgotten on either side crash.
+   * Enough must remain, including `from` and the process whose view comes next.
    */
   steps(size: number, way: number, from: number): readonly SymmetryStep[] {
     this.#steps[size] ??= stepsOf(size, this.sets(size), this.minSize);

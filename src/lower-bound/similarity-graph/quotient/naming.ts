@@ -7,7 +7,8 @@ import type { States } from './states.js';
 /*
  * A state up to renaming does not identify its processes. To make it concrete, we must name every
  * process that any of its processes has heard of, including crashed ones. These are the state's
- * roots: the positions in the input state from which it descends.
+ * roots: the positions in the input state from which it descends. This file tracks the roots when a
+ * state is renamed or a process is forgotten. See `states.ts` for those terms.
  */
 
 /**
@@ -67,7 +68,10 @@ export function survivorsOf(states: States, round: number, state: number): numbe
     .survivors;
 }
 
-/** Forgets a single process, following the links as they were found (see NextLevel). */
+/**
+ * Forgets a single process, following the links as they were found (see `NextLevel` in
+ * `states.ts`).
+ */
 function forgetOne(states: States, round: number, state: number, position: number): StateWithRoots {
   const level = states.levels[round]!;
   const forgetting = new Forgetting();

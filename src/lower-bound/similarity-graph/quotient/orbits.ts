@@ -4,31 +4,43 @@ import { type Group, type Groups, TRIVIAL } from './group.js';
 import { imagesOf, Renamings, Subgroup } from './renamings.js';
 import { placeIn, type RoundCodes } from './round-codes.js';
 
-/**
- * An orbit's lowest code, the renaming that leads to it, the group that permutes its survivors, and
- * the orbit's size.
+/*
+ * Finds the outcomes of a round that are equal up to symmetry, so that the search keeps only one.
+ *
+ * An outcome says which processes survive the round and whom each crashing process reaches. Its
+ * number is called a code (`round-codes.ts`). A code is minimal if it has as few survivors as the
+ * search allows, and larger otherwise.
+ *
+ * A renaming is a permutation of the processes, identified by its number in `renamings.ts`. The
+ * renamings that leave a state unchanged form its stabiliser. If one of them maps one code to
+ * another, the two codes are in the same orbit, and lead to the same next state up to renaming. The
+ * lowest code in an orbit is its representative.
  */
+
+/** The orbit of a minimal code. */
 interface SmallOrbit {
   readonly lowest: number;
+  /** A renaming that maps the code to its representative. */
   readonly renaming: number;
+  /** The next state's stabiliser, as its number in `Groups`. */
   readonly group: number;
+  /** The number of codes in the orbit. */
   readonly size: number;
 }
 
 /**
- * The orbits of the next round's codes under a state's stabiliser, each represented by its lowest
- * code. Codes with more than the minimum number of survivors are listed up front. The rest are far
- * more numerous, so they are computed on demand.
+ * The orbits of the next round's codes under `group`, a state's stabiliser. The orbits of larger
+ * codes are listed up front. Minimal codes are far more numerous, so their orbits are computed on
+ * demand.
  */
 export class Orbits {
-  /**
-   * The representative big codes in increasing order, and the group acting on the survivors of
-   * each.
-   */
+  /** The representatives of the larger codes, in increasing order. */
   lowest = new Int32Array();
+  /** For each representative, the next state's stabiliser, as its number in `groupTable`. */
   groups = new Uint16Array();
   /** The size of each orbit. */
   sizes = new Int32Array();
+  /** For each larger code, the index of its orbit, and a renaming to its representative. */
   readonly #rank: Int32Array;
   readonly #renaming: Int32Array;
   readonly #smallOrbits = new Map<number, SmallOrbit>();
@@ -44,7 +56,7 @@ export class Orbits {
     this.#renaming = new Int32Array(codes.bigCount);
   }
 
-  /** Lists the representative big codes. Must run before any other method. */
+  /** Lists the orbits of the larger codes. Must run before any other method. */
   *list(): Work<void> {
     const { codes, group } = this;
     const [lowest, groups, sizes]: [number[], number[], number[]] = [[], [], []];
@@ -65,17 +77,17 @@ export class Orbits {
     this.sizes = Int32Array.from(sizes);
   }
 
-  /** The index in `lowest` of a big code's representative. */
+  /** The index in `representatives` of a larger code's orbit. */
   rank(code: number): number {
     return this.#rank[code]!;
   }
 
-  /** The index of a renaming that maps a code to the lowest code in its orbit. */
+  /** The number of a renaming that maps a code to its representative. */
   renamingOf(code: number): number {
     return code < this.codes.bigCount ? this.#renaming[code]! : this.smallOrbit(code).renaming;
   }
 
-  /** The orbit of a code that is not big. */
+  /** Computes the orbit of a minimal code, and caches it for every code in that orbit. */
   smallOrbit(code: number): SmallOrbit {
     const known = this.#smallOrbits.get(code);
     if (known !== undefined) return known;
@@ -94,7 +106,8 @@ export class Orbits {
   }
 
   /**
-   * Reports each image of the code with the inverse renaming, and returns the code's stabiliser.
+   * Applies each of the group's renamings to the code, and calls `visit` with the resulting code
+   * and the renaming that leads back. Returns the renamings that leave the code unchanged.
    */
   #visitImages(code: number, visit: (image: number, inverse: number) => void): number[] {
     const { codes, group } = this;
@@ -110,7 +123,10 @@ export class Orbits {
     return fixing;
   }
 
-  /** The action of a code's stabiliser on its survivors, which are numbered by position. */
+  /**
+   * Restricts the renamings that leave a code unchanged to its survivors, which are renumbered from
+   * 0. Returns the number of the resulting group.
+   */
   #groupOf(code: number, fixing: readonly number[]): number {
     if (fixing.length === 1) return TRIVIAL;
     const { survivors } = this.codes.decode(code);
@@ -136,16 +152,16 @@ function inversesOf(group: Group): Int32Array {
   });
 }
 
-/** The renamings that fix a code, by number. */
+/** The numbers of the renamings that leave a code unchanged. */
 export interface CodeSymmetries {
   readonly all: readonly number[];
   /** A small generating set. */
   readonly generators: readonly number[];
-  /** Generators of the renamings that fix every survivor. */
+  /** Generators of the subgroup that moves only crashing processes. */
   readonly ofCrashed: readonly number[];
 }
 
-/** @param elements the renamings of a group */
+/** Finds the renamings among `elements`, which form a group, that leave the code unchanged. */
 export function symmetriesOf(
   codes: RoundCodes,
   elements: Int32Array,

@@ -1,6 +1,7 @@
 /**
- * All permutations of 0 … size−1, numbered in lexicographic order, so 0 is the identity. A
- * permutation is stored as its number, and maps position i to `images[number·size + i]`.
+ * A renaming is a permutation of processes. This class holds all permutations of 0 … size−1,
+ * numbered in lexicographic order, so 0 is the identity. A permutation is stored as its number, and
+ * maps position i to `images[number·size + i]`.
  */
 export class Renamings {
   static readonly #known = new Map<number, Renamings>();

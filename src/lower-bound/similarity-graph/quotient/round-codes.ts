@@ -6,16 +6,21 @@ const UNKNOWN = -1;
  * Numbers the outcomes of a round from a state with `size` processes. An outcome is a set of at
  * least `minSize` survivors and, for each crashing process, the non-empty set of survivors that it
  * reaches. (Reaching none counts as a crash in the previous round that reaches all.) An outcome's
- * number is its code. Outcomes with more survivors have lower codes, and the first `bigCount` have
- * more than `minSize`.
+ * number is its code. Outcomes with more survivors have lower codes, so the first `largerCount`
+ * codes, the larger ones, are those with more than `minSize` survivors.
+ *
+ * A code is an offset for its set of survivors, plus a number with one digit for each crashing
+ * process. Sets are bit sets of the positions 0 … size−1. See `states.ts` for the other terms.
  */
 export class RoundCodes {
   readonly count: number;
   readonly bigCount: number;
-  /** The number of survivors in each big code. */
+  /** The number of survivors in each larger code. */
   readonly sizes: Uint8Array;
+  /** Caches the two results of `without` for each code and survivor. */
   readonly #without: Int32Array;
   readonly #forgotten: Uint16Array;
+  /** For each set of survivors, its first code. */
   readonly #offset: Float64Array;
   readonly #survivors: readonly number[];
   readonly #crashing: readonly (readonly number[])[];
@@ -64,6 +69,7 @@ export class RoundCodes {
     return code;
   }
 
+  /** Unpacks a code into `survivors` and `reached`, which later calls overwrite. */
   decode(code: number): this {
     const survivors = this.#survivorsOf(code);
     const base = (1 << sizeOf(survivors)) - 1;
@@ -99,7 +105,7 @@ export class RoundCodes {
   }
 
   /**
-   * The code that results from forgetting the survivor at place x in a big code. To the other
+   * The code that results from forgetting the survivor at place x in a larger code. To the other
    * processes, that survivor crashed in this round after reaching all of them. A process that
    * reached only that survivor is `forgotten` a round earlier. The new code belongs to `smaller`,
    * the codes for the number of remaining processes, which are renumbered without gaps.

@@ -11,8 +11,8 @@ const PROGRESS_INTERVAL = 1 << 13;
 const UNREACHED = 0xffff;
 
 /**
- * One occurrence of a view in a larger state: `user` without set number `way`, as seen from
- * `position` in `user`.
+ * One way for a final view to arise: the process at `position` in the state `source` hears from all
+ * of that state's processes except those in set number `setIndex` (see `Links.sets`).
  */
 export interface ViewUse {
   readonly user: number;
@@ -21,18 +21,23 @@ export interface ViewUse {
 }
 
 /**
- * Breadth-first search from α^0. A final view is a state before the last round plus one of its
- * processes, which hears from exactly that state's processes. Views of two different processes
- * occur in one execution if both states are restrictions of a common state and share enough
- * processes.
+ * Breadth-first search over final views, starting at α^0, the failure-free execution with all
+ * inputs 0. See `states.ts` for states, positions and renamings.
+ *
+ * A final view is a state before the last round plus one of its processes, which hears from exactly
+ * that state's processes. Views of two different processes occur in one execution if both states
+ * are restrictions of a common state and share enough processes.
  */
 export class QuotientSearch {
   readonly links: Links;
+  /** The views of state u are numbered from `firstView[u]`, by position. */
   readonly first: Float64Array;
   /** For each view, the distance from α^0 to the nearest execution that contains it. */
   readonly distances: Uint16Array;
+  /** The states of α^0 and α^n before the last round. */
   readonly zero: number;
   readonly one: number;
+  /** The queue of views to expand, each as a state and a position. */
   readonly #states: Int32Array;
   readonly #positions: Uint8Array;
   #tail = 0;
@@ -66,7 +71,7 @@ export class QuotientSearch {
     return this.distances[this.#view(state, position)]!;
   }
 
-  /** Runs until it reaches α^n, or until it exhausts the component. */
+  /** Searches the component of α^0. Stops as soon as it reaches α^n, unless `isWhole` is set. */
   *run(isWhole: boolean): Work<void> {
     const { last } = this.states;
     yield* scaleProgress(this.links.join(), 0, 0.5);

@@ -8,6 +8,13 @@ import { placeIn } from './round-codes.js';
 import type { QuotientSearch, ViewUse } from './search.js';
 import type { States } from './states.js';
 
+/*
+ * Turns the distances from `search.ts` into a chain of concrete executions. The search knows
+ * processes only by their positions in a state (`states.ts`), so this file gives each a name: its
+ * process number in the chain. A state's roots are all the processes that it has heard of,
+ * including crashed ones (`naming.ts`).
+ */
+
 /** A view with a name for each root of its state. */
 interface NamedView {
   readonly state: number;
@@ -76,6 +83,7 @@ function stepBack(
   return [{ state: after.state, position, names: nextNames }, execution];
 }
 
+/** A move towards α^0: how the current view arises, and which view comes next. */
 interface Nearer {
   readonly use: ViewUse;
   readonly way: number;
@@ -100,8 +108,8 @@ function nearer(search: QuotientSearch, { state, position }: NamedView): Nearer 
 }
 
 /**
- * Names the roots of `user`. Roots shared with the view's state keep their names. The rest get any
- * free name, or their own name if symmetry is off.
+ * Names the roots of the state `source`. Roots shared with the view's state keep their names. The
+ * rest get any free name, or their own name if symmetry is off.
  */
 function namesOfUser(
   { states, links }: QuotientSearch,

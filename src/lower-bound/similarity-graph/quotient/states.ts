@@ -11,6 +11,21 @@ import { type CodeSymmetries, Orbits, symmetriesOf } from './orbits.js';
 import { Renamings } from './renamings.js';
 import { largeSets, placeIn, RoundCodes } from './round-codes.js';
 
+/*
+ * The quotient search explores the similarity graph for crashes and binary inputs without listing
+ * its executions, and optionally up to a renaming of the processes. This file enumerates the
+ * states, and `search.ts` searches them. The folder uses these terms:
+ * - A state holds the views, after some round, of the processes that have not crashed. Its size is
+ *   the number of those processes, and its positions number them from 0.
+ * - A state is minimal if it has `minSize` processes, and larger if it has more.
+ * - A code is the number of a round's outcome: who survives, and whom each crashing process reaches
+ *   (`round-codes.ts`). A state is stored as a code and its parent, the state a round earlier.
+ * - Forgetting a process removes its view from a state. That gives another state, in which the
+ *   process crashed after reaching everyone (`level.ts`).
+ * - A renaming is a permutation of the positions (`renamings.ts`). A state's group is its
+ *   stabiliser: the renamings that leave it unchanged (`group.ts`).
+ */
+
 /** The number of states to add or link between progress reports. */
 const PROGRESS_INTERVAL = 1 << 4;
 
@@ -26,7 +41,10 @@ export class States {
   readonly #levels: QuotientLevel[] = [];
   readonly #symmetries = new Map<number, CodeSymmetries>();
 
-  /** @param limit maximum number of states per round; `find` throws LimitReached beyond it */
+  /**
+   * @param isRenamed whether states that differ only by a renaming are stored once
+   * @param limit maximum number of states per round; `find` throws LimitReached beyond it
+   */
   constructor(
     readonly model: Model,
     readonly isRenamed: boolean,
@@ -205,6 +223,7 @@ function without(set: number, x: number): number {
  * every possible way.
  */
 class NextLevel {
+  /** The larger successors of state t are numbered consecutively from `#firstSuccessor[t]`. */
   readonly #base: Int32Array;
   readonly #parents: Int32Array;
   readonly #codes: Int32Array;
@@ -215,6 +234,7 @@ class NextLevel {
   readonly #start: Int32Array;
   readonly #targets: Int32Array;
   readonly #renamings: Int32Array | undefined;
+  /** The minimal states that forgetting has led to so far, each as its parent and its code. */
   readonly #small = new Rows(2);
   readonly #smallGroups: number[] = [];
   readonly #smallCounts: number[] = [];
@@ -266,6 +286,7 @@ class NextLevel {
     );
   }
 
+  /** Fills in the parent, code, size, group and orbit size of each larger state. */
   #enter(): void {
     for (let t = 0; t < this.before.largerCount; t++) {
       const size = this.before.sizes[t]!;
@@ -316,6 +337,7 @@ class NextLevel {
     }
   }
 
+  /** How the other positions of u are permuted when position x is forgotten. */
   #renamingOf(u: number, x: number, size: number, renaming: number): number {
     const { states, before } = this;
     const { survivors } = states.codes(before.sizes[this.#parents[u]!]!).decode(this.#codes[u]!);
@@ -326,6 +348,7 @@ class NextLevel {
     return Renamings.of(members.length).numberOf(members.map((i) => placeIn(goal, imageAt(i))));
   }
 
+  /** The number of the minimal state with this parent and code, which is added if it is new. */
   #smallState(parent: number, code: number, group: number, count: number): number {
     this.#pair[0] = parent;
     this.#pair[1] = code;
