@@ -3,7 +3,7 @@ import { CODES, type Code } from '../src/input/codes.js';
 import type { Diagnostic, Position } from '../src/input/diagnostic.js';
 
 /** An input that must be refused, with which code and where. The title says what is wrong. */
-export type Refusal<Input> = readonly [title: string, input: Input, code: Code, at: string];
+export type RejectionCase<Input> = readonly [title: string, input: Input, code: Code, at: string];
 
 /** A table in which each code stands once, above its rows. */
 export type ByCode<Row> = Readonly<Partial<Record<Code, readonly Row[]>>>;
@@ -16,7 +16,7 @@ export function rowsOf<Row>(table: ByCode<Row>): readonly (readonly [Code, Row])
 
 export function byCode(
   table: ByCode<readonly [title: string, text: string, at: string]>,
-): readonly Refusal<string>[] {
+): readonly RejectionCase<string>[] {
   return rowsOf(table).map(([code, [title, text, at]]) => [title, text, code, at]);
 }
 
@@ -28,15 +28,15 @@ export interface Found {
 }
 
 /** A test for each row: `judge` finds the code of the row at its place. And one for the words. */
-export function refusals<Input>(
+export function testRejections<Input>(
   title: string,
-  rows: readonly Refusal<Input>[],
+  rows: readonly RejectionCase<Input>[],
   judge: (input: Input) => Promise<Found | undefined>,
 ): void {
   test.each(rows)(`${title}: %s`, async (_, input, code, at) => {
     expect(await judge(input)).toMatchObject({ code, at });
   });
-  wordsStay(
+  testMessages(
     title,
     rows.map(([what, input]) => [what, async () => (await judge(input))?.words]),
   );
@@ -46,7 +46,7 @@ export function refusals<Input>(
  * What people read stands in a file in the folder `words`, beside the test. It is written anew with
  * `npx vitest run PATH -u`: read it then.
  */
-export function wordsStay(
+export function testMessages(
   title: string,
   rows: Iterable<readonly [what: string, words: () => Promise<string | undefined>]>,
 ): void {

@@ -3,7 +3,7 @@ import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { withPlainCharacters } from '../lower-bound/chain/forgery-notation.js';
-import { parseSlideName } from '../lower-bound/chain/named-execution.js';
+import { parseTextbookName } from '../lower-bound/chain/named-execution.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {
   type Arrangement,
@@ -178,7 +178,7 @@ async function drawGenerated(
   const { processes, rounds, failures, strategy = 'textbook' } = options;
   // The names are those of the chain for one crash.
   const { faulty = what.length > 0 ? 1 : undefined } = options;
-  if (!what.every(parseSlideName))
+  if (!what.every(parseTextbookName))
     throw usageError(
       '-n cannot be combined with a file',
       'remove -n, which selects a generated chain',
@@ -186,10 +186,10 @@ async function drawGenerated(
   if (faulty === undefined)
     throw usageError('-n requires -f', 'add the maximum number of faulty processes, such as -f 1');
   const selection = selectionOf(options);
-  const slides = modelOf({ processes, faulty, rounds, failures });
-  const model = withChosenProblem(slides, options);
+  const textbookModel = modelOf({ processes, faulty, rounds, failures });
+  const model = withChosenProblem(textbookModel, options);
   if (what.length > 0) {
-    const named = namedExcerpt({ ...chainFor(strategy, slides), model }, what, options);
+    const named = namedExcerpt({ ...chainFor(strategy, textbookModel), model }, what, options);
     return drawSelected(context, named, options);
   }
   const chain = model.problem
@@ -215,7 +215,7 @@ async function drawFile(
       'nothing to draw',
       'pass an execution such as "0000 p0@1-p3", a chain file, or -n and -f',
     );
-  if (parseSlideName(first) && !(await exists(context.files, first)))
+  if (parseTextbookName(first) && !(await exists(context.files, first)))
     throw usageError(`${visible(first)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
   if (others.length > 0) throw usageError('cannot draw several files', 'draw one file at a time');
   if ((options.faulty ?? options.rounds ?? options.failures) !== undefined)

@@ -5,7 +5,7 @@ import { MemoryFiles } from '../commands/framework/memory-files.js';
 import { serveQuestion } from '../explorer/algorithm/serve-question.js';
 import { readableText } from '../input/bytes.js';
 import { serveAlgorithm } from '../isolation/browser/algorithm-worker.js';
-import { place } from '../isolation/browser/place.js';
+import { workerContext } from '../isolation/browser/worker-context.js';
 import { progressText } from '../report/progress.js';
 import type { TaskDescription } from '../work.js';
 import type {
@@ -39,7 +39,11 @@ const MAX_PRINTED = 50_000;
 /** Runs a pipeline on in-memory files. The page stops it by terminating the worker. */
 async function serveProgram(input: ProgramInput & ProgramScripts): Promise<ProgramOutput> {
   const files = new MemoryFiles(input.files, input.folder, true);
-  Object.assign(place, { files: files.contents, script: input.script, python: input.python });
+  Object.assign(workerContext, {
+    files: files.contents,
+    script: input.script,
+    python: input.python,
+  });
   let printed = '';
   const host: HostWithoutStreams = {
     files,

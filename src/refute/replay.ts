@@ -140,13 +140,15 @@ export function prepareReplay(
 }
 
 function* replayIn(given: Simulator, execution: Execution, setting: ReplaySetting): Work<Replay> {
-  const { algorithm: its, model } = given;
+  const { algorithm: adaptedAlgorithm, model } = given;
   const { trials: count, seed = 1 } = setting;
   const counted =
     count === undefined
       ? undefined
       : runTrials(given, execution, (it) => problemFor(it, setting), { count, seed });
-  const coin = its.usesCoin ? checkedCoin(counted?.coin ?? setting.coin ?? COINS[0]) : undefined;
+  const coin = adaptedAlgorithm.usesCoin
+    ? checkedCoin(counted?.coin ?? setting.coin ?? COINS[0])
+    : undefined;
   const simulator = given.withCoin(() => coin);
   const problem = problemFor(simulator, setting);
   checkForgedMessages(simulator.algorithm, execution);
@@ -172,7 +174,7 @@ function* replayIn(given: Simulator, execution: Execution, setting: ReplaySettin
       : trace(simulator, execution);
   return {
     kind: 'replayed',
-    algorithm: its.name,
+    algorithm: adaptedAlgorithm.name,
     model,
     problem: toNamedProblem(problem),
     outcome,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Walk } from '../../src/lower-bound/chain/chain.js';
 import { crashChain } from '../../src/lower-bound/chain/crash-chain.js';
-import { namedExecution, parseSlideName } from '../../src/lower-bound/chain/named-execution.js';
+import { namedExecution, parseTextbookName } from '../../src/lower-bound/chain/named-execution.js';
 import { sameview } from '../cli/sameview.js';
 
 test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).slice(2))(
@@ -12,7 +12,7 @@ test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).sli
     let named = 0;
     do {
       if (!/^α\^\d$|_/.test(walk.name!)) continue;
-      expect(namedExecution(chain, parseSlideName(walk.name!)!)?.execution).toEqual(
+      expect(namedExecution(chain, parseTextbookName(walk.name!)!)?.execution).toEqual(
         walk.current.execution,
       );
       named++;

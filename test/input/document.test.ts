@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { documentReader } from '../../src/input/document.js';
-import { found, type Refusal, refusals } from '../refusals.js';
+import { found, type RejectionCase, testRejections } from '../refusals.js';
 
 const ofType = (type: string) => ({ type });
 
@@ -61,7 +61,7 @@ const FIELDS: readonly (readonly [title: string, field: string, at: string])[] =
   ['a field with a name in another form', '"object":{"A":1}', '2:10 #/object'],
 ];
 
-const ROWS: readonly Refusal<string>[] = [
+const ROWS: readonly RejectionCase<string>[] = [
   ['broken JSON', `${HEAD}`, 'format.syntax', '1:39'],
   ['bytes that are not text', `${HEAD}\0}`, 'format.encoding', '1:39'],
   ['a text over two lines', '["a\nb"]', 'format.syntax', '1:4'],
@@ -92,11 +92,16 @@ const ROWS: readonly Refusal<string>[] = [
     '1:38 #/version',
   ],
   ...FIELDS.map(
-    ([title, field, at]): Refusal<string> => [title, `${HEAD},\n${field}}`, 'format.schema', at],
+    ([title, field, at]): RejectionCase<string> => [
+      title,
+      `${HEAD},\n${field}}`,
+      'format.schema',
+      at,
+    ],
   ),
 ];
 
-refusals('a document is refused for', ROWS, judge);
+testRejections('a document is refused for', ROWS, judge);
 
 test('a valid document yields its value and the location of each part', () => {
   const result = read(Buffer.from(`${HEAD},"list":[[1]]}`));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { invalid } from '../../src/input/diagnostic.js';
 import { type Reader, read, WholeReader } from '../../src/input/reader.js';
 import { slowTest } from '../law.js';
-import { found, type Refusal, refusals } from '../refusals.js';
+import { found, type RejectionCase, testRejections } from '../refusals.js';
 
 /** The whole text, if it has no more than 9 bytes. */
 const whole = (text: string) =>
@@ -24,11 +24,11 @@ class Chunks implements Reader<string> {
   }
 }
 
-const ROWS: readonly Refusal<string>[] = [
+const ROWS: readonly RejectionCase<string>[] = [
   ['more bytes than its reader reads', 'p0: [] a!\n', 'format.too-long', '1:1'],
 ];
 
-refusals('an input is refused for', ROWS, async (text) => {
+testRejections('an input is refused for', ROWS, async (text) => {
   const result = await read(
     [Buffer.from(text)],
     () => new WholeReader(9, () => invalid('usage', undefined, '')),

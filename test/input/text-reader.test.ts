@@ -4,7 +4,7 @@ import type { ModelGrammar, ModelLine } from '../../src/input/header.js';
 import type { TextLine } from '../../src/input/lines.js';
 import { Reading } from '../../src/input/reading.js';
 import { type TextGrammar, TextReader } from '../../src/input/text-reader.js';
-import { found, type Refusal, refusals } from '../refusals.js';
+import { found, type RejectionCase, testRejections } from '../refusals.js';
 
 const MODEL: ModelGrammar = {
   needed: ['n', 'f'],
@@ -63,7 +63,7 @@ const judge = async (text: string | Buffer) => {
 
 const FIRST = 'sameview/chain 1\n';
 
-const ROWS: readonly Refusal<string | Buffer>[] = [
+const ROWS: readonly RejectionCase<string | Buffer>[] = [
   ['nothing', '', 'format.syntax', '1:1'],
   ['nothing but blanks', '\n  \n', 'format.syntax', '1:1'],
   ['nothing but a comment', '\n  # a   \n\n', 'format.syntax', '2:6'],
@@ -98,7 +98,7 @@ const ROWS: readonly Refusal<string | Buffer>[] = [
   ['Latin-1', Buffer.from(`${FIRST}für\n`, 'latin1'), 'format.encoding', '2:2'],
 ];
 
-refusals('a text is refused for', ROWS, judge);
+testRejections('a text is refused for', ROWS, judge);
 
 test('a text is parsed into its model and its non-empty lines, with comments split off', () => {
   const text = '# mine\nsameview/chain \t 1 # first\n\n  f=1 kind=a n=30\n \n  000  # a\nb#\n\n';

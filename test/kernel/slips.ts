@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { type ByCode, refusals, rowsOf } from '../refusals.js';
+import { type ByCode, rowsOf, testRejections } from '../refusals.js';
 import { judged } from '../rejects/judged.js';
 
 /** By line: what stands there instead (with line breaks: more lines). */
@@ -17,7 +17,7 @@ export function slips(title: string, page: string, kind: keyof typeof EXITS, cas
   const rows = rowsOf(cases).map(
     ([code, [what, at, slip, options = []]]) => [what, { slip, options }, code, at] as const,
   );
-  refusals(title, rows, async ({ slip, options }) => {
+  testRejections(title, rows, async ({ slip, options }) => {
     const verdict = await judged('-', options, pageWith(page, slip));
     expect([verdict.kind, verdict.exit]).toEqual([kind, EXITS[kind]]);
     return 'code' in verdict ? verdict : undefined;

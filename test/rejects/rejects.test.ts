@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { EXIT } from '../../src/commands/framework/host.js';
 import { CODES, type Code } from '../../src/input/codes.js';
-import { wordsStay } from '../refusals.js';
+import { testMessages } from '../refusals.js';
 import { CASES } from './cases.js';
 import { judged } from './judged.js';
 import type { Case } from './table.js';
@@ -35,7 +35,7 @@ test.each(accepted.map((it) => [it.title, it] as const))('check accepts: %s', as
   expect(await judge(it)).toEqual({ kind, exit: EXITS[kind], links });
 });
 
-wordsStay(
+testMessages(
   'refused chains',
   refused.map((it) => [
     `${it.at} ${it.title}`,

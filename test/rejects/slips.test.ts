@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
-import { wordsStay } from '../refusals.js';
+import { testMessages } from '../refusals.js';
 import { judged } from './judged.js';
 
 const START = 'sameview/chain 1\nn=3 f=1\n000\n';
@@ -31,7 +31,7 @@ const SLIPS: readonly (readonly [slip: string, lines: string])[] = [
 
 const check = (text: string) => sameview('check -', { stdin: `${text}\n` });
 
-wordsStay(
+testMessages(
   'typical slips',
   SLIPS.map(([slip, lines]) => [
     `${slip} (${lines.split('\n').at(-1)})`,

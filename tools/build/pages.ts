@@ -19,7 +19,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
   'node:buffer': 'nothing.ts',
   'node:crypto': 'crypto.ts',
   'node:events': 'commander.ts',
-  'node:fs': '../../isolation/browser/place.ts',
+  'node:fs': '../../isolation/browser/worker-context.ts',
   'node:module': 'module.ts',
   'node:path': 'path.ts',
   'node:path/posix': 'path.ts',

@@ -45,12 +45,12 @@ interface Recorded {
 const MAX_STEPS = 12_000_000;
 
 /** With a mutant a test may take some more steps. If it takes more than these, it hangs. */
-const patience = ({ steps }: Recorded): number => 3 * steps + 10_000;
+const stepLimitOf = ({ steps }: Recorded): number => 3 * steps + 10_000;
 
 /** The code with the mutants in it calls these two functions, by names that Stryker gave them. */
 Object.assign(globalThis, {
   stryMutAct_9fa48: (id: string): boolean => {
-    if (++steps > most) throw new Error('this takes too long');
+    if (++steps > stepLimit) throw new Error('this takes too long');
     if (id !== active) return false;
     isSwitchedOn = true;
     return true;
@@ -64,7 +64,7 @@ let active: string | undefined;
 let isSwitchedOn = false;
 let reached = new Set<string>();
 let steps = 0;
-let most = Number.POSITIVE_INFINITY;
+let stepLimit = Number.POSITIVE_INFINITY;
 
 // Laws draw the same values each time, and need not look for the simplest that fail.
 fc.configureGlobal({ seed: 1, endOnFailure: true });
@@ -96,17 +96,17 @@ export default class MutationRunner extends TestRunner {
     const run = TestRunner.getTestFn(test);
     for (const id of reached) this.#loaded.add(id);
     reached = new Set();
-    [steps, most] = [0, MAX_STEPS];
+    [steps, stepLimit] = [0, MAX_STEPS];
     const start = performance.now();
     try {
       await run();
     } catch (error) {
-      if (steps <= most) throw error;
+      if (steps <= stepLimit) throw error;
     }
     const milliseconds = performance.now() - start;
     const { fullTestName: name, file } = test;
-    if (steps <= most) this.#tests.push({ name, file, run, reached, steps, milliseconds });
-    most = Number.POSITIVE_INFINITY;
+    if (steps <= stepLimit) this.#tests.push({ name, file, run, reached, steps, milliseconds });
+    stepLimit = Number.POSITIVE_INFINITY;
     reached = new Set();
   }
 
@@ -157,9 +157,9 @@ export default class MutationRunner extends TestRunner {
   /** A test of the file that fails if all code is loaded anew with the mutant. */
   async #noticing(mutant: string, file: RunnerTestFile): Promise<Recorded | undefined> {
     const known = this.#tests.filter((test) => test.file === file);
-    [active, steps, most] = [mutant, 0, MAX_STEPS];
+    [active, steps, stepLimit] = [mutant, 0, MAX_STEPS];
     const tests = await this.#loadAnew(file).catch(() => undefined);
-    [active, most] = [undefined, Number.POSITIVE_INFINITY];
+    [active, stepLimit] = [undefined, Number.POSITIVE_INFINITY];
     if (tests === undefined) return known[0];
     for (const test of known) {
       const run = tests.get(test.name);
@@ -194,13 +194,13 @@ function toMatchFileSnapshot(text: string, file: string) {
 let running = '';
 
 async function passes(test: Recorded, mutant: string): Promise<boolean> {
-  [active, steps, most, running] = [mutant, 0, patience(test), test.file.filepath];
+  [active, steps, stepLimit, running] = [mutant, 0, stepLimitOf(test), test.file.filepath];
   try {
     await test.run();
-    return steps <= most;
+    return steps <= stepLimit;
   } catch {
     return false;
   } finally {
-    [active, most] = [undefined, Number.POSITIVE_INFINITY];
+    [active, stepLimit] = [undefined, Number.POSITIVE_INFINITY];
   }
 }

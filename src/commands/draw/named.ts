@@ -1,6 +1,6 @@
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
-import { namedExecution, parseSlideName } from '../../lower-bound/chain/named-execution.js';
+import { namedExecution, parseTextbookName } from '../../lower-bound/chain/named-execution.js';
 import { visible } from '../../text/escape.js';
 import { usageError } from '../framework/command-error.js';
 import { assertChainDrawable } from '../framework/drawable.js';
@@ -18,7 +18,7 @@ export function namedExcerpt(
 ): Excerpt {
   const { model } = chain;
   const steps = names.map((text) => {
-    const step = namedExecution(chain, parseSlideName(text)!);
+    const step = namedExecution(chain, parseTextbookName(text)!);
     if (step === undefined)
       throw usageError(`this chain has no execution ${visible(text)}`, namesIn(chain));
     return step;

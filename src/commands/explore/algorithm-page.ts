@@ -6,7 +6,7 @@ import { diagnosticOf } from '../../input/diagnostic.js';
 import { isExternal } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
-import { parseSlideName } from '../../lower-bound/chain/named-execution.js';
+import { parseTextbookName } from '../../lower-bound/chain/named-execution.js';
 import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { isByzantine, isCleanCrash } from '../../lower-bound/failures/adversary.js';
 import { executionFault } from '../../lower-bound/failures/execution-fault.js';
@@ -161,7 +161,7 @@ function hasChain(options: SettingOptions): boolean {
 }
 
 function executionIn(model: Model, text: string): Execution {
-  const notation = parseSlideName(text)
+  const notation = parseTextbookName(text)
     ? expandExecutionNames([text], { processes: model.n })[0]!
     : text;
   const { execution, errorAt } = parseArgument(notation, 'the execution', 0, isByzantine(model));

@@ -9,7 +9,7 @@ import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { chainWriter } from '../../lower-bound/chain/format/write.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import { slidesModelFor } from '../../lower-bound/problem/construction.js';
+import { textbookModelFor } from '../../lower-bound/problem/construction.js';
 import { problemName } from '../../lower-bound/problem/describe.js';
 import { chosenProblem } from '../../lower-bound/problem/problem.js';
 import { expand } from '../../lower-bound/proof/expand.js';
@@ -138,10 +138,10 @@ export async function problemSubject(
   strategy: Strategy,
 ): Promise<PageSubject> {
   const chain = await problemChain(context, model, strategy);
-  const slides = length(chain.derivation) > MAX_LINKS && slidesModelFor(model, strategy);
-  if (slides) {
+  const textbookModel = length(chain.derivation) > MAX_LINKS && textbookModelFor(model, strategy);
+  if (textbookModel) {
     const theorem = capitalize(impossibility(model));
-    return { ...generatedChainSubject(slides, strategy, undefined), theorem };
+    return { ...generatedChainSubject(textbookModel, strategy, undefined), theorem };
   }
   const result = await givenChainSubject(chainBytes(chain), problemName(model));
   if (result.kind === 'invalid') throw new Error(result.diagnostic.message);

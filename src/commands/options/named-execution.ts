@@ -2,8 +2,8 @@ import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import {
   namedExecution,
-  parseSlideName,
-  type SlideName,
+  parseTextbookName,
+  type TextbookName,
 } from '../../lower-bound/chain/named-execution.js';
 import { formatNumbered } from '../../lower-bound/chain/notation.js';
 import { textbook } from '../../lower-bound/chain/textbook.js';
@@ -40,7 +40,7 @@ export function expandExecutionNames(
   }
   const n = processes ?? sizes.find((size) => size !== undefined);
   return texts.map((text) => {
-    const name = parseSlideName(text);
+    const name = parseTextbookName(text);
     if (name === undefined) return text;
     if (n === undefined) throw usageError(`${visible(text)} requires -n`, 'add -n 4, for example');
     const execution = executionByName(name, n);
@@ -53,7 +53,7 @@ export function expandExecutionNames(
 }
 
 /** α^i exists for every n. The other names are those of the one-round chain, which needs n ≥ 3. */
-function executionByName(name: SlideName, n: number): Execution | undefined {
+function executionByName(name: TextbookName, n: number): Execution | undefined {
   if (n >= 3) return namedExecution(textbook({ n, f: 1, rounds: 1 }), name)?.execution;
   const ones = name.i === 'n' ? n : name.i;
   if (name.letter !== 'α' || name.j > 0 || ones > n) return undefined;

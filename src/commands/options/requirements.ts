@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
-import { parseSlideName } from '../../lower-bound/chain/named-execution.js';
+import { parseTextbookName } from '../../lower-bound/chain/named-execution.js';
 import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
 import { parseArgument } from './execution.js';
 import { type ModelOptions, modelOf } from './model.js';
@@ -72,7 +72,7 @@ function parseEndpoint(
 ): Execution | undefined {
   if (text === undefined) return undefined;
   const { n, f, rounds } = model;
-  const notation = parseSlideName(text)
+  const notation = parseTextbookName(text)
     ? expandExecutionNames([text], { processes: n, first })[0]!
     : text;
   const { execution, errorAt } = parseArgument(notation, source, first);

@@ -6,8 +6,8 @@ import { DEFAULT_OPTIONS } from '../external/options.js';
 import { runJob, watchBuiltIns } from '../job/run-job.js';
 import { largestModel, type Task, type TaskResult } from '../job/task.js';
 import { loadTask } from '../load/load-task.js';
-import { place } from './place.js';
 import type { PythonAssets } from './python-assets.js';
+import { workerContext } from './worker-context.js';
 
 /** The worker's input, including every file that the module may import. */
 export interface AlgorithmInput {
@@ -37,7 +37,7 @@ export const post: (message: AlgorithmMessage) => void = self.postMessage.bind(s
 
 /** Checks one algorithm in this worker and reports the result. */
 export async function serveAlgorithm(input: AlgorithmInput): Promise<void> {
-  place.files = input.files;
+  workerContext.files = input.files;
   for (const name of ['log', 'info', 'warn', 'error', 'debug'] as const)
     console[name] = (...words) =>
       post({ kind: 'printed', text: `${words.map(String).join(' ')}\n` });

@@ -5,7 +5,7 @@ import { sourceLines, sourcePlaces, ThrownByAlgorithm } from '../../refute/algor
 import * as refute from '../index.js';
 import { type Exports, isFile } from '../load/modules.js';
 import type { ModuleReader } from '../platform.js';
-import { existsSync, place } from './place.js';
+import { existsSync, workerContext } from './worker-context.js';
 
 /** Packages that a module may import. */
 const PACKAGES: Readonly<Record<string, Exports>> = { sameview: refute, 'sameview/refute': refute };
@@ -39,7 +39,7 @@ function codeWithLocation(file: string, name: string): string {
   sourceLines.set(file, (line) => line - HEADER_LINES);
   sourcePlaces.set(file, (generated) => {
     const line = generated - HEADER_LINES;
-    const text = readableText(place.files.get(file)!).split('\n')[line - 1] ?? '';
+    const text = readableText(workerContext.files.get(file)!).split('\n')[line - 1] ?? '';
     return { file: name, line, column: Math.max(0, text.search(/\S/)) + 1 };
   });
   try {
@@ -68,7 +68,7 @@ export function moduleReader(): ModuleReader {
 
 /** Strips the types and wraps the code as a CommonJS function. */
 function transpile(file: string): string {
-  const { code } = transform(readableText(place.files.get(file)!), {
+  const { code } = transform(readableText(workerContext.files.get(file)!), {
     transforms: ['typescript', 'imports'],
     filePath: file,
     production: true,

@@ -2,8 +2,8 @@ import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import { isPython } from '../load/modules.js';
 import type { Platform } from '../platform.js';
 import { importModule, moduleReader } from './import-module.js';
-import { place } from './place.js';
 import { performInWorker } from './run-in-worker.js';
+import { workerContext } from './worker-context.js';
 
 const NO_PYTHON = {
   reason: 'this copy of the playground can only run JavaScript and TypeScript',
@@ -19,8 +19,8 @@ export const platform: Platform = {
   moduleReader,
   performSupervised: performInWorker,
   async loadExternal(reference, directory, options) {
-    if (isPython(reference) && place.loadPython)
-      return place.loadPython(reference, directory, options);
+    if (isPython(reference) && workerContext.loadPython)
+      return workerContext.loadPython(reference, directory, options);
     const words = isPython(reference) ? NO_PYTHON : NO_PROGRAMS;
     throw new AlgorithmFaultError({ code: 'algorithm.unloadable', ...words });
   },

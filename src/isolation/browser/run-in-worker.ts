@@ -5,7 +5,7 @@ import { stoppedFault, type Task, type TaskResult } from '../job/task.js';
 import { isPython } from '../load/modules.js';
 import { timeLimit } from '../stopwatch.js';
 import type { AlgorithmInput, AlgorithmMessage } from './algorithm-worker.js';
-import { place } from './place.js';
+import { workerContext } from './worker-context.js';
 
 /** A page has no processes, so one worker runs the task and others confirm its result. */
 export async function performInWorker(task: Task, limits: Limits): Promise<TaskResult> {
@@ -17,8 +17,8 @@ const POLL_INTERVAL_MS = 50;
 /** Runs a task in a new worker, which reloads the module, and then terminates the worker. */
 async function performInThread(task: Task, limits: Limits): Promise<TaskResult> {
   // A page opened from a file may not load its own script URL here.
-  const url = URL.createObjectURL(new Blob([place.script]));
-  const python = isPython(task.reference) ? place.python : undefined;
+  const url = URL.createObjectURL(new Blob([workerContext.script]));
+  const python = isPython(task.reference) ? workerContext.python : undefined;
   const worker = python ? new Worker(python.worker, { type: 'module' }) : new Worker(url);
   try {
     return await awaitResult(worker, task, limits);
@@ -55,7 +55,12 @@ function awaitResult(worker: Worker, task: Task, limits: Limits): Promise<TaskRe
         resolve(data.answer);
       }
     };
-    const input: AlgorithmInput = { task, files: place.files, timeout, python: place.python };
+    const input: AlgorithmInput = {
+      task,
+      files: workerContext.files,
+      timeout,
+      python: workerContext.python,
+    };
     worker.postMessage(input);
   });
 }

@@ -5,8 +5,8 @@ import type { PythonHost } from '../external/python-host.js';
 import { MAX_INTERPRETERS } from '../external/python-per-process.js';
 import { OTHER_HASH_SEEDS } from '../external/python-plain.js';
 import { readReference } from '../load/reference.js';
-import { existsSync, place } from './place.js';
 import { type PyodideSetup, startPyodide } from './pyodide.js';
+import { existsSync, workerContext } from './worker-context.js';
 
 /** What `withPython` tells its caller. */
 export interface PythonObserver {
@@ -29,14 +29,14 @@ export async function withPython<T>(
   observer: PythonObserver,
   job: () => Promise<T>,
 ): Promise<T> {
-  place.files = setup.files;
+  workerContext.files = setup.files;
   const printer = skipRepeatedOutput(observer.print);
   for (const seeds = [0]; ; ) {
     observer.pause();
     const ready = await interpretersFor(setup, seeds);
     const print = printer();
     let missing: readonly number[] | undefined;
-    place.loadPython = (reference, directory, options) => {
+    workerContext.loadPython = (reference, directory, options) => {
       const start: PythonHost['start'] = (seed, onOutput) => {
         const index = ready.findIndex((it) => it.seed === seed);
         if (index >= 0) return ready.splice(index, 1)[0]!.take({ ...options, onOutput });

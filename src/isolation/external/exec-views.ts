@@ -73,7 +73,7 @@ export class ViewCache {
 
   #add(key: string, round: number, process: PlayedProcess, origin: ViewOrigin): number {
     const session = this.sessionOf(process);
-    const played = this.#isNext(session, round, origin)
+    const played = this.#canContinue(session, round, origin)
       ? this.#continue(session, process, origin)
       : this.#play(session, round, process, origin);
     this.#latest.set(session, { view: played, writes: session.writes });
@@ -97,7 +97,7 @@ export class ViewCache {
    * Whether the instance is in the previous view, and need not replay it. It still does in rounds
    * 1, 2, 4, 8 and so on, which tests its determinism and takes linear time in total.
    */
-  #isNext(session: ExecSession, round: number, { before }: ViewOrigin): boolean {
+  #canContinue(session: ExecSession, round: number, { before }: ViewOrigin): boolean {
     const latest = this.#latest.get(session);
     const isInPreviousView = latest?.view === before && latest?.writes === session.writes;
     return !this.merges && isInPreviousView && !Number.isInteger(Math.log2(round));

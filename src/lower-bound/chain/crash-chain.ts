@@ -11,7 +11,7 @@ import {
   type Parts,
   reverse,
 } from './derivation.js';
-import { type ChainNaming, PATH_NAMES, slideNames } from './name.js';
+import { type ChainNaming, PATH_NAMES, textbookNames } from './name.js';
 import { messageTitle, silenceTitle } from './step-titles.js';
 
 /**
@@ -43,7 +43,7 @@ export function chainOfTurns(
     effect: turns.flatMap((turn) => turn.effect),
     parts: () => turns,
   };
-  const names = rounds === 1 ? slideNames(n) : naming;
+  const names = rounds === 1 ? textbookNames(n) : naming;
   return { model, start: allPropose(n, 0), derivation, ...names };
 }
 
@@ -108,13 +108,14 @@ class Recursion {
     const outer = 2n * this.silenceLength(round + 1, others.length) + 1n;
     return {
       length: alive.length,
-      at: (i) => (i === 0 ? this.silence(p, round + 1, alive) : this.#without(removal(i - 1))),
+      at: (i) =>
+        i === 0 ? this.silence(p, round + 1, alive) : this.#removeMessage(removal(i - 1)),
       links: (i) => (i === 0 ? inner : outer),
     };
   }
 
   /** Removes the message p→q of a round while q is silent in all later rounds. */
-  #without(removal: Removal): Lemma {
+  #removeMessage(removal: Removal): Lemma {
     const { p, round, others, left } = removal;
     const q = others[left - 1]!;
     const silence = this.silence(q, round + 1, others);

@@ -16,7 +16,7 @@ export type ChainNaming = Pick<Chain, 'name' | 'outline'>;
  * others are missing; β_j^i, the same with p_i proposing 1. α_0^i is written α^i, and β_0^i is
  * α^(i+1).
  */
-export function slideNames(n: number): ChainNaming {
+export function textbookNames(n: number): ChainNaming {
   return namedBy(([turn, phase, removal]) => {
     const i = turn!.index;
     if (removal === undefined) return heading(`β_${n - 1}^${i}`);

@@ -3,7 +3,7 @@ import { length, linksOf, partsOf } from './derivation.js';
 import type { NumberedStep } from './excerpt.js';
 
 /** An execution's textbook name: α^i, α_j^i or β_j^i. `name.ts` says what each one means. */
-export interface SlideName {
+export interface TextbookName {
   readonly letter: 'α' | 'β';
   readonly i: number | 'n';
   readonly j: number;
@@ -13,7 +13,7 @@ const LETTER = /^\\?(?:(α|alpha|a)|β|beta|b)(?=[_^])/;
 const SCRIPTS = /^(?:_(\d{1,4}))?\^(\d{1,4}|n)$|^\^(\d{1,4})_(\d{1,4})$/;
 
 /** Reads a name such as `α_1^2`, `alpha_1^2`, `a_1^2`, `\alpha^{2}_{1}` or `α₁²`. */
-export function parseSlideName(text: string): SlideName | undefined {
+export function parseTextbookName(text: string): TextbookName | undefined {
   const plain = text
     .trim()
     .replace(/[₀-₉]+/g, (digits) => `_${digits.normalize('NFKC')}`)
@@ -27,7 +27,7 @@ export function parseSlideName(text: string): SlideName | undefined {
 }
 
 /** The execution with this name, or undefined if the chain has none. */
-export function namedExecution(chain: Chain, name: SlideName): NumberedStep | undefined {
+export function namedExecution(chain: Chain, name: TextbookName): NumberedStep | undefined {
   const { n } = chain.model;
   const { letter, j } = name;
   // β_0^i is α^(i+1).

@@ -30,7 +30,7 @@ export const MESSAGE_LOSS: FailureKind = {
   ways,
   coupledWays,
   execution,
-  consensus: { most: (model) => floodingRounds(model) - 1, reason: solution },
+  consensus: { most: (model) => floodingRounds(model) - 1, reason: whySolvable },
   setAgreement: setAgreement(
     () => 0,
     () => 'this construction relies on crashes, and this model has none',
@@ -52,7 +52,7 @@ function floodingRounds({ n, f }: Model): number {
   return rounds;
 }
 
-function solution(model: Model): string {
+function whySolvable(model: Model): string {
   if (model.n === 1) return 'a single process can decide its own input without communicating';
   return (
     `with f ≤ n−2, ${count(floodingRounds(model), 'round is', 'rounds are')} enough to solve ` +

@@ -10,7 +10,7 @@ import { deadlineWith } from './problem.js';
  * bound for this model's problem. A chain with e failures in d rounds proves it if the processes
  * must decide by round d with e failures. Undefined if the strategy can build no such chain.
  */
-export function slidesModelFor(
+export function textbookModelFor(
   { problem, ...model }: Model,
   strategy: Strategy = 'textbook',
 ): Model | undefined {
@@ -24,8 +24,8 @@ export function slidesModelFor(
 
 /** The part of a strategy's chain that a problem needs, or undefined if it does not apply. */
 export function constructedChain(model: Model, strategy: Strategy = 'textbook'): Chain | undefined {
-  const slides = slidesModelFor(model, strategy);
-  const whole = slides && { ...STRATEGIES[strategy](slides), model };
+  const textbookModel = textbookModelFor(model, strategy);
+  const whole = textbookModel && { ...STRATEGIES[strategy](textbookModel), model };
   if (whole === undefined || strategy !== 'textbook') return whole;
   if (model.problem?.validity === 'sender') return turnOf(whole, 0);
   return model.problem?.validity === 'commit' ? turnOf(whole, model.n - 1) : whole;

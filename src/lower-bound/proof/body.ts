@@ -41,10 +41,10 @@ export interface BodyStep {
 export type BodyAction =
   | { readonly kind: 'link'; readonly link: Link }
   | { readonly kind: 'use'; readonly applied: AppliedLemma; readonly back: boolean }
-  | LoopTurn;
+  | LoopIteration;
 
 /** One iteration of a loop. `from` lists the failures before it. */
-export interface LoopTurn {
+export interface LoopIteration {
   readonly kind: 'turn';
   readonly process: number;
   readonly from: readonly Crash[];
@@ -113,7 +113,7 @@ export class Body {
     else if (statement.kind === 'let')
       this.#named(this.#others().at(statement.end === 'lowest' ? 0 : -1)!, statement.body, isUndo);
     else if (statement.kind === 'for') this.#loop(statement, isUndo);
-    else this.#send(statement, (statement.kind === 'restore') === isUndo);
+    else this.#changeMessages(statement, (statement.kind === 'restore') === isUndo);
   }
 
   #branch(condition: Condition<number>): readonly Statement<number>[] {
@@ -178,7 +178,7 @@ export class Body {
   }
 
   /** Records a link that removes or restores one sender's messages in one round. */
-  #send(link: Messages<number>, isRemoval: boolean): void {
+  #changeMessages(link: Messages<number>, isRemoval: boolean): void {
     const process = this.#names[link.sender]!;
     const round = this.#number(link.round);
     const receivers = this.#selection(link.receivers);

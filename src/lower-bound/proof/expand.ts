@@ -21,7 +21,7 @@ import {
   type BodyAction,
   type BodyStep,
   crashesOf,
-  type LoopTurn,
+  type LoopIteration,
   linksOf,
   proposalsIn,
 } from './body.js';
@@ -92,7 +92,7 @@ class Expansion {
   }
 
   /** An iteration with several parts becomes one part, named after its link if it has one. */
-  #iteration({ process, from, steps }: LoopTurn): Derivation {
+  #iteration({ process, from, steps }: LoopIteration): Derivation {
     const inside = steps();
     if (inside.length === 1) return this.#derivation(inside[0]!.action);
     const link = inside.map(({ action }) => action).find((action) => action.kind === 'link')?.link;

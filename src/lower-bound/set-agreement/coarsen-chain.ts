@@ -12,7 +12,7 @@ import { type Chain, stepsFrom } from '../chain/chain.js';
  * each. `unfit` holds a bit set for each link: the processes that cannot witness it, because they
  * are faulty on either side or can distinguish the two sides.
  */
-export interface Staircase {
+export interface CoarseChain {
   readonly steps: readonly Execution[];
   readonly faulty: readonly number[];
   readonly unfit: readonly number[];
@@ -25,7 +25,7 @@ const MAX_SPAN = 64;
  * Picks as few executions of a chain as possible such that each link has at most `maxUnfit` unfit
  * processes. Supports up to 31 processes, since a set is one word.
  */
-export function* coarsenChain(chain: Chain, maxUnfit: number): Work<Staircase> {
+export function* coarsenChain(chain: Chain, maxUnfit: number): Work<CoarseChain> {
   const executions = Array.from(stepsFrom(chain), ({ execution }) => execution);
   const compare = nonWitnesses(chain.model);
   const places = yield* shortestPath(

@@ -8,7 +8,7 @@ import { grouped } from '../../text/count.js';
 import { LimitReached, type Work } from '../../work.js';
 import { length } from '../chain/derivation.js';
 import { textbook } from '../chain/textbook.js';
-import { coarsenChain, type Staircase } from './coarsen-chain.js';
+import { type CoarseChain, coarsenChain } from './coarsen-chain.js';
 
 /**
  * Limits on generation. A set of processes must fit in one word; the other limits bound time and
@@ -28,13 +28,13 @@ const LIMITS = { processes: 31, links: 40_000, orders: 1e10, simplices: 3_000_00
  */
 export function* subdivision(model: SetAgreementModel): Work<readonly Simplex[]> {
   if (model.rounds === 0) return [withoutRounds(model)];
-  const stairs = yield* staircaseOf(model);
+  const coarse = yield* coarseChainOf(model);
   const views = new Views();
   const pattern = new PackedExecution(executionModel(model));
   const kept = new Map<string, Simplex>();
-  for (const { point, sets, share } of new Triangulation(stairs, model).points()) {
+  for (const { point, sets, share } of new Triangulation(coarse, model).points()) {
     if (sets.size > 0) {
-      const execution = merge(point.map((i) => stairs.steps[i]!));
+      const execution = merge(point.map((i) => coarse.steps[i]!));
       if (pattern.load(execution)) throw new Error('merged executions have too many failures');
       const seen = views.of(pattern, execution.inputs);
       for (const set of sets) toggle(kept, views, seen, { execution, processes: membersOf(set) });
@@ -56,20 +56,20 @@ function withoutRounds({ n, agreement }: SetAgreementModel): Simplex {
 }
 
 /** A chain in which any k links have a common witness. */
-function* staircaseOf({ n, rounds, agreement }: SetAgreementModel): Work<Staircase> {
+function* coarseChainOf({ n, rounds, agreement }: SetAgreementModel): Work<CoarseChain> {
   if (n > LIMITS.processes)
     throw new LimitReached(`n=${n} exceeds the limit of ${LIMITS.processes} processes`);
   const chain = textbook({ n, f: rounds, rounds });
   const links = length(chain.derivation);
   if (links > LIMITS.links)
     throw new LimitReached(`the underlying consensus chain is too long (${links} links)`);
-  const stairs = yield* coarsenChain(chain, Math.floor((n - 1) / agreement));
-  const orders = stepsIn(stairs.steps.length - 1, agreement);
+  const coarse = yield* coarsenChain(chain, Math.floor((n - 1) / agreement));
+  const orders = stepsIn(coarse.steps.length - 1, agreement);
   if (orders > LIMITS.orders)
     throw new LimitReached(
       `the construction would have to visit about ${orders.toExponential(0)} simplices`,
     );
-  return stairs;
+  return coarse;
 }
 
 /** There are about N^k/k! points, and each can grow in about 2^k·k! ways. */
@@ -123,10 +123,10 @@ class Triangulation {
   readonly #sets = new Set<number>();
 
   constructor(
-    readonly stairs: Staircase,
+    readonly coarse: CoarseChain,
     { n, agreement }: SetAgreementModel,
   ) {
-    this.#top = stairs.steps.length - 1;
+    this.#top = coarse.steps.length - 1;
     this.#all = 2 ** n - 1;
     this.#isGrown = new Array(agreement).fill(false);
   }
@@ -135,7 +135,7 @@ class Triangulation {
     for (const point of this.#points(0, [])) {
       for (const [i, x] of point.entries()) {
         this.#low[i] = this.#high[i] = x;
-        this.#unfit[i] = this.stairs.faulty[x]!;
+        this.#unfit[i] = this.coarse.faulty[x]!;
       }
       this.#sets.clear();
       this.#grow(0, 0);
@@ -178,7 +178,7 @@ class Triangulation {
   #growAt(end: number[], i: number, by: number, link: number, count: number, set: number): void {
     const unfit = this.#unfit[i]!;
     end[i]! += by;
-    this.#unfit[i] = this.stairs.unfit[link]!;
+    this.#unfit[i] = this.coarse.unfit[link]!;
     this.#isGrown[i] = true;
     this.#grow(count + 1, set);
     this.#isGrown[i] = false;

@@ -133,7 +133,7 @@ class Round implements Level {
   readonly #isLast: boolean;
   readonly #view: Int32Array;
   readonly #state: Int32Array;
-  readonly #known: Int32Array;
+  readonly #viewCache: Int32Array;
   /** The entries of `#viewCache` that the current state has filled. */
   readonly #filled: number[] = [];
 
@@ -151,7 +151,7 @@ class Round implements Level {
     this.#state = new Int32Array(n + 1);
     // Caches the current state's view for each process and set of senders. There are few sets but
     // many states.
-    this.#known = new Int32Array(n << n).fill(NONE);
+    this.#viewCache = new Int32Array(n << n).fill(NONE);
   }
 
   /** `rounds` is the number of rounds to enumerate. */
@@ -159,7 +159,7 @@ class Round implements Level {
     const { before, ways } = this;
     for (let state = 0, entered = 0; state < before.states.size; state++) {
       const deliveries = ways.each(...situationOf(before, state), this.#isLast);
-      while (this.#filled.length > 0) this.#known[this.#filled.pop()!] = NONE;
+      while (this.#filled.length > 0) this.#viewCache[this.#filled.pop()!] = NONE;
       for (let i = 0; i < deliveries.length; i++) {
         this.#follow(state, i, deliveries[i]!);
         if (entered++ % PROGRESS_INTERVAL > 0) continue;
@@ -201,13 +201,13 @@ class Round implements Level {
   #viewOf(state: number, process: number, heard: number): number {
     const { n } = this.model;
     const place = (process << n) + heard;
-    if (this.#known[place] !== NONE) return this.#known[place]!;
+    if (this.#viewCache[place] !== NONE) return this.#viewCache[place]!;
     for (let q = 0; q < n; q++)
       this.#view[q] = (heard >>> q) & 1 ? this.before.states.cell(state, q) : NONE;
     this.#view[n] = process;
     this.#filled.push(place);
-    this.#known[place] = this.views.intern(this.#view);
-    return this.#known[place]!;
+    this.#viewCache[place] = this.views.intern(this.#view);
+    return this.#viewCache[place]!;
   }
 }
 

@@ -57,17 +57,17 @@ export function searchOptions(
   tables: StepTables,
   { problem, maxStates, repertoire }: SearchTask,
 ): ProductSearchOptions {
-  const judge = new (hasCustomProperty(problem) ? CustomChecker : StandardChecker)(
+  const propertyChecker = new (hasCustomProperty(problem) ? CustomChecker : StandardChecker)(
     problem,
     tables.model,
   );
   const { isSigned } = adversaryOf(tables.model).forging ?? {};
   const used = isSigned ? new SignedTables(tables, repertoire?.tracksSignatures === true) : tables;
-  const space = new SearchSpace(used, judge, repertoire);
+  const space = new SearchSpace(used, propertyChecker, repertoire);
   return {
     space,
-    checker: judge,
-    origin: initialOrigin(space, judge),
+    checker: propertyChecker,
+    origin: initialOrigin(space, propertyChecker),
     budget: tables.model.f,
     maxStates,
   };

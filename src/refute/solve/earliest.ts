@@ -6,7 +6,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { AsyncWork } from '../../work.js';
 import type { Impossibility, Possibility } from './evidence.js';
-import { ruleOut, settle } from './solve.js';
+import { decideSolvability, ruleOut } from './solve.js';
 
 /** The earliest round by which all executions with at most some number of failures can decide. */
 interface EarliestRound {
@@ -41,11 +41,13 @@ export async function* earliestDeadlines(
     if (found) [impossible, round] = [found, round + 1];
     else lower.push({ round, impossible });
   }
-  const together = yield* settle(withDeadline(lower.map(({ round }) => round)), limit);
+  const together = yield* decideSolvability(withDeadline(lower.map(({ round }) => round)), limit);
   const rows: EarliestRound[] = [];
   for (const [faulty, row] of lower.entries()) {
     const own =
-      together?.kind === 'impossible' ? yield* settle(upTo(faulty, row.round), limit) : together;
+      together?.kind === 'impossible'
+        ? yield* decideSolvability(upTo(faulty, row.round), limit)
+        : together;
     rows.push({ ...row, possible: own?.kind === 'possible' ? own : undefined });
   }
   return { rows, together };

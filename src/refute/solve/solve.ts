@@ -12,7 +12,7 @@ import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { provableRounds } from '../../lower-bound/chain/provable.js';
 import { type AlgorithmModel, failuresName } from '../../lower-bound/failures/adversary.js';
-import { constructedChain, slidesModelFor } from '../../lower-bound/problem/construction.js';
+import { constructedChain, textbookModelFor } from '../../lower-bound/problem/construction.js';
 import { type AsyncWork, LimitReached, type Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { bundled } from '../bundled/bundled.js';
@@ -48,12 +48,12 @@ export interface RoundBounds {
  * @param limit the maximum number of executions in one search
  */
 export async function* solve(model: Model, limit: number, asked?: number): AsyncWork<RoundBounds> {
-  const unsolvable = yield* withoutSolution(model, limit);
+  const unsolvable = yield* unsolvableByTheorem(model, limit);
   if (unsolvable) return unsolvable;
   const last = asked ?? MAX_ROUNDS;
   let impossible: Impossibility | undefined;
   for (let rounds = firstToTry(model, last); rounds <= last; rounds++) {
-    const found = yield* settle({ ...model, rounds }, limit);
+    const found = yield* decideSolvability({ ...model, rounds }, limit);
     if (found === undefined)
       return { impossible, possible: yield* slowerAlgorithm(model, rounds, last) };
     if (found.kind === 'possible') return { impossible, possible: found };
@@ -65,13 +65,16 @@ export async function* solve(model: Model, limit: number, asked?: number): Async
 }
 
 /** The result if the `byzantine` or `message-loss` theorem rules out every number of rounds. */
-async function* withoutSolution(model: Model, limit: number): AsyncWork<RoundBounds | undefined> {
+async function* unsolvableByTheorem(
+  model: Model,
+  limit: number,
+): AsyncWork<RoundBounds | undefined> {
   const { validity } = model.problem ?? {};
   // The proof for n ≤ 3f needs validity in executions with Byzantine processes.
   if (adversaryOf(model).impossibility && (validity === 'unanimous' || validity === 'proposed'))
     return { impossible: checkedWindows(model), theorem: 'byzantine' };
   if (provableRounds(model) < Number.POSITIVE_INFINITY) return undefined;
-  const sample = yield* settle({ ...model, rounds: 1 }, limit);
+  const sample = yield* decideSolvability({ ...model, rounds: 1 }, limit);
   return sample?.kind === 'impossible'
     ? { impossible: sample, theorem: 'message-loss' }
     : undefined;
@@ -80,7 +83,7 @@ async function* withoutSolution(model: Model, limit: number): AsyncWork<RoundBou
 /** The most rounds that the textbook's construction rules out in a way that can be checked. */
 function firstToTry(model: Model, last: number): number {
   let rounds = Math.min(last, Math.max(0, provableRounds(model)), model.n);
-  while (rounds > 0 && !isCheckable({ ...model, rounds })) rounds--;
+  while (rounds > 0 && !hasCheckableChain({ ...model, rounds })) rounds--;
   return rounds;
 }
 
@@ -90,8 +93,8 @@ const MAX_LINKS = 200_000n;
 /**
  * Whether the textbook chain applies, and can be checked link by link or as a proof with lemmas.
  */
-function isCheckable(model: Model): boolean {
-  const chain = slidesModelFor(model) && constructedChain(forKernel(model));
+function hasCheckableChain(model: Model): boolean {
+  const chain = textbookModelFor(model) && constructedChain(forKernel(model));
   return chain !== undefined && (length(chain.derivation) <= MAX_LINKS || allowsAllCrashes(model));
 }
 
@@ -116,11 +119,11 @@ const SMALL_SEARCH = 50_000;
  * Decides whether the problem can be solved in the model's number of rounds, and returns the
  * evidence. Returns undefined if neither answer is confirmed, for example because of a limit.
  */
-export async function* settle(
+export async function* decideSolvability(
   model: Model,
   limit: number,
 ): AsyncWork<Impossibility | Possibility | undefined> {
-  if (isCheckable(model)) return yield* byConstruction(model, limit);
+  if (hasCheckableChain(model)) return yield* byConstruction(model, limit);
   for (const name of candidatesFor(model)) {
     const possible = yield* provenCandidate(model, name);
     if (possible) return possible;
@@ -134,7 +137,7 @@ export async function* settle(
  * Like `decideSolvability`, but only looks for a chain, which is quicker than proving an algorithm.
  */
 export async function* ruleOut(model: Model, limit: number): AsyncWork<Impossibility | undefined> {
-  if (isCheckable(model)) return yield* byConstruction(model, limit);
+  if (hasCheckableChain(model)) return yield* byConstruction(model, limit);
   const found = yield* searchWithin(model, limit);
   return found?.kind === 'chain' ? yield* checkedSearch(found.chain) : undefined;
 }
@@ -145,15 +148,15 @@ function checkedSearch(chain: Chain): Work<Impossibility> {
 
 /** Rules out the model's rounds with the textbook chain, or with one that a small search finds. */
 async function* byConstruction(model: Model, limit: number): AsyncWork<Impossibility | undefined> {
-  const plain = forKernel(model);
-  const slides = slidesModelFor(model)!;
+  const kernelModel = forKernel(model);
+  const textbookModel = textbookModelFor(model)!;
   // Validity ignores the inputs of Byzantine processes, so the ends must have no failures.
-  const maySearch = model.rounds === slides.rounds && !adversaryOf(model).forging;
-  const short = maySearch && (yield* searchWithin(plain, Math.min(limit, SMALL_SEARCH)));
-  const chain = short && short.kind === 'chain' ? short.chain : constructedChain(plain)!;
+  const maySearch = model.rounds === textbookModel.rounds && !adversaryOf(model).forging;
+  const short = maySearch && (yield* searchWithin(kernelModel, Math.min(limit, SMALL_SEARCH)));
+  const chain = short && short.kind === 'chain' ? short.chain : constructedChain(kernelModel)!;
   return length(chain.derivation) <= MAX_LINKS
     ? yield* checkedChain(chain)
-    : yield* checkedProof(slides, chain);
+    : yield* checkedProof(textbookModel, chain);
 }
 
 function* searchWithin(model: Model, limit: number): Work<SearchOutcome | undefined> {

@@ -12,7 +12,7 @@ import { configurationsIn } from '../search/products/configurations.js';
 import type { Products } from '../search/products/layer.js';
 import { isFaulty, localOf, type Member, memberOf } from '../search/products/members.js';
 import { Round, type Successor } from '../search/products/round.js';
-import { type Memory, SearchSpace } from '../search/products/space.js';
+import { type PropertyMemory, SearchSpace } from '../search/products/space.js';
 import { unpackDecision } from '../search/tables/packed-decision.js';
 import type { LocalState, StepTables } from '../search/tables/step-tables.js';
 
@@ -42,7 +42,7 @@ const UNDECIDED = 1 << MAX_VALUES;
 const VALUES = fullSet(MAX_VALUES);
 
 /** A configuration's future does not depend on the inputs or on what crashed processes decided. */
-const NO_MEMORY: Memory = { remembered: () => 0, lose: () => 0 };
+const NO_MEMORY: PropertyMemory = { decisionAfterCrash: () => 0, tallyAfterLoss: () => 0 };
 
 const STEPS_PER_YIELD = 256;
 
@@ -91,8 +91,8 @@ export class ValenceGraph {
       graph.#add(0, graph.#membersAfter({ inputs, crashes: [] }, 0));
     for (let round = 1; round <= rounds; round++)
       yield* graph.#eachStep(round, (_, members) => graph.#add(round, members));
-    graph.#settleLast();
-    for (let round = rounds; round > 0; round--) yield* graph.#settleBefore(round);
+    graph.#computeFinalValences();
+    for (let round = rounds; round > 0; round--) yield* graph.#computeValencesBefore(round);
     return graph;
   }
 
@@ -181,7 +181,7 @@ export class ValenceGraph {
     return index;
   }
 
-  #settleLast(): void {
+  #computeFinalValences(): void {
     const { configurations, outcomes } = this.#layers.at(-1)!;
     for (let index = 0; index < outcomes.length; index++)
       for (const member of configurations.row(index).filter((it) => !isFaulty(it))) {
@@ -191,7 +191,7 @@ export class ValenceGraph {
   }
 
   /** Computes the valences before `round` from those after it, which must be known. */
-  #settleBefore(round: number): Work<void> {
+  #computeValencesBefore(round: number): Work<void> {
     const { outcomes, bivalentUntil } = this.#layers[round - 1]!;
     const after = this.#layers[round]!;
     return this.#eachStep(round, (from, members) => {

@@ -1,11 +1,17 @@
 import { expect, test } from 'vitest';
 import type { LogOptions } from '../../../src/events/format/log/read-log.js';
 import { readRun } from '../../../src/events/format/read.js';
-import { byCode, codesWithoutRow, found, type Refusal, refusals } from '../../refusals.js';
+import {
+  byCode,
+  codesWithoutRow,
+  found,
+  type RejectionCase,
+  testRejections,
+} from '../../refusals.js';
 
 const LOG: LogOptions = { crash: /crash/i };
 
-const AS_TEXT: readonly Refusal<string>[] = [
+const AS_TEXT: readonly RejectionCase<string>[] = [
   ['an empty file', '', 'run.empty', '1:1'],
   ['only comments', '# nothing\n', 'run.empty', '1:10'],
   ['received but never sent', 'p0: []\np1: [] a?', 'run.received-unsent', '2:8'],
@@ -243,14 +249,14 @@ const reading = (log?: LogOptions) => async (text: string) => {
   return result.kind === 'run' ? undefined : found(result.diagnostic);
 };
 
-refusals('as text', AS_TEXT, reading());
-refusals('as JSON', AS_JSON, reading());
-refusals('in a log', LOGGED, reading(LOG));
+testRejections('as text', AS_TEXT, reading());
+testRejections('as JSON', AS_JSON, reading());
+testRejections('in a log', LOGGED, reading(LOG));
 
 const TWO = '=== one\na {"a":1} x\n===\n\n=== two\na {"a":1} x\n';
 const [separator, parser] = [/^===(?: (?<trace>\w+))?$/, /^(?:(?<host>\w+) )?(?<clock>{.*})? x$/];
 
-const WITH_OPTIONS: readonly Refusal<readonly [log: string, options: LogOptions]>[] = [
+const WITH_OPTIONS: readonly RejectionCase<readonly [log: string, options: LogOptions]>[] = [
   ['no execution is chosen', [TWO, { separator }], 'log.execution', '1:1'],
   [
     'something stands before the first execution',
@@ -270,7 +276,7 @@ const WITH_OPTIONS: readonly Refusal<readonly [log: string, options: LogOptions]
   ],
 ];
 
-refusals('with options', WITH_OPTIONS, ([log, options]) => reading(options)(log));
+testRejections('with options', WITH_OPTIONS, ([log, options]) => reading(options)(log));
 
 test('every run.* and log.* error code has a test case', () => {
   const codes = [...AS_TEXT, ...AS_JSON, ...LOGGED, ...WITH_OPTIONS].map(([, , code]) => code);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { playStory } from '../../../src/replication/story/play-story.js';
 import { readStory } from '../../../src/replication/story/read-story.js';
-import { byCode, codesWithoutRow, found, refusals } from '../../refusals.js';
+import { byCode, codesWithoutRow, found, testRejections } from '../../refusals.js';
 
 /** Three servers, and what else a story has; what is wrong stands in the second line. */
 const story = (fields: string): string =>
@@ -198,7 +198,7 @@ const REJECTS = byCode({
 });
 
 describe('a script for the Multi-Paxos simulator is rejected', () => {
-  refusals('because', REJECTS, async (fields) => {
+  testRejections('because', REJECTS, async (fields) => {
     const diagnostic = await refusal(story(fields));
     return diagnostic && found(diagnostic);
   });

@@ -191,7 +191,7 @@ function touches({ 0: found, index = 0 }: RegExpMatchArray, offset: number): boo
 }
 
 /** Fixing one slip can reveal another. */
-const MAX_TURNS = 4;
+const MAX_PASSES = 4;
 
 /**
  * Returns the line with common slips fixed, or undefined if it still does not parse. The witness is
@@ -200,7 +200,7 @@ const MAX_TURNS = 4;
 function corrected(line: string, hasWitness: boolean): string | undefined {
   if (line.length > MAX_CORRECTION_LENGTH) return undefined;
   let text = withoutLookalikes(line);
-  for (let turn = 0; turn < MAX_TURNS; turn++) text = rewritten(text);
+  for (let pass = 0; pass < MAX_PASSES; pass++) text = rewritten(text);
   const [, link = '', execution = ''] = /^(~(?:p\d+)?\s+)?(.*)/.exec(text) ?? [];
   if (parseExecution(execution).kind === 'invalid') return undefined;
   return `${hasWitness ? link : ''}${execution}`.replace(/\s+/g, ' ');

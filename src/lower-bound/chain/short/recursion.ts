@@ -12,8 +12,8 @@ import {
 } from '../derivation.js';
 import {
   complement,
+  GroupOrder,
   type Processes,
-  Rotation,
   type SilencedSet,
   silencedSets,
   union,
@@ -74,7 +74,7 @@ const noCrashes = (): RoundCrashes => ({ crashes: [], silent: [] });
  * the lengths come from the split.
  */
 export class Recursion {
-  readonly #rotations = new WeakMap<SilencedSet, Rotation>();
+  readonly #groupOrders = new WeakMap<SilencedSet, GroupOrder>();
   readonly #nested = new WeakMap<SilencedSet, SilencedSet>();
 
   constructor(readonly split: Split) {}
@@ -91,7 +91,7 @@ export class Recursion {
       const crashes =
         i === 0 || i > 2 * blocks
           ? []
-          : this.#settled(1, turns[(i - 1) >> 1]!, [], i % 2 === 1 ? 'before' : 'after');
+          : this.#crashesFrom(1, turns[(i - 1) >> 1]!, [], i % 2 === 1 ? 'before' : 'after');
       return { crashes, flipped: range(0, Math.min(n, (i >> 1) * size)) };
     };
     const parts = () =>
@@ -115,7 +115,7 @@ export class Recursion {
     if (k === this.split.rounds)
       return link(
         title,
-        () => crashesBetween([], this.#settled(k, turn, [], 'before')),
+        () => crashesBetween([], this.#crashesFrom(k, turn, [], 'before')),
         () => this.#receiver(turn, 'before'),
       );
     const groups = this.split.groups(k);
@@ -141,7 +141,7 @@ export class Recursion {
     if (k === this.split.rounds)
       return link(
         title,
-        () => crashesBetween(this.#settled(k, turn, [], 'after'), []),
+        () => crashesBetween(this.#crashesFrom(k, turn, [], 'after'), []),
         () => this.#receiver(turn, 'after'),
       );
     const groups = this.split.groups(k);
@@ -193,8 +193,8 @@ export class Recursion {
   ): Derivation {
     const { rounds } = this.split;
     const [start, end] = [
-      () => this.#settled(rounds, turn, above, 'after'),
-      () => this.#settled(rounds, next, above, 'before'),
+      () => this.#crashesFrom(rounds, turn, above, 'after'),
+      () => this.#crashesFrom(rounds, next, above, 'before'),
     ];
     const [one, other] = [this.#receiver(turn, 'after'), this.#receiver(next, 'before')];
     if (one === other)
@@ -263,7 +263,7 @@ export class Recursion {
   /** All crashes from round `k` on before or after an act in round k+1. */
   #at(k: number, act: PlannedAct, when: When): CrashesAndInputs {
     const { crashes, silent } = act[when]();
-    return withoutFlips([...crashes, ...this.#settled(k + 1, act.turn, silent, when)]);
+    return withoutFlips([...crashes, ...this.#crashesFrom(k + 1, act.turn, silent, when)]);
   }
 
   /**
@@ -276,7 +276,7 @@ export class Recursion {
       () => this.#at(k - 1, act, 'before').crashes,
       () => this.#at(k - 1, act, 'after').crashes,
     ];
-    const receivers = once(() => this.#receivers(this.#last(k, act.turn)));
+    const receivers = once(() => this.#receivers(this.#innermostTurn(k, act.turn)));
     const changes = (to: readonly Crash[]) => [...flips(flipping), ...crashesBetween(start(), to)];
     const free = () => receivers().neither;
     if (!this.split.isTight || isEnd)
@@ -327,14 +327,17 @@ export class Recursion {
    * The crashes from round `k` on, before or after a turn's act, while all of `above` are silent
    * from an earlier round.
    */
-  #settled(k: number, turn: SilencedSet, above: Processes, when: When): readonly Crash[] {
+  #crashesFrom(k: number, turn: SilencedSet, above: Processes, when: When): readonly Crash[] {
     if (k === this.split.rounds)
       return crashes(without(turn.silent, above), k, [this.#receiver(turn, when)]);
     const here =
       when === 'before'
         ? this.#lost(k, turn, above, this.split.groups(k) - 1)
         : this.#regained(k, turn, above, 1);
-    return [...here.crashes, ...this.#settled(k + 1, this.#nest(k, turn), turn.silent, when)];
+    return [
+      ...here.crashes,
+      ...this.#crashesFrom(k + 1, this.#nestedTurn(k, turn), turn.silent, when),
+    ];
   }
 
   /** The first `groups` groups have lost the messages from the newly silenced processes. */
@@ -344,7 +347,7 @@ export class Recursion {
       turn.silent,
       above,
       turn.before,
-      this.#rotation(k, turn).hearingAfterLoss(groups),
+      this.#groupOrder(k, turn).hearingAfterLoss(groups),
     );
   }
 
@@ -357,7 +360,7 @@ export class Recursion {
       turn.silent,
       above,
       turn.after,
-      this.#rotation(k, turn).hearingAfterRegain(groups),
+      this.#groupOrder(k, turn).hearingAfterRegain(groups),
     );
   }
 
@@ -367,10 +370,10 @@ export class Recursion {
    */
   #loss(k: number, turn: SilencedSet, above: Processes, i: number): DraftedAct {
     if (i === this.split.groups(k) - 1) {
-      const nested = this.#nest(k, turn);
+      const nested = this.#nestedTurn(k, turn);
       return { silent: nested.silent, turn: nested, title: '', after: noCrashes };
     }
-    const group = this.#rotation(k, turn).lose(i);
+    const group = this.#groupOrder(k, turn).lose(i);
     const senders = names(without(turn.silent, turn.before));
     const title = `lose ${senders}→${names(group)} in round ${k}`;
     return {
@@ -387,7 +390,7 @@ export class Recursion {
   #regain(k: number, turn: SilencedSet, above: Processes, i: number): DraftedAct {
     const after = () => this.#regained(k, turn, above, i + 1);
     if (i > 0) return this.#regainOf(k, turn, i, after);
-    const nested = this.#nest(k, turn);
+    const nested = this.#nestedTurn(k, turn);
     return { silent: nested.silent, turn: nested, title: '', after };
   }
 
@@ -396,7 +399,7 @@ export class Recursion {
   }
 
   #regainOf(k: number, turn: SilencedSet, i: number, after: () => RoundCrashes): DraftedAct {
-    const group = this.#rotation(k, turn).regain(i);
+    const group = this.#groupOrder(k, turn).regain(i);
     const senders = names(without(turn.silent, turn.after));
     const title = `restore ${senders}→${names(group)} in round ${k}`;
     return { silent: union(turn.silent, group), title, after };
@@ -426,14 +429,14 @@ export class Recursion {
   }
 
   /** The round-(k+1) turn during which a round-`k` turn's act takes place. */
-  #nest(k: number, turn: SilencedSet): SilencedSet {
+  #nestedTurn(k: number, turn: SilencedSet): SilencedSet {
     const known = this.#nested.get(turn);
     if (known !== undefined) return known;
-    const rotation = this.#rotation(k, turn);
+    const order = this.#groupOrder(k, turn);
     const [before, silent, after] = [
-      rotation.lose(rotation.count - 2),
-      rotation.regain(0),
-      rotation.regain(1),
+      order.lose(order.count - 2),
+      order.regain(0),
+      order.regain(1),
     ].map((group) => union(turn.silent, group));
     const made: SilencedSet = { silent: silent!, before: before!, after: after! };
     this.#nested.set(turn, made);
@@ -441,8 +444,8 @@ export class Recursion {
   }
 
   /** The last-round turn during which a round-`k` turn's act takes place. */
-  #last(k: number, turn: SilencedSet): SilencedSet {
-    return k === this.split.rounds ? turn : this.#last(k + 1, this.#nest(k, turn));
+  #innermostTurn(k: number, turn: SilencedSet): SilencedSet {
+    return k === this.split.rounds ? turn : this.#innermostTurn(k + 1, this.#nestedTurn(k, turn));
   }
 
   /**
@@ -457,11 +460,11 @@ export class Recursion {
     );
   }
 
-  #rotation(k: number, turn: SilencedSet): Rotation {
-    const known = this.#rotations.get(turn);
+  #groupOrder(k: number, turn: SilencedSet): GroupOrder {
+    const known = this.#groupOrders.get(turn);
     if (known !== undefined) return known;
-    const made = new Rotation(this.split, k, turn);
-    this.#rotations.set(turn, made);
+    const made = new GroupOrder(this.split, k, turn);
+    this.#groupOrders.set(turn, made);
     return made;
   }
 }

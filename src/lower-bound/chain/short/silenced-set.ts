@@ -28,7 +28,7 @@ export function silencedSets(sets: readonly Processes[]): readonly SilencedSet[]
  * change, so it has the size of that round's silent set. The last group is silent during the turn's
  * act, so it need not lose the messages, and it is the first to regain them.
  */
-export class Rotation {
+export class GroupOrder {
   readonly others: Processes;
   /** The number of groups. */
   readonly count: number;

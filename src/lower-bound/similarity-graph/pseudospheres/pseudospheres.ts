@@ -81,7 +81,7 @@ export class Pseudospheres {
     let due = 0;
     for (let state = 0; state < last.states.size; state++) {
       for (const ways of this.tree.deliveries.ways(...situationOf(last, state), true)) {
-        this.#enter(state, ways);
+        this.#addPseudosphere(state, ways);
         if (this.heard.size < due) continue;
         due = this.heard.size + PROGRESS_INTERVAL;
         if (this.excerpts.size > this.limit || this.size > this.limit) throw new LimitReached();
@@ -92,7 +92,7 @@ export class Pseudospheres {
     if (this.excerpts.size > this.limit || this.size > this.limit) throw new LimitReached();
   }
 
-  #enter(state: number, { faulty, must, may }: RoundOutcome): void {
+  #addPseudosphere(state: number, { faulty, must, may }: RoundOutcome): void {
     const correct = fullSet(this.model.n) & ~faulty;
     if (correct === 0) {
       this.hasEmptyFacet = true;
@@ -104,11 +104,12 @@ export class Pseudospheres {
     this.correct.push(correct);
     this.states.push(state);
     this.first.push(this.heard.size);
-    for (const some of subsetsOf(may[hearer]!)) this.#hear(state, must[hearer]!, some, correct);
+    for (const some of subsetsOf(may[hearer]!))
+      this.#addExcerpt(state, must[hearer]!, some, correct);
   }
 
   /** Adds the excerpt for hearing the required senders `must` and the optional senders `some`. */
-  #hear(state: number, must: number, some: number, correct: number): void {
+  #addExcerpt(state: number, must: number, some: number, correct: number): void {
     const excerpt = this.#excerptOf(state, must | some);
     this.heard.push(excerpt);
     if (excerpt === this.hearers.size) this.hearers.push(correct);

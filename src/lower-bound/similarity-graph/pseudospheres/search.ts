@@ -110,7 +110,7 @@ export class PseudosphereSearch {
         const before = touched[sphere]!;
         if (before === DONE || before === process) continue;
         touched[sphere] = before === UNTOUCHED ? process : DONE;
-        this.#each(sphere, (other) => {
+        this.#forEachView(sphere, (other) => {
           // Two different views of one process never share a facet.
           if (other % n !== process) reach(other, this.distances[view]! + 1);
         });
@@ -133,7 +133,7 @@ export class PseudosphereSearch {
     const { n } = this.found.model;
     for (const sphere of this.spheresWith(view)) {
       let nearer: number | undefined;
-      this.#each(sphere, (other) => {
+      this.#forEachView(sphere, (other) => {
         if (other % n !== view % n && this.distances[other] === this.distances[view]! - 1)
           nearer ??= other;
       });
@@ -152,7 +152,7 @@ export class PseudosphereSearch {
     let max = 0;
     for (let sphere = 0; sphere < this.found.size; sphere++) {
       const farthest = new Int32Array(n).fill(NONE);
-      this.#each(sphere, (view) => {
+      this.#forEachView(sphere, (view) => {
         farthest[view % n] = Math.max(farthest[view % n]!, this.distances[view]!);
       });
       const nearest = Math.min(
@@ -164,7 +164,7 @@ export class PseudosphereSearch {
     return max;
   }
 
-  #each(sphere: number, visit: (view: number) => void): void {
+  #forEachView(sphere: number, visit: (view: number) => void): void {
     const { correct, first, heard, model } = this.found;
     const hearing = correct.at(sphere);
     for (let i = first.at(sphere); i < this.found.end(sphere); i++) {

@@ -65,12 +65,14 @@ export function* joinedStates(level: QuotientLevel): Work<UnionFind> {
  * Counts isolated states: minimal states that no larger state leads to, single-process states, and
  * the empty state.
  */
-function countIsolated({ model, minSize: least, last }: States): bigint {
+function countIsolated({ model, minSize, last }: States): bigint {
   const counts = stateCounts(model, model.rounds - 1);
   let reached = 0n;
   for (let u = last.largerCount; u < last.largerCount + last.minimalCount; u++)
     reached += BigInt(last.counts?.[u] ?? 1);
-  return counts[least]! - reached + sum(counts.slice(1, least)) + (model.f === model.n ? 1n : 0n);
+  return (
+    counts[minSize]! - reached + sum(counts.slice(1, minSize)) + (model.f === model.n ? 1n : 0n)
+  );
 }
 
 /** The components when there are too few processes for any states to be connected. */
@@ -85,7 +87,7 @@ export function unjoinedComponents(model: Model): bigint {
  */
 function* renamedComponents(states: States, sets: UnionFind): Work<bigint> {
   const { last, model } = states;
-  const ways = new Neighbours(last);
+  const neighbours = new Neighbours(last);
   const names: (readonly number[] | undefined)[] = new Array(last.largerCount + last.minimalCount);
   // Every renaming fixes α^0 and α^n, so their components count once and need no traversal.
   const ends = new Set([states.unanimous(0), states.unanimous(1)].map((end) => sets.find(end)));
@@ -97,7 +99,7 @@ function* renamedComponents(states: States, sets: UnionFind): Work<bigint> {
     const queue = [root];
     for (const state of queue) {
       yield done++ / names.length;
-      new ComponentNaming(states, names, group, queue).visit(state, ways);
+      new ComponentNaming(states, names, group, queue).visit(state, neighbours);
     }
     components += BigInt(factorial(model.n) / group.order);
   }
@@ -147,62 +149,62 @@ class ComponentNaming {
     this.#round = states.levels.length - 1;
   }
 
-  visit(state: number, ways: Neighbours): void {
+  visit(state: number, neighbours: Neighbours): void {
     const { last } = this.states;
     const own = this.names[state]!;
-    this.#stay(state, own);
+    this.#addOwnSymmetries(state, own);
     const links = state < last.largerCount ? last.start[state + 1]! - last.start[state]! : 0;
     for (let x = 0; x < links; x++)
-      this.#down(forgetAll(this.states, this.#round, state, 1 << x), own);
-    for (const [above, x] of ways.above(state))
+      this.#nameSmaller(forgetAll(this.states, this.#round, state, 1 << x), own);
+    for (const [above, x] of neighbours.above(state))
       if (this.names[above] === undefined)
-        this.#up(above, forgetAll(this.states, this.#round, above, 1 << x), own);
+        this.#nameLarger(above, forgetAll(this.states, this.#round, above, 1 << x), own);
   }
 
   /** Adds the state's own symmetries, including swaps of processes that it has not heard of. */
-  #stay(state: number, own: readonly number[]): void {
+  #addOwnSymmetries(state: number, own: readonly number[]): void {
     const { n } = this.states.model;
     for (const images of stabilizer(this.states, this.#round, state))
-      this.#meet(
+      this.#addRenaming(
         own,
         own.map((_, i) => own[images[i] ?? i]!),
       );
-    const heard = this.#heard(state);
+    const heard = this.#rootCount(state);
     for (let i = heard + 1; i < n; i++)
-      this.#meet(
+      this.#addRenaming(
         own,
         own.map((_, p) => own[p === i ? i - 1 : p === i - 1 ? i : p]!),
       );
   }
 
-  #down({ state, roots }: StateWithRoots, above: readonly number[]): void {
+  #nameSmaller({ state, roots }: StateWithRoots, above: readonly number[]): void {
     const names: number[] = [];
     for (const [i, root] of roots.entries()) if (root >= 0) names[root] = above[i]!;
     const all = [...names, ...above.filter((name) => !names.includes(name)).sort((a, b) => a - b)];
     const known = this.names[state];
-    if (known !== undefined) this.#meet(known, all);
-    else this.#enter(state, all);
+    if (known !== undefined) this.#addRenaming(known, all);
+    else this.#enqueue(state, all);
   }
 
-  #up(above: number, { state, roots }: StateWithRoots, own: readonly number[]): void {
-    const free = own.slice(this.#heard(state));
+  #nameLarger(above: number, { state, roots }: StateWithRoots, own: readonly number[]): void {
+    const free = own.slice(this.#rootCount(state));
     const names = roots.map((root) => (root < 0 ? free.shift()! : own[root]!));
-    this.#enter(above, [...names, ...free]);
+    this.#enqueue(above, [...names, ...free]);
   }
 
-  #enter(state: number, names: readonly number[]): void {
+  #enqueue(state: number, names: readonly number[]): void {
     this.names[state] = names;
     this.queue.push(state);
   }
 
   /** Adds the renaming between two assignments of names to the same state. */
-  #meet(names: readonly number[], others: readonly number[]): void {
+  #addRenaming(names: readonly number[], others: readonly number[]): void {
     const renaming: number[] = [];
     for (const [i, name] of names.entries()) renaming[name] = others[i]!;
     this.group.add(renaming);
   }
 
-  #heard(state: number): number {
+  #rootCount(state: number): number {
     return sizeOf(originOf(this.states, this.#round, state));
   }
 }

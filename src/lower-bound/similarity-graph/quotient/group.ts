@@ -8,11 +8,11 @@ import { factorial, Renamings } from './renamings.js';
 export interface Group {
   readonly size: number;
   readonly order: number;
-  readonly first: Uint8Array;
+  readonly representative: Uint8Array;
   /** The group's renamings, as their numbers in `Renamings`. */
   readonly elements: () => Int32Array;
   /** A renaming in the group that maps `from` to `to`, given as the image of each position. */
-  readonly taking: (from: number, to: number) => ArrayLike<number>;
+  readonly mapping: (from: number, to: number) => ArrayLike<number>;
 }
 
 /** The number of the group that contains only the identity. */
@@ -24,9 +24,9 @@ export class Groups {
     {
       size: 0,
       order: 1,
-      first: identity(32),
+      representative: identity(32),
       elements: () => Int32Array.of(0),
-      taking: () => identity(32),
+      mapping: () => identity(32),
     },
   ];
   readonly #numbers = new Map<string, number>();
@@ -47,9 +47,9 @@ export class Groups {
     const group = {
       size,
       order: elements.length,
-      first: lowest(size, elements),
+      representative: orbitRepresentatives(size, elements),
       elements: () => elements,
-      taking: mapping,
+      mapping,
     };
     return this.#numberOf(`${size}: ${elements}`, group);
   }
@@ -61,7 +61,7 @@ export class Groups {
   ofTwoParts(size: number, prefixLength: number): number {
     const order = factorial(prefixLength) * factorial(size - prefixLength);
     if (order === 1) return TRIVIAL;
-    const first = Uint8Array.from({ length: size }, (_, i) =>
+    const representative = Uint8Array.from({ length: size }, (_, i) =>
       i < prefixLength ? 0 : prefixLength,
     );
     let listed: Int32Array | undefined;
@@ -74,9 +74,9 @@ export class Groups {
     return this.#numberOf(`${size} in parts ${prefixLength}`, {
       size,
       order,
-      first,
+      representative,
       elements,
-      taking: mapping,
+      mapping,
     });
   }
 
@@ -89,13 +89,14 @@ export class Groups {
   }
 }
 
-function lowest(size: number, elements: Int32Array): Uint8Array {
+function orbitRepresentatives(size: number, elements: Int32Array): Uint8Array {
   const { images } = Renamings.of(size);
-  const first = identity(size);
+  const representative = identity(size);
   for (const element of elements) {
-    for (let i = 0; i < size; i++) first[i] = Math.min(first[i]!, images[element * size + i]!);
+    for (let i = 0; i < size; i++)
+      representative[i] = Math.min(representative[i]!, images[element * size + i]!);
   }
-  return first;
+  return representative;
 }
 
 /**

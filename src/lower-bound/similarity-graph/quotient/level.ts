@@ -41,14 +41,14 @@ export class Forgetting {
   state = 0;
   readonly to = new Uint8Array(32);
   /** Whether the positions are only renumbered, not permuted. */
-  isPlain = true;
+  keepsOrder = true;
   readonly #places = new Uint8Array(32);
 
   /** Forgets the positions in the bit set `forgotten`, and leaves the result in the fields. */
   run(level: QuotientLevel, state: number, forgotten: number): void {
     const size = level.sizes[state]!;
     this.state = state;
-    this.isPlain = true;
+    this.keepsOrder = true;
     for (let i = 0; i < size; i++) this.to[i] = i;
     let left = forgotten;
     for (let now = size; left !== 0; now--) {
@@ -59,7 +59,7 @@ export class Forgetting {
   }
 
   /** The permutation applied after the remaining positions are renumbered. */
-  closedUp(size: number, forgotten: number): Uint8Array {
+  permutation(size: number, forgotten: number): Uint8Array {
     const places = this.#places;
     for (let i = 0, j = 0; i < size; i++)
       if (((forgotten >>> i) & 1) === 0) places[j++] = this.to[i]!;
@@ -72,7 +72,7 @@ export class Forgetting {
     this.state = level.targets[link]!;
     for (let i = 0; i < size; i++) if (this.to[i]! > position) this.to[i]!--;
     if (renaming === 0) return;
-    this.isPlain = false;
+    this.keepsOrder = false;
     const { images } = Renamings.of(smaller);
     for (let i = 0; i < size; i++) this.to[i] = images[renaming * smaller + this.to[i]!]!;
   }

@@ -27,8 +27,8 @@ function forgettable(size: number, minSize: number): readonly number[] {
  * Where a move to another view in the same execution ends: the set number `setIndex` is forgotten,
  * and the view belongs to the process with index `place` among those that remain.
  */
-interface SymmetryStep {
-  readonly way: number;
+interface ViewMove {
+  readonly setIndex: number;
   readonly place: number;
 }
 
@@ -39,45 +39,46 @@ interface SymmetryStep {
  */
 export class Links {
   readonly uses: Int32Array;
-  readonly users: Int32Array;
-  readonly ways: Uint8Array | Uint16Array;
+  readonly sources: Int32Array;
+  readonly setIndices: Uint8Array | Uint16Array;
   readonly #places: RowOffsets;
   /**
    * Where each state's entries begin in `#targets` and `#renamings`. Those cover only sets of
    * several processes, because the level already has the links for single ones.
    */
-  readonly #several: Int32Array;
+  readonly #severalStart: Int32Array;
   readonly #targets: Int32Array;
   readonly #renamings: Int32Array | undefined;
   readonly #sets: readonly (readonly number[])[];
-  readonly #steps: (readonly (readonly SymmetryStep[])[] | undefined)[] = [];
+  readonly #steps: (readonly (readonly ViewMove[])[] | undefined)[] = [];
 
   constructor(
     readonly level: QuotientLevel,
     readonly minSize: number,
   ) {
-    const { largerCount: big, minimalCount: small, sizes, renamings } = level;
+    const { largerCount, minimalCount, sizes, renamings } = level;
     const maxSize = sizes.reduce((a, b) => Math.max(a, b), 0);
     this.#sets = Array.from({ length: maxSize + 1 }, (_, size) =>
       size > minSize ? forgettable(size, minSize) : [],
     );
-    this.#several = new Int32Array(big + 1);
-    for (let t = 0; t < big; t++)
-      this.#several[t + 1] = this.#several[t]! + this.#sets[sizes[t]!]!.length - 1 - sizes[t]!;
-    this.#targets = new Int32Array(this.#several[big]!);
+    this.#severalStart = new Int32Array(largerCount + 1);
+    for (let t = 0; t < largerCount; t++)
+      this.#severalStart[t + 1] =
+        this.#severalStart[t]! + this.#sets[sizes[t]!]!.length - 1 - sizes[t]!;
+    this.#targets = new Int32Array(this.#severalStart[largerCount]!);
     this.#renamings = renamings && new Int32Array(this.#targets.length);
-    this.#places = new RowOffsets(big + small);
+    this.#places = new RowOffsets(largerCount + minimalCount);
     this.uses = this.#places.starts;
     const links = level.targets.length + this.#targets.length;
-    this.users = new Int32Array(links);
-    this.ways = maxSize < 8 ? new Uint8Array(links) : new Uint16Array(links);
+    this.sources = new Int32Array(links);
+    this.setIndices = maxSize < 8 ? new Uint8Array(links) : new Uint16Array(links);
   }
 
   /** Fills the tables. Must run before any link is looked up. */
-  *join(): Work<void> {
-    const { largerCount: big } = this.level;
-    for (let t = 0; t < big; t++) {
-      if (t % PROGRESS_INTERVAL === 0) yield t / big / 2;
+  *build(): Work<void> {
+    const { largerCount } = this.level;
+    for (let t = 0; t < largerCount; t++) {
+      if (t % PROGRESS_INTERVAL === 0) yield t / largerCount / 2;
       this.#forgetSeveral(t);
     }
     yield* this.#listUses();
@@ -88,26 +89,26 @@ export class Links {
     return this.#sets[size]!;
   }
 
-  target(t: number, way: number): number {
+  target(t: number, setIndex: number): number {
     const { level } = this;
     const size = level.sizes[t]!;
-    if (way === 0) return t;
-    return way <= size
-      ? level.targets[level.start[t]! + way - 1]!
-      : this.#targets[this.#several[t]! + way - 1 - size]!;
+    if (setIndex === 0) return t;
+    return setIndex <= size
+      ? level.targets[level.start[t]! + setIndex - 1]!
+      : this.#targets[this.#severalStart[t]! + setIndex - 1 - size]!;
   }
 
   /** The position in the target state of the process with index `place` among those that remain. */
-  position(t: number, way: number, place: number): number {
+  position(t: number, setIndex: number, place: number): number {
     const { level } = this;
-    if (way === 0 || level.renamings === undefined) return place;
+    if (setIndex === 0 || level.renamings === undefined) return place;
     const size = level.sizes[t]!;
     const renaming =
-      way <= size
-        ? level.renamings[level.start[t]! + way - 1]!
-        : this.#renamings![this.#several[t]! + way - 1 - size]!;
+      setIndex <= size
+        ? level.renamings[level.start[t]! + setIndex - 1]!
+        : this.#renamings![this.#severalStart[t]! + setIndex - 1 - size]!;
     if (renaming === 0) return place;
-    const left = way <= size ? size - 1 : level.sizes[this.target(t, way)]!;
+    const left = setIndex <= size ? size - 1 : level.sizes[this.target(t, setIndex)]!;
     return Renamings.of(left).images[renaming * left + place]!;
   }
 
@@ -116,9 +117,9 @@ export class Links {
    * of `from` with set number `setIndex` forgotten. Processes forgotten on either side crash.
    * Enough must remain, including `from` and the process whose view comes next.
    */
-  steps(size: number, way: number, from: number): readonly SymmetryStep[] {
+  steps(size: number, setIndex: number, from: number): readonly ViewMove[] {
     this.#steps[size] ??= stepsOf(size, this.sets(size), this.minSize);
-    return this.#steps[size]![way * size + from]!;
+    return this.#steps[size]![setIndex * size + from]!;
   }
 
   #forgetSeveral(t: number): void {
@@ -126,12 +127,12 @@ export class Links {
     const size = level.sizes[t]!;
     const sets = this.#sets[size]!;
     const forgetting = new Forgetting();
-    for (let way = size + 1; way < sets.length; way++) {
-      const set = sets[way]!;
+    for (let setIndex = size + 1; setIndex < sets.length; setIndex++) {
+      const set = sets[setIndex]!;
       forgetting.run(level, t, set);
-      const link = this.#several[t]! + way - 1 - size;
+      const link = this.#severalStart[t]! + setIndex - 1 - size;
       this.#targets[link] = forgetting.state;
-      if (this.#renamings === undefined || forgetting.isPlain) continue;
+      if (this.#renamings === undefined || forgetting.keepsOrder) continue;
       const kept = membersOf((2 ** size - 1) & ~set);
       this.#renamings[link] = Renamings.of(kept.length).numberOf(
         kept.map((p) => forgetting.to[p]!),
@@ -145,16 +146,16 @@ export class Links {
     const places = this.#places;
     for (let t = 0; t < level.largerCount; t++) {
       if (t % PROGRESS_INTERVAL === 0) yield 0.5;
-      for (let way = 1; way < this.sets(level.sizes[t]!).length; way++)
-        places.count(this.target(t, way));
+      for (let setIndex = 1; setIndex < this.sets(level.sizes[t]!).length; setIndex++)
+        places.count(this.target(t, setIndex));
     }
     places.allocate();
     for (let t = 0; t < level.largerCount; t++) {
       if (t % PROGRESS_INTERVAL === 0) yield 0.5 + t / level.largerCount / 2;
-      for (let way = 1; way < this.sets(level.sizes[t]!).length; way++) {
-        const at = places.next(this.target(t, way));
-        this.users[at] = t;
-        this.ways[at] = way;
+      for (let setIndex = 1; setIndex < this.sets(level.sizes[t]!).length; setIndex++) {
+        const at = places.next(this.target(t, setIndex));
+        this.sources[at] = t;
+        this.setIndices[at] = setIndex;
       }
     }
   }
@@ -164,16 +165,16 @@ function stepsOf(
   size: number,
   sets: readonly number[],
   minSize: number,
-): readonly (readonly SymmetryStep[])[] {
+): readonly (readonly ViewMove[])[] {
   const all = 2 ** size - 1;
   return sets.flatMap((now) =>
     Array.from({ length: size }, (_, from) => {
       if ((now >>> from) & 1) return [];
-      return sets.flatMap((then, way) => {
+      return sets.flatMap((then, setIndex) => {
         const isPossible =
           (now & then) === 0 && ((then >>> from) & 1) === 0 && size - sizeOf(now | then) >= minSize;
         const others = isPossible ? membersOf(all & ~(now | then | (1 << from))) : [];
-        return others.map((q) => ({ way, place: placeIn(all & ~then, q) }));
+        return others.map((q) => ({ setIndex, place: placeIn(all & ~then, q) }));
       });
     }),
   );

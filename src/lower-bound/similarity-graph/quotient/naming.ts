@@ -89,8 +89,8 @@ function forgetOne(states: States, round: number, state: number, position: numbe
   const { forgotten } = codes;
   forgetting.run(before, parent, forgotten);
   const size = before.sizes[forgetting.state]!;
-  if (!forgetting.isPlain)
-    code = states.codes(size).renamed(code, forgetting.closedUp(codes.size, forgotten), 0);
+  if (!forgetting.keepsOrder)
+    code = states.codes(size).renamed(code, forgetting.permutation(codes.size, forgotten), 0);
   const renaming = states.orbits(size, before.groups[forgetting.state]!)?.renamingOf(code) ?? 0;
   const below = forgetAll(states, round - 1, parent, forgotten);
   const renamedRoots = rootsUnder(states, round - 1, below.state, imagesOf(size, renaming));
@@ -138,16 +138,20 @@ export function stabilizer(
   if (round === 0) return inputSymmetries(level.sizes[state]!, level.codes[state]!);
   return [
     ...lifted(states, round, state, 'generators'),
-    ...kernel(states, round - 1, level.parents[state]!),
+    ...stabilizerOfCrashed(states, round - 1, level.parents[state]!),
   ];
 }
 
 /** Like `stabilizer`, but for the renamings that move only crashed processes. */
-function kernel(states: States, round: number, state: number): readonly (readonly number[])[] {
+function stabilizerOfCrashed(
+  states: States,
+  round: number,
+  state: number,
+): readonly (readonly number[])[] {
   if (round === 0) return [];
   return [
     ...lifted(states, round, state, 'ofCrashed'),
-    ...kernel(states, round - 1, states.levels[round]!.parents[state]!),
+    ...stabilizerOfCrashed(states, round - 1, states.levels[round]!.parents[state]!),
   ];
 }
 

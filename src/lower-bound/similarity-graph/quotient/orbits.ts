@@ -18,8 +18,8 @@ import { placeIn, type RoundCodes } from './round-codes.js';
  */
 
 /** The orbit of a minimal code. */
-interface SmallOrbit {
-  readonly lowest: number;
+interface MinimalOrbit {
+  readonly representative: number;
   /** A renaming that maps the code to its representative. */
   readonly renaming: number;
   /** The next state's stabiliser, as its number in `Groups`. */
@@ -35,74 +35,76 @@ interface SmallOrbit {
  */
 export class Orbits {
   /** The representatives of the larger codes, in increasing order. */
-  lowest = new Int32Array();
+  representatives = new Int32Array();
   /** For each representative, the next state's stabiliser, as its number in `groupTable`. */
   groups = new Uint16Array();
   /** The size of each orbit. */
   sizes = new Int32Array();
   /** For each larger code, the index of its orbit, and a renaming to its representative. */
-  readonly #rank: Int32Array;
-  readonly #renaming: Int32Array;
-  readonly #smallOrbits = new Map<number, SmallOrbit>();
+  readonly #orbitIndex: Int32Array;
+  readonly #toRepresentative: Int32Array;
+  readonly #minimalOrbits = new Map<number, MinimalOrbit>();
   readonly #inverses: Int32Array;
 
   constructor(
     readonly codes: RoundCodes,
     readonly group: Group,
-    readonly known: Groups,
+    readonly groupTable: Groups,
   ) {
     this.#inverses = inversesOf(group);
-    this.#rank = new Int32Array(codes.bigCount).fill(-1);
-    this.#renaming = new Int32Array(codes.bigCount);
+    this.#orbitIndex = new Int32Array(codes.largerCount).fill(-1);
+    this.#toRepresentative = new Int32Array(codes.largerCount);
   }
 
   /** Lists the orbits of the larger codes. Must run before any other method. */
   *list(): Work<void> {
     const { codes, group } = this;
-    const [lowest, groups, sizes]: [number[], number[], number[]] = [[], [], []];
-    for (let code = 0; code < codes.bigCount; code++) {
-      if (this.#rank[code]! >= 0) continue;
-      yield code / codes.bigCount;
-      const fixing = this.#visitImages(code, (image, inverse) => {
-        if (this.#rank[image]! >= 0) return;
-        this.#rank[image] = lowest.length;
-        this.#renaming[image] = inverse;
+    const [representatives, groups, sizes]: [number[], number[], number[]] = [[], [], []];
+    for (let code = 0; code < codes.largerCount; code++) {
+      if (this.#orbitIndex[code]! >= 0) continue;
+      yield code / codes.largerCount;
+      const stabilizer = this.#visitImages(code, (image, inverse) => {
+        if (this.#orbitIndex[image]! >= 0) return;
+        this.#orbitIndex[image] = representatives.length;
+        this.#toRepresentative[image] = inverse;
       });
-      lowest.push(code);
-      groups.push(this.#groupOf(code, fixing));
-      sizes.push(group.order / fixing.length);
+      representatives.push(code);
+      groups.push(this.#groupOf(code, stabilizer));
+      sizes.push(group.order / stabilizer.length);
     }
-    this.lowest = Int32Array.from(lowest);
+    this.representatives = Int32Array.from(representatives);
     this.groups = Uint16Array.from(groups);
     this.sizes = Int32Array.from(sizes);
   }
 
   /** The index in `representatives` of a larger code's orbit. */
-  rank(code: number): number {
-    return this.#rank[code]!;
+  orbitIndex(code: number): number {
+    return this.#orbitIndex[code]!;
   }
 
   /** The number of a renaming that maps a code to its representative. */
   renamingOf(code: number): number {
-    return code < this.codes.bigCount ? this.#renaming[code]! : this.smallOrbit(code).renaming;
+    return code < this.codes.largerCount
+      ? this.#toRepresentative[code]!
+      : this.minimalOrbit(code).renaming;
   }
 
   /** Computes the orbit of a minimal code, and caches it for every code in that orbit. */
-  smallOrbit(code: number): SmallOrbit {
-    const known = this.#smallOrbits.get(code);
-    if (known !== undefined) return known;
+  minimalOrbit(code: number): MinimalOrbit {
+    const cached = this.#minimalOrbits.get(code);
+    if (cached !== undefined) return cached;
     const images: number[] = [];
     this.#visitImages(code, (image) => images.push(image));
-    const lowest = images.reduce((least, image) => Math.min(least, image));
+    const representative = images.reduce((least, image) => Math.min(least, image));
     const found = new Map<number, number>();
-    const fixing = this.#visitImages(
-      lowest,
+    const stabilizer = this.#visitImages(
+      representative,
       (image, inverse) => found.has(image) || found.set(image, inverse),
     );
-    const group = this.#groupOf(lowest, fixing);
+    const group = this.#groupOf(representative, stabilizer);
     for (const [image, renaming] of found)
-      this.#smallOrbits.set(image, { lowest, renaming, group, size: found.size });
-    return this.#smallOrbits.get(code)!;
+      this.#minimalOrbits.set(image, { representative, renaming, group, size: found.size });
+    return this.#minimalOrbits.get(code)!;
   }
 
   /**
@@ -113,31 +115,31 @@ export class Orbits {
     const { codes, group } = this;
     const { images } = Renamings.of(group.size);
     const elements = group.elements();
-    const fixing: number[] = [];
+    const stabilizer: number[] = [];
     codes.load(code);
     for (let i = 0; i < elements.length; i++) {
       const image = codes.renameLoaded(images, elements[i]! * group.size);
-      if (image === code) fixing.push(elements[i]!);
+      if (image === code) stabilizer.push(elements[i]!);
       visit(image, this.#inverses[i]!);
     }
-    return fixing;
+    return stabilizer;
   }
 
   /**
    * Restricts the renamings that leave a code unchanged to its survivors, which are renumbered from
    * 0. Returns the number of the resulting group.
    */
-  #groupOf(code: number, fixing: readonly number[]): number {
-    if (fixing.length === 1) return TRIVIAL;
+  #groupOf(code: number, stabilizer: readonly number[]): number {
+    if (stabilizer.length === 1) return TRIVIAL;
     const { survivors } = this.codes.decode(code);
     const { size } = this.group;
     const { images } = Renamings.of(size);
     const members = membersOf(survivors);
-    const elements = fixing.map((it) =>
+    const elements = stabilizer.map((it) =>
       members.map((p) => placeIn(survivors, images[it * size + p]!)),
     );
     const numbers = elements.map((places) => Renamings.of(members.length).numberOf(places));
-    return this.known.of(members.length, Int32Array.from(new Set(numbers)).sort());
+    return this.groupTable.of(members.length, Int32Array.from(new Set(numbers)).sort());
   }
 }
 
@@ -172,8 +174,8 @@ export function symmetriesOf(
   codes.load(code);
   const all = [...elements.filter((it) => codes.renameLoaded(images, it * size) === code)];
   const survivors = membersOf(codes.decode(code).survivors);
-  const fixing = all.filter((it) => survivors.every((p) => images[it * size + p] === p));
-  return { all, generators: generatorsOf(size, all), ofCrashed: generatorsOf(size, fixing) };
+  const stabilizer = all.filter((it) => survivors.every((p) => images[it * size + p] === p));
+  return { all, generators: generatorsOf(size, all), ofCrashed: generatorsOf(size, stabilizer) };
 }
 
 function generatorsOf(size: number, elements: readonly number[]): readonly number[] {

@@ -21,7 +21,7 @@ export class Renamings {
 
   /** Built on first use, and only for small sizes. */
   get images(): Uint8Array {
-    this.#images ??= listed(this.size);
+    this.#images ??= listPermutations(this.size);
     return this.#images;
   }
 
@@ -56,7 +56,7 @@ export function factorial(size: number): number {
   return size < 2 ? 1 : size * factorial(size - 1);
 }
 
-function listed(size: number): Uint8Array {
+function listPermutations(size: number): Uint8Array {
   const count = factorial(size);
   const images = new Uint8Array(count * size);
   for (let number = 0; number < count; number++) {

@@ -14,7 +14,7 @@ const UNKNOWN = -1;
  */
 export class RoundCodes {
   readonly count: number;
-  readonly bigCount: number;
+  readonly largerCount: number;
   /** The number of survivors in each larger code. */
   readonly sizes: Uint8Array;
   /** Caches the two results of `without` for each code and survivor. */
@@ -22,7 +22,7 @@ export class RoundCodes {
   readonly #forgotten: Uint16Array;
   /** For each set of survivors, its first code. */
   readonly #offset: Float64Array;
-  readonly #survivors: readonly number[];
+  readonly #survivorSets: readonly number[];
   readonly #crashing: readonly (readonly number[])[];
   /** The result of `decode`: the survivors, and those that each crashing process reaches. */
   survivors = 0;
@@ -37,24 +37,24 @@ export class RoundCodes {
     readonly minSize: number,
   ) {
     const all = 2 ** size - 1;
-    this.#survivors = largeSets(size, minSize);
+    this.#survivorSets = largeSets(size, minSize);
     this.#crashing = Array.from({ length: all + 1 }, (_, set) => membersOf(all & ~set));
     this.#offset = new Float64Array(all + 1);
     this.reached = new Int32Array(size);
     this.#loadedReached = new Int32Array(size);
-    let [count, bigCount] = [0, 0];
-    for (const set of this.#survivors) {
+    let [count, largerCount] = [0, 0];
+    for (const set of this.#survivorSets) {
       this.#offset[set] = count;
       count += (2 ** sizeOf(set) - 1) ** (size - sizeOf(set));
-      if (sizeOf(set) > minSize) bigCount = count;
+      if (sizeOf(set) > minSize) largerCount = count;
     }
     this.count = count;
-    this.bigCount = bigCount;
-    this.sizes = new Uint8Array(bigCount);
-    for (const set of this.#survivors)
-      if (sizeOf(set) > minSize) this.sizes.fill(sizeOf(set), this.#offset[set]!, bigCount);
-    this.#without = new Int32Array(bigCount * size).fill(UNKNOWN);
-    this.#forgotten = new Uint16Array(bigCount * size);
+    this.largerCount = largerCount;
+    this.sizes = new Uint8Array(largerCount);
+    for (const set of this.#survivorSets)
+      if (sizeOf(set) > minSize) this.sizes.fill(sizeOf(set), this.#offset[set]!, largerCount);
+    this.#without = new Int32Array(largerCount * size).fill(UNKNOWN);
+    this.#forgotten = new Uint16Array(largerCount * size);
   }
 
   /** Encodes `survivors` and `reached`. */
@@ -142,13 +142,13 @@ export class RoundCodes {
 
   /** Uses binary search, since codes are ordered by their sets' offsets. */
   #survivorsOf(code: number): number {
-    let [low, high] = [0, this.#survivors.length - 1];
+    let [low, high] = [0, this.#survivorSets.length - 1];
     while (low < high) {
       const middle = (low + high + 1) >>> 1;
-      if (this.#offset[this.#survivors[middle]!]! <= code) low = middle;
+      if (this.#offset[this.#survivorSets[middle]!]! <= code) low = middle;
       else high = middle - 1;
     }
-    return this.#survivors[low]!;
+    return this.#survivorSets[low]!;
   }
 }
 

@@ -15,8 +15,8 @@ const UNREACHED = 0xffff;
  * of that state's processes except those in set number `setIndex` (see `Links.sets`).
  */
 export interface ViewUse {
-  readonly user: number;
-  readonly way: number;
+  readonly source: number;
+  readonly setIndex: number;
   readonly position: number;
 }
 
@@ -31,27 +31,27 @@ export interface ViewUse {
 export class QuotientSearch {
   readonly links: Links;
   /** The views of state u are numbered from `firstView[u]`, by position. */
-  readonly first: Float64Array;
+  readonly firstView: Float64Array;
   /** For each view, the distance from α^0 to the nearest execution that contains it. */
   readonly distances: Uint16Array;
   /** The states of α^0 and α^n before the last round. */
   readonly zero: number;
   readonly one: number;
   /** The queue of views to expand, each as a state and a position. */
-  readonly #states: Int32Array;
-  readonly #positions: Uint8Array;
+  readonly #queuedStates: Int32Array;
+  readonly #queuedPositions: Uint8Array;
   #tail = 0;
 
   constructor(readonly states: States) {
-    const { last, minSize: least } = states;
-    this.links = new Links(last, least);
-    this.first = new Float64Array(last.largerCount + last.minimalCount + 1);
+    const { last, minSize } = states;
+    this.links = new Links(last, minSize);
+    this.firstView = new Float64Array(last.largerCount + last.minimalCount + 1);
     for (let u = 0; u < last.largerCount + last.minimalCount; u++)
-      this.first[u + 1] = this.first[u]! + last.sizes[u]!;
-    const views = this.first[last.largerCount + last.minimalCount]!;
+      this.firstView[u + 1] = this.firstView[u]! + last.sizes[u]!;
+    const views = this.firstView[last.largerCount + last.minimalCount]!;
     this.distances = new Uint16Array(views).fill(UNREACHED);
-    this.#states = new Int32Array(views);
-    this.#positions = new Uint8Array(views);
+    this.#queuedStates = new Int32Array(views);
+    this.#queuedPositions = new Uint8Array(views);
     this.zero = states.unanimous(0);
     this.one = states.unanimous(1);
   }
@@ -74,12 +74,12 @@ export class QuotientSearch {
   /** Searches the component of α^0. Stops as soon as it reaches α^n, unless `isWhole` is set. */
   *run(isWhole: boolean): Work<void> {
     const { last } = this.states;
-    yield* scaleProgress(this.links.join(), 0, 0.5);
+    yield* scaleProgress(this.links.build(), 0, 0.5);
     for (let p = 0; p < last.sizes[this.zero]!; p++) this.#reach(this.zero, p, 0);
     const total = this.distances.length;
     for (let head = 0; head < this.#tail && (isWhole || this.shortest === undefined); head++) {
       if (head % PROGRESS_INTERVAL === 0) yield 0.5 + head / total / 2;
-      this.#expand(this.#states[head]!, this.#positions[head]!);
+      this.#expand(this.#queuedStates[head]!, this.#queuedPositions[head]!);
     }
   }
 
@@ -94,7 +94,7 @@ export class QuotientSearch {
         for (let p = 0; p < sizes[state]!; p++) this.#reach(state, p, 0);
     for (let head = 0; head < this.#tail; head++) {
       if (head % PROGRESS_INTERVAL === 0) yield head / this.distances.length;
-      const [state, position] = [this.#states[head]!, this.#positions[head]!];
+      const [state, position] = [this.#queuedStates[head]!, this.#queuedPositions[head]!];
       if (known[state] === ONLY_ONE) return this.distance(state, position) + 1;
       this.#expand(state, position);
     }
@@ -104,11 +104,11 @@ export class QuotientSearch {
   #expand(state: number, position: number): void {
     const next = this.distance(state, position) + 1;
     if (next === UNREACHED) throw new Error('a distance exceeds the supported maximum');
-    this.visitUses(state, position, ({ user, way, position: from }) => {
-      for (const step of this.links.steps(this.states.last.sizes[user]!, way, from)) {
+    this.visitUses(state, position, ({ source, setIndex, position: from }) => {
+      for (const step of this.links.steps(this.states.last.sizes[source]!, setIndex, from)) {
         this.#reach(
-          this.links.target(user, step.way),
-          this.links.position(user, step.way, step.place),
+          this.links.target(source, step.setIndex),
+          this.links.position(source, step.setIndex, step.place),
           next,
         );
       }
@@ -140,10 +140,13 @@ export class QuotientSearch {
     const size = this.states.last.sizes[t]!;
     const sets = t < this.states.last.largerCount ? this.links.sets(size) : [0];
     const perSurvivor = membersOf(survivors).map((p) => {
-      const ways = [...sets.keys()].filter((way) => (sets[way]! & survivors) === 0);
-      const seen = ways.map((way) => {
-        const place = placeIn(fullSet(size) & ~sets[way]!, p);
-        return this.distance(this.links.target(t, way), this.links.position(t, way, place));
+      const setIndices = [...sets.keys()].filter((setIndex) => (sets[setIndex]! & survivors) === 0);
+      const seen = setIndices.map((setIndex) => {
+        const place = placeIn(fullSet(size) & ~sets[setIndex]!, p);
+        return this.distance(
+          this.links.target(t, setIndex),
+          this.links.position(t, setIndex, place),
+        );
       });
       return Math.max(...seen);
     });
@@ -154,18 +157,18 @@ export class QuotientSearch {
   visitUses(state: number, position: number, visit: (use: ViewUse) => void): void {
     const { links, states } = this;
     const { last } = states;
-    const representatives = states.groups.at(last.groups[state]!).first;
+    const representatives = states.groups.at(last.groups[state]!).representative;
     const goal = representatives[position]!;
     if (state < last.largerCount)
       for (let p = 0; p < last.sizes[state]!; p++)
-        if (representatives[p] === goal) visit({ user: state, way: 0, position: p });
+        if (representatives[p] === goal) visit({ source: state, setIndex: 0, position: p });
     for (let i = links.uses[state]!; i < links.uses[state + 1]!; i++) {
-      const [user, way] = [links.users[i]!, links.ways[i]!];
-      const forgotten = links.sets(last.sizes[user]!)[way]!;
-      for (let p = 0, place = 0; p < last.sizes[user]!; p++) {
+      const [source, setIndex] = [links.sources[i]!, links.setIndices[i]!];
+      const forgotten = links.sets(last.sizes[source]!)[setIndex]!;
+      for (let p = 0, place = 0; p < last.sizes[source]!; p++) {
         if ((forgotten >>> p) & 1) continue;
-        if (representatives[links.position(user, way, place++)] === goal)
-          visit({ user, way, position: p });
+        if (representatives[links.position(source, setIndex, place++)] === goal)
+          visit({ source, setIndex, position: p });
       }
     }
   }
@@ -173,7 +176,8 @@ export class QuotientSearch {
   /** Views that are equal up to renaming are represented by the lowest position. */
   #view(state: number, position: number): number {
     return (
-      this.first[state]! + this.states.groups.at(this.states.last.groups[state]!).first[position]!
+      this.firstView[state]! +
+      this.states.groups.at(this.states.last.groups[state]!).representative[position]!
     );
   }
 
@@ -181,7 +185,7 @@ export class QuotientSearch {
     const view = this.#view(state, position);
     if (this.distances[view] !== UNREACHED) return;
     this.distances[view] = distance;
-    this.#states[this.#tail] = state;
-    this.#positions[this.#tail++] = position;
+    this.#queuedStates[this.#tail] = state;
+    this.#queuedPositions[this.#tail++] = position;
   }
 }

@@ -57,19 +57,19 @@ function stepBack(
   const { states, links } = search;
   const { last } = states;
   const round = states.levels.length - 1;
-  const { use, way, place } = nearer(search, view);
-  const { user } = use;
-  const sets = links.sets(last.sizes[user]!);
-  const [now, then] = [sets[use.way]!, sets[way]!];
-  const everyone = fullSet(last.sizes[user]!);
-  const names = namesOfUser(search, view, use, now);
+  const { use, setIndex, place } = nearer(search, view);
+  const { source } = use;
+  const sets = links.sets(last.sizes[source]!);
+  const [now, then] = [sets[use.setIndex]!, sets[setIndex]!];
+  const everyone = fullSet(last.sizes[source]!);
+  const names = namesOfSource(search, view, use, now);
   const viewer = membersOf(everyone & ~then)[place]!;
-  const after = forgetAll(states, round, user, then);
+  const after = forgetAll(states, round, source, then);
   const nextNames: number[] = [];
   for (const [i, root] of after.roots.entries()) if (root >= 0) nextNames[root] = names[i]!;
-  const position = links.position(user, way, place);
-  const nameAt = rootOfPositions(states, round, user).map((root) => names[root]!);
-  const past = history(states, round, user, names);
+  const position = links.position(source, setIndex, place);
+  const nameAt = rootOfPositions(states, round, source).map((root) => names[root]!);
+  const past = history(states, round, source, names);
   const survivors = everyone & ~(now | then);
   const crashes = membersOf(now | then).map((c): Crash => {
     const unreached = (now >>> c) & 1 ? use.position : viewer;
@@ -86,7 +86,7 @@ function stepBack(
 /** A move towards α^0: how the current view arises, and which view comes next. */
 interface Nearer {
   readonly use: ViewUse;
-  readonly way: number;
+  readonly setIndex: number;
   readonly place: number;
 }
 
@@ -95,12 +95,15 @@ function nearer(search: QuotientSearch, { state, position }: NamedView): Nearer 
   const goal = search.distance(state, position) - 1;
   let found: Nearer | undefined;
   search.visitUses(state, position, (use) => {
-    const steps = links.steps(states.last.sizes[use.user]!, use.way, use.position);
-    const turn = steps.find(
-      ({ way, place }) =>
-        search.distance(links.target(use.user, way), links.position(use.user, way, place)) === goal,
+    const steps = links.steps(states.last.sizes[use.source]!, use.setIndex, use.position);
+    const move = steps.find(
+      ({ setIndex, place }) =>
+        search.distance(
+          links.target(use.source, setIndex),
+          links.position(use.source, setIndex, place),
+        ) === goal,
     );
-    if (turn !== undefined) found ??= { use, ...turn };
+    if (move !== undefined) found ??= { use, ...move };
   });
   if (found === undefined)
     throw new Error('a view has a distance, but no neighbour that is nearer');
@@ -111,23 +114,23 @@ function nearer(search: QuotientSearch, { state, position }: NamedView): Nearer 
  * Names the roots of the state `source`. Roots shared with the view's state keep their names. The
  * rest get any free name, or their own name if symmetry is off.
  */
-function namesOfUser(
+function namesOfSource(
   { states, links }: QuotientSearch,
   view: NamedView,
-  { user, way, position }: ViewUse,
+  { source, setIndex, position }: ViewUse,
   forgotten: number,
 ): readonly number[] {
   const round = states.levels.length - 1;
-  if (!states.isRenamed) return membersOf(originOf(states, round, user));
-  const size = states.last.sizes[user]!;
-  const seen = links.position(user, way, placeIn(fullSet(size) & ~forgotten, position));
+  if (!states.isRenamed) return membersOf(originOf(states, round, source));
+  const size = states.last.sizes[source]!;
+  const seen = links.position(source, setIndex, placeIn(fullSet(size) & ~forgotten, position));
   const group = states.groups.at(states.last.groups[view.state]!);
-  const images = Array.from(group.taking(seen, view.position)).slice(
+  const images = Array.from(group.mapping(seen, view.position)).slice(
     0,
     states.last.sizes[view.state]!,
   );
   const renamedRoots = rootsUnder(states, round, view.state, images);
-  const { roots } = forgetAll(states, round, user, forgotten);
+  const { roots } = forgetAll(states, round, source, forgotten);
   const free = identity(states.model.n).filter((p) => !view.names.includes(p));
   return roots.map((root) => (root < 0 ? free.shift()! : view.names[renamedRoots[root]!]!));
 }

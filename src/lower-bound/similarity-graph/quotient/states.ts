@@ -78,8 +78,8 @@ export class States {
   }
 
   /** Lists the states' successors, which is slow for large groups. */
-  *#listOrbits({ largerCount: big, sizes, groups }: QuotientLevel): Work<void> {
-    for (let t = 0; t < big; t++) {
+  *#listOrbits({ largerCount, sizes, groups }: QuotientLevel): Work<void> {
+    for (let t = 0; t < largerCount; t++) {
       if (groups[t] === TRIVIAL || this.#orbits.has(groups[t]!)) continue;
       yield* this.#list(sizes[t]!, groups[t]!);
     }
@@ -193,13 +193,14 @@ export class States {
     counts: Float64Array | undefined,
   ): QuotientLevel {
     const sizes = Uint8Array.from(parents, sizeOf);
-    const big = sizes.indexOf(this.minSize);
+    const largerCount = sizes.indexOf(this.minSize);
     const start = new Int32Array(parents.length + 1);
-    for (let u = 0; u < parents.length; u++) start[u + 1] = start[u]! + (u < big ? sizes[u]! : 0);
+    for (let u = 0; u < parents.length; u++)
+      start[u + 1] = start[u]! + (u < largerCount ? sizes[u]! : 0);
     return {
       before: undefined,
-      largerCount: big,
-      minimalCount: parents.length - big,
+      largerCount,
+      minimalCount: parents.length - largerCount,
       sizes,
       groups: Uint16Array.from(groups),
       counts,
@@ -224,20 +225,20 @@ function without(set: number, x: number): number {
  */
 class NextLevel {
   /** The larger successors of state t are numbered consecutively from `#firstSuccessor[t]`. */
-  readonly #base: Int32Array;
+  readonly #firstSuccessor: Int32Array;
   readonly #parents: Int32Array;
   readonly #codes: Int32Array;
   readonly #sizes: Uint8Array;
   readonly #groups: Uint16Array;
   readonly #counts: Float64Array | undefined;
-  readonly #bigCount: number;
+  readonly #largerCount: number;
   readonly #start: Int32Array;
   readonly #targets: Int32Array;
   readonly #renamings: Int32Array | undefined;
   /** The minimal states that forgetting has led to so far, each as its parent and its code. */
-  readonly #small = new Rows(2);
-  readonly #smallGroups: number[] = [];
-  readonly #smallCounts: number[] = [];
+  readonly #minimalStates = new Rows(2);
+  readonly #minimalGroups: number[] = [];
+  readonly #minimalCounts: number[] = [];
   readonly #forgetting = new Forgetting();
   readonly #pair = new Int32Array(2);
 
@@ -246,31 +247,31 @@ class NextLevel {
     readonly before: QuotientLevel,
     readonly isLast: boolean,
   ) {
-    this.#base = new Int32Array(before.largerCount + 1);
+    this.#firstSuccessor = new Int32Array(before.largerCount + 1);
     let total = 0;
     for (let t = 0; t < before.largerCount && total <= states.limit; t++) {
       total += this.#successorCount(t);
-      this.#base[t + 1] = total;
+      this.#firstSuccessor[t + 1] = total;
     }
-    this.#bigCount = this.#base[before.largerCount]!;
+    this.#largerCount = this.#firstSuccessor[before.largerCount]!;
     if (total > states.limit) throw new LimitReached();
-    this.#parents = new Int32Array(this.#bigCount);
-    this.#codes = new Int32Array(this.#bigCount);
-    this.#sizes = new Uint8Array(this.#bigCount);
-    this.#groups = new Uint16Array(this.#bigCount);
-    this.#counts = states.isRenamed ? new Float64Array(this.#bigCount) : undefined;
-    this.#enter();
-    this.#start = new Int32Array(this.#bigCount + 1);
+    this.#parents = new Int32Array(this.#largerCount);
+    this.#codes = new Int32Array(this.#largerCount);
+    this.#sizes = new Uint8Array(this.#largerCount);
+    this.#groups = new Uint16Array(this.#largerCount);
+    this.#counts = states.isRenamed ? new Float64Array(this.#largerCount) : undefined;
+    this.#addLargerStates();
+    this.#start = new Int32Array(this.#largerCount + 1);
     const fewest = isLast ? states.minSize : states.minSize + 1;
-    for (let u = 0; u < this.#bigCount; u++)
+    for (let u = 0; u < this.#largerCount; u++)
       this.#start[u + 1] = this.#start[u]! + (this.#sizes[u]! > fewest ? this.#sizes[u]! : 0);
-    this.#targets = new Int32Array(this.#start[this.#bigCount]!);
+    this.#targets = new Int32Array(this.#start[this.#largerCount]!);
     this.#renamings = states.isRenamed ? new Int32Array(this.#targets.length) : undefined;
   }
 
   *run(): Work<QuotientLevel> {
-    for (let u = 0; u < this.#bigCount; u++) {
-      if (u % PROGRESS_INTERVAL === 0) yield u / this.#bigCount;
+    for (let u = 0; u < this.#largerCount; u++) {
+      if (u % PROGRESS_INTERVAL === 0) yield u / this.#largerCount;
       const links = this.#start[u + 1]! - this.#start[u]!;
       for (let x = 0; x < links; x++) this.#link(u, x);
     }
@@ -281,20 +282,24 @@ class NextLevel {
   #successorCount(t: number): number {
     const size = this.before.sizes[t]!;
     return (
-      this.states.orbits(size, this.before.groups[t]!)?.lowest.length ??
-      this.states.codes(size).bigCount
+      this.states.orbits(size, this.before.groups[t]!)?.representatives.length ??
+      this.states.codes(size).largerCount
     );
   }
 
   /** Fills in the parent, code, size, group and orbit size of each larger state. */
-  #enter(): void {
+  #addLargerStates(): void {
     for (let t = 0; t < this.before.largerCount; t++) {
       const size = this.before.sizes[t]!;
       const orbits = this.states.orbits(size, this.before.groups[t]!);
       const { sizes } = this.states.codes(size);
-      for (let u = this.#base[t]!, rank = 0; u < this.#base[t + 1]!; u++, rank++) {
+      for (
+        let u = this.#firstSuccessor[t]!, rank = 0;
+        u < this.#firstSuccessor[t + 1]!;
+        u++, rank++
+      ) {
         this.#parents[u] = t;
-        this.#codes[u] = orbits === undefined ? rank : orbits.lowest[rank]!;
+        this.#codes[u] = orbits === undefined ? rank : orbits.representatives[rank]!;
         this.#sizes[u] = sizes[this.#codes[u]!]!;
         this.#groups[u] = orbits?.groups[rank] ?? TRIVIAL;
         if (this.#counts !== undefined)
@@ -315,24 +320,25 @@ class NextLevel {
     const size = before.sizes[forgetting.state]!;
     const smaller = states.codes(size);
     let code = changed;
-    if (!forgetting.isPlain)
-      code = smaller.renamed(changed, forgetting.closedUp(codes.size, forgotten), 0);
+    if (!forgetting.keepsOrder)
+      code = smaller.renamed(changed, forgetting.permutation(codes.size, forgotten), 0);
     const orbits = states.orbits(size, before.groups[forgetting.state]!);
     const link = this.#start[u]! + x;
-    const isSmall = code >= smaller.bigCount;
+    const isMinimal = code >= smaller.largerCount;
     const renaming = orbits?.renamingOf(code) ?? 0;
-    if (isSmall) {
-      const smallOrbit = orbits?.smallOrbit(code);
-      this.#targets[link] = this.#smallState(
+    if (isMinimal) {
+      const minimalOrbit = orbits?.minimalOrbit(code);
+      this.#targets[link] = this.#internMinimalState(
         forgetting.state,
-        smallOrbit?.lowest ?? code,
-        smallOrbit?.group ?? TRIVIAL,
-        smallOrbit?.size ?? 1,
+        minimalOrbit?.representative ?? code,
+        minimalOrbit?.group ?? TRIVIAL,
+        minimalOrbit?.size ?? 1,
       );
     } else {
-      this.#targets[link] = this.#base[forgetting.state]! + (orbits?.rank(code) ?? code);
+      this.#targets[link] =
+        this.#firstSuccessor[forgetting.state]! + (orbits?.orbitIndex(code) ?? code);
     }
-    if (this.#renamings !== undefined && !(forgetting.isPlain && renaming === 0)) {
+    if (this.#renamings !== undefined && !(forgetting.keepsOrder && renaming === 0)) {
       this.#renamings[link] = this.#renamingOf(u, x, smaller.size, renaming);
     }
   }
@@ -349,48 +355,48 @@ class NextLevel {
   }
 
   /** The number of the minimal state with this parent and code, which is added if it is new. */
-  #smallState(parent: number, code: number, group: number, count: number): number {
+  #internMinimalState(parent: number, code: number, group: number, count: number): number {
     this.#pair[0] = parent;
     this.#pair[1] = code;
-    const number = this.#small.intern(this.#pair);
-    if (number === this.#smallGroups.length) {
-      if (this.#bigCount + number > this.states.limit) throw new LimitReached();
-      this.#smallGroups.push(group);
-      this.#smallCounts.push(count);
+    const number = this.#minimalStates.intern(this.#pair);
+    if (number === this.#minimalGroups.length) {
+      if (this.#largerCount + number > this.states.limit) throw new LimitReached();
+      this.#minimalGroups.push(group);
+      this.#minimalCounts.push(count);
     }
-    return this.#bigCount + number;
+    return this.#largerCount + number;
   }
 
   #level(): QuotientLevel {
-    const small = this.#small.size;
+    const minimalCount = this.#minimalStates.size;
     const [parents, codes] = [
-      new Int32Array(this.#bigCount + small),
-      new Int32Array(this.#bigCount + small),
+      new Int32Array(this.#largerCount + minimalCount),
+      new Int32Array(this.#largerCount + minimalCount),
     ];
     const [sizes, groups] = [
-      new Uint8Array(this.#bigCount + small).fill(this.states.minSize),
-      new Uint16Array(this.#bigCount + small),
+      new Uint8Array(this.#largerCount + minimalCount).fill(this.states.minSize),
+      new Uint16Array(this.#largerCount + minimalCount),
     ];
     parents.set(this.#parents);
     codes.set(this.#codes);
     sizes.set(this.#sizes);
     groups.set(this.#groups);
     const counts =
-      this.#counts === undefined ? undefined : new Float64Array(this.#bigCount + small);
+      this.#counts === undefined ? undefined : new Float64Array(this.#largerCount + minimalCount);
     counts?.set(this.#counts!);
-    for (let i = 0; i < small; i++) {
-      parents[this.#bigCount + i] = this.#small.cell(i, 0);
-      codes[this.#bigCount + i] = this.#small.cell(i, 1);
-      groups[this.#bigCount + i] = this.#smallGroups[i]!;
+    for (let i = 0; i < minimalCount; i++) {
+      parents[this.#largerCount + i] = this.#minimalStates.cell(i, 0);
+      codes[this.#largerCount + i] = this.#minimalStates.cell(i, 1);
+      groups[this.#largerCount + i] = this.#minimalGroups[i]!;
       if (counts !== undefined)
-        counts[this.#bigCount + i] =
-          this.before.counts![this.#small.cell(i, 0)]! * this.#smallCounts[i]!;
+        counts[this.#largerCount + i] =
+          this.before.counts![this.#minimalStates.cell(i, 0)]! * this.#minimalCounts[i]!;
     }
     const { before } = this;
     return {
       before,
-      largerCount: this.#bigCount,
-      minimalCount: small,
+      largerCount: this.#largerCount,
+      minimalCount,
       sizes,
       groups,
       counts,

@@ -63,8 +63,8 @@ export class Simulator {
   /** The message counts of the latest run, and their maximum. Shared with watched simulators. */
   #sent = { latest: 0, most: 0, isSigned: false };
   /** The Byzantine processes of the current execution. */
-  #uncounted: ReadonlySet<number> = new Set();
-  #tables: DecisionRunner | undefined;
+  #byzantine: ReadonlySet<number> = new Set();
+  #runner: DecisionRunner | undefined;
   #watch = (algorithm: Algorithm): Algorithm => algorithm;
   /** The functions to call in the current execution. */
   #calls: Algorithm;
@@ -116,7 +116,7 @@ export class Simulator {
   /** A new simulator that asks `runner` for the decisions, until that gives up. */
   withRunner(runner: DecisionRunner): Simulator {
     const simulator = this.of(this.algorithm);
-    simulator.#tables = runner;
+    simulator.#runner = runner;
     return simulator;
   }
 
@@ -153,9 +153,9 @@ export class Simulator {
   runOnce(execution: Execution): Trial {
     this.#begin(execution);
     if (++this.#runs === 1) return this.#try(execution, 'compared');
-    const decisions = this.#tables?.run(this.#pattern);
+    const decisions = this.#runner?.run(this.#pattern);
     if (decisions === undefined) {
-      this.#tables = undefined;
+      this.#runner = undefined;
       return this.#try(execution, 'frozen');
     }
     this.#sent.latest = this.#sent.most = Number.NaN;
@@ -238,7 +238,7 @@ export class Simulator {
     observer?: RoundObserver,
   ): readonly (Decision | undefined)[] {
     const { model } = this;
-    this.#uncounted = byzantineOf(model, execution);
+    this.#byzantine = byzantineOf(model, execution);
     this.#calls = this.#watch(this.#behaviourIn(execution));
     const decisions: (Decision | undefined)[] = new Array(model.n).fill(undefined);
     this.#init(execution);
@@ -261,7 +261,7 @@ export class Simulator {
   #behaviourIn(execution: Execution): Algorithm {
     const { algorithm, model, recorder } = this;
     const forged =
-      this.#uncounted.size > 0 ? withForgedMessages(algorithm, execution, recorder) : algorithm;
+      this.#byzantine.size > 0 ? withForgedMessages(algorithm, execution, recorder) : algorithm;
     if (!hasSignatures(model)) return forged;
     return withSignatureChecks(forged, execution, recorder, () => {
       this.#sent.isSigned = true;
@@ -294,7 +294,7 @@ export class Simulator {
         : active.filter((p) => pattern.hears(p, q, round));
       recorder.enter('send', q, round);
       const count = mailbox.send(q, others, (to) => algorithm.send(state, round, to));
-      if (!this.#uncounted.has(q)) this.#sent.latest += count;
+      if (!this.#byzantine.has(q)) this.#sent.latest += count;
     }
     return mailbox;
   }

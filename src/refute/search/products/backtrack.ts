@@ -33,7 +33,7 @@ export interface SearchedRound {
  * The part of an execution that is known so far: a configuration, as one member per process, and
  * the events of the rounds after it. `tally` and `known` are those of the configuration's product.
  */
-export interface TrailEnd {
+export interface ExecutionSuffix {
   readonly members: readonly Member[];
   readonly tally: number;
   readonly known?: number | undefined;
@@ -51,22 +51,22 @@ export function* executionAlong(
     budget,
   }: { readonly space: SearchSpace; readonly origin: SearchOrigin; readonly budget: number },
   rounds: readonly SearchedRound[],
-  end: TrailEnd,
+  end: ExecutionSuffix,
 ): Work<Execution> {
   const { model, isAnonymous } = space.tables;
-  let trail = end;
+  let suffix = end;
   for (const searched of rounds.toReversed())
-    trail = yield* stepBack(
+    suffix = yield* stepBack(
       new Round(space, searched.round, budget, searched.menus),
       searched,
-      trail,
+      suffix,
     );
-  const order = isAnonymous ? orderByFailure(trail) : [...trail.members.keys()];
+  const order = isAnonymous ? orderByFailure(suffix) : [...suffix.members.keys()];
   const start = origin.executionTo(
-    order.map((p) => trail.members[p]!),
-    trail.tally,
+    order.map((p) => suffix.members[p]!),
+    suffix.tally,
   );
-  const execution = trail.events.reduce(
+  const execution = suffix.events.reduce(
     (past, it) => withRound(model, past, renumbered(it, order)),
     start,
   );
@@ -80,12 +80,12 @@ export function* executionAlong(
 function* stepBack(
   round: Round,
   { from, reached, parents }: SearchedRound,
-  trail: TrailEnd,
-): Work<TrailEnd> {
+  suffix: ExecutionSuffix,
+): Work<ExecutionSuffix> {
   const { sets, tables } = round.space;
   const place = (it: Product) =>
-    it.tally === trail.tally && (it.known ?? 0) === (trail.known ?? 0)
-      ? placeIn(it.sets, trail.members, sets, tables.isAnonymous)
+    it.tally === suffix.tally && (it.known ?? 0) === (suffix.known ?? 0)
+      ? placeIn(it.sets, suffix.members, sets, tables.isAnonymous)
       : undefined;
   let index = 0;
   for (; index < reached.length && !place(reached.at(index)); index++) tables.recorder.noteStep();
@@ -98,16 +98,21 @@ function* stepBack(
     }
     const { events, members } = round.explain(
       next,
-      processes.map((p) => trail.members[p]),
+      processes.map((p) => suffix.members[p]),
       processes,
     );
-    return { members, tally: parent.tally, known: parent.known, events: [events, ...trail.events] };
+    return {
+      members,
+      tally: parent.tally,
+      known: parent.known,
+      events: [events, ...suffix.events],
+    };
   }
   throw new Error(`no step of round ${round.round} leads to a reachable configuration`);
 }
 
 /** Interchangeable processes are numbered in the order in which they fail, as in the proof. */
-function orderByFailure({ members, events }: TrailEnd): readonly number[] {
+function orderByFailure({ members, events }: ExecutionSuffix): readonly number[] {
   const correctRounds = (p: number) =>
     events.filter(({ fates }) => fates[p]!.status === 'correct').length;
   return [...members.keys()].sort((p, q) => correctRounds(p) - correctRounds(q));

@@ -26,7 +26,7 @@ const CONFIGURATIONS_PER_YIELD = 64;
  * are stored, and skipped the next time.
  */
 export class CustomChecker implements PropertyChecker {
-  readonly starts: PropertyChecker['starts'];
+  readonly initialProducts: PropertyChecker['initialProducts'];
   readonly keepsInputs = true;
   readonly #invariants: readonly RoundInvariant[];
   /** A row has the round, the tally and the members. */
@@ -37,7 +37,9 @@ export class CustomChecker implements PropertyChecker {
     readonly problem: Problem,
     readonly model: Model,
   ) {
-    this.starts = [{ inputs: [...new Array(model.values ?? 2).keys()].reverse(), tally: 0 }];
+    this.initialProducts = [
+      { inputs: [...new Array(model.values ?? 2).keys()].reverse(), tally: 0 },
+    ];
     this.#invariants = problem.properties.flatMap((it) =>
       typeof it === 'string' ? [] : (it.invariant ?? []),
     );
@@ -46,11 +48,11 @@ export class CustomChecker implements PropertyChecker {
   }
 
   /** Only checks can see the round of a decision. */
-  remembered(decision: PackedDecision): PackedDecision {
+  decisionAfterCrash(decision: PackedDecision): PackedDecision {
     return this.#invariants.length > 0 ? decision : withoutRound(decision);
   }
 
-  lose(): number {
+  tallyAfterLoss(): number {
     return LOST;
   }
 
@@ -58,9 +60,12 @@ export class CustomChecker implements PropertyChecker {
     return this.#invariants.length > 0 || round === this.model.rounds;
   }
 
-  *violationIn({ sets, tally }: Product, place: CheckContext): Work<readonly Member[] | undefined> {
-    const { round, maxFaulty, tables } = place;
-    const lists = Array.from(sets, (set) => this.#distinct(place.sets.members(set), tables));
+  *violationIn(
+    { sets, tally }: Product,
+    context: CheckContext,
+  ): Work<readonly Member[] | undefined> {
+    const { round, maxFaulty, tables } = context;
+    const lists = Array.from(sets, (set) => this.#distinct(context.sets.members(set), tables));
     let count = 0;
     for (const members of configurationsIn(lists, maxFaulty)) {
       tables.meter.spend(COST.branch);
@@ -71,7 +76,7 @@ export class CustomChecker implements PropertyChecker {
       tables.meter.spend(
         tables.meter.perCall + COST.object * members.length + tables.values.takeCost(),
       );
-      if (!this.#holds(members, tally === LOST, place)) return members;
+      if (!this.#holds(members, tally === LOST, context)) return members;
       this.#passed.intern(this.#row);
     }
     return undefined;

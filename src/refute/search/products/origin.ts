@@ -24,11 +24,11 @@ export interface SearchOrigin {
 }
 
 /** Before the first round, with any inputs and any set of Byzantine processes. */
-export function initialOrigin(space: SearchSpace, judge: PropertyChecker): SearchOrigin {
+export function initialOrigin(space: SearchSpace, checker: PropertyChecker): SearchOrigin {
   const { tables, sets, adversary } = space;
   const { n, rounds } = tables.model;
   const membersOf = (p: number, input: Value): Member[] => {
-    const kept = judge.keepsInputs ? input : 0;
+    const kept = checker.keepsInputs ? input : 0;
     const correct = memberOf(tables.begin(p, input), 'correct', kept);
     // As with crashes, a process can only be faulty in a round.
     const mayForge = adversary.forging !== undefined && rounds > 0;
@@ -37,7 +37,7 @@ export function initialOrigin(space: SearchSpace, judge: PropertyChecker): Searc
   return {
     round: 0,
     products: () =>
-      judge.starts.map((start) => ({
+      checker.initialProducts.map((start) => ({
         sets: new Int32Array(n).map((_, p) =>
           sets.numberOf(inputsAt(start, p).flatMap((it) => membersOf(p, it))),
         ),
@@ -45,7 +45,7 @@ export function initialOrigin(space: SearchSpace, judge: PropertyChecker): Searc
         messages: 0,
       })),
     executionTo(members, tally) {
-      const start = judge.starts.find((it) => it.tally === tally)!;
+      const start = checker.initialProducts.find((it) => it.tally === tally)!;
       const inputs = members.map(
         (member, p) => inputsAt(start, p).find((it) => membersOf(p, it).includes(member))!,
       );
@@ -60,7 +60,7 @@ export function initialOrigin(space: SearchSpace, judge: PropertyChecker): Searc
  */
 export function originAfter(
   { tables, sets, adversary, signatures }: SearchSpace,
-  judge: PropertyChecker,
+  checker: PropertyChecker,
   {
     past,
     round,
@@ -71,7 +71,7 @@ export function originAfter(
   const mayForge = adversary.forging !== undefined;
   const statuses = statusesIn(past, mayForge ? 'byzantine' : 'omitting');
   const membersOf = (p: number): Member[] => {
-    const [status, kept] = [statuses[p]!, judge.keepsInputs ? inputs[p]! : 0];
+    const [status, kept] = [statuses[p]!, checker.keepsInputs ? inputs[p]! : 0];
     if (mayForge && status !== 'correct') return [memberOf(tables.stopped(0), status, kept)];
     const byzantine = memberOf(tables.stopped(0), 'byzantine', kept);
     const local = follow(tables, p, inputs[p]!, inboxes[p]!.slice(0, round));
@@ -84,7 +84,7 @@ export function originAfter(
       .map(({ message }) => tables.numberOfMessage(message));
   // A product's tally must cover the inputs that count, which depend on who is Byzantine.
   const products = () =>
-    judge.starts.flatMap((start) => {
+    checker.initialProducts.flatMap((start) => {
       const lists = inputs.map((input, p) =>
         membersOf(p).filter(
           (it) => inputsAt(start, p).includes(input) || (mayForge && isFaulty(it)),
@@ -92,7 +92,7 @@ export function originAfter(
       );
       if (lists.some((it) => it.length === 0)) return [];
       const { isMessageLost } = summaryOf({ execution: past, decisions: [] });
-      const tally = isMessageLost ? judge.lose(start.tally) : start.tally;
+      const tally = isMessageLost ? checker.tallyAfterLoss(start.tally) : start.tally;
       const known = adversaryState(signatures?.with(0, sentByCorrect()) ?? 0, false);
       return { sets: Int32Array.from(lists, (it) => sets.numberOf(it)), tally, messages: 0, known };
     });

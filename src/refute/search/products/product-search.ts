@@ -29,7 +29,7 @@ import { LimitReached, type Work } from '../../../work.js';
 import { catchMisbehaviour, type Misbehaviour } from '../../algorithm/misbehaviour.js';
 import { COST } from '../../runtime/work-meter.js';
 import type { Menus } from '../forgeries/menus.js';
-import { executionAlong, type SearchedRound, type TrailEnd } from './backtrack.js';
+import { type ExecutionSuffix, executionAlong, type SearchedRound } from './backtrack.js';
 import { leastFaultyIn } from './configurations.js';
 import { DecisionStatistics } from './decision-statistics.js';
 import { distinctSenders } from './distinct-senders.js';
@@ -59,7 +59,7 @@ export interface ProductSearchOptions {
 }
 
 /** The end of a finding's execution, from which `backtrack.ts` recovers the earlier rounds. */
-type FindingEnd = TrailEnd & Pick<SearchFinding, 'misbehaviour'>;
+type FindingEnd = ExecutionSuffix & Pick<SearchFinding, 'misbehaviour'>;
 
 export class ProductSearch {
   /** The number of products after each completed round, starting with the origin. */

@@ -4,16 +4,16 @@ import type { Problem } from '../../algorithm/property.js';
 import type { StepTables } from '../tables/step-tables.js';
 import type { Product } from './layer.js';
 import type { Member, MemberSets } from './members.js';
-import type { Memory } from './space.js';
+import type { PropertyMemory } from './space.js';
 
 /**
  * Checks the properties on products, the sets of configurations that the exhaustive search works on
  * (`product-search.ts`). Each product has a tally: a number in which the checker records facts that
  * the processes' states need not show, such as a lost message. Only that checker interprets it.
  */
-export interface PropertyChecker extends Memory {
+export interface PropertyChecker extends PropertyMemory {
   /** Where the search begins. Together, these products cover every input vector. */
-  readonly starts: readonly InitialProduct[];
+  readonly initialProducts: readonly InitialProduct[];
   /** Whether members must keep their inputs. */
   readonly keepsInputs: boolean;
   /** Whether `violationIn` has anything to check after this round. */

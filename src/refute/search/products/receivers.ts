@@ -91,7 +91,7 @@ export class Receivers {
   }
 
   /** Answers all new nodes, and yields from time to time. */
-  *settle(): Generator<undefined, void> {
+  *answerPending(): Generator<undefined, void> {
     const pending = this.#pending;
     this.#pending = [];
     if (this.#tables.isBatched) yield* this.#announce(pending);

@@ -25,7 +25,7 @@ interface Branch {
   readonly parent: number;
   readonly classes: readonly SenderClass[];
   /** Whether the faulty classes use up the budget, so that all other processes are correct. */
-  readonly isTight: boolean;
+  readonly isBudgetSpent: boolean;
   /** The message n·from + to that the network loses in any case, or `NONE`. */
   readonly lost: number;
   /** How many more messages the network may lose. */
@@ -195,14 +195,14 @@ export class Round {
       faulty += it.cost;
       messages += it.messages;
     }
-    const isTight = faulty === this.#bounds.cost;
+    const isBudgetSpent = faulty === this.#bounds.cost;
     const editMenu = this.#editMenuFor(picked, known);
     const add = (tally: number, lost: number, maxLosses: number) =>
       pending.push(
         this.#fillNodes({
           parent,
           classes,
-          isTight,
+          isBudgetSpent,
           lost,
           maxLosses,
           tally,
@@ -213,7 +213,7 @@ export class Round {
           editNodes: editMenu === undefined ? undefined : [],
         }),
       );
-    const lossy = maxLost === 0 ? product.tally : this.space.memory.lose(product.tally);
+    const lossy = maxLost === 0 ? product.tally : this.space.memory.tallyAfterLoss(product.tally);
     add(product.tally, NONE, lossy === product.tally ? maxLost : 0);
     for (let lost = 0; lossy !== product.tally && lost < n * n; lost++)
       if (lost % (n + 1) !== 0) add(lossy, lost, maxLost - 1);
@@ -272,7 +272,7 @@ export class Round {
    * Tells `receivers` what a process is offered, and returns its set.
    * @param menu replaces the menus of all Byzantine processes
    */
-  #offer({ classes, lost, isTight }: Branch, to: number, menu?: number): number {
+  #offer({ classes, lost, isBudgetSpent }: Branch, to: number, menu?: number): number {
     const { offers } = this.receivers;
     const n = this.#n;
     for (let from = 0; from < n; from++) offers[from] = classes[from]!.offers[to]!;
@@ -280,7 +280,7 @@ export class Round {
       if (isMenu(offers[from]!)) offers[from] = menuOffer(menu);
     offers[to] = 0;
     if (lost !== NONE && lost % n === to) offers[Math.floor(lost / n)] = 0;
-    return isTight ? classes[to]!.cheapSet : classes[to]!.set;
+    return isBudgetSpent ? classes[to]!.leastFaultySet : classes[to]!.set;
   }
 
   /** Computes the receivers' sets for these branches, and yields the resulting products. */
@@ -288,7 +288,7 @@ export class Round {
     const [sets, { meter, recorder }] = [this.#next, this.space.tables];
     const mayBeEmpty = this.space.repertoire.skipsExceptions === true;
     const hasMembers = (set: number) => this.space.sets.sizeOf(set) > 0;
-    yield* this.receivers.settle();
+    yield* this.receivers.answerPending();
     for (const branch of branches) {
       const { classes, nodes, tally, messages, known } = branch;
       meter.spend(COST.branch);

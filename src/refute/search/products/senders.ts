@@ -50,7 +50,7 @@ export interface SenderClass extends Costed {
   /** The set of members after sending. */
   readonly set: number;
   /** The set to use if no further process may be faulty: only the correct members, if any. */
-  readonly cheapSet: number;
+  readonly leastFaultySet: number;
   /** Whether any member goes on to receive. */
   readonly receives: boolean;
 }
@@ -174,7 +174,7 @@ export class Senders {
       messages: this.#rows.cell(row, n),
       moves,
       set,
-      cheapSet: moves.length === cheap.length ? set : this.#setAfter(cheap),
+      leastFaultySet: moves.length === cheap.length ? set : this.#setAfter(cheap),
       receives: moves.some(({ fate }) => isRunning(fate.status)),
     };
   }
@@ -194,7 +194,7 @@ export class Senders {
     return fatesOf(adversary.fates, status, this.round).map((fate) => {
       const kept = isRunning(fate.status)
         ? local
-        : tables.stopped(memory.remembered(tables.decisionOf(local)));
+        : tables.stopped(memory.decisionAfterCrash(tables.decisionOf(local)));
       const isOnset = this.#limitsOnsets && status === 'correct' && fate.status !== 'correct';
       const row = this.#rowOf(outbox, fate, p, isOnset);
       return { before, fate, after: memberOf(kept, fate.status, inputOf(before)), row };

@@ -12,11 +12,11 @@ import { MemberSets } from './members.js';
  * What the properties need the exhaustive search to remember about the past. Everything else is
  * dropped, so that more configurations become equal and merge.
  */
-export interface Memory {
+export interface PropertyMemory {
   /** What a crashed process keeps of its decision. */
-  remembered(decision: PackedDecision): PackedDecision;
+  decisionAfterCrash(decision: PackedDecision): PackedDecision;
   /** A product's tally (see `Product` in `layer.ts`) after the network has lost a message. */
-  lose(tally: number): number;
+  tallyAfterLoss(tally: number): number;
 }
 
 /**
@@ -32,7 +32,7 @@ export class SearchSpace {
 
   constructor(
     readonly tables: StepTables,
-    readonly memory: Memory,
+    readonly memory: PropertyMemory,
     readonly repertoire: Repertoire = OWN_MESSAGES,
   ) {
     this.sets = new MemberSets(tables.meter);

@@ -51,7 +51,7 @@ interface Prefix {
  * the only input in its tally.
  */
 export class StandardChecker implements PropertyChecker {
-  readonly starts: PropertyChecker['starts'];
+  readonly initialProducts: PropertyChecker['initialProducts'];
   readonly keepsInputs: boolean;
   readonly #isBroadcast: boolean;
   readonly #otherValues = new Map<string, number>();
@@ -75,7 +75,7 @@ export class StandardChecker implements PropertyChecker {
     );
     this.#isBroadcast = this.#checks.validity && problem.validity === 'sender';
     const inputs = membersOf(all).toReversed();
-    this.starts = this.#isBroadcast
+    this.initialProducts = this.#isBroadcast
       ? inputs.map((senderInput) => ({ inputs, senderInput, tally: 1 << senderInput }))
       : [...restrictive.sort((a, b) => b - a), all].map((set) => ({
           inputs: membersOf(set).toReversed(),
@@ -84,12 +84,12 @@ export class StandardChecker implements PropertyChecker {
   }
 
   /** A crashed process's decision only matters for validity and uniform agreement. */
-  remembered(decision: PackedDecision): PackedDecision {
+  decisionAfterCrash(decision: PackedDecision): PackedDecision {
     return this.#checks.validity || this.#checks.uniform ? withoutRound(decision) : 0;
   }
 
   /** A lost message only matters for the kinds of validity that ask whether anything failed. */
-  lose(tally: number): number {
+  tallyAfterLoss(tally: number): number {
     const { validity } = this.problem;
     return this.#checks.validity && (validity === 'commit' || validity === 'weak')
       ? tally | FAILURE
@@ -101,20 +101,21 @@ export class StandardChecker implements PropertyChecker {
   }
 
   // biome-ignore lint/correctness/useYield: one product takes microseconds
-  *violationIn(product: Product, place: CheckContext): Work<readonly Member[] | undefined> {
+  *violationIn(product: Product, context: CheckContext): Work<readonly Member[] | undefined> {
     let prefixes: readonly Prefix[] = [{ tally: product.tally, faulty: 0 }];
     for (let p = 0; p < product.sets.length; p++)
-      prefixes = this.#extended(prefixes, p, product.sets[p]!, place);
-    let worst: Prefix | undefined;
+      prefixes = this.#extended(prefixes, p, product.sets[p]!, context);
+    let leastFaulty: Prefix | undefined;
     for (const it of prefixes)
-      if (this.isViolated(it.tally) && !(worst && worst.faulty <= it.faulty)) worst = it;
+      if (this.isViolated(it.tally) && !(leastFaulty && leastFaulty.faulty <= it.faulty))
+        leastFaulty = it;
     const { deadline } = this.problem;
-    if (worst === undefined)
+    if (leastFaulty === undefined)
       return deadline && this.#checks.termination
-        ? findMissedDeadline(product, deadline, place)
+        ? findMissedDeadline(product, deadline, context)
         : undefined;
     const members: Member[] = [];
-    for (let it = worst; it.rest; it = it.rest) members.unshift(it.member!);
+    for (let it = leastFaulty; it.rest; it = it.rest) members.unshift(it.member!);
     return members;
   }
 

@@ -85,7 +85,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
   stepIn(history: number): RecordedStep | undefined {
     const source = this.#histories.cell(history, 0);
     if (source < 0 || this.decisionOf(history) === UNKNOWN) return undefined;
-    const [, round] = this.#placeOf(history);
+    const [, round] = this.#processAndRoundOf(history);
     return { source, round, result: history };
   }
 
@@ -95,7 +95,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
 
   knownOutbox(history: number, sender: number): Outbox | undefined {
     const outbox = this.#outboxes.at(history);
-    return outbox === UNSENT || this.#placeOf(history)[0] !== sender ? undefined : outbox;
+    return outbox === UNSENT || this.#processAndRoundOf(history)[0] !== sender ? undefined : outbox;
   }
 
   decisionOf(history: number): PackedDecision {
@@ -103,7 +103,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
   }
 
   stateOf(history: number): unknown {
-    return this.#replay(history, ...this.#placeOf(history), true);
+    return this.#replay(history, ...this.#processAndRoundOf(history), true);
   }
 
   override numberOfMessage(message: unknown): number {
@@ -154,7 +154,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
     this.#stored.push(0);
   }
 
-  #placeOf(history: number): [process: number, round: number] {
+  #processAndRoundOf(history: number): [process: number, round: number] {
     let [first, round] = [history, 0];
     for (; this.#histories.cell(first, 0) !== START; round++)
       first = this.#histories.cell(first, 0);

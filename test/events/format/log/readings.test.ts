@@ -1,5 +1,5 @@
 import type { LogOptions } from '../../../../src/events/format/log/read-log.js';
-import { wordsStay } from '../../../refusals.js';
+import { testMessages } from '../../../refusals.js';
 import { wordsOn } from '../run-in.js';
 
 /** An event in the layout of ShiViz: its text, and on the next line its host and clock. */
@@ -179,7 +179,7 @@ const LOGS: readonly (readonly [what: string, log: string, options?: LogOptions]
   ['an outsider sends twice', 'x\na {"a":1,"c":7}\nx\na {"a":2,"c":8}', { isIncomplete: true }],
 ];
 
-wordsStay(
+testMessages(
   'readings',
   LOGS.map(([what, log, options = {}]) => [what, () => wordsOn(log, options)]),
 );

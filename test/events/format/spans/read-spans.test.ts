@@ -7,7 +7,13 @@ import { readRun } from '../../../../src/events/format/read.js';
 import { SpansReader } from '../../../../src/events/format/spans/read-spans.js';
 import { formatRun } from '../../../../src/events/format/write.js';
 import { law } from '../../../law.js';
-import { codesWithoutRow, found, type Refusal, refusals, wordsStay } from '../../../refusals.js';
+import {
+  codesWithoutRow,
+  found,
+  type RejectionCase,
+  testMessages,
+  testRejections,
+} from '../../../refusals.js';
 import { wordsOn } from '../run-in.js';
 
 const FILES = fileURLToPath(new URL('files/', import.meta.url));
@@ -297,7 +303,7 @@ const EXPORTS: readonly (readonly [what: string, text: string, log?: LogOptions]
   ['an export over several lines', JSON.stringify(SPARSE, null, 2)],
 ];
 
-wordsStay(
+testMessages(
   'exports',
   EXPORTS.map(([what, text, log]) => [what, () => wordsOn(text, log)]),
 );
@@ -309,7 +315,7 @@ const BACKWARDS = trace(
   span('more', 'server', { parent: 'back', start: 5, duration: 0 }),
 );
 
-const WRONG: readonly Refusal<string>[] = [
+const WRONG: readonly RejectionCase<string>[] = [
   ['an export without spans', '{"resourceSpans":[]}', 'spans.empty', '1:1'],
   [
     'a span without timestamps',
@@ -349,7 +355,7 @@ const WRONG: readonly Refusal<string>[] = [
   ],
 ];
 
-refusals('in an export', WRONG, async (text) => {
+testRejections('in an export', WRONG, async (text) => {
   const result = await readRun([Buffer.from(text)]);
   return result.kind === 'run' ? undefined : found(result.diagnostic);
 });

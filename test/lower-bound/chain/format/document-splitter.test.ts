@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { found, type Refusal, refusals } from '../../../refusals.js';
+import { found, type RejectionCase, testRejections } from '../../../refusals.js';
 import { read } from './reading.js';
 
 const HEAD = '{"format":"sameview/chain","version":1,"model":{"n":3,"f":1,"rounds":1}';
@@ -10,7 +10,7 @@ const ESCAPED = Array.from(
   (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`,
 ).join('');
 
-const ROWS: readonly Refusal<string>[] = [
+const ROWS: readonly RejectionCase<string>[] = [
   ['a mistake, not the end', `${HEAD},"executions":[\n{"inputs":tru,`, 'format.syntax', '2:11'],
   ['a mistake after the list', `${HEAD},"executions":[]\n,"a":tru,`, 'format.syntax', '2:6'],
   ['an end in the list', `${HEAD},"executions":[\n{"inputs":"000"},\n`, 'format.syntax', '2:18'],
@@ -41,7 +41,7 @@ const ROWS: readonly Refusal<string>[] = [
   ],
 ];
 
-refusals('a document with a chain is refused for', ROWS, async (text) => {
+testRejections('a document with a chain is refused for', ROWS, async (text) => {
   const { result } = await read([Buffer.from(text)]);
   return result.kind === 'invalid' ? found(result.diagnostic) : undefined;
 });

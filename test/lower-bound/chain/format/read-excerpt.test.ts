@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readExcerpt } from '../../../../src/lower-bound/chain/format/read-excerpt.js';
 import { x } from '../../../notation.js';
-import { found, type Refusal, refusals } from '../../../refusals.js';
+import { found, type RejectionCase, testRejections } from '../../../refusals.js';
 
 const HEAD = 'sameview/chain 1\nn=3 f=1 rounds=1\n';
 const LINES = ['000', '~p1 000 p0@1-p2', '~p1 000 p0@1', '~ 000 p0@1-p2'];
@@ -10,14 +10,14 @@ const FILE = `${HEAD}${LINES.join('\n')}\n`;
 const read = (text: string, from: bigint, to?: bigint, most = 9) =>
   readExcerpt([Buffer.from(text)], from, to, most);
 
-const ROWS: readonly Refusal<string>[] = [
+const ROWS: readonly RejectionCase<string>[] = [
   ['no model', 'sameview/chain 1\n', 'format.syntax', '1:17'],
   ['no execution', `${HEAD}\n`, 'chain.empty', '2:17'],
   ['a process that is not there', `${HEAD}000 p3@1\n`, 'execution.process-range', '3:5'],
   ['an execution that is none', `${HEAD}000\n~p1 x\n`, 'format.syntax', '4:5'],
 ];
 
-refusals('an excerpt is refused for', ROWS, async (text) => {
+testRejections('an excerpt is refused for', ROWS, async (text) => {
   const result = await read(text, 0n);
   return result.kind === 'invalid' ? found(result.diagnostic) : undefined;
 });

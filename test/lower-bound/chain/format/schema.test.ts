@@ -2,7 +2,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
 import type { Code } from '../../../../src/input/codes.js';
 import { chainSchema } from '../../../../src/lower-bound/chain/format/schema.js';
-import { wordsStay } from '../../../refusals.js';
+import { testMessages } from '../../../refusals.js';
 import { CASES } from '../../../rejects/cases.js';
 import type { Case } from '../../../rejects/table.js';
 
@@ -43,7 +43,7 @@ function wordsIn(schema: object, path = 'a chain'): readonly (readonly [string, 
   });
 }
 
-wordsStay(
+testMessages(
   'the schema of chains',
   wordsIn(chainSchema).map(([path, words]) => [path, async () => words]),
 );

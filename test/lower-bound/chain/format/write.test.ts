@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Model } from '../../../../src/kernel/model/model.js';
 import { chainWriter } from '../../../../src/lower-bound/chain/format/write.js';
 import { x } from '../../../notation.js';
-import { wordsStay } from '../../../refusals.js';
+import { testMessages } from '../../../refusals.js';
 import { FORMATS, written } from './reading.js';
 
 const SMALL: Model = { n: 3, f: 1, rounds: 1 };
@@ -13,7 +13,7 @@ const text = (model: Model, ...lines: readonly [string, string, string]) => {
   return written('coq', { model, steps }, ['α', undefined, 'γ']).toString();
 };
 
-wordsStay('a chain for Coq', [
+testMessages('a chain for Coq', [
   ['crashes', async () => text(SMALL, '000', '011 p0@1:p1,p2', '111 p0@1')],
   [
     'omissions to send',

@@ -10,8 +10,8 @@ import {
   codesWithoutRow,
   found,
   placeOf,
-  refusals,
   rowsOf,
+  testRejections,
 } from '../../../refusals.js';
 import { type Fields, filed, forged, resultsOf, TOOL } from './results.js';
 
@@ -93,7 +93,7 @@ const ALONE = byCode({
   ],
 });
 
-refusals('a result is refused because', ALONE, async (text) => {
+testRejections('a result is refused because', ALONE, async (text) => {
   const read = await readShardResult([Buffer.from(text)], TOOL);
   return read.kind === 'invalid' ? found(read.diagnostic) : undefined;
 });

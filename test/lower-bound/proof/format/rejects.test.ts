@@ -1,5 +1,5 @@
 import { readProof } from '../../../../src/lower-bound/proof/format/read.js';
-import { byCode, found, type Refusal, refusals } from '../../../refusals.js';
+import { byCode, found, type RejectionCase, testRejections } from '../../../refusals.js';
 
 /** A theorem with these lines. */
 const theorem = (...lines: readonly string[]): string =>
@@ -115,7 +115,7 @@ const lemmaInJson = (round: string, numbers: string, body = ''): string =>
 const use = (round: string, number: string): string =>
   `{"kind":"use","lemma":"a","processes":[],"round":"${round}","numbers":["${number}"]}`;
 
-const AS_JSON: readonly Refusal<string>[] = [
+const AS_JSON: readonly RejectionCase<string>[] = [
   ['a statement has no kind', json('{}'), 'format.schema', '2:12 #/theorem/0'],
   ['a round is no sum', json(use('1 2', '1')), 'format.syntax', '2:61 #/theorem/0/round'],
   ['a round is nothing', json(use('', '1')), 'format.syntax', '2:61 #/theorem/0/round'],
@@ -153,8 +153,8 @@ const AS_JSON: readonly Refusal<string>[] = [
   ],
 ];
 
-refusals('as text', AS_TEXT, reading);
-refusals('as JSON', AS_JSON, reading);
+testRejections('as text', AS_TEXT, reading);
+testRejections('as JSON', AS_JSON, reading);
 
 async function reading(text: string) {
   const read = await readProof([Buffer.from(text)]);

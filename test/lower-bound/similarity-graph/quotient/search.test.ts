@@ -17,7 +17,7 @@ function searched(): QuotientSearch {
 }
 
 function set(search: QuotientSearch, state: number, position: number, distance: number): void {
-  search.distances[search.first[state]! + position] = distance;
+  search.distances[search.firstView[state]! + position] = distance;
 }
 
 test('an execution’s distance from the start of the search is that of its nearest view', () => {

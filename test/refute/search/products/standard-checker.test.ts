@@ -46,7 +46,7 @@ law(
       0,
     );
     // An execution is searched from every initial product that has its inputs.
-    const starts = judge.starts.filter((start) =>
+    const starts = judge.initialProducts.filter((start) =>
       summary.inputs.every((it, p) => inputsAt(start, p).includes(it)),
     );
     const isBroken = starts.some(({ tally }) => judge.isViolated(tally | bits));

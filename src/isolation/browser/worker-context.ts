@@ -14,9 +14,9 @@ interface WorkerContext {
 }
 
 /** The worker's start-up data. */
-export const place: WorkerContext = { files: new Map(), script: '' };
+export const workerContext: WorkerContext = { files: new Map(), script: '' };
 
 /** File access for the algorithm loader, which uses absolute paths. */
 export function existsSync(path: string): boolean {
-  return place.files.has(path);
+  return workerContext.files.has(path);
 }
