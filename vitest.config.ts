@@ -12,6 +12,14 @@ const REGISTER = encodeURIComponent(`import { register } from 'node:module'; reg
  */
 const NATIVE = ['quick', 'native', 'docs'];
 
+/*
+ * Unit tests run a lot of code briefly, so Node 20 would spend a third of their time optimising
+ * functions that are not called again. Later versions have no `--interrupt-budget`.
+ */
+const OPTIMISE_LESS = process.version.startsWith('v20.')
+  ? ['--no-turbo-inlining', '--interrupt-budget=1500000']
+  : [];
+
 export default defineConfig(({ mode }) => ({
   test: {
     experimental: { viteModuleRunner: !NATIVE.includes(mode), nodeLoader: false },
@@ -27,10 +35,11 @@ export default defineConfig(({ mode }) => ({
     // worker, not once for each file.
     isolate: false,
     maxWorkers: '100%',
-    // Laws make many small values that are soon forgotten: with room for them (in mebibytes) they
-    // are collected less often.
+    // Property tests allocate many short-lived values, so a larger young generation (in MiB) saves
+    // garbage collections.
     execArgv: [
       '--max-semi-space-size=64',
+      ...(mode === 'quick' ? OPTIMISE_LESS : []),
       ...(NATIVE.includes(mode)
         ? [`--import=data:text/javascript,${REGISTER}`, '--enable-source-maps']
         : []),

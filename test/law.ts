@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'vitest';
 
-/** Draws of a law, where nothing else is said. */
+/** The default number of random inputs for a property test. */
 const USUAL = 100;
 
 /** Whether this is `npm test`, the quick suite. It behaves the same in CI. */
@@ -25,8 +25,15 @@ export function draws(count: number): number {
   return Math.ceil(count / (IN_CI ? 2 : ONE_IN));
 }
 
-/** A test that takes about a second or more, which the quick suite skips. */
+/** A test that takes about a quarter of a second or more, which the quick suite skips. */
 export const slowTest = test.skipIf(IS_QUICK);
+
+/** Slow rows of a table, which the quick suite skips. */
+export function slowCases<const Cases extends readonly unknown[]>(
+  ...cases: Cases
+): readonly Cases[number][] {
+  return IS_QUICK ? [] : cases;
+}
 
 /** A test that needs a POSIX system: its shell, its signals, special files or file names. */
 export const posixTest = test.skipIf(process.platform === 'win32');
@@ -52,7 +59,7 @@ export function largest<const Case>(...cases: readonly Case[]): readonly Case[] 
   return TRIES_ALL ? cases : [];
 }
 
-/** A test that a law holds for whatever values are drawn. A failure says which, and the seed. */
+/** Declares a property test. A failure reports the counterexample and the seed. */
 export function law<Values extends [unknown, ...unknown[]]>(
   arbitraries: { readonly [I in keyof Values]: fc.Arbitrary<Values[I]> },
   parameters: fc.Parameters<Values> = {},

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { CODES, type Code } from '../src/input/codes.js';
 import type { Diagnostic, Position } from '../src/input/diagnostic.js';
+import { slowTest } from './law.js';
 
-/** An input that must be refused, with which code and where. The title says what is wrong. */
+/** An invalid input, and its expected code and location. The title says what is wrong. */
 export type RejectionCase<Input> = readonly [title: string, input: Input, code: Code, at: string];
 
-/** A table in which each code stands once, above its rows. */
+/** Rows grouped by their diagnostic code. */
 export type ByCode<Row> = Readonly<Partial<Record<Code, readonly Row[]>>>;
 
 export function rowsOf<Row>(table: ByCode<Row>): readonly (readonly [Code, Row])[] {
@@ -20,20 +21,21 @@ export function byCode(
   return rowsOf(table).map(([code, [title, text, at]]) => [title, text, code, at]);
 }
 
-/** A diagnostic as the rows tell it, and what a person reads. */
+/** A diagnostic's code, its location as the rows write it, and its message with the hint. */
 export interface Found {
   readonly code: string;
   readonly at: string;
   readonly words: string;
 }
 
-/** A test for each row: `judge` finds the code of the row at its place. And one for the words. */
+/** Tests the code and location that `judge` reports for each row, and then the messages. */
 export function testRejections<Input>(
   title: string,
   rows: readonly RejectionCase<Input>[],
   judge: (input: Input) => Promise<Found | undefined>,
 ): void {
-  test.each(rows)(`${title}: %s`, async (_, input, code, at) => {
+  const cases = rows.map(([what, input, code, at]) => [what, code, at, input] as const);
+  test.each(cases)(`${title}: %s (reported as %s at %s)`, async (_, code, at, input) => {
     expect(await judge(input)).toMatchObject({ code, at });
   });
   testMessages(
@@ -43,14 +45,14 @@ export function testRejections<Input>(
 }
 
 /**
- * What people read stands in a file in the folder `words`, beside the test. It is written anew with
- * `npx vitest run PATH -u`: read it then.
+ * Compares the messages with a snapshot in the folder `words`, next to the test. Update it with
+ * `npx vitest run PATH -u`, and read the diff.
  */
 export function testMessages(
   title: string,
   rows: Iterable<readonly [what: string, words: () => Promise<string | undefined>]>,
 ): void {
-  test(`${title}: the words`, async () => {
+  slowTest(`the messages have not changed (${title})`, async () => {
     let text = '';
     for (const [what, words] of rows) text += `${what}:\n  ${await words()}\n`;
     await expect(text).toMatchFileSnapshot(`words/${title.replaceAll(' ', '-')}.txt`);

@@ -32,7 +32,7 @@ test.each([
   expect(readdirSync(folder)).toEqual(['result.json']);
 });
 
-test('a forced write is not lost to a simultaneous save', async () => {
+slowTest('a forced write is not lost to a simultaneous save', async () => {
   for (let attempt = 0; attempt < 20; attempt++) {
     const path = join(folder, `${attempt}.json`);
     const running = await resultFile(path);

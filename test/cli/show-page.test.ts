@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { openerOf } from '../../src/cli/show-page.js';
 import { testIo } from '../io.js';
-import { posixTest } from '../law.js';
+import { posixTest, slowTest } from '../law.js';
 import { sameview } from './sameview.js';
 
 beforeEach(() => {
@@ -57,7 +57,7 @@ test.each([
   },
 );
 
-test('with -o, advice on opening the file is printed only at a terminal', async () => {
+slowTest('with -o, advice on opening the file is printed only at a terminal', async () => {
   const terminal = {
     stdoutIsTerminal: true,
     stderrIsTerminal: true,

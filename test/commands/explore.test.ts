@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
+import { slowTest } from '../law.js';
 
 const START = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n';
 
@@ -17,7 +18,7 @@ describe('explore', () => {
     expect((await subject('explore -o -')).opensOn).toBe('lesson');
   });
 
-  test.each([
+  slowTest.each([
     ['--algorithm floodset', '-n and -f', '--algorithm floodset -n 4 -f 2'],
     ['--algorithm floodset -n 3 -r 1', '-f', '--algorithm floodset -n 3 -f 1 -r 1'],
     ['-f 1 --failures send-omission', '-n', '-n 3 -f 1 --failures send-omission'],
@@ -44,7 +45,7 @@ describe('explore', () => {
     expect(stderr).toContain(code);
   });
 
-  test('the page holds only part of a very long chain, and says which part', async () => {
+  slowTest('the page holds only part of a very long chain, and says which part', async () => {
     const chain = `${START}${'~p1 000 p0@1-p2\n~p1 000\n'.repeat(10_010)}`;
     const accepted = await subject('explore -', chain);
     expect(accepted).toMatchObject({ from: 0, total: 20_021, verdict: { kind: 'accepted' } });

@@ -3,11 +3,12 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
+import { slowTest } from '../law.js';
 
 const folder = sharedFolder();
 
 describe('generate', () => {
-  test.each([
+  slowTest.each([
     ['textbook', 325],
     ['short', 63],
   ])('--strategy %s gives %i links, and works with draw', async (strategy, links) => {

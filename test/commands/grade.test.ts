@@ -24,7 +24,7 @@ import { Reading } from '../../src/input/reading.js';
 import { PLAIN } from '../../src/report/style.js';
 import { sameview } from '../cli/sameview.js';
 import { emptyFolder, sharedFolder, writerIn } from '../folder.js';
-import { posixTest } from '../law.js';
+import { posixTest, slowTest } from '../law.js';
 
 const CLASS = fileURLToPath(new URL('../../scenarios/grade-a-class', import.meta.url));
 const SHEET = join(CLASS, 'homework.json');
@@ -62,7 +62,7 @@ const WRONG: Readonly<Record<string, string>> = {
   'niklaus/answer2': 'format.syntax',
 };
 
-test('one command writes both a valid CSV of grades and a valid JUnit report', async () => {
+slowTest('one command writes both a valid CSV of grades and a valid JUnit report', async () => {
   const grades = join(folder, 'grades.csv');
   const line = ['grade', SHEET, join(CLASS, 'handed-in'), '-o', grades, '--reporter', 'junit'];
   const { exit, stdout } = await sameview(line);

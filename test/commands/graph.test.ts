@@ -6,6 +6,7 @@ import { run } from '../../src/cli/run.js';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
 import { testIo } from '../io.js';
+import { slowTest } from '../law.js';
 
 const folder = sharedFolder();
 
@@ -101,7 +102,7 @@ describe('graph', () => {
     );
   });
 
-  test(
+  slowTest(
     'the JSON report names the failure model and the number of values, and counts ' +
       'executions only for crash failures',
     async () => {
@@ -143,7 +144,7 @@ describe('graph', () => {
     expect((await sameview('graph -n 20 -f 12 --failures receive-omission')).exit).toBe(3);
   });
 
-  test('is embedded in the explore page for omission failures too', async () => {
+  slowTest('is embedded in the explore page for omission failures too', async () => {
     const file = join(folder, 'omissions.html');
     expect(
       (await sameview(['explore', '-n', '4', '-f', '1', '--failures', 'send-omission', '-o', file]))
@@ -161,7 +162,7 @@ describe('graph', () => {
       expect((await sameview(`graph -n 6 -f 3 ${rest}`, { signal: abort.signal })).exit).toBe(130);
   });
 
-  test('shows progress on a terminal', async () => {
+  slowTest('shows progress on a terminal', async () => {
     const abort = new AbortController();
     const io = testIo({ stderrIsTerminal: true, signal: abort.signal });
     const searched = run('graph -n 6 -f 3 -r 3 --no-symmetry'.split(' '), io);

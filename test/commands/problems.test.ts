@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../src/cli/index.js';
+import { slowTest } from '../law.js';
 
 const UNANIMOUS = `sameview/chain 1
 n=3 f=1
@@ -56,7 +57,7 @@ test.each([
   expect([exit, stdout]).toEqual([1, expect.stringContaining(reason)]);
 });
 
-test("a student's header cannot change an assignment's problem", async () => {
+slowTest("a student's header cannot change an assignment's problem", async () => {
   const part = { name: 'a', model: { n: 3, f: 1, rounds: 1 }, claim: 'bound' };
   const grade = async (problem: object, header: string) => {
     const parts = [{ ...part, ...problem }];

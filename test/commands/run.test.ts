@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { sameview } from '../cli/sameview.js';
 import { sharedFolder } from '../folder.js';
+import { slowTest } from '../law.js';
 import { algorithmFile } from './algorithm-files.js';
 
 const folder = sharedFolder();
@@ -44,17 +45,20 @@ test('--first 1 numbers the processes from p1 in the input and the whole report'
   expect(fromOne.stdout).toBe(fromZero.stdout.replace(/p(\d)/g, (_, p) => `p${Number(p) + 1}`));
 });
 
-test('--first 1 renumbers diagrams and errors, but not JSON or exception messages', async () => {
-  const line = "run floodset '011 p1@1:p2' -f 1 --first 1";
-  expect((await sameview(`${line} --format text`)).stdout).toMatch(/^p3 1/m);
-  expect(JSON.parse((await sameview(`${line} --json`)).stdout).execution).toBe('011 p0@1-p2');
-  const file = algorithmFile(folder, 'throws', "decide() { throw new Error('p0'); }");
-  const { stderr } = await sameview(`run ${file} '01 p1@1' -f 1 --first 1`);
-  expect(stderr).toMatch(/decide for p2 .*Error: p0 in execution 01 p1@1/);
-  expect(stderr).toContain('--first 1');
-});
+slowTest(
+  '--first 1 renumbers diagrams and errors, but not JSON or exception messages',
+  async () => {
+    const line = "run floodset '011 p1@1:p2' -f 1 --first 1";
+    expect((await sameview(`${line} --format text`)).stdout).toMatch(/^p3 1/m);
+    expect(JSON.parse((await sameview(`${line} --json`)).stdout).execution).toBe('011 p0@1-p2');
+    const file = algorithmFile(folder, 'throws', "decide() { throw new Error('p0'); }");
+    const { stderr } = await sameview(`run ${file} '01 p1@1' -f 1 --first 1`);
+    expect(stderr).toMatch(/decide for p2 .*Error: p0 in execution 01 p1@1/);
+    expect(stderr).toContain('--first 1');
+  },
+);
 
-test('--first 1 does not renumber a decision that is the name of a process', async () => {
+slowTest('--first 1 does not renumber a decision that is the name of a process', async () => {
   const members = `
     receive: (_state, _round, [lowest]) => lowest.from,
     decide: (leader) => 'p' + leader,
@@ -70,10 +74,17 @@ test('--first 1 does not renumber a decision that is the name of a process', asy
   expect(causes.join()).toContain(cause('p0', 'p2'));
 });
 
-test('the table of processes mentions only messages that the algorithm really sent', async () => {
-  const file = algorithmFile(folder, 'to-p1', 'send: (own, _, to) => (to === 1 ? own : undefined)');
-  const crash = await sameview(`run ${file} '0000 p0@1-p3' -f 1`);
-  expect(crash.stdout).toMatch(/crashes in round 1, reaches p1$/m);
-  const loss = await sameview(`run ${file} '000 p0/1' -f 2 --failures message-loss`);
-  expect(loss.stdout.match(/p\d(?= .*misses)/g)).toEqual(['p1']);
-});
+slowTest(
+  'the table of processes mentions only messages that the algorithm really sent',
+  async () => {
+    const file = algorithmFile(
+      folder,
+      'to-p1',
+      'send: (own, _, to) => (to === 1 ? own : undefined)',
+    );
+    const crash = await sameview(`run ${file} '0000 p0@1-p3' -f 1`);
+    expect(crash.stdout).toMatch(/crashes in round 1, reaches p1$/m);
+    const loss = await sameview(`run ${file} '000 p0/1' -f 2 --failures message-loss`);
+    expect(loss.stdout.match(/p\d(?= .*misses)/g)).toEqual(['p1']);
+  },
+);

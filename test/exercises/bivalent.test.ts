@@ -8,6 +8,7 @@ import { Random } from '../../src/random.js';
 import { adversaryOf } from '../../src/refute/adversary/adversaries.js';
 import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { Simulator } from '../../src/refute/runtime/simulator/simulator.js';
+import { slowTest } from '../law.js';
 import { graded } from './graded.js';
 
 type Known = readonly (number | null)[];
@@ -46,7 +47,7 @@ function described(task: string, n: number) {
 const named = (p: number) => `p${p}`;
 const orUndefined = (it: number | null) => it ?? undefined;
 
-test.each([
+slowTest.each([
   [3, 1, 30],
   [3, 2, 6],
   [4, 1, 6],

@@ -4,6 +4,7 @@ import { pagesOf, TEXT_HEIGHT } from '../../src/exercises/pages.js';
 import { type ScaledFigure, TEXT_WIDTH } from '../../src/exercises/sheet-figure.js';
 import { EXERCISE_NAMES, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
+import { slowTest } from '../law.js';
 
 const ASKED = { isSolved: false, paper: 'letter' } as const;
 const CENTIMETRE = 96 / 2.54;
@@ -16,7 +17,7 @@ function textsIn({ figure }: ScaledFigure, role: string) {
   return flat(figure.items).flatMap((it) => (it.kind === 'text' && it.role === role ? [it] : []));
 }
 
-test.each([
+slowTest.each([
   [3, 1, 'easy'],
   [4, 2, 'medium'],
   [6, 3, 'hard'],
@@ -45,7 +46,7 @@ test('the default worksheet has figures of at least 10 by 5 cm, and room for ans
   for (const { room } of sections.slice(1)) expect(room).toBeGreaterThan(1);
 });
 
-test('a chain that needs several pages has both ends of each link on one page', () => {
+slowTest('a chain that needs several pages has both ends of each link on one page', () => {
   const chain = textbook({ n: 8, f: 3, rounds: 3 });
   const sheet = worksheet(chain, 7, { names: ['witness'], difficulty: 'hard' });
   const sections = pagesOf(sheet, ASKED).flat();

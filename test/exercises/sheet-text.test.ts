@@ -6,6 +6,7 @@ import { wholeForm } from '../../src/exercises/sheet-text.js';
 import { de } from '../../src/exercises/texts/de.js';
 import { EXERCISE_NAMES, worksheet } from '../../src/exercises/worksheet.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
+import { slowTest } from '../law.js';
 
 const chain = textbook({ n: 4, f: 1, rounds: 1 });
 const PAPER = { isSolved: false, paper: 'a4' } as const;
@@ -58,7 +59,7 @@ test('a German worksheet and its solution contain no English', () => {
     expect(markdown(sheet, { ...PAPER, isSolved }, () => '')).not.toMatch(/\b(?:the|is|of|and)\b/);
 });
 
-test('an HTML file with several worksheets includes the figure styles only once', () => {
+slowTest('an HTML file with several worksheets includes the figure styles only once', () => {
   const sheet = worksheet(chain, 1);
   const styles = (page: string) => page.match(/<style>.*?<\/style>/gs)!.join('');
   expect(styles(html(sheet, PAPER))).toContain('stroke');

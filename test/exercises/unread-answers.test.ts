@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { law } from '../law.js';
+import { law, slowTest } from '../law.js';
 import { knownSpelling, type Spelling, spelled, unknownSpelling } from '../spellings.js';
 import { type FileTree, graded, HEAD, ONE, TWO, WRONG } from './graded.js';
 
@@ -105,7 +105,7 @@ test.each([
 
 const MANY_ANSWERS = Array.from({ length: 99 }, (_, i) => `${i + 1}a: yes\n`).join('');
 
-test.each([
+slowTest.each([
   ['16 MiB of text', 5, 'x'.repeat(4_000_000)],
   ['16 MiB of text', 3, MANY_ANSWERS + 'x'.repeat(60_000)],
   ['1,000 files', 1000, 'x'],

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { documentReader } from '../../src/input/document.js';
+import { slowTest } from '../law.js';
 import { found, type RejectionCase, testRejections } from '../refusals.js';
 
 const ofType = (type: string) => ({ type });
@@ -127,7 +128,7 @@ test('a schema without a type throws, because that is a programming error', () =
   expect(() => readRun(Buffer.from('{}'))).toThrow('missing type "object"');
 });
 
-test('a very large document is accepted, and locates its values by JSON pointer only', () => {
+slowTest('a very large document is accepted, and locates its values by JSON pointer only', () => {
   const numbers = '0,'.repeat(1_200_000);
   const json = read(Buffer.from(`${HEAD},"full":[${numbers}0]}`));
   expect(json.kind === 'value' && json.at(['full', 2])).toEqual({

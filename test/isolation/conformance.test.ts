@@ -11,6 +11,7 @@ import { StageRunner } from '../../src/refute/stages/runner.js';
 import type { Shortcut, Stage } from '../../src/refute/stages/stage.js';
 import { runToEnd } from '../../src/work.js';
 import { ROOT, sharedFolder, writerIn } from '../folder.js';
+import { slowCases } from '../law.js';
 import { tool } from '../tool.js';
 import { floodset as program } from './exec/commands.js';
 
@@ -36,11 +37,20 @@ const WAYS = [
   ['a module', () => `${EXAMPLE}.ts`, 'watched', 'objects'],
   ['a module per process', () => `${EXAMPLE}.ts`, 'separate', 'objects'],
   ['Python', () => `${EXAMPLE}.py`, 'watched', 'numbers'],
-  ['Python without copies', pythonKeeping('keys', 'inbox.keys()'), 'separate', 'histories'],
-  ['Python with a generator', pythonKeeping('lazy', '(q for q in inbox)'), 'separate', 'histories'],
+  ...slowCases(
+    ['Python without copies', pythonKeeping('keys', 'inbox.keys()'), 'separate', 'histories'],
+    [
+      'Python with a generator',
+      pythonKeeping('lazy', '(q for q in inbox)'),
+      'separate',
+      'histories',
+    ],
+  ),
   ['a program', () => `exec:${program('')}`, 'watched', 'numbers'],
-  ['a program that prints its state', () => `exec:${program('state')}`, 'watched', 'numbers'],
-  ['a program without merging', () => `exec:${program('state')}`, 'separate', 'histories'],
+  ...slowCases(
+    ['a program that prints its state', () => `exec:${program('state')}`, 'watched', 'numbers'],
+    ['a program without merging', () => `exec:${program('state')}`, 'separate', 'histories'],
+  ),
 ] as const;
 
 async function algorithmAt(reference: string | undefined) {

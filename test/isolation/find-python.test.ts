@@ -4,6 +4,7 @@ import { pythonCandidates, startPython } from '../../src/isolation/external/find
 import { DEFAULT_OPTIONS } from '../../src/isolation/external/options.js';
 import { timeLimit } from '../../src/isolation/stopwatch.js';
 import { emptyFolder, writerIn } from '../folder.js';
+import { slowTest } from '../law.js';
 
 const folder = emptyFolder();
 afterEach(() => void vi.unstubAllEnvs());
@@ -40,12 +41,12 @@ describe.skipIf(process.platform === 'win32')('with shell scripts as interpreter
     'echo welcome; echo sameview 3.9; echo ready; echo good',
   ];
 
-  test('a broken python3 and an old python are skipped', () => {
+  slowTest('a broken python3 and an old python are skipped', () => {
     const python3 = 'echo Python was not found; exit 49';
     expect(start({ python3, python: OLD, py: GOOD })).toEqual({ line: 'good' });
   });
 
-  test('the error names an outdated interpreter if there is no other', () => {
+  slowTest('the error names an outdated interpreter if there is no other', () => {
     expect(start({ python: OLD })).toBe('"python" is Python 3.8, which is too old');
   });
 

@@ -145,7 +145,7 @@ test.each([
   await editor.close();
 });
 
-test('responds while checking a large proof, and cancels the check on an edit', async () => {
+slowTest('responds while checking a large proof, and cancels the check on an edit', async () => {
   const editor = await Editor.open('answer.proof');
   const proof = textbookProof({ n: 300, f: 298, rounds: 298 });
   let isChecked = false;

@@ -4,6 +4,7 @@ import { sameview } from '../../src/cli/index.js';
 import { hintFor, TABS, tabFor } from '../../src/playground/tabs.js';
 import { bundled } from '../../src/refute/bundled/bundled.js';
 import { refute } from '../../src/refute/refute.js';
+import { slowTest } from '../law.js';
 
 /** A tab's hint and file, and a function that runs its command line on an edited file. */
 function tab(name: string, file: string) {
@@ -53,14 +54,17 @@ test('moving any checkpoint in the example one event later stops the domino effe
   for (const edited of all) expect((await run(edited)).exit).toBe(0);
 });
 
-test('the Multi-Paxos example’s leader fills any deleted slot up to 10 with a no-op', async () => {
-  const { hint, text, run } = tab('Multi-Paxos', 'slides.json');
-  expect(hint).toContain('Delete the line for any slot from 1 to 10');
-  const all = edits(text, /^ *"(\d|10)":.*\n/gm);
-  expect(all).toHaveLength(10);
-  for (const [i, edited] of all.entries())
-    expect((await run(edited)).stdout).toContain(`slot ${i + 1}: no-op`);
-});
+slowTest(
+  'the Multi-Paxos example’s leader fills any deleted slot up to 10 with a no-op',
+  async () => {
+    const { hint, text, run } = tab('Multi-Paxos', 'slides.json');
+    expect(hint).toContain('Delete the line for any slot from 1 to 10');
+    const all = edits(text, /^ *"(\d|10)":.*\n/gm);
+    expect(all).toHaveLength(10);
+    for (const [i, edited] of all.entries())
+      expect((await run(edited)).stdout).toContain(`slot ${i + 1}: no-op`);
+  },
+);
 
 test('the fix that the Algorithm tab suggests, keeping the minimum, needs f+1 rounds', () => {
   expect(tab('Algorithm', 'votes.ts').hint).toContain('keep the smallest vote');
@@ -68,7 +72,7 @@ test('the fix that the Algorithm tab suggests, keeping the minimum, needs f+1 ro
   expect([verdict(2), verdict(3)]).toEqual(['refuted', 'proven']);
 });
 
-test.each(TABS.find(({ id }) => id === 'bounds')!.questions!)(
+slowTest.each(TABS.find(({ id }) => id === 'bounds')!.questions!)(
   'the preset question "$title" gets the verdict "solved" or "impossible"',
   async ({ line }) => {
     expect(['solved', 'impossible']).toContain((await sameview(line)).data?.['verdict']);

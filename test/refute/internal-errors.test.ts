@@ -8,6 +8,7 @@ import { StateTables } from '../../src/refute/search/tables/state-tables.js';
 import { SymmetricTables } from '../../src/refute/search/tables/symmetric-tables.js';
 import { valence } from '../../src/refute/valence/valence.js';
 import { sameview } from '../cli/sameview.js';
+import { slowTest } from '../law.js';
 import { byProof, exhaustive } from './request.js';
 
 afterEach(() => void vi.restoreAllMocks());
@@ -52,7 +53,7 @@ test('the command exits with 70 after a bug in the search', async () => {
   expect((await sameview('refute floodset -n 3 -f 1 --exhaustive')).exit).toBe(70);
 });
 
-test('a getter in a message that throws in a rare state is blamed on the algorithm', () => {
+slowTest('a getter in a message that throws in a rare state is blamed on the algorithm', () => {
   const rare: Algorithm<string, object> = {
     name: 'rare getter',
     rounds: () => 3,

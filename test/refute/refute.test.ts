@@ -8,7 +8,7 @@ import { waitsForAll } from '../../src/refute/bundled/waits-for-all.js';
 import type { Request } from '../../src/refute/plan/request.js';
 import { refute } from '../../src/refute/refute.js';
 import { replay } from '../../src/refute/replay.js';
-import { IN_CI, largest, law } from '../law.js';
+import { IN_CI, largest, law, slowTest } from '../law.js';
 import { x } from '../notation.js';
 import { aDraw, asModule, drawn } from './drawn.js';
 
@@ -110,7 +110,7 @@ test('an async rounds function is reported as an error in the algorithm', () => 
   });
 });
 
-test.each(['exhaustive', 'random'] as const)(
+slowTest.each(['exhaustive', 'random'] as const)(
   'the %s search finds the smallest failing size that the algorithm supports',
   (kind) => {
     const request = { n: 4, f: 2, method: { kind }, smallest: true };

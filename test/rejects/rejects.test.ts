@@ -48,7 +48,7 @@ testMessages(
 
 /**
  * Codes that `check` never gives for a file. `format.too-long` and `file.unreadable` need files
- * that are not in a table: see generated.test.ts. For `format.other` see
+ * that are not in a table: see generated.e2e.test.ts. For `format.other` see
  * test/cli/formats.e2e.test.ts.
  */
 const ELSEWHERE: readonly Code[] = [

@@ -11,6 +11,7 @@ import {
   lineByRollbackGraph,
 } from '../../src/rollback-recovery/rollback-graph.js';
 import { readIn, runIn } from '../events/format/run-in.js';
+import { slowTest } from '../law.js';
 import { checkpoints, maximum } from './oracle.js';
 import { aCase, always, type Case } from './runs.js';
 
@@ -160,19 +161,22 @@ function replayable(
   });
 }
 
-test('the random test runs cover domino effects, useless checkpoints, replays and losses', () => {
-  const seen = { domino: 0, useless: 0, replayed: 0, lost: 0, garbage: 0 };
-  for (const it of fc.sample(aCase, { numRuns: 1000, seed: 1 })) {
-    const run = withCrashes(it.run, it.crashed);
-    const { line, pattern, inTransit } = recover(run, it.logged);
-    if (recover(run).extent === 'domino') seen.domino++;
-    if (line.some((state, p) => pattern.states[p]![state]!.kind === 'replayed')) seen.replayed++;
-    if (inTransit.lost.length > 0) seen.lost++;
-    if (uselessCheckpoints(patternOf(it.run)).length > 0) seen.useless++;
-    if (garbage(patternOf(it.run)).checkpoints.length > 0) seen.garbage++;
-  }
-  expect(Math.min(...Object.values(seen))).toBeGreaterThan(8);
-});
+slowTest(
+  'the random test runs cover domino effects, useless checkpoints, replays and losses',
+  () => {
+    const seen = { domino: 0, useless: 0, replayed: 0, lost: 0, garbage: 0 };
+    for (const it of fc.sample(aCase, { numRuns: 1000, seed: 1 })) {
+      const run = withCrashes(it.run, it.crashed);
+      const { line, pattern, inTransit } = recover(run, it.logged);
+      if (recover(run).extent === 'domino') seen.domino++;
+      if (line.some((state, p) => pattern.states[p]![state]!.kind === 'replayed')) seen.replayed++;
+      if (inTransit.lost.length > 0) seen.lost++;
+      if (uselessCheckpoints(patternOf(it.run)).length > 0) seen.useless++;
+      if (garbage(patternOf(it.run)).checkpoints.length > 0) seen.garbage++;
+    }
+    expect(Math.min(...Object.values(seen))).toBeGreaterThan(8);
+  },
+);
 
 const propagated = async (text: string) =>
   propagate(patternOf(withCrashes(await runIn(text), [0])));

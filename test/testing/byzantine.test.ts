@@ -7,7 +7,7 @@ import type { Algorithm } from '../../src/refute/algorithm/algorithm.js';
 import { bundled } from '../../src/refute/bundled/bundled.js';
 import { replay } from '../../src/refute/replay.js';
 import { executions, expectCorrect, type NotCorrect } from '../../src/testing/index.js';
-import { law } from '../law.js';
+import { law, slowTest } from '../law.js';
 
 const BYZANTINE = { n: 5, f: 1, failures: 'byzantine' } as const;
 const AGREEMENT = { ...BYZANTINE, properties: ['agreement'] };
@@ -30,10 +30,13 @@ const failureOf = (check: Promise<void>) =>
     (error: NotCorrect) => error,
   );
 
-test('expectCorrect proves phase king, and FloodSet in one round of clean crashes', async () => {
-  await expectCorrect(bundled.get('phase-king')!, BYZANTINE);
-  await expectCorrect('floodset', CLEAN);
-});
+slowTest(
+  'expectCorrect proves phase king, and FloodSet in one round of clean crashes',
+  async () => {
+    await expectCorrect(bundled.get('phase-king')!, BYZANTINE);
+    await expectCorrect('floodset', CLEAN);
+  },
+);
 
 test('the options printed for a Byzantine counterexample reproduce it', async () => {
   const { again, counterexample } = await failureOf(expectCorrect(quoting, AGREEMENT));

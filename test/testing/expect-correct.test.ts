@@ -3,6 +3,7 @@ import { eig } from '../../src/refute/bundled/eig.js';
 import { floodset } from '../../src/refute/bundled/floodset.js';
 import { always, expectCorrect, NotCorrect, sometimes } from '../../src/testing/index.js';
 import { shellOf, shellWord } from '../../src/text/shell.js';
+import { slowTest } from '../law.js';
 
 test('a correct algorithm passes, whether given as an object or as a file URL', async () => {
   await expectCorrect(floodset, { n: 4, f: 2 });
@@ -29,7 +30,7 @@ test('an algorithm that cannot be checked fails with the reason', async () => {
   );
 });
 
-test('only the export that a URL names is checked', async () => {
+slowTest('only the export that a URL names is checked', async () => {
   const url = new URL('../isolation/modules/number%231.mjs', import.meta.url);
   const size = { n: 2, f: 1 };
   await expect(expectCorrect(new URL('#two', url), size)).rejects.toThrow('refuted: number two');
@@ -72,7 +73,7 @@ test.each([eig, 'eig'])('a timer can end an endless search (%#)', async (algorit
   ).rejects.toThrow('aborted');
 });
 
-test('an infinite loop in an algorithm passed as an object times out', async () => {
+slowTest('an infinite loop in an algorithm passed as an object times out', async () => {
   const decide = () => {
     for (;;);
   };

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { zipEntries } from '../../../src/commands/grade/zip.js';
-import { law } from '../../law.js';
+import { law, slowTest } from '../../law.js';
 
 const anyName = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 30 });
 const anyFiles = fc.dictionary(anyName, fc.uint8Array({ maxLength: 300 }), { maxKeys: 8 });
@@ -68,7 +68,7 @@ test('the Unicode Path extra field overrides an entry’s file name', () => {
   expect(unpacked(zipSync({ _: [new Uint8Array(), { extra }] }))[0]![0]).toBe('王');
 });
 
-test('the directory is read once, however many files there are', () => {
+slowTest('the directory is read once, however many files there are', () => {
   const files = Array.from({ length: 10_000 }, (_, i) => [`s${i}/a.chain`, new Uint8Array(9)]);
   const archive = zipSync(Object.fromEntries(files), { level: 0 });
   const before = performance.now();

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { sameview } from '../../cli/sameview.js';
+import { slowTest } from '../../law.js';
 import { refuses } from '../refuses.js';
 
 test.each([
@@ -107,7 +108,7 @@ refuses('replicate simulate', '', [
   ['--break own-value', "unknown option '--break'"],
 ]);
 
-test('a counterexample shows a proposal even if no other server receives it', async () => {
+slowTest('a counterexample shows a proposal even if no other server receives it', async () => {
   const { stdout } = await sameview('replicate explore --break lowest-ballot --format svg');
   // p0 proposes a1 in ballot 1, where only it accepts the value, and again in ballot 3.
   expect(stdout.match(/>accept @[13]</g)).toHaveLength(2);

@@ -199,7 +199,7 @@ test('the caption of two executions that are not similar says so', () => {
   );
 });
 
-test('the picture of a hundred processes says how many messages it leaves out', () => {
+slowTest('the picture of a hundred processes says how many messages it leaves out', () => {
   const picture = single({ run: run(`${'0'.repeat(100)} p3@1-p50`, 2), name: 'n = 100' });
   const { arrows } = picture.cells[0]!.diagram;
   expect(arrows.length).toBe(99);

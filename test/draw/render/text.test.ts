@@ -3,7 +3,7 @@ import { single } from '../../../src/draw/model/picture.js';
 import { graphemes } from '../../../src/draw/render/canvas.js';
 import { text } from '../../../src/draw/render/text.js';
 import { unicodeText } from '../../any-text.js';
-import { law, tried } from '../../law.js';
+import { law, slowTest, tried } from '../../law.js';
 import { PICTURES, run, SIZES } from '../examples.js';
 
 test.each(tried(SIZES))(
@@ -33,7 +33,7 @@ law([unicodeText()])('graphemes splits text as Intl.Segmenter does', (any) => {
   expect(graphemes(any)).toEqual(naive(any));
 });
 
-test('graphemes agrees with Intl.Segmenter on every character up to U+3000', () => {
+slowTest('graphemes agrees with Intl.Segmenter on every character up to U+3000', () => {
   const wrong = Array.from({ length: 0x3000 }, (_, code) => String.fromCharCode(code)).filter(
     (char) => {
       const text = `a${char}${char}→`;

@@ -14,6 +14,7 @@ import { guarded } from '../../../src/refute/runtime/guarded.js';
 import { executionFigure } from '../../../src/report/refute/figure.js';
 import { runToEnd } from '../../../src/work.js';
 import { sameview } from '../../cli/sameview.js';
+import { slowTest } from '../../law.js';
 
 function asking(name: string, model: AlgorithmModel, run: string, round = 0) {
   const place = { execution: readRun(run, model) as Execution, round, coin: undefined };
@@ -69,7 +70,7 @@ test('a search from the current round keeps the messages forged so far', () => {
   ]);
 });
 
-test.each(['fromHere', 'anywhere'] as const)(
+slowTest.each(['fromHere', 'anywhere'] as const)(
   'the counterexample search "%s" says which Byzantine messages it tried',
   (search) => {
     const model = { n: 5, f: 1, rounds: 4, ...failureFields('byzantine') };
@@ -104,7 +105,7 @@ describe('with signatures', () => {
   );
 });
 
-test.each([
+slowTest.each([
   ['--failures clean-crash', 'requires --algorithm'],
   ['--failures clean-crash --algorithm floodset --run 0011_p0@1:p1', 'execution.unclean-crash'],
   ['--failures byzantine --algorithm floodset --run 0011_p0*_p1*', 'execution.'],

@@ -24,7 +24,7 @@ import { ChainWalkthrough } from '../../../src/explorer/lesson/walkthrough.js';
 import { currentFragment } from '../../../src/explorer/url-fragment.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { sameview } from '../../cli/sameview.js';
-import { IN_CI, law } from '../../law.js';
+import { IN_CI, law, slowTest } from '../../law.js';
 import { disagreements } from '../../text/agreement.js';
 
 const PUZZLES = [...SCENES, ...BONUS].filter((scene) => 'model' in scene);
@@ -147,7 +147,7 @@ describe('for any sequence of taps in the lesson', () => {
   );
 });
 
-test('the sentences about a three-round chain correctly describe their diagrams', () => {
+slowTest('the sentences about a three-round chain correctly describe their diagrams', () => {
   const visit = (level: ProofLevel): void => {
     expectTrueOf(level.pair(), level.words());
     level.parts.forEach(visit);

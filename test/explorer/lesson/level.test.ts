@@ -6,6 +6,7 @@ import { stepsFrom } from '../../../src/lower-bound/chain/chain.js';
 import { title } from '../../../src/lower-bound/chain/derivation.js';
 import { formatExecution } from '../../../src/lower-bound/chain/notation.js';
 import { compare } from '../../../src/lower-bound/link/comparison.js';
+import { slowTest } from '../../law.js';
 
 const whole = new ProofLevel(LARGER[0]!.textbook());
 
@@ -35,7 +36,7 @@ test('opening nested sub-proofs reaches the last round from any starting point',
   for (const level of within(whole.deeper)) expect(deepest(level).title).toMatch(/in round 3$/);
 });
 
-test('expanding every sub-proof gives exactly the chain’s links and lemma names', () => {
+slowTest('expanding every sub-proof gives exactly the chain’s links and lemma names', () => {
   const links = within(whole).filter(({ isLink }) => isLink);
   const executions = Array.from(stepsFrom(whole.chain), (it) => formatExecution(it.execution));
   expect(links.map((it) => formatExecution(it.first))).toEqual(executions.slice(0, -1));

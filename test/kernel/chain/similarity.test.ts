@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { unfold } from '../../../src/events/unfold.js';
 import { sameView } from '../../../src/events/view.js';
 import type { ProcessComparison } from '../../../src/kernel/chain/process-comparison.js';
@@ -15,7 +15,7 @@ import {
   smallVariant,
   strangers,
 } from '../../arbitraries.js';
-import { law } from '../../law.js';
+import { law, slowTest } from '../../law.js';
 import { randomAlgorithm } from '../../oracle/algorithms.js';
 import { everyExecution } from '../../oracle/enumerate.js';
 import { allProcesses, firstDifferences, viewsOfBoth, witnessesOf } from '../../oracle/similar.js';
@@ -73,7 +73,7 @@ law([pairs(smallVariant)], { numRuns: 1000 })(
   },
 );
 
-test(
+slowTest(
   'for all pairs of executions of (3,1,1) and (2,2,2), the witnesses match the definition ' +
     'of similarity',
   () => {

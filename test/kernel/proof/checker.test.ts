@@ -97,7 +97,7 @@ describe.each(proofs)('the bundled proof $name', ({ name, read }) => {
     }
   });
 
-  test('is accepted for n=100, f=98, where the chain length has over 190 digits', () => {
+  slowTest('is accepted for n=100, f=98, where the chain length has over 190 digits', () => {
     const verdict = check(read.proof, { n: 100, f: 98, rounds: 98 }, 'bound');
     if (verdict.kind !== 'accepted') throw new Error(verdict.kind);
     expect(String(verdict.links)).toHaveLength(name === 'shorter.proof' ? 191 : 192);

@@ -9,7 +9,7 @@ import { ownValue } from '../../../src/refute/bundled/own-value.js';
 import { shrink } from '../../../src/refute/counterexample/shrink.js';
 import { refute } from '../../../src/refute/refute.js';
 import { Simulator } from '../../../src/refute/runtime/simulator/simulator.js';
-import { law } from '../../law.js';
+import { law, slowTest } from '../../law.js';
 import { x } from '../../notation.js';
 import { floodSet } from '../../oracle/algorithms.js';
 import { simulate } from '../../oracle/simulator.js';
@@ -96,7 +96,7 @@ test('shrinking stops at its limit, and says so', () => {
   expect(refutation).toMatchObject({ kind: 'refuted', shrunk: { runs: 3, minimal: false } });
 });
 
-test('an exception that random executions miss is found and shrunk', () => {
+slowTest('an exception that random executions miss is found and shrunk', () => {
   const heard = [0, 2, 1, 0, 2, 1, 2, 0, 1, 2, 0, 2];
   const lock: Algorithm<boolean, number> = {
     name: 'lock',

@@ -77,13 +77,16 @@ slowTest(
   },
 );
 
-test('a proof for Byzantine failures is cross-checked by running the algorithm directly', () => {
-  const request = { ...exhaustive(5, 1), failures: 'byzantine' } as const;
-  expect(refute(posing(phaseKing, phaseKing), request).kind).toBe('proven');
-  expect(refute(posing(phaseKing, { ...phaseKing, decide: () => 0 }), request).kind).toBe(
-    'refuted',
-  );
-});
+slowTest(
+  'a proof for Byzantine failures is cross-checked by running the algorithm directly',
+  () => {
+    const request = { ...exhaustive(5, 1), failures: 'byzantine' } as const;
+    expect(refute(posing(phaseKing, phaseKing), request).kind).toBe('proven');
+    expect(refute(posing(phaseKing, { ...phaseKing, decide: () => 0 }), request).kind).toBe(
+      'refuted',
+    );
+  },
+);
 
 test.each<[string, Partial<Algorithm<number, number>>]>([
   ['a counterexample', { decide: () => 0 }],
@@ -123,20 +126,25 @@ slowTest.each([
   });
 });
 
-test('a package’s variable makes a proof conditional, and is not shared in a replay', async () => {
-  const parts = { store: 'kept', place: 'package', decision: 'get(s) ? 1 : least' } as const;
-  const unused = await loadedFrom(folder, { ...parts, init: 'if (v > 1) set(s, 1)' });
-  expect(refute(unused, { n: 3, f: 1 })).toMatchObject({
-    assumptions: [{ kind: 'library', subject: expect.stringMatching(/^the package stateful/) }],
-  });
-  const used = await loadedFrom(folder, { ...parts, init: 'if (p === 0) set(s, 1)' });
-  expect(replay(used, x('000'), { f: 1 })).toMatchObject({
-    outcome: { decisions: [{ value: 1 }, { value: 0 }, { value: 0 }] },
-  });
-});
+slowTest(
+  'a package’s variable makes a proof conditional, and is not shared in a replay',
+  async () => {
+    const parts = { store: 'kept', place: 'package', decision: 'get(s) ? 1 : least' } as const;
+    const unused = await loadedFrom(folder, { ...parts, init: 'if (v > 1) set(s, 1)' });
+    expect(refute(unused, { n: 3, f: 1 })).toMatchObject({
+      assumptions: [{ kind: 'library', subject: expect.stringMatching(/^the package stateful/) }],
+    });
+    const used = await loadedFrom(folder, { ...parts, init: 'if (p === 0) set(s, 1)' });
+    expect(replay(used, x('000'), { f: 1 })).toMatchObject({
+      outcome: { decisions: [{ value: 1 }, { value: 0 }, { value: 0 }] },
+    });
+  },
+);
 
-test('a closure as state makes a proof conditional, and a bug in it is still found', async () => {
-  const source = (isWrong: string) => `
+slowTest(
+  'a closure as state makes a proof conditional, and a bug in it is still found',
+  async () => {
+    const source = (isWrong: string) => `
     const start = (input) => {
       const heard = new Set();
       const at = (v, quits) => (round, inbox) => {
@@ -147,21 +155,24 @@ test('a closure as state makes a proof conditional, and a bug in it is still fou
       };
       return at(input, false);
     };`;
-  const functions =
-    'init: (p, n, f, v) => start(v), send: (s) => s(), decide: (s) => s(), ' +
-    'receive: (s, round, inbox) => s(round, inbox)';
-  expect(refute(await floodMin(source('false'), functions), { n: 3, f: 1 })).toMatchObject({
-    assumptions: [{ subject: 'the state', detail: 'a function' }],
-  });
-  const wrong = await floodMin(source('round === 3 && inbox.length === 1'), functions);
-  expect(refute(wrong, { n: 4, f: 2 }).kind).toBe('refuted');
-});
+    const functions =
+      'init: (p, n, f, v) => start(v), send: (s) => s(), decide: (s) => s(), ' +
+      'receive: (s, round, inbox) => s(round, inbox)';
+    expect(refute(await floodMin(source('false'), functions), { n: 3, f: 1 })).toMatchObject({
+      assumptions: [{ subject: 'the state', detail: 'a function' }],
+    });
+    const wrong = await floodMin(source('round === 3 && inbox.length === 1'), functions);
+    expect(refute(wrong, { n: 4, f: 2 }).kind).toBe('refuted');
+  },
+);
 
-test.each([
-  'init(p, n, f, v) { N = n; return v; }',
-  'init: (p, n, f, v) => ((N = Math.max(n, f + 1)), v)',
-  'init(p, n, f, v) { const all = new Set([v]), size = n; [N] = [size]; return [...all][0]; }',
-])(
+test.each(
+  tried([
+    'init(p, n, f, v) { N = n; return v; }',
+    'init: (p, n, f, v) => ((N = Math.max(n, f + 1)), v)',
+    'init(p, n, f, v) { const all = new Set([v]), size = n; [N] = [size]; return [...all][0]; }',
+  ]),
+)(
   'the module variable that "%s" sets counts as a constant, so the proof needs no assumption',
   async (init) => {
     const algorithm = await floodMin('let N;', `${init}, decide: (v) => (N === 5 ? v : 0)`);
@@ -170,20 +181,22 @@ test.each([
   },
 );
 
-test.each([
-  'init(p, n, f, v) { N = p; return v; }',
-  'init(p, n, f, v) { if (p === 0) N = n; return v; }',
-  'init(p, n, f, v) { const old = N; N = n; return v; }',
-  'init(p, n, f, v) { const old = peek(); N = n; return v; }',
-  'init(p, n, f, v) { N = n; if (v) N = f; return v; }',
-  'init(p, n, f, v) { N = [n]; return v; }',
-  'init(p, n, f, v) { N = n; return v; }, send(v) { N--; return v; }',
-])('the module variable that "%s" sets is reported as a side effect', async (functions) => {
+test.each(
+  tried([
+    'init(p, n, f, v) { N = p; return v; }',
+    'init(p, n, f, v) { if (p === 0) N = n; return v; }',
+    'init(p, n, f, v) { const old = N; N = n; return v; }',
+    'init(p, n, f, v) { const old = peek(); N = n; return v; }',
+    'init(p, n, f, v) { N = n; if (v) N = f; return v; }',
+    'init(p, n, f, v) { N = [n]; return v; }',
+    'init(p, n, f, v) { N = n; return v; }, send(v) { N--; return v; }',
+  ]),
+)('the module variable that "%s" sets is reported as a side effect', async (functions) => {
   const algorithm = await floodMin('let N; const peek = () => N;', functions);
   expect(refute(algorithm, { n: 3, f: 1 })).toMatchObject({ sideEffects: { changes: 'N' } });
 });
 
-test.each([
+slowTest.each([
   ['adds a method to arrays', 'Array.prototype.least = function () { return Math.min(...this); };'],
   ['sets a global', 'globalThis.least = (all) => Math.min(...all);'],
   ['awaits', 'await null;'],
@@ -206,37 +219,43 @@ test('an exception in a replayed execution is reported with its original source 
   });
 });
 
-test('a proof reports how many transitions were re-checked by running the code directly', () => {
-  const stepsOf = (algorithm: Algorithm, n: number, f: number) => {
-    const result = refute(algorithm, exhaustive(n, f));
-    return result.kind === 'proven' ? result.plainRuns!.steps! : expect.fail(result.kind);
-  };
-  const [few, many] = [stepsOf(floodset, 6, 3), stepsOf(eig, 4, 2)];
-  expect(few.checked).toBe(few.total);
-  expect(many.checked).toBeLessThan(many.total);
-  expect(stepsOf(eig, 4, 2)).toEqual(many);
-});
+slowTest(
+  'a proof reports how many transitions were re-checked by running the code directly',
+  () => {
+    const stepsOf = (algorithm: Algorithm, n: number, f: number) => {
+      const result = refute(algorithm, exhaustive(n, f));
+      return result.kind === 'proven' ? result.plainRuns!.steps! : expect.fail(result.kind);
+    };
+    const [few, many] = [stepsOf(floodset, 6, 3), stepsOf(eig, 4, 2)];
+    expect(few.checked).toBe(few.total);
+    expect(many.checked).toBeLessThan(many.total);
+    expect(stepsOf(eig, 4, 2)).toEqual(many);
+  },
+);
 
-test('a proof is discarded if even one rare transition differs when the code runs directly', () => {
-  // Only p4 can hear p0 and p2 alone in round 1, and only if two others crash without reaching it.
-  const rare = (wrong: number): Algorithm<{ p: number; least: number }, number> => ({
-    name: 'rare',
-    rounds: (_n, f) => f + 1,
-    init: (p, _n, _f, least) => ({ p, least }),
-    send: ({ least }) => least,
-    receive({ p, least }, round, inbox) {
-      const heard = inbox.map(({ from, message }) => `${from}=${message}`).join();
-      const isRare = p === 4 && round === 1 && least === 1 && heard === '0=1,2=0';
-      return { p, least: isRare ? wrong : Math.min(least, ...inbox.map((it) => it.message)) };
-    },
-    decide: ({ least }) => least,
-  });
-  const request = { n: 5, f: 2, method: { kind: 'exhaustive', limit: 3000 } } as const;
-  expect(refute(posing(rare(0), rare(0)), request).kind).toBe('proven');
-  expect(refute(posing(rare(0), rare(1)), request)).toMatchObject({
-    sideEffects: { discarded: { reason: expect.stringMatching(/^p4 sends 1 to p0 in round 2/) } },
-  });
-});
+slowTest(
+  'a proof is discarded if even one rare transition differs when the code runs directly',
+  () => {
+    // Only p4 can hear p0 and p2 alone in round 1, and only if two others crash without reaching it.
+    const rare = (wrong: number): Algorithm<{ p: number; least: number }, number> => ({
+      name: 'rare',
+      rounds: (_n, f) => f + 1,
+      init: (p, _n, _f, least) => ({ p, least }),
+      send: ({ least }) => least,
+      receive({ p, least }, round, inbox) {
+        const heard = inbox.map(({ from, message }) => `${from}=${message}`).join();
+        const isRare = p === 4 && round === 1 && least === 1 && heard === '0=1,2=0';
+        return { p, least: isRare ? wrong : Math.min(least, ...inbox.map((it) => it.message)) };
+      },
+      decide: ({ least }) => least,
+    });
+    const request = { n: 5, f: 2, method: { kind: 'exhaustive', limit: 3000 } } as const;
+    expect(refute(posing(rare(0), rare(0)), request).kind).toBe('proven');
+    expect(refute(posing(rare(0), rare(1)), request)).toMatchObject({
+      sideEffects: { discarded: { reason: expect.stringMatching(/^p4 sends 1 to p0 in round 2/) } },
+    });
+  },
+);
 
 test('a slow clock changes no result', () => {
   const usual = refute(floodset, exhaustive(3, 1));

@@ -4,6 +4,7 @@ import type { Algorithm, Received } from '../../../src/refute/algorithm/algorith
 import { floodset } from '../../../src/refute/bundled/floodset.js';
 import { ownValue } from '../../../src/refute/bundled/own-value.js';
 import { refute } from '../../../src/refute/refute.js';
+import { slowTest } from '../../law.js';
 import { byProof, exhaustive } from '../request.js';
 
 test('states that store whole inboxes can be merged, even with omissions', () => {
@@ -105,7 +106,7 @@ test('if a violation appears only with copied states, every execution is run dir
   });
 });
 
-test('a message may be a plain object of another realm, as under Jest', () => {
+slowTest('a message may be a plain object of another realm, as under Jest', () => {
   type Message = { readonly values: readonly number[] };
   const foreign: (value: number) => Message = runInNewContext('(it) => ({ values: [it] })');
   const least: Algorithm<number, Message> = {

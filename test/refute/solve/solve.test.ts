@@ -11,7 +11,7 @@ import { DEFAULT_SEARCH_LIMIT, searchShortest } from '../../../src/refute/solve/
 import { solve } from '../../../src/refute/solve/solve.js';
 import { tableAlgorithm } from '../../../src/refute/solve/table-algorithm.js';
 import { type AsyncWork, runToEnd } from '../../../src/work.js';
-import { tried } from '../../law.js';
+import { IS_QUICK, slowTest, tried } from '../../law.js';
 
 const VALIDITIES = ['proposed', 'commit', 'sender'] as const;
 
@@ -84,7 +84,7 @@ async function finish<T>(work: AsyncWork<T>): Promise<T> {
   }
 }
 
-test.each(tried(QUESTIONS))(
+test.each(tried(QUESTIONS.filter(({ f }) => f === 1 || !IS_QUICK)))(
   'with $failures failures, n=$n, f=$f, $validity validity and uniform=$uniform, the ' +
     'shortest chains for 1, 2, … rounds have $links links',
   async ({ failures, n, f, validity, uniform, isSolved, links }) => {
@@ -123,7 +123,7 @@ const DEADLINES = EARLIEST.flatMap(([n, f, ...deadlines]) =>
   ),
 );
 
-test.each(tried(DEADLINES))(
+slowTest.each(tried(DEADLINES))(
   'with n=$n, f=$f, $validity validity and uniform=$uniform, the earliest decision rounds ' +
     'for 0, 1, … crashes are $deadline, and one algorithm meets them all',
   async ({ n, f, validity, uniform, deadline }) => {

@@ -12,7 +12,7 @@ import { hastyFloodset } from '../../../src/refute/bundled/hasty-floodset.js';
 import { refute } from '../../../src/refute/refute.js';
 import { DecisionsByView } from '../../../src/refute/stages/decisions-by-view.js';
 import { anExecution } from '../../arbitraries.js';
-import { largest, law } from '../../law.js';
+import { largest, law, slowTest } from '../../law.js';
 import { Names, viewsOf } from '../../oracle/views.js';
 import { aProvableModel } from '../drawn.js';
 import { random } from '../request.js';
@@ -40,7 +40,7 @@ const idle: Algorithm<number, number> = {
   send: (least, round) => (round === 1 ? undefined : least),
 };
 
-test.each([[5, 3], [7, 5], [10, 8], ...largest([30, 28])] as const)(
+slowTest.each([[5, 3], [7, 5], [10, 8], ...largest([30, 28])] as const)(
   'a random search finds a bug that needs f crashes in f rounds: n=%i, f=%i',
   (n, f) => {
     const seeds = Array.from({ length: 10 }, (_, i) => i + 1);

@@ -1,6 +1,7 @@
 import { Script } from 'node:vm';
 import { afterEach, expect, test, vi } from 'vitest';
 import { checkTrace } from '../../../src/replication/trace/check.js';
+import { slowTest } from '../../law.js';
 import { outcome } from './log.js';
 
 const parser = '^(?<server>(\\w+\\s?)+): (?<event>\\w+) (?<ballot>\\d+)';
@@ -8,7 +9,7 @@ const header = { servers: ['a'], mapping: { parser } };
 
 afterEach(() => vi.restoreAllMocks());
 
-test.each([
+slowTest.each([
   ['a: promise 3', '3 log.expression'],
   ['a: promise 1', '2 trace.promise-not-higher'],
 ])('a parser that backtracks is stopped, after the line "%s" is checked', async (line, result) => {

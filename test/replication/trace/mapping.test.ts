@@ -8,7 +8,7 @@ import { checkTrace, readTraceHeader } from '../../../src/replication/trace/chec
 import type { TraceEvent, TraceHeader } from '../../../src/replication/trace/event.js';
 import { EVENT_FIELDS } from '../../../src/replication/trace/paxos/shapes.js';
 import { ROOT } from '../../folder.js';
-import { law } from '../../law.js';
+import { law, slowTest } from '../../law.js';
 import { ndjson, paxos } from './log.js';
 import { type Recorded, recorded } from './recorded.js';
 
@@ -21,7 +21,7 @@ const { header } = result;
 const check = (header: TraceHeader, ...lines: readonly object[]) =>
   checkTrace(ndjson(lines), header);
 
-test('the example program’s custom log is accepted through its mapping', async () => {
+slowTest('the example program’s custom log is accepted through its mapping', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [`${EXAMPLE}paxos.mjs`]);
   expect(await checkTrace([Buffer.from(stdout)], header)).toMatchObject({
     kind: 'accepted',

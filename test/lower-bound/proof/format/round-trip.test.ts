@@ -8,7 +8,7 @@ import { readProof } from '../../../../src/lower-bound/proof/format/read.js';
 import { proofSchema } from '../../../../src/lower-bound/proof/format/schema.js';
 import { writeProof, writeProofJson } from '../../../../src/lower-bound/proof/format/write.js';
 import { textbookProof } from '../../../../src/lower-bound/proof/textbook.js';
-import { law, tried } from '../../../law.js';
+import { law, slowTest, tried } from '../../../law.js';
 import { mutants } from '../mutants.js';
 import { everything, proofOf, resolvedOf, shipped } from '../read.js';
 
@@ -151,7 +151,7 @@ describe('the proof reader never throws', () => {
   });
 });
 
-test('deeply nested blocks are rejected, in text and in JSON', async () => {
+slowTest('deeply nested blocks are rejected, in text and in JSON', async () => {
   const blocks = Array.from({ length: 300 }, (_, i) => `${'  '.repeat(i + 1)}undo:\n`).join('');
   expect(await readProof([Buffer.from(`sameview/proof 1\ntheorem:\n${blocks}`)])).toMatchObject({
     diagnostic: { code: 'format.too-deep', at: { line: 23 } },

@@ -10,7 +10,7 @@ import { replay } from '../../../../src/refute/replay.js';
 import { guarded } from '../../../../src/refute/runtime/guarded.js';
 import { freeVariablesOf } from '../../../../src/refute/runtime/module-state/free-variables.js';
 import { expectCorrect } from '../../../../src/testing/expect-correct.js';
-import { slowTest } from '../../../law.js';
+import { slowTest, tried } from '../../../law.js';
 import { x } from '../../../notation.js';
 import { exhaustive, random } from '../../request.js';
 
@@ -38,18 +38,21 @@ function cached(cache = new Map<number, number | undefined>()): Algorithm<number
   };
 }
 
-test('a cache that processes share hides no bug from any search, even a repeated one', async () => {
-  const algorithm = firstHeard();
-  for (const request of [random(3, 1, 1, 100), exhaustive(3, 1), exhaustive(3, 1)])
-    expect(refute(algorithm, request)).toMatchObject({
-      kind: 'refuted',
-      sideEffects: { changes: 'memo' },
-    });
-  expect(replay(algorithm, x('011'), { f: 1 })).toMatchObject({ violations: [{}] });
-  await expect(expectCorrect(algorithm, { n: 3, f: 1 })).rejects.toThrow('changes memo');
-});
+slowTest(
+  'a cache that processes share hides no bug from any search, even a repeated one',
+  async () => {
+    const algorithm = firstHeard();
+    for (const request of [random(3, 1, 1, 100), exhaustive(3, 1), exhaustive(3, 1)])
+      expect(refute(algorithm, request)).toMatchObject({
+        kind: 'refuted',
+        sideEffects: { changes: 'memo' },
+      });
+    expect(replay(algorithm, x('011'), { f: 1 })).toMatchObject({ violations: [{}] });
+    await expect(expectCorrect(algorithm, { n: 3, f: 1 })).rejects.toThrow('changes memo');
+  },
+);
 
-test('private data in a WeakMap does not hide a bug that needs three crashes', () => {
+slowTest('private data in a WeakMap does not hide a bug that needs three crashes', () => {
   type State = { readonly input: number; least: number; peers: number };
   const late = new WeakSet<State>();
   const estimate = (state: State) => (late.has(state) ? state.input : state.least);
@@ -146,7 +149,7 @@ const notes: unknown[] = [];
 // Vite would reach an import through a proxy, which makes a proof conditional.
 const assert: typeof importedAssert = importedAssert;
 
-test.each<[string, Partial<Algorithm<number, number>>]>([
+slowTest.each<[string, Partial<Algorithm<number, number>>]>([
   ['a large constant table', { decide: (seen) => TABLE[seen]!.least }],
   ['assertions', { send: (seen) => assert.ok(seen > 0) ?? seen }],
   ['expectations', { send: (seen) => [expect(seen).toBeTruthy(), seen][1] as number }],
@@ -163,7 +166,7 @@ test.each<[string, Partial<Algorithm<number, number>>]>([
   expect(result).not.toHaveProperty('sideEffects');
 });
 
-test.each([...bundled])('the bundled %s has no side effects', (_, algorithm) => {
+test.each(tried([...bundled]))('the bundled %s has no side effects', (_, algorithm) => {
   expect(refute({ ...algorithm }, exhaustive(3, 1))).not.toHaveProperty('sideEffects');
 });
 

@@ -8,7 +8,7 @@ import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js
 import { StageRunner } from '../../../../src/refute/stages/runner.js';
 import { runToEnd } from '../../../../src/work.js';
 import { algorithm as king } from '../../../../tools/bench/algorithms/king-votes.js';
-import { slowTest } from '../../../law.js';
+import { slowTest, tried } from '../../../law.js';
 import { isBroken, run } from '../../../oracle/run.js';
 import { searchBy } from '../by-tables.js';
 
@@ -68,7 +68,7 @@ const READS: Readonly<Record<string, (notes: Notes) => boolean>> = {
   },
 };
 
-test.each(Object.keys(READS))(
+test.each(tried(Object.keys(READS)))(
   'the search does not drop a state field that is read two rounds later by %s',
   (name) => {
     const algorithm = noting(READS[name]!);
