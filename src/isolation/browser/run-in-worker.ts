@@ -36,11 +36,14 @@ function awaitResult(worker: Worker, task: Task, limits: Limits): Promise<TaskRe
   let isRerun = false;
   // Our own start-up time does not count towards the limit.
   let hasTimedOut: (() => boolean) | undefined;
-  return new Promise((resolve, reject) => {
-    const timer = setInterval(() => {
+  let timer: ReturnType<typeof setInterval>;
+  let onAbort: () => void;
+  return new Promise<TaskResult>((resolve, reject) => {
+    timer = setInterval(() => {
       if (hasTimedOut?.()) resolve(stoppedFault('algorithm.time', last ?? {}));
     }, POLL_INTERVAL_MS);
-    signal?.addEventListener('abort', () => reject(signal.reason));
+    onAbort = () => reject(signal?.reason);
+    signal?.addEventListener('abort', onAbort);
     worker.onerror = ({ message }) =>
       resolve(stoppedFault('algorithm.exited', last ?? {}, message));
     worker.onmessage = ({ data }: MessageEvent<AlgorithmMessage>) => {
@@ -50,10 +53,7 @@ function awaitResult(worker: Worker, task: Task, limits: Limits): Promise<TaskRe
         last = data.current;
         isRerun = task.job.kind === 'replay' && data.searched.executions > 1;
         progress?.(data.searched);
-      } else if (data.kind === 'answer') {
-        clearInterval(timer);
-        resolve(data.answer);
-      }
+      } else if (data.kind === 'answer') resolve(data.answer);
     };
     const input: AlgorithmInput = {
       task,
@@ -62,5 +62,8 @@ function awaitResult(worker: Worker, task: Task, limits: Limits): Promise<TaskRe
       python: workerContext.python,
     };
     worker.postMessage(input);
+  }).finally(() => {
+    clearInterval(timer);
+    signal?.removeEventListener('abort', onAbort);
   });
 }
