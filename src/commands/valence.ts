@@ -3,6 +3,7 @@ import { valenceIsolated } from '../isolation/isolate.js';
 import { sourceOf } from '../isolation/load/reference.js';
 import type { Execution } from '../kernel/model/execution.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
+import { ALGORITHM_FAILURES } from '../lower-bound/failures/failure-kinds.js';
 import { settingOf } from '../refute/algorithm/setting.js';
 import { MAX_CONFIGURATIONS, type Valences } from '../refute/valence/valence.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
@@ -69,7 +70,7 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(processesOption("number of processes (default: the execution's)"))
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption("number of rounds to run (default: the algorithm's own)"))
-    .addOption(algorithmFailuresOption())
+    .addOption(algorithmFailuresOption(ALGORITHM_FAILURES.filter((it) => it !== 'byzantine')))
     .addOption(valuesOption())
     .addOption(coinOption('0.5'))
     .option(

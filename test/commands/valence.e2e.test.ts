@@ -118,3 +118,11 @@ test('the valence tree says "crashes after sending" if a crash loses no message'
   expect(labels).toMatch(/crashes after sending/);
   expect(labels).not.toContain('no failure bivalent p2 crashes before sending 1-valent');
 });
+
+test('the help does not offer Byzantine failures, and the error for them has a hint', async () => {
+  const help = await sameview('valence --help');
+  expect(help.stdout).toContain('clean-crash');
+  expect(help.stdout).not.toContain('byzantine');
+  const { stderr } = await sameview('valence floodset -n 4 -f 1 --failures byzantine');
+  expect(stderr).toContain('hint: use --failures send-omission');
+});

@@ -102,13 +102,20 @@ export function failuresOrByzantineOption<Other extends AlgorithmFailures = neve
   );
 }
 
-/** The `--failures` option with every failure model that an algorithm can be run in. */
-export function algorithmFailuresOption() {
-  const option = failuresOptionWith(ALGORITHM_FAILURES);
+/**
+ * The `--failures` option of a command that runs an algorithm. `byzantine` is parsed even if it is
+ * not one of the choices, so that the command can suggest an alternative.
+ */
+export function algorithmFailuresOption(
+  choices: readonly AlgorithmFailures[] = ALGORITHM_FAILURES,
+) {
+  const option = failuresOptionWith(choices);
   const parseChoice = option.parseArg!;
   return option.argParser(
     (text): AlgorithmFailures =>
-      text === 'lying' ? 'byzantine' : (parseChoice(text, undefined) as never),
+      text === 'byzantine' || text === 'lying'
+        ? 'byzantine'
+        : (parseChoice(text, undefined) as never),
   );
 }
 
