@@ -29,7 +29,8 @@ export function newServers({ servers, leaders }: Cluster, commands: number): rea
 
 /**
  * The default instance, which has every kind of failure and can be explored in seconds. With a
- * broken rule, returns the smallest instance that violates safety.
+ * broken rule, returns the smallest instance that violates safety. The exception is
+ * `promise-not-raised`, whose violation needs five servers, which are too many to explore.
  */
 export function usualInstance(broken: BreakableRule | undefined): Instance {
   const defaults = broken === undefined ? DEFAULTS : { ...MINIMAL, ...NEEDED[broken] };

@@ -22,9 +22,11 @@ export function explorationText(
   style: Style,
   choice: MessagesChoice,
 ): string {
-  const verdict = `${conclusion(exploration, style)}\n${instanceText(exploration.instance)}`;
-  return isViolated(exploration)
-    ? `${verdict}\n${counterexampleText(exploration, choice)}`
+  const { instance, outcome } = exploration;
+  const verdict = `${conclusion(exploration, style)}\n${instanceText(instance)}`;
+  if (isViolated(exploration)) return `${verdict}\n${counterexampleText(exploration, choice)}`;
+  return outcome.kind === 'holds' && instance.cluster.broken
+    ? `${verdict}This does not show that the rule is unnecessary. A larger instance can fail.\n`
     : verdict;
 }
 

@@ -115,3 +115,11 @@ slowTest('a counterexample shows a proposal even if no other server receives it'
   const all = await sameview('replicate explore --break lowest-ballot --format svg --messages all');
   expect(all.stdout.match(/>accept a1</g)).toHaveLength(2);
 });
+
+test('a search that finds a broken rule harmless warns that larger instances may fail', async () => {
+  const warning = 'This does not show that the rule is unnecessary';
+  const line = 'replicate explore --slots 1 --ballots 1';
+  expect((await sameview(`${line} --break promise-not-raised`)).stdout).toContain(warning);
+  expect((await sameview(line)).stdout).not.toContain(warning);
+  expect((await sameview('replicate explore --break own-value')).stdout).not.toContain(warning);
+});
