@@ -39,7 +39,7 @@ export function measure(
       child.kill('SIGKILL');
     };
     const looking = setInterval(() => {
-      // A child that has ended is missing from the sums.
+      // A child that has just exited is briefly missing from the sums.
       const { seconds = 0, mebibytes } = read(child.pid);
       reading.seconds = Math.max(reading.seconds, seconds);
       if (mebibytes !== undefined) reading.mebibytes = Math.max(reading.mebibytes ?? 0, mebibytes);
@@ -83,7 +83,8 @@ function read(pid: number | undefined): Partial<Measured> {
       readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').split(' '),
     );
     const all = children.filter((child) => child !== '').map((child) => read(Number(child)));
-    const own = (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
+    // These are the user and system times of the process, and of its children that have exited.
+    const own = fields.slice(11, 15).reduce((sum, it) => sum + Number(it), 0) / TICKS_PER_SECOND;
     return {
       seconds: all.reduce((sum, { seconds = 0 }) => sum + seconds, own),
       mebibytes: all.reduce((sum, { mebibytes = 0 }) => sum + mebibytes, Number(peak) / 1024),
