@@ -1,4 +1,4 @@
-(** * The lower bound (slides: "A Lower Bound", "The Idea")
+(** * The lower bound
 
     The textbook's chain leads from α^0 to α^n: by induction from the last round back. *)
 
@@ -118,7 +118,7 @@ Proof.
   exists (textbook n r). exact (textbook_links kind n f r few_rounds two_more may_crash).
 Qed.
 
-(** The slides' theorem: in the presence of f crash failures there is no algorithm that solves
+(** The textbook theorem: in the presence of f crash failures there is no algorithm that solves
     consensus in fewer than f+1 rounds, if n >= f+2. *)
 Theorem lower_bound : forall n f r,
   r < f + 1 -> f + 2 <= n -> ~ exists A, solves_consensus A (Model n f r).

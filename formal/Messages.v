@@ -1,4 +1,4 @@
-(** * Removing the messages of one round (slides: "The executions", α_j^i; see also
+(** * Removing the messages of one round (α_j^i; see also
     docs/explanation/lower-bound.md)
 
     Let [p] be silent after round [k]. Its messages of round [k] go one at a time. Before the one to

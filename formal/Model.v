@@ -3,7 +3,7 @@
     [n] processes p0 ... p(n-1) compute in rounds 1 ... [r]. At most [f] of them are faulty. In a
     round every process that has not crashed sends a message to every other one, receives, then
     computes.
-    (Slides: "A Lower Bound", "Views"; the same as src/kernel/model.) *)
+    These are the definitions of src/kernel/model. *)
 
 From Coq Require Import List Arith Bool.
 Import ListNotations.
@@ -15,7 +15,7 @@ Inductive failures := Crashes | SendOmissions | ReceiveOmissions | GeneralOmissi
 
 Record model := Failing { kind : failures; size : nat; faults : nat; rounds : nat }.
 
-(** The slides' model, with crashes alone. *)
+(** The textbook model, with crashes alone. *)
 Definition Model (n f r : nat) : model := Failing Crashes n f r.
 
 (** ** Executions *)
@@ -131,7 +131,7 @@ Inductive view :=
   | Start (p : nat) (input : bool)
   | Step (before : view) (received : list (nat * view)).
 
-(** The view of [p] in [e] at the end of round [k]: the slides' e|p. *)
+(** The view of [p] in [e] at the end of round [k], written e|p. *)
 Fixpoint view_of (e : execution) (k p : nat) : view :=
   match k with
   | 0 => Start p (input e p)

@@ -1,10 +1,10 @@
-(** * Similar executions decide alike (slides: "Similarity"; lemmas L2, L3, L4) *)
+(** * Similar executions have the same decision (lemmas L2, L3, L4) *)
 
 From Coq Require Import List Arith Bool Lia.
 From SameView Require Import Model Crashes Views.
 Import ListNotations.
 
-(** The slides' a ~p b: [p] is correct in both executions and has the same view of both. *)
+(** The relation a ~p b: [p] is correct in both executions and has the same view of both. *)
 Record similar (m : model) (p : nat) (a b : execution) : Prop := {
   correct_in_first : In p (correct a);
   correct_in_second : In p (correct b);
@@ -18,10 +18,10 @@ Inductive Chain (m : model) : execution -> list execution -> execution -> Prop :
   | chain_link : forall a b c es p,
       is_execution m a -> similar m p a b -> Chain m b es c -> Chain m a (b :: es) c.
 
-(** The slides' a ≈ b, the transitive closure. *)
+(** The relation a ≈ b, the transitive closure. *)
 Definition linked (m : model) (a b : execution) : Prop := exists es, Chain m a es b.
 
-(** The slides' dec(e): what the first correct process decides, and so every correct one. *)
+(** The decision dec(e): what the first correct process decides, and so every correct one. *)
 Definition dec (A : algorithm) (m : model) (e : execution) : option bool :=
   match correct e with
   | p :: _ => decision A m e p
@@ -121,7 +121,7 @@ Qed.
 
 (** ** The ends *)
 
-(** The slides' α^i of n processes: no failures occur, and only p0 ... p(i-1) propose 1. *)
+(** The execution α^i of n processes: no failures occur, and only p0 ... p(i-1) propose 1. *)
 Definition alpha (n i : nat) : execution := Execution (repeat true i ++ repeat false (n - i)) [].
 
 Lemma alpha_length : forall n i, i <= n -> length (inputs (alpha n i)) = n.

@@ -1,4 +1,4 @@
-(** * The lower bound, by the textbook's chain (slides: "The Idea"; docs/explanation/lower-bound.md;
+(** * The lower bound, by the textbook's chain (docs/explanation/lower-bound.md;
     src/lower-bound/chain/crash-chain.ts) *)
 
 From Coq Require Import List Arith Bool Lia.

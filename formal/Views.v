@@ -1,4 +1,4 @@
-(** * Views determine states (slides: "Views"; lemma L1) *)
+(** * Views determine states (lemma L1) *)
 
 From Coq Require Import List Arith Bool.
 From SameView Require Import Model.

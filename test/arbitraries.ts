@@ -8,10 +8,10 @@ import { PROCESS_FAILURES } from './process-failures.js';
 /** Sizes around which a set of processes begins a new word of bits. */
 const WORD_SIZES = [31, 32, 33, 64, 65, 100];
 
-/** As in the slides, and small enough for every notion of a view to be built in no time. */
+/** A crash model that is small enough to build every kind of view quickly. */
 export const smallModel: fc.Arbitrary<Model> = modelOf(fc.integer({ min: 1, max: 6 }));
 
-/** As in the slides. */
+/** A crash model of any size. */
 export const anyModel: fc.Arbitrary<Model> = fc.oneof(
   { weight: 7, arbitrary: smallModel },
   { weight: 1, arbitrary: modelOf(fc.constantFrom(...WORD_SIZES)) },

@@ -1,9 +1,8 @@
 import type { Event, Run } from './run.js';
 
 /**
- * The view of a process: "the subsequence of computation and message receive events that occur in
- * p_i together with the state of p_i in the initial configuration" (slides, Views). Send events do
- * not belong to it.
+ * The view of a process: its initial state, followed by its computation and receive events in
+ * order. Send events do not belong to it.
  */
 export function view(run: Run, process: number): readonly Event[] {
   return (run.events[process] ?? []).filter(isSeen);

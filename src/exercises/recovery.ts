@@ -170,7 +170,7 @@ function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exe
 const MAX_TRIES = 2000;
 
 /**
- * Generates a random run with uncoordinated checkpoints (slides, Uncoordinated Checkpointing) that
+ * Generates a random run with uncoordinated checkpoints that
  * suits an exercise. One process crashes at the end.
  */
 function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) => boolean): Run {
@@ -188,7 +188,7 @@ function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) =
 }
 
 /**
- * Generates a run with a domino effect (slides, The Domino Effect). After some random messages,
+ * Generates a run with a domino effect. After some random messages,
  * each process receives a message in the interval in which it sent the previous one, and then takes
  * a checkpoint. Undoing the last send therefore undoes all of these in turn.
  */

@@ -4,7 +4,7 @@ import { unfold } from '../events/unfold.js';
 import { executionsOf, randomSegment } from './chain-steps.js';
 import { listQuestion, type MakeExercise, processChoices, sizeFor } from './exercise.js';
 
-/** Shows one execution, and asks for the views of some processes (slides, Views). */
+/** Shows one execution, and asks for the views of some processes. */
 export const viewExercise: MakeExercise = (source) => {
   const { model, random, difficulty, texts } = source;
   const steps = randomSegment(source, 0);

@@ -155,7 +155,7 @@ export interface Propagation {
 }
 
 /**
- * Propagates rollbacks (slides, The Domino Effect). A crashed process rolls back to its last stored
+ * Propagates rollbacks. A crashed process rolls back to its last stored
  * state. A process that received a message whose send is undone rolls back to before the receipt,
  * and so on. Each send is undone once, so the time is linear in events and messages.
  */

@@ -12,7 +12,7 @@ import { x } from '../notation.js';
 export const run = (execution: string, rounds: number): Run => unfold(x(execution), rounds);
 
 /**
- * The first `count` executions of the textbook chain, named as in the slides or, where the name is
+ * The first `count` executions of the textbook chain, with names such as α^i or, where the name is
  * a path, by their number.
  */
 export function stretch(n: number, rounds: number, count: number): readonly DrawnStep[] {

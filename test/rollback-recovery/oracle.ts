@@ -1,6 +1,6 @@
 import type { Run } from '../../src/events/run.js';
 
-/** A cut as the slides draw it: of each process how many of its events are on the left of it. */
+/** A cut: for each process, the number of its events that precede the cut. */
 type Kept = readonly number[];
 
 /** Whether a message is sent, or received, on the left, read off the events themselves. */

@@ -98,7 +98,7 @@ async function checkRange(
   const save = async (outcome: ShardOutcome): Promise<void> => {
     await file?.write(formatResult({ ...origin, outcome }));
   };
-  // Other threads build the chain again from its strategy, which gives the slides' chain.
+  // Other threads build the chain again from its strategy, which gives the textbook chain.
   const openPool = async () => (chain.model.problem ? undefined : poolFor(context, options));
   const check = new GeneratedLinks(chain, stretch, known, openPool);
   const task = { doing: 'checked', unit: 'links', total: Number(check.remaining) };

@@ -8,7 +8,7 @@ import { assertOneOrTwo } from './excerpt.js';
 import type { SelectionOptions } from './options.js';
 
 /**
- * The executions of a generated chain that have these names from the slides.
+ * The executions of a generated chain that have these names, such as α_1^2.
  * @throws CommandError for any other argument
  */
 export function namedExcerpt(

@@ -129,7 +129,7 @@ async function expandedProof(
 
 /**
  * The page for a model with a problem. A chain that is too long for a page is replaced by the
- * slides' chain, which the page builds on demand, and which proves the same.
+ * textbook chain, which the page builds on demand, and which proves the same.
  * @throws CommandError
  */
 export async function problemSubject(

@@ -42,7 +42,7 @@ export function withProblemChoice<
   ]);
 }
 
-/** The problem that the options name, even if that is the slides' consensus. */
+/** The problem that the options name, even if that is the textbook's consensus. */
 export function requestedProblem(options: ProblemChoice): AgreementProblem | undefined {
   return chosenProblem(options) ?? (options.validity && { validity: options.validity });
 }

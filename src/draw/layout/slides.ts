@@ -172,9 +172,9 @@ export function outlineSlides(outline: ChainOutline, { width, height }: Room): r
 }
 
 /**
- * Splits a picture into steps, as in the slides. A strip shows each execution next to the previous
- * one (slides, Indistinguishability). A rollback shows one domino at a time (slides, The Domino
- * Effect). A single run without rounds grows message by message.
+ * Splits a picture into steps. A strip shows each execution next to the previous
+ * one. A rollback shows one domino at a time.
+ * A single run without rounds grows message by message.
  */
 export function frames(picture: Picture): readonly Picture[] {
   const { cells } = picture;

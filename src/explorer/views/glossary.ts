@@ -5,7 +5,7 @@ export interface Term {
   readonly meaning: string;
 }
 
-/** The terms from one lecture. */
+/** The terms of one subject. */
 export interface TermGroup {
   readonly title: string;
   readonly terms: readonly Term[];

@@ -11,7 +11,7 @@ export interface Command {
   readonly operation: Operation;
 }
 
-/** A value that can be chosen for a slot: a command or, as in the slides, a no-op. */
+/** A value that can be chosen for a slot: a command or a no-op. */
 export type SlotValue = Command | 'no-op';
 
 export function sameValue(a: SlotValue, b: SlotValue): boolean {

@@ -51,7 +51,7 @@ export function receivePromise(own: Reaction, { from, ballot, votes }: MessageOf
 }
 
 /**
- * Keeps the highest-ballot vote for each slot, as in the slides. If a value has already been
+ * Keeps the highest-ballot vote for each slot. If a value has already been
  * chosen, that vote carries it.
  */
 function withHigherVote(found: PerSlot<Vote>, vote: Vote, { broken }: Cluster): PerSlot<Vote> {

@@ -77,8 +77,8 @@ export function lastSlot(items: PerSlot<unknown>): number {
 }
 
 /**
- * The slots whose chosen value a server does not know. A new leader asks about them in phase 1
- * (slides: 11, 12, 14 and 16…∞).
+ * The slots whose chosen value a server does not know. A new leader asks about them in phase 1.
+ * For example, one that knows slots 1–10, 13 and 15 asks about 11, 12, 14 and all from 16 on.
  */
 export function unknownSlots({ chosen }: Server, { broken }: Cluster): Slots {
   const last = lastSlot(chosen);

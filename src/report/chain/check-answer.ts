@@ -73,7 +73,7 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
     ...validityRemarks(proven, first),
     ...byzantineCorollary(proven),
   ];
-  // The corollary for randomised algorithms is about the slides' consensus.
+  // The corollary for randomised algorithms is about the textbook's consensus.
   const isBound = claim === 'bound' && model.problem === undefined;
   const details = why ? [...reasoning(proven), ...(isBound ? [chanceText(model, links)] : [])] : [];
   const lines = [result.slice(0, -1), ...meaning, ...(why ? ['', ...details] : [])];

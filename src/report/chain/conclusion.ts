@@ -91,7 +91,7 @@ function witnessText(model: Model): string {
 }
 
 /**
- * For a chain with a problem, why its ends are forced. For one that misses the slides' bound, the
+ * For a chain with a problem, why its ends are forced. For one that misses the textbook bound, the
  * validity condition for which it is a proof.
  */
 export function validityRemarks({ model, start, end, shard }: ProvenChain, first = 0): string[] {

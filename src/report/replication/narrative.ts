@@ -129,7 +129,7 @@ class Narrator {
     ];
   }
 
-  /** The highest-ballot report wins, as in the slides. Any other reported values are listed too. */
+  /** The highest-ballot report wins. Any other reported values are listed too. */
   #proposalReason({ server, slot, why }: Proposing): string {
     if (why.kind !== 'reported') return reasonText(why);
     const reported = (this.#reports.get(server)?.votes ?? []).filter((vote) => vote.slot === slot);

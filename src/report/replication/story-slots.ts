@@ -93,7 +93,7 @@ function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
 }
 
 /**
- * A story's slots, grouped into the stages used in the slides: phase 1, phase 2 for reported
+ * A story's slots, grouped into these stages: phase 1, phase 2 for reported
  * values, no-ops, new commands, and execution. A leader works on all its slots at once. Slots are
  * independent, so their events can be sorted into these stages, but never across another ballot, a
  * crash or a recovery.

@@ -1,6 +1,6 @@
 import type { Host, Policy } from './policy.js';
 
-/** Each process takes checkpoints independently (slides, Uncoordinated Checkpointing). */
+/** Each process takes checkpoints independently. */
 export function uncoordinated(host: Host): Policy {
   return {
     timer: (process) => host.checkpoint(process, false),

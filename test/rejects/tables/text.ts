@@ -139,7 +139,7 @@ export const TEXT: readonly Case[] = [
     ${PAGE}
     0O0
   `,
-  invalid('format.syntax', '4:1', 'the name from the slides stands for the execution')`
+  invalid('format.syntax', '4:1', 'a textbook name stands for the execution')`
     ${PAGE}
     α^0
     ~p1 α_1^0
