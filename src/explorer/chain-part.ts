@@ -7,8 +7,9 @@ import {
 } from '../lower-bound/chain/derivation.js';
 
 /**
- * A lemma or a single link, with its position in a chain. Parts are created on demand, because with
- * a hundred processes there are thousands of them on the way to a single link.
+ * A node in the tree that describes a chain: a single link, or a lemma, which is a sequence of
+ * smaller parts. Parts are created on demand, because with a hundred processes there are thousands
+ * of them on the way to a single link.
  */
 export class ChainPart {
   readonly length: bigint;

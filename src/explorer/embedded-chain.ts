@@ -11,7 +11,10 @@ import type {
   RefutedAlgorithm,
 } from './subject/subject.js';
 
-/** Loads the chain that a page embeds as plain JSON. */
+/**
+ * Loads the chain from a page's embedded JSON, its subject. A generated chain is rebuilt from its
+ * model and strategy, and a user-written one is parsed.
+ */
 export function embeddedChain(subject: ChainSubject): IndexedChain {
   return subject.kind === 'generated'
     ? indexChain(STRATEGIES[subject.strategy](subject.model))

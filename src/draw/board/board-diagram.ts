@@ -19,7 +19,10 @@ import {
 } from './board.js';
 import type { BoardLayout } from './board-layout.js';
 
-/** The diagram of a board's execution. A lost message still passes through its bead. */
+/**
+ * Converts a board, which is an execution that the reader can edit by tapping, to an ordinary
+ * diagram. A lost message still passes through its bead, the square button on its arrow.
+ */
 export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
   const { run, handles = [], round: now } = board;
   const diagram = run ? boardPart(board, run) : comparedDiagram(board, layout);
@@ -37,6 +40,7 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
   return { ...diagram, arrows, cut };
 }
 
+/** The diagram of a board without an algorithm, built from its comparison of two executions. */
 function comparedDiagram(board: Board, layout: BoardLayout): Diagram {
   const { comparison, viewer } = board;
   const { second, witnesses } = comparison;
@@ -114,6 +118,7 @@ export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntr
   return signs;
 }
 
+/** The two strokes of a plus sign, each as the offset from its centre to one end. */
 const [MINUS, UPRIGHT] = [
   [3, 0],
   [0, 3],

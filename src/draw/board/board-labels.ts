@@ -13,6 +13,12 @@ import {
   spotsOf,
 } from './board.js';
 
+/*
+ * Keeps labels and buttons apart on a board (an interactive diagram) with Byzantine failures. A
+ * label shows what a Byzantine process sends. A handle is a part that the reader can tap, and a
+ * bead is the small square that serves as the handle of a message without a label.
+ */
+
 /** The height of a label, and the gap that is kept free around it, in pixels. */
 const [HEIGHT, GAP] = [17, 3];
 

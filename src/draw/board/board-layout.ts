@@ -31,11 +31,15 @@ const LARGE: Metrics = {
   cross: 6,
 };
 
-/** The positions of the lines and handles on a board of the given size, in pixels. */
+/**
+ * The pixel positions on a board, which is the interactive space-time diagram of one execution. A
+ * handle is an input, message or decision that the reader can tap. A message's handle is drawn as a
+ * bead: a small square on its arrow.
+ */
 export class BoardLayout {
-  /** A narrow board shows symbols instead of words on the right. */
+  /** Whether there is room for words, such as "same view", to the right of the decisions. */
   readonly isWide: boolean;
-  /** The geometry of the empty diagram. */
+  /** The coordinates of the process lines and the rounds. */
   readonly geometry: Geometry;
   readonly #boxes: MessageBoxes | undefined;
   readonly #board: Board | undefined;
@@ -57,7 +61,7 @@ export class BoardLayout {
     return this.#boxes?.isCrowded ?? false;
   }
 
-  /** The place of a message's label or bead on a Byzantine board. */
+  /** The area of a message's label or bead. Defined only with Byzantine failures. */
   box(message: MessageHandle): CentredBox | undefined {
     return this.#boxes?.places.get(handleName(message));
   }
@@ -72,7 +76,11 @@ export class BoardLayout {
     return [this.geometry.point(from), this.geometry.point(to)];
   }
 
-  /** How far along a message its bead is. A narrow board spaces beads a finger's width apart. */
+  /**
+   * How far along its arrow a message's bead is, from 0 at the sender to 1 at the receiver. A
+   * narrow board spaces beads a finger's width apart. If the sender decided in the previous round,
+   * the bead moves on so that the decision does not cover it.
+   */
   share(message: MessageHandle): number {
     const { process, to } = message;
     const [box, [from, end]] = [this.box(message), this.ends(message)];
@@ -120,7 +128,7 @@ function emptyDiagram({ n, rounds }: Model, byzantine: readonly number[]): Diagr
   };
 }
 
-/** The point on a line that is nearest to the given point. */
+/** The point between `a` and `b` that is nearest to the given point, kept clear of both ends. */
 function projection(a: Point, b: Point, { x, y }: Point): Point {
   const share = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / distance(a, b) ** 2;
   return along(a, b, Math.max(0.1, Math.min(0.95, share)));

@@ -8,7 +8,10 @@ const [EM, MARGIN] = [16, 10];
 /** How often, and by what factor, the rounds are widened to make room for labels. */
 const [MAX_WIDENINGS, WIDENING] = [10, 1.2];
 
-/** The size in em that a board needs to keep its handles and labels apart. */
+/**
+ * The size in em that a board (an interactive diagram) needs to keep its labels and its handles,
+ * the parts that the reader can tap, apart.
+ */
 export function minimumSize(board: Board): { readonly width: number; readonly height: number } {
   const { comparison, handles = [], tampering } = board;
   const { model } = comparison;

@@ -27,8 +27,8 @@ import { tag } from './strip-svg.js';
 const STROKE = 1.4;
 
 /**
- * Renders a board as a page element: the diagram, the decisions next to it, and the handles. Each
- * handle is a button with its name in `data-handle`.
+ * Renders a board (the interactive diagram of one execution) with the decisions next to it. Each
+ * handle, which is a part that the reader can tap, is a button with its name in `data-handle`.
  */
 export function boardSvg(board: Board, layout: BoardLayout): string {
   const { width, height, items } = lines(board, layout);
@@ -133,7 +133,7 @@ function circle(kind: string, { x, y }: Point, r: number): string {
 
 const BEAD_ICONS = { change: '', drop: 'm3 7h8', restore: 'm3 7h8m-4-4v8' };
 
-/** A message's handle is a square, because discs are values. */
+/** A message's handle, drawn on its arrow. It is a square, because discs stand for values. */
 function bead({ x, y }: Point, action: keyof typeof BEAD_ICONS): string {
   return tag('path', { class: 'bead', d: `M${x - 7} ${y - 7}h14v14h-14z${BEAD_ICONS[action]}` });
 }

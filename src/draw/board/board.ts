@@ -2,11 +2,17 @@ import type { Comparison } from '../../lower-bound/link/comparison.js';
 import type { Spot } from '../layout/grid.js';
 import type { Arrow, Diagram, Mark } from '../model/diagram.js';
 
-/** One execution, with its differences from the previous one and its interactive handles. */
+/**
+ * The interactive space-time diagram of one execution, as the lesson and the explorer show it. It
+ * marks the differences from the previous execution, and has handles that the reader can tap.
+ */
 export interface Board {
-  /** The second execution is drawn. */
+  /** Compares the previous execution (`first`) with the one that is drawn (`second`). */
   readonly comparison: Comparison;
-  /** What orange marks: nothing, who notices the last change, or who learns of the only 0. */
+  /**
+   * What orange marks: nothing, who notices the last change (`step`), or who learns of the only
+   * input 0 (`zero`).
+   */
   readonly marks: 'none' | 'step' | 'zero';
   /** What each process decides; `?` if only the algorithm knows. */
   readonly decisions: readonly string[];
@@ -16,7 +22,7 @@ export interface Board {
    * this diagram's messages, decisions and marks.
    */
   readonly run?: Diagram | undefined;
-  /** The process highlighted by the band. Defaults to every witness. */
+  /** The witness whose line is highlighted. Defaults to every witness. */
   readonly viewer?: number | undefined;
   /** Set if the faulty processes are Byzantine. Returns undefined for a correct sender. */
   readonly tampering?: ((message: MessageHandle) => Tampering | undefined) | undefined;
@@ -58,6 +64,7 @@ export function handleName(handle: Handle): string {
     : `${handle.kind[0]}${handle.process}`;
 }
 
+/** Where a message's arrow starts and ends in the diagram's grid. */
 export function spotsOf({ process, to, round }: MessageHandle): Record<'from' | 'to', Spot> {
   const column = round - 1;
   return { from: { row: process, column, side: 'start' }, to: { row: to, column, side: 'end' } };

@@ -15,6 +15,7 @@ export interface ChainStrip {
   readonly executions: readonly Execution[];
   /** The reader's position, from 0 to 1. */
   readonly place?: number;
+  /** The caption, which is also the text for screen readers. */
   readonly words: string;
 }
 

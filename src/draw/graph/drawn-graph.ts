@@ -1,6 +1,10 @@
 import type { GraphComponent } from '../../lower-bound/similarity-graph/component.js';
 
-/** The part of a similarity graph that is connected to α^0 or α^n. */
+/**
+ * The part of a similarity graph that is connected to α^0 or α^n, the failure-free executions with
+ * all inputs 0 and all inputs 1. The graph joins executions in which some correct process has the
+ * same view.
+ */
 export interface DrawnGraph {
   readonly title: string;
   readonly caption: string;

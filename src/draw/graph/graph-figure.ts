@@ -22,7 +22,11 @@ const [MARGIN, INSET, MIN_WIDTH] = [10, 44, 400];
 const NAME_WIDTH = 28;
 const [FONT, SMALL, LINE] = [14, 12, 16];
 
-/** Draws a similarity graph with α^0 on the left and α^n on the right. */
+/**
+ * Draws a similarity graph with α^0 (all inputs 0) on the left and α^n (all inputs 1) on the right.
+ * Each dot is a class of indistinguishable executions. Spokes join the dots in which some correct
+ * process has the same view.
+ */
 export function graphFigure(graph: DrawnGraph, options: GraphFigureOptions = {}): Figure {
   const { title, caption, end } = graph;
   const width = Math.max(MIN_WIDTH, options.width ?? 900) - 2 * MARGIN;

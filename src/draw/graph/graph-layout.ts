@@ -2,7 +2,10 @@ import type { GraphComponent } from '../../lower-bound/similarity-graph/componen
 import type { Point } from '../layout/figure.js';
 import type { Room } from '../layout/geometry.js';
 
-/** The positions of a component's nodes and views. */
+/**
+ * The positions in one component of a similarity graph. A node is a class of indistinguishable
+ * executions, and a view joins the nodes in which a correct process has that view.
+ */
 export interface GraphLayout {
   readonly nodes: readonly Point[];
   readonly views: readonly Point[];

@@ -50,6 +50,7 @@ export interface TimedLayer {
 }
 
 const [MARGIN, GAP, FONT, MIN_WIDTH] = [16, 8, 14, 640];
+/** The radius (`pill`) and font size (`small`) of the decisions in the row below the diagrams. */
 const DISC = { pill: 9, small: 11 };
 
 /** Lays out each scene above its caption, the decisions along the chain, and the legend. */

@@ -2,6 +2,8 @@ import { lines, measure, packed } from '../model/label.js';
 import type { Block, Item, TextRole } from './figure.js';
 import { group, text } from './items.js';
 
+/* Combines blocks, the rectangular pieces of a figure, into rows, stacks and paragraphs. */
+
 /** Stacks blocks vertically. */
 export function stack(blocks: readonly Block[], gap: number, align: 'left' | 'centre'): Block {
   const width = Math.max(0, ...blocks.map((block) => block.width));

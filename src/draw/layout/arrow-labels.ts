@@ -15,8 +15,8 @@ interface LabelContent extends Label {
 }
 
 /**
- * The names of the messages sent in a panel, and the letters that identify clipped messages across
- * panels.
+ * The message labels in a panel, which is one of the pieces into which a wide diagram is split. A
+ * message that continues in another panel also gets a letter, which is the same in both.
  */
 export function arrowLabels(geometry: Geometry): readonly Item[] {
   const { rows, arrows, marks, violation } = geometry.diagram;
@@ -77,6 +77,7 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
   ];
 }
 
+/** Whether a counterexample marks this message as part of the path that leads to the violation. */
 function isOnPath({ changed, emphasis }: Arrow): boolean {
   return changed || emphasis === 'lit';
 }

@@ -15,6 +15,12 @@ import { type ItemCache, layOut } from './layout.js';
 import { METRICS, type Metrics, type Size } from './metrics.js';
 import { implies } from './symbols.js';
 
+/*
+ * Arranges a picture's cells in rows. A cell is one diagram with its name and the symbol, such as
+ * ~p1, that relates it to the previous diagram. In a chain, a cell without that symbol starts a new
+ * stage.
+ */
+
 const FONTS = {
   full: { name: 17, relation: 24, witness: 14, decision: 14, slot: 44, gap: 18 },
   compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 26, gap: 12 },

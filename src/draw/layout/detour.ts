@@ -4,9 +4,9 @@ import type { Geometry } from './geometry.js';
 import { along } from './plane.js';
 
 /**
- * The points at which a message in a timed diagram bends, so that it passes behind no box. It
- * crosses other rows in its sender's column, which has no other box, and then stays between two
- * rows.
+ * The points at which a message bends so that it passes behind no box. This applies to timed
+ * diagrams, which order all events by time and draw steps as labelled boxes. The message crosses
+ * other rows in its sender's column, which has no other box, and then stays between two rows.
  */
 export function bendsOf(geometry: Geometry, arrow: Arrow): readonly Point[] {
   const [from, tip] = [geometry.point(arrow.from), geometry.tip(arrow)];

@@ -1,5 +1,10 @@
 import type { Emphasis } from '../model/diagram.js';
 
+/*
+ * A figure is the result of layout: lines, shapes and text with coordinates, which a renderer
+ * writes as SVG or TikZ. Each item has a role, which `looks.ts` maps to colours and line styles.
+ */
+
 /** A point in units of a 96 dpi pixel; x grows to the right and y downwards. */
 export interface Point {
   readonly x: number;

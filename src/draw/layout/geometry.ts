@@ -11,7 +11,11 @@ import { boxSize, isBoxed, maxBoxHeight } from './step-box.js';
 /** Diagrams with up to this many rows use the full row height. */
 const MAX_FULL_HEIGHT_ROWS = 7;
 
-/** The coordinates of a diagram's rows, columns and spots. */
+/**
+ * Maps a space-time diagram's grid to pixels. A row is a process, a column is a round or an event,
+ * and a spot is a position in that grid. A timed diagram orders all events by time, and draws steps
+ * as labelled boxes. A diagram that is too wide is split into panels.
+ */
 export class Geometry {
   readonly rowHeight: number;
   /** The width of the inputs, or 0 if there are none. */
@@ -30,7 +34,7 @@ export class Geometry {
   readonly #top: number;
   /** For each event column, the rows in which lost messages end. */
   readonly #losses: readonly ReadonlySet<number>[];
-  /** The width of an event column, without its lead. */
+  /** The width of an event column, without the space that `#lead` adds before the event. */
   readonly #step: number;
   /** The width of the box or the crash in each column of a timed diagram. */
   readonly #marks = new Map<number, number>();

@@ -10,6 +10,8 @@ import type {
   TextRole,
 } from './figure.js';
 
+/* Constructors for the items that a figure consists of. An item's role determines its style. */
+
 export function group(items: readonly Item[], at = { x: 0, y: 0 }): ItemGroup {
   return { kind: 'group', at, items };
 }

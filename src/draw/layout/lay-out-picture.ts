@@ -20,7 +20,10 @@ export interface SheetOptions {
 
 const WIDTH = 900;
 const MARGIN = 10;
-/** The text below the diagrams: its least room, its gaps relative to theirs, and how it wraps. */
+/**
+ * The style of the text below the diagrams. It may always be `narrowest` wide if the figure's width
+ * limit allows, `gap` scales the usual space between rows, and `block` wraps it.
+ */
 const TEXT = {
   usual: { narrowest: 520, gap: 1, block: textBlock },
   counterexample: { narrowest: 720, gap: 0.35, block: proseBlock },

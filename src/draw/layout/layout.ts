@@ -97,7 +97,10 @@ function withTallerRows(diagram: Diagram, metrics: Metrics): Metrics {
   return { ...metrics, row: higher(metrics.row), crowdedRow: higher(metrics.crowdedRow) };
 }
 
-/** The width that a counterexample fills if it can, in heights of a row, and its flattest round. */
+/**
+ * A counterexample is widened to `width` times the row height, but only until a round is `slope`
+ * times as wide as it is high.
+ */
 const COUNTEREXAMPLE = { width: 14, slope: 2 };
 
 /**
@@ -174,7 +177,7 @@ function isFlat({ from, to }: Arrow): boolean {
   return to.column - from.column > 2 * Math.abs(to.row - from.row);
 }
 
-/** Later items cover earlier ones. */
+/** Lays out one panel in layers, from back to front. */
 export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
   const { width, height, diagram, key } = geometry;
   const layer = <T>(
@@ -297,7 +300,10 @@ function messageInCrowd(geometry: Geometry, it: Arrow): readonly Item[] {
   return [arrow(geometry.point(it.from), geometry.tip(it), 'plain', 'crowded')];
 }
 
-/** One lost message for each bar. A changed message takes precedence. */
+/**
+ * Lost messages with the same receiver and column end at one bar across its line. This picks one
+ * message for each bar, preferring a changed one.
+ */
 function onePerBar(lost: readonly Arrow[]): readonly Arrow[] {
   const bars = groupBy(lost, ({ to }) => `${to.row} ${to.column}`);
   return [...bars.values()].map(
@@ -313,6 +319,9 @@ function stopItems(geometry: Geometry, it: Arrow): readonly Item[] {
   return [bar(geometry.tip(it), 1.15 * geometry.metrics.cross, shownEmphasis(it))];
 }
 
+/**
+ * A process's line, styled by what has been seen of it, and when it notices a change or crashes.
+ */
 function lifeline(geometry: Geometry, row: Row, index: number): readonly Item[] {
   const { crash, lit, notices, sign } = row;
   const [{ start, end, metrics }, y] = [geometry, geometry.y(index)];

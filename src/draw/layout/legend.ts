@@ -27,6 +27,7 @@ const RIGHT = { x: 22, y: 8 };
 
 const DISC = { pill: 5.5, small: 0 };
 
+/** Each legend entry's default label, followed by the items that draw its symbol. */
 const SYMBOLS = {
   input: ['input', ...disc({ x: 6, y: 8 }, '', DISC), box({ x: 18.5, y: 8 }, 11, 11, 5.5, 'one')],
   message: ['message', arrow(LEFT, RIGHT)],

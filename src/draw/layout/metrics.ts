@@ -1,7 +1,7 @@
 /** The diagram size: `full` for one or two diagrams, `compact` for many side by side. */
 export type Size = 'full' | 'compact';
 
-/** The dimensions of a diagram, in units. */
+/** The dimensions of a diagram, in pixels at 96 dpi. */
 export interface Metrics {
   /** Whether there is room for optional details. */
   readonly isRoomy: boolean;
@@ -11,7 +11,7 @@ export interface Metrics {
   /** The normal row height, and the row height when there are many rows. */
   readonly row: number;
   readonly crowdedRow: number;
-  /** Half the height of an input or a decision. */
+  /** The radius of the disc around an input or a decision. */
   readonly pill: number;
   /** The height of the header with the round numbers. */
   readonly header: number;

@@ -2,6 +2,8 @@ import { groupBy } from '../../collections/groups.js';
 import type { Arrow, Diagram, LinePlace, Row } from '../model/diagram.js';
 import type { Spot } from './grid.js';
 
+/* Splits a diagram that is too wide into panels: ranges of columns drawn below each other. */
+
 /** The columns of a panel: up to, but not including, `to`. */
 export type ColumnRange = readonly [from: number, to: number];
 

@@ -5,7 +5,11 @@ import { box, group, text } from './items.js';
 import { distance } from './plane.js';
 import { arrow } from './symbols.js';
 
-/** Processes arranged in a ring, and windows on the ring that are highlighted in turn. */
+/**
+ * The ring of a Byzantine impossibility proof. Each node is a copy of a process with a fixed input.
+ * A window is a set of nodes that act as the correct processes of a real execution, in which the
+ * Byzantine processes simulate the rest of the ring.
+ */
 export interface Ring {
   readonly title: string;
   /** Clockwise from the left. `hears` and `members` are indexes of nodes. */

@@ -172,9 +172,9 @@ export function outlineSlides(outline: ChainOutline, { width, height }: Room): r
 }
 
 /**
- * Splits a picture into steps. A strip shows each execution next to the previous
- * one. A rollback shows one domino at a time.
- * A single run without rounds grows message by message.
+ * Splits a picture into the steps of a slide show. A chain shows each execution next to the
+ * previous one, and a recovery shows one rollback at a time. A single run without rounds grows
+ * message by message.
  */
 export function frames(picture: Picture): readonly Picture[] {
   const { cells } = picture;

@@ -5,7 +5,10 @@ import { box, text } from './items.js';
 import type { Metrics } from './metrics.js';
 import { moved } from './plane.js';
 
-/* In a timed diagram, a step with a text is a box on its process's line. */
+/*
+ * A timed diagram orders all events by time. It draws a step that has a text as a box on its
+ * process's line.
+ */
 
 export function isBoxed({ isTimed }: Diagram, mark: Mark): boolean {
   return isTimed === true && mark.text !== undefined;

@@ -16,10 +16,12 @@ export function bar(at: Point, half: number, emphasis?: Emphasis): Item {
   return line(moved(at, 0, -half), moved(at, 0, half), 'stop', emphasis);
 }
 
+/** The × that marks a crash. */
 export function cross(at: Point, radius: number): Item {
   return { kind: 'cross', at, radius, role: 'crash', emphasis: 'plain' };
 }
 
+/** The dot that marks a local step. */
 export function dot(at: Point, radius: number, emphasis: Emphasis = 'plain'): Item {
   return { kind: 'dot', at, radius, role: 'compute', emphasis };
 }
@@ -27,7 +29,11 @@ export function dot(at: Point, radius: number, emphasis: Emphasis = 'plain'): It
 /** The fills of the values from 0. The first three also differ in greyscale. */
 const FILLS = ['value', 'one', 'two', 'tint1', 'tint3', 'tint4', 'tint0', 'tint2'] as const;
 
-/** A value: hollow for 0, solid for 1, then shaded. An empty value is a blank to be filled in. */
+/**
+ * An input or a decision in a circle: hollow for 0, solid for 1, and shaded for 2 to 7. An empty
+ * value is a blank to be filled in. `pill` is the radius, and `small` the minimum font size. A
+ * larger `width` stretches the circle for a long value.
+ */
 export function disc(
   at: Point,
   value: string,

@@ -6,7 +6,7 @@ import { text } from './items.js';
 /** The headings above a counterexample's inputs and final decisions. */
 export function valueHeadings(geometry: Geometry): readonly Item[] {
   const { diagram, metrics, isHeaded, valueWidth } = geometry;
-  // A board has its own headings, because its decisions are in the tail.
+  // An interactive board puts its decisions in the right margin (`tail`), under its own headings.
   if (!hasValueHeadings(diagram) || !isHeaded || metrics.tail > 0) return [];
   const above = ({ x }: Point, words: string): Item =>
     text({ x, y: 0.85 * metrics.small }, 'middle', words, metrics.small, 'round');

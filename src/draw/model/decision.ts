@@ -1,6 +1,9 @@
 import type { ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
 
-/** The text below an execution, as phrases that must not be split across lines. */
+/**
+ * Says which decision a chain forces in an execution, and whether that contradicts validity. The
+ * result is a list of phrases that must not be split across lines.
+ */
 export function decisionPhrases(decision: ForcedDecision<string>): string[] {
   const { value, reason, required, because } = decision;
   const why = because === undefined ? [] : `(${because})`.split(/ (?=and )/);

@@ -17,7 +17,7 @@ export function defaultMessages(n: number): ShownMessages {
   return n < MANY_PROCESSES ? 'all' : 'essential';
 }
 
-/** The two executions of a link, and how they are drawn. */
+/** How to draw a link: two executions in which a process, the witness, has the same view. */
 export interface LinkDrawing {
   readonly comparison: Comparison;
   /** What to mark, if anything. */

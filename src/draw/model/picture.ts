@@ -144,7 +144,10 @@ export function strip(steps: readonly DrawnStep[], options: PictureOptions = {})
   return stripOf(steps, cells, options);
 }
 
-/** The diagram of one execution in a strip, between the executions `before` and `after`. */
+/**
+ * One execution's diagram in a strip, which is a picture of consecutive executions in a chain.
+ * `before` and `after` are its neighbours.
+ */
 export function stripCell(
   { run, name, relation, blank, decision }: DrawnStep,
   before: DrawnStep | undefined,

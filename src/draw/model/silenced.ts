@@ -1,5 +1,10 @@
 import type { Diagram } from './diagram.js';
 
+/*
+ * The proof silences a process by dropping its messages one at a time. These functions reduce a
+ * diagram to the messages of such processes.
+ */
+
 export const SILENCED_NOTE = 'only messages from processes being silenced are shown';
 
 /** The processes that crash, or that send a message which is lost. */

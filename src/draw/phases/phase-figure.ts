@@ -20,7 +20,10 @@ const WIDER = 1.25;
 
 const [MARGIN, FONT, NARROWEST_TEXT] = [10, 14, 520];
 
-/** The whole diagram, in panels below each other if it is too wide. */
+/**
+ * Draws a ballot-based protocol such as Paxos, with a box for what each server does in each phase.
+ * A diagram that is too wide is split into panels below each other.
+ */
 export function phaseFigure(diagram: PhaseDiagram, { width, legend }: PhaseOptions): Figure {
   const grid = new PhaseGrid(diagram);
   const room = (width ?? WIDTH) - 2 * MARGIN;

@@ -17,8 +17,9 @@ const [BUSY_GAP, IDLE_GAP] = [38, 16];
 const [CLEARANCE, SPREAD] = [8, 5];
 
 /**
- * The coordinates of a phase diagram as one strip. The boxes in a column are equally wide, so a
- * message between adjacent columns cannot meet a box.
+ * The coordinates of a phase diagram before it is split into panels. Each server has a horizontal
+ * lane, with a box for what it does in each phase of a ballot. The boxes in a column are equally
+ * wide, so a message between adjacent columns cannot meet a box.
  */
 export class PhaseGrid {
   /** Where each column begins and ends. */

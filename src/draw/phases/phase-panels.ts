@@ -6,6 +6,11 @@ import { measure } from '../model/label.js';
 import type { PhaseDiagram, PhaseMessage, PhaseStep } from './phase-diagram.js';
 import { BOX_FONT, BOX_LINE, hasBox, type PhaseGrid } from './phase-grid.js';
 
+/*
+ * Draws a phase diagram, in which each server has a lane with a box for each phase of a ballot. A
+ * wide diagram is split into panels, each of which shows a range of columns.
+ */
+
 /** The columns from `first` until `end`. */
 export interface PanelColumns {
   readonly first: number;

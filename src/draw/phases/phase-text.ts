@@ -12,7 +12,10 @@ import {
 /** The words of a step get this many columns, however many lanes there are. */
 const NARROWEST = 40;
 
-/** The diagram as text. Time runs downwards with a row for each step, so it needs no panels. */
+/**
+ * The phases of a ballot-based protocol as text. Each server has a vertical lane, and time runs
+ * downwards with a row for each step.
+ */
 export function phaseText(diagram: PhaseDiagram, { width = 80, legend }: TextOptions): string {
   const { steps, messages, caption } = diagram;
   const names = diagram.lanes.map(visible);

@@ -43,7 +43,9 @@ export class TextDiagram {
   readonly #margin: number;
   /** The distance between adjacent lanes. */
   readonly #step: number;
+  /** The x coordinates. A lane is a character column in which messages run up or down. */
   readonly #lanes: Lanes;
+  /** The y coordinates. A track is a row between process lines in which messages run sideways. */
   readonly #tracks: Tracks;
   readonly #top: number;
 

@@ -12,7 +12,10 @@ import {
   slotLegend,
 } from './slot-tables.js';
 
-/** All tables in one figure: as many side by side as fit, and one legend. */
+/**
+ * Draws snapshots of a replicated log, each as a table with a row per server and a column per slot.
+ * As many tables as fit are side by side, above one legend.
+ */
 export function slotFigure(tables: SlotTables, width = 960): Figure {
   const room = width - 2 * MARGIN;
   const rows = flowedRows(tableBlocks(tables, room), room, BETWEEN);

@@ -10,7 +10,7 @@ export interface SlotTextOptions {
   readonly paint?: ((text: string, cell: SlotCell) => string) | undefined;
 }
 
-/** Each table below its caption, and a legend. */
+/** Snapshots of a replicated log as captioned server-by-slot tables, followed by a legend. */
 export function slotText(all: SlotTables, options: SlotTextOptions = {}): string {
   const line = new RegExp(`\\S.{0,${Math.ceil(options.width ?? 80) - 1}}(?= |$)|\\S+`, 'gu');
   const wrapped = (text: string) => (visible(text).match(line) ?? []).join('\n');

@@ -1,4 +1,7 @@
-/** A pruned tree of configurations, in which only one node per level has children. */
+/**
+ * The tree of configurations (global states) in a bivalence argument. It is pruned so that only one
+ * node per level has children.
+ */
 export interface ConfigurationTree {
   readonly title: string;
   readonly caption: string;

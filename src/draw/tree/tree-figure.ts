@@ -5,6 +5,11 @@ import { arrow } from '../layout/symbols.js';
 import { measure } from '../model/label.js';
 import { type ConfigurationTree, nodeText, type TreeNode } from './configuration-tree.js';
 
+/*
+ * Draws the tree of configurations in a bivalence argument, with a level per round. Only one node
+ * per level, the followed node, has its children drawn.
+ */
+
 const [MARGIN, NAMES, LINE, FONT, SMALL] = [16, 64, 16, 12.5, 10.5];
 /** The gaps between initial configurations, between siblings, and between levels. */
 const [TIGHT, GAP, DROP] = [5, 16, 36];

@@ -3,7 +3,10 @@ import { ASCII, UNICODE } from '../render/glyphs.js';
 import { accessible, escapeMermaid } from '../render/mermaid.js';
 import { type ConfigurationTree, nodeText } from './configuration-tree.js';
 
-/** The tree as an indented list. The followed node comes last, so that its children are next. */
+/**
+ * The configurations of a bivalence argument as an indented list. In each level, only the followed
+ * node has children. It comes last, so that they are directly below it.
+ */
 export function treeText({ caption, levels, relation }: ConfigurationTree, ascii: boolean): string {
   const glyphs = ascii ? ASCII : UNICODE;
   const lines = levels.flatMap(({ name, nodes, followed }, level) => {

@@ -10,8 +10,8 @@ import { pinnedColumn } from './pinned-column.js';
 const DECISIONS_WIDTH = 76;
 
 /**
- * A board in a frame that scrolls sideways. It keeps the current round in view, between the inputs
- * and the decisions.
+ * A board (the interactive diagram of an execution) in a frame that scrolls sideways. The inputs
+ * and the decisions are pinned to the frame's edges, and the current round stays in view.
  */
 export class BoardFrame {
   readonly element: HTMLElement;

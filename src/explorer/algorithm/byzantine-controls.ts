@@ -27,7 +27,11 @@ export class ByzantineControls {
   readonly element: HTMLElement;
   readonly #buttons: readonly HTMLElement[];
   #run: Execution = { inputs: [], crashes: [] };
+  /** What the algorithm would send if nothing were forged, by round, sender and receiver. */
   #honest: ShownRun['honest'];
+  /**
+   * The messages that the algorithm declares or was seen to send, which are offered as forgeries.
+   */
   #known: MessageTable<readonly string[]> = [];
   #labels: MessageLabels = new Map();
   /** The coin for which the known messages were requested, or null before the first request. */

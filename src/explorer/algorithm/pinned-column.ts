@@ -14,9 +14,9 @@ const PADDING = 3;
 type ColumnName = keyof typeof COLUMNS;
 
 /**
- * A copy of a board's names and inputs, or of its decisions, to be placed before or after the board
- * in a scrolling frame. It lies exactly over the original, and sticks to the frame's edge while the
- * original is out of view.
+ * A copy of the names and inputs, or of the decisions, in an execution's diagram (`board`). It goes
+ * before or after the diagram in a scrolling frame. It lies exactly over the original, and sticks
+ * to the frame's edge while the original is out of view.
  */
 export function pinnedColumn(board: HTMLElement, name: ColumnName): HTMLElement {
   const element = h('div', { class: `pinned pinned-${name}`, 'aria-hidden': 'true' });

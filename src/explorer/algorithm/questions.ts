@@ -46,9 +46,13 @@ interface SearchReply {
   readonly place?: RunPlace;
 }
 
-/** The requests that the page can send to its worker. Each takes a guarded algorithm. */
+/**
+ * The requests that an algorithm's page can send to its worker. Each takes the algorithm wrapped by
+ * `guarded`, the page's data (`subject`), and the execution and round on display (`place`).
+ */
 export const QUESTIONS = { run, messages, valences, fromHere, anywhere };
 
+/** Runs the algorithm in one execution. */
 function* run(
   algorithm: Algorithm,
   { model, demands }: AlgorithmSubject,
@@ -76,6 +80,7 @@ function forgeableIn(simulator: Simulator, execution: Execution): Partial<ShownR
   return { honest, labels: labelsOf(simulator, [...honest.flat(2), ...forged]) };
 }
 
+/** Collects the messages that the reader can make a Byzantine process send. */
 function* messages(
   algorithm: Algorithm,
   subject: AlgorithmSubject,
@@ -87,7 +92,7 @@ function* messages(
   return { known, labels: labelsOf(simulator, known.flat(2)) };
 }
 
-/** Returns the reason if there are no valences. */
+/** The values that can still be decided after each round, or the reason why they are unknown. */
 function* valences(
   algorithm: Algorithm,
   { model, demands }: AlgorithmSubject,
@@ -109,6 +114,7 @@ function* valences(
   }
 }
 
+/** Searches for a counterexample that matches this execution up to the current round. */
 function* fromHere(
   algorithm: Algorithm,
   subject: AlgorithmSubject,
@@ -132,6 +138,7 @@ function* fromHere(
   return { words, place: yield* atViolation(algorithm, subject, { execution: found, coin }) };
 }
 
+/** Searches all executions for a counterexample. */
 function* anywhere(
   algorithm: Algorithm,
   subject: AlgorithmSubject,

@@ -17,7 +17,10 @@ import type { ShownRun } from './shown-run.js';
 /** The maximum number of characters of a message on the board. */
 const MAX_LABEL_LENGTH = 9;
 
-/** The board of an algorithm's run, without handles. It shows the diagram of the run's figure. */
+/**
+ * The interactive diagram (board) of an algorithm's run. The caller adds the handles, which are the
+ * parts that the reader can tap.
+ */
 export function runBoard(model: Model, execution: Execution, shown: ShownRun): Board {
   const { diagram, decisions, sent } = shown;
   const arrows = new Map(diagram.arrows.map((it) => [handleName(messageOf(it)), it]));

@@ -3,6 +3,7 @@ import type { AlgorithmSubject, RunPlace } from './place.js';
 import type { QUESTIONS } from './questions.js';
 import type { ShownRun } from './shown-run.js';
 
+/** What an algorithm's page can request, such as running one execution or searching them all. */
 export type PageQuestion = keyof typeof QUESTIONS;
 export type AnswerTo<Q extends PageQuestion> =
   ReturnType<(typeof QUESTIONS)[Q]> extends Work<infer A> ? A : never;

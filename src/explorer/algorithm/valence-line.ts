@@ -5,7 +5,10 @@ import type { RunPlace } from './place.js';
 import type { ShownValences } from './questions.js';
 import type { AlgorithmRunner } from './runner.js';
 
-/** Shows the valence of the current configuration. A worker of its own computes it. */
+/**
+ * Shows the current configuration's valence: the values that can still be decided from it. A
+ * separate worker computes it.
+ */
 export class ValenceLine {
   readonly element = h('p', { class: 'valence', role: 'status' });
   #valences: ShownValences | undefined;

@@ -9,7 +9,10 @@ import { fill, h, pointIn, set } from './dom.js';
 import { legendItem, legendList } from './drawing.js';
 import { arrowKeys, onKeys } from './keys.js';
 
-/** A board that fills the available space, with a legend. Reports clicked handles by name. */
+/**
+ * Shows a board, the interactive diagram of one execution, as large as space allows. Its handles
+ * are the inputs, messages and decisions that can be clicked, and `onTouch` gets their names.
+ */
 export class BoardView {
   readonly element = h('div', {
     class: 'board',

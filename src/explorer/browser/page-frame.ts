@@ -7,7 +7,9 @@ import { type HelpPage, helpButton } from './help.js';
 import { listenTo } from './keys.js';
 import { toggleGlossary } from './views/glossary-panel.js';
 
-/** Performs the setup common to all pages, and reads the page's subject from #subject. */
+/**
+ * Performs the setup common to all pages, and returns the chain, run or ring embedded in this one.
+ */
 export function openPage(): PageSubject {
   listenTo(document.body, { g: toggleGlossary });
   return JSON.parse(embeddedText('subject')) as PageSubject;

@@ -15,7 +15,10 @@ import { serve } from './verdict-line.js';
 if (typeof document === 'undefined') serve();
 else open();
 
-/** Shows one mode at a time: the one that the URL names. Each mode is built on first use. */
+/**
+ * Shows the mode that the URL names: the lesson, the proof or the editor. Each mode is built on
+ * first use.
+ */
 function open(): void {
   const subject = openPage();
   if ('steps' in subject) return;

@@ -10,7 +10,9 @@ export interface Track extends PositionRange {
   /** Where the slider begins. This can precede `first`, as execution 0 precedes link 1. */
   readonly start: bigint;
   readonly noun: string;
+  /** The named positions, which are marked on the slider. */
   readonly milestones: readonly Milestone[];
+  /** What an algorithm decides at some positions, which colours the slider. */
   readonly samples: readonly DecisionSample[];
   /** The link at which an algorithm's decision changes. */
   readonly tipping?: bigint | undefined;

@@ -21,6 +21,9 @@ export interface StepView {
   figure(step: number): Figure;
 }
 
+/**
+ * Shows a recovery or a replicated log as a space-time diagram. A log also gets a table of slots.
+ */
 export function runView(subject: AnnotatedRun): StepView {
   const { run, title, steps, remarks } = subject;
   const [drawing, dominoes] = [new RunDrawing(subject), new Dominoes(subject)];
@@ -66,6 +69,10 @@ const WINDOW =
   'This is a real execution whose correct processes are the blue doubles. The Byzantine ' +
   'processes simulate all the other doubles and send what those would send (orange).';
 
+/**
+ * Shows the ring of a Byzantine impossibility proof. Step 0 is the whole ring. Each later step
+ * highlights a window: the nodes that are the correct processes of one execution.
+ */
 export function ringView({ ring }: RingSubject): StepView {
   const picture = h('figure');
   const words = h('div', { 'aria-live': 'polite' });

@@ -10,7 +10,10 @@ import { PositionBar } from './position-bar.js';
 import { ringView, runView, type StepView } from './step-views.js';
 import { explained } from './views/glossary-panel.js';
 
-/* The script for a run or ring page. Chain pages use page.ts instead. */
+/*
+ * The script for a page that steps through a run (a recovery or a replicated log), or through the
+ * ring of a Byzantine impossibility proof. Chain pages use page.ts instead.
+ */
 
 /** The horizontal padding around the diagram, in pixels. */
 const PADDING = 40;

@@ -1,7 +1,12 @@
 import type { Model } from '../../kernel/model/model.js';
 import { type Derivation, effect } from '../../lower-bound/chain/derivation.js';
 
-/** What a part of the textbook chain changes between its first and its last execution. */
+/**
+ * What a part of the textbook chain changes between its first and its last execution. `theorem`
+ * changes all inputs. `input` changes one input in a single link, and `turn` includes silencing and
+ * restoring that process. `silence` and `restore` change all of a process's messages from a round
+ * on, while `drop` and `resend` change one message.
+ */
 export type LevelClaim =
   | { readonly kind: 'theorem' }
   | { readonly kind: 'turn' | 'input'; readonly process: number }

@@ -7,7 +7,11 @@ import { type BoardPair, chainBoard, contradictionPair, pairOf, type SingleBoard
 import type { Puzzle, PuzzleState, Scene, SceneReply, Solutions } from './scene.js';
 import { SCENES } from './scenes.js';
 
-/** The rules that all puzzles share. An action is `undo`, or the name of a handle. */
+/**
+ * The rules of the lesson's puzzles, in which the reader builds a chain by changing an execution
+ * one move at a time. A move taps a handle: an input, message or decision in the diagram (the
+ * board). An action is `undo` or a handle's name, and `play` is the puzzle's state.
+ */
 export class Game {
   readonly start: PuzzleState;
 
@@ -81,12 +85,15 @@ export class Game {
     };
   }
 
-  /** Only for a puzzle that has `alone`. */
+  /**
+   * The board and caption for a puzzle that shows only one execution. `puzzle.alone` must be set.
+   */
   lone(play: PuzzleState): SingleBoard {
     const board = this.board(play);
     return { board, caption: this.puzzle.alone!, outcome: undefined, ...outcomeOf(play, board) };
   }
 
+  /** The previous and the current execution, or the chain's two ends once the proof is complete. */
   pair(play: PuzzleState): BoardPair {
     const { model, start, draw, isWholeChain } = this.puzzle;
     const { run, comparison, isDone, moves } = play;
@@ -183,7 +190,7 @@ export class LessonProgress {
     return this.#actions.get(name)?.match(/\w+/g) ?? [];
   }
 
-  /** Resets any puzzle that continues this scene. */
+  /** Records a scene's actions, and resets any puzzle that continues this scene. */
   keep(scene: Scene, actions: readonly string[]): void {
     this.#actions.set(scene.name, actions.join('-'));
     for (const other of SCENES)

@@ -5,7 +5,11 @@ import { claimOf, claimProof, claimTitle, type LevelClaim } from './claim.js';
 import { type BoardPair, chainBoard, pairOf } from './pair.js';
 import { describeSpread, stillZero } from './step-sentences.js';
 
-/** One level of the textbook chain's recursion: the whole chain, a sub-proof or a single link. */
+/**
+ * One level of the textbook chain's recursion: the whole chain, a sub-proof or a single link. The
+ * proof silences a process by dropping its messages, and drops a message by first silencing its
+ * receiver from the next round.
+ */
 export class ProofLevel {
   readonly #part: ChainPart;
   readonly claim: LevelClaim;
@@ -47,11 +51,11 @@ export class ProofLevel {
     return this.#part.firsts.map((_, i) => new ProofLevel(this.chain, this, i));
   }
 
-  /** The part that leads to the next crash. A link returns that of its parent. */
+  /** The part to open next on the way to the base case. A link returns its parent's choice. */
   get deeper(): ProofLevel {
     if (this.isLink) return this.parent!.deeper;
     const { parts } = this;
-    // The second turn is the first whose inputs are mixed, so that its witnesses matter.
+    // The part that changes p1's input is the first with mixed inputs, so its witnesses matter.
     if (this.parent === undefined) return parts[1]!;
     return parts.find((it) => 'to' in it.claim && it.isLink === it.isBaseCase) ?? parts[0]!;
   }

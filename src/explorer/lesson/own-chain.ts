@@ -14,7 +14,10 @@ import { formatExecution } from '../../lower-bound/chain/notation.js';
 import { compare } from '../../lower-bound/link/comparison.js';
 import { applyMove, renamed } from './move.js';
 
-/** A list of moves, some of which are grouped into lemmas. */
+/**
+ * A list of moves, each of which flips an input or drops or restores a message. A nested list
+ * becomes a lemma of the chain.
+ */
 export type MovePlan = readonly (Handle | MovePlan)[];
 
 /**

@@ -7,7 +7,7 @@ import { knownValues, type ViewsTable, viewsTable } from './views.js';
 /** What an execution means for the reader, if anything. Its caption gives the reason. */
 type BoardOutcome = 'mistake' | 'win' | 'contradiction' | undefined;
 
-/** The two executions that a scene shows. */
+/** The two executions that a lesson scene compares, each as a board (an interactive diagram). */
 export interface BoardPair {
   readonly before: Board;
   readonly after: Board;

@@ -32,7 +32,10 @@ export interface RecursionScene extends SceneWords {
   readonly textbook: () => Chain;
 }
 
-/** A scene in which the reader changes an execution. */
+/**
+ * A scene in which the reader changes an execution on a board, its interactive diagram. A `Handle`
+ * is an input, message or decision on the board, and also stands for the move of tapping it.
+ */
 export interface Puzzle extends SceneWords {
   /** The first instruction. Replies to the reader's moves replace it. */
   readonly task: string;
@@ -50,6 +53,7 @@ export interface Puzzle extends SceneWords {
   readonly alone?: string;
   /** The execution to reach. If it is set, the reader's chain is drawn as it grows towards it. */
   readonly goal?: Execution;
+  /** The moves that the reader is offered. */
   readonly handles: (play: PuzzleState) => readonly Handle[];
   /** Expands one tap into several moves; `given` is the solution to the previous puzzle. */
   readonly shortcut?: (move: Handle, given: readonly Handle[]) => readonly Handle[];
@@ -81,6 +85,7 @@ export interface PuzzleState {
   readonly comparison: Comparison;
   /** True if all processes notice the last step, in which case it is not part of the chain. */
   readonly isBroken: boolean;
+  /** True if the last move was not made because it exceeds the failure limit. */
   readonly isRefused: boolean;
   readonly isDone: boolean;
   /** The number of steps that all processes noticed. */

@@ -3,7 +3,10 @@ import type { Comparison } from '../../lower-bound/link/comparison.js';
 import { plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
-/* Sentences that describe a step. Like the diagram, they derive from the kernel's comparison. */
+/*
+ * The lesson's sentences about a step from one execution to the next. Like the diagram, they are
+ * derived from the kernel's comparison of the two.
+ */
 
 /** `p1 sees`, `p1 and p2 see`. */
 export function withVerb(processes: readonly number[], verb: string): string {

@@ -4,7 +4,9 @@ import { compare } from '../../lower-bound/link/comparison.js';
 import type { Puzzle, PuzzleState } from './scene.js';
 import { alphaName } from './step-sentences.js';
 
-/** One execution in the overview of a short chain. */
+/**
+ * One execution in a trail, which is the lesson's overview of a short chain as a row of miniatures.
+ */
 export interface TrailStop {
   readonly run: Execution;
   readonly name: string | undefined;

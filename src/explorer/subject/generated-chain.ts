@@ -21,7 +21,10 @@ import { capitalize } from '../../text/capitalize.js';
 import { LimitReached, runToEnd } from '../../work.js';
 import type { ExecutionGraph, GeneratedChain, RefutedAlgorithm } from './subject.js';
 
-/** Builds the page subject for the proof's chain, optionally with an algorithm that fails on it. */
+/**
+ * Builds the data that a page embeds (its subject) to show the proof's chain, optionally with an
+ * algorithm that fails on it.
+ */
 export function generatedChainSubject(
   model: Model,
   strategy: Strategy,

@@ -22,8 +22,8 @@ import { refused, type SubjectResult, type VerdictWords } from './subject.js';
 const [MAX_KEPT, MAX_CHARACTERS] = [20_000, 6_000_000];
 
 /**
- * Builds the page subject for a user-written chain, checking the chain while reading it. A rejected
- * chain also gets a page if it has an execution to show.
+ * Builds the data that a page embeds (its subject) to show a user-written chain, which is checked
+ * while it is read. A rejected chain also gets a page if it has an execution to show.
  */
 export async function givenChainSubject(
   chunks: Chunks,

@@ -13,7 +13,10 @@ import { capitalize } from '../../text/capitalize.js';
 import { grouped, groupedCount } from '../../text/count.js';
 import { type RunStep, runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
-/** Builds the page subject for a run's recovery. The steps show the run, then each rollback. */
+/**
+ * Builds the data that a page embeds (its subject) to show a recovery from checkpoints. The steps
+ * show the run, and then each rollback.
+ */
 export function recoverySubject(subject: NamedRun, file: string): SubjectResult {
   const recovery = recover(subject.run);
   const { extent, steps } = recovery;

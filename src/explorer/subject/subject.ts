@@ -105,12 +105,16 @@ export interface SteppedSubject {
   readonly steps: readonly { readonly words: string }[];
 }
 
-/** A Byzantine proof. Step 0 shows all doubles, and step i shows window i. */
+/**
+ * A Byzantine impossibility proof on a ring of process copies. Step 0 shows the whole ring, and
+ * step i highlights the copies that are the correct processes of the i-th execution.
+ */
 export interface RingSubject extends SteppedSubject {
   readonly kind: 'ring';
   readonly ring: Ring;
 }
 
+/** A checkpoint recovery or a replicated log, with a sentence for each step. */
 export interface AnnotatedRun extends SteppedSubject {
   readonly kind: 'run';
   readonly run: Run;

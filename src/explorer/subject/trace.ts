@@ -12,7 +12,10 @@ import { count, grouped, plural } from '../../text/count.js';
 import type { AnnotatedRun, RunStep } from './subject.js';
 import { runSubject, type SubjectResult, tooLargeForPage } from './subject.js';
 
-/** Builds the page subject for a replication log, with one step per event up to any violation. */
+/**
+ * Builds the data that a page embeds (its subject) to show a Paxos or Raft log, with one step per
+ * event up to any violation.
+ */
 export function traceSubject(trace: RecordedTrace, file: string): SubjectResult {
   if (trace.steps.length > MAX_STEPS) return tooLong(trace.steps.length);
   const { run, names } = trace.run;
@@ -41,8 +44,8 @@ function verdictOf(verdict: RecordedTrace['verdict']): AnnotatedRun['verdict'] {
 }
 
 /**
- * Builds the page subject for a replication story. Each step shows every server's progress and what
- * the servers know about each slot.
+ * Builds the page subject for a story, which is a scripted Multi-Paxos simulation. Each step shows
+ * every server's progress and what the servers know about each slot.
  */
 export function replicationSubject(
   { story, found }: { readonly story: Story; readonly found: StoryOutcome },

@@ -12,6 +12,11 @@ import { whyWitnessIn } from '../../lower-bound/problem/deadline-witness.js';
 import { plural } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
 
+/*
+ * Diagrams and sentences that show how the difference between two executions spreads: which
+ * processes can distinguish them after each round, and from whom they learn it.
+ */
+
 /** The maximum number of reasons given for one round. */
 const MAX_REASONS = 3;
 

@@ -7,8 +7,9 @@ import { withNames } from '../../report/rollback-recovery/row-names.js';
 import type { AnnotatedRun, RunStep } from '../subject/subject.js';
 
 /**
- * The diagram of a run at one step, with the kept events highlighted and the step's cause marked. A
- * log has too many message labels for one diagram, so only this step's messages are labelled.
+ * The diagram of a recovery or a replicated log at one step. It highlights the `kept` events, which
+ * have happened and are not rolled back, and marks the message that causes the step. A log, whose
+ * steps have `learned`, has too many message labels, so only this step's are shown.
  */
 export function stepDiagram(subject: AnnotatedRun, step: number): Diagram {
   const { steps } = subject;

@@ -22,8 +22,8 @@ export interface ViewNode {
 }
 
 /**
- * A process's views in both executions, expanded to at most `room` leaves. Nodes that differ are
- * expanded first.
+ * A process's views in two executions, as one tree with at most `maxLeaves` leaves. Nodes whose
+ * views differ between the executions are expanded first.
  */
 export function viewTree(comparison: Comparison, process: number, room: number): ViewNode {
   const root = pendingNode(comparison, process, lastRound(comparison, process), 'both');
@@ -46,7 +46,7 @@ function lastRound({ model, first, second }: Comparison, process: number): numbe
   return Math.min(...crashes) - 1;
 }
 
-/** A node that has not been expanded yet. */
+/** A node of the tree under construction. It gets its `parts` when it is expanded. */
 interface PendingNode extends Pick<ViewNode, 'process' | 'round' | 'side' | 'differs'> {
   parts?: readonly PendingNode[];
 }

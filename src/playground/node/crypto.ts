@@ -2,7 +2,9 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { bytesOf } from '../../input/bytes.js';
 
-/** Supports only SHA-256, the only digest that the program uses. */
+/**
+ * The browser's stand-in for `node:crypto`. It supports only SHA-256, which is all sameview uses.
+ */
 export function createHash(_name: 'sha256') {
   const hash = sha256.create();
   const digest = (encoding?: 'hex' | 'base64') => {

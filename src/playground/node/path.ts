@@ -1,1 +1,3 @@
+/* The browser's stand-in for `node:path`. */
+
 export * from 'pathe';

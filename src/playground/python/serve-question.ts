@@ -11,7 +11,10 @@ const ALIVE_EVERY_MS = 100;
 
 const say: (message: QuestionMessage) => void = self.postMessage.bind(self);
 
-/** Starts Python, and answers a question of an algorithm's page as soon as it has arrived. */
+/**
+ * Starts Python in this worker, and answers one request from an algorithm's page, such as running
+ * an execution or searching for a counterexample. The request may arrive after Python has started.
+ */
 export async function servePythonQuestion(
   setup: PyodideSetup,
   request: Promise<RunnerRequest>,

@@ -22,7 +22,10 @@ type Commands = ProgramInput['commands'];
 /** The virtual directory that contains the files. */
 const FOLDER = '/playground/here';
 
-/** Runs one job at a time on a session's files, and shows its progress and its result. */
+/**
+ * Runs a session, which is a command line with its files, and shows the progress and the result.
+ * Starting a job stops the previous one.
+ */
 export class SessionRunner {
   readonly status = new StatusLine();
   readonly result = new ResultPanel();

@@ -16,7 +16,10 @@ export interface SourceActions extends UndoHistory {
   reset(): void;
 }
 
-/** A tab's files with their toolbar and error list, or its questions if it has no file. */
+/**
+ * The playground's editor for a tab's files, with its toolbar and error list. A tab without files
+ * shows its questions instead, which are ready-made command lines.
+ */
 export class SourcePanel {
   readonly #hint = h('p', { class: 'hint' });
   readonly #notice = h('p', { class: 'notice', role: 'status' });

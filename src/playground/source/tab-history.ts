@@ -18,8 +18,8 @@ const TYPING_PAUSE = 1000;
 const MAX_STORED = 500_000;
 
 /**
- * A tab's session with its undo history, saved after every change. Typing, renaming and loading an
- * example are all steps of this one history.
+ * A tab's session (its command line and files) with its undo history, saved after every change.
+ * Typing, renaming and loading an example are all steps of this one history.
  */
 export class TabHistory {
   #versions: Versions;

@@ -18,7 +18,10 @@ import { siteUrl } from './site.js';
 import type { LessonStage, SceneView } from './stage.js';
 import { WalkthroughView } from './walkthrough-view.js';
 
-/** The lesson, one scene at a time. */
+/**
+ * The interactive lesson in which the reader discovers the f+1 lower bound. It shows one scene
+ * (screen) at a time, and saves the reader's progress in the browser.
+ */
 export class LessonPage implements Mode, LessonStage {
   readonly element = h('div', { class: 'lesson' });
   readonly #scenes = h('nav', { 'aria-label': 'Scenes' });

@@ -8,7 +8,12 @@ import { emphasised } from './emphasised.js';
 import { PairView } from './pair-view.js';
 import type { LessonStage, SceneView } from './stage.js';
 
-/** A scene in which the reader opens the recursion one level at a time. */
+/**
+ * A lesson scene that unfolds the recursion of the lower-bound proof. To silence a process, the
+ * proof drops its messages, and to drop a message unnoticed, it first silences the receiver from
+ * the next round. A level is one such sub-proof. The scene shows its first and last executions, and
+ * lists its parts for the reader to open.
+ */
 export class LevelsView implements SceneView {
   readonly #opened = h('ol', { class: 'opened', 'aria-label': 'Open levels' });
   readonly #parts = h('ol', { class: 'sub-proofs', 'aria-label': 'Parts of this level' });
@@ -19,7 +24,9 @@ export class LevelsView implements SceneView {
   readonly buttons = [this.#up, this.#down];
   #level: ProofLevel;
 
-  /** `actions` are the numbers of the parts that the reader has opened. */
+  /**
+   * `savedPath` restores the reader's position. It has the index of the part opened at each level.
+   */
   constructor(
     readonly whole: ProofLevel,
     actions: readonly string[],
@@ -32,6 +39,7 @@ export class LevelsView implements SceneView {
     this.#go(this.#level);
   }
 
+  /** Opens the suggested part for the reader, or starts again after the base case. */
   showMe(): void {
     this.#go(this.#level.isBaseCase ? this.whole : this.#level.deeper);
   }

@@ -18,7 +18,10 @@ export class PairView {
   readonly element: HTMLElement;
   readonly legend: HTMLElement;
 
-  /** `onTouch` gets undefined for a touch that misses the handles of the current execution. */
+  /**
+   * `onTouch` gets the name of the input, message or decision that was tapped in the current
+   * execution, or undefined for a miss.
+   */
   constructor(onTouch: (handle: string | undefined) => void) {
     this.#before = new BoardView(onTouch);
     this.#after = new BoardView(onTouch, (layout) => this.#align(layout));

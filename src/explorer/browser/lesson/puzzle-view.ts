@@ -9,10 +9,14 @@ import { SingleBoardView } from './single-board-view.js';
 import type { LessonStage, SceneView } from './stage.js';
 import { TrailView } from './trail-view.js';
 
-/** How long each intermediate step of a shortcut is shown, in milliseconds. */
+/** If one tap makes several moves, each is shown for this many milliseconds. */
 const STEP_DELAY_MS = 1000;
 
-/** A scene in which the reader changes the execution on the board. */
+/**
+ * A lesson scene in which the reader changes an execution by tapping its diagram (the board).
+ * `Game` has the rules. An action is `undo` or the name of the part that was tapped, and replaying
+ * the saved actions restores the scene.
+ */
 export class PuzzleView implements SceneView {
   readonly #boards: SingleBoardView | PairView;
   readonly #trail: TrailView | undefined;

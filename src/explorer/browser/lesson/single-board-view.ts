@@ -9,7 +9,7 @@ export class SingleBoardView {
   readonly element: HTMLElement;
   readonly legend: HTMLElement;
 
-  /** `onTouch` gets undefined for a touch that misses the handles. */
+  /** `onTouch` gets the name of the tapped input, message or decision, or undefined for a miss. */
   constructor(onTouch: (handle: string | undefined) => void) {
     this.#board = new BoardView(onTouch);
     const figure = h('figure', { class: 'current' }, this.#caption, this.#board.element);

@@ -2,7 +2,9 @@ import { type ChainStrip, STRIP_KEY, stripSvg } from '../../../draw/board/strip-
 import { sizeOf } from '../board-view.js';
 import { h } from '../dom.js';
 
-/** What a scene puts on the page, and what the keys do in it. */
+/**
+ * What a scene, which is one screen of the lesson, puts on the page, and what the keys do in it.
+ */
 export interface SceneView {
   readonly content: readonly HTMLElement[];
   readonly buttons: readonly HTMLElement[];
@@ -17,14 +19,15 @@ export interface SceneView {
 
 /** What the page does for a scene. */
 export interface LessonStage {
+  /** Shows an instruction or a reply to the reader. `isDone` marks the scene as solved. */
   say(words: string, isDone: boolean): void;
-  /** Saves the reader's actions in this scene. */
+  /** Saves the strings from which the scene can restore its state, such as the reader's moves. */
   keep(actions: readonly string[]): void;
   /** Runs `next` after `pause` milliseconds, unless `say` is called or the reader leaves first. */
   later(next: () => void, pause: number): void;
 }
 
-/** A strip that is as wide as the page. */
+/** An overview of a whole chain, with a column per execution, that is as wide as the page. */
 export class StripView {
   readonly element = h('div', { class: 'chain-strip' });
   #strip: ChainStrip | undefined;

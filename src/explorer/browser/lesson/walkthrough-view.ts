@@ -10,10 +10,15 @@ import { TrailView } from './trail-view.js';
 /** The maximum number of frames when playing a chain, and the milliseconds per frame. */
 const [PICTURES, PAUSE] = [24, 450];
 
-/** Longer chains are shown as a strip instead of execution by execution. */
+/**
+ * A chain with more links gets a compact overview (strip) instead of a row of miniatures (trail).
+ */
 const MAX_TRAIL_LENGTH = 30;
 
-/** A scene in which the reader carries the decision along a chain. */
+/**
+ * A lesson scene in which the reader moves a slider along a chain of executions. The decision stays
+ * 0 in every link, until it contradicts validity at the end.
+ */
 export class WalkthroughView implements SceneView {
   readonly #pair = new PairView(() => this.#go(this.#step + 1));
   readonly #overview: StripView | TrailView;

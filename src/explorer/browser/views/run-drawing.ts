@@ -38,7 +38,7 @@ export class RunDrawing {
 /** The maximum number of dominoes that fit in a row. */
 const MAX_DOMINOES = 40;
 
-/** Shows one domino per rollback. Each falls when its process rolls back. */
+/** Illustrates the domino effect with one tile per rollback, which falls at that step. */
 export class Dominoes {
   /** Hidden from screen readers, because the step list gives the same information. */
   readonly element = h('div', { class: 'dominoes', 'aria-hidden': 'true' });

@@ -3,7 +3,7 @@ import { input, message } from '../move.js';
 import type { Puzzle } from '../scene.js';
 import { describeSpread, stillZero } from '../step-sentences.js';
 
-/** The same proof in another model, without help. */
+/** A puzzle in which the reader applies the chain argument to the two generals problem. */
 export const generals: Puzzle = {
   name: 'generals',
   title: 'Bonus: two generals',

@@ -10,9 +10,12 @@ import { describeSpread, stillZero } from '../step-sentences.js';
 
 const model = { n: 4, f: 2, rounds: 2 };
 const start = { inputs: [0, 1, 0, 1], crashes: [{ process: 0, round: 2, reaches: [] }] };
+/** The message that the reader has to drop: p0's round-1 message to p3. */
 const TARGET = message(0, 3, 1);
+/** The round-2 messages in which p3 would tell the others that `TARGET` is missing. */
 const REPORTS = [message(3, 2, 2), message(3, 1, 2)];
 
+/** The proof's key step: crash the receiver, drop the message, and take the crash back. */
 export const trick: Puzzle = {
   name: 'trick',
   title: 'A second crash',
