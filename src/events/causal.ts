@@ -1,8 +1,6 @@
 import type { Event, EventPosition, Run } from './run.js';
 
-/**
- * A prefix of each process's events, given by its length, starting with p0.
- */
+/** A prefix of each process's events, given by its length, starting with p0. */
 export type Prefix = readonly number[];
 
 /**

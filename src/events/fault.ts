@@ -1,8 +1,6 @@
 import type { Event, EventPosition, Message, Run } from './run.js';
 
-/**
- * Why a run is malformed, and the event or message responsible.
- */
+/** Why a run is malformed, and the event or message responsible. */
 export type RunFault =
   | { readonly code: 'run.empty' }
   | {

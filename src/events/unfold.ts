@@ -6,8 +6,8 @@ import type { Event, Message, Omitter, Run } from './run.js';
  * Unfolds an execution into a run of the full-information protocol with `rounds` rounds. In each
  * round, every live process sends to all others, receives in sender order, and then computes. A
  * crashing process still sends in its last round, although some messages are lost, and then neither
- * receives nor computes. An omitted message is also lost, but the process continues.
- * A forged message is delivered.
+ * receives nor computes. An omitted message is also lost, but the process continues. A forged
+ * message is delivered.
  */
 export function unfold(execution: Execution, rounds: number): Run {
   const unfolding = new Unfolding(execution);

@@ -59,6 +59,7 @@ export const bivalent: MakeExercise = (source) => {
   const crashSets = setsOfUpTo(f, n);
   const all = [...allInputs(n, 2)].map((inputs) => {
     const value = decide(inputs);
+    // A smallest set of processes whose crash, before they send anything, changes the decision.
     const silent = crashSets.find(
       (set) => decide(inputs.map((it, p) => (set.includes(p) ? undefined : it))) !== value,
     );

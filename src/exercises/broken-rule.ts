@@ -20,7 +20,7 @@ const RULES = [
 /** Breaking any of these rules leads to a violation well within this limit. */
 const MAX_STATES = 1_000_000;
 
-/** Shows a run that ends in a violation, and asks which rule is broken. */
+/** Shows a Multi-Paxos run that violates safety, and asks which rule the servers break. */
 export const brokenRule: MakeExercise = ({ random, difficulty, texts }) => {
   const rules = random.shuffled(RULES).slice(0, sizeFor(difficulty, [2, 3, 5]));
   const broken = random.pick(rules)!;

@@ -12,7 +12,16 @@ import { shownSteps } from '../report/pictures/chain-picture.js';
 import type { ExerciseSource, ExerciseSteps } from './exercise.js';
 import { processChoices, type Question } from './exercise.js';
 
-/** Picks consecutive links from a random position in the chain, and disguises them. */
+/*
+ * Helpers for the exercises on chains. A step is an execution with the witness of the link that
+ * leads to it. A strip is a figure of consecutive executions. A form is a chain file with question
+ * marks for students to fill in.
+ */
+
+/**
+ * Picks consecutive links from a random position in the chain. For a worksheet variant, `disguise`
+ * then permutes their processes and flips some inputs.
+ */
 export function randomSegment(source: ExerciseSource, links: number): ExerciseSteps {
   const { chain, random, disguise } = source;
   const from = random.belowBig(length(chain.derivation) - BigInt(links) + 1n);

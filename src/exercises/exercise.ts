@@ -30,7 +30,10 @@ export interface ExerciseSource {
 /** Consecutive executions, each with the witness of the link that leads to it. */
 export type ExerciseSteps = readonly NumberedStep[];
 
-/** Relabels steps without changing their links. With `keepsEnd`, the last keeps its inputs. */
+/**
+ * Permutes processes and flips inputs, so that worksheet variants differ while every link stays
+ * valid. With `keepsEnd`, the last execution keeps its inputs.
+ */
 export type Disguise = (steps: ExerciseSteps, keepsEnd?: boolean) => ExerciseSteps;
 
 /** Generates an exercise, or returns undefined if the chain has no suitable section. */
@@ -41,7 +44,7 @@ interface ChainForm {
   /** The chain with question marks for the parts to fill in. */
   readonly form: string;
   readonly solution: string;
-  /** The requirements that `grade` checks. */
+  /** What `grade` requires of the submitted chain besides valid links, such as its endpoints. */
   readonly demands: ChainDemands;
   /** True if each link is the student's own work, and so can earn a share of the points. */
   readonly isDivisible?: boolean;

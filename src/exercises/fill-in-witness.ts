@@ -26,12 +26,13 @@ export const fillInWitness: MakeExercise = (source) => {
     task,
     picture: questionSteps(model, steps),
     questions,
-    // The figure has a blank for each answer.
+    // No lines to write on are needed, because the figure has a blank for each answer.
     room: 0,
     chain: {
       form: formWithoutWitnesses(model, steps),
       solution,
       isDivisible: true,
+      // The submitted chain must consist of exactly these executions.
       demands: {
         ...sameEnds(model, steps),
         executions: steps.map((it) => it.execution),

@@ -82,6 +82,7 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
   ];
 }
 
+/** Formats an exercise, or a piece of a long one. It ends with `room` blank lines to write on. */
 function sectionText(section: PrintedSection): string {
   const { heading, margin, task, figure, table, lines, words, file, room } = section;
   return [

@@ -48,7 +48,10 @@ function sheetLines(sheet: Worksheet, style: SheetStyle): readonly string[] {
   ];
 }
 
-/** Puts a section in a box, so that it is never split across pages. */
+/**
+ * Puts a section in a box, so that it is never split across pages. It ends with `room` blank lines
+ * to write on.
+ */
 function sectionText(section: PrintedSection): string {
   const { heading, margin, task, figure, table, lines, words, file, room } = section;
   return [

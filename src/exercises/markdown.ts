@@ -32,6 +32,7 @@ function escapeNames({ processes, values, first }: Naming): Naming {
   return { processes: processes?.map(escapeMarkdown), values: values?.map(escapeMarkdown), first };
 }
 
+/** Formats one exercise. It ends with `room` blank lines to write on. */
 function partText(
   { heading, margin, task, picture, table, lines, words, file, room }: SheetPart,
   number: number,

@@ -6,10 +6,16 @@ import { react } from '../replication/protocol/step.js';
 import { answersOf, type Exercise, type MakeExercise, sizeFor } from './exercise.js';
 import type { SheetTexts } from './texts/en.js';
 
+/*
+ * Exercises on Multi-Paxos with five servers. Each shows a table of what a quorum has accepted: the
+ * new leader λ, and the servers q and r. The `legacy` generators reproduce edition 1 of the
+ * worksheets, which may already have been handed out.
+ */
+
 /** For each slot, the ballots in which λ, q and r accepted a value, or 0 if they accepted none. */
 type Ballots = readonly (readonly number[])[];
 
-/** A quorum has replied to a new leader λ. The replies include a gap and a slot with two values. */
+/** Asks what λ proposes in each slot. The replies include a gap and a slot with two values. */
 export const proposals: MakeExercise = ({ random, difficulty, texts }) => {
   const others = randomBallots(random, sizeFor(difficulty, [1, 3, 6]));
   const slots = random.shuffled([contestedSlot(random), ...others]);
@@ -54,7 +60,7 @@ interface AskedSlot {
   readonly ballot: number | undefined;
 }
 
-/** Only a quorum has replied. One value may have been chosen, and another cannot have been. */
+/** Asks whether values may already have been chosen. At least one may, and one cannot. */
 export const mayBeChosen: MakeExercise = ({ random, difficulty, texts }) => {
   const both = [Math.min, Math.max].map((extreme) => {
     const row = contestedSlot(random);

@@ -34,6 +34,7 @@ export const nextExecution: MakeExercise = (source) => {
     chain: {
       form: `${chainFile(model, steps.slice(0, 1))}~p? ?\n`,
       solution,
+      // The last execution need not equal `second`, but must have the same inputs and messages.
       demands: { ...sameEnds(model, steps), to: undefined, lastMessages: second, mostLinks: 1 },
     },
   };

@@ -101,8 +101,9 @@ function sectionPiece(part: SheetPart, index: number, count: number): SheetPart 
 }
 
 /**
- * A share repeats the execution before it, so that both ends of a link are on the same page. With
- * more pieces than diagrams, the last piece gets none.
+ * The diagrams for piece `index` of an exercise that is split into `count` pieces. A piece repeats
+ * the execution before it, so that both ends of a link are on the same page. With more pieces than
+ * diagrams, the last piece gets none.
  */
 function diagramShare(picture: Picture, index: number, count: number): Picture | undefined {
   const { cells } = picture;
@@ -113,6 +114,7 @@ function diagramShare(picture: Picture, index: number, count: number): Picture |
   return { ...picture, cells: [...repeated, ...cells.slice(from, start(index + 1))] };
 }
 
+/** Shares a page's free space among its figures, and then adds lines to write on (`room`). */
 function fillPage(
   sections: readonly Section[],
   space: number,

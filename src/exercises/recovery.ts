@@ -22,6 +22,11 @@ import {
 } from './exercise.js';
 import type { SheetTexts } from './texts/en.js';
 
+/*
+ * Exercises on rollback recovery. The `legacy` generators reproduce edition 1 of the worksheets,
+ * which may already have been handed out.
+ */
+
 /** Shows a global checkpoint, and asks which messages are orphans. */
 export const orphansExercise: MakeExercise = ({ random, difficulty, texts }) => {
   const cutOf = ({ states }: CheckpointPattern) => states.map((it) => Math.max(0, it.length - 2));
@@ -161,6 +166,7 @@ function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exe
     picture: (isSolved) =>
       isSolved ? recoveryPicture({ run, names }, recovery, false) : single({ run }),
     questions,
+    // Explaining a domino effect takes more lines to write on.
     room: kind === 'dominoes' ? 4 : 1,
     answer: rollbackTexts.join(' '),
   };
@@ -170,8 +176,8 @@ function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exe
 const MAX_TRIES = 2000;
 
 /**
- * Generates a random run with uncoordinated checkpoints that
- * suits an exercise. One process crashes at the end.
+ * Generates a random run with uncoordinated checkpoints that suits an exercise. One process crashes
+ * at the end.
  */
 function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) => boolean): Run {
   const processes = sizeFor(difficulty, [2, 3, 3]);
@@ -188,9 +194,9 @@ function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) =
 }
 
 /**
- * Generates a run with a domino effect. After some random messages,
- * each process receives a message in the interval in which it sent the previous one, and then takes
- * a checkpoint. Undoing the last send therefore undoes all of these in turn.
+ * Generates a run with a domino effect. After some random messages, each process receives a message
+ * in the interval in which it sent the previous one, and then takes a checkpoint. Undoing the last
+ * send therefore undoes all of these in turn.
  */
 export function dominoRun(random: Random, difficulty: Difficulty): Run {
   const events: Event[][] = [[], [], []];

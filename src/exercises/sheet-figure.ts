@@ -93,7 +93,7 @@ function atSize(picture: Picture, size: Size, legend: LegendWords): FlexibleFigu
   };
 }
 
-/** More rows must pay for their height: twice as many need to be about a fifth larger. */
+/** Prefers large, low layouts: one that is twice as high must be drawn about a fifth larger. */
 function layoutScore({ figure, scale }: ScaledFigure): number {
   return scale / figure.height ** 0.25;
 }

@@ -37,8 +37,10 @@ export const shorterChain: MakeExercise = (source) => {
       chain: {
         form: formWithEnds(model, found, 0),
         solution: chainFile(model, found),
+        // Any valid chain between the same endpoints is accepted if it is this short.
         demands: { ...sameEnds(model, found), mostLinks },
       },
+      // Leave one line to write on for each execution of the solution.
       room: found.length,
       answer: texts.example,
     };

@@ -61,8 +61,9 @@ export const FIRST_EDITION: Partial<Record<ExerciseName, MakeExercise>> = {
 };
 
 /**
- * Edition 2 has forms for short answers, which edition 1 leaves on paper. It also asks for a
- * minimum number of links in `mistake` and `continue`.
+ * The current version of the exercise generators. Earlier editions remain available, so that old
+ * worksheets can still be graded. Edition 2 has forms for short answers, which edition 1 leaves on
+ * paper. It also asks for a minimum number of links in `mistake` and `continue`.
  */
 export const EDITION = 2;
 

@@ -33,6 +33,7 @@ export const wrongStep: MakeExercise = (source) => {
     task: task(minLinks !== undefined),
     quizTask,
     picture: (isSolved) => {
+      // `strip` draws the executions in sequence, and marks the differences between them.
       if (isSolved) return strip(drawnSteps(model, wrong));
       const claimed = drawnSteps(model, wrong).map((step, i) => ({
         ...step,
@@ -44,9 +45,11 @@ export const wrongStep: MakeExercise = (source) => {
     chain: {
       form: chainFile(model, wrong),
       solution: chainFile(model, renameSteps(right)),
+      // The repaired chain must keep its endpoints and, after edition 1, must not be shorter.
       demands: { ...sameEnds(model, wrong), links: minLinks },
       isSolvedByCheck: true,
     },
+    // Leave three lines to write the explanation on.
     room: 3,
     answer: `${answer(index)} ${texts.noWitness(witness!, compared)}`,
   };

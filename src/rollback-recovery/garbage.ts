@@ -56,7 +56,7 @@ function markRestored({ first }: RollbackGraph, undoing: UndoMask, restored: Uin
   }
 }
 
-/** A checkpoint is also needed for the states that are replayed from it. */
+/** A process's checkpoints that no crash restores, either directly or as the start of a replay. */
 function unneeded(
   states: readonly RestorableState[],
   process: number,
@@ -75,8 +75,9 @@ function unneeded(
 }
 
 /**
- * The interval in which a message is sent, and the last interval before the first checkpoint after
- * its receipt. If the latter is undone, the message is received again.
+ * Returns two nodes of the rollback-dependency graph. `send` is the interval in which a message is
+ * sent, and `stretch` is the last interval before the first checkpoint after its receipt. If the
+ * latter is undone, the message is received again.
  */
 function receipt(
   pattern: CheckpointPattern,

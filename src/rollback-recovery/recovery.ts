@@ -12,8 +12,8 @@ import { type CheckpointPattern, patternOf } from './pattern.js';
 export type RollbackExtent = 'none' | 'contained' | 'propagated' | 'domino';
 
 /**
- * What a process loses: how many of its application `events` are undone, and how many checkpoints
- * it skips.
+ * What a process loses. `events` counts its undone application events, `of` counts all of them, and
+ * `checkpoints` counts the checkpoints that it skips.
  */
 export interface Loss {
   readonly events: number;
@@ -66,8 +66,9 @@ function extentOf(rollbacks: Rollbacks): RollbackExtent {
 }
 
 /**
- * Without this, a process only returns to its start because the crash came before the checkpoints
- * that would have stopped the rollback. No policy can prevent that.
+ * Whether a process rolls back past a useless checkpoint, one that is in no consistent cut. If none
+ * does, a process only returns to its start because the crash came before the checkpoints that
+ * would have stopped the rollback. No policy can prevent that.
  */
 function skipsUseless({ pattern, line }: Rollbacks): boolean {
   return uselessCheckpoints(patternOf(pattern.run)).some(
@@ -155,9 +156,9 @@ export interface Propagation {
 }
 
 /**
- * Propagates rollbacks. A crashed process rolls back to its last stored
- * state. A process that received a message whose send is undone rolls back to before the receipt,
- * and so on. Each send is undone once, so the time is linear in events and messages.
+ * Propagates rollbacks. A crashed process rolls back to its last stored state. A process that
+ * received a message whose send is undone rolls back to before the receipt, and so on. Each send is
+ * undone once, so the time is linear in events and messages.
  */
 export function propagate(pattern: CheckpointPattern): Propagation {
   const { run, states, receivedAt, crashed } = pattern;

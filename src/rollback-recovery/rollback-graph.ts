@@ -4,8 +4,9 @@ import { type CheckpointPattern, delivered, intervals } from './pattern.js';
 
 /**
  * The rollback-dependency graph (Bhargava and Lian 1988; Wang, Chung, Lin and Fuchs 1995). Its
- * nodes are intervals. If an interval is undone, its edges lead to those that must be undone too:
- * the next one of the same process, and those in which its messages are received.
+ * nodes are the intervals between a process's consecutive restorable states. If an interval is
+ * undone, its edges lead to those that must be undone too: the next one of the same process, and
+ * those in which its messages are received.
  */
 export interface RollbackGraph extends Graph, NodeNumbers {}
 

@@ -9,14 +9,10 @@ import type { LogOptions } from './log/read-log.js';
 import type { RunResult } from './result.js';
 import { RunGrammar } from './text.js';
 
-/**
- * Maximum size of a JSON run or a log, which must fit in memory. Text runs may have any length.
- */
+/** Maximum size of a JSON run or a log, which must fit in memory. Text runs may have any length. */
 const MAX_BYTES = 256 * 1024 * 1024;
 
-/**
- * Reads a run from text, JSON or exported spans. With `log`, reads a vector-clock log instead.
- */
+/** Reads a run from text, JSON or exported spans. With `log`, reads a vector-clock log instead. */
 export async function readRun(chunks: TextSource, log?: LogOptions): Promise<RunResult> {
   const result = await readRaw(chunks, log);
   return result.kind === 'run' ? { ...result, ...withVisibleNames(result) } : result;

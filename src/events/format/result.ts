@@ -22,8 +22,8 @@ export function complete(run: Run, names?: readonly string[]): ReadRun {
 type Naming = number | readonly string[];
 
 /**
- * Reports a malformed run at the error's location in the file.
- * `naming` is the number of the first process, or the names if the file has no numbers.
+ * Reports a malformed run at the error's location in the file. `naming` is the number of the first
+ * process, or the names if the file has no numbers.
  */
 export function rejectRun(
   run: Run,

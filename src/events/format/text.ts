@@ -104,7 +104,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
     return error ?? { ...complete(run, this.#names), placeOf, ...counting };
   }
 
-  /** A message to p0 then goes to a process that does not exist. */
+  /** Renumbers p1 … pn from 0. A message to p0 then goes to a process that does not exist. */
   #countFromZero(): void {
     for (const all of [this.#lines, this.#names, this.#events]) all.shift();
     for (const message of this.#messages) {

@@ -4,6 +4,11 @@ import { type NamedFile, SOURCE_FILE, TEST_FILE } from '../submissions/submissio
 import { DOCUMENT, mayBeAlgorithm } from './source-scan.js';
 import { isLater } from './uploads.js';
 
+/*
+ * Finds the files in a student's submission that may contain the algorithm for one part (exercise)
+ * of an assignment. A file's `place` is its path within the submission.
+ */
+
 /** A file that is, or could be, the answer to a part. */
 export interface CandidateFile {
   readonly file: NamedFile;
@@ -62,7 +67,10 @@ export function isBlank({ text, unreadable }: CandidateFile): boolean {
   return unreadable === undefined && text.trim() === '';
 }
 
-/** A name with a platform's suffix may be meant for another part than it seems to. */
+/**
+ * The files that are not named after another part. A platform's suffix can make a name look like
+ * another part's, so the names that the platform recorded count too.
+ */
 function unclaimed(files: readonly NamedFile[], part: string): readonly NamedFile[] {
   return files.filter(
     (file) =>

@@ -30,7 +30,7 @@ export interface TestedCandidate extends CandidateFile {
   readonly label: string;
   readonly marking: Marking;
   readonly status: Marking['status'];
-  /** Its share of the points if every open test passed. */
+  /** Its share of the points if every open test (one that needs manual review) passed. */
   readonly mostCredit: number;
   readonly others: readonly string[];
   /** True if the file is not an algorithm, and its name does not say that it was meant as one. */

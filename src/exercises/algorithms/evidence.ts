@@ -1,6 +1,7 @@
 /*
- * The only place that gives a test a final grade. A test stays open unless its result is on the
- * list below, so a new kind of trouble costs a review and not a student's points.
+ * The only place that gives a test a final grade. A test stays `open`, which means that the
+ * instructor must review it, unless the code below recognises its result as right or wrong. So a
+ * new kind of failure costs a review and not a student's points.
  */
 
 import type { Assumption } from '../../refute/algorithm/assumption.js';

@@ -19,7 +19,8 @@ import { currentFiles } from './uploads.js';
 
 /**
  * Grades the algorithm for one part among a student's files. The grade is final only if no other
- * reading of the submission would give a better one.
+ * file or class in the submission could earn more. Otherwise its status is `open`, which means that
+ * the instructor must review it.
  */
 export async function gradeAlgorithm(
   submitted: readonly NamedFile[],

@@ -1,7 +1,10 @@
 import type { Code } from '../../input/codes.js';
 import { type Marking, type ReviewCause, simpleMarking } from '../grading/grade.js';
 
-/** Why an algorithm stays open, what the instructor can do, and what its author can do. */
+/**
+ * Why an algorithm's grade stays open for manual review (`title`), what the instructor can do
+ * (`action`), and what the student can do (`hint`).
+ */
 export const REVIEW_REASONS = {
   import: {
     title: 'the file fails while it is imported',

@@ -143,7 +143,7 @@ const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
   'algorithm.memory': 'look for a collection that keeps growing',
 };
 
-/** The temporary copy no longer exists when the student reads the feedback. */
+/** Removes the temporary folder from paths, because it is gone when the student reads them. */
 function withoutFolder(directory: string, explanation: Explanation): Explanation {
   const folder = JSON.stringify(directory).slice(1, -1);
   const text = JSON.stringify(explanation);

@@ -21,7 +21,10 @@ export function isLater(one: NamedFile, other: NamedFile): boolean {
   return exceeds('upload') || (one.place === other.place && exceeds('fileId'));
 }
 
-/** With the parts `flood` and `flood2`, `flood-2.py` is the second unless that has another file. */
+/**
+ * Removes the suffix that a platform adds to a repeated upload, so `flood-2.py` becomes `flood.py`.
+ * If there is also a part `flood2` that has no other source file, the name is kept for that part.
+ */
 function withoutSuffix(file: NamedFile, all: readonly NamedFile[], names: PartNames): NamedFile {
   const name = file.origin?.unnumberedName;
   if (name === undefined) return file;

@@ -2,6 +2,7 @@ import { groupBy } from '../../collections/groups.js';
 import { foldCase, type Student } from './student.js';
 import { type StudentIndex, spellingsOf, wordsOf } from './student-index.js';
 
+/** The kind of evidence by which a submission was matched to a student. */
 export type Clue = 'name' | 'number' | 'login' | 'platform ID' | 'authors file';
 
 /** What a submission's name and identifiers say about its author. */
@@ -54,6 +55,7 @@ function commonPrefix(labels: readonly (readonly string[])[]): readonly string[]
   }
 }
 
+/** What the labels of a class have in common, which names the assignment and not a student. */
 interface LabelUsage {
   /** The words that most labels begin with. */
   readonly start: readonly string[];

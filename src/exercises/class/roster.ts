@@ -37,8 +37,9 @@ interface EnrolledStudent extends Student {
 }
 
 /**
- * Students without a variant keep the one that they have in `earlier`. The rest are assigned one of
- * `variants` round-robin, or a new variant each if `variants` is undefined.
+ * Reads a roster from a table. Students without a variant keep the one that they have in `earlier`.
+ * The rest are assigned one of `variants` round-robin, or a new variant each if `variants` is
+ * undefined.
  */
 export function rosterOf(
   table: SavedTable,

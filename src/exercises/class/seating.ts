@@ -24,11 +24,15 @@ export interface SeatMatch {
   readonly by: Clue;
 }
 
+/** A submission, with the students on the roster that its name and identifiers point to. */
 interface Claim extends RosterMatch<Student> {
   readonly submission: Submission;
 }
 
-/** Every student on the roster, with or without files, and then the unmatched submissions. */
+/**
+ * Every student on the roster, with or without files, and then the unmatched submissions. `settled`
+ * holds the authors that the instructor has named, which override the matching.
+ */
 export function assignSubmissions(
   submissions: readonly Submission[],
   roster: Roster,
@@ -113,7 +117,10 @@ function candidatesOf({ candidates, similar }: Claim): readonly Student[] {
   return [...new Set([...candidates, ...similar])];
 }
 
-/** Two users of a platform are two people, so a shared name does not make them one student. */
+/**
+ * Filters the submissions that were matched to one student. Two users of a platform are two people
+ * even if they share a name, so in that case only matches by ID or by the authors file are kept.
+ */
 function undisputed(claims: readonly Claim[]): readonly Claim[] {
   const users = claims.flatMap(
     ({ submission: { student: it } }) =>

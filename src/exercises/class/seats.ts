@@ -22,7 +22,10 @@ export interface ClassFiles {
   readonly authors?: AuthorsFile | undefined;
 }
 
-/** Divides a class's files among the students. Without a roster, each author is a student. */
+/**
+ * Divides a class's files into seats: one per student on the roster, and one per submission that
+ * matches no one. Without a roster, each author is a student.
+ */
 export async function seatsOf(
   given: ClassFiles,
   title: string,

@@ -18,6 +18,7 @@ export interface Assignment {
   readonly warnings?: readonly string[];
 }
 
+/** One exercise of an assignment, with its own answer and points. */
 export type Part = TextPart | AlgorithmTask;
 
 /** A part whose answer is read rather than run. */
@@ -32,6 +33,7 @@ interface AnyPart {
 }
 
 export interface ChainTask extends AnyPart {
+  /** What the chain must satisfy besides having valid links, such as its model and endpoints. */
   readonly demands: ChainDemands;
   /** True if the worksheet may be from edition 1, which did not require `demands.links`. */
   readonly mayLackMinimum?: boolean;
@@ -71,7 +73,10 @@ export interface AlgorithmTest {
   readonly limits: Readonly<Record<'timeout' | 'totalTimeout' | 'memory', number>>;
 }
 
-/** An assumption, or a search without a proof. */
+/**
+ * What a test may accept instead of a full proof: a proof under some kind of assumption, or a
+ * search that found no counterexample (`unproven`).
+ */
 export type Acceptable = Assumption['kind'] | 'unproven';
 
 export function isAlgorithmTask(part: Part): part is AlgorithmTask {

@@ -30,7 +30,11 @@ export interface ClassSubmissions extends ClassFiles {
   readonly onSeated?: (students: number) => void;
 }
 
-/** Grades every student and yields progress. A bad file never stops the run. */
+/**
+ * Grades every student, and yields the number graded so far. A bad file never stops the run. The
+ * files are first divided into seats: one per student, and one per submission that matches no one
+ * on the roster. A grade with the status `open` needs the instructor's review.
+ */
 export async function* gradeClass(
   assignment: Assignment,
   submissions: ClassSubmissions,

@@ -16,10 +16,18 @@ import { type Grade, hasFault, type Marking, simpleMarking } from './grade.js';
 import { markChain } from './mark-chain.js';
 import { markForm } from './mark-form.js';
 
+/*
+ * Grades one student's written answers. A part is one exercise of the assignment, and is answered
+ * with a chain (if it has `demands`) or with short answers (if it has `questions`). An attempt is a
+ * file, or a section of one, that may answer a part. If it is unclear what the student meant, the
+ * grade gets the status `open`, which means that the instructor must review it.
+ */
+
 /** What one student had to submit, and how to read it. */
 export interface StudentTask {
   readonly parts: readonly TextPart[];
   readonly names: PartNames;
+  /** Creates the parsing mode (strict or lenient) for one text, which also collects notes on it. */
   readonly reading: () => Reading;
 }
 
@@ -78,6 +86,7 @@ function fixedFaults(few: readonly Diagnostic[], all = few): Marking['faults'] {
 /** Repository files that are not answers. */
 const NON_ANSWER_FILE = /^(?:readme|license)\b/i;
 
+/** Tries to find a part for each answer that names none, and drops files such as a README. */
 async function assignParts(
   attempts: readonly Attempt[],
   task: StudentTask,
@@ -95,8 +104,9 @@ async function assignParts(
 }
 
 /**
- * Matches an unnamed chain to the only part that it solves, or else the only part whose start it
- * shares.
+ * Matches an unnamed chain to the part that it fits best. A part scores 3 if the chain solves it, 0
+ * if it asks for short answers or for another model or first execution, 1 if it asks for another
+ * last or intermediate execution, and 2 otherwise. A tie or a best score of 0 matches no part.
  */
 async function matchToPart(
   attempt: Attempt,
@@ -125,6 +135,11 @@ function preferredAttempts(attempts: readonly Attempt[]): readonly Attempt[] {
   return called.some((it) => it.isAnswer) ? called : attempts;
 }
 
+/**
+ * Grades the attempt that counts among those `found` for a part. A wrong answer is left open if the
+ * intended one may be elsewhere. `loose` are the attempts that match no part, and `fragments` are
+ * those that may be one half of a chain that was split by mistake.
+ */
 async function gradeOf(
   found: readonly Attempt[],
   { loose, fragments }: Record<'loose' | 'fragments', readonly Attempt[]>,
@@ -216,6 +231,7 @@ async function alternativesOf(
   return alternatives;
 }
 
+/** Checks one attempt against a part, and points out a chain that solves another part instead. */
 async function markingOf(
   attempt: Attempt,
   part: TextPart,
@@ -257,7 +273,7 @@ function duplicateGrade(part: TextPart, attempts: readonly Attempt[]): Grade {
   };
 }
 
-/** A missing answer stays open if it may be in an unreadable file or folder. */
+/** A missing answer is wrong, unless one of `possibleAnswers` may contain it. Then it is open. */
 function missingGrade(part: TextPart, loose: readonly Attempt[]): Grade {
   const closed = loose.find((it) => it.file.path.endsWith('/'));
   if (closed) return unreadableGrade(part, closed);

@@ -10,6 +10,7 @@ import type { Assignment, FeedbackHints, Part } from './assignment.js';
 export interface Marking {
   /** `open` means that the answer needs manual review. */
   readonly status: 'right' | 'wrong' | 'open';
+  /** Explains what is wrong, with as much detail as `hints` allows. */
   readonly faults: (hints: Hints) => readonly Diagnostic[];
   /** The types of mistakes, where the diagnostic codes are not specific enough. */
   readonly mistakes?: readonly string[];
@@ -82,6 +83,7 @@ export function pointsOf(grade: Grade): number | undefined {
   return grade.override ?? computedPoints(grade);
 }
 
+/** The points without a manual override, or undefined if the answer needs review. */
 export function computedPoints({ part, status, share = 0 }: Grade): number | undefined {
   if (part === undefined) return 0;
   if (status === 'open') return undefined;

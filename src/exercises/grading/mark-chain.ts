@@ -24,7 +24,11 @@ import { MAX_TEXT_LENGTH } from '../submissions/sections.js';
 import type { ChainTask } from './assignment.js';
 import { type Marking, simpleMarking } from './grade.js';
 
-/** Grades a chain with the checker. An unreadable chain is left for manual review. */
+/**
+ * Grades a chain with the checker. `demands` are the exercise's requirements, such as the model and
+ * the endpoints. Unless parsing is strict, an unreadable chain gets the status `open`, which leaves
+ * it for manual review.
+ */
 export async function markChain(
   { bytes, text, isAnswer }: Attempt,
   { demands, isPartial, mayLackMinimum }: ChainTask,
@@ -89,7 +93,10 @@ function isUnreadable({ faults }: FaultyChain, text: string): boolean {
   });
 }
 
-/** Anything else in such a line, even a comment, may be the answer. */
+/**
+ * True if a link still has the form's question mark and nothing unexpected. Any other text in the
+ * line, even a comment, may be the answer.
+ */
 function isUnfilled(line: string): boolean {
   const plain = plainNotation(line).trim();
   const [, witness, rest = ''] = /^[>\s]*~p(\?|\d+)\s+(.*)$/i.exec(plain) ?? [];

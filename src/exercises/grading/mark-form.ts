@@ -19,7 +19,11 @@ interface Entry {
   readonly comment: string;
 }
 
-/** Grades a form. A line that cannot be interpreted leaves it for manual review. */
+/**
+ * Grades a short-answer form, which has a line such as `3a: p1` for each question, and a code that
+ * identifies the worksheet. A line that cannot be interpreted gives the form the status `open`,
+ * which leaves it for manual review.
+ */
 export function markForm(text: string, part: FormTask, reading: Reading): Marking {
   const { number, code, questions } = part;
   if (text.length > MAX_TEXT_LENGTH)
@@ -87,7 +91,10 @@ interface Line {
   readonly named: readonly string[] | undefined;
 }
 
-/** A misplaced answer may be in the comment, or on a line without a label. */
+/**
+ * Reads the answer to one question. A blank line counts as unclear rather than unanswered if the
+ * answer may be in its comment, or on a line without a label.
+ */
 function lineOf(
   question: Question,
   entries: readonly Entry[],

@@ -24,7 +24,10 @@ function partsOf({ exercises, points, isPartial, texts, first }: Worksheet): rea
   });
 }
 
-/** Marks an assignment whose worksheet may be from either edition. */
+/**
+ * Marks an assignment whose worksheet may be from either edition. Edition 1 had no forms for short
+ * answers, and required no minimum number of links.
+ */
 export function ofUnknownEdition(assignment: Assignment): Assignment {
   const parts = assignment.parts.map((it) =>
     'demands' in it && it.demands.links !== undefined ? { ...it, mayLackMinimum: true } : it,

@@ -25,6 +25,7 @@ const FIRST_EXECUTION = 2;
 export const MAX_TEXT_LENGTH = 1 << 16;
 const MAX_CHAINS = 100;
 
+/** The lines of one chain, from index `from` through `to`. */
 interface Block {
   readonly part: string | undefined;
   readonly from: number;

@@ -35,6 +35,7 @@ export interface SubmittedFile {
 /** The content of the file, or why it cannot be read. */
 export type SubmittedBytes = { readonly kind: 'bytes'; readonly bytes: Uint8Array } | Invalid;
 
+/** A submitted file whose name has been matched against the assignment's parts (exercises). */
 export interface NamedFile extends SubmittedFile {
   /** The file name that the student chose. */
   readonly name: string;
@@ -53,7 +54,7 @@ export interface Submission {
 /**
  * Groups files by student, using the folder (`ada/answer1.chain`) or the prefix
  * (`ada-answer1.chain`). A bare `answer1.chain`, and any files next to it that name no part, belong
- * to the student `whole`. So does source code in a folder that has no answer of its own.
+ * to the student `rootName`. So does source code in a folder that has no answer of its own.
  */
 export function submissionsIn(
   files: readonly SubmittedFile[],
@@ -80,7 +81,7 @@ export function submissionsIn(
   }));
 }
 
-/** All files as the work of the student `whole`. */
+/** All files as the work of the student `rootName`. */
 export function singleSubmission(
   files: readonly SubmittedFile[],
   names: PartNames,
@@ -143,6 +144,7 @@ function parsePath(file: SubmittedFile, names: PartNames): ParsedPath {
   };
 }
 
+/** The student that a path suggests, or '' for a top-level file without a prefix. */
 function ownerOf({ participant, folders, before }: ParsedPath): string {
   return participant?.name ?? folders[0] ?? before;
 }
@@ -169,6 +171,7 @@ function stripWrapperFolders(
   return isClass(inner, top === whole) ? [...looseFiles, ...inner] : all;
 }
 
+/** True for a top-level file that names no part and has no author recorded by a platform. */
 function isLoose({ folders, file, participant }: ParsedPath): boolean {
   return folders.length === 0 && file.part === undefined && participant === undefined;
 }

@@ -2,6 +2,11 @@ import { coversSlot, type MessageOf, type Vote } from './message.js';
 import type { Reaction } from './reaction.js';
 import { type Server, withSlot } from './server.js';
 
+/*
+ * The acceptor role of a simulated Multi-Paxos server. `reaction` collects the server's new state,
+ * messages and events. `broken` names the rule that the cluster breaks on purpose, if any.
+ */
+
 /**
  * Phase 1b: the server promises to reject lower ballots and reports what it has accepted in the
  * requested slots. One message can cover infinitely many slots. A repeated request is answered

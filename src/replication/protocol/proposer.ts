@@ -15,6 +15,12 @@ import {
   withSlot,
 } from './server.js';
 
+/*
+ * The proposer role of a simulated Multi-Paxos server. `reaction` collects the server's new state,
+ * messages and events. `broken` names the rule that the cluster breaks on purpose, if any. `by`
+ * lists the servers that have responded, and `found` holds the highest reported vote in each slot.
+ */
+
 /** A server's next ballot, which is higher than every ballot it has used or promised. */
 export function campaignBallot(
   { id, used, promised }: Server,
@@ -51,8 +57,8 @@ export function receivePromise(own: Reaction, { from, ballot, votes }: MessageOf
 }
 
 /**
- * Keeps the highest-ballot vote for each slot. If a value has already been
- * chosen, that vote carries it.
+ * Keeps the highest-ballot vote for each slot. If a value has already been chosen, that vote
+ * carries it.
  */
 function withHigherVote(found: PerSlot<Vote>, vote: Vote, { broken }: Cluster): PerSlot<Vote> {
   const known = atSlot(found, vote.slot);

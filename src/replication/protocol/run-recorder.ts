@@ -230,6 +230,7 @@ export class RunRecorder {
     this.#logs[server]!.push([{ ...event, time: this.#time }]);
   }
 
+  /** Adds a send event without messages. `#send` adds one for each receiver that becomes known. */
   #offer(from: number, key: string, topic: Topic, label?: string): void {
     const sent: Event[] = [];
     this.#logs[from]!.push(sent);

@@ -23,6 +23,7 @@ import { possibleStart, type StartPart } from './possible-start.js';
 import type { ImpossibleStep, MessageFilter, Story, StoryStep } from './story.js';
 import { replicationSchema } from './story-schema.js';
 
+/** A story or a parse error. `impossible` locates and explains a step that cannot be played. */
 export type StoryResult =
   | {
       readonly kind: 'story';
@@ -58,7 +59,7 @@ type StepData = { readonly [key: string]: number | string | MessageFilter };
 
 const readDocument = documentReader('replication', replicationSchema);
 
-/** Parses a story from a complete JSON document. */
+/** Parses a story (a scripted Multi-Paxos scenario) from a complete JSON document. */
 export function parseStory(bytes: Uint8Array): StoryResult {
   const json = readDocument(bytes);
   if (json.kind === 'invalid') return json;

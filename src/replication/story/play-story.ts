@@ -14,7 +14,10 @@ import type {
 /** Maximum number of events in a story. Each event stores the state of every server. */
 export const MAX_EVENTS = 20_000;
 
-/** Plays a story, stopping early if safety is violated or a step is impossible. */
+/**
+ * Plays a story (a scripted Multi-Paxos scenario), stopping early if safety is violated or a step
+ * is impossible.
+ */
 export function playStory(story: Story): StoryOutcome {
   return new Player(story).play();
 }

@@ -21,6 +21,7 @@ export type StartPart =
   | `vote of ${number} in ${number}`
   | `promise of ${number}`;
 
+/** The initial state that a story (a scripted Multi-Paxos scenario) describes. */
 interface Start {
   readonly servers: readonly Server[];
   /** The values that are listed as chosen. */

@@ -3,7 +3,10 @@ import { type Instance, startOf } from '../protocol/instance.js';
 import type { PaxosMessage } from '../protocol/message.js';
 import type { Action } from '../protocol/step.js';
 
-/** Builds a story document that takes these actions from the instance's initial state. */
+/**
+ * Builds the JSON for a story (a scripted Multi-Paxos scenario) that takes these actions from the
+ * instance's initial state.
+ */
 export function storyOf(instance: Instance, actions: readonly Action[], title: string): object {
   const { servers, leaders, slots, fill, broken } = instance.cluster;
   const state = startOf(instance).flatMap(({ id, waiting }) =>

@@ -60,9 +60,15 @@ function parseLine(parsers: readonly RegExp[], { text, line, undecoded }: Unpars
   );
 }
 
+/**
+ * Matches a line both as written and as `cleanLine` leaves it, which is without colour codes and
+ * without a container's prefix such as `node1 | `.
+ */
 function firstMatch(parsers: readonly RegExp[], raw: string, line: number): LogRecord | undefined {
   const clean = cleanLine(raw);
-  // An apparent prefix may be the program's own output, but colour codes are never part of a field.
+  // The program may have printed such a prefix itself, so if nothing else was removed, the line is
+  // tried as written first. Otherwise the clean line goes first, to keep colour codes out of
+  // fields.
   const asWritten = { text: raw, offset: 0 };
   const ways =
     clean.text === raw

@@ -1,8 +1,12 @@
-/** A ballot or a term, ordered by round and then by its server's position in the header. */
+/**
+ * A Paxos ballot or a Raft term, parsed so that it can be compared. Its name is a round such as
+ * `7`, or a round and its owner such as `5.p1`. Ranks are ordered by round, and then by the owner's
+ * position in the trace header's list of servers.
+ */
 export class Rank {
   /** A bigint only if it is too large for a number, so equal rounds have the same type. */
   readonly round: number | bigint;
-  /** The server's position in the header, or −1 if the name contains no known server. */
+  /** The owner's position in the header, or −1 if the name contains no known server. */
   readonly place: number;
 
   constructor(

@@ -28,6 +28,7 @@ export const INPUT_FAULTS = [
 /** The rule that an event violates, or the reason why it cannot be checked. */
 export interface TraceFault {
   readonly code: TraceRule | (typeof INPUT_FAULTS)[number];
+  /** The field of the event or header that is at fault. */
   readonly path: Path;
   readonly message: string;
   /** True if a later event from another server could still make this event valid. */
@@ -38,6 +39,10 @@ export function fault(code: TraceFault['code'], path: Path, message: string): Tr
   return { code, path, message };
 }
 
+/**
+ * A fault for an event whose cause has not been logged yet. If the header allows reordering, the
+ * event waits and is checked again. Otherwise this is a violation like any other.
+ */
 export function earlyFault(code: TraceFault['code'], path: Path, message: string): TraceFault {
   return { code, path, message, isEarly: true };
 }

@@ -9,7 +9,7 @@ import { setWithoutMajority } from './raft/voters.js';
 import type { TraceFault } from './rule.js';
 
 /**
- * Recognises header or logging mistakes (slips) that look like Raft bugs. A slip changes only the
+ * Recognises header or logging mistakes that look like Raft bugs. Such a mistake changes only the
  * hint, never the verdict, and is reported only if the log has evidence for it.
  */
 export class UsageMistakes {
@@ -40,7 +40,7 @@ export class UsageMistakes {
       this.#firstExecuted.set(server, event.index);
   }
 
-  /** Whether the events after a fault could still confirm or rule out a slip. */
+  /** Whether the events after a fault could still confirm or rule out a mistake. */
   needsRest(event: RaftEvent, { code }: TraceFault): boolean {
     return (
       this.#unusedServers(event, code).length > 0 ||
@@ -48,7 +48,9 @@ export class UsageMistakes {
     );
   }
 
-  /** The hint for the likely slip, if any. `isWhole` means that every event has been observed. */
+  /**
+   * The hint for the likely mistake, if any. `isWhole` means that every event has been observed.
+   */
   hint(event: RaftEvent, { code }: TraceFault, line: number, isWhole: boolean): string | undefined {
     return (
       (this.state.header.order ? undefined : this.starts.hint(line)) ??

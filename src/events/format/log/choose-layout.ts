@@ -10,8 +10,9 @@ import { type Layout, layoutOf, positionIn, type Span, withoutPrefixes } from '.
 const SAMPLE_LENGTH = 1 << 16;
 
 /**
- * Chooses the layout that matches the most lines, defaulting to ShiViz's. Rejects a tie between two
- * layouts, unless a single extra or missing line causes it.
+ * Detects how a vector-clock log writes each event's host, clock and text. Chooses the layout that
+ * matches the most lines, defaulting to ShiViz's. Rejects a tie between two layouts, unless a
+ * single extra or missing line causes it.
  */
 export function chooseLayout(whole: string, span: Span): Layout | Invalid {
   const sample = sampleOf(whole, span);

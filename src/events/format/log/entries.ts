@@ -15,13 +15,21 @@ import {
 import { type Layout, positionIn, type RawEvent, type Span } from './layout.js';
 import { type HostAt, hostsByPosition } from './positions.js';
 
+/*
+ * Parses the events of a vector-clock log, groups them by host (process), and checks their clocks.
+ * `logText` is the text of the entire log, to which all offsets refer.
+ */
+
 /** One event of a log. `start` is the offset of its clock in the text. */
 export interface Entry<C = Clock> {
   readonly host: string;
   readonly clock: C;
   readonly text: string;
   readonly start: number;
-  /** The host's subsequent lines with the same clock. They neither send nor receive. */
+  /**
+   * The host's next lines, if they repeat this clock. They count as events, but neither send nor
+   * receive.
+   */
   followers?: Pick<Entry, 'text' | 'start'>[];
 }
 
@@ -36,19 +44,19 @@ export function withFollowers(entries: readonly Entry[]): readonly Entry[] {
 /** Each host's events, in order. */
 export type Hosts = ReadonlyMap<string, readonly Entry[]>;
 
-/** An entry's number among its host's events, counting from 1. */
+/** An entry's number among its host's events, from 1: the host's own component of the clock. */
 export function countOf({ host, clock }: Entry): number {
   return clock.get(host) ?? 0;
 }
 
-/** Looks up a host's event by its count. */
+/** Looks up event number `count` of a host. */
 export function entryOf(hosts: Hosts, { host, count }: Source): Entry | undefined {
   const entries = hosts.get(host) ?? [];
   const entry = entries[indexFrom(entries, count)];
   return entry !== undefined && countOf(entry) === count ? entry : undefined;
 }
 
-/** The index of a host's first event with at least this count. */
+/** The index of a host's first event whose number is at least `count`. */
 export function indexFrom(entries: readonly Entry[], count: number): number {
   const guess = entries[count - 1];
   if (guess !== undefined && countOf(guess) === count) return count - 1;

@@ -8,6 +8,8 @@ import { type Entry, type Hosts, withFollowers } from './entries.js';
 import { type Layout, type LogText, positionIn, type Span } from './layout.js';
 import { type EventKinds, type EventOptions, type LogMessages, missingOf } from './messages.js';
 
+/* The notes that tell a user how a vector-clock log was interpreted. */
+
 /** Notes on the number of events in a log and their layout. */
 export function layoutNotes(hosts: Hosts, { title, warning }: Layout): readonly string[] {
   const entries = [...hosts.values()].flat();

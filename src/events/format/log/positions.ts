@@ -1,6 +1,6 @@
 import type { PositionalClock } from './clock.js';
 
-/** One host's events, reduced to their positional clocks. */
+/** One host's events, reduced to their positional clocks, which name no hosts: `[1, 0, 2]`. */
 type Events = readonly { readonly clock: PositionalClock }[];
 type EventsByHost = ReadonlyMap<string, Events>;
 

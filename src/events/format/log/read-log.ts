@@ -41,9 +41,7 @@ export interface LogOptions extends EventOptions {
    * that matches the most lines.
    */
   readonly parser?: RegExp | undefined;
-  /**
-   * Matches the separator between two executions. Its group `trace` names the second one.
-   */
+  /** Matches the separator between two executions. Its group `trace` names the second one. */
   readonly separator?: RegExp | undefined;
   /** The name of the execution to read, or its number from 1. */
   readonly execution?: string | undefined;

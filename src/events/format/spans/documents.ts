@@ -16,9 +16,10 @@ export interface ExportPart {
 }
 
 /**
- * Finds the documents in a program's output by matching brackets. A document starts at the
- * beginning of a line, after a logger's prefix, or right after another document, and may span many
- * lines. Other text, and lines from other containers, may appear in between.
+ * Finds the documents (top-level JSON values, or objects as Node prints them) in a program's output
+ * by matching brackets. A document starts at the beginning of a line, after a logger's prefix, or
+ * right after another document, and may span many lines. Other text, and lines from other
+ * containers, may appear in between.
  */
 export class ExportSplitter {
   readonly #open = new Map<string | undefined, OpenDocument>();

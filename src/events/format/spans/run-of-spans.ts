@@ -46,6 +46,7 @@ const COMPUTE: Event = { kind: 'compute' };
 /** Maximum depth of a span's chain of causes, for the purpose of ordering events. */
 const MAX_DEPTH = 1000;
 
+/** Collects each process's events. A span's causes are its parent and its linked spans. */
 class Draft {
   readonly #names: readonly string[];
   readonly #events: readonly TimedEvent[][];

@@ -84,14 +84,16 @@ class ReadyOrder implements EventOrder<EtcdEvent> {
   }
 }
 
+/** An event as etcd traced it (`told`), and the server that logged it. */
 interface EtcdLine {
   readonly server: string;
   readonly told: EtcdEvent;
 }
 
 /**
- * Derives Raft events from an etcd trace and checks them. A line with an early fault may be pushed
- * again, because its meaning is derived from the checker's current state.
+ * Derives Raft events from an etcd trace and checks them. A line whose cause has not been logged
+ * yet (an early fault) may be pushed again, because its meaning is derived from the checker's
+ * current state.
  */
 class EtcdChecker {
   #checker: RaftChecker;

@@ -8,9 +8,11 @@ import { fault, type TraceFault } from '../rule.js';
 import type { EtcdEvent } from './event.js';
 
 /**
- * Infers what one etcd server has made durable. The trace does not show writes, but etcd releases
- * a vote or an acknowledgement only after the write, with or without `AsyncStorageWrites`. So a
- * response that has been received proves the write, and a restart shows what else survived.
+ * Infers what one etcd server has made durable. The trace does not show writes, but etcd releases a
+ * vote or an acknowledgement only after the write, with or without `AsyncStorageWrites`. So a
+ * response that has been received proves the write, and a restart shows what else survived. Each
+ * version of the log is represented by its last entry. In a merged trace, only each server's own
+ * lines are in order.
  */
 export class EtcdDurability {
   /** For each term, the highest received acknowledgement that has not become a `persist` yet. */

@@ -6,20 +6,24 @@ import { Coverage } from './coverage.js';
 
 /**
  * A ballot and what the trace has shown about it so far. Each slot is a separate instance of
- * consensus, so the same ballot can have a different history, and even owner, in each one.
+ * consensus, so the same ballot can have a different history, and even owner, in each one. The base
+ * class `Rank` parses and compares ballots. A server's ID is its position in the trace header.
  */
 export class BallotRecord extends Rank {
   /** The first "prepare" or "propose" in each slot. Its server owns the ballot there. */
   readonly uses = new Coverage<{ readonly place: number; readonly line: number }>();
   /** The line on which phase 1 starts in each slot. */
   readonly startedIn = new Coverage<number>();
-  /** Each server's promises. `isAnswer` means that a "prepare" for one of its slots came first. */
+  /**
+   * The promises by server ID. `isAnswer` means that a "prepare" for one of the promise's slots
+   * came first.
+   */
   readonly promises = new Map<
     number,
     Coverage<{ readonly line: number; readonly isAnswer: boolean }>
   >();
 
-  /** Forgets the individual slots below `first`, and returns whether any others remain. */
+  /** Forgets the individual slots below `firstSlot`, and returns whether any others remain. */
   dropBelow(first: number): boolean {
     const all = [this.uses, this.startedIn, ...this.promises.values()];
     return all.map((coverage) => coverage.dropBelow(first)).includes(true);
@@ -49,7 +53,7 @@ export class BallotTable {
       : ballot === this.#first;
   }
 
-  /** Looks up a ballot by name. Returns a fault at `path` if the name is invalid. */
+  /** Returns a ballot's record, creating it if needed, or a fault at `path` for an invalid name. */
   find(written: BallotName, path?: Path): BallotRecord | TraceFault {
     const name = canonicalName(written);
     const found = this.known.get(name) ?? this.#add(name, path ?? ['ballot']);
@@ -57,7 +61,7 @@ export class BallotTable {
     return found;
   }
 
-  /** Forgets what is known about the individual slots below `first`. */
+  /** Forgets what is known about the individual slots below `firstSlot`. */
   dropBelow(first: number): void {
     for (const ballot of this.#active) if (!ballot.dropBelow(first)) this.#active.delete(ballot);
   }

@@ -16,7 +16,10 @@ import { checkPhaseTwo } from './phase-two.js';
 import { votersOf } from './quorum.js';
 import { beforeFirst, type PaxosContext, TraceState } from './state.js';
 
-/** Checks Multi-Paxos events one at a time. Do not use it after a fault without `isEarly`. */
+/**
+ * Checks Multi-Paxos events one at a time. If a fault has `isEarly`, the event's cause may still
+ * follow, and the event may be pushed again. Do not use the checker after any other fault.
+ */
 export class TraceChecker {
   readonly #state: TraceState;
   #events = 0;

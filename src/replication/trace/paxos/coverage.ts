@@ -4,7 +4,11 @@ import type { SlotRange } from '../event.js';
 /** Individual slots, plus `from` and above. `from` may be Infinity. */
 export type SlotSet = Required<SlotRange>;
 
-/** For each slot, the first of several events that covered it. `Mark` describes such an event. */
+/**
+ * Remembers, for each slot, the first event that covered it. An event such as a promise covers
+ * individual slots, or is open-ended and covers all slots from some slot on. `Mark` is what the
+ * caller stores about an event, such as its line.
+ */
 export class Coverage<Mark> {
   /** The open-ended events, each of which starts lower than the one before it. */
   readonly #open: { readonly from: number; readonly mark: Mark }[] = [];

@@ -13,6 +13,11 @@ import type { ServerRecord } from './server.js';
 import type { ProposalRecord, SlotRecord } from './slot.js';
 import type { PaxosContext, TraceState } from './state.js';
 
+/*
+ * The rules for learning and executing values, recovery and snapshots in a Multi-Paxos trace. An
+ * `earlyFault` is one that a later line from another server could still resolve.
+ */
+
 /** A server learns a slot's chosen value. A quorum must already have accepted that value. */
 export function checkChosen(at: PaxosContext, event: ChosenEvent): TraceFault | undefined {
   const { state, server } = at;

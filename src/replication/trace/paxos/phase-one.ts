@@ -11,6 +11,12 @@ import { Coverage, type SlotSet, slotsAbove } from './coverage.js';
 import { showVote } from './slot.js';
 import { beforeFirst, type PaxosContext } from './state.js';
 
+/*
+ * The rules for "prepare" and "promise" events in a Multi-Paxos trace. Each check returns the rule
+ * that the event breaks, or else records the event. An `earlyFault` is one that a later line from
+ * another server could still resolve.
+ */
+
 /**
  * A proposer begins a ballot in some slots. If it has already begun that ballot in one of them, it
  * repeats its request for promises. What it has done in other slots does not matter.

@@ -7,6 +7,12 @@ import { quorumText, type Voters } from './quorum.js';
 import { ProposalRecord, type SlotRecord, showVote } from './slot.js';
 import type { PaxosContext } from './state.js';
 
+/*
+ * The rules for "propose" and "accept" events in a Multi-Paxos trace. An `earlyFault` is one that a
+ * later line from another server could still resolve. Fields such as `acceptedIn` hold line
+ * numbers, where 0 means none yet.
+ */
+
 /** A proposer asks the acceptors to accept a value, or an acceptor accepts it. */
 export function checkPhaseTwo(
   at: PaxosContext,

@@ -30,6 +30,7 @@ export class ServerRecord extends TracedServer {
   }
 }
 
+/** For each rule, the code to report instead if the server crashed between the two lines. */
 const FORGOTTEN = {
   'trace.promise-not-higher': 'trace.promise-forgotten',
   'trace.accept-below-promise': 'trace.promise-forgotten',

@@ -40,6 +40,7 @@ export class TraceState {
   /** The last slot that was truncated, and the line with that event. */
   truncated: number;
   truncatedIn = 0;
+  /** The number of slots that have a chosen value. */
   chosen = 0;
 
   constructor(header: TraceHeader) {

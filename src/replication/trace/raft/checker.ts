@@ -27,8 +27,9 @@ import { type RaftContext, RaftState } from './state.js';
 import { checkAppend, checkReconfigure, checkRemove } from './storage.js';
 
 /**
- * Checks Raft events one at a time. An event with an early fault has no effect and may be pushed
- * again. Do not use the checker after any other fault.
+ * Checks Raft events one at a time. If a fault has `isEarly`, the event's cause may still follow.
+ * Such an event has no effect and may be pushed again. Do not use the checker after any other
+ * fault.
  */
 export class RaftChecker {
   readonly state: RaftState;

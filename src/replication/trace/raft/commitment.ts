@@ -6,7 +6,16 @@ import { type RaftEntry, type RaftTerm, showEntry } from './entry.js';
 import type { RaftContext } from './state.js';
 import { quorumIndex, setWithoutMajority, showVoters } from './voters.js';
 
-/** Counts the server's durable copy of an entry that it appended in the entry's own term. */
+/*
+ * Works out which entries of a Raft log are committed, and checks the servers' claims against that.
+ * A log is represented by its last entry, so a `RaftEntry` is also the log that ends with it. An
+ * `earlyFault` is one that a later line from another server could still resolve.
+ */
+
+/**
+ * Records the server's durable copy of an entry that it appended in the entry's own term, and
+ * commits the entry if that completes a quorum.
+ */
 export function countCopy(at: RaftContext, { index, term }: RaftEntry): TraceFault | undefined {
   const { name } = at.server;
   const stored = term.leader?.stored;
@@ -15,8 +24,8 @@ export function countCopy(at: RaftContext, { index, term }: RaftEntry): TraceFau
 }
 
 /**
- * Commits what a quorum has stored in a term, with all entries before it. A copy
- * that a later leader sends is never counted, so figure 8 of the Raft paper needs no special case.
+ * Commits what a quorum has stored in a term, with all entries before it. A copy that a later
+ * leader sends is never counted, so figure 8 of the Raft paper needs no special case.
  */
 export function countCopies(
   at: RaftContext,
@@ -50,6 +59,7 @@ export function checkCommit(at: RaftContext, index: number, verb: string): Trace
   return undefined;
 }
 
+/** Returns a fault if `log` and the committed log have different entries at some index. */
 function mismatchFault(
   { state, server }: RaftContext,
   log: RaftEntry,
@@ -68,6 +78,7 @@ function mismatchFault(
   return fault('trace.commit-differs', ['index'], message);
 }
 
+/** Explains why an entry that the server treats as committed is not committed yet. */
 function uncommittedFault(
   { state, server }: RaftContext,
   entry: RaftEntry,

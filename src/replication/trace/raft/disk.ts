@@ -6,7 +6,10 @@ export interface LogWrite {
   readonly term: RaftTerm;
 }
 
-/** What one server has made durable, and the writes that are still in flight, oldest first. */
+/**
+ * What one server has made durable, and the writes that are still in flight, oldest first. Each
+ * version of the log is represented by its last entry.
+ */
 export class RaftDisk {
   readonly pending: LogWrite[] = [];
 

@@ -7,6 +7,12 @@ import { unannounced } from './opt-in.js';
 import type { RaftServer } from './server.js';
 import type { RaftContext, RaftState } from './state.js';
 
+/*
+ * The rules for what a Raft server persists, and what survives its restart. A log is represented by
+ * its last entry. A server has a `disk` only if the header announces "persist" events. Otherwise
+ * every append is durable at once.
+ */
+
 /** A server's log is durable through an entry, which it may since have replaced in memory. */
 export function checkPersist(
   at: RaftContext,

@@ -8,6 +8,11 @@ import type { RaftServer } from './server.js';
 import type { RaftContext, RaftState } from './state.js';
 import { setWithoutMajority } from './voters.js';
 
+/*
+ * The rules for "vote" and "lead" events in a Raft log. A server's log is represented by its last
+ * entry. An `earlyFault` is one that a later line from another server could still resolve.
+ */
+
 /** A server grants its vote. */
 export function checkVote(at: RaftContext, event: RaftEventOf<'vote'>): TraceFault | undefined {
   const { state, server, line } = at;

@@ -3,6 +3,7 @@ import type { TraceValue } from '../event.js';
 import { Rank } from '../rank.js';
 import type { VoterSets } from './voters.js';
 
+/** A term, which `Rank` parses and compares, and its leader once one is elected. */
 export class RaftTerm extends Rank {
   leader: Leadership | undefined;
 }
@@ -20,7 +21,7 @@ export interface Leadership {
   hasCommitted: boolean;
 }
 
-/** The command at an index, once a line has revealed it. */
+/** The command at an index, once a line has revealed it. `valueIn` is that line's number. */
 export interface LoggedValue {
   value: TraceValue | undefined;
   valueIn: number;
@@ -34,6 +35,7 @@ export interface LoggedValue {
 export class RaftEntry implements LoggedValue {
   value: TraceValue | undefined;
   valueIn = 0;
+  /** The line on which the entry became committed, or 0 if there is none. */
   committedIn = 0;
   /** The voters from the first line, on any server, that lists voters for this entry. */
   loggedVoters: { readonly voters: VoterSets; readonly line: number } | undefined;

@@ -7,6 +7,11 @@ import { unannounced } from './opt-in.js';
 import type { RaftServer } from './server.js';
 import type { RaftContext } from './state.js';
 
+/*
+ * The rules for a Raft server's state machine: execution, snapshots and restarts. A server's log is
+ * represented by its last entry. Fields such as `executedIn` hold line numbers.
+ */
+
 /** A server executes an entry. It may skip entries that have no command. */
 export function checkExecute(
   at: RaftContext,
@@ -89,7 +94,10 @@ export function checkRecover(
   return undefined;
 }
 
-/** A state machine may be ahead of the durable log, or start from a snapshot it never loaded. */
+/**
+ * True if the server cannot have the state after entry `index`. Its state machine may be ahead of
+ * the durable log, or start from a snapshot that it installed but never loaded.
+ */
 function unreachedFault({ state, server }: RaftContext, index: number): boolean {
   if (index <= server.executed || (state.hasRestores && index <= server.installed.index))
     return false;

@@ -4,11 +4,15 @@ import type { RaftDisk } from './disk.js';
 import type { RaftEntry, RaftTerm } from './entry.js';
 import type { VoterSets } from './voters.js';
 
-/** What the trace has shown so far about one Raft server. */
+/**
+ * What the trace has shown so far about one Raft server. Its `log` is represented by the last
+ * entry. `termIn` and `logIn` are the lines on which its term and its log last changed.
+ */
 export class RaftServer extends TracedServer {
   readonly votes = new Map<RaftTerm, { readonly candidate: string; readonly line: number }>();
   termIn = 0;
   logIn = 0;
+  /** Its commit index. */
   committed: number;
   /** True if the server restarted with an unknown state, so it may execute entries again. */
   mayReplay = false;

@@ -13,7 +13,11 @@ export interface RaftContext {
   readonly line: number;
 }
 
-/** The checker's state for a Raft log. It grows with the number of entries and terms. */
+/**
+ * The checker's state for a Raft log. It grows with the number of entries and terms. A `RaftEntry`
+ * also represents the log that ends with it. The `has…` flags say whether, according to the header,
+ * the trace has "vote", "append", "persist" and "restore" events.
+ */
 export class RaftState {
   readonly servers = new Map<string, RaftServer>();
   readonly hasVotes: boolean;
@@ -22,6 +26,7 @@ export class RaftState {
   readonly hasRestores: boolean;
   /** How many votes were accepted without comparing the voter's log with the candidate's. */
   uncomparedVotes = 0;
+  /** The log with which every server starts. */
   readonly root: RaftEntry;
   /** The log of all committed entries, whether or not a server knows that they are. */
   committed: RaftEntry;

@@ -8,6 +8,12 @@ import type { RaftServer } from './server.js';
 import type { RaftContext, RaftState } from './state.js';
 import { quorumsIntersect, sameVoters, showVoters, type VoterSets, voterSets } from './voters.js';
 
+/*
+ * The rules for changes to a Raft server's log and voters. A log is represented by its last entry,
+ * so `server.log.index` is its last index. An `earlyFault` is one that a later line from another
+ * server could still resolve.
+ */
+
 type Append = RaftEventOf<'append'>;
 
 /** A server stores an entry, replacing any conflicting entry and all later ones. */
@@ -140,7 +146,11 @@ function mismatches(
   return fault('trace.append-mismatch', ['index'], message);
 }
 
-/** Unless `isTermKnown`, the server may be in a later term, whose leader is not known. */
+/**
+ * Returns a fault if truncating the log from `index` removes a committed entry, or one that does
+ * not conflict with the leader's log. The latter is checked only if `isTermKnown`, because the
+ * server may otherwise be in a later term, whose leader is not known.
+ */
 function removalFault(
   { state, server }: RaftContext,
   index: number,
