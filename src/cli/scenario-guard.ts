@@ -28,7 +28,10 @@ export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Pr
     );
 }
 
-/** Resolves symbolic links in a path, even if the file does not exist yet. */
+/**
+ * The real path of `path` or, if that cannot be resolved, of its nearest ancestor that can. The
+ * part that does not exist yet is dropped.
+ */
 async function resolveSymlinks(path: string): Promise<string> {
   return realpath(path).catch(() =>
     dirname(path) === path ? path : resolveSymlinks(dirname(path)),

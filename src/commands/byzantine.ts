@@ -26,6 +26,10 @@ import { formatOf } from './options/output.js';
 /*
  * Byzantine failures in generate, check, draw and explore. These proofs use windows instead of a
  * chain and cover any number of rounds, so they ignore -r.
+ *
+ * A double is a copy of a process with a fixed input, and a window is a set of doubles that could
+ * be the correct processes of one execution (see `kernel/byzantine/checker.ts`). A ring is the
+ * diagram of such a proof. `lying` is the name for Byzantine failures in parsed options and JSON.
  */
 
 interface ByzantineOptions {

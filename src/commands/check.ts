@@ -130,7 +130,11 @@ async function checkFile(
   return (module?.check ?? checkChain)(file, options, context);
 }
 
-/** A chain or proof for crashes also holds for Byzantine failures. Other files must be windows. */
+/**
+ * The options for checking a file with `--failures byzantine`, which is parsed as `lying`. A bound
+ * for crashes also holds for Byzantine failures, so a chain or proof is checked for crashes.
+ * Returns undefined for any other file, which must be a proof for n ≤ 3f (see `byzantine.ts`).
+ */
 function forCrashes(
   given: OrByzantine<CheckOptions>,
   format: FormatName | undefined,

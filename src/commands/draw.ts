@@ -157,6 +157,7 @@ async function draw(
     : drawGenerated(context, what, { ...options, processes });
 }
 
+/** Draws the proof that Byzantine agreement needs n > 3f (see `byzantine.ts`). */
 async function drawWindows(
   context: Context,
   options: OrByzantine<DrawOptions>,

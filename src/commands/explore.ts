@@ -139,6 +139,7 @@ function proofOptions({ failures, ...others }: Given): OrByzantine<SubjectOption
   return { ...others, failures };
 }
 
+/** The page for what the user chose to explore: a file, an algorithm or a generated proof. */
 async function subjectPage(
   context: Context,
   file: string | undefined,

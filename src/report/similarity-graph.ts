@@ -12,6 +12,12 @@ import { modelPhrase, shortestData, shortestWords } from './chain/conclusion.js'
 import type { Style } from './style.js';
 import { columns } from './table.js';
 
+/*
+ * The report of `graph`. A `Survey` holds the statistics of a similarity graph, whose nodes are
+ * facets. A facet groups the executions in which the correct processes have the same views. α^0 and
+ * α^n are the failure-free executions in which all inputs are 0 and 1, respectively.
+ */
+
 /** A statistic with its name and meaning. */
 type Row = readonly [name: string, figure: string, meaning: string];
 

@@ -21,7 +21,12 @@ const OUTCOMES = {
 
 type SolveVerdict = keyof typeof OUTCOMES;
 
-/** @param asked the number of rounds that the user asked about, if any */
+/**
+ * The answer of `solve`: how many rounds a problem needs. In `bounds`, `impossible` is the evidence
+ * for the lower bound, `possible` is an algorithm, and `theorem` says why no number of rounds is
+ * enough, if that is so.
+ * @param asked the number of rounds that the user asked about, if any
+ */
 export function boundsAnswer(model: Model, bounds: RoundBounds, asked?: number): Answer {
   const { impossible, possible, theorem } = bounds;
   const [verdict, claim] = claimOf(model, bounds, asked);
@@ -69,6 +74,10 @@ const THEOREMS: Readonly<Record<NonNullable<RoundBounds['theorem']>, string>> = 
   'quiet-round': 'Nothing fails in the last round, so the chain stays valid with more rounds.',
 };
 
+/**
+ * The answer of `solve --early`. `rows` has the earliest decision round for each number of
+ * failures, and `together` says whether one algorithm can meet all those deadlines.
+ */
 export function earliestAnswer(model: Model, { rows, together }: EarliestDeadlines): Answer {
   const deadline = rows.map(({ round, possible }) => (possible ? round : null));
   const isWhole = !deadline.includes(null);

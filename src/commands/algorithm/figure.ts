@@ -15,6 +15,11 @@ import { formatOf } from '../options/output.js';
 import { highlightedProcess, type OptionalPicture } from '../options/picture.js';
 import type { Reporter } from '../reporters/report.js';
 
+/*
+ * The figure or page that `run` and `refute` write on request. A `reference` names an algorithm: a
+ * bundled one, a file, a package or an `--exec` command.
+ */
+
 /** The options of `run` and `refute` that select and style a figure. */
 export interface FigureOptions extends OptionalPicture {
   readonly reporter: Reporter;

@@ -44,7 +44,10 @@ function otherProblemWarnings(
   return [`This algorithm is meant for another problem. To test it for that one:\n  ${command}`];
 }
 
-/** An algorithm that counts the rounds itself does not decide earlier because of `-r`. */
+/**
+ * Warns that a termination violation may only be due to `-r`, because an algorithm that counts the
+ * rounds itself does not decide earlier when the execution is cut short.
+ */
 function cutShortWarnings(judgement: Judgement, rounds: number | undefined): readonly string[] {
   if (judgement.kind !== 'refuted' || rounds === undefined) return [];
   const { violation, execution } = judgement.shrunk.counterexample;
@@ -56,7 +59,10 @@ function cutShortWarnings(judgement: Judgement, rounds: number | undefined): rea
   ];
 }
 
-/** Custom properties are only checked on request. A user who has selected any knows that. */
+/**
+ * Lists the custom properties that were not checked, because `--property` did not select them.
+ * Unless `--rules` is given, a refutation or any use of `--property` suppresses the warning.
+ */
 function uncheckedPropertyWarnings(
   context: Context,
   { kind, unchecked }: Judgement,

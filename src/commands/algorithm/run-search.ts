@@ -22,6 +22,12 @@ import {
 } from '../options/algorithm.js';
 import { modelError } from '../options/model.js';
 
+/*
+ * Runs a user's algorithm for a command, within time and memory limits, and turns its failures into
+ * command errors. A `reference` names an algorithm: a bundled one, a file, a package or an `--exec`
+ * command.
+ */
+
 /** Tries to refute an algorithm. @throws CommandError if the request has no model */
 export async function runSearch(
   context: Context,

@@ -10,7 +10,8 @@ import type { Context } from '../framework/context.js';
 import { performWithinLimit } from '../framework/perform.js';
 
 /**
- * A chain for a model with a problem: the strategy's if that applies, and else one from a search.
+ * A chain for a model whose `problem` replaces the textbook's consensus, for example by broadcast.
+ * The strategy constructs the chain if it can, and otherwise a search finds one.
  * @throws CommandError if there is none, or the search reaches its limit
  */
 export async function problemChain(

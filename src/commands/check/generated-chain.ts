@@ -35,6 +35,12 @@ import { GeneratedLinks } from './generated-links.js';
 import { type CheckOptions, firstFileOnlyOption, poolFor } from './options.js';
 import { readResultFile } from './result-file.js';
 
+/*
+ * `check` without a file. A long chain can be checked in shards, each of which covers one stretch,
+ * or range of links. A `Similar` holds the progress: so many valid links lead from one execution to
+ * another. It is saved with its `Origin`, which says what was checked, so that a check can resume.
+ */
+
 /** The placeholder for the file name in reports. */
 const SOURCE = '<generated>';
 

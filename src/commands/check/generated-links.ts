@@ -42,6 +42,7 @@ export class GeneratedLinks {
     this.#deadline = now + Math.max(SINGLE_THREAD_MS, 2 * (now - start));
   }
 
+  /** The part that has been checked so far: its two ends and its number of links. */
   get known(): Similar {
     return this.#check.known;
   }

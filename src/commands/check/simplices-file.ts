@@ -13,7 +13,10 @@ import { type CheckFile, type CheckOptions, rejectChainOptions } from './options
 /** This many views and faces take a few gigabytes. */
 const MAX_KEPT = 10_000_000;
 
-/** Checks simplices for k-set agreement while reading them. */
+/**
+ * Checks a lower-bound proof for k-set agreement while reading it. The proof is a list of
+ * simplices, each of which consists of the views of k+1 correct processes in one execution.
+ */
 export const check: CheckFile = async ({ name: file, input }, options) => {
   rejectChainOptions(options);
   rejectProofOptions(options);

@@ -22,6 +22,11 @@ import type { AlgorithmModelOptions } from '../options/model.js';
 import { assertSameProblem, withChosenProblem } from '../options/problem.js';
 import type { GivenOptions, SelectionOptions } from './options.js';
 
+/*
+ * Gets the executions that `draw` shows from a generated chain, a file or the command line. An
+ * excerpt is a sequence of consecutive executions of a chain.
+ */
+
 /**
  * The executions `from` to `to` of a generated chain.
  * @throws CommandError if they do not fit in one diagram
@@ -118,7 +123,10 @@ export function assertOneOrTwo(what: readonly string[], options: SelectionOption
 
 const FAILURE = new RegExp(`p(\\d{1,4})${FAILURE_SIGN}(\\d{1,4})`, 'g');
 
-/** If f counts messages, it is set to allow losing all of them, since diagrams do not show f. */
+/**
+ * Fills in missing options with the smallest model that contains the executions. But if f counts
+ * lost messages, it allows losing all of them, since diagrams do not show f.
+ */
 function smallestModel(
   texts: readonly string[],
   { faulty, rounds, failures = weakestFailures(texts) }: GivenOptions,

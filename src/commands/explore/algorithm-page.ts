@@ -116,8 +116,9 @@ async function pageOf(
 }
 
 /**
- * Searches briefly if the reader can go on in the page or has chosen an execution. Otherwise it
- * searches as `refute` does.
+ * Looks for a counterexample to open the page with. A brief search is enough if the page can run
+ * the algorithm and search further, or if `--run` chooses the execution. Otherwise this searches as
+ * `refute` does.
  */
 async function findInitialView(
   context: Context,

@@ -34,7 +34,7 @@ import { playStoryFile } from '../replicate/story.js';
 import type { SubjectOptions } from './options.js';
 
 /**
- * Reads a file as the subject of a page.
+ * Reads a file as the subject of an `explore` page, which is the data that the page shows.
  * @throws CommandError if the page cannot show it
  */
 export async function fileSubject(
@@ -60,7 +60,7 @@ export async function fileSubject(
   return result.subject;
 }
 
-/** A proof may hold for any model, so -n, -f and -r choose one. */
+/** Rejects the options for a generated chain. A proof file still takes -n, -f and -r. */
 function rejectChainOptions(options: SubjectOptions, isProof: boolean): void {
   const { algorithm, processes, faulty, rounds, strategy, failures, values } = options;
   if (algorithm !== undefined)

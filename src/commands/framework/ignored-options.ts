@@ -1,6 +1,6 @@
 /*
- * Options that only apply to some outputs. Command lines that gave them elsewhere have always
- * worked, so they get a note and not an error.
+ * Some options apply only to some outputs, as `--theme` does. Giving one for another output causes
+ * a note and not an error, so that existing command lines keep working.
  */
 
 import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';

@@ -54,7 +54,7 @@ export async function openFor(
   throw new CommandError(fault, file.name);
 }
 
-/** Maximum size of a file that `readLine` reads, in MiB. */
+/** Maximum size of a file that `readAsOneLine` reads, in MiB. */
 const MAX_LINE_MIB = 64;
 
 /** Reads a file, or standard input for `-`, and joins its lines with spaces. */

@@ -56,7 +56,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--processes': '-n',
 };
 
-/** The command line that is meant by an unknown command and the words after it, by meaning. */
+/** The intended command line, if an unknown command is a synonym, a subject or an algorithm. */
 export function suggestCommand(
   name: string,
   rest: readonly string[],
@@ -67,7 +67,7 @@ export function suggestCommand(
   return command ? [...command.split(' '), ...rest] : synonymsOf(SUBJECTS, name)[0]?.split(' ');
 }
 
-/** The command line with an unknown option replaced, by meaning or else by spelling. */
+/** The command line with an unknown option replaced by a synonym, or else a similar spelling. */
 export function suggestOption(
   command: CommandUnknownOpts,
   argv: readonly string[],

@@ -15,8 +15,10 @@ import { performWithinLimit } from '../framework/perform.js';
 import type { GenerateOptions } from './options.js';
 
 /**
- * Simplices that prove that k-set agreement takes more than the given number of rounds, by
- * default ⌊f/k⌋. @throws CommandError if the bound does not hold
+ * A proof that k-set agreement takes more than the given number of rounds, by default ⌊f/k⌋. Each
+ * of its simplices consists of the views of k+1 correct processes in one execution.
+ * @param agreement k
+ * @throws CommandError if the bound does not hold
  */
 export async function simplicesText(
   context: Context,

@@ -16,6 +16,12 @@ import { runCommand } from '../../report/refute/reproduce.js';
 import type { Context, ScratchSpace } from '../framework/context.js';
 import { checkPython, checkRules, pythonVersion } from './preflight.js';
 
+/*
+ * A `part` is one algorithm task of an assignment, and each of its tests is a `refute` search on
+ * the student's program. A part's rules are the instructor's module of properties and Byzantine
+ * messages. `others` names the algorithms in the student's file that were not tested.
+ */
+
 /** A test of one program. */
 interface TestCase {
   readonly program: StudentProgram;
@@ -73,7 +79,10 @@ export class Tester {
     };
   };
 
-  /** Looks for evidence where the first run has none. */
+  /**
+   * A test's result. If the first run was stopped or found a side effect, it does not show whether
+   * the algorithm is correct, so the test is run again.
+   */
   async #seekEvidence(testCase: TestCase, first: RunInFolder): Promise<TestResult> {
     const fault = faultOf(first);
     if (fault && isStopped(fault)) return this.#rerunAlone(testCase, fault);
@@ -87,7 +96,11 @@ export class Tester {
     return resultIn(testCase, first);
   }
 
-  /** An overloaded machine can cause a limit to be reached, and so can the rules' properties. */
+  /**
+   * Repeats a stopped test while no other test runs, because an overloaded machine may have caused
+   * it to reach a limit. If the instructor's properties may be the cause, it also runs without
+   * them.
+   */
   async #rerunAlone(testCase: TestCase, fault: AlgorithmFault): Promise<TestResult> {
     const alone = (it: TestCase) => this.#jobs.exclusive(() => this.#search(it));
     const rerun = await alone(testCase);

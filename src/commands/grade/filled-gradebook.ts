@@ -9,9 +9,11 @@ import type { Files } from '../framework/files.js';
 import { backUp } from './outputs.js';
 
 /**
- * Writes the export at `path` with its grades as FILE-filled.csv, and returns a report. A hidden
- * file records what was computed, so that the next run can tell which cells were edited by hand.
- * Without that record, an edit looks like an outdated result, so every cell is recomputed.
+ * Fills in the Moodle or Canvas export `sheet`, which was read from `path`, with the grades in
+ * `book`. Saves it as FILE-filled.csv, and returns a report.
+ *
+ * A hidden file records what was computed, so that the next run can tell which cells were edited by
+ * hand. Without that record, an edit looks like an outdated result, so every cell is recomputed.
  */
 export async function writeFilled(
   files: Files,

@@ -1,4 +1,8 @@
-/* Errors that would otherwise be every student's. Each check runs a correct algorithm. */
+/*
+ * Checks the instructor's setup, so that its errors are not blamed on every student. The Python
+ * interpreter and the rules (a module of properties and Byzantine messages) are each tried with an
+ * algorithm that is known to run.
+ */
 
 import type { AlgorithmTask } from '../../exercises/grading/assignment.js';
 import { bytesOf } from '../../input/bytes.js';

@@ -9,7 +9,10 @@ import type { Context } from '../framework/context.js';
 import { tooLarge } from '../framework/drawable.js';
 import { performWithinLimit } from '../framework/perform.js';
 
-/** More facets blur together. */
+/**
+ * With more nodes than this, the figure blurs. Each node is a facet, which groups the executions in
+ * which the correct processes have the same views.
+ */
 const MAX_FACETS = 10_000;
 
 /** Beyond these limits, it would be slow even to find out that there are too many facets. */

@@ -13,7 +13,11 @@ import type { Work } from '../../work.js';
 import { CommandError } from '../framework/command-error.js';
 import { modelArguments } from '../options/model.js';
 
-/** Exports a similarity graph in the given format. @throws CommandError if no algorithm exists */
+/**
+ * Exports a similarity graph in the given format.
+ * @param isRenamed whether dot, graphml and csv merge executions that are equal up to renaming
+ * @throws CommandError if the format is `algorithm` and no algorithm exists
+ */
 export function* graphExport(
   model: Model,
   format: 'dot' | 'graphml' | 'csv' | 'dimacs' | 'algorithm',

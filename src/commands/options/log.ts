@@ -25,9 +25,7 @@ function eventExpression(text: string): RegExp {
   return regularExpression(text);
 }
 
-/**
- * Options for reading a vector-clock log. Commander does not accept an interface here.
- */
+/** Options for reading a vector-clock log. Commander does not accept an interface here. */
 export type LogFileOptions = {
   readonly log?: boolean | undefined;
   readonly parser?: RegExp | undefined;

@@ -124,6 +124,7 @@ export interface AlgorithmModelOptions extends Omit<ModelOptions, 'failures'> {
   readonly failures?: AlgorithmFailures | undefined;
 }
 
+/** The options `O`, in which `failures` may also be `lying`, meaning Byzantine. */
 export type OrByzantine<O> = Omit<O, 'failures'> & {
   readonly failures?: Failures | 'lying' | undefined;
 };

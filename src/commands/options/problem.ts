@@ -13,6 +13,11 @@ import { modelError } from './model.js';
 import { parseWholeNumber } from './number.js';
 import { withOptions } from './with-options.js';
 
+/*
+ * A problem is a variant of consensus, which `--validity`, `--uniform` and `--deadline` select. A
+ * model without a `problem` stands for the textbook's consensus.
+ */
+
 const FOR_CHAINS = 'The default is weak, or proposed with --uniform or --deadline';
 
 /**

@@ -11,6 +11,11 @@ import type { OutputForm } from '../framework/declaration.js';
 import { namingOf } from '../options/naming.js';
 import { parseWholeNumber } from '../options/number.js';
 
+/*
+ * `--slots` and `--table`. A slot table shows what each server knows about each slot of the
+ * replicated log at one moment.
+ */
+
 export function tableOption() {
   return new Option('--table <number>', 'draw only this slot table (numbered from 1)')
     .argParser(parseWholeNumber)

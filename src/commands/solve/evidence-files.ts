@@ -14,7 +14,10 @@ import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { Reply } from '../framework/declaration.js';
 
-/** Where `solve` writes its two halves. */
+/**
+ * Where `solve` writes the evidence for its answer: a chain or proof for the lower bound, and an
+ * algorithm for the upper bound.
+ */
 export interface EvidenceFiles {
   readonly chain?: string | undefined;
   /** The file for the figure. */

@@ -19,7 +19,7 @@ export interface PyodideSetup {
   readonly timeout: number;
 }
 
-/** The callbacks of an interpreter's user. */
+/** The callbacks of the code that sends requests to an interpreter. */
 export interface PyodideListener {
   /** Receives any output that bypasses `sys.stdout` and `sys.stderr`. */
   readonly onOutput: (text: string) => void;
@@ -27,7 +27,10 @@ export interface PyodideListener {
   readonly keepAlive?: () => void;
 }
 
-/** The part of Pyodide's interface that is used here. Only the site depends on the package. */
+/**
+ * The part of Pyodide's interface that is used here. Its own types are unavailable, because only
+ * the build of sameview's website (`tools/site/python.ts`) depends on the package.
+ */
 interface Pyodide {
   readonly FS: {
     mkdirTree(path: string): void;
@@ -43,8 +46,8 @@ interface Pyodide {
 const SIGINT = 2;
 
 /**
- * Starts an interpreter in this thread, which must be a module worker. The returned function hands
- * it to its only user.
+ * Starts an interpreter in this thread, which must be a module worker. Call the returned function
+ * once, to attach a listener and get the interpreter.
  */
 export async function startPyodide(
   { assets, files, directory, timeout }: PyodideSetup,

@@ -12,6 +12,7 @@ import { fromPython, type PythonClass, type PythonState, type stepsOf } from './
 /** A Python interpreter that has imported the user's file. */
 export interface LoadedClass {
   readonly session: PythonSession;
+  /** What the driver found in the file, such as the class's name, settings and checks. */
   readonly found: PythonClass;
 }
 

@@ -28,7 +28,10 @@ const WORK_PER_CHARACTER = 0.3;
 export const OTHER_HASH_SEEDS: readonly number[] = [1, 2, 3, 4, 5, 6];
 
 /**
- * Plain runs of a Python class.
+ * Provides what plain runs of a Python class need: an `Algorithm` that makes them, their cost, and
+ * variants with other hash seeds. In `loaded`, `session` is the connection to the interpreter, and
+ * `found` describes the class. Requests name methods in `sameview_driver/steps.py` or, after
+ * `plain.`, in `plain.py`.
  * @param start loads the class again, in another interpreter whose output is hidden
  */
 export function plainProgramOf(
@@ -38,6 +41,7 @@ export function plainProgramOf(
   const { session, found } = loaded;
   const another = (hashSeed: number): LoadedClass => {
     const other = start(hashSeed);
+    // `false` turns off watching for changes to shared data, such as global variables.
     other.session.request(['prepare', false]);
     other.session.request(['plain.is_available']);
     return other;
@@ -48,11 +52,14 @@ export function plainProgramOf(
     return plainAdapterOf(other);
   };
   const isAvailable = once(() => session.request<boolean>(['plain.is_available']));
-  // A search makes too many runs to start interpreters, and a check must see all the states.
+  // Processes in one interpreter still share libraries, so each gets its own interpreter if the
+  // code uses a library that may keep data. But a search makes too many runs for that, and the
+  // user's `always` and `sometimes` checks need the states of all processes in one interpreter.
   let isPerProcess =
     !session.options.isSearch &&
     found.assumptions.some(({ kind }) => kind === 'library') &&
     found.always.length + found.sometimes.length === 0;
+  // Messages travel between interpreters as text, so a message without a text form rules that out.
   const onTextless = (): void => {
     isPerProcess = false;
   };
@@ -85,6 +92,7 @@ export function plainProgramOf(
   };
 }
 
+/** Declares to the runtime how the adapter's states and messages work, and what a call costs. */
 function registerAdapter(
   loaded: LoadedClass,
   adapter: Algorithm,

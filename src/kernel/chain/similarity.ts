@@ -13,8 +13,9 @@ export type Similarity =
 
 /**
  * Determines for every process p whether α ~p β, which means that p is correct and has the same
- * view in both executions. A model's `problem` may allow more such witnesses (see `carries`). This
- * function compares who hears from whom, round by round, and never builds a view.
+ * view in both executions. A model with uniform agreement or deadlines allows more such witnesses
+ * (see `carries` in `problem.ts`). This function compares who hears from whom, round by round, and
+ * never builds a view.
  * @lemma L2
  * @throws RangeError if `model` is invalid; call `modelFault` first
  */

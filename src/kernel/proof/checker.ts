@@ -63,7 +63,10 @@ type Verdict = ProofVerdict | undefined;
 export class ProofChecker {
   readonly model: Model;
   readonly #cases = new Map<number | string, CheckedCase>();
-  /** Checked cases, each representing all cases that differ from it only in their round. */
+  /**
+   * A cache of checked cases, keyed by `keyInAnyRound`. A case that differs from one of these
+   * examples only in its round reuses that example's result.
+   */
   readonly #examples = new Map<string, CheckedCase>();
   /** The stack of open cases. Each one uses the next, and the last is the current case. */
   readonly #path: CheckedCase[] = [];
@@ -77,7 +80,9 @@ export class ProofChecker {
   readonly #isNamed: boolean[];
   #numbers: number[] = [];
   #case: CheckedCase;
+  /** Scratch space for the processes whose views differ across a link. */
   readonly #differ: ProcessSet;
+  /** The last execution of the theorem's chain. */
   #end: Execution | undefined;
   #steps = 0;
   #stepsBefore = 0;
@@ -335,7 +340,10 @@ export class ProofChecker {
     return added;
   }
 
-  /** @lemma L2 */
+  /**
+   * Checks a link that removes or restores one sender's messages in one round.
+   * @lemma L2
+   */
   #messages(link: Messages<number>, isRemoval: boolean): Verdict {
     const failures = this.#failures;
     const round = evaluate(link.round, this.#numbers);
@@ -352,7 +360,10 @@ export class ProofChecker {
     return this.#budget(link) ?? this.#link(link, receivers, sender, round);
   }
 
-  /** @lemma L2 */
+  /**
+   * Checks a link that flips one process's input, which is a `propose` statement.
+   * @lemma L2
+   */
   #propose(link: Proposal<number>, undo: boolean): Verdict {
     if (this.#case.lemma !== undefined) throw new RangeError('a lemma that flips an input');
     const process = this.#process(link.process);
@@ -363,9 +374,9 @@ export class ProofChecker {
   }
 
   /**
-   * Checks that the witness (or some process, if none is named) is correct and has the same view
-   * before and after `changed` changes. At the end of `round`, only the views of `differing`
-   * differ.
+   * Checks that the witness (or some process, if none is named) is correct and has the same view on
+   * both sides of a link. The link alters the input or the messages of the process `changed`, which
+   * therefore cannot be the witness. After `round`, only the views of `differing` differ so far.
    */
   #link(
     link: Messages<number> | Proposal<number>,
@@ -398,8 +409,8 @@ export class ProofChecker {
   }
 
   /**
-   * The failures at one end of a lemma, or undefined if any is before the lemma's round or after
-   * the last round. Messages to `dead` processes are left out.
+   * The failures that a lemma's `from` or `to` clauses describe, or undefined if any is before the
+   * lemma's round or after the last round. Messages to `dead` processes are left out.
    */
   #ends(
     clauses: readonly Clause<number>[],
@@ -464,7 +475,11 @@ export class ProofChecker {
     this.#isNamed[p] = true;
   }
 
-  /** The selected processes in increasing order, or undefined if there are too few. */
+  /**
+   * The selected processes in increasing order, or undefined if there are too few. The kind `end`
+   * selects the lowest or highest `count` of the unnamed live processes, and `but` selects the
+   * rest.
+   */
   #selection(selection: ProcessSelection<number>): number[] | undefined {
     if (selection.kind === 'named') return selection.processes.map((it) => this.#process(it));
     const others: number[] = [];
@@ -521,7 +536,7 @@ export class ProofChecker {
 
 /**
  * A lemma's `from` and `to` may name only its parameters, so that they mean the same for all
- * arguments. Each may name a process only once, or the count in `#areAll` would be wrong.
+ * arguments. Each may name a process only once, or the count in `#failExactly` would be wrong.
  */
 function assertOwn({ processes, from, to }: ProofLemma<number>): void {
   for (const clauses of [from, to]) {

@@ -95,7 +95,11 @@ export function placeOf(error: unknown): SourcePlace | undefined {
   }
 }
 
-/** Follows the file name in stack frames of a module's extra instance, whose lines may differ. */
+/**
+ * The user's module may be compiled a second time, to give each process its own module-level
+ * variables (`isolation/node/instances.ts`). That code may have other line numbers, so its stack
+ * frames have this suffix after the file name.
+ */
 export const INSTANCE_SUFFIX = '?instance';
 
 /** The stack frames of `error` above the first frame in the file that created `here`. */

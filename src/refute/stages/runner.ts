@@ -25,12 +25,30 @@ import type { StageSubject } from './subject.js';
 import { algorithmSummary, loadedOf, violatedInSearch } from './subject.js';
 
 /**
- * Runs stages (`stage.ts`) for one algorithm, model and coin. Nothing else in a plan calls the
- * user's code.
+ * Runs the stages of testing an algorithm, for one model and one value of the common coin. The plan
+ * (`../plan/policy.ts`) chooses each next stage, and calls the user's code only through this class.
+ * `stage.ts` has the details of these stages:
+ *
+ * - `load` prepares the algorithm. Together with the properties to check, it is the subject of the
+ *   later stages.
+ * - `impossibility` and `chain` look for a counterexample by following a proof: that no number of
+ *   rounds is enough, or that the algorithm has too few.
+ * - `random` runs random executions.
+ * - `merged` searches all executions, and merges those that reach the same state. It caches the
+ *   algorithm's steps in tables.
+ * - If executions cannot be merged, `each` runs them one by one. `suggested` runs only the one that
+ *   an approximate search suggests, and then random ones.
+ * - `plain-runs` compares a search's results with plain runs, in which processes share nothing and
+ *   states are never copied.
+ * - `counterexample` shrinks and confirms a violation. `fault` does so for an error in the user's
+ *   code, such as an exception.
+ * - `sometimes` makes the later stages look for an execution that reaches a given condition.
+ * - `summary` collects what a verdict without a counterexample reports.
  */
 export class StageRunner {
+  /** The loaded copies of the user's program: one for all processes, or one for each. */
   readonly #instances: Instances;
-  /** The requested problem, and the one that the searches work on now. */
+  /** The subject that the user asked about, and the one that the searches work on now. */
   #requested: StageSubject | undefined;
   #current: StageSubject | undefined;
   /** The merged searches for each of these. */
@@ -116,6 +134,10 @@ export class StageRunner {
     return this.#loaded();
   }
 
+  /**
+   * Reports the facts from which the plan chooses the next stages. One faster search puts proxies
+   * into states, so it is ruled out if the user's code may notice them.
+   */
   #loaded(): StageResult {
     return { kind: 'passed', loaded: loadedOf(this.#current!, this.#instances.mayNoticeProxies) };
   }
@@ -127,6 +149,11 @@ export class StageRunner {
     return { kind: 'faulty', fault: simplestFault(simulator, fault, shrinkLimit) };
   }
 
+  /**
+   * The summary says what was checked, and which side effects were seen. The optional overview
+   * shows how the algorithm behaves: an example execution and, if it decides early, in which
+   * rounds.
+   */
   *#summary(hasOverview: boolean): Work<StageResult> {
     const subject = this.#requested!;
     const { simulator } = subject;
@@ -144,7 +171,8 @@ function* comparedWithPlainRuns(
   searched: SearchedTables | undefined,
 ): Work<StageResult> {
   const { outcomes, ...findings } = yield* crossCheck(simulator, searched);
-  // Invariants would have to run each execution again.
+  // Only the standard properties, which are strings, are checked here. The others include
+  // invariants on states, which an outcome lacks, so each execution would have to be run again.
   const properties = problem.properties.filter((it) => typeof it === 'string');
   for (const [i, outcome] of outcomes.entries()) {
     const found = counterexample(outcome, { ...problem, properties });
@@ -155,7 +183,10 @@ function* comparedWithPlainRuns(
   return { kind: 'passed', ...findings };
 }
 
-/** Runs work that looks up steps in the tables of a finished search. */
+/**
+ * Runs work that looks up steps in the tables of a finished search, without counting it towards
+ * that search's limit. If the search dropped unused fields from states, reading one is detected.
+ */
 function withTablesOf<T>(search: PassedSearch | undefined, work: Work<T>): Work<T> {
   const guarded = search?.deadFields?.guarding(work) ?? work;
   return search?.tables.meter.uncharged(guarded) ?? guarded;

@@ -28,6 +28,12 @@ import {
 import { renderComparisons } from './similarity.js';
 import { typedLink } from './typed-link.js';
 
+/*
+ * The answers of `check`. A fault here is an error in the checked file, not a process failure.
+ * `standings` compare each process's views in the two executions of a link. As a parameter, `first`
+ * is the number that is shown for the first process, 0 or 1.
+ */
+
 /** The answer for an accepted file of any format: what it proves, one sentence per line. */
 export function acceptedAnswer(file: string, sentences: readonly string[], data: object): Answer {
   return {

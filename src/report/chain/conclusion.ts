@@ -91,8 +91,9 @@ function witnessText(model: Model): string {
 }
 
 /**
- * For a chain with a problem, why its ends are forced. For one that misses the textbook bound, the
- * validity condition for which it is a proof.
+ * If the model states its own problem, explains why validity forces different decisions at the
+ * chain's ends. Otherwise, if the chain does not prove the textbook bound, names a stronger
+ * validity condition for which it does.
  */
 export function validityRemarks({ model, start, end, shard }: ProvenChain, first = 0): string[] {
   if (model.problem) {

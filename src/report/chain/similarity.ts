@@ -15,6 +15,12 @@ import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import { modelPhrase } from './conclusion.js';
 
+/*
+ * Two executions are similar if they have a witness: normally a process that is correct and has the
+ * same view in both. `standings` hold that comparison for each process. `first` is the number that
+ * is shown for the first process, 0 or 1.
+ */
+
 /** Whether two executions of a model are similar, and what follows for algorithms. */
 export function similarityText(
   model: Model,

@@ -16,7 +16,10 @@ import {
 /** How long each kind of scene is shown. */
 const SECONDS = { opening: 3.5, link: 2, conclusion: 7 };
 
-/** One scene per link. A contradiction is announced in a first scene and held in a last one. */
+/**
+ * Animates consecutive executions of a chain, with one scene per link. If they lead to a
+ * contradiction, a last scene shows its two executions, and a first scene may introduce them.
+ */
 export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): ChainAnimation {
   const { model, steps } = excerpt;
   const decided = chainDecisions(excerpt, options);

@@ -6,6 +6,13 @@ import { deadlineText, problemName, whyForced } from '../../lower-bound/problem/
 import { count } from '../../text/count.js';
 import { impossibility } from '../chain/conclusion.js';
 
+/*
+ * The decisions that any correct algorithm would have to make along a chain: validity fixes one,
+ * and each valid link carries it to the next execution. In a contradiction, validity requires
+ * another value (`required`) than the one that was carried. An excerpt is a sequence of consecutive
+ * executions of a chain.
+ */
+
 export interface DecisionOptions {
   /** Whether to show the forced decisions (default true). They also need the inputs to be shown. */
   readonly decisions?: boolean | undefined;

@@ -37,6 +37,12 @@ import type { Work } from '../../work.js';
 import { impossibility } from '../chain/conclusion.js';
 import { type ChainDecisions, chainDecisions, type DecisionOptions } from './chain-decisions.js';
 
+/*
+ * Space-time diagrams of a chain. An excerpt is a sequence of consecutive executions of a chain.
+ * Each of its `steps` is one execution, which is unfolded into a run, the list of events and
+ * messages to draw.
+ */
+
 /** How a chain's executions are arranged: a single one, a pair to compare, or a row. */
 export type Arrangement = 'single' | 'link' | 'strip';
 
@@ -98,7 +104,10 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   return blank ? whole : { ...whole, caption, isChain: true, links };
 }
 
-/** Marks where the witnesses of an execution's two links decide, if only that makes them count. */
+/**
+ * With uniform agreement or deadlines, a process may be a witness only because it has decided
+ * before it fails or its views differ. Marks those decisions for the two links of execution `i`.
+ */
 function withEarlyDecisions(step: DrawnStep, excerpt: Excerpt, i: number, value = 'v'): DrawnStep {
   const { model, steps } = excerpt;
   if (!hasMoreWitnesses(model)) return step;

@@ -6,7 +6,11 @@ import type { PhaseDiagram } from '../../draw/phases/phase-diagram.js';
 import type { SlotTables } from '../../draw/slots/slot-tables.js';
 import type { ConfigurationTree } from '../../draw/tree/configuration-tree.js';
 
-/** Everything that can be written in all diagram formats. */
+/**
+ * Everything that can be drawn. Each kind is recognised by a field: `cells` (space-time diagrams),
+ * `parts` (a chain's lemmas), `windows` (the ring of a Byzantine proof), `tables` (replicated
+ * logs), `levels` (a tree of valences), `component` (a similarity graph) or `lanes` (Paxos phases).
+ */
 export type Drawable =
   | Picture
   | ChainOutline

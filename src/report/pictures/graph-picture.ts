@@ -10,6 +10,12 @@ import { capitalize } from '../../text/capitalize.js';
 import { grouped, groupedCount } from '../../text/count.js';
 import { modelPhrase } from '../chain/conclusion.js';
 
+/*
+ * The figure of a similarity graph, whose nodes are facets. A facet groups the executions in which
+ * the correct processes have the same views. α^0 and α^n are the failure-free executions in which
+ * all inputs are 0 and 1, respectively.
+ */
+
 /** The facets connected to α^0 or α^n, with a shortest chain between the two if there is one. */
 export function graphPicture(graph: SimilarityGraph): DrawnGraph {
   const component = componentAround(graph, graph.zero);

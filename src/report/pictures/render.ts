@@ -64,6 +64,10 @@ export interface Rendering {
 
 export type { Drawable };
 
+/**
+ * Renders any figure in the requested format. `drawable.ts` lists the kinds of figure, and the
+ * field by which each is recognised.
+ */
 export function render(original: Drawable, given: Rendering): string {
   const captioned = given.caption === false ? withoutCaption(original) : original;
   const drawn = given.title === undefined ? captioned : withoutTitle(captioned);
@@ -77,7 +81,7 @@ export function render(original: Drawable, given: Rendering): string {
   return textTitle(title, { width: charactersOf(given), ascii: format === 'ascii' }) + body;
 }
 
-/** Only figures and slides include the title. */
+/** Renders by kind. In text and Mermaid, the title is left for `render` to add. */
 function renderBody(it: Drawable, rendering: Rendering): string {
   if ('windows' in it) return renderRing(it, rendering);
   if ('levels' in it) return renderTree(it, rendering);

@@ -5,6 +5,12 @@ import { describeByzantine } from '../../lower-bound/byzantine/explain.js';
 import { plural } from '../../text/count.js';
 import { processNames, processRanges } from '../../text/list.js';
 
+/*
+ * The diagram of the proof that Byzantine agreement needs n > 3f. A double is a copy of a process
+ * with a fixed input, and a window is a set of doubles that could be the correct processes of one
+ * execution (see `kernel/byzantine/checker.ts`).
+ */
+
 /**
  * Draws a Byzantine proof as a ring. Doubles that hear from the same doubles and share the same
  * windows form one node, so the textbook proof is a hexagon for any n. Returns undefined if the

@@ -39,6 +39,11 @@ import { renderTrace } from './trace.js';
 import { trialsText } from './trials.js';
 import { directSearchWords } from './why.js';
 
+/*
+ * The answers of `refute` and `run`. A judgement is the verdict of `refute` on an algorithm:
+ * refuted, proven, or no counterexample found. `Replayed` is the result of running one execution.
+ */
+
 /** Extra information for the report on a judgement. */
 export interface JudgementRemarks {
   /** The algorithm, as the user named it. */
@@ -107,7 +112,7 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
   };
 }
 
-/** The notes that the text has in their own places. */
+/** Suggestions and malformed-message attacks as JSON notes. The text report has them already. */
 function forgeryNotes(judgement: Judgement): readonly string[] {
   if (judgement.kind === 'refuted')
     return (judgement.suggestions ?? []).map((it) => SUGGESTIONS[it]);
@@ -214,6 +219,7 @@ function failure(source: string, code: Diagnostic['code'], message: string): Fin
   return { source, diagnostic: { code, at: undefined, message } };
 }
 
+/** Points out a result of `decide` that was ignored, such as a change to an earlier decision. */
 function uncountedNote(
   { uncounted }: { readonly uncounted: UncountedAnswer | undefined },
   first = 0,

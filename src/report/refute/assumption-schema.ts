@@ -1,5 +1,11 @@
 import { counted, number, object, text, texts } from './common-schema.js';
 
+/*
+ * The parts of the JSON Schema for `refute` that say what a verdict rests on. Searches are compared
+ * with plain runs. In a plain run, each process has its own instance of the program, and states are
+ * never copied.
+ */
+
 const KINDS = [
   'opaque',
   'library',

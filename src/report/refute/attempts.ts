@@ -3,6 +3,11 @@ import type { AttemptRecord } from '../../refute/plan/attempt-record.js';
 import type { Judgement } from '../../refute/plan/refutation.js';
 import { visible } from '../../text/escape.js';
 
+/*
+ * The list of stages in `refute --why`. `refute/stages/stage.ts` defines the methods, and
+ * `refute/search/forgeries/repertoire.ts` the kinds of forged Byzantine message.
+ */
+
 const METHODS: Readonly<Record<string, string>> = {
   watched: 'one instance of the module, with variables swapped between processes',
   separate: 'a separate instance of the program for each process',

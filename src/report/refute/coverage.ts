@@ -12,6 +12,12 @@ import { columns } from '../table.js';
 import { renderDecisions } from './decisions.js';
 import { percent } from './trials.js';
 
+/*
+ * The parts of a `refute` report that show how an algorithm behaves: which checks it reaches, and
+ * how early it decides. A `sometimes` check is a condition that the algorithm declares, and that at
+ * least one execution must reach.
+ */
+
 /** A line for each `sometimes` check. */
 export function sometimesLines({ sometimes = [] }: Judgement): readonly string[] {
   return sometimes.map((it) => `  sometimes ${propertyName(it.name)}: ${reachText(it)}`);
@@ -49,16 +55,16 @@ function renderRounds({ isSample, executions, byRound }: DecisionRounds): string
 
 /**
  * The round by which an algorithm can decide if only f′ processes fail: min(f′ + 2, f + 1). This
- * also holds for uniform agreement (Charron-Bost and Schiper 2004).
- * With clean crashes it is round 1.
+ * also holds for uniform agreement (Charron-Bost and Schiper 2004). With clean crashes it is round
+ * 1.
  */
 export function earliestGoal(faulty: number, model: Model): number {
   return isCleanCrash(model) ? 1 : Math.min(faulty + 2, model.f + 1);
 }
 
 /**
- * What `earliestGoal` bounds for this problem, or undefined if it does not apply. Without uniform
- * agreement it only bounds when a process can stop, and decisions can come a round earlier.
+ * What `earlyDecisionBound` bounds for this problem, or undefined if it does not apply. Without
+ * uniform agreement it only bounds when a process can stop, and decisions can come a round earlier.
  */
 export function boundedBy({
   model,

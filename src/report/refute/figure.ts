@@ -14,11 +14,19 @@ import { describeByzantineSends } from './byzantine-sends.js';
 import { coinText, violatedName } from './judgement.js';
 import { type FigureStyle, type MarkedOutcome, markedPicture } from './marked-picture.js';
 
+/*
+ * Processes count from 0 in data, but text may count them from 0 or 1. `first` is the number that
+ * the figure shows for the first process. The exception is `DrawnOutcome.first`, which applies to
+ * sentences that were written earlier.
+ */
+
 /** What an algorithm did in one execution. */
 export interface DrawnOutcome extends MarkedOutcome {
   readonly algorithm: string;
   readonly problem: Judgement['problem'];
+  /** The value of the common coin, in [0, 1), if the algorithm is randomised. */
   readonly coin?: number;
+  /** Sentences that explain what led to the violation. */
   readonly causes?: readonly string[];
   /** The number by which `causes` refer to the first process. Default: 0. */
   readonly first?: number | undefined;
@@ -50,7 +58,10 @@ export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}):
   };
 }
 
-/** The forgeries are only listed if the diagram does not show them, or no cause is known. */
+/**
+ * The caption, which explains the violation. It lists the forged Byzantine messages only if the
+ * diagram does not show them all, or if no cause is known.
+ */
 function causeWords(drawn: DrawnOutcome, { arrows }: Diagram, naming: Naming): string {
   const { outcome, sent, causes = [] } = drawn;
   const { first = 0 } = naming;
@@ -58,7 +69,7 @@ function causeWords(drawn: DrawnOutcome, { arrows }: Diagram, naming: Naming): s
   const tampered = forgeriesIn(outcome.execution).flatMap(({ peers }) => peers);
   const isShown = shown.length === tampered.length && causes.length > 0;
   const byzantineSends = isShown ? [] : describeByzantineSends(outcome.execution, sent, first);
-  // One effect of the forgeries is enough.
+  // With forged messages, the first cause is enough to show their effect.
   const effects = tampered.length > 0 ? causes.slice(0, 1) : causes;
   return [
     ...byzantineSends.map((sentence) => renamed(sentence, first, naming)),
@@ -66,13 +77,20 @@ function causeWords(drawn: DrawnOutcome, { arrows }: Diagram, naming: Naming): s
   ].join(' ');
 }
 
-/** A text may quote the user's own "p1", so it is left alone if it has the right numbers. */
+/**
+ * Gives the processes in a text their names in the figure. Renaming would also change a "p1" inside
+ * a quoted message of the user's, so it is skipped if the text already has the right names.
+ * @param firstInText the number that `text` uses for the first process
+ */
 function renamed(text: string, first: number, naming: Naming): string {
   if (naming.processes === undefined && first === (naming.first ?? 0)) return text;
   return renameProcesses(renameProcesses(text, { first: -first }), naming);
 }
 
-/** Does not call the processes correct, which readers take to mean that their decisions are. */
+/**
+ * Describes the violation for the title. For agreement it omits the usual "both are correct", which
+ * could be misread as saying that the decisions are correct.
+ */
 function violationText(outcome: Outcome, violation: Violation, first: number): string {
   if (violation.property !== 'agreement') return explainViolation({ ...outcome, violation }, first);
   return list(

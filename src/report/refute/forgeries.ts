@@ -17,7 +17,11 @@ import { visible } from '../../text/escape.js';
 import { list } from '../../text/list.js';
 import { describeByzantineSends } from './byzantine-sends.js';
 
-/* What reports say about the messages that Byzantine processes can forge. */
+/*
+ * What reports say about the messages that Byzantine processes can forge. A search starts from the
+ * messages of correct processes, which are called whole. A mixture combines their fields, an edit
+ * changes one in one place, and a damaged message has a defect such as a wrong type.
+ */
 
 const KINDS: Readonly<Record<Forge, string>> = {
   own: "missing or one of its sender's own",
@@ -25,7 +29,7 @@ const KINDS: Readonly<Record<Forge, string>> = {
   malformed: 'missing or well-formed',
 };
 
-/** Maximum numbers of rounds to list, and of typed messages to warn about. */
+/** Maximum numbers of rounds to list, and of ill-formed messages to warn about. */
 const LIMITS = { rounds: 8, warnings: 3 };
 
 /**
@@ -124,7 +128,10 @@ export const SUGGESTED_OPTIONS: Readonly<Partial<Record<OptionSuggestion, readon
   sender: ['--validity', 'sender'],
 };
 
-/** The warnings of `run` about typed messages. Processes count from `first`. */
+/**
+ * The warnings of `run` about ill-formed Byzantine messages in the execution that the user gave.
+ * Processes count from `first`.
+ */
 export function illFormedWords(all: readonly IllFormedMessage[], first = 0): readonly string[] {
   return all.slice(0, LIMITS.warnings).map(({ process, round, text, expected }) => {
     const usual = expected === '' ? 'send nothing' : `send ${expected}`;

@@ -29,6 +29,13 @@ import { renderTrace } from './trace.js';
 import { chainTrialsWords } from './trials.js';
 import { whyParagraphs } from './why.js';
 
+/*
+ * The text report of `refute`. A judgement is its verdict on an algorithm: refuted, proven, or no
+ * counterexample found. `forgeries` describes the Byzantine messages that the search covered. A
+ * `sometimes` check is a condition that the algorithm declares, and that at least one execution
+ * must reach.
+ */
+
 /** What a caller adds to the report. */
 interface Extras {
   /** Lines for right after the verdict, because the user may have asked the wrong question. */
@@ -214,6 +221,7 @@ export function isVacuous({ sometimes = [] }: Judgement): boolean {
   return sometimes.some(({ status }) => status === 'never');
 }
 
+/** Says what is missing for a proof. */
 export function missingText(notFound: NotFound): string {
   const names = unreachedChecks(notFound).map(({ name }) => propertyName(name));
   return names.length === 0

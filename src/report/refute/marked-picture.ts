@@ -20,7 +20,7 @@ export interface MarkedOutcome {
   readonly outcome: Outcome;
   readonly violation: Violation | undefined;
   readonly sent?: readonly SentMessage[];
-  /** Its marks are the path to the violation. */
+  /** Every message and state. Its marks single out those that led to the violation: the path. */
   readonly trace?: readonly TracedRound[] | undefined;
 }
 
@@ -29,7 +29,7 @@ export interface FigureStyle extends Omit<OutcomeDetails, 'trace' | 'run'> {
   readonly isDetailed?: boolean | undefined;
 }
 
-/** What a frame means. The title already names the property. */
+/** The legend for the frame around a wrong decision. The title already names the property. */
 const FRAMED: Readonly<Record<Violation['property'], string>> = {
   agreement: 'conflicting decisions',
   uniform: 'conflicting decisions',
@@ -104,7 +104,10 @@ class Path {
   }
 }
 
-/** Forged messages have the colour of a change, so their effects are drawn like a view. */
+/**
+ * Highlights the path and frames the wrong decisions. The path normally has the `changed` colour.
+ * Forged messages already use that colour, so with them the path is `lit` instead.
+ */
 function marked(
   diagram: Diagram,
   run: Run,

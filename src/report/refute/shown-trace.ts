@@ -1,8 +1,9 @@
 import type { TracedMessage, TracedRound } from '../../refute/runtime/simulator/trace.js';
 
 /**
- * A trace whose states and messages have their readable text, which numbers the processes from
- * `first`. Any other text is the user's, and is kept as it is.
+ * Prepares a trace for display. A message or state that has a more readable text (`shown` or
+ * `shownState`) gets that text, with its processes numbered from `first`. Any other text is the
+ * user's, and is kept as it is.
  */
 export function shownTrace(rounds: readonly TracedRound[], first = 0): readonly TracedRound[] {
   const renumbered = (text: string | undefined) =>

@@ -2,6 +2,12 @@ import type { Judgement } from '../../refute/plan/refutation.js';
 import type { SideEffects } from '../../refute/runtime/side-effects.js';
 import { visible } from '../../text/escape.js';
 
+/*
+ * What a report says if an algorithm has side effects, such as changing a module-level variable.
+ * The search may then fall back on plain runs. In a plain run, each process has its own instance of
+ * the program, and states are never copied.
+ */
+
 /** How to waive the check for module state, on the command line or in a test. */
 export const WAIVERS = { command: '--assume-stateless', test: 'assumeStateless: true' } as const;
 

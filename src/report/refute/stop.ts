@@ -8,7 +8,11 @@ const FEASIBLE_FACTOR = 30;
 /** The growth is shown for this many rounds. */
 const SHOWN_ROUNDS = 4;
 
-/** How far a merged search got before its limit, and what to try next. Empty for other searches. */
+/**
+ * How far the exhaustive search, which merges executions with equal states, got before its limit,
+ * and what to try next. Empty for other searches. `looked` is what was searched, and `provable` is
+ * a smaller size for which the search finishes.
+ */
 export function stopWords(notFound: NotFound): readonly string[] {
   const { looked, model, provable } = notFound;
   if (looked.kind !== 'merged' || looked.stop === undefined) return [];

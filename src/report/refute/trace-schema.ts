@@ -15,6 +15,7 @@ const marks = object(
   { description: 'What led to the wrong decision. Messages are listed by the other process.' },
 );
 
+/** The JSON Schema for the `trace` field in the output of `run` and `refute`. */
 export const trace = {
   type: 'array',
   description:

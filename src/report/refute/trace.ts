@@ -7,6 +7,12 @@ import { count } from '../../text/count.js';
 import { columns } from '../table.js';
 import { shownTrace } from './shown-trace.js';
 
+/*
+ * The text of `--trace`. A step's marks say which of its messages, state and decision led to the
+ * violation. A message's `peers` are its receivers if it is sent, and its senders if it is
+ * received.
+ */
+
 /** Maximum number of processes shown per round. */
 const MAX_ROWS = 20;
 

@@ -4,6 +4,12 @@ import { briefExecution } from '../../lower-bound/chain/notation.js';
 import type { ChainTrials, Trials } from '../../refute/stages/trials.js';
 import { grouped, groupedCount } from '../../text/count.js';
 
+/*
+ * The report of `--trials`. A trial runs a randomised algorithm in a fixed execution with a random
+ * common coin. On a lower-bound chain of L links, some execution must fail with probability at
+ * least 1/(L+1). `along` counts the failed trials in each execution of the chain.
+ */
+
 /** How often an execution failed, as a clause. */
 export function trialsText({ count, seed, failures }: Trials): string {
   return (

@@ -1,4 +1,8 @@
-/* What `--why` adds to a verdict: how it was found. */
+/*
+ * What `--why` adds to a verdict: how it was found. A search is confirmed by plain runs, in which
+ * processes share nothing and states are never copied. `tipping` is the link of the lower bound's
+ * chain at which the algorithm's decision changes.
+ */
 
 import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
 import { byzantineIn } from '../../lower-bound/failures/adversary.js';

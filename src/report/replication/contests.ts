@@ -7,6 +7,11 @@ import { type Contest, type Contests, decidedBy } from '../../replication/search
 import { count } from '../../text/count.js';
 import { columns } from '../table.js';
 
+/*
+ * The report of `replicate simulate`. A contest is one trial in which Paxos leaders compete, and a
+ * campaign is one attempt at phase 1. The horizon is a trial's time limit, in message delays.
+ */
+
 /** The table's columns, as fractions of the horizon. */
 const TIMES = [0.1, 0.2, 0.3, 0.5, 1] as const;
 

@@ -3,6 +3,11 @@ import type { Lasso } from '../../replication/search/duel.js';
 import { type Drawable, render } from '../pictures/render.js';
 import { deliveredOnly, replayToRun } from './picture.js';
 
+/*
+ * The report of `replicate duel`, a livelock in which Paxos leaders pre-empt each other. A lasso is
+ * a schedule that consists of a prefix and a loop that can repeat forever.
+ */
+
 /** Describes an infinite schedule: its prefix and loop, what it demonstrates, and a diagram. */
 export function duelText(lasso: Lasso, picture: Drawable): string {
   const { cluster, start, prefix, loop, shift } = lasso;

@@ -11,6 +11,12 @@ import type { Account } from './phases/phase-picture.js';
 import { deliveredOnly, type MessagesChoice, replayToRun, smallPicture } from './picture.js';
 import { describeInstance, SAFETY_WORDS, violationText } from './text.js';
 
+/*
+ * The reports of `replicate explore`, `live` and `schedules`. An exploration model-checks an
+ * instance: a Multi-Paxos cluster with bounds on its slots, ballots and crashes. The instance may
+ * break one protocol rule on purpose.
+ */
+
 /** An exploration that has found a state in which safety is violated. */
 export type Violated = Exploration & {
   readonly outcome: Extract<Exploration['outcome'], { readonly kind: 'violated' }>;
@@ -40,6 +46,7 @@ export function counterexampleRun({ instance, outcome }: Violated): Recording {
   return deliveredOnly(recording, { keepSteps: true });
 }
 
+/** The title and caption of the counterexample's figure. */
 export function counterexampleAccount({ instance, outcome: { violation } }: Violated): Account {
   const title = `Multi-Paxos violates ${violationText(violation)}`;
   return { title, caption: brokenRule(instance), violation };

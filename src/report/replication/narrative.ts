@@ -10,8 +10,8 @@ import { list } from '../../text/list.js';
 import { describeSlots, ranges, reasonText, storyEventText, votesText } from './text.js';
 
 /**
- * Narrates a story: each campaign, the promises, the proposals with their reasons, and the values
- * that are chosen.
+ * Narrates a story, which is a scripted Multi-Paxos scenario: each campaign (a server starts phase
+ * 1), the promises, the proposals with their reasons, and the values that are chosen.
  */
 export function narrative(story: Story, { events }: StoryOutcome): string {
   return new Narrator(story).narrate(events);

@@ -9,6 +9,11 @@ import { showVoters, voterSets } from '../../replication/trace/raft/voters.js';
 import type { RecordedTrace } from '../../replication/trace/recorded-trace.js';
 import type { Learned, SlotHistory, SlotState, SlotStep } from './slot-grid.js';
 
+/*
+ * Shows Raft logs in the same tables as Paxos logs (`slot-grid.ts`), so a slot is a log index and a
+ * ballot is a term. A moment is an event together with its server's state afterwards.
+ */
+
 const WORDS = {
   slot: 'index',
   ballot: 'term',

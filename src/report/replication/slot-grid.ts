@@ -1,15 +1,22 @@
 import type { SlotCell, SlotTable, SlotTables, SlotWords } from '../../draw/slots/slot-tables.js';
 import type { Slots } from '../../replication/protocol/message.js';
 
+/*
+ * Builds slot tables, which show a replicated log at one moment, with a row for each server and a
+ * column for each slot.
+ */
+
 /** How the servers' logs change over time. The first step gives their initial contents. */
 export interface SlotHistory {
   readonly title: string;
   readonly names: readonly string[];
+  /** The protocol's terms for the labels, which differ between Paxos and Raft. */
   readonly words: SlotWords;
   readonly steps: readonly SlotStep[];
 }
 
 export interface SlotStep {
+  /** What happens in this step, which becomes its table's caption. */
   readonly words: string;
   readonly learned?: readonly Learned[] | undefined;
   /** Each server's status from this step on, such as its promised ballot. */

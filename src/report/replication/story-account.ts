@@ -6,7 +6,10 @@ import { list } from '../../text/list.js';
 import type { Account } from './phases/phase-picture.js';
 import { ranges, violationText } from './text.js';
 
-/** The title and caption of a story's figure, which say what happens. */
+/**
+ * The title and caption of a story's figure, which say what happens. A story is a scripted
+ * Multi-Paxos scenario.
+ */
 export function storyAccount(story: Story, found: StoryOutcome): Account {
   const events = found.events.flatMap((it) => (it.kind === 'action' ? it.transition.events : []));
   const untold = story.title === undefined ? undefined : found.violation;

@@ -14,6 +14,11 @@ import {
 } from './slot-grid.js';
 import { describeSlots, ranges, storyEventText, violationText } from './text.js';
 
+/*
+ * How the servers' logs change during a story, for the tables of `slot-grid.ts`. A story is a
+ * scripted Multi-Paxos scenario.
+ */
+
 /** The slots of a story after each of its events. */
 export function slotsByEvent(story: Story, { events, violation }: StoryOutcome): SlotHistory {
   const steps = events.map((event): SlotStep => {
@@ -93,10 +98,9 @@ function learnedIn(event: PaxosEvent, after: Server): readonly Learned[] {
 }
 
 /**
- * A story's slots, grouped into these stages: phase 1, phase 2 for reported
- * values, no-ops, new commands, and execution. A leader works on all its slots at once. Slots are
- * independent, so their events can be sorted into these stages, but never across another ballot, a
- * crash or a recovery.
+ * A story's slots, grouped into these stages: phase 1, phase 2 for reported values, no-ops, new
+ * commands, and execution. A leader works on all its slots at once. Slots are independent, so their
+ * events can be sorted into these stages, but never across another ballot, a crash or a recovery.
  */
 export function slotsByStage(story: Story, found: StoryOutcome): SlotHistory {
   const standings = story.start.map(statusText);
@@ -126,7 +130,7 @@ interface StagedEvent {
   readonly stage: Stage;
 }
 
-/** Splits the events into stretches at every ballot change, crash and recovery. */
+/** Splits the events into segments at every ballot change, crash and recovery. */
 function segmentsOf({ events }: StoryOutcome): readonly (readonly StagedEvent[])[] {
   const segments: StagedEvent[][] = [[]];
   const reasons = new Map<string, ProposalReason['kind']>();
@@ -144,7 +148,7 @@ function segmentsOf({ events }: StoryOutcome): readonly (readonly StagedEvent[])
   return segments;
 }
 
-/** The key shared by the events in a stretch, or undefined for an event that fits any stretch. */
+/** The key shared by the events in a segment, or undefined for an event that fits any segment. */
 function segmentKeyOf(event: PaxosEvent): number | string | undefined {
   if ('ballot' in event) return event.ballot;
   return event.kind === 'execute' ? undefined : event.kind;

@@ -15,6 +15,11 @@ import { slotTables } from './slot-grid.js';
 import { storyHistory, storyName } from './story-slots.js';
 import { SAFETY_WORDS, storyEventText, violationText } from './text.js';
 
+/*
+ * The report of `replicate story`. A story is a scripted Multi-Paxos scenario. `found` is what
+ * happened when it was played.
+ */
+
 /**
  * Narrates a story between its initial and final slot tables, with a diagram if it is small.
  * `steps` shows every step, and `outcomes` lists the values that can still be chosen initially.

@@ -8,6 +8,11 @@ import type {
 import { jsonDocument } from '../../text/json.js';
 import { columns } from '../table.js';
 
+/*
+ * The report of `recover simulate`, which compares checkpointing policies by what the same crashes
+ * cost under each.
+ */
+
 /** Summarises a policy. Means are over all crashes, and `lost` is a fraction of all work. */
 function summaryOf({ outcomes, ...rest }: PolicyResult) {
   const spread = (value: (outcome: CrashCost) => number) => {

@@ -9,6 +9,11 @@ import {
 import { count, plural } from '../../text/count.js';
 import { list } from '../../text/list.js';
 
+/*
+ * Phrases for rollback-recovery reports. `subject` is a run with its process names, and `pattern`
+ * lists the states that each process can return to. A state's `kept` is its number of events.
+ */
+
 /** Maximum number of names to list. */
 const MAX_LISTED = 12;
 

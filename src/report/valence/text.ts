@@ -19,6 +19,12 @@ import {
   witnessText,
 } from './words.js';
 
+/*
+ * A configuration's valence is the set of values that correct processes can still decide.
+ * `adversary` is a longest path of bivalent configurations, and `along` has the configurations of
+ * the execution that the user gave, if any.
+ */
+
 /** The inputs of one valence are cut off after this many characters. */
 const MAX_CHARACTERS = 64;
 

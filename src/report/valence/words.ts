@@ -6,6 +6,12 @@ import type { Valences } from '../../refute/valence/valence.js';
 import { count } from '../../text/count.js';
 import { list, processNames } from '../../text/list.js';
 
+/*
+ * Phrases for the report and figure of `valence`. A configuration's valence is the set of values
+ * that correct processes can still decide. `adversary` is a longest path of bivalent
+ * configurations, and `along` has the configurations of the execution that the user gave, if any.
+ */
+
 /** For example, "0-valent". With more than two possible values, "bivalent" lists its values. */
 export function valenceText({ valence }: RoundConfiguration, { model }: Valences): string {
   if (valence.length < 2) return valence.length === 0 ? 'no decision' : `${valence[0]}-valent`;

@@ -5,13 +5,19 @@ embedded.py      takes the place of serve.py in a browser
 dispatch.py      turns a request into a call
 load.py          checks the user's class, which importer.py imports
 steps.py         calls the class on copies of states, for a search
-plain.py         calls the class on real objects, each in its own instance.py of the user's modules
+plain.py         calls the class on real objects that are never copied, to confirm a search
+instance.py      gives each of those objects its own instance (fresh import) of the user's modules
 varying.py       finds the variables that get a new value in each instance
 store.py         numbers states and messages
 values.py        copies and compares Python values
+copier.py        copies frequently used values faster
+decisions.py     normalises decisions, so that equal ones have the same text
+parts.py         splits and rebuilds messages, so that a Byzantine process can forge them
+message_text.py  writes and reads messages as text
+names.py         names the classes and constants that such a text can refer to
 shared.py        detects changes to globals, class variables and default arguments
 source.py        finds the parameters that a method ignores
-assumptions.py   finds the modules and functions that cannot be watched
+assumptions.py   finds the modules and functions whose hidden data shared.py cannot check
 hashing.py       finds the sets whose order depends on the hash seed
 printed.py       collects the algorithm's output
 failure.py       errors and tracebacks

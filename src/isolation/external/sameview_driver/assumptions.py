@@ -1,4 +1,4 @@
-"""Reads the user's source code for anything whose behaviour the driver cannot watch.
+"""Reads the user's source code for anything that may keep hidden data or give varying results.
 
 The user's own modules and the standard modules listed here are understood. A proof for code that
 uses any other module is conditional.

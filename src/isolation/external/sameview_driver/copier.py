@@ -1,4 +1,8 @@
-"""Copies the values that a search uses again and again, in about a third of a `Thawer`'s time."""
+"""Copies the values that a search uses again and again, in about a third of a `Thawer`'s time.
+
+A tree is the hashable form of a value. Freezing converts a value to its tree, and thawing builds a
+new copy from it (see `values.py`).
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Imports the user's file as `python3 FILE` would, and runs it again for each plain process."""
+"""Imports the user's file as `python3 FILE` would, and reruns it to give a process its own copy."""
 
 from __future__ import annotations
 

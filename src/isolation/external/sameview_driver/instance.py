@@ -1,4 +1,8 @@
-"""A process's own instance of the user's modules, as if it ran in its own Python."""
+"""A process's own instance of the user's modules, as if it ran in its own Python.
+
+The original is the first import of those modules, which a search uses for all processes. Constants
+are objects that are numbered instead of copied, such as classes (see `values.py`).
+"""
 
 from __future__ import annotations
 

@@ -182,6 +182,7 @@ def problem_parameters(function: Any, given: int) -> list[str]:
 
 
 def accepts(function: Any, count: int, may_learn: bool = True) -> bool:
+    """Whether it takes `count` arguments. With `may_learn`, it may also need `k` and `values`."""
     wanted = dict.fromkeys(problem_parameters(function, count) if may_learn else ())
     try:
         signature(function, follow_wrapped=False).bind(*range(count), **wanted)

@@ -3,6 +3,8 @@
 A state is the history of calls that led to it, and has a negative number. A call takes the object
 that is in that state, so a single execution never copies or rebuilds one. If the object has moved
 on, as in a search, a new one replays the history.
+
+The original is the first import of the user's modules, on which `steps.py` makes its calls.
 """
 
 from __future__ import annotations
@@ -20,7 +22,7 @@ from .store import Store, frozen, shown, thawed
 from .varying import ImportedValues, Place, name_of
 
 SPARE_PROCESSES = 64
-"""The objects that are kept beyond two for each process, which the hexagon needs."""
+"""The objects to keep in addition to 2n. The proof for n <= 3f runs two copies of each process."""
 
 
 class Process(NamedTuple):
@@ -180,7 +182,7 @@ class PlainSteps:
         return text
 
     def observed(self, state: int) -> object:
-        """The state for a check, which belongs to the original modules and may change it."""
+        """The state for an `always` or `sometimes` check, which may modify what it is given."""
         process = self._take(state)
         copy = self._in_original(process.object, process)
         if copy is not process.object:

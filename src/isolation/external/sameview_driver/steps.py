@@ -1,4 +1,10 @@
-"""Calls the user's algorithm. States and messages stay here, and sameview sees their numbers."""
+"""Calls the user's algorithm. States and messages stay here, and sameview sees their numbers.
+
+Each call works on a copy of a state, which is stored in a hashable form called a tree
+(`values.py`). Watching means checking after each call that no shared data, such as a global
+variable, has changed (`shared.py`). Negative numbers are the states of `plain.py`, which never
+copies a process.
+"""
 
 from __future__ import annotations
 
@@ -250,6 +256,7 @@ class Steps:
         )
 
     def _invented(self, make: Callable[[], object]) -> int | None:
+        """The number of a forged message, or None if it cannot be built or written as text."""
         # The parts may be unhashable, and a class of the user's may reject them.
         with unprinted(), contextlib.suppress(Exception):
             tree = self._freeze(make(), is_message=True)
@@ -273,7 +280,7 @@ class Steps:
 
     @contextlib.contextmanager
     def _batch(self, name: str) -> Iterator[None]:
-        """Code that imports no random numbers gets the slow check only once, after the batch."""
+        """If the code seems repeatable, checks the random module's state only after the batch."""
         self._is_quick = self._is_trusted
         try:
             yield

@@ -1,4 +1,8 @@
-"""Numbers states and messages, and makes copies and texts of them."""
+"""Numbers states and messages, and makes copies and texts of them.
+
+A tree is the hashable form of a value. Freezing converts a value to its tree, and thawing builds a
+new copy from it (see `values.py`).
+"""
 
 from __future__ import annotations
 
@@ -91,7 +95,7 @@ def holder_in(state: object, constants: Constants) -> str:
 
 
 def shown(value: object, show: Callable[[Any], object] | None, classes: list[Any]) -> str:
-    """The user's function need not cope with what a Byzantine process sends."""
+    """The text from the user's `show`, or `repr` if that fails, as it may on a forged message."""
     if show is not None:
         with contextlib.suppress(Exception):
             return str(show(value))[:MAX_SHOWN]

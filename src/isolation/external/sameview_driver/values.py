@@ -17,7 +17,11 @@ from operator import is_
 from typing import Any
 
 Tree = Any
-"""An int, str, bytes or None, or a tuple that starts with one of the tags below."""
+"""An int, str, bytes or None, or a tuple that starts with one of the tags below.
+
+PURE and PURE_DICT hold atoms and nested tuples of atoms unconverted. ALIAS refers to an object that
+occurs earlier in the same value. REDUCED holds an object in the form of `__reduce_ex__`.
+"""
 
 TUPLE, LIST, DICT, SET, FROZENSET, BOOL, FLOAT, NAMED_TUPLE = range(8)
 CONSTANT, ALIAS, INSTANCE, REDUCED, FUNCTION, CELL = range(8, 14)
@@ -60,7 +64,7 @@ class Constants:
 
 
 class Freezer:
-    """Converts one value. With `is_message`, even a module's own containers are copied."""
+    """Makes one value's tree. With `is_message`, even a module's own containers are copied."""
 
     def __init__(self, constants: Constants, is_message: bool = False) -> None:
         self.constants, self.is_message = constants, is_message

@@ -29,8 +29,11 @@ export interface Sender {
 export interface TableContext {
   readonly algorithm: Algorithm;
   readonly model: Model;
+  /** Records which call is running, so that another thread can tell where the code is stuck. */
   readonly recorder: Recorder;
+  /** Numbers states and messages, and makes copies of them. */
   readonly values: Values;
+  /** Counts the search's work, and enforces its limit. */
   readonly meter: WorkMeter;
   /** Whether calls are known to be repeatable, so that a second call need not check that. */
   readonly isDeterministic: boolean;
@@ -112,7 +115,10 @@ export abstract class StepTables implements TableContext {
     return this.values.copyOf(number);
   }
 
-  /** A numbered message, taken apart. */
+  /**
+   * A numbered message as a term: a tree of containers and leaves, from whose parts a Byzantine
+   * process can forge other messages.
+   */
   termOf(message: number): MessageTerm {
     if (!this.#terms.has(message)) {
       this.recorder.noteStep();
@@ -173,7 +179,10 @@ export interface RecordedStep {
 
 /** Tables that can list the steps that they have computed, without computing any more. */
 export interface RecordingTables extends StepTables {
-  /** The number of rows, which `stepIn` and `messageInRow` take. */
+  /**
+   * The number of rows in the table of `receive` calls. `stepIn` and `messageInRow` take a row's
+   * index.
+   */
   readonly rows: number;
   /** Undefined if the row is not a step, or if the step failed. */
   stepIn(row: number): RecordedStep | undefined;

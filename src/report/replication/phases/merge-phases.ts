@@ -5,6 +5,11 @@ import type {
   Topic,
 } from '../../../replication/protocol/run-recorder.js';
 
+/*
+ * Condenses a recorded Multi-Paxos run for a diagram with one lane per server, in which time runs
+ * from left to right in columns. A message's topic is its kind and ballot.
+ */
+
 /** All that a server does in one phase of one ballot, for any number of slots. */
 export interface MergedStep {
   readonly server: number;
@@ -159,7 +164,10 @@ class Merger {
     else this.#step(server, isRequest ? 'ignore' : 'arrival', ballot, received);
   }
 
-  /** Takes back the answers since the last decision, now that they are part of a quorum. */
+  /**
+   * Removes the server's `arrival` steps for this kind of reply and ballot, since its last `chosen`
+   * step. Returns their messages, which now belong to the step that acts on the quorum.
+   */
   #awaited(server: number, kind: Topic['kind'], ballot: string | undefined): readonly number[] {
     const lane = this.#lanes[server]!;
     const isAwaited = (it: MergedStep): boolean =>
@@ -188,6 +196,7 @@ class Merger {
     return step;
   }
 
+  /** An existing step that these messages can join, because they are all sent to its left. */
   #growing(
     server: number,
     kind: Kind,

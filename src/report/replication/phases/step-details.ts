@@ -6,6 +6,11 @@ import { slotRanges } from '../text.js';
 import { reportsOf } from './adoptions.js';
 import type { MergedStep } from './merge-phases.js';
 
+/*
+ * The text in the boxes of a Multi-Paxos phase diagram. A box shows one step: all that a server
+ * does in one phase of one ballot, for any number of slots.
+ */
+
 /** Which slots of a step matter. */
 export interface SlotFocus {
   /** The slots in which a leader adopts the value that the step reports or proposes. */
