@@ -52,6 +52,6 @@ test('executions with more than two input values can be compared', async () => {
   ]);
 });
 
-test('the executions are quoted as typed', async () => {
+test('the report repeats each execution in the notation that the user typed', async () => {
   expect((await sameview("similar 000 '000 p0@1:p1'")).stdout).toContain('second  000 p0@1:p1\n');
 });

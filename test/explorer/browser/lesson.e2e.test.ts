@@ -101,7 +101,7 @@ test('a standalone lesson ends with links within the file, and suggests no comma
   expect(await visit.title()).toBe('Link 1');
 });
 
-test('a page opens on the proof, or on the lesson if explore had no arguments', async () => {
+test('explore opens its page on the lesson only if it was run without arguments', async () => {
   expect(await (await chromium.visit(await lesson(''))).title()).toBe('Link 1');
   await (await chromium.visit(await chromium.write('explore -o -'))).sees('1. How many rounds');
 });

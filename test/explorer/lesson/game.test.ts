@@ -260,7 +260,7 @@ test('every scene name and number from older versions opens the matching scene',
     expect(sceneNamed(currentFragment(`#tour=${old}`, undefined).slice(8))).toBeDefined();
 });
 
-test('progress that the 14-scene lesson stored still solves every scene', () => {
+test('lesson progress saved by an earlier release still solves the scenes that it covered', () => {
   const progress = new LessonProgress(
     'validity=i1-i0-i1-i2&noticed=i0&witness=021-d1&first-value=011-i0-011-021&' +
       'contradiction=15-done&second-round=021-212&trick=031-undo-322-031-322&shortcut=021-011-i0&' +

@@ -51,7 +51,7 @@ describe('the decisions of an algorithm', () => {
     expect(algorithmDecisions(algorithm, ZEROS, 3n, 0)).toEqual({ decisions: ['?', '?', '?'] });
   });
 
-  test('are marked wrong where the decision changes if a correct process disagrees', () => {
+  test('highlight a process that violates agreement, unless that process crashes', () => {
     const { decisions, wrong } = algorithmDecisions(algorithm, ZEROS, 4n, 0);
     expect(decisions).toEqual(['0', '1', '0']);
     expect(wrong?.processes).toEqual([1]);

@@ -149,6 +149,6 @@ test.each([
   { n: 4, f: 1, rounds: 2 },
   { n: 1, f: 0, rounds: 0 },
   { n: 0, f: 0, rounds: 0 },
-])('textbook() throws for the model %j, which has no chain', (model) => {
+])('generating the textbook chain throws for the model %j, which has no chain', (model) => {
   expect(() => textbook(model)).toThrow(RangeError);
 });

@@ -116,7 +116,7 @@ test('there is no witness if no process is correct in both executions', () => {
   expect(compare(2, 1, '00 p0@1', '00 p1@1').witnesses).toEqual([]);
 });
 
-test.each([31, 32, 33, 64, 65, 100])('with n = %i the last process is compared correctly', (n) => {
+test.each([31, 32, 33, 64, 65, 100])('with n=%i, a change that involves the highest-numbered process gives the right witnesses', (n) => {
   const [zeros, last] = ['0'.repeat(n), n - 1];
   const others = Array.from({ length: n - 1 }, (_, p) => p);
   expect(compare(1, 1, zeros, `${zeros} p0@1-p${last}`).witnesses).toEqual(others.slice(1));

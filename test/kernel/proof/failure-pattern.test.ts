@@ -38,7 +38,7 @@ test('restoring a message from a process to itself fails with proof.not-missing'
   expect(pattern.restore(0, [0], 1)).toEqual({ code: 'proof.not-missing', processes: [0, 0] });
 });
 
-test('messages to a crashed process can be changed in its crash round, but not later', () => {
+test('a proof may remove or restore a message in its receiver’s crash round, but not later', () => {
   const pattern = patternOf(4, 3);
   pattern.set({ process: 1, until: 2, reached: undefined });
   const crashed = { code: 'proof.crashed', processes: [1] };

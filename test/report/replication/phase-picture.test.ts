@@ -223,7 +223,7 @@ law([anyStory, fc.integer({ min: 200, max: 1500 })], { numRuns: 40 })(
   },
 );
 
-test('a Multi-Paxos execution without steps is drawn as empty timelines', async () => {
+test('a Multi-Paxos execution without steps is drawn without invalid coordinates', async () => {
   const picture = pictureOf((await played({})).story);
   for (const format of ['text', 'svg', 'beamer'] as const)
     expect(render(picture, { format })).not.toMatch(/NaN|Infinity|undefined/);

@@ -96,7 +96,7 @@ law([fc.array(fc.tuple(aProduct, fc.nat(1)), { maxLength: 30, size: 'max' })], {
 );
 
 law([aProduct, fc.array(fc.nat(2), { minLength: 3, maxLength: 3 })], { numRuns: 300 })(
-  'with symmetry, a list of states matches a list of state sets if some permutation of it does',
+  'with symmetry, each state is assigned to a different set that contains it, if that is possible',
   (lists, members) => {
     const sets = new MemberSets();
     const cells = Int32Array.from(lists, (it) => sets.numberOf([...it]));

@@ -45,7 +45,7 @@ law(
     fc.nat(2),
   ],
   { numRuns: 200 },
-)('if one process deviates in one state, the verdict matches a naive enumeration', (...slip) => {
+)('an algorithm that is symmetric except in one state gets the correct verdict', (...slip) => {
   const algorithm = numbered(...slip);
   const isWrong = [...canonicalExecutions(MODEL)].some((execution) =>
     isBroken(execution, run(algorithm, execution, MODEL), CONSENSUS),
