@@ -21,7 +21,7 @@ test('a web worker that crashes leaves no timer and no abort listener behind', a
   const task: Task = {
     reference: 'floodset',
     directory: '/',
-    job: { kind: 'refute', request: { n: 3, f: 1 } },
+    job: { kind: 'refute', setting: { n: 3, f: 1 } },
   };
   const { signal } = new AbortController();
   const result = await performInWorker(task, { timeout: 1000, memory: 64, signal });

@@ -116,23 +116,26 @@ test('there is no witness if no process is correct in both executions', () => {
   expect(compare(2, 1, '00 p0@1', '00 p1@1').witnesses).toEqual([]);
 });
 
-test.each([31, 32, 33, 64, 65, 100])('with n=%i, a change that involves the highest-numbered process gives the right witnesses', (n) => {
-  const [zeros, last] = ['0'.repeat(n), n - 1];
-  const others = Array.from({ length: n - 1 }, (_, p) => p);
-  expect(compare(1, 1, zeros, `${zeros} p0@1-p${last}`).witnesses).toEqual(others.slice(1));
-  expect(
-    compare(1, 1, `${zeros} p${last}@1`, `${'0'.repeat(n - 1)}1 p${last}@1`).witnesses,
-  ).toEqual(others);
-  expect(
-    compare(
-      1,
-      1,
-      `${zeros} p${last}@1:p${last - 1}`,
-      `${'0'.repeat(n - 1)}1 p${last}@1:p${last - 1}`,
-    ).witnesses,
-  ).toEqual(others.slice(0, -1));
-  expect(compare(1, 2, `${zeros} p0@1:p${last}`, `${zeros} p0@1`).witnesses).toEqual([]);
-});
+test.each([31, 32, 33, 64, 65, 100])(
+  'with n=%i, a change that involves the highest-numbered process gives the right witnesses',
+  (n) => {
+    const [zeros, last] = ['0'.repeat(n), n - 1];
+    const others = Array.from({ length: n - 1 }, (_, p) => p);
+    expect(compare(1, 1, zeros, `${zeros} p0@1-p${last}`).witnesses).toEqual(others.slice(1));
+    expect(
+      compare(1, 1, `${zeros} p${last}@1`, `${'0'.repeat(n - 1)}1 p${last}@1`).witnesses,
+    ).toEqual(others);
+    expect(
+      compare(
+        1,
+        1,
+        `${zeros} p${last}@1:p${last - 1}`,
+        `${'0'.repeat(n - 1)}1 p${last}@1:p${last - 1}`,
+      ).witnesses,
+    ).toEqual(others.slice(0, -1));
+    expect(compare(1, 2, `${zeros} p0@1:p${last}`, `${zeros} p0@1`).witnesses).toEqual([]);
+  },
+);
 
 test('similarity reports an invalid execution, checking the first one first', () => {
   const model = { n: 2, f: 1, rounds: 1 };
