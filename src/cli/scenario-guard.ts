@@ -19,7 +19,7 @@ export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Pr
   if (!permissions.isTrusted) throw forbidden(`this scenario writes the file ${path}`, TRUST_HINT);
   const [folder, target] = await Promise.all([
     realpath(permissions.folder),
-    resolveSymlinks(resolve(path)),
+    nearestRealPath(resolve(path)),
   ]);
   if (!isWithin(folder, target))
     throw forbidden(
@@ -32,9 +32,9 @@ export async function assertMayWrite({ env }: Pick<Io, 'env'>, path: string): Pr
  * The real path of `path` or, if that cannot be resolved, of its nearest ancestor that can. The
  * part that does not exist yet is dropped.
  */
-async function resolveSymlinks(path: string): Promise<string> {
+async function nearestRealPath(path: string): Promise<string> {
   return realpath(path).catch(() =>
-    dirname(path) === path ? path : resolveSymlinks(dirname(path)),
+    dirname(path) === path ? path : nearestRealPath(dirname(path)),
   );
 }
 

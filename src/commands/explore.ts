@@ -125,10 +125,10 @@ function formOf(output: string, given: readonly string[], isLesson: boolean): Ou
   return { output: isLesson ? 'sameview.html' : output, afterWriting: 'open' };
 }
 
-type Given = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'failures'>;
+type GivenOptions = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'failures'>;
 
 /** The options for a page without an algorithm. @throws CommandError */
-function proofOptions({ failures, ...others }: Given): OrByzantine<SubjectOptions> {
+function proofOptions({ failures, ...others }: GivenOptions): OrByzantine<SubjectOptions> {
   assertHasChains({ ...others, failures });
   if (failures === 'byzantine') return { ...others, failures: 'lying' };
   if (failures !== undefined && isAdversary(failures))
@@ -143,7 +143,7 @@ function proofOptions({ failures, ...others }: Given): OrByzantine<SubjectOption
 async function subjectPage(
   context: Context,
   file: string | undefined,
-  options: Given,
+  options: GivenOptions,
 ): Promise<string> {
   if (file === undefined) return generatedPage(context, options, 'proof');
   if (/\.(py|[cm]?[jt]s)$/.test(file))
@@ -158,7 +158,7 @@ async function subjectPage(
 /** The page for a generated chain or an algorithm. @throws CommandError */
 export async function generatedPage(
   context: Context,
-  given: Given,
+  given: GivenOptions,
   opensOn: GeneratedChain['opensOn'] = 'lesson',
 ): Promise<string> {
   if (given.algorithm !== undefined) {
@@ -180,16 +180,16 @@ export async function generatedPage(
 }
 
 /** Requires -n and -f, and rejects the options for a run file. @throws CommandError */
-function requireSize<O extends Given>(context: Context, options: O) {
+function requireSize<O extends GivenOptions>(context: Context, options: O) {
   const { processes, faulty, crash } = options;
   if (processes === undefined || faulty === undefined) throw missingSizeError(context, options);
-  const ofRun = logOptionIn(options) ?? (crash === undefined ? undefined : '--crash');
-  if (ofRun !== undefined) throw usageError(`${ofRun} requires a run file`);
+  const runFileOption = logOptionIn(options) ?? (crash === undefined ? undefined : '--crash');
+  if (runFileOption !== undefined) throw usageError(`${runFileOption} requires a run file`);
   return { ...options, processes, faulty };
 }
 
 /** Names whichever of -n and -f is missing, and completes the command with a size that works. */
-function missingSizeError({ shell }: Context, options: Given): CommandError {
+function missingSizeError({ shell }: Context, options: GivenOptions): CommandError {
   const { processes, faulty, rounds, failures = 'crash', algorithm } = options;
   const missing = [processes === undefined && '-n', faulty === undefined && '-f'].filter(Boolean);
   const f = faulty ?? Math.max(1, (processes ?? 4) - 2);

@@ -16,7 +16,7 @@ import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { needsShell } from './framework/host.js';
-import { readLine, STDIN } from './framework/input.js';
+import { readAsOneLine, STDIN } from './framework/input.js';
 import {
   algorithmArgument,
   coinOption,
@@ -231,7 +231,9 @@ function firstInCauses({ reporter, first }: RunOptions): number | undefined {
 
 async function readExecution(context: Context, argument: string, options: RunOptions) {
   const [text, source] =
-    argument === '-' ? [await readLine(context, argument), STDIN] : [argument, 'the execution'];
+    argument === '-'
+      ? [await readAsOneLine(context, argument), STDIN]
+      : [argument, 'the execution'];
   return parseArgument(
     expandExecutionNames([text], options)[0]!,
     source,

@@ -22,12 +22,16 @@ export const nextExecution: MakeExercise = (source) => {
   const solution = chainFile(model, steps);
   const words = texts.next;
   const change = words.change(changeWords(model, first, second, words));
-  const todo = sizeFor(difficulty, [words.write, words.draw, `${words.draw} ${texts.undrawn}`]);
+  const instruction = sizeFor(difficulty, [
+    words.write,
+    words.draw,
+    `${words.draw} ${texts.undrawn}`,
+  ]);
   const questions = [witnessQuestion(words.question, model, first, second)];
   return {
     given: executionsOf(steps),
     title: words.title,
-    task: `${change} ${todo}`,
+    task: `${change} ${instruction}`,
     quizTask: `γ_1 = \`${formatExecution(first)}\`. ${change}`,
     picture: questionSteps(model, steps, sizeFor(difficulty, [[], [1], [0, 1]])),
     questions,

@@ -40,9 +40,9 @@ const MAX_LINES = 14;
 export function pagesOf(sheet: Worksheet, style: SheetStyle): readonly PrintedSection[][] {
   const height = (TEXT_HEIGHT[style.paper] * 96) / 25.4 - HEIGHT.foot;
   const header = HEIGHT.title + sumOf(frameOf(sheet, style).preface.map(proseHeight));
-  const words = pictureLabels(sheet, style);
+  const labels = pictureLabels(sheet, style);
   const sections = partsOf(sheet, style).flatMap((part, i) =>
-    sectionsOf(part, words, i === 0 ? height - header : height, height),
+    sectionsOf(part, labels, i === 0 ? height - header : height, height),
   );
   const pages = [{ sections: [] as Section[], free: height - header }];
   for (const section of sections) {
@@ -71,7 +71,7 @@ interface Section {
 /** Splits an exercise into as few sections as keep its diagrams legible. */
 function sectionsOf(
   whole: SheetPart,
-  words: PictureLabels,
+  labels: PictureLabels,
   firstHeight: number,
   height: number,
 ): readonly Section[] {
@@ -81,7 +81,7 @@ function sectionsOf(
       const part = sectionPiece(whole, i, count);
       const text = textHeight(part);
       const space = Math.floor((i === 0 ? firstHeight : height) - text);
-      const figure = part.picture && flexibleFigure(part.picture, words, space);
+      const figure = part.picture && flexibleFigure(part.picture, labels, space);
       const figureHeight = figure ? Math.min(figure.preferredHeight, space) : 0;
       return { part, textHeight: text, figure, figureHeight };
     });

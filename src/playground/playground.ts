@@ -5,7 +5,7 @@ import { embeddedText } from '../explorer/browser/embedded.js';
 import { commandsOf } from '../scenario/command-line.js';
 import type { PlaygroundData } from './html.js';
 import { OptionFields } from './options/option-fields.js';
-import { exploringOf } from './result/drawing.js';
+import { exploreCommands } from './result/drawing.js';
 import { type PythonSupport, SessionRunner } from './result/session-runner.js';
 import {
   type Example,
@@ -60,7 +60,8 @@ class Playground {
   readonly #tabButtons = TABS.map((tab) => textButton(tab.title, () => this.#show(tab)));
   readonly #explore = textButton(
     'Explore',
-    () => void this.#runner.explore(this.#session, exploringOf(commandsOf(this.#session.line))!),
+    () =>
+      void this.#runner.explore(this.#session, exploreCommands(commandsOf(this.#session.line))!),
     { title: 'Step through this in the explorer' },
   );
   readonly #examples: ReadonlyMap<string, Example>;
@@ -156,7 +157,7 @@ class Playground {
     const { line } = this.#session;
     if (this.#line.value !== line) this.#line.value = line;
     this.#options.follow(line);
-    set(this.#explore, 'hidden', exploringOf(commandsOf(line)) === undefined);
+    set(this.#explore, 'hidden', exploreCommands(commandsOf(line)) === undefined);
     this.#source.show(tab, this.#startOf(tab), this.#histories.get(tab)!);
     this.#runner.run(this.#session, delay);
   }

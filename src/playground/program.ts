@@ -74,18 +74,18 @@ export class PlaygroundProgram {
       algorithm: embeddedText('algorithm'),
     },
   };
-  readonly #address = URL.createObjectURL(
+  readonly #scriptUrl = URL.createObjectURL(
     new Blob([this.#scripts.script], { type: 'text/javascript' }),
   );
-  #ready = new Worker(this.#address);
+  #spare = new Worker(this.#scriptUrl);
   #running: Worker | undefined;
 
   /** Stops the current job, and begins one that runs its pipelines one at a time. */
   begin(onProgress: (words: string) => void): RunPipeline {
-    const worker = this.#ready;
+    const worker = this.#spare;
     this.stop();
     this.#running = worker;
-    this.#ready = new Worker(this.#address);
+    this.#spare = new Worker(this.#scriptUrl);
     return (input) =>
       new Promise((resolve) => {
         const hear = (message: ProgramMessage): void => {

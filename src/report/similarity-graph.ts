@@ -8,7 +8,7 @@ import type { Extent } from '../lower-bound/similarity-graph/quotient/counts.js'
 import type { Sizes, Survey } from '../lower-bound/similarity-graph/survey.js';
 import { grouped, groupedCount } from '../text/count.js';
 import { exactNumber, jsonDocument } from '../text/json.js';
-import { modelPhrase, shortestData, shortestWords } from './chain/conclusion.js';
+import { modelPhrase, shortestChainCorollaries, shortestData } from './chain/conclusion.js';
 import type { Style } from './style.js';
 import { columns } from './table.js';
 
@@ -26,7 +26,7 @@ export function graphText(survey: Survey, style: Style, why = false): string {
   const rows = [...sizeRows(survey), ...distanceRows(survey), ...approximateRows(survey)];
   const searched = why && survey.kept.states > 0 ? `\n${searchText(survey)}\n` : '';
   const { model, shortest } = survey;
-  const meaning = shortest === undefined || !why ? [] : shortestWords(model, shortest);
+  const meaning = shortest === undefined || !why ? [] : shortestChainCorollaries(model, shortest);
   return (
     `${[style.strong(verdict(survey)), ...meaning].join('\n')}\n` +
     `\n${alignNumbers(rows)}${searched}`

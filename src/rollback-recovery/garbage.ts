@@ -25,10 +25,10 @@ export function garbage(
   logged: ReadonlySet<number> = new Set(),
 ): Garbage {
   const graph = rollbackGraph(pattern);
-  const among = intervals(pattern);
+  const messageIntervals = intervals(pattern);
   const received = [...logged]
     .filter((m) => pattern.receivedAt[m]! >= 0)
-    .map((m) => receipt(pattern, graph, among, m));
+    .map((m) => receipt(pattern, graph, messageIntervals, m));
   const states = new Uint8Array(graph.nodes);
   const messages = new Set<number>();
   forEachUndoMask(graph, (undoing) => {

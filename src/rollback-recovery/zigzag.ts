@@ -137,16 +137,16 @@ class MessageGraph {
    */
   *sentFrom(process: number, interval: number, maxDistance: number): Generator<number, number> {
     const sent = this.#bySender[process]!;
-    let beyond = Infinity;
+    let minSkipped = Infinity;
     const first = bisect(0, sent.length, (i) => this.#sent[sent[i]!]! >= interval);
     for (let i = first; i < sent.length; i++) {
       if (this.#minDistances[sent[i]!]! > maxDistance)
-        return Math.min(beyond, this.#minDistances[sent[i]!]!);
+        return Math.min(minSkipped, this.#minDistances[sent[i]!]!);
       const distance = this.#distances[sent[i]!]!;
       if (distance <= maxDistance) yield sent[i]!;
-      else beyond = Math.min(beyond, distance);
+      else minSkipped = Math.min(minSkipped, distance);
     }
-    return beyond;
+    return minSkipped;
   }
 
   sentAfter(message: number, maxDistance: number): Generator<number, number> {
@@ -165,11 +165,11 @@ class MessageGraph {
   #computeDistances(): Float64Array {
     const distances = new Float64Array(this.#sent.length).fill(Infinity);
     const passed = this.#byReceiver.map(() => 0);
-    const leading = this.#byReceiver[this.process]!.filter(
+    const queue = this.#byReceiver[this.process]!.filter(
       (message) => this.#received[message]! < this.state,
     );
-    for (const message of leading) distances[message] = 0;
-    for (const message of leading) {
+    for (const message of queue) distances[message] = 0;
+    for (const message of queue) {
       const sender = this.pattern.run.messages[message]!.from;
       const received = this.#byReceiver[sender]!;
       for (; passed[sender]! < received.length; passed[sender]!++) {
@@ -177,7 +177,7 @@ class MessageGraph {
         if (this.#received[before]! > this.#sent[message]!) break;
         if (distances[before] !== Infinity) continue;
         distances[before] = distances[message]! + 1;
-        leading.push(before);
+        queue.push(before);
       }
     }
     return distances;

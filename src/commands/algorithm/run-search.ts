@@ -36,9 +36,9 @@ export async function runSearch(
   limits: LimitOptions,
 ): Promise<Judgement | TooSlow | Unjudged> {
   let searchProgress: SearchProgress | undefined;
-  const run = ({ progress, ...its }: Limits) =>
+  const run = ({ progress, ...otherLimits }: Limits) =>
     refuteIsolated(reference, context.files.directory, request, {
-      ...its,
+      ...otherLimits,
       progress: (it) => {
         searchProgress = it;
         progress?.(it);

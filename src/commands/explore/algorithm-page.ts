@@ -31,7 +31,7 @@ type Options = Omit<SubjectOptions, 'failures'> & AlgorithmModelOptions;
 type PageOptions = SettingOptions & LimitOptions & { readonly title?: string | undefined };
 
 /** The execution that a page opens with, and what a search found. */
-interface InitialView {
+interface PageStart {
   readonly model: Model;
   readonly execution: Execution;
   readonly coin?: number | undefined;
@@ -59,7 +59,7 @@ export async function algorithmPage(
       '--strategy cannot be combined with --algorithm',
       'remove --strategy, because algorithms always run along the textbook chain',
     );
-  const found = await findInitialView(context, reference, options);
+  const found = await findPageStart(context, reference, options);
   const execution =
     options.run === undefined ? found.execution : executionIn(found.model, options.run);
   const page = await pageOf(context, reference, { ...found, execution }, options);
@@ -77,7 +77,7 @@ export function counterexamplePage(
   refuted: Refuted,
   options: PageOptions,
 ): Promise<string> {
-  return pageOf(context, reference, initialViewOf(refuted), options);
+  return pageOf(context, reference, pageStartOf(refuted), options);
 }
 
 /**
@@ -87,7 +87,7 @@ export function counterexamplePage(
 async function pageOf(
   context: Context,
   reference: string,
-  { model, execution, coin: foundCoin, refuted, searched }: InitialView,
+  { model, execution, coin: foundCoin, refuted, searched }: PageStart,
   options: PageOptions,
 ): Promise<string> {
   const isOnChain = refuted?.found.method === 'proof' && hasChain(options);
@@ -120,11 +120,11 @@ async function pageOf(
  * the algorithm and search further, or if `--run` chooses the execution. Otherwise this searches as
  * `refute` does.
  */
-async function findInitialView(
+async function findPageStart(
   context: Context,
   reference: string,
   options: Options,
-): Promise<InitialView> {
+): Promise<PageStart> {
   const search = (method: Method | undefined) => {
     const request = { n: options.processes, ...settingFrom(options), ...(method && { method }) };
     return runSearch(context, reference, request, options);
@@ -134,7 +134,7 @@ async function findInitialView(
   const proof: Method = { kind: 'proof', ...(hasChain(options) && { samples: SAMPLES }) };
   let found = await search(hasProof(options) ? proof : next);
   if (found.kind === 'too-slow' && (isThorough || !hasChain(options))) found = await search(next);
-  if (found.kind === 'refuted') return initialViewOf(found);
+  if (found.kind === 'refuted') return pageStartOf(found);
   if (found.kind === 'faulty') {
     const { fault } = found;
     if (fault.code === 'algorithm.threw' && fault.model) return { ...fault, model: fault.model };
@@ -145,7 +145,7 @@ async function findInitialView(
   return { ...ordinary, searched: `${NOT_REFUTED} ${describeSearch(found)}` };
 }
 
-function initialViewOf(refuted: Refuted): InitialView {
+function pageStartOf(refuted: Refuted): PageStart {
   const { model, coin, shrunk } = refuted;
   return { model, coin, execution: shrunk.counterexample.execution, refuted };
 }

@@ -61,8 +61,8 @@ export async function dispatch(
       answers = answersIn(await answer(...given), command);
       for (const note of ignoredOptionNotes(command, answers)) await context.note(note);
     };
-  await declareProgram(program, commandsToLoad(argv), hostCommands, (question, command) =>
-    question(command, context, toAction),
+  await declareProgram(program, commandsToLoad(argv), hostCommands, (declareCommand, command) =>
+    declareCommand(command, context, toAction),
   );
   if (argv.includes('-h')) withDescendants(program).forEach(useShortHelp);
   let failed: CommandUnknownOpts | undefined;
@@ -172,7 +172,7 @@ export async function declareProgram(
   program: Command,
   loaded: readonly string[],
   hostCommands: CommandHost['commands'],
-  declare: (question: Declare, command: Command) => void,
+  declare: (declareCommand: Declare, command: Command) => void,
 ): Promise<void> {
   const isCommandRun = COMMAND_NAMES.includes(loaded[0] ?? '');
   program

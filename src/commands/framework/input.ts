@@ -58,7 +58,7 @@ export async function openFor(
 const MAX_LINE_MIB = 64;
 
 /** Reads a file, or standard input for `-`, and joins its lines with spaces. */
-export async function readLine(context: Context, path: string): Promise<string> {
+export async function readAsOneLine(context: Context, path: string): Promise<string> {
   const decoder = new TextDecoder();
   let text = '';
   for await (const chunk of linesOf(readFrom(context, path), context.reading(sourceName(path)))) {

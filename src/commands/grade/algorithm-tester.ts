@@ -70,7 +70,7 @@ export class Tester {
           others: [],
         };
       if ('tested' in first.run) others ??= first.run.tested?.others;
-      tests.push(await this.#seekEvidence(testCase, first));
+      tests.push(await this.#retryIfInconclusive(testCase, first));
     }
     const hasFailed = tests.some(({ status }) => status === 'wrong');
     return {
@@ -83,7 +83,7 @@ export class Tester {
    * A test's result. If the first run was stopped or found a side effect, it does not show whether
    * the algorithm is correct, so the test is run again.
    */
-  async #seekEvidence(testCase: TestCase, first: RunInFolder): Promise<TestResult> {
+  async #retryIfInconclusive(testCase: TestCase, first: RunInFolder): Promise<TestResult> {
     const fault = faultOf(first);
     if (fault && isStopped(fault)) return this.#rerunAlone(testCase, fault);
     if (fault?.code === 'algorithm.side-effect') {

@@ -22,10 +22,10 @@ export async function writeFilled(
   book: Gradebook,
 ): Promise<string> {
   const target = `${path.replace(/\.csv$/i, '')}-filled.csv`;
-  const memory = join(dirname(target), `.${basename(target)}.computed`);
-  for (const it of [target, memory]) await files.assertWritable(it);
+  const baselinePath = join(dirname(target), `.${basename(target)}.computed`);
+  for (const it of [target, baselinePath]) await files.assertWritable(it);
   const computed = fillGradebook(sheet, book);
-  const [edited, baseline] = [await tableAt(files, target), await tableAt(files, memory)];
+  const [edited, baseline] = [await tableAt(files, target), await tableAt(files, baselinePath)];
   const { rows, names } =
     edited && baseline
       ? withManualEdits(sheet, computed.rows, edited, baseline)
@@ -35,7 +35,7 @@ export async function writeFilled(
   const before = sheet.format(baseline?.rows.map((it) => it.cells) ?? []);
   const copy = await backUp(files, target, text, before);
   await files.write(target, (sink) => sink.write(text));
-  await files.write(memory, (sink) => sink.write(sheet.format(computed.rows)));
+  await files.write(baselinePath, (sink) => sink.write(sheet.format(computed.rows)));
   return [
     `${target}: ${computed.report}`,
     names.length > 0 && `Your edits for ${list(names)} were kept. Empty a cell to recompute it.`,

@@ -11,7 +11,7 @@ import { numberBetween } from '../options/number.js';
 import { formatOption, outputOption } from '../options/output.js';
 import { reporterOption } from '../reporters/report.js';
 import { checkpointNamed } from './names.js';
-import { readRunFile, runCommand } from './run-file.js';
+import { readRunFile, runFileCommand } from './run-file.js';
 
 const FORMATS = ['text', 'json'] as const;
 
@@ -27,7 +27,7 @@ const CUT_EXAMPLES: readonly HelpExample[] = [
 ];
 
 export const declareCut: Declare = (recover, context, toAction) => {
-  withExamples(runCommand(recover, 'cut'), CUT_EXAMPLES)
+  withExamples(runFileCommand(recover, 'cut'), CUT_EXAMPLES)
     .summary('check whether a cut is consistent')
     .description(
       'Checks whether a cut is consistent, and lists orphan and in-transit messages. The cut ' +
@@ -78,7 +78,7 @@ const ZIGZAG_EXAMPLES: readonly HelpExample[] = [
 ];
 
 export const declareZigzag: Declare = (recover, context, toAction) => {
-  withExamples(runCommand(recover, 'zigzag'), ZIGZAG_EXAMPLES)
+  withExamples(runFileCommand(recover, 'zigzag'), ZIGZAG_EXAMPLES)
     .summary('list the zigzag paths between two checkpoints')
     .description(
       'Lists the zigzag paths from one checkpoint to another, or from a checkpoint back to ' +

@@ -30,7 +30,7 @@ import { formatOf } from '../options/output.js';
 import { withPicture } from '../options/picture.js';
 import { reporterOption } from '../reporters/report.js';
 import { crashedRun, messagesNamed } from './names.js';
-import { readRunFile, runCommand } from './run-file.js';
+import { readRunFile, runFileCommand } from './run-file.js';
 
 const FORMATS = ['text', ...FIGURE_FORMATS, 'json', 'dot', 'run'] as const;
 
@@ -48,7 +48,7 @@ const EXAMPLES: readonly HelpExample[] = [
 ];
 
 export const declareLine: Declare = (recoverCommand, context, toAction) => {
-  const baseCommand = withExamples(runCommand(recoverCommand, 'line', true), EXAMPLES)
+  const baseCommand = withExamples(runFileCommand(recoverCommand, 'line', true), EXAMPLES)
     .summary('find the recovery line after a crash')
     .description(
       'Finds the recovery line: which processes must roll back after a crash, how far, and why.',

@@ -10,7 +10,7 @@ import { type InputFile, openFor } from '../framework/input.js';
 import { type LogFileOptions, logOptions, withLogOptions } from '../options/log.js';
 
 /** A subcommand that takes a run from a file, which may be a log with vector clocks. */
-export function runCommand(recover: Command, name: string, isDefault = false) {
+export function runFileCommand(recover: Command, name: string, isDefault = false) {
   return withLogOptions(
     recover
       .command(name, { isDefault })
@@ -37,7 +37,7 @@ export async function readNamedRun(
   const result = await readRun(input, logOptions(source));
   const mayBeLog = input.format === undefined && logOptions(source) === undefined;
   if (result.kind === 'invalid')
-    throw new CommandError(withOption(result.diagnostic, mayBeLog), name);
+    throw new CommandError(withOptionHint(result.diagnostic, mayBeLog), name);
   for (const note of result.notes) await context.note(`${visible(`${name}: ${note}`)}\n`);
   return result;
 }
@@ -52,7 +52,7 @@ const HELP: Partial<Record<Code, string>> = {
   'log.unknown-event': 'use --incomplete if events are missing',
 };
 
-function withOption(fault: Diagnostic, mayBeLog: boolean): Diagnostic {
+function withOptionHint(fault: Diagnostic, mayBeLog: boolean): Diagnostic {
   if (mayBeLog && fault.hint !== undefined && fault.code !== 'format.encoding')
     return { ...fault, hint: `${fault.hint}; use --log for a vector-clock log` };
   const help = HELP[fault.code];

@@ -100,8 +100,8 @@ async function comparisonAnswer(
   options: ComparisonOptions,
   svgOptions: SvgOptions,
 ): Promise<Answer> {
-  const { policies: parsePolicies, crashes } = options;
-  const task = { doing: 'tried', unit: 'crashes', total: parsePolicies.length * crashes };
+  const { policies, crashes } = options;
+  const task = { doing: 'tried', unit: 'crashes', total: policies.length * crashes };
   const results = await perform(context, task, compare(options));
   return {
     outcome: 'holds',

@@ -11,7 +11,7 @@ import {
   type Board,
   type BoardMessage,
   boardMessages,
-  earlyRound,
+  earlyDecisionRound,
   handleName,
   lineEnd,
   messageOf,
@@ -30,7 +30,7 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
   const arrows = diagram.arrows.map((arrow): Arrow => {
     const it = messageOf(arrow);
     const isLater = !diagram.violation && it.round > (now ?? it.round);
-    const reach = beads.has(handleName(it)) ? layout.share(it) : undefined;
+    const reach = beads.has(handleName(it)) ? layout.beadFraction(it) : undefined;
     return { ...arrow, reach, emphasis: isLater ? 'muted' : arrow.emphasis };
   });
   const cut =
@@ -70,7 +70,9 @@ function boardPart(board: Board, run: Diagram): Diagram {
   return {
     ...rest,
     arrows: arrows.map((it) => ({ ...it, label: undefined, omitted: undefined })),
-    marks: marks.filter((it) => it.kind !== 'decide' || earlyRound(board, it.at.row) !== undefined),
+    marks: marks.filter(
+      (it) => it.kind !== 'decide' || earlyDecisionRound(board, it.at.row) !== undefined,
+    ),
   };
 }
 

@@ -7,7 +7,7 @@ import { measure } from '../model/label.js';
 import {
   type Board,
   boardMessages,
-  earlyRound,
+  earlyDecisionRound,
   handleName,
   type MessageHandle,
   spotsOf,
@@ -26,7 +26,7 @@ const [HEIGHT, GAP] = [17, 3];
 const ARRIVAL_ZONE = { width: 26, height: 24 };
 
 /** The size of a decision before the last round, which covers the start of the next round. */
-export const EARLY_DECISION = 42;
+export const EARLY_DECISION_SIZE = 42;
 
 /** A lost message stops within this last part of its round. */
 const STOP_ZONE = 0.25;
@@ -57,10 +57,10 @@ export function messageBoxes(board: Board, geometry: Geometry): MessageBoxes {
   );
   const lines = comparison.processes.map((p) => geometry.y(p));
   const decisions = comparison.processes.flatMap((row) => {
-    const column = earlyRound(board, row);
+    const column = earlyDecisionRound(board, row);
     if (column === undefined) return [];
-    const at = { x: geometry.edges[column]! + EARLY_DECISION / 2, y: geometry.y(row) };
-    return { at, width: EARLY_DECISION, height: EARLY_DECISION };
+    const at = { x: geometry.edges[column]! + EARLY_DECISION_SIZE / 2, y: geometry.y(row) };
+    return { at, width: EARLY_DECISION_SIZE, height: EARLY_DECISION_SIZE };
   });
   const places = new Map<string, CentredBox>();
   let [isCrowded, earlier] = [false, [] as readonly CentredBox[]];

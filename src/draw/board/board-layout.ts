@@ -7,18 +7,18 @@ import type { Diagram } from '../model/diagram.js';
 import {
   type Board,
   byzantineOn,
-  earlyRound,
+  earlyDecisionRound,
   type Handle,
   handleName,
   type MessageHandle,
   spotsOf,
 } from './board.js';
-import { EARLY_DECISION, type MessageBoxes, messageBoxes } from './board-labels.js';
+import { EARLY_DECISION_SIZE, type MessageBoxes, messageBoxes } from './board-labels.js';
 
 /** A touch within this distance of a handle selects it. */
 const TOUCH_RADIUS = 24;
 
-const LARGE: Metrics = {
+const BOARD_METRICS: Metrics = {
   ...METRICS.full,
   names: 'bold',
   font: 16,
@@ -50,7 +50,7 @@ export class BoardLayout {
     this.#board = board;
     const empty = emptyDiagram(model, board ? byzantineOn(board) : []);
     const diagram = { ...empty, rows: board?.run?.rows ?? empty.rows };
-    const base = { ...LARGE, tail: this.isWide ? 190 : 60 };
+    const base = { ...BOARD_METRICS, tail: this.isWide ? 190 : 60 };
     const limits = { row: [36, 110], column: [20, width] } as const;
     this.geometry = new Geometry(diagram, stretched(diagram, base, { width, height }, limits));
     this.#boxes = board?.tampering && messageBoxes(board, this.geometry);
@@ -67,7 +67,7 @@ export class BoardLayout {
   }
 
   /** The point `shift` pixels to the right of the end of a process's line. */
-  after(process: number, shift: number): Point {
+  rightOfLine(process: number, shift: number): Point {
     return { x: this.geometry.end + shift, y: this.geometry.y(process) };
   }
 
@@ -81,31 +81,35 @@ export class BoardLayout {
    * narrow board spaces beads a finger's width apart. If the sender decided in the previous round,
    * the bead moves on so that the decision does not cover it.
    */
-  share(message: MessageHandle): number {
+  beadFraction(message: MessageHandle): number {
     const { process, to } = message;
     const [box, [from, end]] = [this.box(message), this.ends(message)];
     if (box) return distance(from, box.at) / distance(from, end);
-    const shares = this.isWide ? [0.2, 0.42] : [0.25, process === 0 ? 0.39 : 0.78];
-    const share = shares[Math.abs(process - to) - 1] ?? 0.45;
-    const isCovered = this.#board && earlyRound(this.#board, process) === message.round - 1;
-    return isCovered ? share + ((1 - share) * EARLY_DECISION) / (end.x - from.x) : share;
+    const fractionsBySpan = this.isWide ? [0.2, 0.42] : [0.25, process === 0 ? 0.39 : 0.78];
+    const fraction = fractionsBySpan[Math.abs(process - to) - 1] ?? 0.45;
+    const isCovered = this.#board && earlyDecisionRound(this.#board, process) === message.round - 1;
+    return isCovered
+      ? fraction + ((1 - fraction) * EARLY_DECISION_SIZE) / (end.x - from.x)
+      : fraction;
   }
 
-  spot(handle: Handle): Point {
-    if (handle.kind === 'message') return along(...this.ends(handle), this.share(handle));
+  handlePoint(handle: Handle): Point {
+    if (handle.kind === 'message') return along(...this.ends(handle), this.beadFraction(handle));
     const { kind, process } = handle;
-    return kind === 'input' ? this.geometry.value(process) : this.after(process, 42);
+    return kind === 'input' ? this.geometry.value(process) : this.rightOfLine(process, 42);
   }
 
   /** The handle that a touch selects: the nearest bead or value, or else the nearest message. */
   nearest(handles: readonly Handle[], touch: Point): Handle | undefined {
-    const by = (spotOf: (handle: Handle) => Point): Handle | undefined => {
-      const gap = (handle: Handle): number => distance(spotOf(handle), touch);
+    const nearestBy = (pointOf: (handle: Handle) => Point): Handle | undefined => {
+      const gap = (handle: Handle): number => distance(pointOf(handle), touch);
       return handles.filter((it) => gap(it) < TOUCH_RADIUS).sort((a, b) => gap(a) - gap(b))[0];
     };
     return (
-      by((it) => this.spot(it)) ??
-      by((it) => (it.kind === 'message' ? projection(...this.ends(it), touch) : this.spot(it)))
+      nearestBy((it) => this.handlePoint(it)) ??
+      nearestBy((it) =>
+        it.kind === 'message' ? projection(...this.ends(it), touch) : this.handlePoint(it),
+      )
     );
   }
 }
@@ -130,6 +134,6 @@ function emptyDiagram({ n, rounds }: Model, byzantine: readonly number[]): Diagr
 
 /** The point between `a` and `b` that is nearest to the given point, kept clear of both ends. */
 function projection(a: Point, b: Point, { x, y }: Point): Point {
-  const share = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / distance(a, b) ** 2;
-  return along(a, b, Math.max(0.1, Math.min(0.95, share)));
+  const fraction = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / distance(a, b) ** 2;
+  return along(a, b, Math.max(0.1, Math.min(0.95, fraction)));
 }

@@ -1,5 +1,5 @@
-import { type Board, earlyRound } from './board.js';
-import { EARLY_DECISION } from './board-labels.js';
+import { type Board, earlyDecisionRound } from './board.js';
+import { EARLY_DECISION_SIZE } from './board-labels.js';
 import { BoardLayout } from './board-layout.js';
 
 /** A board's units per em, and the room outside the rounds in em. */
@@ -16,9 +16,9 @@ export function minimumSize(board: Board): { readonly width: number; readonly he
   const { comparison, handles = [], tampering } = board;
   const { model } = comparison;
   const height = 3 + 4 * model.n;
-  const isEarly = comparison.processes.some((p) => earlyRound(board, p) !== undefined);
+  const isEarly = comparison.processes.some((p) => earlyDecisionRound(board, p) !== undefined);
   const arrows = handles.length > 0 || tampering ? Math.max(6.5, 2 * model.n - 1.5) : 4;
-  const round = arrows + (isEarly ? EARLY_DECISION / EM : 0);
+  const round = arrows + (isEarly ? EARLY_DECISION_SIZE / EM : 0);
   const widths = Array.from({ length: MAX_WIDENINGS + 1 }, (_, i) =>
     Math.ceil(MARGIN + model.rounds * round * WIDENING ** i),
   );

@@ -13,7 +13,7 @@ import {
   boardText,
   byzantineOn,
   decisionOf,
-  earlyRound,
+  earlyDecisionRound,
   type Handle,
   handleName,
   lineEnd,
@@ -31,7 +31,7 @@ const STROKE = 1.4;
  * handle, which is a part that the reader can tap, is a button with its name in `data-handle`.
  */
 export function boardSvg(board: Board, layout: BoardLayout): string {
-  const { width, height, items } = lines(board, layout);
+  const { width, height, items } = diagramBlock(board, layout);
   const picture = tag(
     'g',
     { role: 'img', 'aria-label': boardText(board) },
@@ -50,7 +50,7 @@ export function boardFigure(shown: Board, title: string): Figure {
   const board = { ...shown, handles: [] };
   const { model, processes } = board.comparison;
   const layout = new BoardLayout(model, 520 + 120 * model.rounds, 70 * model.n, board);
-  const { width, height, items } = lines(board, layout);
+  const { width, height, items } = diagramBlock(board, layout);
   const parts = [
     textBlock(title, width, 18, 'name'),
     { width, height, items: [...items, ...processes.flatMap((p) => decision(board, layout, p))] },
@@ -59,7 +59,7 @@ export function boardFigure(shown: Board, title: string): Figure {
   return { ...stack(parts, 8, 'centre'), title, description: boardText(board), stroke: STROKE };
 }
 
-function lines(board: Board, layout: BoardLayout): Block {
+function diagramBlock(board: Board, layout: BoardLayout): Block {
   const block = layOutPanel(new Geometry(boardDiagram(board, layout), layout.geometry.metrics));
   return {
     ...block,
@@ -95,11 +95,11 @@ function headings(
 
 function decision(board: Board, layout: BoardLayout, p: number): readonly Item[] {
   const { comparison, decisions, wrong } = board;
-  const at = (shift: number) => layout.after(p, shift);
+  const at = (shift: number) => layout.rightOfLine(p, shift);
   const { words } = lineEnd(board, p);
   const value = (shift: number, it: string, pill: number) =>
     disc(at(shift), it, { pill, small: 15 });
-  const [mark, round] = [decisionOf(board, p), earlyRound(board, p)];
+  const [mark, round] = [decisionOf(board, p), earlyDecisionRound(board, p)];
   // The disc of an early decision is on the line, so this only refers to it.
   if (round !== undefined)
     return [
@@ -140,7 +140,7 @@ function bead({ x, y }: Point, action: keyof typeof BEAD_ICONS): string {
 
 function button({ comparison, tampering }: Board, layout: BoardLayout, handle: Handle): string {
   const { process } = handle;
-  const spot = layout.spot(handle);
+  const spot = layout.handlePoint(handle);
   const named = (name: string, sign: string): string =>
     tag(
       'g',

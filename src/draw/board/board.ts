@@ -89,13 +89,13 @@ export function boardMessages({ comparison, marks, run }: Board): readonly Board
     return run.arrows
       .filter(({ fate }) => fate !== 'unseen')
       .map((it) => ({ ...messageOf(it), arrives: it.fate === 'received', isNews: false }));
-  const { model, processes, first, second, hasParted } = comparison;
+  const { model, processes, first, second, viewsDiffer } = comparison;
   const between = (process: number, to: number, round: number): readonly BoardMessage[] => {
     if (process === to || !second.pattern.computes(to, round)) return [];
     const arrives = second.pattern.hears(to, process, round);
     const isChanged = arrives !== first.pattern.hears(to, process, round);
-    const isTold = arrives && hasParted(process, round - 1);
-    const isKnown = marks === 'zero' && hasParted(to, round - 1);
+    const isTold = arrives && viewsDiffer(process, round - 1);
+    const isKnown = marks === 'zero' && viewsDiffer(to, round - 1);
     const isCompared = marks !== 'none' && first.pattern.computes(to, round);
     const isNews = isCompared && !isKnown && (isChanged || isTold);
     const isOver = (second.crashOf(process)?.round ?? round) < round;
@@ -112,7 +112,7 @@ export function decisionOf({ run }: Board, p: number): Mark | undefined {
 }
 
 /** The round after which a process decides, if that is before the last round. It can be 0. */
-export function earlyRound(board: Board, p: number): number | undefined {
+export function earlyDecisionRound(board: Board, p: number): number | undefined {
   const at = decisionOf(board, p)?.at;
   const round = at && at.column + Number(at.side === 'end');
   return round === board.comparison.model.rounds ? undefined : round;
@@ -152,7 +152,7 @@ export function boardText(board: Board): string {
   const lines = processes.map((p) => {
     const value = board.decisions[p] === '–' ? 'nothing' : board.decisions[p];
     const decides = value === '?' ? 'decision unknown' : `decides ${value}`;
-    const [crash, round] = [second.crashOf(p), earlyRound(board, p)];
+    const [crash, round] = [second.crashOf(p), earlyDecisionRound(board, p)];
     const early = round === undefined ? '' : `${decides} after round ${round}`;
     const end = crash
       ? [early, `crashes in round ${crash.round}`]

@@ -67,20 +67,20 @@ function shapes(strip: ChainStrip, width: number, row: number): readonly string[
     const outlines = segments(executions, p).map((indices) => {
       const upper = indices.flatMap((i) =>
         [i, i + 1].map(
-          (at): BoardSpot => [
+          (at): StripPoint => [
             LEFT + at * step,
             y - deliveredShare(model, executions[i]!, p) * row * 0.4,
           ],
         ),
       );
-      const lower = upper.map(([x, top]): BoardSpot => [x, 2 * y - top]).reverse();
+      const lower = upper.map(([x, top]): StripPoint => [x, 2 * y - top]).reverse();
       const value = executions[indices[0]!]!.inputs[p];
       const kind = value === 1 ? 'voice solid' : 'voice';
       return stroke(kind, ...upper, ...lower, upper[0]!);
     });
-    const proposal = (x: number, i: number): string =>
+    const inputDisc = (x: number, i: number): string =>
       disc([x, y], String(executions.at(i)!.inputs[p]), Math.min(12, row * 0.47));
-    const ends = proposal(LEFT - 14, 0) + proposal(end + 14, -1);
+    const ends = inputDisc(LEFT - 14, 0) + inputDisc(end + 14, -1);
     return caption('quiet', [0, y], `p${p}`) + outlines.join('') + ends;
   });
   const x = LEFT + (place ?? 0) * (end - LEFT);
@@ -115,7 +115,7 @@ function deliveredShare(
 
 /* SVG helpers for the page-only elements (the strip and handles), which are styled by CSS class. */
 
-type BoardSpot = readonly [x: number, y: number];
+type StripPoint = readonly [x: number, y: number];
 
 export function tag(
   name: string,
@@ -126,16 +126,16 @@ export function tag(
   return `<${name}${pairs.join('')}>${content.join('')}</${name}>`;
 }
 
-function stroke(kind: string, ...spots: readonly BoardSpot[]): string {
+function stroke(kind: string, ...spots: readonly StripPoint[]): string {
   const d = spots.map((spot) => spot.map((it) => it.toFixed(1))).join('L');
   return tag('path', { class: kind, d: `M${d}` });
 }
 
 /** Text centred vertically on the given point. */
-function caption(kind: string, [x, y]: BoardSpot, words: string): string {
+function caption(kind: string, [x, y]: StripPoint, words: string): string {
   return tag('text', { class: kind, x, y, dy: '.35em' }, escapeXml(words));
 }
 
-function disc([x, y]: BoardSpot, value: string, pill: number): string {
+function disc([x, y]: StripPoint, value: string, pill: number): string {
   return elements(discItems({ x, y }, value, { pill, small: 1.3 * pill }));
 }

@@ -35,9 +35,9 @@ export class Geometry {
   /** For each event column, the rows in which lost messages end. */
   readonly #losses: readonly ReadonlySet<number>[];
   /** The width of an event column, without the space that `#lead` adds before the event. */
-  readonly #step: number;
+  readonly #eventWidth: number;
   /** The width of the box or the crash in each column of a timed diagram. */
-  readonly #marks = new Map<number, number>();
+  readonly #markWidths = new Map<number, number>();
   readonly #boxHeight: number;
   /** The boxes by their y coordinate. */
   #boxes: ReadonlyMap<number, readonly CentredBox[]> | undefined;
@@ -50,11 +50,14 @@ export class Geometry {
     const { edge, pad } = metrics;
     this.rowHeight = rows.length <= MAX_FULL_HEIGHT_ROWS ? metrics.row : metrics.crowdedRow;
     this.isHeaded = hasHeader(diagram, metrics);
-    this.#step = diagram.isTimed ? metrics.pill : metrics.event;
+    this.#eventWidth = diagram.isTimed ? metrics.pill : metrics.event;
     this.#boxHeight = maxBoxHeight(diagram, metrics);
     let half = Math.max(Math.min(this.rowHeight / 2, 2 * metrics.small), this.#boxHeight / 2);
     for (const it of diagram.isTimed ? diagram.marks : [])
-      this.#marks.set(it.at.column, isBoxed(diagram, it) ? boxSize(it, metrics).width : pad / 2);
+      this.#markWidths.set(
+        it.at.column,
+        isBoxed(diagram, it) ? boxSize(it, metrics).width : pad / 2,
+      );
     if (diagram.rollbacks) half = Math.max(half, 2.1 * metrics.pill + 0.65 * metrics.small - edge);
     this.namesAbove = diagram.rollbacks && hasNamesAbove(diagram) ? 1.2 * metrics.small : 0;
     this.#top = (this.isHeaded ? metrics.header : edge) + half + this.namesAbove;
@@ -91,7 +94,9 @@ export class Geometry {
     const room = isCut ? free - event : free;
     if (!this.diagram.isTimed) return panels(this.edges, inTransit, room);
     // A box stays in the same panel as the message that causes it.
-    const costs = inTransit.map((count, i) => count + (this.#marks.has(i) ? inTransit.length : 0));
+    const costs = inTransit.map(
+      (count, i) => count + (this.#markWidths.has(i) ? inTransit.length : 0),
+    );
     return panels(this.edges, costs, room);
   }
 
@@ -124,7 +129,7 @@ export class Geometry {
     const places = {
       left: this.start + pad / 2,
       start: left + 2 * dot,
-      middle: left + this.#lead(column) + this.#step / 2,
+      middle: left + this.#lead(column) + this.#eventWidth / 2,
       end: right - 2 * dot,
       right: this.end - pad,
     };
@@ -172,7 +177,7 @@ export class Geometry {
 
   /** The space before a column's events, for a box or for the ends of lost messages. */
   #lead(column: number): number {
-    if (this.diagram.isTimed) return this.#marks.get(column) ?? 0;
+    if (this.diagram.isTimed) return this.#markWidths.get(column) ?? 0;
     return this.#losses[column]?.size ? 4 * this.metrics.cross : 0;
   }
 
@@ -262,7 +267,7 @@ export class Geometry {
   #widthOf(column: Column): number {
     const { gap, roundSlope, roundMin, roundMax } = this.metrics;
     if (column.kind === 'gap') return gap;
-    if (column.kind === 'event') return this.#step;
+    if (column.kind === 'event') return this.#eventWidth;
     const slope = roundSlope * (this.diagram.rows.length - 1) * this.rowHeight;
     // Arrows that cross need room for their labels on both sides of the crossing.
     const labels = this.diagram.arrows.map(({ label = '' }) => measure(label, this.metrics.small));

@@ -41,8 +41,8 @@ const MAX_ROUNDS = 16;
  * events have a time. Otherwise they are causal steps. A run with more than `mostRounds` rounds
  * loses its uneventful ones.
  */
-export function grid(run: Run, mostRounds = MAX_ROUNDS): Grid {
-  if (isSynchronous(run)) return roundGrid(run, mostRounds);
+export function grid(run: Run, maxRounds = MAX_ROUNDS): Grid {
+  if (isSynchronous(run)) return roundGrid(run, maxRounds);
   const events = run.events.flat();
   const isTimed = events.length > 0 && events.every((event) => event.time !== undefined);
   return isTimed ? timedGrid(run) : eventGrid(run);
@@ -131,8 +131,8 @@ function middle(row: number, column: number): Spot {
   return { row, column, side: 'middle' };
 }
 
-function roundGrid(run: Run, mostRounds: number): Grid {
-  const columns = roundColumns(run, mostRounds);
+function roundGrid(run: Run, maxRounds: number): Grid {
+  const columns = roundColumns(run, maxRounds);
   const columnOf = new Map(
     columns.flatMap((column, i) => (column.kind === 'round' ? [[column.round, i]] : [])),
   );
@@ -176,11 +176,11 @@ function roundOf(run: Run, event: Event): number | undefined {
 /**
  * One column per round. In a long run, three or more consecutive uneventful rounds become a gap.
  */
-function roundColumns(run: Run, mostRounds: number): readonly Column[] {
+function roundColumns(run: Run, maxRounds: number): readonly Column[] {
   const { last, eventful } = eventfulRounds(run);
   const columns: Column[] = [];
   for (let round = 1; round <= last; round++) {
-    const to = last > mostRounds ? lastQuietRound(eventful, round, last) : round;
+    const to = last > maxRounds ? lastQuietRound(eventful, round, last) : round;
     if (to - round < 2) columns.push({ kind: 'round', round });
     else {
       columns.push({ kind: 'gap', from: round, to });

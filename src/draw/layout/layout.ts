@@ -195,7 +195,7 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
   const sent = columns.map((): Arrow[] => []);
   for (const it of diagram.arrows)
     if (!it.hidden && !isChangedMessage(it)) sent[it.from.column]!.push(it);
-  const news = diagram.arrows.filter((it) => !it.hidden && isChangedMessage(it));
+  const changedArrows = diagram.arrows.filter((it) => !it.hidden && isChangedMessage(it));
   const lost = diagram.arrows.filter((it) => !it.hidden && it.fate === 'lost' && it.cut !== 'to');
   const stops = [...groupBy(onePerBar(lost), ({ to }) => to.column).values()];
   const [name, draw] = isCrowded(diagram) ? ['crowd', messageInCrowd] : ['arrows', message];
@@ -205,7 +205,7 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
     ...valueHeadings(geometry),
     ...sent.map((arrows) => layer(name, arrows.sort(byWeight), draw, arrowKey)),
     layer('lines', rows, lifeline, (it) => JSON.stringify({ ...it, value: 0, changed: 0 })),
-    layer('news', news, message, arrowKey),
+    layer('news', changedArrows, message, arrowKey),
     ...recoveryLine(geometry),
     ...rollbackArrows(geometry),
     layer('marks', marks, mark),

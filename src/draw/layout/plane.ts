@@ -5,8 +5,8 @@ export function moved({ x, y }: Point, right: number, down = 0): Point {
   return { x: x + right, y: y + down };
 }
 
-export function along(from: Point, to: Point, share: number): Point {
-  return moved(from, (to.x - from.x) * share, (to.y - from.y) * share);
+export function along(from: Point, to: Point, fraction: number): Point {
+  return moved(from, (to.x - from.x) * fraction, (to.y - from.y) * fraction);
 }
 
 export function distance(a: Point, b: Point): number {

@@ -31,8 +31,8 @@ export function beamer(
   const [narrow = [], wide = narrow] = rooms.map((room) => overlays(layOut(room), room, options));
   const body =
     sizeOf(narrow) + (wide === narrow ? 0 : sizeOf(wide)) <= ONE_FRAME
-      ? frame(title, byShape(numbered(narrow), numbered(wide)))
-      : byShape(frames(title, narrow), frames(title, wide));
+      ? frame(title, byAspectRatio(numbered(narrow), numbered(wide)))
+      : byAspectRatio(frames(title, narrow), frames(title, wide));
   const lines = standalone ? [...PREAMBLE, body, '\\end{document}'] : [body];
   return `${lines.join('\n')}\n`;
 }
@@ -47,7 +47,7 @@ const [ONE_FRAME, SPLIT_FRAME, ONE_OVERLAY] = [150_000, 50_000, 200_000];
 /** TeX cannot read a number above 16,383 as a coordinate. */
 const MAX_COORDINATE = 16_000;
 
-function byShape(narrow: string, wide: string): string {
+function byAspectRatio(narrow: string, wide: string): string {
   if (narrow === wide) return narrow;
   return ['\\ifdim\\linewidth<390pt % 4:3', narrow, '\\else % 16:9', wide, '\\fi'].join('\n');
 }

@@ -68,14 +68,14 @@ interface SizedLevel {
 }
 
 /** Blocks of equal width. Each includes the arrows from the level above. */
-function levelBlocks({ levels, relation }: ConfigurationTree, most: number): readonly Block[] {
+function levelBlocks({ levels, relation }: ConfigurationTree, maxWidth: number): readonly Block[] {
   const sizedLevels = levels.map(({ name, nodes, followed }, level): SizedLevel => {
     const row = nodes.map((node, i) => ({
       node,
       width: widthOf(node),
       isFollowed: i === followed,
     }));
-    if (level === 0) return { name, rows: wrapped(row, most - NAMES - 2 * MARGIN), gap: TIGHT };
+    if (level === 0) return { name, rows: wrapped(row, maxWidth - NAMES - 2 * MARGIN), gap: TIGHT };
     return relation && level === levels.length - 1
       ? { name, rows: [row], gap: measure(relation, 15) + GAP, relation }
       : { name, rows: [row], gap: GAP };

@@ -43,7 +43,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
   #firstPrefix: LinePrefix | undefined;
   readonly #events: Event[][] = [];
   readonly #messages: Draft[] = [];
-  readonly #numbers = new Map<string, number>();
+  readonly #messageIndexes = new Map<string, number>();
 
   /** Names may contain any character, so a line that parses is left unchanged. */
   line(line: TextLine, normalize: Normalizer): Invalid | undefined {
@@ -133,7 +133,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
    * receiver that is not yet known is −1.
    */
   #message(token: Extract<EventToken, { name: string }>, process: number): number {
-    const number = this.#numbers.get(token.name) ?? this.#begin(token.name);
+    const number = this.#messageIndexes.get(token.name) ?? this.#begin(token.name);
     const message = this.#messages[number] as Draft;
     if (token.kind === 'receive' && message.to < 0) message.to = process;
     if (token.kind !== 'send' || message.from >= 0) return number;
@@ -155,14 +155,14 @@ export class RunGrammar implements TextGrammar<RunResult> {
     };
     if (isControl) message.control = true;
     const number = this.#messages.push(message) - 1;
-    this.#numbers.set(name, number);
+    this.#messageIndexes.set(name, number);
     return number;
   }
 
   #unaddressed(): Invalid | undefined {
     const number = this.#messages.findIndex((message) => message.to < 0);
     if (number < 0) return undefined;
-    const name = [...this.#numbers.keys()][number];
+    const name = [...this.#messageIndexes.keys()][number];
     return invalid(
       'run.no-receiver',
       this.#messagePosition(number),

@@ -29,10 +29,10 @@ export async function answersIn(
   const named = files.filter((it) => it.part === part && SOURCE_FILE.test(it.name));
   const exact = named.filter((it) => stemOf(it) === part.toLowerCase());
   if (exact.length > 0) return readAll(nearestToTop(latest(exact)));
-  const loose = [];
+  const similarlyNamed = [];
   for (const file of named.filter(({ name }) => !TEST_FILE.test(name)))
-    if (couldBeAnswer(await candidateOf(file), part)) loose.push(file);
-  return readAll(nearestToTop(latest(loose)));
+    if (couldBeAnswer(await candidateOf(file), part)) similarlyNamed.push(file);
+  return readAll(nearestToTop(latest(similarlyNamed)));
 }
 
 /** The other files that the student may have meant, one at a time. */
@@ -54,13 +54,14 @@ export async function possibleAnswerFiles(
   files: readonly NamedFile[],
   part: string,
 ): Promise<readonly NamedFile[]> {
-  const places = [];
+  const possibleFiles = [];
   for (const file of unclaimed(files, part)) {
     const candidate = await candidateOf(file);
     const isAuxiliary = TEST_FILE.test(file.name) || /^(?:readme|licen[cs]e)\b/i.test(file.name);
-    if (isAuxiliary ? couldBeAnswer(candidate, part) : !isBlank(candidate)) places.push(file);
+    if (isAuxiliary ? couldBeAnswer(candidate, part) : !isBlank(candidate))
+      possibleFiles.push(file);
   }
-  return places;
+  return possibleFiles;
 }
 
 export function isBlank({ text, unreadable }: CandidateFile): boolean {

@@ -34,16 +34,16 @@ export interface TestContext extends RunContext {
  * A test's grade, and its explanation for the student. Students cannot change a test's options, so
  * the explanation suggests none.
  */
-export function resultOf(test: AlgorithmTest, run: TestRun, place: TestContext): TestResult {
+export function resultOf(test: AlgorithmTest, run: TestRun, context: TestContext): TestResult {
   const { n, f } = test.setting;
-  const evidence = evidenceOf(test, run, place);
+  const evidence = evidenceOf(test, run, context);
   const result = {
     title: `n=${n}, f=${f}, ${failuresName(test.setting)}`,
     weight: test.weight,
     status: evidence.status,
   };
   if (evidence.status === 'right') return result;
-  const explained = explanationOf(test, run, evidence, place);
+  const explained = explanationOf(test, run, evidence, context);
   if (evidence.status === 'wrong') return { ...result, ...explained };
   const { cause, assumption } = evidence;
   const { title, action } = reviewOf(cause);
@@ -63,7 +63,7 @@ function explanationOf(
   test: AlgorithmTest,
   run: TestRun,
   evidence: Evidence,
-  place: TestContext,
+  context: TestContext,
 ): Explanation {
   if ('rounds' in evidence) {
     const failure = `takes ${count(evidence.rounds, 'round')}`;
@@ -72,9 +72,9 @@ function explanationOf(
   }
   switch (run.kind) {
     case 'refuted':
-      return explainCounterexample(test, run, place);
+      return explainCounterexample(test, run, context);
     case 'faulty':
-      return explainFault(test, run.fault, place);
+      return explainFault(test, run.fault, context);
     case 'stopped':
       return unproven(`the search did not finish in ${test.limits.totalTimeout} s`);
     default:

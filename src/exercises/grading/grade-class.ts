@@ -125,15 +125,15 @@ function wasOnPaper(
  * class has them, or a student may have received the wrong variant.
  */
 function reviewOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
-  const isElsewhere = (it: Grade) =>
+  const isForOtherSheet = (it: Grade) =>
     hasFault(it, 'claim.start', 'claim.model', 'submission.other-sheet');
   const parts = book.assignment.parts.flatMap(({ name }, i) => {
     const read = book.students.map((it) => it.grades[i]!).filter((it) => it.tally);
-    const others = read.filter(isElsewhere).length;
+    const others = read.filter(isForOtherSheet).length;
     return others >= 2 && others > read.length / 2 ? [name] : [];
   });
-  const opened = (it: Grade): Grade => {
-    const isDoubtful = parts.includes(it.part?.name ?? '') || (hasVariants && isElsewhere(it));
+  const openIfDoubtful = (it: Grade): Grade => {
+    const isDoubtful = parts.includes(it.part?.name ?? '') || (hasVariants && isForOtherSheet(it));
     return isDoubtful && it.status === 'wrong' && it.file ? { ...it, status: 'open' } : it;
   };
   const warning =
@@ -143,7 +143,7 @@ function reviewOtherSheets(book: Gradebook, hasVariants: boolean): Gradebook {
   const advice = hasVariants ? ' If everyone had the same worksheet, add --variants 1.' : '';
   return {
     ...book,
-    students: book.students.map((it) => ({ ...it, grades: it.grades.map(opened) })),
+    students: book.students.map((it) => ({ ...it, grades: it.grades.map(openIfDoubtful) })),
     warnings: [...book.warnings, ...(parts.length > 0 ? [warning + advice] : [])],
   };
 }

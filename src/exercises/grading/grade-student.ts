@@ -44,28 +44,32 @@ export async function gradeStudent(
       faults: fixedFaults([read.diagnostic]),
     }));
   const all = await assignParts(read.attempts, task);
-  const loose = all.filter((it) => !task.parts.some(({ name }) => name === it.part));
+  const unmatched = all.filter((it) => !task.parts.some(({ name }) => name === it.part));
   const fragments = all.filter((it) => it.mayBeFragment);
   const answered = new Map<TextPart, Grade>();
   for (const part of task.parts) {
     const own = all.filter((it) => it.part === part.name);
-    const found = own.length === 0 && task.parts.length === 1 ? loose.splice(0) : own;
+    const found = own.length === 0 && task.parts.length === 1 ? unmatched.splice(0) : own;
     if (found.length > 0)
-      answered.set(part, await gradeOf(found, { loose, fragments }, part, task));
+      answered.set(part, await gradeOf(found, { unmatched, fragments }, part, task));
   }
-  const open = [...answered.values()].filter((it) => it.status === 'open').map((it) => it.file);
+  const pathsToReview = [...answered.values()]
+    .filter((it) => it.status === 'open')
+    .map((it) => it.file);
   // A multi-part file that was not fully read may contain the answer to any part.
-  const unclear = all.filter(
+  const partlyRead = all.filter(
     ({ file, skipped, hasSeveral }) =>
       (file.part === undefined || hasSeveral) &&
-      (open.includes(file.path) || skipped?.some((it) => hasNotation(it.text))),
+      (pathsToReview.includes(file.path) || skipped?.some((it) => hasNotation(it.text))),
   );
   const grades = task.parts.map((part) => {
-    const headed = all.filter((it) => it.headed?.includes(part.name));
-    return answered.get(part) ?? missingGrade(part, [...loose, ...headed, ...unclear]);
+    const withHeading = all.filter((it) => it.headed?.includes(part.name));
+    return answered.get(part) ?? missingGrade(part, [...unmatched, ...withHeading, ...partlyRead]);
   });
-  const strays = new Set(loose.map((it) => it.file).filter((it) => /\.chain$/i.test(it.name)));
-  return [...grades, ...[...strays].map((it) => strayFileGrade(it, task.parts))].map(
+  const unmatchedChainFiles = new Set(
+    unmatched.map((it) => it.file).filter((it) => /\.chain$/i.test(it.name)),
+  );
+  return [...grades, ...[...unmatchedChainFiles].map((it) => strayFileGrade(it, task.parts))].map(
     detachFromFile,
   );
 }
@@ -112,7 +116,7 @@ async function matchToPart(
   attempt: Attempt,
   { parts, reading }: StudentTask,
 ): Promise<Pick<Attempt, 'part' | 'mayBeFragment'>> {
-  const fits = await Promise.all(
+  const scores = await Promise.all(
     parts.map(async (part) => {
       if (!('demands' in part)) return 0;
       const marking = await markChain(attempt, part, reading());
@@ -121,28 +125,28 @@ async function matchToPart(
       return hasFault(marking, 'claim.end', 'claim.execution') ? 1 : 2;
     }),
   );
-  const best = Math.max(1, ...fits);
-  const [only, other] = parts.filter((_, i) => fits[i] === best);
+  const best = Math.max(1, ...scores);
+  const [only, other] = parts.filter((_, i) => scores[i] === best);
   const mayBeFragment = best < 3 && !/sameview\/chain/i.test(attempt.text);
   return { part: other ? undefined : only?.name, mayBeFragment };
 }
 
 /** Prefers files that are named as the worksheet asks over drafts with other names. */
 function preferredAttempts(attempts: readonly Attempt[]): readonly Attempt[] {
-  const called = attempts.filter(
+  const namedAsRequested = attempts.filter(
     ({ file, part }) => (part && file.part === part) || ALL_ANSWERS.test(file.name),
   );
-  return called.some((it) => it.isAnswer) ? called : attempts;
+  return namedAsRequested.some((it) => it.isAnswer) ? namedAsRequested : attempts;
 }
 
 /**
  * Grades the attempt that counts among those `found` for a part. A wrong answer is left open if the
- * intended one may be elsewhere. `loose` are the attempts that match no part, and `fragments` are
+ * intended one may be elsewhere. `unmatched` are the attempts that match no part, and `fragments` are
  * those that may be one half of a chain that was split by mistake.
  */
 async function gradeOf(
   found: readonly Attempt[],
-  { loose, fragments }: Record<'loose' | 'fragments', readonly Attempt[]>,
+  { unmatched, fragments }: Record<'unmatched' | 'fragments', readonly Attempt[]>,
   part: TextPart,
   task: StudentTask,
 ): Promise<Grade> {
@@ -158,9 +162,9 @@ async function gradeOf(
   const read = await markingOf(attempt, part, reading, task);
   const marking = reviewIfLineSkipped(read, attempt, fragments, part);
   if (marking.status === 'wrong') {
-    const damaged = loose.find((it) => it.fault?.code === 'file.unreadable');
+    const damaged = unmatched.find((it) => it.fault?.code === 'file.unreadable');
     if (damaged) return unreadableGrade(part, damaged);
-    const possibleScans = UNFILLED.test(attempt.text) ? loose : [];
+    const possibleScans = UNFILLED.test(attempt.text) ? unmatched : [];
     const alternatives = await alternativesOf(attempt, [...found, ...possibleScans], part, task);
     if (alternatives.length > 0) return duplicateGrade(part, [attempt, ...alternatives]);
   }
@@ -274,18 +278,22 @@ function duplicateGrade(part: TextPart, attempts: readonly Attempt[]): Grade {
 }
 
 /** A missing answer is wrong, unless one of `possibleAnswers` may contain it. Then it is open. */
-function missingGrade(part: TextPart, loose: readonly Attempt[]): Grade {
-  const closed = loose.find((it) => it.file.path.endsWith('/'));
-  if (closed) return unreadableGrade(part, closed);
+function missingGrade(part: TextPart, possibleAnswers: readonly Attempt[]): Grade {
+  const unreadableFolder = possibleAnswers.find((it) => it.file.path.endsWith('/'));
+  if (unreadableFolder) return unreadableGrade(part, unreadableFolder);
   const message = `${part.name} was not submitted`;
-  if (loose.length === 0) return { part, ...simpleMarking('wrong', 'submission.missing', message) };
-  const reason = loose.length === 1 && loose[0]!.fault ? `: ${loose[0]!.fault.message}` : '';
+  if (possibleAnswers.length === 0)
+    return { part, ...simpleMarking('wrong', 'submission.missing', message) };
+  const reason =
+    possibleAnswers.length === 1 && possibleAnswers[0]!.fault
+      ? `: ${possibleAnswers[0]!.fault.message}`
+      : '';
   return {
     part,
     ...simpleMarking(
       'open',
       'submission.missing',
-      `${message}, unless it is in ${namesOf(loose)}${reason}`,
+      `${message}, unless it is in ${namesOf(possibleAnswers)}${reason}`,
     ),
   };
 }

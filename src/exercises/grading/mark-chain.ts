@@ -135,23 +135,24 @@ function creditedLinks(steps: readonly Step[], model: Model, demands: ChainDeman
   const { executions, claim, links = 1, mostLinks = steps.length } = demands;
   const { to = claim === 'bound' ? { inputs: Array(model.n).fill(1), crashes: [] } : undefined } =
     demands;
-  const is = (step: Step, wanted: Execution | undefined) =>
+  const hasExecution = (step: Step, wanted: Execution | undefined) =>
     step && wanted && isSame(step.execution, wanted, model.rounds);
-  if (!executions && (steps.length > mostLinks + 1 || (to && !is(steps.at(-1), to))))
+  if (!executions && (steps.length > mostLinks + 1 || (to && !hasExecution(steps.at(-1), to))))
     return undefined;
   const seen = new Set<string>();
   const right = steps.slice(1).filter((step, i) => {
     const before = steps[i];
     if (!before || !step) return false;
     seen.add(formatExecution(before.execution));
-    const isOwn = executions
-      ? is(before, executions[i]) && is(step, executions[i + 1])
+    const isCreditable = executions
+      ? hasExecution(before, executions[i]) && hasExecution(step, executions[i + 1])
       : !seen.has(formatExecution(step.execution)) &&
         !hasSameMessages(before.execution, step.execution, model.rounds);
     const compared = similarity(model, before.execution, step.execution);
     const validWitnesses = compared.kind === 'compared' ? compared.witnesses : [];
     return (
-      isOwn && validWitnesses.some((p) => p === (step.witness ?? (demands.witnesses ? -1 : p)))
+      isCreditable &&
+      validWitnesses.some((p) => p === (step.witness ?? (demands.witnesses ? -1 : p)))
     );
   });
   return { right: right.length, of: Math.max(steps.length - 1, executions ? mostLinks : links) };

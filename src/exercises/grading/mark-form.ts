@@ -35,7 +35,7 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
   const entries = entriesIn(text, number, reading);
   if (entries.size === 0)
     return simpleMarking('open', 'answer.unclear', `expected a line such as "${number}a: …"`);
-  const other = entries.get(`${number}code`)?.find((it) => it.written !== code);
+  const wrongCode = entries.get(`${number}code`)?.find((it) => it.written !== code);
   const isMixed = once(() => hasProse(text));
   const lines = questions.map((question, i) => {
     const label = lineLabel(number, i);
@@ -43,8 +43,8 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
   });
   const wrong = lines.filter(({ question, named }) => !named || !isCorrectAnswer(question, named));
   const tally = { unit: 'lines', right: lines.length - wrong.length, of: lines.length } as const;
-  if (other) {
-    const message = `the form has the code ${quote(other.written)}, but this worksheet has ${code}`;
+  if (wrongCode) {
+    const message = `the form has the code ${quote(wrongCode.written)}, but this worksheet has ${code}`;
     return { ...simpleMarking('open', 'submission.other-sheet', message), tally };
   }
   return {

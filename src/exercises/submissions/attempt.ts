@@ -37,7 +37,7 @@ export async function attemptsIn(
 ): Promise<readonly Attempt[]> {
   const whole = await wholeFile(file, reading);
   const { sections, skipped } = sectionsOf(whole.text, names);
-  const isOne =
+  const isSingleAnswer =
     file.part !== undefined &&
     (sections.length < 2 || sections.every((it) => (it.part ?? file.part) === file.part));
   const isAnswer = sections.length > 0 || whole.text.includes('sameview/chain');
@@ -45,7 +45,7 @@ export async function attemptsIn(
   const headed = [...new Set(lines.flatMap((it) => names.inHeading(it) ?? []))];
   const found = { ...whole, isAnswer, headed, hasSeveral: sections.length > 1 };
   if (reading.isStrict) return [found];
-  if (isOne || sections.length === 0)
+  if (isSingleAnswer || sections.length === 0)
     return [{ ...found, skipped: [...titlesIn(whole.text), ...skipped] }];
   return sections.map((it) => ({ ...found, ...it, bytes: bytesOf(it.text), skipped }));
 }
@@ -118,14 +118,14 @@ const HIDDEN_TAGS = /^(?:style|script|title|del|s|strike)$/;
 /** Converts HTML from a rich-text editor to plain text, dropping hidden and struck-out content. */
 export function htmlText(html: string): string {
   const pieces: string[] = [];
-  let unseen: string | undefined;
+  let hiddenTag: string | undefined;
   for (const [piece, name] of html.matchAll(
     /<!--.*?(?:-->|$)|<([/!]?[a-z]\w*)\b[^<>]*>|<?[^<]*/gis,
   )) {
     const tag = name?.toLowerCase();
-    if (unseen) unseen = tag === `/${unseen}` ? undefined : unseen;
+    if (hiddenTag) hiddenTag = tag === `/${hiddenTag}` ? undefined : hiddenTag;
     else if (tag === undefined) pieces.push(piece.startsWith('<!--') ? '' : decodeHTML(piece));
-    else if (HIDDEN_TAGS.test(tag)) unseen = tag;
+    else if (HIDDEN_TAGS.test(tag)) hiddenTag = tag;
     else pieces.push(SEPARATORS.find(([tags]) => tags.test(tag))?.[1] ?? '');
   }
   const lines = pieces.join('').replaceAll('\u00a0', ' ').split('\n');

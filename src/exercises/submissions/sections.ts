@@ -26,7 +26,7 @@ export const MAX_TEXT_LENGTH = 1 << 16;
 const MAX_CHAINS = 100;
 
 /** The lines of one chain, from index `from` through `to`. */
-interface Block {
+interface ChainBlock {
   readonly part: string | undefined;
   readonly from: number;
   to: number;
@@ -47,12 +47,12 @@ export function sectionsOf(text: string, names: PartNames): SplitText {
   if (text.length > MAX_TEXT_LENGTH) return UNSPLIT;
   const lines = text.split('\n');
   const normalised = lines.map((it) => normalizeLine(it, () => undefined).replace(/^[>\s]+/, ''));
-  const owners = normalised.map((it) => Number(FORM_LINE.exec(it)?.[1] ?? 0));
-  const numbers = new Set(owners.filter(Boolean));
+  const exerciseOfLine = normalised.map((it) => Number(FORM_LINE.exec(it)?.[1] ?? 0));
+  const numbers = new Set(exerciseOfLine.filter(Boolean));
   // Keep the prose around the form, because an answer may have ended up there.
   const prose = normalised.map((it) => isProse(it) && names.inHeading(it) === undefined);
   const form = (number: number) =>
-    lines.map((it, i) => (prose[i] || owners[i] === number ? it : '')).join('\n');
+    lines.map((it, i) => (prose[i] || exerciseOfLine[i] === number ? it : '')).join('\n');
   const chains = chainsIn(normalised, names);
   if (chains.length > MAX_CHAINS) return UNSPLIT;
   const sections = [
@@ -65,8 +65,8 @@ export function sectionsOf(text: string, names: PartNames): SplitText {
       .filter(({ part }) => !chains.some((it) => it.part === part)),
   ];
   const isRead = (i: number): boolean =>
-    owners[i]
-      ? !chains.some((it) => it.part === `answer${owners[i]}`)
+    exerciseOfLine[i]
+      ? !chains.some((it) => it.part === `answer${exerciseOfLine[i]}`)
       : chains.some(({ from, to }) => from <= i && i <= to);
   // A text without sections is read as a whole, which only skips lines that look like comments.
   return {
@@ -98,8 +98,8 @@ export function isProse(line: string): boolean {
   return /^[^#]/.test(line) && ![FORM_LINE, ...CHAIN_LINES].some((it) => it.test(line));
 }
 
-function chainsIn(lines: readonly string[], names: PartNames): readonly Block[] {
-  const blocks: Block[] = [];
+function chainsIn(lines: readonly string[], names: PartNames): readonly ChainBlock[] {
+  const blocks: ChainBlock[] = [];
   let heading: string | undefined;
   const plain = lines.map((it) => plainNotation(it.replace(/#.*/s, '')).trim());
   for (const [i, line] of lines.entries()) {
@@ -119,13 +119,17 @@ function chainsIn(lines: readonly string[], names: PartNames): readonly Block[] 
 }
 
 /** A link always continues a chain. Other lines do if they come in order, with no heading. */
-function continues(last: Block | undefined, stage: number, heading: string | undefined): boolean {
+function continues(
+  last: ChainBlock | undefined,
+  stage: number,
+  heading: string | undefined,
+): boolean {
   return CHAIN_LINES[stage] === LINK || (heading === undefined && stage > (last?.stage ?? 0));
 }
 
 /** Treats a single execution right below a chain as a link that lacks its ~. */
-function joinStrayExecutions(blocks: readonly Block[]): readonly Block[] {
-  const chains: Block[] = [];
+function joinStrayExecutions(blocks: readonly ChainBlock[]): readonly ChainBlock[] {
+  const chains: ChainBlock[] = [];
   for (const it of blocks) {
     const last = chains.at(-1);
     if (last?.to === it.to - 1 && it.stage === FIRST_EXECUTION) last.to = it.to;

@@ -59,22 +59,22 @@ export interface Submission {
 export function submissionsIn(
   files: readonly SubmittedFile[],
   names: PartNames,
-  whole: string,
+  rootName: string,
 ): readonly Submission[] {
   const all = stripWrapperFolders(
     files.map((it) => parsePath(it, names)),
-    whole,
+    rootName,
   );
-  const isOwn = all.some((it) => ownerOf(it) === '');
-  const toAction = new Set(all.filter(isNamedAfterPart).map(ownerOf));
+  const hasRootAnswer = all.some((it) => ownerOf(it) === '');
+  const ownersWithAnswer = new Set(all.filter(isNamedAfterPart).map(ownerOf));
   const isPackage = (it: ParsedPath) =>
-    SOURCE_FILE.test(it.file.name) && !toAction.has(ownerOf(it));
+    SOURCE_FILE.test(it.file.name) && !ownersWithAnswer.has(ownerOf(it));
   const isAuxiliary = (it: ParsedPath): boolean => {
     const isInProject = it.folders.length > 0 ? it.before !== '' : TEST_FILE.test(it.file.name);
-    return isOwn && (isLoose(it) || (isInProject && isPackage(it)));
+    return hasRootAnswer && (isLoose(it) || (isInProject && isPackage(it)));
   };
   const authorOf = (it: ParsedPath) =>
-    it.participant ?? studentOf(isAuxiliary(it) ? whole : ownerOf(it) || whole);
+    it.participant ?? studentOf(isAuxiliary(it) ? rootName : ownerOf(it) || rootName);
   return [...groupBy(all, (it) => JSON.stringify(authorOf(it))).values()].map((own) => ({
     student: authorOf(own[0]!),
     files: own.map((it) => (it.participant || isAuxiliary(it) ? it.file : withoutOwner(it))),
@@ -85,18 +85,19 @@ export function submissionsIn(
 export function singleSubmission(
   files: readonly SubmittedFile[],
   names: PartNames,
-  whole: string,
+  rootName: string,
 ): Submission {
-  return { student: studentOf(whole), files: files.map((it) => parsePath(it, names).file) };
+  return { student: studentOf(rootName), files: files.map((it) => parsePath(it, names).file) };
 }
 
 /** True if the students of a "class" are probably the files and folders of one project. */
-export function isOneProject(submissions: readonly Submission[], whole: string): boolean {
+export function isOneProject(submissions: readonly Submission[], rootName: string): boolean {
   const names = submissions.map(({ student }) => student.name);
   if (names.length < 2 || submissions.some(({ files }) => files[0]?.origin)) return false;
   const folders = names.filter((name) => PROJECT_FOLDER.test(name));
   return (
-    (names.includes(whole) && names.length <= CLASS_THRESHOLD) || folders.length >= names.length / 2
+    (names.includes(rootName) && names.length <= CLASS_THRESHOLD) ||
+    folders.length >= names.length / 2
   );
 }
 
@@ -150,25 +151,29 @@ function ownerOf({ participant, folders, before }: ParsedPath): string {
 }
 
 /** Maximum number of wrapper folders around a class. */
-const MAX_AROUND = 8;
+const MAX_WRAPPER_FOLDERS = 8;
 
 /** Strips wrapper folders around the whole class, and drops the instructor's spreadsheets. */
 function stripWrapperFolders(
   files: readonly ParsedPath[],
-  whole: string,
+  rootName: string,
   depth = 0,
 ): readonly ParsedPath[] {
   const all = files.filter((it) => !isLoose(it) || !/\.(?:csv|xlsx)$/i.test(it.file.name));
   const [looseFiles, otherFiles] = [all.filter(isLoose), all.filter((it) => !isLoose(it))];
   const top = otherFiles[0]?.folders[0];
-  if (top === undefined || depth === MAX_AROUND || otherFiles.some((it) => it.folders[0] !== top))
+  if (
+    top === undefined ||
+    depth === MAX_WRAPPER_FOLDERS ||
+    otherFiles.some((it) => it.folders[0] !== top)
+  )
     return all;
   const inner = stripWrapperFolders(
     otherFiles.map((it) => ({ ...it, folders: it.folders.slice(1) })),
-    whole,
+    rootName,
     depth + 1,
   );
-  return isClass(inner, top === whole) ? [...looseFiles, ...inner] : all;
+  return isClass(inner, top === rootName) ? [...looseFiles, ...inner] : all;
 }
 
 /** True for a top-level file that names no part and has no author recorded by a platform. */
@@ -185,17 +190,17 @@ const CLASS_THRESHOLD = 4;
  * also suggests a class.
  */
 function isClass(files: readonly ParsedPath[], isCompressed: boolean): boolean {
-  const hasOwn = files.some((it) => ownerOf(it) === '');
+  const hasRootAnswer = files.some((it) => ownerOf(it) === '');
   const kinds = new Map<string, Set<string>>();
   const isShared = files.some((it) => {
     const kind = isLoose(it) ? '' : (it.file.part ?? it.file.name);
     const owners = kinds.get(kind) ?? new Set();
     kinds.set(kind, owners.add(ownerOf(it)));
     return kind === ''
-      ? !hasOwn && owners.size >= CLASS_THRESHOLD
-      : owners.size >= (hasOwn ? CLASS_THRESHOLD : 2);
+      ? !hasRootAnswer && owners.size >= CLASS_THRESHOLD
+      : owners.size >= (hasRootAnswer ? CLASS_THRESHOLD : 2);
   });
-  return isShared || (isCompressed && !hasOwn && new Set(files.map(ownerOf)).size > 1);
+  return isShared || (isCompressed && !hasRootAnswer && new Set(files.map(ownerOf)).size > 1);
 }
 
 function studentOf(name: string): Student {

@@ -1,5 +1,5 @@
-import { type Board, earlyRound, type Handle, handleName } from '../../draw/board/board.js';
-import { EARLY_DECISION } from '../../draw/board/board-labels.js';
+import { type Board, earlyDecisionRound, type Handle, handleName } from '../../draw/board/board.js';
+import { EARLY_DECISION_SIZE } from '../../draw/board/board-labels.js';
 import type { BoardLayout } from '../../draw/board/board-layout.js';
 import { minimumSize } from '../../draw/board/board-size.js';
 import { BoardView } from '../browser/board-view.js';
@@ -61,8 +61,8 @@ export class BoardFrame {
     const { edges, width } = geometry;
     const scale = this.#view.element.clientWidth / width;
     const max = scale * (edges[Math.max(0, round - 1)]! - edges[0]!);
-    const decides = board.comparison.processes.some((p) => earlyRound(board, p) === round);
-    const end = edges[round]! + (decides ? EARLY_DECISION : 0);
+    const decides = board.comparison.processes.some((p) => earlyDecisionRound(board, p) === round);
+    const end = edges[round]! + (decides ? EARLY_DECISION_SIZE : 0);
     const min = scale * (end + DECISIONS_WIDTH) - element.clientWidth;
     element.scrollLeft = Math.max(min, Math.min(max, element.scrollLeft));
   }

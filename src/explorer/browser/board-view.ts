@@ -99,7 +99,7 @@ export class BoardView {
 
 /** A ring around a handle, with a label below it. A message is also traced from end to end. */
 function cueSvg({ handle, words }: NonNullable<Board['cue']>, layout: BoardLayout): string {
-  const { x, y } = layout.spot(handle);
+  const { x, y } = layout.handlePoint(handle);
   const ends = handle.kind === 'message' ? layout.ends(handle) : [];
   const width = 8 * words.length + 10;
   return tag(

@@ -120,9 +120,9 @@ function lastRound({ crashOf }: ComparedExecution, process: number, rounds: numb
  * alive. A difference in inputs is shown in round 1.
  */
 function differenceBar(comparison: Comparison, process: number): string {
-  const { model, first, second, hasParted } = comparison;
+  const { model, first, second, viewsDiffer } = comparison;
   const last = Math.min(...[first, second].map((it) => lastRound(it, process, model.rounds)));
   for (let round = 0; round <= last; round++)
-    if (hasParted(process, round)) return bar(process, Math.max(0, round - 1), Math.max(1, last));
+    if (viewsDiffer(process, round)) return bar(process, Math.max(0, round - 1), Math.max(1, last));
   return '';
 }

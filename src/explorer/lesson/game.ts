@@ -88,7 +88,7 @@ export class Game {
   /**
    * The board and caption for a puzzle that shows only one execution. `puzzle.alone` must be set.
    */
-  lone(play: PuzzleState): SingleBoard {
+  singleBoard(play: PuzzleState): SingleBoard {
     const board = this.board(play);
     return { board, caption: this.puzzle.alone!, outcome: undefined, ...outcomeOf(play, board) };
   }

@@ -76,8 +76,8 @@ function detailedBoxes({ model }: Comparison, side: ComparedExecution, p: number
 }
 
 function namedBoxes(comparison: Comparison, side: ComparedExecution, p: number): string[] {
-  const { model, second, hasParted } = comparison;
-  const name = (q: number) => (side === second && hasParted(q, model.rounds - 1) ? 'm′' : 'm');
+  const { model, second, viewsDiffer } = comparison;
+  const name = (q: number) => (side === second && viewsDiffer(q, model.rounds - 1) ? 'm′' : 'm');
   return received(side, p, model.rounds, name);
 }
 

@@ -49,7 +49,7 @@ export function viewRows(
 }
 
 /** Whether a process's input differs between the two executions. */
-export function proposesDifferently({ first, second }: Comparison, process: number): boolean {
+export function inputDiffers({ first, second }: Comparison, process: number): boolean {
   return first.execution.inputs[process] !== second.execution.inputs[process];
 }
 
@@ -67,7 +67,7 @@ function viewRow(
   const sideOf = (q: number) => sidesWith(inFirst?.includes(q), inSecond?.includes(q));
   const received = others.flatMap((q): readonly HeardProcess[] => {
     const side = sideOf(q);
-    const differs = side === 'both' && comparison.hasParted(q, round - 1);
+    const differs = side === 'both' && comparison.viewsDiffer(q, round - 1);
     return side === undefined ? [] : [{ process: q, side, differs }];
   });
   return {
@@ -87,9 +87,9 @@ function sidesWith(first = false, second = false): 'first' | 'second' | 'both' |
   return second ? 'second' : undefined;
 }
 
-function statusOf({ hasParted }: Comparison, process: number, round: number): ViewRow['status'] {
-  if (hasParted(process, round - 1)) return 'after';
-  return hasParted(process, round) ? 'parts' : 'same';
+function statusOf({ viewsDiffer }: Comparison, process: number, round: number): ViewRow['status'] {
+  if (viewsDiffer(process, round - 1)) return 'after';
+  return viewsDiffer(process, round) ? 'parts' : 'same';
 }
 
 function isSameRow(a: ViewRow, b: ViewRow): boolean {

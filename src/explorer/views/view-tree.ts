@@ -25,14 +25,14 @@ export interface ViewNode {
  * A process's views in two executions, as one tree with at most `maxLeaves` leaves. Nodes whose
  * views differ between the executions are expanded first.
  */
-export function viewTree(comparison: Comparison, process: number, room: number): ViewNode {
+export function viewTree(comparison: Comparison, process: number, maxLeaves: number): ViewNode {
   const root = pendingNode(comparison, process, lastRound(comparison, process), 'both');
   const queue = root.round === 0 ? [] : [root];
   let leaves = 1;
   while (queue.length > 0) {
     const next = nextPending(queue);
     const parts = partsOf(comparison, next);
-    if (leaves + parts.length - 1 > room) continue;
+    if (leaves + parts.length - 1 > maxLeaves) continue;
     leaves += parts.length - 1;
     next.parts = parts;
     queue.push(...parts.filter(({ round }) => round > 0));
@@ -52,12 +52,12 @@ interface PendingNode extends Pick<ViewNode, 'process' | 'round' | 'side' | 'dif
 }
 
 function pendingNode(
-  { hasParted }: Comparison,
+  { viewsDiffer }: Comparison,
   process: number,
   round: number,
   side: ViewNode['side'],
 ): PendingNode {
-  return { process, round, side, differs: side === 'both' && hasParted(process, round) };
+  return { process, round, side, differs: side === 'both' && viewsDiffer(process, round) };
 }
 
 /** Picks nodes that differ first, then those closest to the root. */

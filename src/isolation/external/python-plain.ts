@@ -39,15 +39,15 @@ export function plainProgramOf(
   start: (hashSeed: number) => LoadedClass,
 ): PlainProgram {
   const { session, found } = loaded;
-  const another = (hashSeed: number): LoadedClass => {
+  const startInterpreter = (hashSeed: number): LoadedClass => {
     const other = start(hashSeed);
     // `false` turns off watching for changes to shared data, such as global variables.
     other.session.request(['prepare', false]);
     other.session.request(['plain.is_available']);
     return other;
   };
-  const host = (): Algorithm => {
-    const other = another(0);
+  const adapterInNewInterpreter = (): Algorithm => {
+    const other = startInterpreter(0);
     other.session.isQuiet = false;
     return plainAdapterOf(other);
   };
@@ -55,21 +55,24 @@ export function plainProgramOf(
   // Processes in one interpreter still share libraries, so each gets its own interpreter if the
   // code uses a library that may keep data. But a search makes too many runs for that, and the
   // user's `always` and `sometimes` checks need the states of all processes in one interpreter.
-  let isPerProcess =
+  let hasOwnInterpreters =
     !session.options.isSearch &&
     found.assumptions.some(({ kind }) => kind === 'library') &&
     found.always.length + found.sometimes.length === 0;
   // Messages travel between interpreters as text, so a message without a text form rules that out.
-  const onTextless = (): void => {
-    isPerProcess = false;
+  const fallBackToOneInterpreter = (): void => {
+    hasOwnInterpreters = false;
   };
   return {
     algorithm() {
       if (!isAvailable()) return undefined;
       const sharedAdapter = plainAdapterOf(loaded);
-      if (isPerProcess)
-        return registerAdapter(loaded, inOwnInterpreters(sharedAdapter, host, onTextless));
-      return registerAdapter(loaded, sharedAdapter, playerOf(loaded) as PlayHistories);
+      if (hasOwnInterpreters)
+        return registerAdapter(
+          loaded,
+          inOwnInterpreters(sharedAdapter, adapterInNewInterpreter, fallBackToOneInterpreter),
+        );
+      return registerAdapter(loaded, sharedAdapter, historyRunnerOf(loaded) as PlayHistories);
     },
     cost: PLAIN_COST,
     isSameMessage: (...both) =>
@@ -80,7 +83,7 @@ export function plainProgramOf(
       const assumption = { kind: 'hash-seed', subject: 'PYTHONHASHSEED' } as const;
       const isPossible = session.request(['may_depend_on_hash_seed', session.copiesStates]);
       for (const seed of isPossible && isAvailable() ? OTHER_HASH_SEEDS : []) {
-        const other = another(seed);
+        const other = startInterpreter(seed);
         try {
           const algorithm = registerAdapter(other, plainAdapterOf(other));
           yield { algorithm, name: `PYTHONHASHSEED=${seed}`, assumption };
@@ -122,7 +125,7 @@ type PlayReply = readonly [
 ];
 
 /** Runs many histories in one request. A history is one process's start state and its inboxes. */
-function playerOf({ session }: LoadedClass): PlayHistories<PythonState, number> {
+function historyRunnerOf({ session }: LoadedClass): PlayHistories<PythonState, number> {
   return (histories, rounds, onStart) => {
     const data = histories.map(({ state, inboxes }) => [
       state.id,

@@ -83,11 +83,11 @@ export class ProofChecker {
   /** Scratch space for the processes whose views differ across a link. */
   readonly #differ: ProcessSet;
   /** The last execution of the theorem's chain. */
-  #end: Execution | undefined;
+  #lastExecution: Execution | undefined;
   #steps = 0;
   #stepsBefore = 0;
   /** Set during `advance`, and left set if it throws. */
-  #isInside = false;
+  #isAdvancing = false;
   #answer: Verdict;
 
   /**
@@ -107,7 +107,7 @@ export class ProofChecker {
     if (fault) throw new RangeError(`not a model: ${fault.code} = ${fault.found}`);
     assertClaim(claim);
     freeze(proof);
-    for (const lemma of proof.lemmas) assertOwn(lemma);
+    for (const lemma of proof.lemmas) assertClauses(lemma);
     this.#failures = new FailurePattern(n, rounds);
     this.#differ = emptySet(n);
     this.#inputs = new Array<Value>(n).fill(0);
@@ -128,10 +128,10 @@ export class ProofChecker {
    * call throws too, because a case was left unfinished.
    */
   advance(): Verdict {
-    if (this.#isInside) throw new RangeError('a case was not checked to its end');
-    this.#isInside = true;
+    if (this.#isAdvancing) throw new RangeError('a case was not checked to its end');
+    this.#isAdvancing = true;
     this.#answer ??= this.#next();
-    this.#isInside = false;
+    this.#isAdvancing = false;
     return this.#answer;
   }
 
@@ -190,17 +190,17 @@ export class ProofChecker {
     this.#named.length = 0;
     for (let p = 0; p < (lemma?.processes.length ?? 0); p++) this.#name(p);
     // The rounds are in range, because `#use` checked them before adding this case.
-    const from = this.#ends(lemma?.from ?? [], this.#named, this.#numbers, [])!;
-    const to = this.#ends(lemma?.to ?? [], this.#named, this.#numbers, [])!;
+    const from = this.#failuresOf(lemma?.from ?? [], this.#named, this.#numbers, [])!;
+    const to = this.#failuresOf(lemma?.to ?? [], this.#named, this.#numbers, [])!;
     for (const failure of from) this.#failures.set(failure);
     const verdict = this.#budget(lemma) ?? this.#run(lemma?.body ?? this.proof.theorem, false);
     if (verdict) return verdict;
     if (lemma === undefined)
-      this.#end = {
+      this.#lastExecution = {
         inputs: [...this.#inputs],
         crashes: this.#failures.faulty.map((p) => this.#crash(p)),
       };
-    else if (!this.#areAll(this.#failures.faulty, to))
+    else if (!this.#failExactly(this.#failures.faulty, to))
       return this.#fault('proof.end', lemma, this.#failures.faulty);
     return undefined;
   }
@@ -228,15 +228,15 @@ export class ProofChecker {
 
   #step(statement: Statement<number>, undo: boolean): Verdict {
     if (statement.kind === 'use') return this.#use(statement, undo);
-    if (statement.kind === 'propose') return this.#propose(statement, undo);
+    if (statement.kind === 'propose') return this.#flipInput(statement, undo);
     if (statement.kind === 'undo') return this.#run(statement.body, !undo);
     if (statement.kind === 'if') return this.#run(this.#branch(statement), undo);
     if (statement.kind === 'for' && statement.of.kind === 'named')
       throw new RangeError('a loop over processes that have a name already');
     if (statement.kind === 'for')
-      return this.#naming(statement, this.#selection(statement.of), undo);
+      return this.#runForEach(statement, this.#selection(statement.of), undo);
     if (statement.kind === 'let')
-      return this.#naming(
+      return this.#runForEach(
         statement,
         this.#selection({ kind: 'end', end: statement.end, count: ONE }),
         undo,
@@ -257,7 +257,7 @@ export class ProofChecker {
   }
 
   /** Checks the body once for each of `others`, with the new name bound to that process. */
-  #naming(
+  #runForEach(
     statement: Loop<number> | Let<number>,
     others: number[] | undefined,
     undo: boolean,
@@ -297,11 +297,11 @@ export class ProofChecker {
       (processes.includes(p) || !this.#failures.isSilentFrom(p, round) ? living : dead).push(p);
     const alive = this.#case.alive - dead.length;
     const values = [n, f, rounds, alive, round, ...numbers];
-    const start = this.#ends(undo ? lemma.to : lemma.from, processes, values, dead);
-    const end = this.#ends(undo ? lemma.from : lemma.to, processes, values, dead);
+    const start = this.#failuresOf(undo ? lemma.to : lemma.from, processes, values, dead);
+    const end = this.#failuresOf(undo ? lemma.from : lemma.to, processes, values, dead);
     if (start === undefined || end === undefined)
       return this.#fault('proof.round', lemma, [], round);
-    if (!this.#areAll(living, start)) return this.#fault('proof.start', use, living, round);
+    if (!this.#failExactly(living, start)) return this.#fault('proof.start', use, living, round);
     for (const process of living)
       this.#failures.set({ process, until: rounds + 1, reached: undefined });
     for (const failure of end) this.#failures.set(failure);
@@ -364,7 +364,7 @@ export class ProofChecker {
    * Checks a link that flips one process's input, which is a `propose` statement.
    * @lemma L2
    */
-  #propose(link: Proposal<number>, undo: boolean): Verdict {
+  #flipInput(link: Proposal<number>, undo: boolean): Verdict {
     if (this.#case.lemma !== undefined) throw new RangeError('a lemma that flips an input');
     const process = this.#process(link.process);
     const value = (link.value === 1) !== undo ? 1 : 0;
@@ -412,7 +412,7 @@ export class ProofChecker {
    * The failures that a lemma's `from` or `to` clauses describe, or undefined if any is before the
    * lemma's round or after the last round. Messages to `dead` processes are left out.
    */
-  #ends(
+  #failuresOf(
     clauses: readonly Clause<number>[],
     processes: readonly number[],
     numbers: number[],
@@ -446,7 +446,7 @@ export class ProofChecker {
   }
 
   /** Whether exactly the processes in `faulty` fail, and exactly as `failures` says. */
-  #areAll(faulty: readonly number[], failures: readonly Failure[]): boolean {
+  #failExactly(faulty: readonly number[], failures: readonly Failure[]): boolean {
     let count = 0;
     for (const failure of failures) {
       if (!this.#failures.is(failure)) return false;
@@ -499,7 +499,7 @@ export class ProofChecker {
     const { model, claim } = this;
     const { links } = this.#theorem;
     const start: Execution = { inputs: new Array<Value>(model.n).fill(0), crashes: [] };
-    const end = this.#end!;
+    const end = this.#lastExecution!;
     const isBound = end.crashes.length === 0 && end.inputs.every((input) => input === 1);
     this.#case = this.#theorem;
     if (claim === 'bound' && !isBound) return this.#fault('claim.end', undefined);
@@ -538,7 +538,7 @@ export class ProofChecker {
  * A lemma's `from` and `to` may name only its parameters, so that they mean the same for all
  * arguments. Each may name a process only once, or the count in `#failExactly` would be wrong.
  */
-function assertOwn({ processes, from, to }: ProofLemma<number>): void {
+function assertClauses({ processes, from, to }: ProofLemma<number>): void {
   for (const clauses of [from, to]) {
     const named = clauses.flatMap(({ process, reaches }) => [process, ...reaches]);
     if (!named.every((it) => isWithin(it, 0, processes.length - 1)))

@@ -28,7 +28,7 @@ export interface Comparison {
   readonly standings: readonly ProcessComparison[];
   readonly witnesses: readonly number[];
   /** Whether the views of a process differ at the end of a round; round 0 is the beginning. */
-  readonly hasParted: (process: number, round: number) => boolean;
+  readonly viewsDiffer: (process: number, round: number) => boolean;
 }
 
 /**
@@ -48,7 +48,7 @@ export function compare(model: Model, first: Execution, second: Execution): Comp
     second: b,
     standings: result.standings,
     witnesses: result.witnesses,
-    hasParted: (process, round) => differing[round]?.[process] === 1,
+    viewsDiffer: (process, round) => differing[round]?.[process] === 1,
   };
 }
 

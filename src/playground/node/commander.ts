@@ -1,21 +1,21 @@
-type Hear = (...details: readonly unknown[]) => void;
+type Listener = (...details: readonly unknown[]) => void;
 
 /** The subset of Node's EventEmitter that commander uses. */
 export class EventEmitter {
-  readonly #heard = new Map<string, readonly Hear[]>();
+  readonly #listeners = new Map<string, readonly Listener[]>();
 
-  on(event: string, hear: Hear): this {
-    this.#heard.set(event, [...(this.#heard.get(event) ?? []), hear]);
+  on(event: string, listener: Listener): this {
+    this.#listeners.set(event, [...(this.#listeners.get(event) ?? []), listener]);
     return this;
   }
 
   emit(event: string, ...details: readonly unknown[]): boolean {
-    for (const hear of this.#heard.get(event) ?? []) hear.apply(this, [...details]);
+    for (const listener of this.#listeners.get(event) ?? []) listener.apply(this, [...details]);
     return this.listenerCount(event) > 0;
   }
 
   listenerCount(event: string): number {
-    return this.#heard.get(event)?.length ?? 0;
+    return this.#listeners.get(event)?.length ?? 0;
   }
 }
 

@@ -9,7 +9,7 @@ const BEGINNING = ['--count', '24'] as const;
  * The commands that draw a command line's subject at most `width` pixels wide, or undefined if it
  * has no diagram. `again` is the command line that reproduces its counterexample.
  */
-export function drawingOf(
+export function drawCommands(
   commands: readonly Words[],
   again: string | undefined,
   width: number,
@@ -18,8 +18,8 @@ export function drawingOf(
   const last = drawing?.at(-1);
   if (drawing === undefined || last === undefined) return undefined;
   // A counterexample needs some room for its labels, and is scaled down instead.
-  const most = ['--width', `${Math.max(last[0] === 'run' ? 460 : 300, width)}`];
-  return [...drawing.slice(0, -1), [...last, '--format', 'svg', ...most]];
+  const widthOption = ['--width', `${Math.max(last[0] === 'run' ? 460 : 300, width)}`];
+  return [...drawing.slice(0, -1), [...last, '--format', 'svg', ...widthOption]];
 }
 
 function plainDrawing(
@@ -65,7 +65,7 @@ function plainDrawing(
 }
 
 /** The commands that write an explorer page for a command line's subject. */
-export function exploringOf(commands: readonly Words[]): readonly Words[] | undefined {
+export function exploreCommands(commands: readonly Words[]): readonly Words[] | undefined {
   const [before, last = []] = [commands.slice(0, -1), commands.at(-1)];
   const [name, ...rest] = withoutFormat(last);
   if (name === 'refute') return [['explore', '--algorithm', ...rest]];

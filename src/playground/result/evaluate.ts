@@ -1,6 +1,6 @@
 import { commandsOf } from '../../scenario/command-line.js';
 import type { ProgramOutput } from '../program.js';
-import { drawingOf, withoutFormat } from './drawing.js';
+import { drawCommands, withoutFormat } from './drawing.js';
 
 type Commands = readonly (readonly string[])[];
 
@@ -26,7 +26,7 @@ export async function* evaluate(
   }
   yield output;
   const again = output.counterexample?.again;
-  const drawing = drawingOf(commands, again, width);
+  const drawing = drawCommands(commands, again, width);
   if (drawing === undefined) return;
   const { stdout, written = {} } = await run(drawing);
   // The search printed from many executions, so the counterexample runs once more on its own.

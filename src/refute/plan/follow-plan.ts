@@ -6,7 +6,7 @@ import type { SearchLimits } from '../search/extent.js';
 import type { MergedSearches } from '../stages/merged.js';
 import { StageRunner } from '../stages/runner.js';
 import type { MergedStage, StageAttempt, StageResult } from '../stages/stage.js';
-import { loadedOf } from '../stages/subject.js';
+import { algorithmFacts } from '../stages/subject.js';
 import { mergedSearch } from './exhaustive-policy.js';
 import { nextInstances } from './instance-policy.js';
 import { nextStage } from './policy.js';
@@ -42,7 +42,7 @@ export function* searchAllMerged(
   limits: SearchLimits,
 ): Work<StageResult> {
   const { subject } = searches;
-  const policy = mergedSearch(subject.simulator.model, loadedOf(subject, false), limits);
+  const policy = mergedSearch(subject.simulator.model, algorithmFacts(subject, false), limits);
   let next = policy.next();
   while (!next.done) next = policy.next(yield* searches.run(next.value as MergedStage));
   return next.value;

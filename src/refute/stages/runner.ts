@@ -22,7 +22,7 @@ import { searchAtRandom, searchEach, searchSuggested } from './one-by-one.js';
 import { overviewOf } from './overview.js';
 import type { Stage, StageResult } from './stage.js';
 import type { StageSubject } from './subject.js';
-import { algorithmSummary, loadedOf, violatedInSearch } from './subject.js';
+import { algorithmFacts, algorithmSummary, violatedInSearch } from './subject.js';
 
 /**
  * Runs the stages of testing an algorithm, for one model and one value of the common coin. The plan
@@ -94,7 +94,7 @@ export class StageRunner {
       case 'suggested':
         return yield* searchSuggested(subject, stage);
       case 'plain-runs':
-        return yield* withTablesOf(
+        return yield* usingSearchTables(
           this.passedSearch,
           comparedWithPlainRuns(subject, this.passedSearch),
         );
@@ -103,7 +103,7 @@ export class StageRunner {
       case 'fault':
         return this.#confirmFault(stage.fault, stage.shrinkLimit);
       case 'sometimes':
-        return this.#lookFor(stage.name);
+        return this.#switchToSometimes(stage.name);
       case 'summary':
         return yield* this.#summary(stage.hasOverview);
     }
@@ -118,28 +118,31 @@ export class StageRunner {
     this.#requested = { simulator, problem: problemFor(simulator, this.setting) };
     this.#current = this.#requested;
     requireSignatures(simulator);
-    return this.#loaded();
+    return this.#loadResult();
   }
 
   /**
    * Switches to a `sometimes` check. The problem becomes "never reach the check", so a
    * counterexample is an execution that does.
    */
-  #lookFor(name: string): StageResult {
+  #switchToSometimes(name: string): StageResult {
     const { simulator } = this.#requested!;
     const check = checksOf(simulator.algorithm).find((it) => it.name === name)!;
     if (this.#current !== this.#requested) this.#searches.delete(this.#current!);
     const problem = { ...CONSENSUS, properties: [propertyOfCheck(check, simulator)] };
     this.#current = { simulator, problem };
-    return this.#loaded();
+    return this.#loadResult();
   }
 
   /**
    * Reports the facts from which the plan chooses the next stages. One faster search puts proxies
    * into states, so it is ruled out if the user's code may notice them.
    */
-  #loaded(): StageResult {
-    return { kind: 'passed', loaded: loadedOf(this.#current!, this.#instances.mayNoticeProxies) };
+  #loadResult(): StageResult {
+    return {
+      kind: 'passed',
+      loaded: algorithmFacts(this.#current!, this.#instances.mayNoticeProxies),
+    };
   }
 
   #confirmFault(fault: AlgorithmFault, shrinkLimit: number): StageResult {
@@ -159,7 +162,7 @@ export class StageRunner {
     const { simulator } = subject;
     const passed = this.#searches.get(subject)?.passed;
     const overview =
-      hasOverview && (yield* withTablesOf(passed, overviewOf(simulator, passed?.recorded)));
+      hasOverview && (yield* usingSearchTables(passed, overviewOf(simulator, passed?.recorded)));
     const summary = algorithmSummary(subject, sampledExecutions(simulator, 1));
     return { kind: 'passed', summary, ...(overview && { overview }) };
   }
@@ -187,7 +190,7 @@ function* comparedWithPlainRuns(
  * Runs work that looks up steps in the tables of a finished search, without counting it towards
  * that search's limit. If the search dropped unused fields from states, reading one is detected.
  */
-function withTablesOf<T>(search: PassedSearch | undefined, work: Work<T>): Work<T> {
+function usingSearchTables<T>(search: PassedSearch | undefined, work: Work<T>): Work<T> {
   const guarded = search?.deadFields?.guarding(work) ?? work;
   return search?.tables.meter.uncharged(guarded) ?? guarded;
 }

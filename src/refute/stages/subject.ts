@@ -28,7 +28,7 @@ export interface StageSubject {
  * @param mayNoticeProxies whether the code could detect the proxies that the `pruned` shortcut puts
  * in its states (`../search/values/dead-fields.ts`)
  */
-export function loadedOf(subject: StageSubject, mayNoticeProxies: boolean): LoadedAlgorithm {
+export function algorithmFacts(subject: StageSubject, mayNoticeProxies: boolean): LoadedAlgorithm {
   const { simulator, problem } = subject;
   const { algorithm, model, effects } = simulator;
   // Checks and signatures need whole states, and another process compares its states itself.

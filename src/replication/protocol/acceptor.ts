@@ -12,13 +12,13 @@ import { type Server, withSlot } from './server.js';
  * requested slots. One message can cover infinitely many slots. A repeated request is answered
  * again until phase 2 begins.
  */
-export function promise(own: Reaction, { from, ballot, slots }: MessageOf<'prepare'>): void {
-  const { promised, votes } = own.server;
+export function promise(reaction: Reaction, { from, ballot, slots }: MessageOf<'prepare'>): void {
+  const { promised, votes } = reaction.server;
   if (ballot < promised) return;
   if (ballot === promised && votes.some((vote) => vote.ballot === ballot)) return;
-  own.change({ promised: ballot, leading: leadingAfter(own.server, ballot) });
-  own.log({ kind: 'promise', ballot, slots });
-  own.send(from, {
+  reaction.change({ promised: ballot, leading: leadingAfter(reaction.server, ballot) });
+  reaction.log({ kind: 'promise', ballot, slots });
+  reaction.send(from, {
     kind: 'promise',
     ballot,
     votes: votes.filter((it) => coversSlot(slots, it.slot)),
@@ -26,23 +26,30 @@ export function promise(own: Reaction, { from, ballot, slots }: MessageOf<'prepa
 }
 
 /** Phase 2b: the server accepts the value, unless it has promised a higher ballot. */
-export function accept(own: Reaction, { from, ballot, slot, value }: MessageOf<'accept'>): void {
-  const { promised } = own.server;
-  const { broken } = own.cluster;
+export function accept(
+  reaction: Reaction,
+  { from, ballot, slot, value }: MessageOf<'accept'>,
+): void {
+  const { promised } = reaction.server;
+  const { broken } = reaction.cluster;
   if (ballot < promised && broken !== 'accept-any-ballot') return;
-  own.change({
+  reaction.change({
     promised: broken === 'promise-not-raised' ? promised : Math.max(ballot, promised),
-    leading: leadingAfter(own.server, ballot),
+    leading: leadingAfter(reaction.server, ballot),
   });
-  storeVote(own, { slot, ballot, value });
-  own.send(from, { kind: 'accepted', ballot, slot });
+  storeVote(reaction, { slot, ballot, value });
+  reaction.send(from, { kind: 'accepted', ballot, slot });
 }
 
 /** An acceptor keeps its last vote for each slot. */
-export function storeVote(own: Reaction, { slot, ballot, value }: Vote): void {
-  const stored = { slot, ballot: own.cluster.broken === 'vote-without-ballot' ? 0 : ballot, value };
-  own.change({ votes: withSlot(own.server.votes, stored) });
-  own.log({ kind: 'accept', ballot, slot, value });
+export function storeVote(reaction: Reaction, { slot, ballot, value }: Vote): void {
+  const stored = {
+    slot,
+    ballot: reaction.cluster.broken === 'vote-without-ballot' ? 0 : ballot,
+    value,
+  };
+  reaction.change({ votes: withSlot(reaction.server.votes, stored) });
+  reaction.log({ kind: 'accept', ballot, slot, value });
 }
 
 /** A server stops leading when it takes part in a ballot higher than its own. */

@@ -8,35 +8,35 @@ import { atSlot, withSlot } from './server.js';
  * The server learns a slot's chosen value and executes any commands that are now ready. `ballot` is
  * set if the server counted the votes itself, as the leader of that ballot.
  */
-export function learn(own: Reaction, slot: number, value: SlotValue, ballot?: Ballot): void {
-  const { chosen, leading } = own.server;
+export function learn(reaction: Reaction, slot: number, value: SlotValue, ballot?: Ballot): void {
+  const { chosen, leading } = reaction.server;
   if (atSlot(chosen, slot) !== undefined) return;
-  own.change({ chosen: withSlot(chosen, { slot, value }) });
+  reaction.change({ chosen: withSlot(chosen, { slot, value }) });
   if (leading?.phase === 2) {
     const proposals = leading.proposals.filter((it) => it.slot !== slot);
-    own.change({ leading: { ...leading, proposals } });
+    reaction.change({ leading: { ...leading, proposals } });
   }
-  own.log({ kind: 'chosen', ballot, slot, value });
-  if (own.cluster.broken === 'execute-past-gap') run(own, slot, value);
-  else executeInOrder(own);
+  reaction.log({ kind: 'chosen', ballot, slot, value });
+  if (reaction.cluster.broken === 'execute-past-gap') executeSlot(reaction, slot, value);
+  else executeInOrder(reaction);
 }
 
 /** Handles a leader's notification that a value is chosen. */
-export function receiveChosen(own: Reaction, { slot, value }: MessageOf<'chosen'>): void {
-  const isMistaken = own.cluster.broken === 'notice-without-ballot';
-  learn(own, slot, isMistaken ? (atSlot(own.server.votes, slot)?.value ?? value) : value);
+export function receiveChosen(reaction: Reaction, { slot, value }: MessageOf<'chosen'>): void {
+  const isMistaken = reaction.cluster.broken === 'notice-without-ballot';
+  learn(reaction, slot, isMistaken ? (atSlot(reaction.server.votes, slot)?.value ?? value) : value);
 }
 
 /** Executes commands in slot order, stopping at the first slot whose value is unknown. */
-function executeInOrder(own: Reaction): void {
-  for (const { slot, value } of own.server.chosen)
-    if (slot === own.server.machine.executed + 1) run(own, slot, value);
+function executeInOrder(reaction: Reaction): void {
+  for (const { slot, value } of reaction.server.chosen)
+    if (slot === reaction.server.machine.executed + 1) executeSlot(reaction, slot, value);
 }
 
-function run(own: Reaction, slot: number, value: SlotValue): void {
-  const isFirst = value !== 'no-op' && !isAnswered(own.server.machine, value);
-  const machine = execute(own.server.machine, slot, value);
+function executeSlot(reaction: Reaction, slot: number, value: SlotValue): void {
+  const isFirst = value !== 'no-op' && !isAnswered(reaction.server.machine, value);
+  const machine = execute(reaction.server.machine, slot, value);
   const result = isFirst ? machine.answers[shortValue(value)] : undefined;
-  own.change({ machine });
-  own.log({ kind: 'execute', slot, value, result });
+  reaction.change({ machine });
+  reaction.log({ kind: 'execute', slot, value, result });
 }

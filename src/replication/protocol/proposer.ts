@@ -34,26 +34,35 @@ export function campaignBallot(
  * Phase 1a: the server asks every other server for a promise. One message covers all slots whose
  * chosen value it does not know. Its own acceptor promises immediately.
  */
-export function campaign(own: Reaction, ballot = campaignBallot(own.server, own.cluster)): void {
-  const { id, votes } = own.server;
-  const slots = unknownSlots(own.server, own.cluster);
+export function campaign(
+  reaction: Reaction,
+  ballot = campaignBallot(reaction.server, reaction.cluster),
+): void {
+  const { id, votes } = reaction.server;
+  const slots = unknownSlots(reaction.server, reaction.cluster);
   const found = votes.filter((vote) => coversSlot(slots, vote.slot));
-  own.change({ promised: ballot, used: ballot });
-  own.log({ kind: 'campaign', ballot, slots });
-  own.log({ kind: 'promise', ballot, slots });
-  if (own.cluster.broken === 'skip-phase-1') lead(own, ballot, []);
+  reaction.change({ promised: ballot, used: ballot });
+  reaction.log({ kind: 'campaign', ballot, slots });
+  reaction.log({ kind: 'promise', ballot, slots });
+  if (reaction.cluster.broken === 'skip-phase-1') lead(reaction, ballot, []);
   else {
-    own.broadcast({ kind: 'prepare', ballot, slots });
-    countPromises(own, { phase: 1, ballot, slots, by: [id], found });
+    reaction.broadcast({ kind: 'prepare', ballot, slots });
+    countPromises(reaction, { phase: 1, ballot, slots, by: [id], found });
   }
 }
 
-export function receivePromise(own: Reaction, { from, ballot, votes }: MessageOf<'promise'>): void {
-  const { leading } = own.server;
-  const isStale = leading?.ballot !== ballot && own.cluster.broken !== 'stale-promises';
+export function receivePromise(
+  reaction: Reaction,
+  { from, ballot, votes }: MessageOf<'promise'>,
+): void {
+  const { leading } = reaction.server;
+  const isStale = leading?.ballot !== ballot && reaction.cluster.broken !== 'stale-promises';
   if (leading?.phase !== 1 || isStale || leading.by.includes(from)) return;
-  const found = votes.reduce((sum, vote) => withHigherVote(sum, vote, own.cluster), leading.found);
-  countPromises(own, { ...leading, by: withServer(leading.by, from), found });
+  const found = votes.reduce(
+    (sum, vote) => withHigherVote(sum, vote, reaction.cluster),
+    leading.found,
+  );
+  countPromises(reaction, { ...leading, by: withServer(leading.by, from), found });
 }
 
 /**
@@ -69,46 +78,51 @@ function withHigherVote(found: PerSlot<Vote>, vote: Vote, { broken }: Cluster): 
 }
 
 /** Starts phase 2 once a quorum has promised. */
-function countPromises(own: Reaction, leading: Extract<Leading, { phase: 1 }>): void {
-  if (leading.by.length < quorum(own.cluster)) own.change({ leading });
-  else lead(own, leading.ballot, leading.found);
+function countPromises(reaction: Reaction, leading: Extract<Leading, { phase: 1 }>): void {
+  if (leading.by.length < quorum(reaction.cluster)) reaction.change({ leading });
+  else lead(reaction, leading.ballot, leading.found);
 }
 
 /**
  * Breaks the rule that a quorum must respond: the server starts leading and treats slots with no
  * report so far as empty.
  */
-export function stopWaiting(own: Reaction): void {
-  const { leading } = own.server;
-  if (own.cluster.broken === 'unanswered-is-empty' && leading?.phase === 1)
-    lead(own, leading.ballot, leading.found);
+export function stopWaiting(reaction: Reaction): void {
+  const { leading } = reaction.server;
+  if (reaction.cluster.broken === 'unanswered-is-empty' && leading?.phase === 1)
+    lead(reaction, leading.ballot, leading.found);
 }
 
 /** Phase 2: proposes the reported values, fills the gaps, and then proposes pending commands. */
-function lead(own: Reaction, ballot: Ballot, found: PerSlot<Vote>): void {
-  const { chosen } = own.server;
-  own.change({ leading: { phase: 2, ballot, proposals: [] } });
-  for (const vote of found) if (!atSlot(chosen, vote.slot)) proposeReported(own, vote);
+function lead(reaction: Reaction, ballot: Ballot, found: PerSlot<Vote>): void {
+  const { chosen } = reaction.server;
+  reaction.change({ leading: { phase: 2, ballot, proposals: [] } });
+  for (const vote of found) if (!atSlot(chosen, vote.slot)) proposeReported(reaction, vote);
   const last = Math.max(lastSlot(chosen), lastSlot(found));
-  if (own.cluster.fill === 'no-op')
-    for (let slot = freeSlot(own.server); slot <= last; slot = freeSlot(own.server))
-      propose(own, slot, 'no-op', { kind: 'gap' });
-  proposeCommands(own);
+  if (reaction.cluster.fill === 'no-op')
+    for (let slot = freeSlot(reaction.server); slot <= last; slot = freeSlot(reaction.server))
+      propose(reaction, slot, 'no-op', { kind: 'gap' });
+  proposeCommands(reaction);
 }
 
-function proposeReported(own: Reaction, { slot, ballot, value }: Vote): void {
-  const command = own.cluster.broken === 'own-value' ? nextCommand(own.server) : undefined;
-  if (command === undefined) propose(own, slot, value, { kind: 'reported', ballot });
-  else propose(own, slot, command, { kind: 'command' });
+function proposeReported(reaction: Reaction, { slot, ballot, value }: Vote): void {
+  const command =
+    reaction.cluster.broken === 'own-value' ? nextCommand(reaction.server) : undefined;
+  if (command === undefined) propose(reaction, slot, value, { kind: 'reported', ballot });
+  else propose(reaction, slot, command, { kind: 'command' });
 }
 
 /** A leader proposes each pending command in the next free slot. */
-export function proposeCommands(own: Reaction): void {
-  if (own.server.leading?.phase !== 2) return;
-  for (let command = nextCommand(own.server); command; command = nextCommand(own.server)) {
-    const slot = freeSlot(own.server);
-    if (slot > (own.cluster.slots ?? slot)) return;
-    propose(own, slot, command, { kind: 'command' });
+export function proposeCommands(reaction: Reaction): void {
+  if (reaction.server.leading?.phase !== 2) return;
+  for (
+    let command = nextCommand(reaction.server);
+    command;
+    command = nextCommand(reaction.server)
+  ) {
+    const slot = freeSlot(reaction.server);
+    if (slot > (reaction.cluster.slots ?? slot)) return;
+    propose(reaction, slot, command, { kind: 'command' });
   }
 }
 
@@ -135,39 +149,49 @@ function pendingOf({ leading }: Server): PerSlot<PendingProposal> {
 /**
  * Phase 2a: the leader sends a proposal to the other servers. Its own acceptor accepts immediately.
  */
-function propose(own: Reaction, slot: number, value: SlotValue, why: ProposalReason): void {
-  const vote = { ballot: own.server.leading!.ballot, slot, value };
-  own.log({ kind: 'propose', ...vote, why });
-  storeVote(own, vote);
-  own.broadcast({ kind: 'accept', ...vote });
-  countVotes(own, vote, [own.server.id]);
+function propose(reaction: Reaction, slot: number, value: SlotValue, why: ProposalReason): void {
+  const vote = { ballot: reaction.server.leading!.ballot, slot, value };
+  reaction.log({ kind: 'propose', ...vote, why });
+  storeVote(reaction, vote);
+  reaction.broadcast({ kind: 'accept', ...vote });
+  countVotes(reaction, vote, [reaction.server.id]);
 }
 
 /** The leader learns that a server has accepted its proposal. */
-export function receiveVote(own: Reaction, { from, ballot, slot }: MessageOf<'accepted'>): void {
-  const proposal = atSlot(pendingOf(own.server), slot);
-  if (proposal !== undefined && own.server.leading?.ballot === ballot)
-    countVotes(own, { ballot, slot, value: proposal.value }, withServer(proposal.by, from));
+export function receiveVote(
+  reaction: Reaction,
+  { from, ballot, slot }: MessageOf<'accepted'>,
+): void {
+  const proposal = atSlot(pendingOf(reaction.server), slot);
+  if (proposal !== undefined && reaction.server.leading?.ballot === ballot)
+    countVotes(reaction, { ballot, slot, value: proposal.value }, withServer(proposal.by, from));
 }
 
 /** A value is chosen once a quorum has accepted it in one ballot. The leader tells the others. */
-function countVotes(own: Reaction, { ballot, slot, value }: Vote, by: readonly number[]): void {
-  const proposals = withSlot(pendingOf(own.server), { slot, value, by });
-  own.change({ leading: { phase: 2, ballot, proposals } });
-  if (by.length < quorum(own.cluster)) return;
-  learn(own, slot, value, ballot);
-  own.broadcast({ kind: 'chosen', slot, value });
+function countVotes(
+  reaction: Reaction,
+  { ballot, slot, value }: Vote,
+  by: readonly number[],
+): void {
+  const proposals = withSlot(pendingOf(reaction.server), { slot, value, by });
+  reaction.change({ leading: { phase: 2, ballot, proposals } });
+  if (by.length < quorum(reaction.cluster)) return;
+  learn(reaction, slot, value, ballot);
+  reaction.broadcast({ kind: 'chosen', slot, value });
 }
 
 /** Messages may be lost, so a leader resends them to the servers that have not responded. */
-export function resend(own: Reaction): void {
-  const { leading, chosen } = own.server;
+export function resend(reaction: Reaction): void {
+  const { leading, chosen } = reaction.server;
   if (leading?.phase === 1)
-    own.broadcast({ kind: 'prepare', ballot: leading.ballot, slots: leading.slots }, leading.by);
+    reaction.broadcast(
+      { kind: 'prepare', ballot: leading.ballot, slots: leading.slots },
+      leading.by,
+    );
   if (leading?.phase !== 2) return;
   for (const { slot, value, by } of leading.proposals)
-    own.broadcast({ kind: 'accept', ballot: leading.ballot, slot, value }, by);
-  for (const { slot, value } of chosen) own.broadcast({ kind: 'chosen', slot, value });
+    reaction.broadcast({ kind: 'accept', ballot: leading.ballot, slot, value }, by);
+  for (const { slot, value } of chosen) reaction.broadcast({ kind: 'chosen', slot, value });
 }
 
 function withServer(by: readonly number[], server: number): readonly number[] {

@@ -174,7 +174,7 @@ export class RunRecorder {
   #post(message: PaxosMessage, label: string | undefined): void {
     const key = JSON.stringify(message);
     const ballot = 'ballot' in message ? message.ballot : undefined;
-    this.#offer(message.from, key, { kind: message.kind, ballot }, label);
+    this.#addSendEvent(message.from, key, { kind: message.kind, ballot }, label);
     this.#send(key, message.to);
     if (!this.#originals.has(key)) this.#originals.set(key, this.#sends.get(key)!);
   }
@@ -193,18 +193,18 @@ export class RunRecorder {
     } else if (it.event === 'accept')
       this.#answer(server, slot + ballot, 'accepted', `accepted ${valueLabel(it)}`);
     else if (it.event === 'propose') {
-      this.#collect(server, this.#prepareFor(ballot, it.slot));
+      this.#receiveResponses(server, this.#prepareFor(ballot, it.slot));
       const topic = { kind: 'accept', ballot: it.ballot } as const;
-      this.#offer(server, slot + ballot, topic, `accept ${valueLabel(it)}`);
+      this.#addSendEvent(server, slot + ballot, topic, `accept ${valueLabel(it)}`);
       this.#proposals.set(`${server} ${slot}`, slot + ballot);
     } else if (it.event === 'chosen') {
       const proposal = this.#proposals.get(`${server} ${slot}`);
       if (proposal === undefined) this.#receive(server, slot);
-      else this.#collect(server, proposal);
+      else this.#receiveResponses(server, proposal);
     }
     this.#mark(server, it);
     if (it.event === 'chosen' && !this.#sends.has(slot))
-      this.#offer(server, slot, { kind: 'chosen' });
+      this.#addSendEvent(server, slot, { kind: 'chosen' });
   }
 
   /** If each slot has its own phase 1, several requests can have the same ballot. */
@@ -212,7 +212,12 @@ export class RunRecorder {
     const slots = it.from === undefined ? (it.slots ?? []) : [];
     const key = `prepare ${slots}${ballot}`;
     for (const slot of ['', ...slots]) this.#prepares.set(slot + ballot, key);
-    this.#offer(server, key, { kind: 'prepare', ballot: it.ballot }, prepareLabel(it.ballot));
+    this.#addSendEvent(
+      server,
+      key,
+      { kind: 'prepare', ballot: it.ballot },
+      prepareLabel(it.ballot),
+    );
   }
 
   #prepareFor(ballot: string, slot: number | undefined): string {
@@ -231,7 +236,7 @@ export class RunRecorder {
   }
 
   /** Adds a send event without messages. `#send` adds one for each receiver that becomes known. */
-  #offer(from: number, key: string, topic: Topic, label?: string): void {
+  #addSendEvent(from: number, key: string, topic: Topic, label?: string): void {
     const sent: Event[] = [];
     this.#logs[from]!.push(sent);
     this.#sends.set(key, { from, topic, label, time: this.#time, sent });
@@ -265,11 +270,11 @@ export class RunRecorder {
     const to = this.#receive(server, key);
     if (to === undefined) return;
     const { ballot } = this.#sends.get(key)!.topic;
-    this.#offer(server, `${to} for ${key}`, { kind, ballot }, label);
+    this.#addSendEvent(server, `${to} for ${key}`, { kind, ballot }, label);
     this.#send(`${to} for ${key}`, to);
   }
 
-  #collect(server: number, key: string): void {
+  #receiveResponses(server: number, key: string): void {
     for (const message of this.#inTransit.get(`${server} for ${key}`)?.splice(0) ?? [])
       this.#add(server, { kind: 'receive', message });
   }

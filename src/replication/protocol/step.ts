@@ -47,45 +47,45 @@ export function step(cluster: Cluster, servers: readonly Server[], action: Actio
  * object. A server that is down can only recover.
  */
 export function react(cluster: Cluster, server: Server, action: Action): Reaction {
-  const own = new Reaction(cluster, server);
-  if (server.isUp) act(own, action);
-  else if (action.kind === 'recover') recover(own);
-  return own;
+  const reaction = new Reaction(cluster, server);
+  if (server.isUp) act(reaction, action);
+  else if (action.kind === 'recover') recover(reaction);
+  return reaction;
 }
 
-function act(own: Reaction, action: Action): void {
-  if (action.kind === 'deliver') receive(own, action.message);
-  else if (action.kind === 'campaign') campaign(own, action.ballot);
-  else if (action.kind === 'request') request(own, action.command);
-  else if (action.kind === 'resend') resend(own);
-  else if (action.kind === 'stop-waiting') stopWaiting(own);
-  else if (action.kind === 'crash') crash(own);
+function act(reaction: Reaction, action: Action): void {
+  if (action.kind === 'deliver') receive(reaction, action.message);
+  else if (action.kind === 'campaign') campaign(reaction, action.ballot);
+  else if (action.kind === 'request') request(reaction, action.command);
+  else if (action.kind === 'resend') resend(reaction);
+  else if (action.kind === 'stop-waiting') stopWaiting(reaction);
+  else if (action.kind === 'crash') crash(reaction);
 }
 
-function receive(own: Reaction, message: PaxosMessage): void {
-  if (message.kind === 'prepare') promise(own, message);
-  else if (message.kind === 'promise') receivePromise(own, message);
-  else if (message.kind === 'accept') accept(own, message);
+function receive(reaction: Reaction, message: PaxosMessage): void {
+  if (message.kind === 'prepare') promise(reaction, message);
+  else if (message.kind === 'promise') receivePromise(reaction, message);
+  else if (message.kind === 'accept') accept(reaction, message);
   else {
-    if (message.kind === 'accepted') receiveVote(own, message);
-    else receiveChosen(own, message);
-    proposeCommands(own);
+    if (message.kind === 'accepted') receiveVote(reaction, message);
+    else receiveChosen(reaction, message);
+    proposeCommands(reaction);
   }
 }
 
-function request(own: Reaction, command: Command): void {
-  own.change({ waiting: [...own.server.waiting, command] });
-  proposeCommands(own);
+function request(reaction: Reaction, command: Command): void {
+  reaction.change({ waiting: [...reaction.server.waiting, command] });
+  proposeCommands(reaction);
 }
 
-function crash(own: Reaction): void {
-  own.change({ isUp: false, leading: undefined });
-  own.log({ kind: 'crash' });
+function crash(reaction: Reaction): void {
+  reaction.change({ isUp: false, leading: undefined });
+  reaction.log({ kind: 'crash' });
 }
 
 /** A recovering server keeps only what is in its stable storage. */
-function recover(own: Reaction): void {
-  own.change({ isUp: true });
-  if (own.cluster.broken === 'forget-promise') own.change({ promised: 0 });
-  own.log({ kind: 'recover' });
+function recover(reaction: Reaction): void {
+  reaction.change({ isUp: true });
+  if (reaction.cluster.broken === 'forget-promise') reaction.change({ promised: 0 });
+  reaction.log({ kind: 'recover' });
 }

@@ -72,11 +72,11 @@ class RandomRun {
       waiting.map((command) => ({ kind: 'request', server: id, command }) as const),
     );
     const requested = new Set(requests.map(({ command }) => formatValue(command)));
-    const later = [...this.#random.shuffled(requests)];
+    const unsentRequests = [...this.#random.shuffled(requests)];
     const events: PaxosEvent[] = [];
     let violation: SafetyViolation | undefined;
     for (let i = 0; i < steps && violation === undefined; i++) {
-      const action = this.#next(later);
+      const action = this.#next(unsentRequests);
       if (action === undefined) continue;
       const after = step(cluster, this.#servers, action);
       this.recorder?.record(action, after);
@@ -90,7 +90,7 @@ class RandomRun {
   }
 
   /** Usually picks a delivery, and occasionally a crash, campaign, request or resend. */
-  #next(later: Action[]): Action | undefined {
+  #next(unsentRequests: Action[]): Action | undefined {
     const { cluster, campaigns, crashes } = this.schedule;
     const chance = this.#random.fraction();
     const server = this.#random.below(cluster.servers);
@@ -98,7 +98,7 @@ class RandomRun {
       return { kind: this.#servers[server]?.isUp ? 'crash' : 'recover', server };
     if (chance < crashes + campaigns || !this.#servers.some(({ leading }) => leading))
       return { kind: 'campaign', server: this.#random.below(cluster.leaders) };
-    if (chance > 0.95) return later.pop() ?? { kind: 'resend', server };
+    if (chance > 0.95) return unsentRequests.pop() ?? { kind: 'resend', server };
     if (chance > 0.9 && cluster.broken === 'unanswered-is-empty')
       return { kind: 'stop-waiting', server };
     return this.#delivery();

@@ -144,13 +144,13 @@ export class StateGraph {
 
   /** Advances `row` to the next state on a path, and returns the action taken. */
   #actionTo(row: Int32Array, target: number): Action {
-    const settled = new Int32Array(row.length);
+    const canonical = new Int32Array(row.length);
     for (let server = 0; server < this.instance.cluster.servers; server++) {
       for (const transition of this.locals.transitions(row[server]!)) {
         if (!this.#take(row, server, transition)) continue;
-        settled.set(this.#next);
-        this.#symmetry?.canonicalize(settled);
-        if (this.#states.find(settled) !== target) continue;
+        canonical.set(this.#next);
+        this.#symmetry?.canonicalize(canonical);
+        if (this.#states.find(canonical) !== target) continue;
         row.set(this.#next);
         return transition.action;
       }

@@ -38,15 +38,18 @@ interface Start {
  * promise, using the lowest ballot that suffices. Slots that every server knows need no votes.
  */
 export function possibleStart(start: Start): readonly Server[] | ImpossibleStart {
-  const open = start.servers.filter(({ id }) => !start.stated.has(id));
-  const silent = open.filter(({ promised, votes }) => promised === 0 && votes.length === 0);
+  const unstated = start.servers.filter(({ id }) => !start.stated.has(id));
+  const undescribed = unstated.filter(
+    ({ promised, votes }) => promised === 0 && votes.length === 0,
+  );
   const ballots = [...new Set(ballotsIn(start.servers))].sort((a, b) => a - b);
-  const least = withPromises(start, open, (server) => highestOwn(start, server));
+  const least = withPromises(start, unstated, (server) => highestOwn(start, server));
   if (whyImpossible(least) === undefined) return least.servers;
   const raised = (servers: readonly Server[], ballot: Ballot): Start =>
     withPromises(least, servers, () => ballot);
   const highest = ballots.at(-1)!;
-  const raisers = whyImpossible(raised(silent, highest)) === undefined ? silent : open;
+  const raisers =
+    whyImpossible(raised(undescribed, highest)) === undefined ? undescribed : unstated;
   const wrong = whyImpossible(raised(raisers, highest));
   if (wrong !== undefined) return wrong;
   const isEnough = (i: number) => whyImpossible(raised(raisers, ballots[i]!)) === undefined;

@@ -28,11 +28,11 @@ export interface EventReader {
 }
 
 /** Reads native events, or the events that the header's mapping describes. */
-export function eventReader(header: TraceHeader, passed: SkippedLines): EventReader {
+export function eventReader(header: TraceHeader, skipped: SkippedLines): EventReader {
   const { shapes, validate } = header.protocol === 'raft' ? RAFT : PAXOS;
   const known = header.protocol === 'raft' ? mappedRaftFields(header) : shapes;
   const mapper = new Mapper(header.mapping ?? {}, known);
-  const own: EventReader['read'] = (record) => {
+  const readNative: EventReader['read'] = (record) => {
     const { value } = record;
     if (isEventOf(shapes, value)) return { event: exactValue(record), record };
     return (
@@ -40,29 +40,29 @@ export function eventReader(header: TraceHeader, passed: SkippedLines): EventRea
       toInvalid(validate({ kind: 'value', value, at: (path) => fieldPosition(record, path) })!)
     );
   };
-  const mapped: EventReader['read'] = (record) => {
+  const readMapped: EventReader['read'] = (record) => {
     const value = exactValue(record);
     const name = mapper.nameIn(value);
     const found = name === undefined ? undefined : mapper.eventIn(value, name);
     const event = found && record.parser ? withVoterLog(found, record.text) : found;
-    if (event === undefined) passed.add(record.value, name, record.line);
-    if (mapper.ambiguousKey) passed.cutCommand ??= { line: record.line, key: mapper.ambiguousKey };
+    if (event === undefined) skipped.add(record.value, name, record.line);
+    if (mapper.ambiguousKey) skipped.cutCommand ??= { line: record.line, key: mapper.ambiguousKey };
     const other = otherProtocolError(header, record, name ?? '', event !== undefined);
     if (other || event === undefined) return other;
     return isEventOf(shapes, event) ? { event, record } : incomplete(event, record, validate);
   };
   return {
-    read: header.mapping ? mapped : own,
+    read: header.mapping ? readMapped : readNative,
     pathOf: (event, path) => mapper.originalPath(kindOf(event), path),
   };
 }
 
 /** Reads an etcd trace, which may be mixed with other lines from the logger. */
-export function etcdReader(passed: SkippedLines): EventReader {
+export function etcdReader(skipped: SkippedLines): EventReader {
   return {
     read(record) {
       const value = etcdEventIn(record.value);
-      if (value === undefined) return void passed.addText(record.line);
+      if (value === undefined) return void skipped.addText(record.line);
       const inside = value === record.value ? [] : ['event'];
       const wrong = validateEtcd({
         kind: 'value',

@@ -87,7 +87,7 @@ function parserFault({ mapping }: TraceHeader): TraceFault | undefined {
 
 function firstBallotFault({ servers, firstBallot }: TraceHeader): TraceFault | undefined {
   if (firstBallot === undefined) return undefined;
-  const found = new BallotTable(servers).find(firstBallot, ['firstBallot']);
+  const found = new BallotTable(servers).findOrAdd(firstBallot, ['firstBallot']);
   return 'code' in found ? found : undefined;
 }
 

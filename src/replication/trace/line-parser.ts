@@ -47,13 +47,13 @@ function parseLine(parsers: readonly RegExp[], { text, line, undecoded }: Unpars
   if (record) return undecoded ?? record;
   const plain = withoutTypography(text);
   if (plain === text || !firstMatch(parsers, plain, line)) return undefined;
-  let same = 0;
-  while (text[same] === plain[same]) same++;
+  let firstDifference = 0;
+  while (text[firstDifference] === plain[firstDifference]) firstDifference++;
   return (
     undecoded ??
     invalid(
       'format.syntax',
-      { line, column: same + 1 },
+      { line, column: firstDifference + 1 },
       'a typographic or invisible character prevents this event from matching the parser',
       'use plain quotes, spaces and hyphens',
     )
@@ -70,13 +70,13 @@ function firstMatch(parsers: readonly RegExp[], raw: string, line: number): LogR
   // tried as written first. Otherwise the clean line goes first, to keep colour codes out of
   // fields.
   const asWritten = { text: raw, offset: 0 };
-  const ways =
+  const versions =
     clean.text === raw
       ? [clean]
       : raw.endsWith(clean.text)
         ? [asWritten, clean]
         : [clean, asWritten];
-  for (const { text, offset } of ways)
+  for (const { text, offset } of versions)
     for (const parser of parsers) {
       const match = parser.exec(text.trimEnd());
       if (match === null) continue;

@@ -7,7 +7,7 @@ export class Rank {
   /** A bigint only if it is too large for a number, so equal rounds have the same type. */
   readonly round: number | bigint;
   /** The owner's position in the header, or −1 if the name contains no known server. */
-  readonly place: number;
+  readonly ownerId: number;
 
   constructor(
     readonly name: string | number,
@@ -16,11 +16,11 @@ export class Rank {
     const digits = typeof name === 'number' ? name : /^\d*/.exec(name)![0];
     this.round = isLarge(digits) ? BigInt(digits) : Number(digits);
     const server = serverIn(name);
-    this.place = server === undefined ? -1 : servers.indexOf(server);
+    this.ownerId = server === undefined ? -1 : servers.indexOf(server);
   }
 
   isBelow(other: Rank): boolean {
-    return this.round === other.round ? this.place < other.place : this.round < other.round;
+    return this.round === other.round ? this.ownerId < other.ownerId : this.round < other.round;
   }
 }
 

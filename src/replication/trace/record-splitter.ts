@@ -52,7 +52,7 @@ export class RecordSplitter<Result> {
 
   constructor(
     readonly take: (record: LogRecord) => Result | undefined,
-    readonly passed: SkippedLines,
+    readonly skipped: SkippedLines,
     readonly takeText: (text: string, line: number) => void,
   ) {}
 
@@ -98,12 +98,12 @@ export class RecordSplitter<Result> {
 
   /** Skips an unfinished last object, and returns its syntax error. */
   end(): Invalid | undefined {
-    this.passed.cutOff = this.#open?.at.line;
+    this.skipped.cutOff = this.#open?.at.line;
     return this.#open && notJson(this.#open);
   }
 
   #skip(text: string, line: number): undefined {
-    this.passed.addText(line);
+    this.skipped.addText(line);
     this.takeText(text, line);
   }
 
@@ -171,7 +171,7 @@ export class RecordSplitter<Result> {
       const hint = 'complete or delete this event; only the last event may be cut off';
       return toInvalid({ ...notJson(open).diagnostic, hint });
     }
-    if (start < text.length) this.passed.addText(line);
+    if (start < text.length) this.skipped.addText(line);
     return undefined;
   }
 

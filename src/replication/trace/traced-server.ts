@@ -14,7 +14,7 @@ export class TracedServer {
   constructor(
     readonly name: string,
     /** Its position in the header's list of servers, from 0. */
-    readonly place: number,
+    readonly id: number,
     /** The last slot that it has executed. */
     public executed: number,
   ) {

@@ -18,10 +18,10 @@ import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
 import {
   byzantineCorollary,
-  chanceData,
-  chanceText,
   conclusion,
   type ProvenChain,
+  randomisedBoundData,
+  randomisedBoundText,
   reasoning,
   validityRemarks,
 } from './conclusion.js';
@@ -81,7 +81,9 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
   ];
   // The corollary for randomised algorithms is about the textbook's consensus.
   const isBound = claim === 'bound' && model.problem === undefined;
-  const details = why ? [...reasoning(proven), ...(isBound ? [chanceText(model, links)] : [])] : [];
+  const details = why
+    ? [...reasoning(proven), ...(isBound ? [randomisedBoundText(model, links)] : [])]
+    : [];
   const lines = [result.slice(0, -1), ...meaning, ...(why ? ['', ...details] : [])];
   return {
     ...acceptedAnswer(file, lines, {
@@ -94,7 +96,7 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
       conclusion: [...conclusion(proven), ...byzantineCorollary(proven), ...reasoning(proven)].join(
         ' ',
       ),
-      ...(isBound && { chance: chanceData(links) }),
+      ...(isBound && { chance: randomisedBoundData(links) }),
     }),
     findings: [{ source: file, conclusion: [result, ...meaning, ...details].join(' ') }],
   };

@@ -150,7 +150,7 @@ export function modelPhrase(model: Model): string {
  */
 
 /** What any chain of this length implies for randomised algorithms. */
-export function chanceText({ rounds }: Model, links: number | bigint): string {
+export function randomisedBoundText({ rounds }: Model, links: number | bigint): string {
   const share = links < 1e12 ? `1/${BigInt(links) + 1n}` : '1/(links+1)';
   return (
     `Every randomised ${rounds}-round algorithm fails in some execution with ` +
@@ -158,15 +158,17 @@ export function chanceText({ rounds }: Model, links: number | bigint): string {
   );
 }
 
-export function chanceData(links: number | bigint): { readonly failsOneIn: number | string } {
+export function randomisedBoundData(links: number | bigint): {
+  readonly failsOneIn: number | string;
+} {
   return { failsOneIn: exactNumber(BigInt(links) + 1n) };
 }
 
 /** What the length of a shortest chain implies, one sentence per line. */
-export function shortestWords(model: Model, links: number): readonly string[] {
+export function shortestChainCorollaries(model: Model, links: number): readonly string[] {
   const apart = links === 2 ? '1' : `1/${links - 1}`;
   return [
-    chanceText(model, links),
+    randomisedBoundText(model, links),
     `In approximate agreement on [0, 1], two correct processes sometimes decide at least ` +
       `${apart} apart.`,
     ...(isExact(model)
@@ -178,7 +180,7 @@ export function shortestWords(model: Model, links: number): readonly string[] {
 export function shortestData(model: Model, links: number, unanimous?: number): object {
   const exactForWeakValidity = isExact(model);
   return {
-    chance: { ...chanceData(links), exactForWeakValidity },
+    chance: { ...randomisedBoundData(links), exactForWeakValidity },
     approximateAgreement: {
       apartOneIn: links - 1,
       exactForWeakValidity,

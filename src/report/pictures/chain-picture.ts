@@ -147,7 +147,7 @@ export function brokenLink(excerpt: Excerpt): bigint | undefined {
 /** The first and last executions with ≈ between them. The excerpt must have no `brokenLink`. */
 export function endsPicture(excerpt: Excerpt, options: ChainPictureOptions): Picture {
   const { decisions } = chainDecisions(excerpt, options);
-  return connected(excerpt, decisions, [0, excerpt.steps.length - 1], options);
+  return connectedPair(excerpt, decisions, [0, excerpt.steps.length - 1], options);
 }
 
 /** The two executions that make up an excerpt's contradiction, if it has both. */
@@ -157,10 +157,10 @@ export function conclusionPicture(
   options: PictureOptions,
 ): Picture | undefined {
   if (contradiction === undefined || contradiction[0] === contradiction[1]) return undefined;
-  return connected(excerpt, decisions, contradiction, { ...options, marks: false });
+  return connectedPair(excerpt, decisions, contradiction, { ...options, marks: false });
 }
 
-function connected(
+function connectedPair(
   { model, steps }: Excerpt,
   decisions: ChainDecisions['decisions'],
   positions: readonly [number, number],

@@ -20,6 +20,7 @@ import {
   coinNote,
   coinText,
   executionScope,
+  inModelText,
   isVacuous,
   missingText,
   modelText,
@@ -29,7 +30,6 @@ import {
   scopeOf,
   searchedText,
   searchScope,
-  setting,
 } from './judgement.js';
 import { reproduceLine } from './reproduce.js';
 import { sideEffectWords } from './side-effects.js';
@@ -81,7 +81,7 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
   const remark = (refuted: Refuted) => reproduceLine(again, refuted);
   const isEnough = isSuccess(judgement, given);
   const isRejected = judgement.kind === 'proven' && !isEnough;
-  const first = [
+  const leadingNotes = [
     ...warnings,
     ...uncountedNote(judgement),
     ...(isRejected ? [NOT_UNCONDITIONAL] : []),
@@ -91,13 +91,13 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
     ...assumptionSentences(judgement.assumptions),
     ...(judgement.kind !== 'refuted' || why ? directSearchWords(judgement) : []),
     ...notes,
-    ...first,
+    ...leadingNotes,
     ...forgeryNotes(judgement),
   ];
   // A counterexample's diagram shows the decision that counts.
   const isShown = judgement.kind === 'refuted' && judgement.uncounted?.counts !== undefined;
   const extras = {
-    warnings: isShown && !why ? warnings : first,
+    warnings: isShown && !why ? warnings : leadingNotes,
     withOptions,
     remark,
     why,
@@ -164,7 +164,7 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
       : failure(source, 'algorithm.not-proven', `${NOT_UNCONDITIONAL} ${proof}`);
   }
   const conclusion = [
-    `No counterexample was found ${setting(model)}.`,
+    `No counterexample was found ${inModelText(model)}.`,
     `${satisfies} ${searchedText(judgement)}.`,
     missingText(judgement),
     ...assumed,
@@ -187,7 +187,7 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
     ...uncountedNote(replayed, from),
     ...illFormedWords(replayed.illFormed ?? [], from),
   ];
-  const notes = [...extensionNote(replayed), ...notesFrom(0)];
+  const notes = [...extraRoundsNote(replayed), ...notesFrom(0)];
   const notation = quotedExecution(outcome.execution, first);
   const where = `in execution ${notation}${coinText(replayed)}`;
   const conclusion = `${algorithm} satisfies ${propertyNames(problem)} ${where}.`;
@@ -204,7 +204,7 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
     outcome: violations.length === 0 ? 'holds' : 'fails',
     text: ({ style }) =>
       renderReplay(replayed, style, first) +
-      notesText([...extensionNote(replayed), ...notesFrom(first)]),
+      notesText([...extraRoundsNote(replayed), ...notesFrom(first)]),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
   };
@@ -232,7 +232,7 @@ function sentLine({ model, messages = 0 }: Replayed): string {
   return `${senders} send ${groupedCount(messages, 'message')}.\n`;
 }
 
-function extensionNote({ algorithm, model, ownRounds }: Replayed): readonly string[] {
+function extraRoundsNote({ algorithm, model, ownRounds }: Replayed): readonly string[] {
   if (ownRounds === undefined) return [];
   return [
     `${algorithm} takes ${count(ownRounds, 'round')} here, but ran for ${model.rounds} because ` +

@@ -23,7 +23,7 @@ const KINDS = [
 ];
 
 /** The fields of any verdict that say what it is about, and what it depends on. */
-export const basis = {
+export const verdictBasisFields = {
   tested: object(
     { file: text, kind: { enum: ['class', 'export'] }, others: texts },
     { name: text },

@@ -58,7 +58,7 @@ function renderRounds({ isSample, executions, byRound }: DecisionRounds): string
  * also holds for uniform agreement (Charron-Bost and Schiper 2004). With clean crashes it is round
  * 1.
  */
-export function earliestGoal(faulty: number, model: Model): number {
+export function earlyDecisionBound(faulty: number, model: Model): number {
   return isCleanCrash(model) ? 1 : Math.min(faulty + 2, model.f + 1);
 }
 
@@ -66,7 +66,7 @@ export function earliestGoal(faulty: number, model: Model): number {
  * What `earlyDecisionBound` bounds for this problem, or undefined if it does not apply. Without
  * uniform agreement it only bounds when a process can stop, and decisions can come a round earlier.
  */
-export function boundedBy({
+export function boundDescription({
   model,
   problem,
 }: Pick<Judgement, 'model' | 'problem'>): string | undefined {
@@ -88,11 +88,11 @@ export function boundedBy({
  * For an early-deciding algorithm, the latest decision round for each number of faulty processes.
  */
 export function renderLastDecisions(lastDecisions: readonly number[], proven: Judgement): string {
-  const bound = boundedBy(proven);
+  const bound = boundDescription(proven);
   const rows = lastDecisions.map((round, faulty) => [
     `${faulty}`,
     `round ${round}`,
-    ...(bound ? [`round ${earliestGoal(faulty, proven.model)}`] : []),
+    ...(bound ? [`round ${earlyDecisionBound(faulty, proven.model)}`] : []),
   ]);
   return columns([["f' faulty", 'last decision after', ...(bound ? [bound] : [])], ...rows]);
 }

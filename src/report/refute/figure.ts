@@ -48,13 +48,13 @@ export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}):
     const name = `${algorithm} in ${quotedExecution(outcome.execution, first)}${coinText(drawn)}`;
     return { ...picture, title: name, cells: [{ ...cell, name }] };
   }
-  const how = renamed(violationText(outcome, violation, first), first, naming);
+  const how = withFigureNames(violationText(outcome, violation, first), first, naming);
   return {
     ...picture,
     title: `${algorithm} violates ${violatedName(violation, problem)}: ${how}`,
     showsTitle: true,
-    caption: causeWords(drawn, cell.diagram, naming) || undefined,
-    notes: [...picture.notes, renamed(settingText(drawn), 0, naming)],
+    caption: captionText(drawn, cell.diagram, naming) || undefined,
+    notes: [...picture.notes, withFigureNames(settingText(drawn), 0, naming)],
   };
 }
 
@@ -62,7 +62,7 @@ export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}):
  * The caption, which explains the violation. It lists the forged Byzantine messages only if the
  * diagram does not show them all, or if no cause is known.
  */
-function causeWords(drawn: DrawnOutcome, { arrows }: Diagram, naming: Naming): string {
+function captionText(drawn: DrawnOutcome, { arrows }: Diagram, naming: Naming): string {
   const { outcome, sent, causes = [] } = drawn;
   const { first = 0 } = naming;
   const shown = arrows.filter((it) => it.tampered === 'withheld' || (it.tampered && it.label));
@@ -72,8 +72,8 @@ function causeWords(drawn: DrawnOutcome, { arrows }: Diagram, naming: Naming): s
   // With forged messages, the first cause is enough to show their effect.
   const effects = tampered.length > 0 ? causes.slice(0, 1) : causes;
   return [
-    ...byzantineSends.map((sentence) => renamed(sentence, first, naming)),
-    ...effects.map((cause) => renamed(cause, drawn.first ?? 0, naming)),
+    ...byzantineSends.map((sentence) => withFigureNames(sentence, first, naming)),
+    ...effects.map((cause) => withFigureNames(cause, drawn.first ?? 0, naming)),
   ].join(' ');
 }
 
@@ -82,9 +82,9 @@ function causeWords(drawn: DrawnOutcome, { arrows }: Diagram, naming: Naming): s
  * a quoted message of the user's, so it is skipped if the text already has the right names.
  * @param firstInText the number that `text` uses for the first process
  */
-function renamed(text: string, first: number, naming: Naming): string {
-  if (naming.processes === undefined && first === (naming.first ?? 0)) return text;
-  return renameProcesses(renameProcesses(text, { first: -first }), naming);
+function withFigureNames(text: string, firstInText: number, naming: Naming): string {
+  if (naming.processes === undefined && firstInText === (naming.first ?? 0)) return text;
+  return renameProcesses(renameProcesses(text, { first: -firstInText }), naming);
 }
 
 /**

@@ -20,7 +20,7 @@ import type { Trials } from '../../refute/stages/trials.js';
 import { exactNumber } from '../../text/json.js';
 import { assumptionsData } from './assumptions.js';
 import { describeByzantineSends } from './byzantine-sends.js';
-import { boundedBy, earliestGoal } from './coverage.js';
+import { boundDescription, earlyDecisionBound } from './coverage.js';
 import { REFUTATION, RUN_RESULT } from './formats.js';
 import { scopeOf } from './judgement.js';
 
@@ -74,8 +74,8 @@ export function judgementData(
   const lastDecisions = judgement.lastDecisions?.map((round, faulty) => ({
     faulty,
     round,
-    bound: boundedBy(judgement) && earliestGoal(faulty, model),
-    goal: earliestGoal(faulty, model),
+    bound: boundDescription(judgement) && earlyDecisionBound(faulty, model),
+    goal: earlyDecisionBound(faulty, model),
   }));
   return {
     ...searched,

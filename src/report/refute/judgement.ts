@@ -116,7 +116,7 @@ export function refutedText(refuted: Refuted): string {
   const { algorithm, model, problem, shrunk } = refuted;
   const properties = [nameOfProperty(shrunk.counterexample.violation)];
   const property = propertyNames({ ...problem, properties });
-  return `${algorithm} violates ${property} ${setting(model)}${coinNote(refuted)}`;
+  return `${algorithm} violates ${property} ${inModelText(model)}${coinNote(refuted)}`;
 }
 
 function renderSmallest(
@@ -204,7 +204,7 @@ function notFoundParagraphs(notFound: NotFound, style: Style, extras: Extras): r
       )}`
     : `no counterexample found for ${algorithm}`;
   const heading = [
-    `${verdict}: ${finding} ${setting(model)}`,
+    `${verdict}: ${finding} ${inModelText(model)}`,
     ...(extras.warnings ?? []),
     `It satisfies ${propertyNames(problem)} ${searchedText(notFound)}. ${missingText(notFound)}`,
     ...assumptionSentences(notFound.assumptions),
@@ -257,7 +257,7 @@ function extentText({ looked, executions }: NotFound): string {
   return `in the first ${groupedCount(looked.executions, 'execution')}${all}`;
 }
 
-export function setting(model: Model): string {
+export function inModelText(model: Model): string {
   return `in ${modelText(model)}`;
 }
 

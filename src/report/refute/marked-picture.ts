@@ -49,13 +49,13 @@ export function markedPicture(drawn: MarkedOutcome, options: FigureStyle = {}): 
   const { model, outcome } = drawn;
   const { isDetailed, naming = {}, marks = true } = options;
   const violation = marks ? drawn.violation : undefined;
-  const path = new Path(violation && drawn.trace, naming);
+  const path = new CausalPath(violation && drawn.trace, naming);
   const run = path.labelled(sentRun(outcome.execution, model.rounds, drawn.sent));
   const trace = isDetailed ? drawn.trace : undefined;
   const picture = outcomePicture(outcome, model, { ...options, run, trace });
   if (violation === undefined) return picture;
   const cell = picture.cells[0]!;
-  const diagram = marked(cell.diagram, run, path, violation, naming);
+  const diagram = withViolationMarked(cell.diagram, run, path, violation, naming);
   return { ...picture, cells: [{ ...cell, diagram }] };
 }
 
@@ -65,7 +65,7 @@ export function runDiagram(drawn: MarkedOutcome): Diagram {
 }
 
 /** The parts of an execution that its trace marks. */
-class Path {
+class CausalPath {
   readonly #trace: readonly TracedRound[];
   readonly #marks: readonly ReadonlyMap<number, TraceMarks | undefined>[];
 
@@ -108,10 +108,10 @@ class Path {
  * Highlights the path and frames the wrong decisions. The path normally has the `changed` colour.
  * Forged messages already use that colour, so with them the path is `lit` instead.
  */
-function marked(
+function withViolationMarked(
   diagram: Diagram,
   run: Run,
-  path: Path,
+  path: CausalPath,
   violation: Violation,
   naming: Naming,
 ): Diagram {

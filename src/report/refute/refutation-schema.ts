@@ -1,6 +1,6 @@
 import { FORGES } from '../../lower-bound/failures/adversary.js';
 import type { ForEachOption } from '../../refute/algorithm/setting.js';
-import { basis, plainRuns } from './assumption-schema.js';
+import { plainRuns, verdictBasisFields } from './assumption-schema.js';
 import {
   causes,
   coin,
@@ -186,7 +186,7 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'refuted' }, ...leadingFields, ...refuted },
       {
         setting,
-        ...basis,
+        ...verdictBasisFields,
         tipping,
         told,
         causes,
@@ -217,7 +217,7 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'proven' }, ...leadingFields, coverage },
       {
         setting,
-        ...basis,
+        ...verdictBasisFields,
         executions,
         mostMessages: { ...number, description: 'Maximum number of messages in any execution.' },
         lastDecisions,
@@ -238,7 +238,7 @@ export const refutationSchema = {
       { ...header(REFUTATION), verdict: { const: 'not-found' }, ...leadingFields, coverage },
       {
         setting,
-        ...basis,
+        ...verdictBasisFields,
         provable,
         forgeries,
         executions,

@@ -20,14 +20,14 @@ export function narrative(story: Story, { events }: StoryOutcome): string {
 type ActionEvent = Extract<StoryEvent, { readonly kind: 'action' }>;
 type Proposing = Extract<PaxosEvent, { readonly kind: 'propose' }>;
 
-interface Report extends Vote {
+interface ReportedVote extends Vote {
   readonly server: number;
 }
 
 class Narrator {
   #servers: readonly Server[];
   /** The promises that each leader has received: their senders and the votes they reported. */
-  readonly #reports = new Map<number, { readonly by: number[]; readonly votes: Report[] }>();
+  readonly #reports = new Map<number, { readonly by: number[]; readonly votes: ReportedVote[] }>();
   readonly #lines: string[] = [];
   /** Slots that a server has executed since the last line. */
   readonly #executed = new Map<number, number[]>();
@@ -39,11 +39,11 @@ class Narrator {
   narrate(events: readonly StoryEvent[]): string {
     for (const event of events) {
       const lines = event.kind === 'loss' ? [`${storyEventText(event)}.`] : this.#linesOf(event);
-      if (lines.length > 0) this.#flush();
+      if (lines.length > 0) this.#flushExecuted();
       this.#lines.push(...lines);
       if (event.kind === 'action') this.#advance(event);
     }
-    this.#flush();
+    this.#flushExecuted();
     return this.#lines.map((line) => `${line}\n`).join('');
   }
 
@@ -53,7 +53,7 @@ class Narrator {
     this.#servers = after.servers;
   }
 
-  #flush(): void {
+  #flushExecuted(): void {
     for (const [server, slots] of this.#executed)
       this.#lines.push(`p${server} executes ${plural(slots.length, 'slot')} ${ranges(slots)}.`);
     this.#executed.clear();

@@ -73,8 +73,8 @@ class RaftGrid {
   }
 
   update(name: string, status: RaftServerState): readonly Learned[] {
-    const server = this.state.servers.get(name)!.place;
-    const words = standingText(status, this.#isHidden(status.log.index));
+    const server = this.state.servers.get(name)!.id;
+    const words = statusText(status, this.#isHidden(status.log.index));
     this.#hasChanged ||= words !== this.#statuses[server];
     this.#statuses[server] = words;
     const learned: Learned[] = [];
@@ -119,7 +119,7 @@ function cellText({ value, voters }: { value?: TraceValue | undefined; voters?: 
   return typeof value === 'object' ? value.command : (value ?? '?');
 }
 
-function standingText(
+function statusText(
   { isDown, isLeader, term, log, durable }: RaftServerState,
   isEndHidden: boolean,
 ): string {
@@ -130,7 +130,7 @@ function standingText(
 
 /** Marks the cell or server at fault. A rejected entry is shown if its cell is empty. */
 function marks(state: RaftState, { event, after }: RaftMoment): Partial<SlotStep> {
-  const server = state.servers.get(event.server)!.place;
+  const server = state.servers.get(event.server)!.id;
   const slot = 'index' in event && event.index > state.root.index ? event.index : undefined;
   const broken = [{ server, slot }];
   if (event.event !== 'append' || event.index <= after.log.index) return { broken };

@@ -12,8 +12,10 @@ import { ranges, violationText } from './text.js';
  */
 export function storyAccount(story: Story, found: StoryOutcome): Account {
   const events = found.events.flatMap((it) => (it.kind === 'action' ? it.transition.events : []));
-  const untold = story.title === undefined ? undefined : found.violation;
-  const ending = untold ? [`This violates ${violationText(untold)}.`] : [];
+  const violationNotInTitle = story.title === undefined ? undefined : found.violation;
+  const ending = violationNotInTitle
+    ? [`This violates ${violationText(violationNotInTitle)}.`]
+    : [];
   const caption = [...startWords(story), ...sentencesOf(events), ...ending].join(' ') || undefined;
   return { title: story.title ?? titleOf(events, found), caption, violation: found.violation };
 }

@@ -75,7 +75,7 @@ law([pairs(smallVariant), room])(
     expectLossesAtReceivers(geometry);
     const lines = flattened(layOutPanel(geometry).items).filter((it) => it.kind === 'line');
     for (const handle of handles.filter((it) => !it.arrives))
-      expect(lines.some((it) => isAt(it.to, layout.spot(handle)))).toBe(true);
+      expect(lines.some((it) => isAt(it.to, layout.handlePoint(handle)))).toBe(true);
   },
 );
 

@@ -213,7 +213,7 @@ test.each([
 
 test('breaking an algorithm is a win, and a move without a witness is a mistake', () => {
   const game = (puzzle: Puzzle) => new LessonProgress().game(puzzle);
-  expect(game(opening).lone(played(opening, 'i1-i2-021')).outcome).toBe('win');
+  expect(game(opening).singleBoard(played(opening, 'i1-i2-021')).outcome).toBe('win');
   expect(game(breakIt).pair(game(breakIt).solved()).outcome).toBe('win');
   expect(game(trick).pair(played(trick, '031')).outcome).toBe('mistake');
 });
@@ -307,9 +307,9 @@ test.each(PUZZLES)('on a phone, $name’s tap targets are over 40 pixels apart',
   const layout = new BoardLayout(puzzle.model, 354, 16 * (rounds > 1 ? 0.6 + 5.1 * n : 13));
   const handles = game.board(game.start).handles!;
   for (const one of handles) {
-    expect(layout.nearest(handles, layout.spot(one))).toBe(one);
+    expect(layout.nearest(handles, layout.handlePoint(one))).toBe(one);
     for (const other of handles.filter((it) => it !== one))
-      expect(distance(layout.spot(one), layout.spot(other))).toBeGreaterThan(40);
+      expect(distance(layout.handlePoint(one), layout.handlePoint(other))).toBeGreaterThan(40);
   }
 });
 

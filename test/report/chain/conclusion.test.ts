@@ -5,7 +5,11 @@ import {
   distancesFrom,
   similarityGraph,
 } from '../../../src/lower-bound/similarity-graph/similarity-graph.js';
-import { chanceData, chanceText, shortestData } from '../../../src/report/chain/conclusion.js';
+import {
+  randomisedBoundData,
+  randomisedBoundText,
+  shortestData,
+} from '../../../src/report/chain/conclusion.js';
 import { runToEnd } from '../../../src/work.js';
 import { sameview } from '../../cli/sameview.js';
 
@@ -35,8 +39,8 @@ test.each([
 );
 
 test('a length with many digits is exact in JSON, and not repeated in the text', () => {
-  expect(chanceData(10n ** 20n)).toEqual({ failsOneIn: '100000000000000000001' });
-  expect(chanceText({ n: 30, f: 20, rounds: 20 }, 10n ** 20n)).toContain('1/(links+1)');
+  expect(randomisedBoundData(10n ** 20n)).toEqual({ failsOneIn: '100000000000000000001' });
+  expect(randomisedBoundText({ n: 30, f: 20, rounds: 20 }, 10n ** 20n)).toContain('1/(links+1)');
 });
 
 test.each<Model>([

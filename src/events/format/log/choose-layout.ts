@@ -14,8 +14,8 @@ const SAMPLE_LENGTH = 1 << 16;
  * matches the most lines, defaulting to ShiViz's. Rejects a tie between two layouts, unless a
  * single extra or missing line causes it.
  */
-export function chooseLayout(whole: string, span: Span): Layout | Invalid {
-  const sample = sampleOf(whole, span);
+export function chooseLayout(logText: string, span: Span): Layout | Invalid {
+  const sample = sampleOf(logText, span);
   const { found, best } = bestLayouts(sample);
   const [layout, other] = [found[0]!, found[1]];
   if (other === undefined || best === 0) return layout;
@@ -23,7 +23,7 @@ export function chooseLayout(whole: string, span: Span): Layout | Invalid {
     return chooseSide(sample, layout, other);
   return invalid(
     'log.layout',
-    positionIn(whole, span.start),
+    positionIn(logText, span.start),
     `two layouts match the log equally well: ${layout.title}; or ${other.title}`,
     'specify the event format',
   );
@@ -40,10 +40,10 @@ function bestLayouts(sample: string, groups = [LAYOUTS, LOOSE_LAYOUTS]) {
 }
 
 /** Whether more of a log parses after stripping what look like container prefixes. */
-export function hasPrefixes(whole: string, parser: RegExp | undefined): boolean {
-  const sample = sampleOf(whole, { start: 0, end: whole.length });
+export function hasPrefixes(logText: string, parser: RegExp | undefined): boolean {
+  const sample = sampleOf(logText, { start: 0, end: logText.length });
   if (sample.split('\n').every((line) => cleanLine(line).text === line)) return false;
-  const header = uploadHeader(whole);
+  const header = uploadHeader(logText);
   const given = parser
     ? layoutOf(parser, '')
     : header && 'layout' in header
@@ -53,18 +53,18 @@ export function hasPrefixes(whole: string, parser: RegExp | undefined): boolean 
   return score(withoutPrefixes(sample, true).text) > score(sample);
 }
 
-export function noEventsError(whole: string, { start }: Span): Invalid {
+export function noEventsError(logText: string, { start }: Span): Invalid {
   return invalid(
     'log.no-event',
-    positionIn(whole, start),
+    positionIn(logText, start),
     'found no event with a host and a vector clock',
     'describe an event with a regular expression that has the groups event, host and clock',
   );
 }
 
-function sampleOf(whole: string, { start, end }: Span): string {
+function sampleOf(logText: string, { start, end }: Span): string {
   const middle = Math.min(start + SAMPLE_LENGTH, end);
-  return whole.slice(start, middle) + whole.slice(Math.max(middle, end - SAMPLE_LENGTH), end);
+  return logText.slice(start, middle) + logText.slice(Math.max(middle, end - SAMPLE_LENGTH), end);
 }
 
 /**
@@ -94,8 +94,8 @@ interface UploadHeader {
 }
 
 /** Parses a ShiViz upload header. Returns undefined if the log has none. */
-export function uploadHeader(whole: string): UploadHeader | Invalid | undefined {
-  const [first = '', second = ''] = whole.split('\n', 2);
+export function uploadHeader(logText: string): UploadHeader | Invalid | undefined {
+  const [first = '', second = ''] = logText.split('\n', 2);
   if (!/\(\?<(?:host|clock|event)>/.test(first)) return undefined;
   const missing = ['event', 'host', 'clock'].find((group) => !first.includes(`(?<${group}>`));
   if (missing !== undefined)
@@ -104,7 +104,7 @@ export function uploadHeader(whole: string): UploadHeader | Invalid | undefined 
   if (parser === undefined) return invalidAt(1, `${quote(first)} is not a regular expression`);
   const layout = layoutOf(parser, 'the expression in the first line');
   const start = first.length + 1;
-  if (beginsWithEvent(parser, whole.slice(start))) return { layout, separator: undefined, start };
+  if (beginsWithEvent(parser, logText.slice(start))) return { layout, separator: undefined, start };
   const separator = second.trim() === '' ? undefined : wholeLines(second.trim());
   if (second.trim() !== '' && separator === undefined)
     return invalidAt(2, `${quote(second)} is not a regular expression`);

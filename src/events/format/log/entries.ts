@@ -34,7 +34,7 @@ export interface Entry<C = Clock> {
 }
 
 /** A host's events, with each line that repeats a clock as a separate event. */
-export function withFollowers(entries: readonly Entry[]): readonly Entry[] {
+export function withRepeatedClocks(entries: readonly Entry[]): readonly Entry[] {
   return entries.flatMap((entry) => {
     const { host, clock, followers } = entry;
     return followers ? [entry, ...followers.map((it) => ({ ...it, host, clock }))] : entry;
@@ -45,7 +45,7 @@ export function withFollowers(entries: readonly Entry[]): readonly Entry[] {
 export type Hosts = ReadonlyMap<string, readonly Entry[]>;
 
 /** An entry's number among its host's events, from 1: the host's own component of the clock. */
-export function countOf({ host, clock }: Entry): number {
+export function eventNumberOf({ host, clock }: Entry): number {
   return clock.get(host) ?? 0;
 }
 
@@ -53,14 +53,14 @@ export function countOf({ host, clock }: Entry): number {
 export function entryOf(hosts: Hosts, { host, count }: Source): Entry | undefined {
   const entries = hosts.get(host) ?? [];
   const entry = entries[indexFrom(entries, count)];
-  return entry !== undefined && countOf(entry) === count ? entry : undefined;
+  return entry !== undefined && eventNumberOf(entry) === count ? entry : undefined;
 }
 
 /** The index of a host's first event whose number is at least `count`. */
 export function indexFrom(entries: readonly Entry[], count: number): number {
   const guess = entries[count - 1];
-  if (guess !== undefined && countOf(guess) === count) return count - 1;
-  return bisect(0, entries.length, (i) => countOf(entries[i]!) >= count);
+  if (guess !== undefined && eventNumberOf(guess) === count) return count - 1;
+  return bisect(0, entries.length, (i) => eventNumberOf(entries[i]!) >= count);
 }
 
 export interface Entries {
@@ -71,14 +71,14 @@ export interface Entries {
 }
 
 /** Finds the events in a part of a log. Lines that belong to no event are ignored. */
-export function entriesOf(whole: string, span: Span, layout: Layout): Entries | Invalid {
+export function entriesOf(logText: string, span: Span, layout: Layout): Entries | Invalid {
   const hosts = new Map<string, Entry<Clock | PositionalClock>[]>();
   const ignored: Span[] = [];
   let at = span.start;
-  for (const event of layout.events(whole, span)) {
+  for (const event of layout.events(logText, span)) {
     ignored.push({ start: at, end: event.start });
     at = event.end;
-    const entry = parseEntry(event, whole);
+    const entry = parseEntry(event, logText);
     if ('kind' in entry) return entry;
     const before = hosts.get(entry.host)?.at(-1);
     if (before && isSameClock(before.clock, entry.clock)) {
@@ -87,24 +87,24 @@ export function entriesOf(whole: string, span: Span, layout: Layout): Entries | 
     } else addToGroup(hosts, entry.host, entry);
   }
   ignored.push({ start: at, end: span.end });
-  if (hosts.size === 0) return noEventsError(whole, span);
-  const named = namePositions(hosts, whole);
+  if (hosts.size === 0) return noEventsError(logText, span);
+  const named = namePositions(hosts, logText);
   if ('kind' in named) return named;
-  for (const entries of named.values()) entries.sort((a, b) => countOf(a) - countOf(b));
+  for (const entries of named.values()) entries.sort((a, b) => eventNumberOf(a) - eventNumberOf(b));
   return { kind: 'entries', hosts: named, ignored };
 }
 
 function parseEntry(
   { host: name, clock: written, text, clockStart: start }: RawEvent,
-  whole: string,
+  logText: string,
 ): Entry<Clock | PositionalClock> | Invalid {
   const clock = parseClock(written);
-  const refuse = (message: string) => invalid('log.clock', positionIn(whole, start), message);
+  const reject = (message: string) => invalid('log.clock', positionIn(logText, start), message);
   if (clock === undefined)
-    return refuse(`expected a vector clock such as {"a":1,"b":2}, found ${quote(written)}`);
+    return reject(`expected a vector clock such as {"a":1,"b":2}, found ${quote(written)}`);
   const host = hostIn(clock, name);
   if (clock instanceof Map && !clock.has(host))
-    return refuse(`${host}'s clock has no entry for ${host}`);
+    return reject(`${host}'s clock has no entry for ${host}`);
   return { host, clock, text, start };
 }
 
@@ -112,7 +112,11 @@ function parseEntry(
  * Checks that each host's clock counts its events and never decreases. If events may be missing,
  * the clock may skip numbers.
  */
-export function clockGap(hosts: Hosts, whole: string, isIncomplete: boolean): Invalid | undefined {
+export function clockGap(
+  hosts: Hosts,
+  logText: string,
+  isIncomplete: boolean,
+): Invalid | undefined {
   for (const entries of hosts.values()) {
     for (const [i, entry] of entries.entries()) {
       const before = entries[i - 1];
@@ -120,7 +124,7 @@ export function clockGap(hosts: Hosts, whole: string, isIncomplete: boolean): In
         (isIncomplete ? describeRepeat(entry, before) : describeSkip(entry, i + 1)) ??
         describeDecrease(entry, before);
       if (message !== undefined)
-        return invalid('log.clock-gap', positionIn(whole, entry.start), message, HINT);
+        return invalid('log.clock-gap', positionIn(logText, entry.start), message, HINT);
     }
   }
   return undefined;
@@ -131,15 +135,15 @@ const HINT =
   'missing events or multiple executions';
 
 function describeSkip(entry: Entry, count: number): string | undefined {
-  return countOf(entry) === count
+  return eventNumberOf(entry) === count
     ? undefined
-    : `event ${count} of ${entry.host} has clock value ${countOf(entry)}`;
+    : `event ${count} of ${entry.host} has clock value ${eventNumberOf(entry)}`;
 }
 
 function describeRepeat(entry: Entry, before: Entry | undefined): string | undefined {
-  return before === undefined || countOf(before) < countOf(entry)
+  return before === undefined || eventNumberOf(before) < eventNumberOf(entry)
     ? undefined
-    : `two events of ${entry.host} have clock value ${countOf(entry)}`;
+    : `two events of ${entry.host} have clock value ${eventNumberOf(entry)}`;
 }
 
 function describeDecrease({ host, clock }: Entry, before: Entry | undefined): string | undefined {
@@ -156,12 +160,12 @@ type PositionalEntries = ReadonlyMap<string, Entry<PositionalClock>[]>;
 type NamedEntries = ReadonlyMap<string, Entry[]>;
 
 /** Replaces the positions in positional clocks with host names. */
-function namePositions(written: RawEntries, whole: string): NamedEntries | Invalid {
+function namePositions(written: RawEntries, logText: string): NamedEntries | Invalid {
   const entries = [...written.values()].flat();
   const named = entries.find(({ clock }) => clock instanceof Map);
-  const placed = entries.find(({ clock }) => !(clock instanceof Map));
-  if (placed === undefined) return written as NamedEntries;
-  const at = positionIn(whole, placed.start);
+  const positional = entries.find(({ clock }) => !(clock instanceof Map));
+  if (positional === undefined) return written as NamedEntries;
+  const at = positionIn(logText, positional.start);
   if (named !== undefined)
     return invalid('log.clock', at, 'this clock has no host names, but other clocks do');
   const found = hostsByPosition(written as PositionalEntries);

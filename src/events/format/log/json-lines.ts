@@ -20,8 +20,8 @@ const NAMES = {
 /** One JSON object per event, on one line, on several lines, or in an array. */
 export const jsonLines: Layout = { title: 'a JSON object per event', events };
 
-function* events(whole: string, { start, end }: Span): Generator<RawEvent> {
-  const text = whole.slice(0, end);
+function* events(logText: string, { start, end }: Span): Generator<RawEvent> {
+  const text = logText.slice(0, end);
   const beginning = /(?:^|(?<=\}))[ \t[,]*\{/gm;
   for (beginning.lastIndex = start; beginning.test(text); ) {
     const from = beginning.lastIndex - 1;

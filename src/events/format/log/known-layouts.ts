@@ -78,8 +78,8 @@ const EVENT = /\/\\ event = "(.*)"/i;
  * Reads a counterexample from TLC, the TLA+ model checker, as written with the ShiViz community
  * module. Each event is a state, with the action that leads to it and variables for host and clock.
  */
-function* statesOfTlc(whole: string, span: Span): Generator<RawEvent> {
-  for (const { 0: state, index, groups } of matchesIn(STATE, whole, span)) {
+function* statesOfTlc(logText: string, span: Span): Generator<RawEvent> {
+  for (const { 0: state, index, groups } of matchesIn(STATE, logText, span)) {
     const { event, lines } = groups as { readonly event: string; readonly lines: string };
     const [host, clock] = [HOST.exec(lines)?.[1], CLOCK.exec(lines)?.[1]];
     if (host === undefined || clock === undefined) continue;

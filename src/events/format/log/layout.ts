@@ -25,7 +25,7 @@ export interface Layout {
   /** Any assumption that was made in choosing this layout. */
   readonly warning?: string;
   /** The events in a range of text, in order. */
-  readonly events: (whole: string, span: Span) => Iterable<RawEvent>;
+  readonly events: (logText: string, span: Span) => Iterable<RawEvent>;
 }
 
 /**
@@ -34,8 +34,8 @@ export interface Layout {
  * a time limit.
  */
 export function layoutOf(parser: RegExp, title: string, isLinear = false): Layout {
-  const events: Layout['events'] = (whole, span) => {
-    const matches = matchesIn(parser, whole, span);
+  const events: Layout['events'] = (logText, span) => {
+    const matches = matchesIn(parser, logText, span);
     return eventsOf(isLinear ? matches : timed(matches, span));
   };
   return { title, events };
@@ -51,10 +51,10 @@ function* eventsOf(matches: Iterable<RegExpExecArray>): Generator<RawEvent> {
 }
 
 /** All matches in a range of multiline text. */
-export function matchesIn({ source, flags }: RegExp, whole: string, { start, end }: Span) {
+export function matchesIn({ source, flags }: RegExp, logText: string, { start, end }: Span) {
   const pattern = new RegExp(source, [...new Set(`${flags}gm`)].join(''));
   pattern.lastIndex = start;
-  return whole.slice(0, end).matchAll(pattern);
+  return logText.slice(0, end).matchAll(pattern);
 }
 
 /** A log's text, and a mapping from its positions to those in the file. */
@@ -67,9 +67,9 @@ export interface LogText {
  * Strips container prefixes from a log. An event's lines may be interleaved with another
  * container's output, so `isSorted` groups the lines by container.
  */
-export function withoutPrefixes(whole: string, isSorted: boolean): LogText {
+export function withoutPrefixes(logText: string, isSorted: boolean): LogText {
   const sources = new Map<string | undefined, { text: string; line: number; offset: number }[]>();
-  for (const [i, written] of whole.split('\n').entries()) {
+  for (const [i, written] of logText.split('\n').entries()) {
     const { text, source, offset } = cleanLine(written);
     addToGroup(sources, isSorted ? source : undefined, { text, line: i + 1, offset });
   }
@@ -85,6 +85,6 @@ export function withoutPrefixes(whole: string, isSorted: boolean): LogText {
 }
 
 /** Converts an offset in a log to a line and column. */
-export function positionIn(whole: string, offset: number): Position {
-  return positionOf(whole, offset, { line: 1, column: 1 });
+export function positionIn(logText: string, offset: number): Position {
+  return positionOf(logText, offset, { line: 1, column: 1 });
 }

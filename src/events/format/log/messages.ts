@@ -2,7 +2,7 @@ import { addToGroup } from '../../../collections/groups.js';
 import { type Invalid, invalid } from '../../../input/diagnostic.js';
 import type { Event, Message } from '../../run.js';
 import { directSources, newSources, type Source } from './clock.js';
-import { countOf, type Entry, entryOf, type Hosts, indexFrom } from './entries.js';
+import { type Entry, entryOf, eventNumberOf, type Hosts, indexFrom } from './entries.js';
 import { positionIn } from './layout.js';
 
 /** A log's messages, indexed by the events that send and receive them. */
@@ -21,7 +21,7 @@ export interface LogMessages {
  */
 export function messagesOf(
   hosts: Hosts,
-  whole: string,
+  logText: string,
   isIncomplete: boolean,
 ): LogMessages | Invalid {
   const processes = new Map([...hosts.keys()].map((host, p) => [host, p]));
@@ -33,7 +33,7 @@ export function messagesOf(
     if (missing && !isIncomplete)
       return invalid(
         'log.unknown-event',
-        positionIn(whole, entry.start),
+        positionIn(logText, entry.start),
         `${entry.host} has seen event ${missing.count} of ${missing.host}, which is not in the log`,
         'check whether the log is truncated or a host is missing',
       );
@@ -72,7 +72,9 @@ export function withMissingEvents(hosts: Hosts): Hosts {
   return new Map(
     [...hosts].map(([host, entries]) => [
       host,
-      [...entries, ...(missing.get(host)?.values() ?? [])].sort((a, b) => countOf(a) - countOf(b)),
+      [...entries, ...(missing.get(host)?.values() ?? [])].sort(
+        (a, b) => eventNumberOf(a) - eventNumberOf(b),
+      ),
     ]),
   );
 }
@@ -87,7 +89,7 @@ function missingEvent(hosts: Hosts, { host, count }: Source, start: number): Ent
 /** The number of missing events for each host that appears in the log. */
 export function missingOf(hosts: Hosts): ReadonlyMap<string, number> {
   const counts = [...hosts].map(
-    ([host, entries]) => [host, countOf(entries.at(-1)!) - entries.length] as const,
+    ([host, entries]) => [host, eventNumberOf(entries.at(-1)!) - entries.length] as const,
   );
   return new Map(counts.filter(([, count]) => count > 0));
 }
@@ -131,7 +133,7 @@ export function eventsOfRun(
   { isCheckpoint, isCrash, isSendFirst }: EventKinds,
 ): readonly DraftedEvent[] {
   const last = entries.at(-1);
-  const selfOf = (entry: Entry): Event | undefined => {
+  const localEventOf = (entry: Entry): Event | undefined => {
     if (entry === last && isCrash?.(entry.text)) return { kind: 'crash' };
     if (isCheckpoint(entry.text)) return { kind: 'checkpoint' };
     return received.has(entry) || sent.has(entry) ? undefined : { kind: 'compute' };
@@ -141,9 +143,9 @@ export function eventsOfRun(
       (message): Event => ({ kind: 'receive', message }),
     );
     const sends = (sent.get(entry) ?? []).map((message): Event => ({ kind: 'send', message }));
-    const self = selfOf(entry);
-    const own = self ? [self] : [];
-    const isLast = isSendFirst || self?.kind === 'crash';
+    const localEvent = localEventOf(entry);
+    const own = localEvent ? [localEvent] : [];
+    const isLast = isSendFirst || localEvent?.kind === 'crash';
     const events = [...receipts, ...(isLast ? [...sends, ...own] : [...own, ...sends])];
     return events.map((event) => ({ event, entry }));
   });
@@ -158,9 +160,9 @@ function withMissingWork(drafts: readonly DraftedEvent[]): readonly DraftedEvent
   let count = 0;
   for (const [i, { event, entry }] of drafts.entries()) {
     if (event.kind !== 'checkpoint') break;
-    if (countOf(entry) > count + 1)
+    if (eventNumberOf(entry) > count + 1)
       return drafts.toSpliced(i, 0, { event: { kind: 'compute' }, entry });
-    count = countOf(entry);
+    count = eventNumberOf(entry);
   }
   return drafts;
 }

@@ -4,7 +4,7 @@ import { quote } from '../../../text/json.js';
 import { list } from '../../../text/list.js';
 import { lookalikeIn } from '../../../text/lookalike.js';
 import { checkpointNote, listFirst, MAX_SHOWN } from '../notes.js';
-import { type Entry, type Hosts, withFollowers } from './entries.js';
+import { type Entry, type Hosts, withRepeatedClocks } from './entries.js';
 import { type Layout, type LogText, positionIn, type Span } from './layout.js';
 import { type EventKinds, type EventOptions, type LogMessages, missingOf } from './messages.js';
 
@@ -13,12 +13,12 @@ import { type EventKinds, type EventOptions, type LogMessages, missingOf } from 
 /** Notes on the number of events in a log and their layout. */
 export function layoutNotes(hosts: Hosts, { title, warning }: Layout): readonly string[] {
   const entries = [...hosts.values()].flat();
-  const followers = entries.reduce((sum, it) => sum + (it.followers?.length ?? 0), 0);
-  const repeat = `${count(followers, 'event')} ${plural(followers, 'repeats', 'repeat')}`;
+  const repeatedClocks = entries.reduce((sum, it) => sum + (it.followers?.length ?? 0), 0);
+  const repeat = `${count(repeatedClocks, 'event')} ${plural(repeatedClocks, 'repeats', 'repeat')}`;
   return [
-    `layout: ${title} (${count(entries.length + followers, 'event')})`,
+    `layout: ${title} (${count(entries.length + repeatedClocks, 'event')})`,
     ...(warning === undefined ? [] : [warning]),
-    ...(followers === 0
+    ...(repeatedClocks === 0
       ? []
       : [`${repeat} a clock: only the first event with that clock sends or receives`]),
   ];
@@ -44,7 +44,7 @@ export function checkpointNotes(
 export function recoveryNotes(hosts: Hosts, { isCrash }: EventKinds): readonly string[] {
   if (isCrash === undefined) return [];
   const recovered = [...hosts].filter(([, entries]) =>
-    withFollowers(entries)
+    withRepeatedClocks(entries)
       .slice(0, -1)
       .some(({ text }) => isCrash(text)),
   );
@@ -67,18 +67,18 @@ export function missingNotes(hosts: Hosts, { fromOutside }: LogMessages): readon
 /** Notes on the lines that belong to no event. */
 export function ignoredNotes(
   ignored: readonly Span[],
-  { text: whole, inFile }: LogText,
+  { text: logText, inFile }: LogText,
 ): readonly string[] {
   // The brackets and commas of a JSON array are not worth a note.
   const lines = ignored
-    .flatMap((span) => linesIn(whole, span))
-    .filter(({ start, end }) => !/^[[\],]$/.test(whole.slice(start, end)));
+    .flatMap((span) => linesIn(logText, span))
+    .filter(({ start, end }) => !/^[[\],]$/.test(logText.slice(start, end)));
   if (lines.length === 0) return [];
   const texts = lines
     .slice(0, MAX_SHOWN + 1)
     .map(
       ({ start, end }) =>
-        `line ${inFile(positionIn(whole, start)).line} ${quote(whole.slice(start, end))}`,
+        `line ${inFile(positionIn(logText, start)).line} ${quote(logText.slice(start, end))}`,
     );
   const more = lines.length - texts.length;
   return [`ignored ${count(lines.length, 'line')} outside any event: ${listFirst(texts, more)}`];
@@ -91,14 +91,14 @@ const CLOCK_PART = /[:=,>]\s{0,9}\d{1,15}\s{0,9}[,})\]>]|[[<(]\d{1,15},/;
 export function withIgnoredEvent(
   error: Invalid,
   ignored: readonly Span[],
-  { text: whole, inFile }: LogText,
+  { text: logText, inFile }: LogText,
 ): Invalid {
   const line = ignored
-    .flatMap((span) => linesIn(whole, span))
-    .find(({ start, end }) => CLOCK_PART.test(whole.slice(start, end)));
+    .flatMap((span) => linesIn(logText, span))
+    .find(({ start, end }) => CLOCK_PART.test(logText.slice(start, end)));
   if (line === undefined) return error;
-  const { line: number } = inFile(positionIn(whole, line.start));
-  const cause = lookalikeIn(whole.slice(line.start, line.end))?.message;
+  const { line: number } = inFile(positionIn(logText, line.start));
+  const cause = lookalikeIn(logText.slice(line.start, line.end))?.message;
   const message =
     `${error.diagnostic.message}; line ${number} was ignored because it does not match the ` +
     `layout${cause === undefined ? '' : ` (${cause})`}`;
@@ -106,8 +106,8 @@ export function withIgnoredEvent(
 }
 
 /** The non-blank lines in a range of the log, trimmed. */
-function linesIn(whole: string, { start, end }: Span): readonly Span[] {
-  return Array.from(whole.slice(start, end).matchAll(/\S(?:.*\S)?/g), ({ 0: line, index }) => ({
+function linesIn(logText: string, { start, end }: Span): readonly Span[] {
+  return Array.from(logText.slice(start, end).matchAll(/\S(?:.*\S)?/g), ({ 0: line, index }) => ({
     start: start + index,
     end: start + index + line.length,
   }));

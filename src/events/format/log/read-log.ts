@@ -5,7 +5,7 @@ import { CHECKPOINT } from '../notes.js';
 import { blamedEvent, type RunResult, rejectRun } from '../result.js';
 import { catchTimeout, searchEach, timed } from '../time-limit.js';
 import { chooseLayout, hasPrefixes, uploadHeader } from './choose-layout.js';
-import { clockGap, type Entries, type Entry, entriesOf, withFollowers } from './entries.js';
+import { clockGap, type Entries, type Entry, entriesOf, withRepeatedClocks } from './entries.js';
 import {
   type Layout,
   type LogText,
@@ -56,59 +56,59 @@ export interface LogOptions extends EventOptions {
  * Reads a vector-clock log. A message is inferred wherever a clock gains an event of another host
  * that no other event accounts for. Hosts become processes in order of first appearance.
  */
-export function readLog(whole: string, options: LogOptions, reading?: Reading): RunResult {
+export function readLog(logText: string, options: LogOptions, reading?: Reading): RunResult {
   const isPrefixed =
-    !reading?.isStrict && catchTimeout(positionsIn(''), () => hasPrefixes(whole, options.parser));
+    !reading?.isStrict && catchTimeout(positionsIn(''), () => hasPrefixes(logText, options.parser));
   if (typeof isPrefixed !== 'boolean') return isPrefixed;
   if (isPrefixed)
     reading?.note({ line: 1, column: 1 }, 'container prefixes and terminal codes were ignored');
   const log: LogText = isPrefixed
-    ? withoutPrefixes(whole, options.separator === undefined)
-    : { text: whole, inFile: (at) => at };
+    ? withoutPrefixes(logText, options.separator === undefined)
+    : { text: logText, inFile: (at) => at };
   const result = catchTimeout(positionsIn(log.text), () => readText(log, options));
   if (result.kind === 'run') return result;
   const { diagnostic } = result;
   return toInvalid({ ...diagnostic, at: diagnostic.at && log.inFile(diagnostic.at) });
 }
 
-function positionsIn(whole: string): (offset: number) => Position {
-  return (offset) => positionIn(whole, Math.min(offset, whole.length));
+function positionsIn(logText: string): (offset: number) => Position {
+  return (offset) => positionIn(logText, Math.min(offset, logText.length));
 }
 
 function readText(log: LogText, options: LogOptions): RunResult {
-  const whole = log.text;
-  const header = uploadHeader(whole);
+  const logText = log.text;
+  const header = uploadHeader(logText);
   if (header && 'kind' in header) return header;
   const separator = options.separator ?? header?.separator;
-  const span = chooseExecution(whole, header?.start ?? 0, separator, options.execution);
+  const span = chooseExecution(logText, header?.start ?? 0, separator, options.execution);
   if ('kind' in span) return span;
   const layout = options.parser
     ? layoutOf(options.parser, 'the given expression')
-    : (header?.layout ?? chooseLayout(whole, span));
+    : (header?.layout ?? chooseLayout(logText, span));
   if ('kind' in layout) return layout;
-  const entries = entriesOf(whole, span, layout);
+  const entries = entriesOf(logText, span, layout);
   return entries.kind === 'entries' ? runOf(entries, log, layout, options) : entries;
 }
 
 function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOptions): RunResult {
-  const whole = text.text;
+  const logText = text.text;
   const { isIncomplete = false } = options;
-  const gap = clockGap(entries.hosts, whole, isIncomplete);
+  const gap = clockGap(entries.hosts, logText, isIncomplete);
   if (gap) return withIgnoredEvent(gap, entries.ignored, text);
   const hosts = isIncomplete ? withMissingEvents(entries.hosts) : entries.hosts;
-  const found = messagesOf(hosts, whole, isIncomplete);
+  const found = messagesOf(hosts, logText, isIncomplete);
   if (found.kind === 'invalid') return withIgnoredEvent(found, entries.ignored, text);
-  const logs = [...hosts.values()].map(withFollowers);
+  const logs = [...hosts.values()].map(withRepeatedClocks);
   const { checkpoint, crash, isSendFirst = false } = options;
   const kinds: EventKinds = {
-    isCheckpoint: checkpoint ? matching(checkpoint, logs, whole) : (it) => CHECKPOINT.test(it),
-    isCrash: crash && matching(crash, logs, whole),
+    isCheckpoint: checkpoint ? matching(checkpoint, logs, logText) : (it) => CHECKPOINT.test(it),
+    isCrash: crash && matching(crash, logs, logText),
     isSendFirst,
   };
   const drafts = logs.map((log) => eventsOfRun(log, found, kinds));
   const run = assembleRun(drafts, found);
   const error = rejectRun(run, (it) =>
-    positionIn(whole, blamedEvent(it, drafts)?.entry.start ?? 0),
+    positionIn(logText, blamedEvent(it, drafts)?.entry.start ?? 0),
   );
   if (error) return error;
   const checkpoints = drafts.flatMap((log) =>
@@ -126,10 +126,10 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
 }
 
 /** Tries a user's expression on all events at once, within the time limit. */
-function matching(expression: RegExp, logs: readonly (readonly Entry[])[], whole: string) {
+function matching(expression: RegExp, logs: readonly (readonly Entry[])[], logText: string) {
   const texts = new Set<string>();
   const search = ({ text }: Entry) => text.search(expression) >= 0 && texts.add(text);
-  searchEach(logs.flat(), whole.length, search, ({ start }) => start);
+  searchEach(logs.flat(), logText.length, search, ({ start }) => start);
   return (text: string) => texts.has(text);
 }
 
@@ -153,15 +153,15 @@ interface Part extends Span {
 
 /** Finds the part of a log that holds the chosen execution, given by name or number (from 1). */
 function chooseExecution(
-  whole: string,
+  logText: string,
   start: number,
   separator: RegExp | undefined,
   execution: string | undefined,
 ): Span | Invalid {
   const all: readonly Part[] =
     separator === undefined
-      ? [{ start, end: whole.length, name: undefined }]
-      : parts(whole, start, separator);
+      ? [{ start, end: logText.length, name: undefined }]
+      : parts(logText, start, separator);
   const listed = all.map((part, i) => part.name ?? String(i + 1)).join(', ');
   const at = { line: 1, column: 1 };
   if (execution === undefined && all.length > 1)
@@ -177,17 +177,17 @@ function chooseExecution(
   return found ?? invalid('log.execution', at, message);
 }
 
-function parts(whole: string, from: number, separator: RegExp): readonly Part[] {
+function parts(logText: string, from: number, separator: RegExp): readonly Part[] {
   const found: Part[] = [];
   let [start, name]: [number, string | undefined] = [from, undefined];
   const close = (end: number): void => {
-    if (whole.slice(start, end).trim() !== '') found.push({ start, end, name });
+    if (logText.slice(start, end).trim() !== '') found.push({ start, end, name });
   };
-  const span = { start: from, end: whole.length };
-  for (const match of timed(matchesIn(separator, whole, span), span)) {
+  const span = { start: from, end: logText.length };
+  for (const match of timed(matchesIn(separator, logText, span), span)) {
     close(match.index);
     [start, name] = [match.index + match[0].length, match.groups?.['trace']];
   }
-  close(whole.length);
+  close(logText.length);
   return found;
 }

@@ -34,10 +34,11 @@ export interface RunOfSpans {
  * so clock skew does not matter.
  */
 export function runOfSpans(spans: StoredSpans): RunOfSpans {
-  const draft = new Draft(spans);
-  for (const span of spans.all) for (const cause of draft.causesOf(span)) draft.follow(cause, span);
-  for (const span of spans.all) draft.complete(span);
-  return draft.end();
+  const builder = new RunBuilder(spans);
+  for (const span of spans.all)
+    for (const cause of builder.causesOf(span)) builder.follow(cause, span);
+  for (const span of spans.all) builder.complete(span);
+  return builder.end();
 }
 
 const CHECKPOINT: Event = { kind: 'checkpoint' };
@@ -47,14 +48,14 @@ const COMPUTE: Event = { kind: 'compute' };
 const MAX_DEPTH = 1000;
 
 /** Collects each process's events. A span's causes are its parent and its linked spans. */
-class Draft {
+class RunBuilder {
   readonly #names: readonly string[];
   readonly #events: readonly TimedEvent[][];
   readonly #byId: StoredSpan[] = [];
   /** Server spans that share their client's id, indexed by that id and their process. */
   readonly #sharing = new Map<number, Map<number, StoredSpan>>();
   readonly #messages: Message[] = [];
-  readonly #busy = new Set<StoredSpan>();
+  readonly #spansWithEvents = new Set<StoredSpan>();
   #missing = 0;
 
   constructor(spans: StoredSpans) {
@@ -96,7 +97,7 @@ class Draft {
       this.#add({ event: CHECKPOINT, span, time, side: 'within', text: name });
     if (span.checkpoint !== undefined)
       this.#add({ event: CHECKPOINT, span, time: span.end, side: 'end', text: span.checkpoint });
-    else if (!this.#busy.has(span)) this.#addAt(span, 'end', COMPUTE);
+    else if (!this.#spansWithEvents.has(span)) this.#addAt(span, 'end', COMPUTE);
   }
 
   end(): RunOfSpans {
@@ -125,7 +126,7 @@ class Draft {
 
   #add(event: TimedEvent): void {
     this.#events[event.span.process]!.push(event);
-    this.#busy.add(event.span);
+    this.#spansWithEvents.add(event.span);
   }
 
   /**

@@ -74,7 +74,7 @@ export class LessonPage implements Mode, LessonStage {
       s: () => this.#view?.showMe?.(),
       u: () => this.#view?.undo?.(),
       r: () => {
-        this.keep([]);
+        this.saveProgress([]);
         this.follow();
       },
       b: () => this.element.classList.toggle('blank'),
@@ -112,7 +112,7 @@ export class LessonPage implements Mode, LessonStage {
     if (isDone && document.activeElement?.closest('.board')) this.#next.focus();
   }
 
-  keep(actions: readonly string[]): void {
+  saveProgress(actions: readonly string[]): void {
     (this.#shared ?? this.#progress).keep(this.#scene, actions);
     stored(String(this.#progress));
   }

@@ -29,10 +29,10 @@ export class LevelsView implements SceneView {
    */
   constructor(
     readonly whole: ProofLevel,
-    actions: readonly string[],
+    savedPath: readonly string[],
     readonly stage: LessonStage,
   ) {
-    this.#level = whole.descend(actions.map(Number));
+    this.#level = whole.descend(savedPath.map(Number));
   }
 
   open(): void {
@@ -50,7 +50,7 @@ export class LevelsView implements SceneView {
 
   #go(level: ProofLevel): void {
     this.#level = level;
-    this.stage.keep(level.path.slice(1).map(({ index }) => String(index)));
+    this.stage.saveProgress(level.path.slice(1).map(({ index }) => String(index)));
     this.stage.say(level.words(), level.isBaseCase);
     set(this.#up, 'aria-disabled', String(level === this.whole));
     this.#down.textContent = level.isBaseCase ? 'Replay' : 'Go deeper';

@@ -65,16 +65,16 @@ export class PuzzleView implements SceneView {
     if (play === this.#play) return;
     this.#play = play;
     this.#actions = actions;
-    this.stage.keep(actions);
+    this.stage.saveProgress(actions);
     this.#showMessage();
-    if (play.film.length > 0) this.#run([...play.film, play]);
+    if (play.film.length > 0) this.#animate([...play.film, play]);
     else this.#draw(play, play.isRefused ? 'shake' : 'spread');
   }
 
-  #run([frame, ...rest]: readonly PuzzleState[]): void {
+  #animate([frame, ...rest]: readonly PuzzleState[]): void {
     this.#draw(frame!, undefined);
     set(this.#boards.element, 'aria-busy', rest.length > 0 && 'true');
-    if (rest.length > 0) this.stage.later(() => this.#run(rest), STEP_DELAY_MS);
+    if (rest.length > 0) this.stage.later(() => this.#animate(rest), STEP_DELAY_MS);
   }
 
   #showMessage(): void {
@@ -89,7 +89,8 @@ export class PuzzleView implements SceneView {
   #draw(play: PuzzleState, motion: Parameters<BoardView['show']>[1]): void {
     set(this.#boards.element, 'aria-busy', false);
     this.#trail?.show(ownTrail(this.game.puzzle, play));
-    if (this.#boards instanceof SingleBoardView) this.#boards.show(this.game.lone(play), motion);
+    if (this.#boards instanceof SingleBoardView)
+      this.#boards.show(this.game.singleBoard(play), motion);
     else this.#boards.show(this.game.pair(play), motion);
   }
 }

@@ -22,7 +22,7 @@ export interface LessonStage {
   /** Shows an instruction or a reply to the reader. `isDone` marks the scene as solved. */
   say(words: string, isDone: boolean): void;
   /** Saves the strings from which the scene can restore its state, such as the reader's moves. */
-  keep(actions: readonly string[]): void;
+  saveProgress(actions: readonly string[]): void;
   /** Runs `next` after `pause` milliseconds, unless `say` is called or the reader leaves first. */
   later(next: () => void, pause: number): void;
 }

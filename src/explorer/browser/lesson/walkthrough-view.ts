@@ -8,7 +8,7 @@ import { type LessonStage, type SceneView, StripView } from './stage.js';
 import { TrailView } from './trail-view.js';
 
 /** The maximum number of frames when playing a chain, and the milliseconds per frame. */
-const [PICTURES, PAUSE] = [24, 450];
+const [MAX_FRAMES, FRAME_MS] = [24, 450];
 
 /**
  * A chain with more links gets a compact overview (strip) instead of a row of miniatures (trail).
@@ -73,11 +73,11 @@ export class WalkthroughView implements SceneView {
     const isDone = step === walkthrough.end;
     this.#step = step;
     this.#isPlaying = keepsPlaying && !isDone;
-    stage.keep([String(step), ...(isDone ? ['done'] : [])]);
+    stage.saveProgress([String(step), ...(isDone ? ['done'] : [])]);
     if (this.#isPlaying) {
       this.#player.textContent = 'Pause';
       stage.say('Every link has a witness, so the decision stays 0 …', false);
-      stage.later(() => this.#go(step + Math.ceil(walkthrough.steps / PICTURES), true), PAUSE);
+      stage.later(() => this.#go(step + Math.ceil(walkthrough.steps / MAX_FRAMES), true), FRAME_MS);
     } else {
       this.#player.textContent = isDone ? 'Replay' : 'Play';
       stage.say(step === 0 ? this.task : walkthrough.words(step), isDone);

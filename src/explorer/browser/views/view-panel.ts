@@ -1,12 +1,7 @@
 import type { Comparison } from '../../../lower-bound/link/comparison.js';
 import { count } from '../../../text/count.js';
 import { processNames } from '../../../text/list.js';
-import {
-  type HeardProcess,
-  proposesDifferently,
-  type ViewRow,
-  viewRows,
-} from '../../views/view-table.js';
+import { type HeardProcess, inputDiffers, type ViewRow, viewRows } from '../../views/view-table.js';
 import { type ViewNode, viewTree } from '../../views/view-tree.js';
 import { menu, textButton } from '../controls.js';
 import { type Child, each, fill, h, headerRow, label } from '../dom.js';
@@ -169,7 +164,7 @@ const MEANINGS = {
 } as const;
 
 function startRow(comparison: Comparison, process: number): HTMLElement {
-  const isDifferent = proposesDifferently(comparison, process);
+  const isDifferent = inputDiffers(comparison, process);
   const executions = [comparison.first, comparison.second].slice(0, isDifferent ? 2 : 1);
   const cells = executions.map(({ execution }) => [`has input ${execution.inputs[process]}`]);
   return tableRow('start', isDifferent ? 'parts' : 'same', 'initial state', cells);

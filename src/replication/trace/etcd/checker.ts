@@ -27,7 +27,7 @@ export function etcdVerifier(header: TraceHeader, history?: RaftHistory): TraceV
  * discards them.
  */
 class ReadyOrder implements EventOrder<EtcdEvent> {
-  readonly #unstored = new Map<string, Logged<EtcdLine>[]>();
+  readonly #awaitingReady = new Map<string, Logged<EtcdLine>[]>();
   readonly #backlog = new Backlog();
   /**
    * False if `Ready` was filtered out. Once a message arrives, lines then take effect immediately.
@@ -49,8 +49,8 @@ class ReadyOrder implements EventOrder<EtcdEvent> {
     if (name === 'InitState') this.#take(server);
     const logged = { event: { server, told: traced }, record };
     if (name === 'InitState') this.#restarts.set(record.line, logged);
-    if (!this.#unstored.has(server)) this.#unstored.set(server, []);
-    this.#unstored.get(server)!.push(logged);
+    if (!this.#awaitingReady.has(server)) this.#awaitingReady.set(server, []);
+    this.#awaitingReady.get(server)!.push(logged);
     const halt = this.#backlog.add(logged);
     if (halt) return halt;
     if (this.#logsReady === false) return this.#storeAll();
@@ -64,14 +64,14 @@ class ReadyOrder implements EventOrder<EtcdEvent> {
   }
 
   #take(server: string): readonly Logged<EtcdLine>[] {
-    const lines = this.#unstored.get(server) ?? [];
-    this.#unstored.delete(server);
+    const lines = this.#awaitingReady.get(server) ?? [];
+    this.#awaitingReady.delete(server);
     for (const logged of lines) this.#backlog.remove(logged);
     return lines;
   }
 
   #storeAll(): Halt | undefined {
-    const lines = [...this.#unstored.keys()].flatMap((server) => this.#take(server));
+    const lines = [...this.#awaitingReady.keys()].flatMap((server) => this.#take(server));
     return this.#store(lines.sort((a, b) => a.record.line - b.record.line));
   }
 
@@ -136,8 +136,8 @@ class EtcdChecker {
   #check(traced: EtcdEvent, line: number): TraceFault | undefined {
     const name = traced.nid;
     const { state } = this.#checker;
-    for (const other of [...traced.conf.flat(), traced.msg?.to ?? name]) state.join(other);
-    const server = state.join(name);
+    for (const other of [...traced.conf.flat(), traced.msg?.to ?? name]) state.serverNamed(other);
+    const server = state.serverNamed(name);
     if (state.servers.size > MAX_SERVERS)
       return fault('trace.servers', [], `a trace can have at most ${MAX_SERVERS} servers`);
     const own = this.#durabilityOf(server);

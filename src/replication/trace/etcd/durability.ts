@@ -106,7 +106,7 @@ export class EtcdDurability {
     const term = state.term(msg.term);
     if (msg.type === 'MsgVote') yield* has(state.entry(msg.index, state.term(msg.logTerm ?? 0)));
     if (msg.type === 'MsgAppResp') yield* has(term.leader?.log.at(Math.min(previous, msg.index)));
-    const candidate = msg.type === 'MsgVoteResp' && state.join(msg.to).newestBefore(term);
+    const candidate = msg.type === 'MsgVoteResp' && state.serverNamed(msg.to).newestBefore(term);
     if (candidate) yield* this.#revise((log) => !isOlder(candidate, log));
   }
 

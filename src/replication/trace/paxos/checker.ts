@@ -69,7 +69,7 @@ export class TraceChecker {
     const { servers, slots } = this.#state;
     const wanted = canonicalName(ballot);
     const proposal = slots.get(slot)?.proposals.find((it) => it.ballot.name === wanted);
-    return servers.has(name) && proposal?.mayBeKnownTo(servers.get(name)!.place) === true;
+    return servers.has(name) && proposal?.mayBeKnownTo(servers.get(name)!.id) === true;
   }
 }
 
@@ -91,27 +91,27 @@ function check(
   );
 }
 
-function checkServer(at: PaxosContext, event: TraceEvent): TraceFault | undefined {
+function checkServer(context: PaxosContext, event: TraceEvent): TraceFault | undefined {
   switch (event.event) {
     case 'prepare':
-      return checkPrepare(at, event);
+      return checkPrepare(context, event);
     case 'promise':
-      return checkPromise(at, event);
+      return checkPromise(context, event);
     case 'propose':
     case 'accept':
-      return checkPhaseTwo(at, event);
+      return checkPhaseTwo(context, event);
     case 'chosen':
-      return checkChosen(at, event);
+      return checkChosen(context, event);
     case 'execute':
-      return checkExecute(at, event);
+      return checkExecute(context, event);
     case 'crash':
-      return at.server.crash(at.line);
+      return context.server.crash(context.line);
     case 'recover':
-      return checkRecover(at, event);
+      return checkRecover(context, event);
     case 'install':
-      return checkInstall(at, event.slot);
+      return checkInstall(context, event.slot);
     case 'snapshot':
-      return checkSnapshot(at.server, event.slot);
+      return checkSnapshot(context.server, event.slot);
     default:
       return fault('trace.protocol', ['event'], 'this is not a Multi-Paxos event');
   }

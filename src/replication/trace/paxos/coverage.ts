@@ -9,14 +9,14 @@ export type SlotSet = Required<SlotRange>;
  * individual slots, or is open-ended and covers all slots from some slot on. `Mark` is what the
  * caller stores about an event, such as its line.
  */
-export class Coverage<Mark> {
+export class FirstEventPerSlot<Mark> {
   /** The open-ended events, each of which starts lower than the one before it. */
-  readonly #open: { readonly from: number; readonly mark: Mark }[] = [];
+  readonly #openEnded: { readonly from: number; readonly mark: Mark }[] = [];
   #single: Map<number, Mark> | undefined;
 
   add({ slots, from }: SlotSet, mark: Mark): void {
-    if (from < (this.#open.at(-1)?.from ?? Number.POSITIVE_INFINITY))
-      this.#open.push({ from, mark });
+    if (from < (this.#openEnded.at(-1)?.from ?? Number.POSITIVE_INFINITY))
+      this.#openEnded.push({ from, mark });
     for (const slot of slots) {
       if (this.at(slot) !== undefined) continue;
       this.#single ??= new Map();
@@ -25,7 +25,7 @@ export class Coverage<Mark> {
   }
 
   at(slot: number): Mark | undefined {
-    const open = this.#open;
+    const open = this.#openEnded;
     return (
       this.#single?.get(slot) ?? open[bisect(0, open.length, (i) => open[i]!.from <= slot)]?.mark
     );
@@ -38,7 +38,7 @@ export class Coverage<Mark> {
       if (mark !== undefined && test(mark)) return mark;
     }
     if (from === Number.POSITIVE_INFINITY) return undefined;
-    for (const { mark } of this.#open) if (test(mark)) return mark;
+    for (const { mark } of this.#openEnded) if (test(mark)) return mark;
     for (const [slot, mark] of this.#single ?? []) if (slot >= from && test(mark)) return mark;
     return undefined;
   }

@@ -19,9 +19,9 @@ import type { PaxosContext, TraceState } from './state.js';
  */
 
 /** A server learns a slot's chosen value. A quorum must already have accepted that value. */
-export function checkChosen(at: PaxosContext, event: ChosenEvent): TraceFault | undefined {
-  const { state, server } = at;
-  const ballot = event.ballot === undefined ? undefined : state.ballots.find(event.ballot);
+export function checkChosen(context: PaxosContext, event: ChosenEvent): TraceFault | undefined {
+  const { state, server } = context;
+  const ballot = event.ballot === undefined ? undefined : state.ballots.findOrAdd(event.ballot);
   if (ballot !== undefined && 'code' in ballot) return ballot;
   const slot = state.slot(event.slot);
   if ('code' in slot) return slot;
@@ -57,12 +57,12 @@ function describeAcceptances(
 }
 
 /** A server executes the next slot, or skips its request because it was already applied. */
-export function checkExecute(at: PaxosContext, event: ExecuteEvent): TraceFault | undefined {
-  const { state, server, line } = at;
+export function checkExecute(context: PaxosContext, event: ExecuteEvent): TraceFault | undefined {
+  const { state, server, line } = context;
   const slot = state.slot(event.slot);
   if ('code' in slot) return slot;
   const executing = { state, server, line, event, slot };
-  const broken = orderFault(executing) ?? notChosenFault(executing) ?? checkOnce(executing);
+  const broken = orderFault(executing) ?? notChosenFault(executing) ?? checkAppliedOnce(executing);
   return broken ?? server.reach(event.slot, line);
 }
 
@@ -100,7 +100,7 @@ function notChosenFault({ state, server, event, slot }: ExecuteContext): TraceFa
 }
 
 /** The first server to execute a slot determines whether it is skipped. All others must agree. */
-function checkOnce({ state, line, event, slot }: ExecuteContext): TraceFault | undefined {
+function checkAppliedOnce({ state, line, event, slot }: ExecuteContext): TraceFault | undefined {
   const { value, skipped = false } = event;
   if (slot.isApplied === !skipped) return undefined;
   if (slot.isApplied !== undefined) {
@@ -141,8 +141,11 @@ function isRequest(value: TraceValue): value is ClientRequest {
 }
 
 /** A server recovers. If `executed` is given, its state machine is reset to that slot. */
-export function checkRecover(at: PaxosContext, { executed }: RecoverEvent): TraceFault | undefined {
-  const { state, server, line } = at;
+export function checkRecover(
+  context: PaxosContext,
+  { executed }: RecoverEvent,
+): TraceFault | undefined {
+  const { state, server, line } = context;
   const words = `${server.name} recovers`;
   if (!server.isDown)
     return fault('trace.recovered-uncrashed', ['server'], `${words}, but it is not down`);
@@ -156,8 +159,8 @@ export function checkRecover(at: PaxosContext, { executed }: RecoverEvent): Trac
 }
 
 /** A server installs the state after a slot. Some server must have executed that slot. */
-export function checkInstall(at: PaxosContext, slot: number): TraceFault | undefined {
-  const { state, server, line } = at;
+export function checkInstall(context: PaxosContext, slot: number): TraceFault | undefined {
+  const { state, server, line } = context;
   if (slot > state.executed)
     return unexecuted(state, `${server.name} installs the state after slot ${slot}`);
   return slot > server.executed ? server.reach(slot, line) : undefined;

@@ -7,7 +7,7 @@ import {
 } from '../event.js';
 import { earlyFault, fault, type TraceFault } from '../rule.js';
 import type { BallotRecord } from './ballot.js';
-import { Coverage, type SlotSet, slotsAbove } from './coverage.js';
+import { FirstEventPerSlot, type SlotSet, slotsAbove } from './coverage.js';
 import { showVote } from './slot.js';
 import { beforeFirst, type PaxosContext } from './state.js';
 
@@ -21,15 +21,15 @@ import { beforeFirst, type PaxosContext } from './state.js';
  * A proposer begins a ballot in some slots. If it has already begun that ballot in one of them, it
  * repeats its request for promises. What it has done in other slots does not matter.
  */
-export function checkPrepare(at: PaxosContext, event: PrepareEvent): TraceFault | undefined {
-  const { state, server, line } = at;
-  const ballot = state.ballots.find(event.ballot);
+export function checkPrepare(context: PaxosContext, event: PrepareEvent): TraceFault | undefined {
+  const { state, server, line } = context;
+  const ballot = state.ballots.findOrAdd(event.ballot);
   if ('code' in ballot) return ballot;
   const range = slotsAbove(event, state.truncated);
   const preparing = { state, server, line, ballot, range };
   const isNew = ballot.startedIn.find(range) === undefined;
   const broken =
-    claimBallot(at, ballot, range) ??
+    claimBallot(context, ballot, range) ??
     (isNew
       ? (lowerBallotFault(preparing) ?? latePrepareFault(preparing))
       : reusedBallotFault(preparing));
@@ -52,11 +52,11 @@ export function claimBallot(
 ): TraceFault | undefined {
   const wrong = server.lacksRole('proposer');
   if (wrong) return wrong;
-  const rival = ballot.uses.find(range, ({ place }) => place !== server.place);
-  const owner = ballot.place < 0 ? (rival ?? server).place : ballot.place;
-  if (owner === server.place) return void ballot.uses.add(range, { place: owner, line });
+  const rival = ballot.uses.find(range, ({ id }) => id !== server.id);
+  const owner = ballot.ownerId < 0 ? (rival ?? server).id : ballot.ownerId;
+  if (owner === server.id) return void ballot.uses.add(range, { id: owner, line });
   const other = state.names[owner];
-  const whose = ballot.place < 0 ? `${other} used on line ${rival?.line}` : `belongs to ${other}`;
+  const whose = ballot.ownerId < 0 ? `${other} used on line ${rival?.line}` : `belongs to ${other}`;
   const message = `${server.name} uses ballot ${ballot.name}, which ${whose}`;
   return fault('trace.ballot-of-another', ['ballot'], message);
 }
@@ -78,11 +78,11 @@ function latePrepareFault({
   range,
 }: PrepareContext): TraceFault | undefined {
   if (!state.isOrdered) return undefined;
-  for (const [place, promises] of ballot.promises) {
+  for (const [id, promises] of ballot.promises) {
     const unasked = promises.find(range, ({ isAnswer }) => !isAnswer);
-    if (unasked === undefined || place === server.place) continue;
+    if (unasked === undefined || id === server.id) continue;
     const message =
-      `${server.name} begins ballot ${ballot.name}, but ${state.names[place]} already promised ` +
+      `${server.name} begins ballot ${ballot.name}, but ${state.names[id]} already promised ` +
       `it on line ${unasked.line}`;
     return fault('trace.promise-before-prepare', ['ballot'], message);
   }
@@ -105,11 +105,11 @@ function reusedBallotFault({
 }
 
 /** An acceptor promises to reject lower ballots, and reports what it has accepted. */
-export function checkPromise(at: PaxosContext, event: PromiseEvent): TraceFault | undefined {
-  const { state, server, line } = at;
-  const ballot = server.lacksRole('acceptor') ?? state.ballots.find(event.ballot);
+export function checkPromise(context: PaxosContext, event: PromiseEvent): TraceFault | undefined {
+  const { state, server, line } = context;
+  const ballot = server.lacksRole('acceptor') ?? state.ballots.findOrAdd(event.ballot);
   if ('code' in ballot) return ballot;
-  const promise: PromiseContext = { ...at, ballot, reported: new Map() };
+  const promise: PromiseContext = { ...context, ballot, reported: new Map() };
   for (const [i, report] of (event.accepted ?? []).entries()) {
     const broken = checkReport(promise, report, i);
     if (broken) return broken;
@@ -122,9 +122,9 @@ export function checkPromise(at: PaxosContext, event: PromiseEvent): TraceFault 
     if (broken) return broken;
   }
   server.promised.add(range, { ballot, line });
-  if (!ballot.promises.has(server.place)) ballot.promises.set(server.place, new Coverage());
+  if (!ballot.promises.has(server.id)) ballot.promises.set(server.id, new FirstEventPerSlot());
   const isAnswer = ballot.startedIn.find(range) !== undefined;
-  ballot.promises.get(server.place)!.add(range, { line, isAnswer });
+  ballot.promises.get(server.id)!.add(range, { line, isAnswer });
   return undefined;
 }
 
@@ -135,24 +135,24 @@ interface PromiseContext extends PaxosContext {
 }
 
 function checkReport(
-  at: PromiseContext,
+  context: PromiseContext,
   report: ReportedProposal,
   i: number,
 ): TraceFault | undefined {
-  const { state, server, reported } = at;
+  const { state, server, reported } = context;
   const { slot, value } = report;
-  const ballot = state.ballots.find(report.ballot, ['accepted', i, 'ballot']);
+  const ballot = state.ballots.findOrAdd(report.ballot, ['accepted', i, 'ballot']);
   if ('code' in ballot) return ballot;
   if (slot < state.firstSlot) return beforeFirst(state, slot, ['accepted', i, 'slot']);
   if (slot <= state.truncated) return undefined;
   const words = () => `${server.name} reports that it accepted ${showVote(value, ballot, slot)}`;
   const accepted = state.slots.get(slot)?.find(ballot);
-  if (!accepted?.mayBeKnownTo(server.place)) {
+  if (!accepted?.mayBeKnownTo(server.id)) {
     const message = `${words()}, but it accepted nothing for that slot in that ballot`;
     return earlyFault('trace.promise-reports-unaccepted', ['accepted', i, 'ballot'], message);
   }
   if (!sameTraceValue(accepted.value, value)) {
-    const line = accepted.acceptedIn[server.place] || accepted.line;
+    const line = accepted.acceptedIn[server.id] || accepted.line;
     const message = `${words()}, but it was ${showValue(accepted.value)} on line ${line}`;
     return fault('trace.promise-reports-unaccepted', ['accepted', i, 'value'], message);
   }
@@ -160,34 +160,35 @@ function checkReport(
   return undefined;
 }
 
-function belowPromiseFault(at: PromiseContext, range: SlotSet): TraceFault | undefined {
-  const before = at.server.promised.over(range);
-  if (before === undefined || !at.ballot.isBelow(before.ballot)) return undefined;
-  const how = `promises ballot ${at.ballot.name}, but it promised ballot ${before.ballot.name}`;
-  return at.server.contradicts(before.line, 'trace.promise-not-higher', 'ballot', how);
+function belowPromiseFault(context: PromiseContext, range: SlotSet): TraceFault | undefined {
+  const before = context.server.promised.over(range);
+  if (before === undefined || !context.ballot.isBelow(before.ballot)) return undefined;
+  const how = `promises ballot ${context.ballot.name}, but it promised ballot ${before.ballot.name}`;
+  return context.server.contradicts(before.line, 'trace.promise-not-higher', 'ballot', how);
 }
 
 /**
  * Rejects a promise if the server accepted a higher ballot in the slot, or fails to report its
  * highest vote from a lower ballot.
  */
-function ignoredVoteFault(at: PromiseContext, number: number): TraceFault | undefined {
-  const { state, server, ballot } = at;
-  const { name, place } = server;
+function ignoredVoteFault(context: PromiseContext, number: number): TraceFault | undefined {
+  const { state, server, ballot } = context;
+  const { name, id } = server;
   const slot = state.slots.get(number);
-  const highest = slot?.acceptedBy(place);
+  const highest = slot?.acceptedBy(id);
   if (highest !== undefined && ballot.isBelow(highest.ballot)) {
     const message =
       `${name} promises ballot ${ballot.name}, but it accepted ` +
-      `${showVote(highest.value, highest.ballot, number)} on line ${highest.acceptedIn[place]}`;
+      `${showVote(highest.value, highest.ballot, number)} on line ${highest.acceptedIn[id]}`;
     return fault('trace.promise-not-higher', ['ballot'], message);
   }
-  if (at.ignoreOmissions || number <= server.snapshot) return undefined;
-  const due = slot?.acceptedBy(place, ballot);
-  const reported = at.reported.get(number);
-  if (due === undefined || (reported && !reported.isBelow(due.ballot))) return undefined;
+  if (context.ignoreOmissions || number <= server.snapshot) return undefined;
+  const mustReport = slot?.acceptedBy(id, ballot);
+  const reported = context.reported.get(number);
+  if (mustReport === undefined || (reported && !reported.isBelow(mustReport.ballot)))
+    return undefined;
   const hides = reported ? `reports ballot ${reported.name} but not` : 'does not report';
-  const how = `${hides} that it accepted ${showVote(due.value, due.ballot, number)}`;
-  const line = due.acceptedIn[place]!;
+  const how = `${hides} that it accepted ${showVote(mustReport.value, mustReport.ballot, number)}`;
+  const line = mustReport.acceptedIn[id]!;
   return server.contradicts(line, 'trace.promise-hides-accepted', 'accepted', how);
 }

@@ -15,19 +15,19 @@ import type { PaxosContext } from './state.js';
 
 /** A proposer asks the acceptors to accept a value, or an acceptor accepts it. */
 export function checkPhaseTwo(
-  at: PaxosContext,
+  context: PaxosContext,
   event: PhaseTwoContext['event'],
 ): TraceFault | undefined {
-  const { state, server, line } = at;
+  const { state, server, line } = context;
   const role = event.event === 'accept' ? server.lacksRole('acceptor') : undefined;
-  const ballot = role ?? state.ballots.find(event.ballot);
+  const ballot = role ?? state.ballots.findOrAdd(event.ballot);
   if ('code' in ballot) return ballot;
   const slot = state.slot(event.slot);
   if ('code' in slot) return slot;
   const voting = { state, server, line, event, ballot, slot };
   if (event.event === 'accept') return outdatedFault(voting) ?? accept(voting);
   const range = { slots: [event.slot], from: Number.POSITIVE_INFINITY };
-  return claimBallot(at, ballot, range) ?? propose(voting, event.promises);
+  return claimBallot(context, ballot, range) ?? propose(voting, event.promises);
 }
 
 interface PhaseTwoContext extends PaxosContext {
@@ -41,22 +41,24 @@ function describeEvent({ server, event, ballot }: PhaseTwoContext): string {
 }
 
 function propose(
-  at: PhaseTwoContext,
+  context: PhaseTwoContext,
   promises: readonly string[] | undefined,
 ): TraceFault | undefined {
-  const known = at.slot.find(at.ballot);
+  const known = context.slot.find(context.ballot);
   const broken = known
-    ? (otherValueFault(at, known) ?? lateProposalFault(at, known))
-    : (afterCrashFault(at) ?? unknownPromiseFault(at, promises) ?? whyUnsafe(at, promises));
-  if (!broken) (known ?? addProposal(at)).proposedIn ||= at.line;
+    ? (otherValueFault(context, known) ?? lateProposalFault(context, known))
+    : (afterCrashFault(context) ??
+      unknownPromiseFault(context, promises) ??
+      whyUnsafe(context, promises));
+  if (!broken) (known ?? addProposal(context)).proposedIn ||= context.line;
   return broken;
 }
 
 /** If the proposal has not been logged yet, the acceptance implies it. */
-function accept(at: PhaseTwoContext): TraceFault | undefined {
-  const known = at.slot.find(at.ballot);
-  const broken = known ? otherValueFault(at, known) : whyUnsafe(at);
-  if (!broken) addVote(at, known ?? addProposal(at));
+function accept(context: PhaseTwoContext): TraceFault | undefined {
+  const known = context.slot.find(context.ballot);
+  const broken = known ? otherValueFault(context, known) : whyUnsafe(context);
+  if (!broken) addVote(context, known ?? addProposal(context));
   return broken;
 }
 
@@ -71,11 +73,11 @@ function addVote(
   { state, server, line, event, slot }: PhaseTwoContext,
   proposal: ProposalRecord,
 ): void {
-  if (proposal.isAcceptedBy(server.place)) return;
-  if (slot.acceptedBy(server.place) === undefined) server.accepted.add(event.slot);
-  proposal.acceptedIn[server.place] = line;
+  if (proposal.isAcceptedBy(server.id)) return;
+  if (slot.acceptedBy(server.id) === undefined) server.accepted.add(event.slot);
+  proposal.acceptedIn[server.id] = line;
   const { weights, accepts } = state.voters(event.slot);
-  proposal.accepts += weights[server.place]!;
+  proposal.accepts += weights[server.id]!;
   proposal.isChosen = proposal.accepts >= accepts;
   if (slot.chosen !== undefined || !proposal.isChosen) return;
   slot.chosen = proposal;
@@ -87,14 +89,14 @@ function addVote(
  * After a crash, a proposer may continue in a ballot that had already begun in this slot only if it
  * keeps its proposals in stable storage.
  */
-function afterCrashFault(at: PhaseTwoContext): TraceFault | undefined {
-  const { state, server, event, ballot } = at;
+function afterCrashFault(context: PhaseTwoContext): TraceFault | undefined {
+  const { state, server, event, ballot } = context;
   if (server.crashedIn === 0 || state.areProposersStable) return undefined;
   const coverages = [ballot.uses, ...(state.isOrdered ? ballot.promises.values() : [])];
   const lines = coverages.flatMap((coverage) => coverage.at(event.slot)?.line ?? []);
   if (!lines.some((line) => server.hasCrashedSince(line))) return undefined;
   const message =
-    `${describeEvent(at)}, but this ballot predates its ` +
+    `${describeEvent(context)}, but this ballot predates its ` +
     `crash on line ${server.crashedIn}, and the ` +
     'header does not say that proposers have stable storage';
   return fault('trace.ballot-reused', ['ballot'], message);
@@ -109,55 +111,55 @@ function outdatedFault({ server, event, ballot, slot }: PhaseTwoContext): TraceF
     const how = explain(`promised ballot ${promised.ballot.name}`);
     return server.contradicts(promised.line, 'trace.accept-below-promise', 'ballot', how);
   }
-  const accepted = slot.acceptedBy(server.place);
+  const accepted = slot.acceptedBy(server.id);
   if (accepted === undefined || !ballot.isBelow(accepted.ballot)) return undefined;
-  const line = accepted.acceptedIn[server.place]!;
+  const line = accepted.acceptedIn[server.id]!;
   const how = explain(`accepted ballot ${accepted.ballot.name} there`);
   return server.contradicts(line, 'trace.accept-below-accepted', 'ballot', how);
 }
 
 function otherValueFault(
-  at: PhaseTwoContext,
+  context: PhaseTwoContext,
   { value, line }: ProposalRecord,
 ): TraceFault | undefined {
-  if (sameTraceValue(value, at.event.value)) return undefined;
+  if (sameTraceValue(value, context.event.value)) return undefined;
   const why = `this ballot already has the value ${showValue(value)} on line ${line}`;
-  return fault('trace.two-values-in-ballot', ['value'], `${describeEvent(at)}, but ${why}`);
+  return fault('trace.two-values-in-ballot', ['value'], `${describeEvent(context)}, but ${why}`);
 }
 
 /** A proposer may accept its own proposal before logging the proposal. Other servers may not. */
 function lateProposalFault(
-  at: PhaseTwoContext,
+  context: PhaseTwoContext,
   { proposedIn, acceptedIn }: ProposalRecord,
 ): TraceFault | undefined {
   if (proposedIn > 0) return undefined;
-  if (!at.state.isOrdered) return afterCrashFault(at);
-  const other = acceptedIn.findIndex((line, place) => line > 0 && place !== at.server.place);
+  if (!context.state.isOrdered) return afterCrashFault(context);
+  const other = acceptedIn.findIndex((line, id) => line > 0 && id !== context.server.id);
   if (other < 0) return undefined;
-  const why = `${at.state.names[other]} already accepted it on line ${acceptedIn[other]}`;
-  return fault('trace.accept-before-propose', ['ballot'], `${describeEvent(at)}, but ${why}`);
+  const why = `${context.state.names[other]} already accepted it on line ${acceptedIn[other]}`;
+  return fault('trace.accept-before-propose', ['ballot'], `${describeEvent(context)}, but ${why}`);
 }
 
 /** Rejects a proposal that cites a promise that was never made. */
 function unknownPromiseFault(
-  at: PhaseTwoContext,
+  context: PhaseTwoContext,
   names: readonly string[] = [],
 ): TraceFault | undefined {
-  const { servers } = at.state;
+  const { servers } = context.state;
   const unknown = names.findIndex((name) => !servers.has(name));
   if (unknown >= 0) return unknownServer(names[unknown]!, ['promises', unknown]);
-  const outsider = names.find((name) => !hasPromised(at, servers.get(name)!.place));
+  const outsider = names.find((name) => !hasPromised(context, servers.get(name)!.id));
   if (outsider === undefined) return undefined;
   const why = `cites a promise from ${outsider}, which has not promised that ballot for the slot`;
   return earlyFault(
     'trace.propose-without-quorum',
     ['promises'],
-    `${describeEvent(at)} and ${why}`,
+    `${describeEvent(context)} and ${why}`,
   );
 }
 
-function hasPromised({ ballot, event }: PhaseTwoContext, place: number): boolean {
-  return ballot.promises.get(place)?.at(event.slot) !== undefined;
+function hasPromised({ ballot, event }: PhaseTwoContext, id: number): boolean {
+  return ballot.promises.get(id)?.at(event.slot) !== undefined;
 }
 
 /**
@@ -168,19 +170,19 @@ function hasPromised({ ballot, event }: PhaseTwoContext, place: number): boolean
  * the quorum must consist of those servers. The first ballot needs no promises, because there is no
  * lower ballot to ask about.
  */
-function whyUnsafe(at: PhaseTwoContext, members?: readonly string[]): TraceFault | undefined {
-  const { state, event, ballot, slot } = at;
+function whyUnsafe(context: PhaseTwoContext, members?: readonly string[]): TraceFault | undefined {
+  const { state, event, ballot, slot } = context;
   if (members === undefined && state.ballots.isFirst(ballot)) return undefined;
   const voters = state.voters(event.slot);
-  const weigh = (places: readonly number[]): number =>
-    places.reduce((sum, place) => sum + voters.weights[place]!, 0);
+  const weigh = (ids: readonly number[]): number =>
+    ids.reduce((sum, id) => sum + voters.weights[id]!, 0);
   const promised = members
-    ? [...new Set(members)].map((name) => state.servers.get(name)!.place)
-    : [...ballot.promises.keys()].filter((place) => hasPromised(at, place));
-  if (weigh(promised) < voters.promises) return lacksQuorum(at, promised, voters);
+    ? [...new Set(members)].map((name) => state.servers.get(name)!.id)
+    : [...ballot.promises.keys()].filter((id) => hasPromised(context, id));
+  if (weigh(promised) < voters.promises) return lacksQuorum(context, promised, voters);
   if (slot.proposals.length === 0) return undefined;
   const size = members ? weigh(promised) : voters.promises;
-  const reports = promised.map((place) => slot.acceptedBy(place, ballot));
+  const reports = promised.map((id) => slot.acceptedBy(id, ballot));
   if (weigh(promised.filter((_, i) => !reports[i])) >= size) return undefined;
   const isHighestOfQuorum = (it: ProposalRecord): boolean =>
     weigh(promised.filter((_, i) => !reports[i] || !it.ballot.isBelow(reports[i].ballot))) >= size;
@@ -190,16 +192,20 @@ function whyUnsafe(at: PhaseTwoContext, members?: readonly string[]): TraceFault
   const highest = votes.reduce((a, b) => (a.ballot.isBelow(b.ballot) ? b : a));
   const by = promised[reports.indexOf(highest)]!;
   const message =
-    `${describeEvent(at)}, but the highest ballot reported to it is ${highest.ballot.name}: ` +
+    `${describeEvent(context)}, but the highest ballot reported to it is ${highest.ballot.name}: ` +
     `${state.names[by]} accepted ${showValue(highest.value)} on line ${highest.acceptedIn[by]}`;
   return earlyFault('trace.propose-not-highest', ['value'], message);
 }
 
-function lacksQuorum(at: PhaseTwoContext, promised: readonly number[], voters: Voters): TraceFault {
-  const names = promised.map((place) => at.state.names[place]).join(' and ');
+function lacksQuorum(
+  context: PhaseTwoContext,
+  promised: readonly number[],
+  voters: Voters,
+): TraceFault {
+  const names = promised.map((id) => context.state.names[id]).join(' and ');
   const who = names ? `only ${names} ${plural(promised.length, 'has', 'have')}` : 'no server has';
   const quorum = quorumText(voters, voters.promises);
   const message =
-    `${describeEvent(at)}, but ${who} promised that ` + `ballot for the slot, and ${quorum}`;
+    `${describeEvent(context)}, but ${who} promised that ` + `ballot for the slot, and ${quorum}`;
   return earlyFault('trace.propose-without-quorum', ['ballot'], message);
 }

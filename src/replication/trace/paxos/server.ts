@@ -49,7 +49,7 @@ interface BallotEvent {
  * events form a step function with increasing ballots.
  */
 class HighestBallots {
-  readonly #first: number[] = [];
+  readonly #stepStarts: number[] = [];
   readonly #steps: BallotEvent[] = [];
   readonly #single = new Map<number, BallotEvent>();
   #highestSingle: BallotEvent | undefined;
@@ -60,7 +60,7 @@ class HighestBallots {
 
   /** The highest open-ended event that covers this slot. */
   #step(slot: number): BallotEvent | undefined {
-    return this.#steps[countBelow(this.#first, slot + 1) - 1];
+    return this.#steps[countBelow(this.#stepStarts, slot + 1) - 1];
   }
 
   /** The highest ballot in any slot of a range. */
@@ -77,9 +77,9 @@ class HighestBallots {
   add({ slots, from }: SlotSet, event: BallotEvent): void {
     for (const slot of slots) if (isHigher(event, this.at(slot))) this.#addSingle(slot, event);
     if (from === Number.POSITIVE_INFINITY || !isHigher(event, this.#step(from))) return;
-    const kept = countBelow(this.#first, from);
+    const kept = countBelow(this.#stepStarts, from);
     const end = bisect(kept, this.#steps.length, (i) => !isHigher(event, this.#steps[i]));
-    this.#first.splice(kept, end - kept, from);
+    this.#stepStarts.splice(kept, end - kept, from);
     this.#steps.splice(kept, end - kept, event);
   }
 

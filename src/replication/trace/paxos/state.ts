@@ -50,8 +50,8 @@ export class TraceState {
     this.executed = firstSlot - 1;
     this.truncated = firstSlot - 1;
     this.names = servers;
-    for (const [place, name] of servers.entries()) {
-      const server = new ServerRecord(name, place, firstSlot - 1);
+    for (const [id, name] of servers.entries()) {
+      const server = new ServerRecord(name, id, firstSlot - 1);
       server.roles.proposer = proposers.includes(name);
       server.roles.acceptor = acceptors.includes(name);
       this.servers.set(name, server);

@@ -74,34 +74,34 @@ export class RaftChecker {
   }
 }
 
-function check(at: RaftContext, event: RaftEvent): TraceFault | undefined {
+function check(context: RaftContext, event: RaftEvent): TraceFault | undefined {
   switch (event.event) {
     case 'crash':
-      return at.server.crash(at.line);
+      return context.server.crash(context.line);
     case 'recover':
-      return checkRecover(at, event);
+      return checkRecover(context, event);
     case 'vote':
-      return checkVote(at, event);
+      return checkVote(context, event);
     case 'lead':
-      return checkLead(at, event);
+      return checkLead(context, event);
     case 'append':
-      return checkAppend(at, event);
+      return checkAppend(context, event);
     case 'persist':
-      return checkPersist(at, event);
+      return checkPersist(context, event);
     case 'remove':
-      return checkRemove(at, event);
+      return checkRemove(context, event);
     case 'commit':
-      return checkCommit(at, event.index, 'commits');
+      return checkCommit(context, event.index, 'commits');
     case 'execute':
-      return checkExecute(at, event);
+      return checkExecute(context, event);
     case 'snapshot':
-      return checkSnapshot(at, event);
+      return checkSnapshot(context, event);
     case 'install':
-      return checkInstall(at, event);
+      return checkInstall(context, event);
     case 'restore':
-      return checkRestore(at, event);
+      return checkRestore(context, event);
     case 'reconfigure':
-      return checkReconfigure(at, event);
+      return checkReconfigure(context, event);
   }
 }
 
@@ -114,16 +114,16 @@ interface ServerFields
 }
 
 function unknownName({ servers }: RaftState, event: ServerFields): TraceFault | undefined {
-  const at = (field: string, name: string | undefined): TraceFault | undefined =>
+  const unknownIn = (field: string, name: string | undefined): TraceFault | undefined =>
     name === undefined || servers.has(name) ? undefined : unknownServer(name, [field]);
   const voter = event.voters?.flat().find((name) => !servers.has(name));
   return (
-    at('candidate', event.candidate) ??
-    at('term', serverIn(event.term)) ??
-    at('lastTerm', serverIn(event.lastTerm)) ??
-    at('voterLastTerm', serverIn(event.voterLastTerm)) ??
-    at('currentTerm', serverIn(event.currentTerm)) ??
-    at('voters', voter)
+    unknownIn('candidate', event.candidate) ??
+    unknownIn('term', serverIn(event.term)) ??
+    unknownIn('lastTerm', serverIn(event.lastTerm)) ??
+    unknownIn('voterLastTerm', serverIn(event.voterLastTerm)) ??
+    unknownIn('currentTerm', serverIn(event.currentTerm)) ??
+    unknownIn('voters', voter)
   );
 }
 

@@ -16,45 +16,54 @@ import { quorumIndex, setWithoutMajority, showVoters } from './voters.js';
  * Records the server's durable copy of an entry that it appended in the entry's own term, and
  * commits the entry if that completes a quorum.
  */
-export function countCopy(at: RaftContext, { index, term }: RaftEntry): TraceFault | undefined {
-  const { name } = at.server;
+export function recordDurableCopy(
+  context: RaftContext,
+  { index, term }: RaftEntry,
+): TraceFault | undefined {
+  const { name } = context.server;
   const stored = term.leader?.stored;
   stored?.set(name, Math.max(index, stored.get(name) ?? 0));
-  return stored && countCopies(at, term);
+  return stored && advanceCommit(context, term);
 }
 
 /**
  * Commits what a quorum has stored in a term, with all entries before it. A copy that a later
  * leader sends is never counted, so figure 8 of the Raft paper needs no special case.
  */
-export function countCopies(
-  at: RaftContext,
-  term: RaftTerm = at.server.term,
+export function advanceCommit(
+  context: RaftContext,
+  term: RaftTerm = context.server.term,
 ): TraceFault | undefined {
-  const { state, server, line } = at;
+  const { state, server, line } = context;
   const leader = term.leader!;
   // By the time a write completes, the server's own log may have moved on.
-  const whole = server.disk ? leader.log : server.log;
-  const log = whole.at(quorumIndex(leader.voters, leader.stored)) ?? whole;
-  const broken = mismatchFault(at, log, 'completes a majority for');
-  if (broken || log.index <= state.committed.index) return broken;
-  state.commit(log, term, line);
+  const fullLog = server.disk ? leader.log : server.log;
+  const quorumPrefix = fullLog.at(quorumIndex(leader.voters, leader.stored)) ?? fullLog;
+  const broken = mismatchFault(context, quorumPrefix, 'completes a majority for');
+  if (broken || quorumPrefix.index <= state.committed.index) return broken;
+  state.commit(quorumPrefix, term, line);
   leader.hasCommitted = true;
   return undefined;
 }
 
 /** A server treats its entries through `index` as committed. `verb` is the verb for diagnostics. */
-export function checkCommit(at: RaftContext, index: number, verb: string): TraceFault | undefined {
-  const { state, server } = at;
+export function checkCommit(
+  context: RaftContext,
+  index: number,
+  verb: string,
+): TraceFault | undefined {
+  const { state, server } = context;
   if (!state.hasEntries || index <= server.committed) return undefined;
-  const log = server.log.at(index);
-  if (log === undefined) {
+  const claimedPrefix = server.log.at(index);
+  if (claimedPrefix === undefined) {
     const next = server.log.index + 1;
     const message = `${server.name} ${verb} entry ${index}, but lacks entry ${next}`;
     return fault('trace.commit-past-log', ['index'], message);
   }
-  if (!state.committed.has(log))
-    return mismatchFault(at, log, verb) ?? uncommittedFault(at, log, verb);
+  if (!state.committed.has(claimedPrefix))
+    return (
+      mismatchFault(context, claimedPrefix, verb) ?? uncommittedFault(context, claimedPrefix, verb)
+    );
   server.committed = index;
   return undefined;
 }

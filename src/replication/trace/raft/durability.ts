@@ -1,6 +1,6 @@
 import type { RaftEventOf } from '../event.js';
 import { fault, type TraceFault } from '../rule.js';
-import { countCopy } from './commitment.js';
+import { recordDurableCopy } from './commitment.js';
 import type { LogWrite } from './disk.js';
 import { type RaftEntry, showEntry } from './entry.js';
 import { unannounced } from './opt-in.js';
@@ -15,14 +15,14 @@ import type { RaftContext, RaftState } from './state.js';
 
 /** A server's log is durable through an entry, which it may since have replaced in memory. */
 export function checkPersist(
-  at: RaftContext,
+  context: RaftContext,
   { index, term }: RaftEventOf<'persist'>,
 ): TraceFault | undefined {
-  const { state, server } = at;
+  const { state, server } = context;
   if (server.disk === undefined) return unannounced('persist');
   if (index <= state.root.index) return undefined;
   const last = term === undefined ? server.log.at(index) : state.entry(index, state.term(term));
-  if (last && server.everHeld(last)) return countWrites(at, server.disk.flush(last));
+  if (last && server.everHeld(last)) return countWrites(context, server.disk.flush(last));
   const entry = `entry ${index}${term === undefined ? '' : ` of term ${term}`}`;
   const message = `${server.name} persists ${entry}, which it has not appended`;
   return fault('trace.persist-unknown', ['index'], message);
@@ -30,10 +30,10 @@ export function checkPersist(
 
 /** A restarted server loads its log and term. It may have lost whatever was not durable. */
 export function reloadLog(
-  at: RaftContext,
+  context: RaftContext,
   { lastIndex, lastTerm }: RaftEventOf<'recover'>,
 ): TraceFault | undefined {
-  const { state, server, line } = at;
+  const { state, server, line } = context;
   const { disk, name } = server;
   const guaranteed = guaranteedLog(state, server);
   let last = guaranteed;
@@ -55,7 +55,7 @@ export function reloadLog(
   server.committed = Math.min(server.committed, last.commonIndex(server.log));
   if (last !== server.log) [server.log, server.logIn] = [last, line];
   server.enter(server.durableTerm, line);
-  return countWrites(at, survivors);
+  return countWrites(context, survivors);
 }
 
 /** The log that a server must still have after a crash. A snapshot is durable once it is logged. */
@@ -66,9 +66,9 @@ export function guaranteedLog(state: RaftState, { disk, log, snapshot }: RaftSer
 }
 
 /** A copy counts if it was appended in the entry's own term, even if it is persisted later. */
-function countWrites(at: RaftContext, writes: readonly LogWrite[]): TraceFault | undefined {
+function countWrites(context: RaftContext, writes: readonly LogWrite[]): TraceFault | undefined {
   for (const { log, term } of writes) {
-    const broken = log.term === term ? countCopy(at, log) : undefined;
+    const broken = log.term === term ? recordDurableCopy(context, log) : undefined;
     if (broken) return broken;
   }
   return undefined;

@@ -14,8 +14,11 @@ import { setWithoutMajority } from './voters.js';
  */
 
 /** A server grants its vote. */
-export function checkVote(at: RaftContext, event: RaftEventOf<'vote'>): TraceFault | undefined {
-  const { state, server, line } = at;
+export function checkVote(
+  context: RaftContext,
+  event: RaftEventOf<'vote'>,
+): TraceFault | undefined {
+  const { state, server, line } = context;
   const { candidate } = event;
   const term = state.term(event.term);
   const broken =
@@ -24,25 +27,28 @@ export function checkVote(at: RaftContext, event: RaftEventOf<'vote'>): TraceFau
   // A repeated vote is not checked again, because the voter's log may have become the newer one.
   if (broken || server.votes.has(term)) return broken;
   const outdated = state.hasEntries
-    ? (misstatesOwnLog(at, event) ?? compareLogs(at, term, event))
-    : compareClaims(at, event);
+    ? (misstatesOwnLog(context, event) ?? compareLogs(context, term, event))
+    : compareClaims(context, event);
   if (outdated) return outdated;
   server.vote(term, candidate, line);
   return undefined;
 }
 
 /** A server becomes leader. It votes for itself, whether or not the trace says so. */
-export function checkLead(at: RaftContext, event: RaftEventOf<'lead'>): TraceFault | undefined {
-  const { state, server, line } = at;
+export function checkLead(
+  context: RaftContext,
+  event: RaftEventOf<'lead'>,
+): TraceFault | undefined {
+  const { state, server, line } = context;
   const term = state.term(event.term);
   if (server.leads(term)) return undefined;
   const { name, log } = server;
   const broken =
     termDecreases(server, term, 'leads', 'term') ??
     votesTwice(server, term, name, 'leads', 'term') ??
-    lacksVotes(at, term) ??
+    lacksVotes(context, term) ??
     secondLeaderFault(server, term) ??
-    lacksEntry(at, term);
+    lacksEntry(context, term);
   if (broken) return broken;
   server.vote(term, name, line);
   const voters = state.votersOf(server);

@@ -14,11 +14,11 @@ import type { RaftContext } from './state.js';
 
 /** A server executes an entry. It may skip entries that have no command. */
 export function checkExecute(
-  at: RaftContext,
+  context: RaftContext,
   { index, value }: RaftEventOf<'execute'>,
 ): TraceFault | undefined {
-  const { state, server, line } = at;
-  const broken = orderFault(at, index) ?? checkCommit(at, index, 'executes');
+  const { state, server, line } = context;
+  const broken = orderFault(context, index) ?? checkCommit(context, index, 'executes');
   if (broken) return broken;
   const known = state.valueAt(server.log, index);
   if (value !== undefined && known.value !== undefined && !sameTraceValue(known.value, value)) {
@@ -33,24 +33,24 @@ export function checkExecute(
 
 /** A server takes a snapshot of the state after an entry. */
 export function checkSnapshot(
-  at: RaftContext,
+  context: RaftContext,
   { index }: RaftEventOf<'snapshot'>,
 ): TraceFault | undefined {
-  const { server } = at;
-  const broken = checkCommit(at, index, 'takes a snapshot through');
+  const { server } = context;
+  const broken = checkCommit(context, index, 'takes a snapshot through');
   if (!broken) server.snapshot = Math.max(server.snapshot, index);
   return broken;
 }
 
 /** A server accepts a snapshot. If it has the snapshot's last entry, it keeps the later ones. */
 export function checkInstall(
-  at: RaftContext,
+  context: RaftContext,
   event: RaftEventOf<'install'>,
 ): TraceFault | undefined {
-  const { state, server, line } = at;
+  const { state, server, line } = context;
   const { index } = event;
   if (state.hasEntries) {
-    const broken = installFault(at, event);
+    const broken = installFault(context, event);
     if (broken) return broken;
     const last = state.committed.at(index)!;
     if (!server.log.has(last)) server.store(last, line);
@@ -63,29 +63,29 @@ export function checkInstall(
 
 /** A state machine loads a snapshot that its server has taken or installed. */
 export function checkRestore(
-  at: RaftContext,
+  context: RaftContext,
   { index }: RaftEventOf<'restore'>,
 ): TraceFault | undefined {
-  const { state, server, line } = at;
+  const { state, server, line } = context;
   if (!state.hasRestores) return unannounced('restore');
   if (index < server.executed && !server.mayReplay) {
     const message = `${server.name} restores a snapshot through entry ${index}, but `;
     return fault('trace.snapshot-older', ['index'], message + describeProgress(server));
   }
-  return checkCommit(at, index, 'restores a snapshot through') ?? server.reach(index, line);
+  return checkCommit(context, index, 'restores a snapshot through') ?? server.reach(index, line);
 }
 
 /** A server restarts. Few systems can log their own crash, so no `crash` event is required. */
 export function checkRecover(
-  at: RaftContext,
+  context: RaftContext,
   event: RaftEventOf<'recover'>,
 ): TraceFault | undefined {
-  const { state, server, line } = at;
+  const { state, server, line } = context;
   const { executed } = event;
-  const lost = reloadLog(at, event);
+  const lost = reloadLog(context, event);
   if (lost) return lost;
   if (executed === undefined) server.mayReplay = true;
-  else if (state.hasEntries && unreachedFault(at, executed)) {
+  else if (state.hasEntries && isUnreachable(context, executed)) {
     const message = `${server.name} recovers with the state after entry ${executed}, but `;
     return fault('trace.recovered-ahead', ['executed'], message + describeProgress(server));
   } else server.reach(executed, line);
@@ -98,7 +98,7 @@ export function checkRecover(
  * True if the server cannot have the state after entry `index`. Its state machine may be ahead of
  * the durable log, or start from a snapshot that it installed but never loaded.
  */
-function unreachedFault({ state, server }: RaftContext, index: number): boolean {
+function isUnreachable({ state, server }: RaftContext, index: number): boolean {
   if (index <= server.executed || (state.hasRestores && index <= server.installed.index))
     return false;
   return index > server.log.index || state.unexecuted(server, index) !== undefined;

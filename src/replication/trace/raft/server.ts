@@ -31,11 +31,11 @@ export class RaftServer extends TracedServer {
 
   constructor(
     name: string,
-    place: number,
+    id: number,
     public term: RaftTerm,
     public log: RaftEntry,
   ) {
-    super(name, place, log.index);
+    super(name, id, log.index);
     this.committed = log.index;
     this.lastVote = term;
     this.#lastByTerm = [log];

@@ -48,11 +48,11 @@ export class RaftState {
     this.#voters = voterSets(voters);
     this.root = new RaftEntry(start?.index ?? 0, this.term(start?.index ? start.term : 0));
     this.committed = this.root;
-    for (const name of servers) this.join(name);
+    for (const name of servers) this.serverNamed(name);
   }
 
   /** Returns the server with this name, creating it with the common initial log if needed. */
-  join(name: string): RaftServer {
+  serverNamed(name: string): RaftServer {
     const { servers, header, root } = this;
     if (!servers.has(name)) {
       const server = new RaftServer(name, servers.size, this.term(header.start?.term ?? 0), root);

@@ -1,7 +1,7 @@
 import { type RaftEventOf, sameTraceValue, showValue } from '../event.js';
 import { earlyFault, fault, type TraceFault } from '../rule.js';
 import { inLine } from '../traced-server.js';
-import { countCopies, countCopy } from './commitment.js';
+import { advanceCommit, recordDurableCopy } from './commitment.js';
 import { termDecreases } from './election.js';
 import { RaftEntry, type RaftTerm, showEntry } from './entry.js';
 import type { RaftServer } from './server.js';
@@ -17,42 +17,42 @@ import { quorumsIntersect, sameVoters, showVoters, type VoterSets, voterSets } f
 type Append = RaftEventOf<'append'>;
 
 /** A server stores an entry, replacing any conflicting entry and all later ones. */
-export function checkAppend(at: RaftContext, event: Append): TraceFault | undefined {
-  const { state, server, line } = at;
+export function checkAppend(context: RaftContext, event: Append): TraceFault | undefined {
+  const { state, server, line } = context;
   const { index, currentTerm } = event;
-  const own = state.term(event.term);
-  const latest = server.term.isBelow(own) ? own : server.term;
+  const entryTerm = state.term(event.term);
+  const latest = server.term.isBelow(entryTerm) ? entryTerm : server.term;
   const term = currentTerm === undefined ? latest : state.term(currentTerm);
   const entry =
     termDecreases(server, term, 'stores an entry', 'currentTerm') ??
-    termOrGapFault(server, index, own, term) ??
-    state.entry(index, own) ??
-    create(at, event, own, term);
+    termOrGapFault(server, index, entryTerm, term) ??
+    state.entry(index, entryTerm) ??
+    createEntry(context, event, entryTerm, term);
   if ('code' in entry) return entry;
   const differs = otherValueFault(state, entry, event) ?? otherVotersFault(state, entry, event);
   if (differs) return differs;
   if (!server.log.has(entry)) {
-    const isTermKnown = currentTerm !== undefined || own === term;
-    const broken = mismatches(server, entry) ?? removalFault(at, index, term, isTermKnown);
+    const isTermKnown = currentTerm !== undefined || entryTerm === term;
+    const broken = mismatches(server, entry) ?? removalFault(context, index, term, isTermKnown);
     if (broken) return broken;
     server.store(entry, line, term);
   }
   state.recordValue(entry, index, event.value, line);
   if (event.voters) entry.loggedVoters ??= { voters: voterSets(event.voters), line };
   server.enter(term, line);
-  return own === term ? acknowledge(at, entry) : undefined;
+  return entryTerm === term ? acknowledge(context, entry) : undefined;
 }
 
 /** A server truncates its log from an index onward. */
 export function checkRemove(
-  at: RaftContext,
+  context: RaftContext,
   { index, currentTerm }: RaftEventOf<'remove'>,
 ): TraceFault | undefined {
-  const { state, server, line } = at;
+  const { state, server, line } = context;
   const term = currentTerm === undefined ? server.term : state.term(currentTerm);
   const broken =
     termDecreases(server, term, 'removes entries', 'currentTerm') ??
-    removalFault(at, index, term, currentTerm !== undefined);
+    removalFault(context, index, term, currentTerm !== undefined);
   if (broken) return broken;
   if (index <= server.log.index) server.store(server.log.at(index - 1)!, line, term);
   server.enter(term, line);
@@ -62,11 +62,11 @@ export function checkRemove(
 function termOrGapFault(
   { name, log }: RaftServer,
   index: number,
-  own: RaftTerm,
+  entryTerm: RaftTerm,
   term: RaftTerm,
 ): TraceFault | undefined {
-  if (term.isBelow(own)) {
-    const message = `${name} stores an entry of term ${own.name}, but is only in term ${term.name}`;
+  if (term.isBelow(entryTerm)) {
+    const message = `${name} stores an entry of term ${entryTerm.name}, but is only in term ${term.name}`;
     return fault('trace.term-decreased', ['currentTerm'], message);
   }
   if (index <= log.index + 1) return undefined;
@@ -75,26 +75,26 @@ function termOrGapFault(
 }
 
 /** Only a leader creates entries, and only in its current term. */
-function create(
-  at: RaftContext,
+function createEntry(
+  context: RaftContext,
   event: Append,
-  own: RaftTerm,
+  entryTerm: RaftTerm,
   term: RaftTerm,
 ): RaftEntry | TraceFault {
-  const { server } = at;
+  const { server } = context;
   const { index } = event;
-  if (own === term && server.leads(term)) {
+  if (entryTerm === term && server.leads(term)) {
     const voters = event.voters && voterSets(event.voters);
-    const unsafe = lostOwnEntries(server, term) ?? (voters && unsafeChange(at, voters));
-    return unsafe ?? new RaftEntry(index, own, server.log.at(index - 1), voters);
+    const unsafe = lostOwnEntries(server, term) ?? (voters && unsafeChange(context, voters));
+    return unsafe ?? new RaftEntry(index, entryTerm, server.log.at(index - 1), voters);
   }
-  const { leader } = own;
-  const why = server.leads(own)
+  const { leader } = entryTerm;
+  const why = server.leads(entryTerm)
     ? `it has moved on to term ${term.name} without creating such an entry`
     : leader
       ? `${leader.server} has led that term since line ${leader.line} and has no such entry`
       : 'no server leads that term';
-  const message = `${server.name} stores entry ${index} of term ${own.name}, but ${why}`;
+  const message = `${server.name} stores entry ${index} of term ${entryTerm.name}, but ${why}`;
   return earlyFault('trace.append-unknown', ['term'], message);
 }
 
@@ -182,8 +182,8 @@ function removalFault(
 }
 
 /** The server has appended an entry of its current term. The copy counts once it is durable. */
-function acknowledge(at: RaftContext, entry: RaftEntry): TraceFault | undefined {
-  const { server } = at;
+function acknowledge(context: RaftContext, entry: RaftEntry): TraceFault | undefined {
+  const { server } = context;
   const { leader } = server.term;
   if (leader === undefined) return undefined;
   if (server.leads()) {
@@ -192,29 +192,29 @@ function acknowledge(at: RaftContext, entry: RaftEntry): TraceFault | undefined 
     // Logging an old configuration change again does not restore its voters.
     if (entry === server.log.configuration) leader.voters = entry.voters!;
   }
-  if (server.hasDurably(entry)) return countCopy(at, entry);
+  if (server.hasDurably(entry)) return recordDurableCopy(context, entry);
   // With new voters, the copies that are already durable may be a quorum.
-  return entry.voters && countCopies(at);
+  return entry.voters && advanceCommit(context);
 }
 
 /** A server switches to new voters, regardless of its log. */
 export function checkReconfigure(
-  at: RaftContext,
+  context: RaftContext,
   event: RaftEventOf<'reconfigure'>,
 ): TraceFault | undefined {
-  const { server } = at;
+  const { server } = context;
   const voters = voterSets(event.voters);
-  const broken = server.leads() ? disjointQuorumsFault(at, voters) : undefined;
+  const broken = server.leads() ? disjointQuorumsFault(context, voters) : undefined;
   if (broken) return broken;
   server.voters = voters;
   if (!server.leads()) return undefined;
   server.term.leader!.voters = voters;
-  return countCopies(at);
+  return advanceCommit(context);
 }
 
 /** Returns a fault if the leader may not create an entry with these voters now. */
-function unsafeChange(at: RaftContext, voters: VoterSets): TraceFault | undefined {
-  const { state, server } = at;
+function unsafeChange(context: RaftContext, voters: VoterSets): TraceFault | undefined {
+  const { state, server } = context;
   const tooEarly = (why: string): TraceFault =>
     earlyFault(
       'trace.reconfigured-early',
@@ -227,7 +227,7 @@ function unsafeChange(at: RaftContext, voters: VoterSets): TraceFault | undefine
   const isJoint = voters.length > 1 || state.votersOf(server).length > 1;
   if (!isJoint && !server.term.leader!.hasCommitted)
     return tooEarly(`has committed nothing in term ${server.term.name}`);
-  return disjointQuorumsFault(at, voters);
+  return disjointQuorumsFault(context, voters);
 }
 
 function disjointQuorumsFault(

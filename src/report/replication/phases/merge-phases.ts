@@ -103,7 +103,7 @@ class Merger {
   add({ server, received, events, sent }: Moment): void {
     const steps = new Map<Kind, MergedStep>();
     for (const event of events) {
-      const step = this.#act(server, event, steps.size === 0 ? received : []);
+      const step = this.#stepForEvent(server, event, steps.size === 0 ? received : []);
       step?.events.push(event);
       if (step) steps.set(step.kind, step);
     }
@@ -117,7 +117,11 @@ class Merger {
   }
 
   /** The step that an event belongs to. A leader's answers to itself have no step of their own. */
-  #act(server: number, event: RecordedEvent, received: readonly number[]): MergedStep | undefined {
+  #stepForEvent(
+    server: number,
+    event: RecordedEvent,
+    received: readonly number[],
+  ): MergedStep | undefined {
     const named = 'ballot' in event ? event.ballot?.toString() : undefined;
     const ballot = named ?? this.#ballotOf(received[0]);
     const own = (kind: Kind): MergedStep | undefined =>
@@ -132,15 +136,15 @@ class Merger {
       case 'promise':
         return (received.length === 0 && own('prepare')) || step('promise');
       case 'lead':
-        return step('lead', this.#awaited(server, 'promise', ballot));
+        return step('lead', this.#takeArrivals(server, 'promise', ballot));
       case 'propose':
         if (own('lead') ?? own('accept')) return step('accept');
-        return step('accept', this.#awaited(server, 'promise', ballot));
+        return step('accept', this.#takeArrivals(server, 'promise', ballot));
       case 'accept':
         return (received.length === 0 && own('accept')) || step('accepted');
       case 'chosen':
         if (this.#topics[received[0] ?? -1]?.kind === 'chosen') return step('learn');
-        return step('chosen', this.#awaited(server, 'accepted', ballot));
+        return step('chosen', this.#takeArrivals(server, 'accepted', ballot));
       case 'execute':
         return this.#lanes[server]!.findLast(({ kind }) => /^(chosen|learn|recover)$/.test(kind));
       default:
@@ -158,7 +162,7 @@ class Merger {
   #arrive(server: number, received: readonly number[]): void {
     const { kind } = this.#topics[received[0]!]!;
     const ballot = this.#ballotOf(received[0]);
-    const chosen = kind === 'accepted' && this.#growing(server, 'chosen', ballot, received);
+    const chosen = kind === 'accepted' && this.#joinableStep(server, 'chosen', ballot, received);
     const isRequest = kind === 'prepare' || kind === 'accept';
     if (chosen) chosen.received.push(...received);
     else this.#step(server, isRequest ? 'ignore' : 'arrival', ballot, received);
@@ -168,7 +172,11 @@ class Merger {
    * Removes the server's `arrival` steps for this kind of reply and ballot, since its last `chosen`
    * step. Returns their messages, which now belong to the step that acts on the quorum.
    */
-  #awaited(server: number, kind: Topic['kind'], ballot: string | undefined): readonly number[] {
+  #takeArrivals(
+    server: number,
+    kind: Topic['kind'],
+    ballot: string | undefined,
+  ): readonly number[] {
     const lane = this.#lanes[server]!;
     const isAwaited = (it: MergedStep): boolean =>
       it.kind === 'arrival' &&
@@ -191,13 +199,14 @@ class Merger {
     received: readonly number[],
   ): MergedStep {
     const step =
-      this.#growing(server, kind, ballot, received) ?? this.#begin(server, kind, ballot, received);
+      this.#joinableStep(server, kind, ballot, received) ??
+      this.#begin(server, kind, ballot, received);
     step.received.push(...received);
     return step;
   }
 
   /** An existing step that these messages can join, because they are all sent to its left. */
-  #growing(
+  #joinableStep(
     server: number,
     kind: Kind,
     ballot: string | undefined,
@@ -207,7 +216,7 @@ class Merger {
     if (step === undefined || step.ballot !== ballot) return undefined;
     const isLast = step === this.#lanes[server]!.at(-1);
     if (!isLast && (kind === 'arrival' || kind === 'resend')) return undefined;
-    return this.#after(received) <= step.column ? step : undefined;
+    return this.#earliestColumn(received) <= step.column ? step : undefined;
   }
 
   #begin(
@@ -217,7 +226,11 @@ class Merger {
     received: readonly number[],
   ): MergedStep {
     const [lane, open] = [this.#lanes[server]!, this.#open[server]!];
-    const column = Math.max(this.#column, (lane.at(-1)?.column ?? -1) + 1, this.#after(received));
+    const column = Math.max(
+      this.#column,
+      (lane.at(-1)?.column ?? -1) + 1,
+      this.#earliestColumn(received),
+    );
     const step = { server, kind, ballot, column, events: [], received: [] };
     if (BARRIERS.includes(kind)) for (const it of this.#open) it.clear();
     if (lane.at(-1)?.ballot !== ballot) open.clear();
@@ -230,7 +243,7 @@ class Merger {
   }
 
   /** The first column in which all these messages can arrive. */
-  #after(received: readonly number[]): number {
+  #earliestColumn(received: readonly number[]): number {
     return received.reduce((most, it) => Math.max(most, this.senders.get(it)!.column + 1), 0);
   }
 
