@@ -5,7 +5,7 @@ import { compare } from '../../lower-bound/link/comparison.js';
 import { linkReason } from '../../lower-bound/link/link-reason.js';
 import { changeSentences } from '../../lower-bound/link/reason-sentences.js';
 import { count } from '../../text/count.js';
-import { type ChainDecisions, chainDecisions } from './chain-decisions.js';
+import { type ChainDecisions, chainDecisions, supposition } from './chain-decisions.js';
 import {
   type ChainPictureOptions,
   conclusionPicture,
@@ -43,7 +43,7 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
   const scenes =
     conclusion && shown
       ? [
-          ...openingScene(conclusion, decided, model.rounds),
+          ...openingScene(conclusion, decided, supposition(model)),
           ...links,
           { picture: conclusion, shown, ...last },
         ]
@@ -56,7 +56,7 @@ export function chainAnimation(excerpt: Excerpt, options: ChainPictureOptions): 
 function openingScene(
   conclusion: Picture,
   { decisions, contradiction }: ChainDecisions,
-  rounds: number,
+  caption: string,
 ): readonly AnimationScene[] {
   if (contradiction?.[0] !== 0 || decisions[0]?.reason !== 'validity') return [];
   const cells = conclusion.cells.map(({ name, diagram }) => {
@@ -64,7 +64,6 @@ function openingScene(
     const decision = { value: required, reason: 'validity' } as const;
     return { name, relation: undefined, diagram: { ...diagram, decision } };
   });
-  const caption = `Suppose that an algorithm solves consensus in ${count(rounds, 'round')}.`;
   const picture = { ...conclusion, cells, caption };
   return [{ picture, shown: contradiction, reached: 0, seconds: SECONDS.opening }];
 }

@@ -66,7 +66,8 @@ export function chainDecisions(
   };
 }
 
-function supposition(model: Model): string {
+/** The opening sentence of the proof by contradiction. */
+export function supposition(model: Model): string {
   const { problem, rounds } = model;
   const name = problem ? problemName(model) : 'consensus';
   const deadline = problem?.deadline ? `, and decides ${deadlineText(problem.deadline)}` : '';

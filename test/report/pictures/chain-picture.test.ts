@@ -154,6 +154,12 @@ describe('an animation', () => {
     expect(stdout).toContain('Ann’s round-1 message to Cy is lost.');
   });
 
+  test('opens with the problem that the chain states', async () => {
+    const { stdout: stdin } = await sameview('generate -n 3 -f 2 -r 1 --uniform');
+    const { stdout } = await sameview('draw - --animate --format svg', { stdin });
+    expect(stdout).toContain('>Suppose that an algorithm solves uniform consensus in 1 round.<');
+  });
+
   test.each([
     ['-n 3 -f 1', 2, 'requires SVG output'],
     ['-n 6 -f 4 --format svg', 3, 'cannot animate more than 63 links'],
