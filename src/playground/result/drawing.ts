@@ -30,12 +30,7 @@ function plainDrawing(
   const [name, ...rest] = withoutFormat(last);
   switch (name) {
     case 'check':
-      return rest[0]?.endsWith('.proof')
-        ? [
-            ['expand', ...rest, ...BEGINNING],
-            ['draw', '-'],
-          ]
-        : [...before, ['draw', rest[0] ?? '-']];
+      return checkedChainCommands('draw', before, rest);
     case 'generate':
       return [
         ...before,
@@ -69,20 +64,34 @@ export function exploreCommands(commands: readonly Words[]): readonly Words[] | 
   const [before, last = []] = [commands.slice(0, -1), commands.at(-1)];
   const [name, ...rest] = withoutFormat(last);
   if (name === 'refute') return [['explore', '--algorithm', ...rest]];
-  if (name === 'check' && rest[0]?.endsWith('.proof'))
-    return [
-      ['expand', ...rest],
-      ['explore', '-'],
-    ];
-  if (name === 'check') return [...before, ['explore', rest[0] ?? '-']];
+  if (name === 'check') return checkedChainCommands('explore', before, rest);
   if (name === 'recover' || name === 'replicate' || name === 'generate')
     return [...before, ['explore', ...rest]];
   return undefined;
 }
 
+/** The commands that show the chain that `check` reads or generates when it is given `args`. */
+function checkedChainCommands(
+  viewer: 'draw' | 'explore',
+  before: readonly Words[],
+  args: Words,
+): readonly Words[] {
+  // After an option, only an extension tells a file from the option's value.
+  const file = args.find(
+    (it, i) => it === '-' || (!it.startsWith('-') && (i === 0 || /\.[a-z]+$/i.test(it))),
+  );
+  if (file?.endsWith('.proof'))
+    return [
+      ['expand', ...args, ...(viewer === 'draw' ? BEGINNING : [])],
+      [viewer, '-'],
+    ];
+  if (file === undefined && before.length === 0) return [[viewer, ...args]];
+  return [...before, [viewer, file ?? '-']];
+}
+
 export function withoutFormat(words: Words): Words {
   return words.filter(
-    (it, i) => !/^--(format|json|reporter|all|trace)$/.test(it) && !isValue(words[i - 1]),
+    (it, i) => !/^--(format|json|reporter|all|trace)(=|$)/.test(it) && !isValue(words[i - 1]),
   );
 }
 
