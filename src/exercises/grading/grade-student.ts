@@ -141,8 +141,8 @@ function preferredAttempts(attempts: readonly Attempt[]): readonly Attempt[] {
 
 /**
  * Grades the attempt that counts among those `found` for a part. A wrong answer is left open if the
- * intended one may be elsewhere. `unmatched` are the attempts that match no part, and `fragments` are
- * those that may be one half of a chain that was split by mistake.
+ * intended one may be elsewhere. `unmatched` are the attempts that match no part, and `fragments`
+ * are those that may be one half of a chain that was split by mistake.
  */
 async function gradeOf(
   found: readonly Attempt[],
