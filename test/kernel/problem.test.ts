@@ -141,3 +141,35 @@ test.each([
   const model = { n: 3, f: 1, rounds: 1, ...fields } as Model;
   expect(modelFault(model)).toMatchObject({ code: 'model.problem', path: [key] });
 });
+
+test.each(FAILURES)('a problem without a deadline is valid with %s failures', (failures) => {
+  const problem = { validity: 'commit' } as const;
+  expect(modelFault({ n: 3, f: 1, rounds: 1, failures, problem })).toBeUndefined();
+});
+
+test('a lower-bound chain is rejected at once if validity forces no decision at its start', () => {
+  const checker = new Checker({ n: 3, f: 1, rounds: 1, problem: { validity: 'weak' } }, 'bound');
+  expect(checker.push(x('010'))?.fault.code).toBe('claim.start');
+});
+
+test('a chain from all-1 to all-0 inputs proves the bound only if it states a problem', () => {
+  const verdictIn = (model: Model) => {
+    const checker = new Checker(model);
+    for (const inputs of ['11', '01', '00']) checker.push(x(inputs));
+    return checker.verdict();
+  };
+  const model = { n: 2, f: 0, rounds: 0 };
+  expect(verdictIn(model)).toMatchObject({ claim: 'similar' });
+  expect(verdictIn({ ...model, problem: { validity: 'weak' } })).toMatchObject({ claim: 'bound' });
+});
+
+test('changing a problem after creating the checker does not change what the verdict claims', () => {
+  const problem = { validity: 'weak' as const, uniform: true, deadline: [1] };
+  const model = { n: 3, f: 1, rounds: 2, problem };
+  const original = structuredClone(model);
+  const checker = new Checker(model);
+  checker.push(x('000'));
+  problem.uniform = false;
+  problem.deadline[0] = 2;
+  expect(checker.verdict()).toMatchObject({ model: original });
+});

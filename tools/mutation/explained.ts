@@ -20,7 +20,7 @@ export function beginning(code: string): string {
 /** The changes of the kernel that no test can notice. */
 export const EXPLAINED: readonly Explained[] = [
   {
-    why: 'A loop takes one step too many. There is no process behind the last word of a set.',
+    why: 'A loop takes one step too many. There is no process beyond the last word of a set.',
     changes: {
       'src/kernel/chain/difference.ts': {
         'for (let w = 0; w < this.#differ.length; w++) {': [
@@ -69,6 +69,12 @@ export const EXPLAINED: readonly Explained[] = [
         'if (!isFaulty) this.#difference.propagate(before, after, witness);': [
           'if (true) this.#difference.propagate(before, after, witness);',
         ],
+        'if (this.#difference.witness(this.#before, this.#after) !== undefined) return un': [
+          'if (false) return undefined;',
+        ],
+        'if (!isFaulty && !this.#difference.has(witness)) return undefined;': [
+          'if (false) return undefined;',
+        ],
       },
       'src/kernel/chain/difference.ts': {
         'if (this.#differ[w] !== 0) first = 1;': ['if (true) first = 1;'],
@@ -116,8 +122,13 @@ export const EXPLAINED: readonly Explained[] = [
     },
   },
   {
-    why: 'What stands in a list before it is filled is never read.',
+    why: 'The initial or default contents of the list have no effect.',
     changes: {
+      'src/kernel/chain/problem.ts': {
+        'const { inputs, crashes, omissions = [] } = execution;': [
+          'const { inputs, crashes, omissions = ["Stryker was here"] } = execution;',
+        ],
+      },
       'src/kernel/model/packed-execution.ts': {
         'readonly inputs: Value[] = [];': ['readonly inputs: Value[] = ["Stryker was here"];'],
         '#loadedInputs: readonly number[] = [];': [
@@ -178,7 +189,7 @@ export const EXPLAINED: readonly Explained[] = [
     },
   },
   {
-    why: 'It makes a difference only for what cannot come up here.',
+    why: 'It only affects values that cannot occur here.',
     changes: {
       'src/kernel/set-agreement/model.ts': {
         'return { n, f, rounds, ...(failures === undefined ? {} : { failures }), values:': [
