@@ -102,7 +102,7 @@ const ROWS: readonly RejectionCase<string>[] = [
   ),
 ];
 
-testRejections('a document is refused for', ROWS, judge);
+testRejections('a document is rejected for', ROWS, judge);
 
 test('a valid document yields its value and the location of each part', () => {
   const result = read(Buffer.from(`${HEAD},"list":[[1]]}`));

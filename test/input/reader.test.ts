@@ -28,7 +28,7 @@ const ROWS: readonly RejectionCase<string>[] = [
   ['more bytes than its reader reads', 'p0: [] a!\n', 'format.too-long', '1:1'],
 ];
 
-testRejections('an input is refused for', ROWS, async (text) => {
+testRejections('an input is rejected for', ROWS, async (text) => {
   const result = await read(
     [Buffer.from(text)],
     () => new WholeReader(9, () => invalid('usage', undefined, '')),

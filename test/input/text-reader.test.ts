@@ -98,7 +98,7 @@ const ROWS: readonly RejectionCase<string | Buffer>[] = [
   ['Latin-1', Buffer.from(`${FIRST}für\n`, 'latin1'), 'format.encoding', '2:2'],
 ];
 
-testRejections('a text is refused for', ROWS, judge);
+testRejections('a text is rejected for', ROWS, judge);
 
 test('a text is parsed into its model and its non-empty lines, with comments split off', () => {
   const text = '# mine\nsameview/chain \t 1 # first\n\n  f=1 kind=a n=30\n \n  000  # a\nb#\n\n';

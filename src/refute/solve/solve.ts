@@ -80,7 +80,7 @@ async function* unsolvableByTheorem(
     : undefined;
 }
 
-/** The most rounds that the textbook's construction rules out in a way that can be checked. */
+/** The largest number of rounds that the textbook construction rules out with a checkable proof. */
 function firstToTry(model: Model, last: number): number {
   let rounds = Math.min(last, Math.max(0, provableRounds(model)), model.n);
   while (rounds > 0 && !hasCheckableChain({ ...model, rounds })) rounds--;

@@ -125,7 +125,7 @@ export interface StageAttempt {
 
 /** The result of any stage. */
 export type StageResult = StageFindings &
-  /** The stage found nothing wrong: in all that it covers, or until it reached its limit. */
+  /** The stage finished or reached its limit without finding a violation. */
   (
     | { readonly kind: 'passed' | 'limit' }
     | Violated

@@ -47,7 +47,7 @@ export function renderDecisions(
   return renderExecution(outcome, context, [diagram, table(outcome, context, violation, style)]);
 }
 
-/** Like `renderDecisions`, but the table only stands in for a diagram that is too large. */
+/** Like `renderDecisions`, but the table only replaces a diagram that is too large. */
 export function renderCounterexample(
   found: Counterexample,
   context: OutcomeContext,

@@ -41,7 +41,7 @@ const ROWS: readonly RejectionCase<string>[] = [
   ],
 ];
 
-testRejections('a document with a chain is refused for', ROWS, async (text) => {
+testRejections('a document with a chain is rejected for', ROWS, async (text) => {
   const { result } = await read([Buffer.from(text)]);
   return result.kind === 'invalid' ? found(result.diagnostic) : undefined;
 });

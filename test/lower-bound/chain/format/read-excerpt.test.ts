@@ -17,7 +17,7 @@ const ROWS: readonly RejectionCase<string>[] = [
   ['an execution that is none', `${HEAD}000\n~p1 x\n`, 'format.syntax', '4:5'],
 ];
 
-testRejections('an excerpt is refused for', ROWS, async (text) => {
+testRejections('an excerpt is rejected for', ROWS, async (text) => {
   const result = await read(text, 0n);
   return result.kind === 'invalid' ? found(result.diagnostic) : undefined;
 });

@@ -93,7 +93,7 @@ const ALONE = byCode({
   ],
 });
 
-testRejections('a result is refused because', ALONE, async (text) => {
+testRejections('a result is rejected because', ALONE, async (text) => {
   const read = await readShardResult([Buffer.from(text)], TOOL);
   return read.kind === 'invalid' ? found(read.diagnostic) : undefined;
 });
