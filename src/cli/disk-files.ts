@@ -115,17 +115,17 @@ export class DiskFiles implements Files {
   }
 
   async #open(path: string, publish: Publish): Promise<Target> {
-    const known = await this.#writable(path);
-    if (known !== undefined && !known.isFile())
+    const existing = await this.#writable(path);
+    if (existing !== undefined && !existing.isFile())
       return openTarget(path, path, 'w', async () => undefined);
-    const place = known === undefined ? path : await realpath(path);
+    const destination = existing === undefined ? path : await realpath(path);
     // The name cannot be guessed. If it is taken, even by a link, opening the file fails.
-    const temporary = join(dirname(place), `.sameview-${crypto.randomUUID()}.tmp`);
+    const temporary = join(dirname(destination), `.sameview-${crypto.randomUUID()}.tmp`);
     return lazyTarget(this.io, () =>
-      openTarget(path, temporary, 'wx', async (isWhole) => {
-        if (!isWhole) return rm(temporary, { force: true });
-        if (known !== undefined) await chmod(temporary, known.mode & 0o7777);
-        await publish(temporary, place);
+      openTarget(path, temporary, 'wx', async (isComplete) => {
+        if (!isComplete) return rm(temporary, { force: true });
+        if (existing !== undefined) await chmod(temporary, existing.mode & 0o7777);
+        await publish(temporary, destination);
       }),
     );
   }
@@ -133,21 +133,21 @@ export class DiskFiles implements Files {
   /** Checks that a file may be written, and returns its status if it exists. */
   async #writable(path: string): Promise<Stats | undefined> {
     await assertMayWrite(this.io, path);
-    const known = await stat(path).catch(() => undefined);
-    if (known?.isDirectory()) throw unwritable(path, 'it is a folder');
-    if (known !== undefined && !known.isFile()) return known;
+    const existing = await stat(path).catch(() => undefined);
+    if (existing?.isDirectory()) throw unwritable(path, 'it is a folder');
+    if (existing !== undefined && !existing.isFile()) return existing;
     await access(dirname(path), constants.W_OK).catch((error: unknown) => {
       throw unwritable(path, reasonOf(error));
     });
-    const reason = known && !this.isForced ? this.#protectionOf(known) : undefined;
+    const reason = existing && !this.isForced ? this.#protectionOf(existing) : undefined;
     if (reason !== undefined) throw unwritable(path, reason, 'use --force to overwrite it');
-    return known;
+    return existing;
   }
 
   /** Why a file must not be overwritten. Checks the mode, because root can write any file. */
-  #protectionOf(known: Stats): string | undefined {
-    if (this.#inputs.has(identityOf(known))) return 'it is an input of this command';
-    return (known.mode & 0o222) === 0 ? 'it is read-only' : undefined;
+  #protectionOf(existing: Stats): string | undefined {
+    if (this.#inputs.has(identityOf(existing))) return 'it is an input of this command';
+    return (existing.mode & 0o222) === 0 ? 'it is read-only' : undefined;
   }
 }
 
@@ -173,15 +173,15 @@ interface Target extends Sink {
 function lazyTarget(io: Pick<Io, 'holdInterrupts'>, open: () => Promise<Target>): Target {
   let target: Target | undefined;
   let release = async (): Promise<void> => undefined;
-  const openTarget = async (): Promise<Target> => {
+  const ensureOpen = async (): Promise<Target> => {
     if (target === undefined) release = io.holdInterrupts();
     target ??= await open();
     return target;
   };
   return {
-    write: async (text) => (await openTarget()).write(text),
+    write: async (text) => (await ensureOpen()).write(text),
     finish: async () => {
-      await (await openTarget()).finish();
+      await (await ensureOpen()).finish();
       await release();
     },
     abandon: async () => {
@@ -199,7 +199,7 @@ async function openTarget(
   path: string,
   actual: string,
   flags: 'w' | 'wx',
-  settle: (isWhole: boolean) => Promise<void>,
+  settle: (isComplete: boolean) => Promise<void>,
 ): Promise<Target> {
   const attempt = async <R>(step: Promise<R>): Promise<R> => {
     try {

@@ -21,7 +21,7 @@ import { implies } from './symbols.js';
  * stage.
  */
 
-const FONTS = {
+const SIZES = {
   full: { name: 17, relation: 24, witness: 14, decision: 14, slot: 44, gap: 18 },
   compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 26, gap: 12 },
 } as const;
@@ -45,14 +45,21 @@ const OVERHANG = 6;
 export function cellRows(picture: Picture, size: Size, limit: number): readonly Block[] {
   const { cells, isChain = false } = picture;
   const stages = stagesOf(cells);
-  const isProof = isChain && size === 'compact';
-  const shape = { size, limit, isProof, slot: slotWidth(cells, size) + (isProof ? 2 : 0) };
+  const isCompactChain = isChain && size === 'compact';
+  const shape = {
+    size,
+    limit,
+    isCompactChain,
+    slot: slotWidth(cells, size) + (isCompactChain ? 2 : 0),
+  };
   const natural = new RowLayout(shape, METRICS[size]);
   const tight = { ...shape, slot: shape.slot - 2 * OVERHANG };
   const { rows = [], columns = [] } = cells[0]?.diagram ?? {};
   const squeezed = SQUEEZED.filter(
     (it) =>
-      isProof && columns.length === 1 && (rows.length - 1) * it.row <= MAX_SLOPE * it.roundMin,
+      isCompactChain &&
+      columns.length === 1 &&
+      (rows.length - 1) * it.row <= MAX_SLOPE * it.roundMin,
   );
   const layouts = [natural, ...squeezed.map((it) => new RowLayout(tight, it))];
   const fitting = layouts.find((layout) => stages.every((stage) => layout.fits(stage)));
@@ -63,7 +70,7 @@ interface Shape {
   readonly size: Size;
   readonly limit: number;
   /** In a proof, the relation symbols are between the names, so that a row reads as a formula. */
-  readonly isProof: boolean;
+  readonly isCompactChain: boolean;
   /** The space for a relation symbol between two diagrams. */
   readonly slot: number;
 }
@@ -83,7 +90,7 @@ class RowLayout {
     readonly shape: Shape,
     readonly metrics: Metrics,
   ) {
-    this.#gap = shape.isProof ? 0 : FONTS[shape.size].gap / 2;
+    this.#gap = shape.isCompactChain ? 0 : SIZES[shape.size].gap / 2;
   }
 
   fits(stage: readonly PictureCell[]): boolean {
@@ -100,11 +107,11 @@ class RowLayout {
 
   /** Later rows start with a relation symbol, so the first row is indented by the same amount. */
   wrapped(stage: readonly PictureCell[]): readonly Block[] {
-    const { limit, slot, isProof } = this.shape;
+    const { limit, slot, isCompactChain } = this.shape;
     const indent = stage.some((cell) => cell.relation) ? slot : 0;
     const blocks = stage.map((cell, i) => ({ cell, ...this.#cell(cell, false, i ? 0 : indent) }));
-    const names = this.#cell(stage[0]!, true, indent).width - blocks[0]!.width;
-    const rows = (isProof ? evenFlow : flow)(blocks, limit - names, this.#gap);
+    const labelsWidth = this.#cell(stage[0]!, true, indent).width - blocks[0]!.width;
+    const rows = (isCompactChain ? evenFlow : flow)(blocks, limit - labelsWidth, this.#gap);
     return rows.map(([first, ...others], i) =>
       this.#joined([this.#cell(first!.cell, true, i ? 0 : indent), ...others]),
     );
@@ -119,37 +126,44 @@ class RowLayout {
   }
 
   #cell(cell: PictureCell, startsRow: boolean, indent = 0): CellBlock {
-    const { size, limit, slot, isProof } = this.shape;
+    const { size, limit, slot, isCompactChain } = this.shape;
     const { name, relation, diagram } = cell;
-    const fonts = FONTS[size];
-    const left = relation ? slot : indent;
-    const isBare = isProof && !startsRow && hasOnlyPlainNames(cell);
-    const drawn = isBare ? { ...diagram, labels: false } : diagram;
-    const panels = stack(layOut(drawn, this.metrics, limit - left, this.#cache), fonts.gap, 'left');
-    const room = Math.max(panels.width, 8 * fonts.name);
-    const heading = name === undefined ? [] : [textBlock(name, room, fonts.name, 'name')];
-    const foot = decisionBlock(diagram.decision, panels.width, fonts.decision);
-    const overhang = Math.min(left, OVERHANG, (foot.width - panels.width) / 2);
+    const sizes = SIZES[size];
+    const symbolWidth = relation ? slot : indent;
+    const omitsLabels = isCompactChain && !startsRow && hasOnlyPlainNames(cell);
+    const drawn = omitsLabels ? { ...diagram, labels: false } : diagram;
+    const panels = stack(
+      layOut(drawn, this.metrics, limit - symbolWidth, this.#cache),
+      sizes.gap,
+      'left',
+    );
+    const headingLimit = Math.max(panels.width, 8 * sizes.name);
+    const heading = name === undefined ? [] : [textBlock(name, headingLimit, sizes.name, 'name')];
+    const foot = decisionBlock(diagram.decision, panels.width, sizes.decision);
+    const overhang = Math.min(symbolWidth, OVERHANG, (foot.width - panels.width) / 2);
     const widest = Math.max(
       foot.width - 2 * overhang,
-      ...heading.map(({ width }) => width + (isProof ? 2 * OVERHANG : 0)),
+      ...heading.map(({ width }) => width + (isCompactChain ? 2 * OVERHANG : 0)),
     );
     const named = stack([stack([...heading, panels], 3, 'centre'), space(widest)], 0, 'centre');
-    const sign = relation ? this.#relationSymbol(relation, panels.height) : space(left);
-    const lead = left + (named.width - foot.width) / 2;
-    const carried = { ...carryBlock(cell, Math.min(left, lead), fonts.decision), width: lead };
+    const sign = relation ? this.#relationSymbol(relation, panels.height) : space(symbolWidth);
+    const footOffset = symbolWidth + (named.width - foot.width) / 2;
+    const arrow = {
+      ...carryBlock(cell, Math.min(symbolWidth, footOffset), sizes.decision),
+      width: footOffset,
+    };
     return {
-      width: left + named.width,
+      width: symbolWidth + named.width,
       body: row([sign, named], 0),
-      foot: row([{ ...carried, height: foot.height }, foot], 0),
+      foot: row([{ ...arrow, height: foot.height }, foot], 0),
     };
   }
 
   /** The relation symbol next to a diagram of this height. */
   #relationSymbol(relation: DrawnRelation, height: number): Block {
-    const { size, slot, isProof } = this.shape;
-    if (!isProof) return relationBlock(relation, size, slot, height);
-    const sign = relationBlock(relation, size, slot, FONTS[size].name);
+    const { size, slot, isCompactChain } = this.shape;
+    if (!isCompactChain) return relationBlock(relation, size, slot, height);
+    const sign = relationBlock(relation, size, slot, SIZES[size].name);
     return { ...sign, height: sign.height + 4 + height };
   }
 }
@@ -163,15 +177,15 @@ function hasOnlyPlainNames({ diagram: { columns, rows } }: PictureCell): boolean
 export function slotWidth(cells: readonly PictureCell[], size: Size): number {
   return cells.reduce<number>(
     (most, { relation }) => Math.max(most, relation ? relationWidths(relation, size).whole : 0),
-    FONTS[size].slot,
+    SIZES[size].slot,
   );
 }
 
 function relationWidths(relation: DrawnRelation, size: Size): { sign: number; whole: number } {
-  const fonts = FONTS[size];
-  const sign = 0.9 * fonts.relation;
+  const sizes = SIZES[size];
+  const sign = 0.9 * sizes.relation;
   const witness = relation.kind === 'asked' ? 'p0' : symbolOf(relation).witness;
-  return { sign, whole: sign + measure(witness, fonts.witness) };
+  return { sign, whole: sign + measure(witness, sizes.witness) };
 }
 
 /** The relation symbol, with the witness or a blank for filling it in as a subscript. */
@@ -181,23 +195,23 @@ export function relationBlock(
   width: number,
   height: number,
 ): Block {
-  const fonts = FONTS[size];
+  const sizes = SIZES[size];
   const { sign, witness } = symbolOf(relation);
   const widths = relationWidths(relation, size);
   const x = (width - widths.whole) / 2 - 1 + widths.sign;
-  const [y, below] = [height / 2 - 0.2 * fonts.relation, height / 2 + 0.25 * fonts.witness];
-  const blank = below + 0.7 * fonts.witness;
+  const [y, below] = [height / 2 - 0.2 * sizes.relation, height / 2 + 0.25 * sizes.witness];
+  const blank = below + 0.7 * sizes.witness;
   const items = [
     text(
-      { x: x - 0.1 * fonts.relation, y },
+      { x: x - 0.1 * sizes.relation, y },
       'end',
       sign.replace('~', '∼'),
-      fonts.relation,
+      sizes.relation,
       'relation',
     ),
     relation.kind === 'asked'
       ? line({ x: x - 2, y: blank }, { x: width - 1, y: blank }, 'blank')
-      : text({ x, y: below }, 'start', witness, fonts.witness, 'relation'),
+      : text({ x, y: below }, 'start', witness, sizes.witness, 'relation'),
   ];
   return { width, height, items };
 }

@@ -189,7 +189,7 @@ export class TextDiagram {
     const isDown = to > from;
     this.#canvas.put(x, from, glyphs.send);
     this.#canvas.put(target, to, endOf(arrow, isDown, glyphs));
-    this.#canvas.put(target + 1, to, markOf(arrow, glyphs));
+    this.#canvas.put(target + 1, to, changeMarker(arrow, glyphs));
     if (label === undefined) return;
     // A Byzantine process's messages differ by receiver, so each is labelled where it arrives.
     if (this.diagram.rows[arrow.from.row]?.isByzantine)
@@ -212,7 +212,7 @@ export class TextDiagram {
       return;
     }
     const symbols = {
-      crash: glyphs.crash + markOf(mark, glyphs),
+      crash: glyphs.crash + changeMarker(mark, glyphs),
       compute: glyphs.compute,
       decide: `[${mark.isWrong ? '!' : ''}${glyphs.text(text)}]`,
       checkpoint: glyphs.checkpoint + glyphs.text(text),
@@ -226,11 +226,11 @@ function nameOf(row: Row, glyphs: Glyphs): string {
   const name = glyphs.text(rowName(row));
   if (row.omits === undefined) return name;
   // A star directly after a name would mean that the process is Byzantine.
-  return name + (row.omits.kinds.length === 0 ? ' ' : '') + markOf(row.omits, glyphs);
+  return name + (row.omits.kinds.length === 0 ? ' ' : '') + changeMarker(row.omits, glyphs);
 }
 
 /** The marker for a change, or for whatever spreads or hides it. */
-function markOf(
+function changeMarker(
   { changed, hides, tells }: Pick<Mark, 'changed' | 'hides'> & Pick<Arrow, 'tells'>,
   glyphs: Glyphs,
 ): string {

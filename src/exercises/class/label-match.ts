@@ -24,14 +24,14 @@ export function labelMatcher<S extends Student>(
   labels: readonly string[],
   title: string,
 ): (label: string) => AuthorMatch<S> {
-  const prefixes = labels.flatMap((it) => loginSuffixesIn(it, index).slice(0, 1));
-  const sharing = groupBy(prefixes, (it) => it.before.join());
+  const loginMentions = labels.flatMap((it) => loginSuffixesIn(it, index).slice(0, 1));
+  const sharing = groupBy(loginMentions, (it) => it.before.join());
   const words = groupBy(
     labels.flatMap((it) => [...new Set(wordsOf(it))]),
     (it) => it,
   );
   const usage: LabelUsage = {
-    start: commonPrefix(labels.map(wordsOf)),
+    usualStart: commonPrefix(labels.map(wordsOf)),
     title: wordsOf(title),
     isAlone: labels.length <= 1,
     isSharedPrefix: (prefix) =>
@@ -44,21 +44,21 @@ export function labelMatcher<S extends Student>(
 
 /** The longest sequence of words that most labels, and at least two, begin with. */
 function commonPrefix(labels: readonly (readonly string[])[]): readonly string[] {
-  const start: string[] = [];
+  const usualStart: string[] = [];
   for (let sharing = labels; ; ) {
-    const groups = groupBy(sharing, (words) => words[start.length]);
-    const [word, most] =
+    const groups = groupBy(sharing, (words) => words[usualStart.length]);
+    const [word, majority] =
       [...groups].find(([, all]) => all.length > Math.max(1, labels.length / 2)) ?? [];
-    if (word === undefined || most === undefined) return start;
-    start.push(word);
-    sharing = most;
+    if (word === undefined || majority === undefined) return usualStart;
+    usualStart.push(word);
+    sharing = majority;
   }
 }
 
 /** What the labels of a class have in common, which names the assignment and not a student. */
 interface LabelUsage {
   /** The words that most labels begin with. */
-  readonly start: readonly string[];
+  readonly usualStart: readonly string[];
   readonly title: readonly string[];
   readonly isAlone: boolean;
   /** True if several labels have these words before a login. */
@@ -187,22 +187,25 @@ function studentsMatching<S extends Student>(word: string, index: StudentIndex<S
  */
 function hasPlausiblePrefix(mention: Mention<Student>, usage: LabelUsage): boolean {
   const { student, before } = mention;
-  const own = spellingsOf(student.name).flat();
-  const prefix = before.filter((it) => !own.includes(it));
+  const nameWords = spellingsOf(student.name).flat();
+  const prefix = before.filter((it) => !nameWords.includes(it));
   if (usage.isSharedPrefix(prefix)) return true;
   if (prefix.length > 0 && prefix.join() === usage.title.join()) return true;
   if (prefix.some((_, i) => i > 0 && usage.isSharedPrefix(prefix.slice(0, i)))) return false;
-  const { start, isAlone } = usage;
-  const hasStart = start.length > 0 && start.every((word, i) => word === before[i]);
-  if (hasStart && before.slice(start.length).some((word) => !own.includes(word))) return false;
+  const { usualStart, isAlone } = usage;
+  const hasUsualStart = usualStart.length > 0 && usualStart.every((word, i) => word === before[i]);
+  if (hasUsualStart && before.slice(usualStart.length).some((word) => !nameWords.includes(word)))
+    return false;
   if (ASSIGNMENT.test(prefix.at(-1) ?? '')) return true;
-  const isShared = before.every((word, i) => word === start[i] || own.includes(word));
-  return !isPartOfName(mention) && (isShared || (isAlone && prefix.length === 1));
+  const hasNoOtherWords = before.every(
+    (word, i) => word === usualStart[i] || nameWords.includes(word),
+  );
+  return !isPartOfName(mention) && (hasNoOtherWords || (isAlone && prefix.length === 1));
 }
 
 function isPartOfName({ student, id }: Mention<Student>): boolean {
-  const own = spellingsOf(student.name).flat();
-  return id.every((it) => own.includes(it));
+  const nameWords = spellingsOf(student.name).flat();
+  return id.every((it) => nameWords.includes(it));
 }
 
 /** The logins that a label ends in, longest first. A word after a space is a family name. */

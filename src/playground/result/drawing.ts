@@ -7,14 +7,14 @@ const BEGINNING = ['--count', '24'] as const;
 
 /**
  * The commands that draw a command line's subject at most `width` pixels wide, or undefined if it
- * has no diagram. `again` is the command line that reproduces its counterexample.
+ * has no diagram. `reproduceCommand` reproduces its counterexample.
  */
 export function drawCommands(
   commands: readonly Words[],
-  again: string | undefined,
+  reproduceCommand: string | undefined,
   width: number,
 ): readonly Words[] | undefined {
-  const drawing = plainDrawing(commands, again);
+  const drawing = plainDrawing(commands, reproduceCommand);
   const last = drawing?.at(-1);
   if (drawing === undefined || last === undefined) return undefined;
   // A counterexample needs some room for its labels, and is scaled down instead.
@@ -24,7 +24,7 @@ export function drawCommands(
 
 function plainDrawing(
   commands: readonly Words[],
-  again: string | undefined,
+  reproduceCommand: string | undefined,
 ): readonly Words[] | undefined {
   const [before, last = []] = [commands.slice(0, -1), commands.at(-1)];
   const [name, ...rest] = withoutFormat(last);
@@ -53,7 +53,9 @@ function plainDrawing(
     case 'view':
       return [...before, ['draw', ...rest]];
     case 'refute':
-      return again === undefined ? undefined : commandsOf(again).map(withoutFormat);
+      return reproduceCommand === undefined
+        ? undefined
+        : commandsOf(reproduceCommand).map(withoutFormat);
     default:
       return undefined;
   }

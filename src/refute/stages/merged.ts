@@ -96,18 +96,18 @@ export class MergedSearches {
   *#byStates(stage: MergedStage): Work<StageResult> {
     const tables = this.#states;
     const { pausesFor = [] } = stage;
-    const own = this.#paused ?? this.#startByStates(stage);
-    const { search, work, advisor } = own;
+    const current = this.#paused ?? this.#startByStates(stage);
+    const { search, work, advisor } = current;
     this.#paused = undefined;
-    tables.meter.limit = own.limit;
+    tables.meter.limit = current.limit;
     for (let step = work.next(); ; step = work.next()) {
       if (step.done) return yield* this.#resultOf(stage, search, step.value, { recorded: tables });
       yield step.value;
-      const isRemembering = pausesFor.includes('histories') && wouldHistoriesPay(tables);
-      const mayPrune = !isRemembering && pausesFor.includes('pruned') && advisor.isDue(search);
-      if (!isRemembering && !(mayPrune && (yield* advisor.wouldPay(search)))) continue;
-      this.#paused = { ...own, limit: tables.meter.limit };
-      return isRemembering
+      const prefersHistories = pausesFor.includes('histories') && wouldHistoriesPay(tables);
+      const mayPrune = !prefersHistories && pausesFor.includes('pruned') && advisor.isDue(search);
+      if (!prefersHistories && !(mayPrune && (yield* advisor.wouldPay(search)))) continue;
+      this.#paused = { ...current, limit: tables.meter.limit };
+      return prefersHistories
         ? { kind: 'unfit', reason: 'nearly all states are different', suggests: 'histories' }
         : { kind: 'unfit', reason: 'many states differ only in unused fields', suggests: 'pruned' };
     }
@@ -129,8 +129,8 @@ export class MergedSearches {
     // The next search with other forgeries needs many of the same histories.
     this.#histories = end === undefined ? tables : undefined;
     const { spent, limit } = tables.meter;
-    const mayFit = end === 'limit' && tables.sample.repeats > 0 && spent < limit;
-    if (end === 'abandoned' || mayFit)
+    const statesMayFit = end === 'limit' && tables.sample.repeats > 0 && spent < limit;
+    if (end === 'abandoned' || statesMayFit)
       return { kind: 'unfit', reason: 'many histories lead to the same state' };
     return yield* this.#resultOf(stage, search, end, { recorded: tables });
   }
@@ -147,9 +147,9 @@ export class MergedSearches {
     const guarded = <T>(work: Work<T>) =>
       deadFields.guarding(unlessUnfit(runUntil(work, isInvalidated)));
     const end = yield* guarded(search.run());
-    const isOver =
+    const endedNormally =
       end !== 'abandoned' && !isInvalidated() && !(typeof end === 'object' && 'kind' in end);
-    const result = isOver
+    const result = endedNormally
       ? yield* guarded(
           this.#resultOf(stage, search, end as SearchEnd, { recorded: tables, deadFields }),
         )
@@ -188,8 +188,8 @@ export class MergedSearches {
     if (end) {
       const found = end.misbehaviour ? end : yield* search.withFewestFailures(end);
       const result = confirmInRealRun(this.subject, stage, found, extent);
-      const isExample = stage.forgeries?.batch?.kind === 'longer';
-      return { ...result, ...(isExample && exampleOf(this.subject, result)) };
+      const illustratesAssumption = stage.forgeries?.batch?.kind === 'longer';
+      return { ...result, ...(illustratesAssumption && exampleOf(this.subject, result)) };
     }
     if (stage.role === 'attack') return { kind: 'passed', extent };
     const mostMessages = yield* search.mostMessages(this.#knownMessages);

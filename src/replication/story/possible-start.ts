@@ -98,11 +98,11 @@ function first<T, Fault>(all: readonly T[], check: (it: T) => Fault): Fault | un
   return undefined;
 }
 
-interface OwnVote extends Vote {
+interface ServerVote extends Vote {
   readonly server: number;
 }
 
-function votesAt(servers: readonly Server[], slot: number): readonly OwnVote[] {
+function votesAt(servers: readonly Server[], slot: number): readonly ServerVote[] {
   return servers.flatMap(({ id, votes }) => {
     const vote = atSlot(votes, slot);
     return vote === undefined ? [] : [{ ...vote, server: id }];
@@ -187,8 +187,8 @@ function notChosen(
 function withoutHistory(start: Start, slot: number): ImpossibleStart | undefined {
   const { servers, leaders, chosen } = start;
   const isChosen = atSlot(chosen, slot) !== undefined;
-  const isPossible = (votes: readonly OwnVote[], choice = false): boolean =>
-    haveHistory(acceptorsOf(servers, votes), leaders, choice);
+  const isPossible = (votes: readonly ServerVote[], mustBeChosen = false): boolean =>
+    haveHistory(acceptorsOf(servers, votes), leaders, mustBeChosen);
   const all = votesAt(servers, slot);
   if (isPossible(all, isChosen)) return undefined;
   const conflict = all.reduce((left, vote) => {
@@ -199,14 +199,17 @@ function withoutHistory(start: Start, slot: number): ImpossibleStart | undefined
   return { at: `vote of ${last.server} in ${slot}`, ...conflictText(slot, conflict) };
 }
 
-function acceptorsOf(servers: readonly Server[], votes: readonly OwnVote[]): readonly Acceptor[] {
+function acceptorsOf(
+  servers: readonly Server[],
+  votes: readonly ServerVote[],
+): readonly Acceptor[] {
   return servers.map(({ id, promised }) => {
     const vote = votes.find(({ server }) => server === id);
     return { promised, vote: vote && { ballot: vote.ballot, value: shortValue(vote.value) } };
   });
 }
 
-function conflictText(slot: number, votes: readonly OwnVote[]): Omit<ImpossibleStart, 'at'> {
+function conflictText(slot: number, votes: readonly ServerVote[]): Omit<ImpossibleStart, 'at'> {
   const who = list(
     votes.map((it) => `p${it.server} accepted ${shortValue(it.value)} in ballot ${it.ballot}`),
   );

@@ -78,13 +78,15 @@ export function uncoveredWords(
     'well-formed': ' Use --forge malformed to add some.',
     malformed: '',
   }[forge];
-  const isCut = forge !== 'own' && rounds.some((it) => !it.hasMixtures);
+  const skipsMixtures = forge !== 'own' && rounds.some((it) => !it.hasMixtures);
   return [
     `Other messages${example ?? ''} are not covered.${uncovered || forge === 'own' ? more : ''}`,
     ...(isOpaque
       ? ["A program's messages are opaque, so they were neither mixed nor damaged."]
       : []),
-    ...(isCut ? ['Where messages are unmixed, their mixtures were too many to search.'] : []),
+    ...(skipsMixtures
+      ? ['Where messages are unmixed, their mixtures were too many to search.']
+      : []),
   ];
 }
 

@@ -105,15 +105,15 @@ export class WatchedModule {
     const [cells, swapped] = [this.#cells, [...this.#swapped]];
     if (mode === 'watched' && this.#changes === 1) requireRepeatable(given, given.algorithm, cells);
     const plain = fresh && plainProgram(given, fresh, { cells, swapped });
-    const own =
+    const perProcess =
       mode === 'watched'
         ? withSwappedCells(given, swapped)
         : { algorithm: plain?.algorithm(), cells: [] };
-    if (!own.algorithm) return undefined;
-    const watched = [...cells.filter((it) => !swapped.includes(it)), ...own.cells];
+    if (!perProcess.algorithm) return undefined;
+    const watched = [...cells.filter((it) => !swapped.includes(it)), ...perProcess.cells];
     this.#watch = this.snapshot && new ModuleWatch(watched);
     return new Simulator(
-      this.#watch?.wrap(own.algorithm, given.model.n) ?? own.algorithm,
+      this.#watch?.wrap(perProcess.algorithm, given.model.n) ?? perProcess.algorithm,
       given.model,
       given.recorder,
       { ...this.parts.effects, ...known },
