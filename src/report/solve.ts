@@ -80,10 +80,10 @@ const THEOREMS: Readonly<Record<NonNullable<RoundBounds['theorem']>, string>> = 
  */
 export function earliestAnswer(model: Model, { rows, together }: EarliestDeadlines): Answer {
   const deadline = rows.map(({ round, possible }) => (possible ? round : null));
-  const isWhole = !deadline.includes(null);
-  const verdict = isWhole && together ? 'solved' : 'incomplete';
+  const areAllKnown = !deadline.includes(null);
+  const verdict = areAllKnown && together ? 'solved' : 'incomplete';
   const subject = `${problemName(model)} in ${count(model.rounds, 'round')} ${sizeText(model)}`;
-  const headline = isWhole
+  const headline = areAllKnown
     ? `the earliest deadline is ${deadline.join()} for ${subject}`
     : `not all deadlines are known for ${subject}`;
   const table = rows.map(({ round, impossible, possible }, faulty) => [

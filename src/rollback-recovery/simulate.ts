@@ -50,7 +50,7 @@ class Simulator implements Host {
   /** The control messages, and their arrival times if no application message interferes. */
   readonly #timed: { readonly message: number; readonly due: number }[] = [];
   #now = 0;
-  #arrived = 0;
+  #nextTimed = 0;
   #checkpoints = 0;
   #forced = 0;
 
@@ -70,13 +70,13 @@ class Simulator implements Host {
 
   run(): Simulation {
     for (const { kind, time, subject } of this.workload.events) {
-      this.#arrive(time);
+      this.#deliverDueControls(time);
       this.#now = time;
       if (kind === 'timer') this.#policy.timer(subject);
       else if (kind === 'send') this.#send(subject);
       else this.#receive(subject);
     }
-    this.#arrive(Number.POSITIVE_INFINITY);
+    this.#deliverDueControls(Number.POSITIVE_INFINITY);
     return {
       run: { events: this.#events, messages: this.#messages },
       times: this.#times,
@@ -121,9 +121,9 @@ class Simulator implements Host {
    * Delivers the control messages that are due. All have the same latency, so they arrive in the
    * order in which they were sent.
    */
-  #arrive(time: number): void {
-    for (; this.#arrived < this.#timed.length; this.#arrived++) {
-      const { message, due } = this.#timed[this.#arrived]!;
+  #deliverDueControls(time: number): void {
+    for (; this.#nextTimed < this.#timed.length; this.#nextTimed++) {
+      const { message, due } = this.#timed[this.#nextTimed]!;
       if (due > time) return;
       const channel = this.#channelOf(message);
       // Otherwise the message is waiting behind an application message, or was already delivered

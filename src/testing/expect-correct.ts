@@ -175,8 +175,8 @@ function executionOf(given: string | Execution, setting: Setting): Execution {
 function nameInShell(reference: string): string {
   const { path, name } = readReference(reference, process.cwd());
   if (!isFile(path) || commandOf(reference)) return reference;
-  const near = relative(process.cwd(), resolve(path));
-  return `${near.startsWith('..') ? near : `./${near}`}${name === undefined ? '' : `#${name}`}`;
+  const relativePath = relative(process.cwd(), resolve(path));
+  return `${relativePath.startsWith('..') ? relativePath : `./${relativePath}`}${name === undefined ? '' : `#${name}`}`;
 }
 
 /** The options that reproduce an execution, since a command line cannot refer to test code. */
@@ -216,7 +216,7 @@ function errorFor(
   asked: RunSetting,
   reproduceCommand: (it: Reproduction) => string,
 ): Error {
-  const repeating = (it: Reproduction) => ({
+  const reproductionDetails = (it: Reproduction) => ({
     counterexample: formatExecution(it.execution),
     again: reproduceCommand(it),
   });
@@ -235,7 +235,7 @@ function errorFor(
       const diagnostic = faultDiagnostic(fault, asked, process.cwd(), reproduceCommand);
       const isThrown = fault.code === 'algorithm.threw' && fault.model !== undefined;
       const details = isThrown
-        ? repeating({
+        ? reproductionDetails({
             execution: fault.execution,
             setting: settingOf(asked, { ...fault, model: fault.model! }),
           })
@@ -250,7 +250,7 @@ function errorFor(
       const remark = (it: Refuted) => `Reproduce: ${reproduceCommand(reproductionOf(asked, it))}`;
       const message = renderJudgement(result, PLAIN, { remark });
       return new NotCorrect(message, result, {
-        ...repeating(reproductionOf(asked, result)),
+        ...reproductionDetails(reproductionOf(asked, result)),
         picture,
       });
     }

@@ -224,13 +224,13 @@ export class ValenceGraph {
       const outboxes = locals.map((it, p) =>
         it === undefined ? undefined : tables.send(it, p, round),
       );
-      locals = outboxes.map((own, p) => {
-        if (own === undefined || !pattern.computes(p, round)) return undefined;
+      locals = outboxes.map((outbox, p) => {
+        if (outbox === undefined || !pattern.computes(p, round)) return undefined;
         const inbox = Int32Array.from(outboxes, (it, q) =>
           it !== undefined && q !== p && pattern.hears(p, q, round) ? tables.messageIn(it, p) : 0,
         );
         if (tables.isAnonymous) inbox.sort().reverse();
-        return tables.receive(tables.afterSending(own), round, inbox, p);
+        return tables.receive(tables.afterSending(outbox), round, inbox, p);
       });
     }
     return statusesIn(past).map((status, p) => memberOf(locals[p] ?? tables.stopped(0), status));

@@ -172,12 +172,13 @@ function onePerRound(model: Model): Model {
 /** The proof needs a crash in every round, so it cannot use valences that allow several at once. */
 function* proofFor(
   given: Simulator,
-  known: ValenceGraph,
+  existingGraph: ValenceGraph,
   limit: number,
 ): Work<Pick<Valences, 'proof' | 'tree'>> {
   const { algorithm, model, recorder, effects, plain } = given;
   const simulator = new Simulator(algorithm, onePerRound(model), recorder, effects, plain);
-  const graph = model.failures === 'one-per-round' ? known : yield* buildGraph(simulator, limit);
+  const graph =
+    model.failures === 'one-per-round' ? existingGraph : yield* buildGraph(simulator, limit);
   const initial = initialOf(graph, simulator);
   const proof = bivalenceProof(simulator, graph, initial);
   const { path, similar, counterexample } = proof;

@@ -92,7 +92,7 @@ export class RunRecorder {
   readonly #prepares = new Map<string, string>();
   /** Each simulated server's ballot, while it leads in phase 2. */
   readonly #leading = new Map<number, number | undefined>();
-  readonly #steps: (readonly number[])[] = [];
+  readonly #stepEnds: (readonly number[])[] = [];
   #time = 0;
 
   constructor(servers: number) {
@@ -123,11 +123,11 @@ export class RunRecorder {
       for (const { length } of log) counts.push(counts.at(-1)! + length);
       return counts;
     });
-    return this.#steps.map((entries) => entries.map((count, p) => sums[p]![count]!));
+    return this.#stepEnds.map((entries) => entries.map((count, p) => sums[p]![count]!));
   }
 
   endStep(): void {
-    this.#steps.push(this.#logs.map((log) => log.length));
+    this.#stepEnds.push(this.#logs.map((log) => log.length));
   }
 
   /**
@@ -143,9 +143,9 @@ export class RunRecorder {
       // A leader may already have accepted its own proposals, which its promise did not report.
       const isEarlier = ({ ballot }: Vote): boolean => 'slots' in event && ballot < event.ballot;
       const votes = event.kind === 'promise' ? servers[server]!.votes.filter(isEarlier) : [];
-      this.#mark(server, traceEventOf(event, votes));
+      this.#recordAct(server, traceEventOf(event, votes));
     }
-    for (const message of sent) this.#post(message, labelOf(message, events));
+    for (const message of sent) this.#sendSimulated(message, labelOf(message, events));
     this.#noteLeading(servers[server]!, events);
   }
 
@@ -160,7 +160,7 @@ export class RunRecorder {
   /** Marks one copy of a message as lost. */
   lose(message: PaxosMessage): void {
     this.#ensureSent(message);
-    const number = this.#take(JSON.stringify(message), message.to);
+    const number = this.#takeFromTransit(JSON.stringify(message), message.to);
     this.#arrows[number] = { ...this.#arrows[number]!, lost: true, lostAt: ++this.#time };
   }
 
@@ -168,14 +168,14 @@ export class RunRecorder {
   #ensureSent(message: PaxosMessage): void {
     if (this.#sends.has(JSON.stringify(message))) return;
     this.#time++;
-    this.#post(message, labelOf(message, []));
+    this.#sendSimulated(message, labelOf(message, []));
   }
 
-  #post(message: PaxosMessage, label: string | undefined): void {
+  #sendSimulated(message: PaxosMessage, label: string | undefined): void {
     const key = JSON.stringify(message);
     const ballot = 'ballot' in message ? message.ballot : undefined;
     this.#addSendEvent(message.from, key, { kind: message.kind, ballot }, label);
-    this.#send(key, message.to);
+    this.#addArrow(key, message.to);
     if (!this.#originals.has(key)) this.#originals.set(key, this.#sends.get(key)!);
   }
 
@@ -202,7 +202,7 @@ export class RunRecorder {
       if (proposal === undefined) this.#receive(server, slot);
       else this.#receiveResponses(server, proposal);
     }
-    this.#mark(server, it);
+    this.#recordAct(server, it);
     if (it.event === 'chosen' && !this.#sends.has(slot))
       this.#addSendEvent(server, slot, { kind: 'chosen' });
   }
@@ -224,7 +224,7 @@ export class RunRecorder {
     return this.#prepares.get(slot + ballot) ?? this.#prepares.get(ballot) ?? ballot;
   }
 
-  #mark(server: number, it: TraceEvent): void {
+  #recordAct(server: number, it: TraceEvent): void {
     this.#acts.push({ server, time: this.#time, event: it });
     if (it.event === 'crash') this.#add(server, { kind: 'checkpoint', label: DOWN });
     if (it.event === 'recover') this.#add(server, { kind: 'checkpoint', label: 'up' });
@@ -235,14 +235,14 @@ export class RunRecorder {
     this.#logs[server]!.push([{ ...event, time: this.#time }]);
   }
 
-  /** Adds a send event without messages. `#send` adds one for each receiver that becomes known. */
+  /** Adds a send event without messages. `#addArrow` adds one as each receiver becomes known. */
   #addSendEvent(from: number, key: string, topic: Topic, label?: string): void {
     const sent: Event[] = [];
     this.#logs[from]!.push(sent);
     this.#sends.set(key, { from, topic, label, time: this.#time, sent });
   }
 
-  #send(key: string, to: number): void {
+  #addArrow(key: string, to: number): void {
     const latest = this.#sends.get(key)!;
     const original = latest.sent.length > 0 ? this.#originals.get(key) : undefined;
     const { from, topic, label, time, sent } = original ?? latest;
@@ -253,8 +253,8 @@ export class RunRecorder {
   }
 
   /** Takes the oldest copy of a message out of transit. If there is none, a duplicate is sent. */
-  #take(key: string, to: number): number {
-    if (!this.#inTransit.get(key)?.length) this.#send(key, to);
+  #takeFromTransit(key: string, to: number): number {
+    if (!this.#inTransit.get(key)?.length) this.#addArrow(key, to);
     return this.#inTransit.get(key)!.shift()!;
   }
 
@@ -262,7 +262,7 @@ export class RunRecorder {
   #receive(server: number, key: string): number | undefined {
     const { from = server } = this.#sends.get(key) ?? {};
     if (from === server) return undefined;
-    this.#add(server, { kind: 'receive', message: this.#take(key, server) });
+    this.#add(server, { kind: 'receive', message: this.#takeFromTransit(key, server) });
     return from;
   }
 
@@ -271,7 +271,7 @@ export class RunRecorder {
     if (to === undefined) return;
     const { ballot } = this.#sends.get(key)!.topic;
     this.#addSendEvent(server, `${to} for ${key}`, { kind, ballot }, label);
-    this.#send(`${to} for ${key}`, to);
+    this.#addArrow(`${to} for ${key}`, to);
   }
 
   #receiveResponses(server: number, key: string): void {

@@ -49,7 +49,7 @@ export class StateGraph {
     this.#row.set(this.#states.row(state));
     for (let server = 0; server < this.instance.cluster.servers; server++) {
       for (const transition of this.locals.transitions(this.#row[server]!)) {
-        if (!this.#take(this.#row, server, transition)) continue;
+        if (!this.#computeNext(this.#row, server, transition)) continue;
         this.transitions++;
         this.#symmetry?.canonicalize(this.#next);
         const isNew = this.#add(this.#next, state);
@@ -77,7 +77,7 @@ export class StateGraph {
    * Writes the successor state to `#next`. Returns false if it is unchanged or over the crash
    * limit.
    */
-  #take(row: Int32Array, server: number, { to, sent, restarts }: LocalTransition): boolean {
+  #computeNext(row: Int32Array, server: number, { to, sent, restarts }: LocalTransition): boolean {
     const { servers } = this.instance.cluster;
     const next = this.#next;
     next.set(row);
@@ -114,7 +114,8 @@ export class StateGraph {
     const row = this.#states.row(state);
     for (let server = 0; server < this.instance.cluster.servers; server++) {
       for (const transition of this.locals.transitions(row[server]!)) {
-        if (transition.action.kind !== 'deliver' || !this.#take(row, server, transition)) continue;
+        if (transition.action.kind !== 'deliver' || !this.#computeNext(row, server, transition))
+          continue;
         this.#symmetry?.canonicalize(this.#next);
         found.push(this.#numberOf(this.#next));
       }
@@ -147,7 +148,7 @@ export class StateGraph {
     const canonical = new Int32Array(row.length);
     for (let server = 0; server < this.instance.cluster.servers; server++) {
       for (const transition of this.locals.transitions(row[server]!)) {
-        if (!this.#take(row, server, transition)) continue;
+        if (!this.#computeNext(row, server, transition)) continue;
         canonical.set(this.#next);
         this.#symmetry?.canonicalize(canonical);
         if (this.#states.find(canonical) !== target) continue;

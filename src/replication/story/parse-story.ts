@@ -160,13 +160,13 @@ class StoryReader {
 
   #server(state: PlacedState, allChosen: Server['chosen']): Server {
     const votes = this.#votes(state);
-    const chosen = this.#known(state, allChosen);
-    const last = Math.max(0, ...votes.map(({ ballot }) => ballot));
-    const { server: id, path, promised = last, down = false, waiting = [] } = state;
+    const chosen = this.#chosenKnownTo(state, allChosen);
+    const highestAccepted = Math.max(0, ...votes.map(({ ballot }) => ballot));
+    const { server: id, path, promised = highestAccepted, down = false, waiting = [] } = state;
     const at = [...path, 'promised'];
     this.#paths.set(`promise of ${id}`, at);
-    if (promised < last) {
-      const message = `p${id} has accepted ballot ${last}, but has promised only ${promised}`;
+    if (promised < highestAccepted) {
+      const message = `p${id} has accepted ballot ${highestAccepted}, but has promised only ${promised}`;
       this.#fail(
         'story.vote-promise',
         at,
@@ -195,7 +195,7 @@ class StoryReader {
     return votes.sort((a, b) => a.slot - b.slot);
   }
 
-  #known({ knows, path }: PlacedState, chosen: Server['chosen']): Server['chosen'] {
+  #chosenKnownTo({ knows, path }: PlacedState, chosen: Server['chosen']): Server['chosen'] {
     const slots = knows?.flatMap((range, i) => {
       const at = [...path, 'knows', i];
       const all = this.#slotsIn(range, at);
@@ -210,23 +210,23 @@ class StoryReader {
   #step(data: StepData, path: Path): StoryStep {
     const kinds = Object.keys(data).filter((key) => key !== 'to' && key !== 'ballot');
     const [kind = ''] = kinds;
-    const isWhole = (kind === 'request') === 'to' in data;
-    if (kinds.length !== 1 || !isWhole || (kind !== 'campaign' && 'ballot' in data))
+    const isToFieldValid = (kind === 'request') === 'to' in data;
+    if (kinds.length !== 1 || !isToFieldValid || (kind !== 'campaign' && 'ballot' in data))
       this.#fail(
         'story.step',
         path,
         'a step must have exactly one action; "request" requires "to", and only "campaign" ' +
           'takes "ballot"',
       );
-    const what = data[kind] ?? 0;
-    if (typeof what === 'object') this.#checkFilter(what, [...path, kind]);
+    const argument = data[kind] ?? 0;
+    if (typeof argument === 'object') this.#checkFilter(argument, [...path, kind]);
     if (kind === 'deliver' || kind === 'lose')
-      return { kind, which: what as MessageFilter | 'all' };
-    if (kind === 'duplicate') return { kind, which: what as MessageFilter };
-    const server = Number(kind === 'request' ? data['to'] : what);
+      return { kind, which: argument as MessageFilter | 'all' };
+    if (kind === 'duplicate') return { kind, which: argument as MessageFilter };
+    const server = Number(kind === 'request' ? data['to'] : argument);
     this.#checkServer(server, [...path, kind === 'request' ? 'to' : kind]);
     if (kind === 'request')
-      return { kind, server, command: this.#command(String(what), [...path, kind]) };
+      return { kind, server, command: this.#command(String(argument), [...path, kind]) };
     if (kind === 'campaign' && 'ballot' in data)
       return { kind, server, ballot: this.#ownBallot(server, Number(data['ballot']), path) };
     return { kind: kind as 'campaign', server };
@@ -236,8 +236,8 @@ class StoryReader {
     const { servers, leaders = servers } = this.#data;
     const owner = ownerOf(ballot, leaders);
     if (owner === server) return ballot;
-    const own = [1, 1 + leaders, 1 + 2 * leaders].map((it) => it + server).join(', ');
-    const message = `ballot ${ballot} belongs to p${owner}; p${server} owns ${own} …`;
+    const ownedBallots = [1, 1 + leaders, 1 + 2 * leaders].map((it) => it + server).join(', ');
+    const message = `ballot ${ballot} belongs to p${owner}; p${server} owns ${ownedBallots} …`;
     return this.#fail('story.ballot-choice', [...path, 'ballot'], message);
   }
 

@@ -30,8 +30,8 @@ export interface EventReader {
 /** Reads native events, or the events that the header's mapping describes. */
 export function eventReader(header: TraceHeader, skipped: SkippedLines): EventReader {
   const { shapes, validate } = header.protocol === 'raft' ? RAFT : PAXOS;
-  const known = header.protocol === 'raft' ? mappedRaftFields(header) : shapes;
-  const mapper = new Mapper(header.mapping ?? {}, known);
+  const mappedShapes = header.protocol === 'raft' ? mappedRaftFields(header) : shapes;
+  const mapper = new Mapper(header.mapping ?? {}, mappedShapes);
   const readNative: EventReader['read'] = (record) => {
     const { value } = record;
     if (isEventOf(shapes, value)) return { event: exactValue(record), record };
@@ -49,7 +49,7 @@ export function eventReader(header: TraceHeader, skipped: SkippedLines): EventRe
     if (mapper.ambiguousKey) skipped.cutCommand ??= { line: record.line, key: mapper.ambiguousKey };
     const other = otherProtocolError(header, record, name ?? '', event !== undefined);
     if (other || event === undefined) return other;
-    return isEventOf(shapes, event) ? { event, record } : incomplete(event, record, validate);
+    return isEventOf(shapes, event) ? { event, record } : mappedEventError(event, record, validate);
   };
   return {
     read: header.mapping ? readMapped : readNative,
@@ -93,7 +93,7 @@ function kindOf(event: object): string {
 }
 
 /** Reports what is missing or invalid in a mapped event. */
-function incomplete(
+function mappedEventError(
   event: object,
   { line, column, text, parser }: LogRecord,
   validate: Validate,
@@ -139,14 +139,14 @@ function otherProtocolError(
   const marker = markers.find((it) => it.name.test(name));
   const keys = marker ? keysOf(value, 2) : [];
   if (!marker?.fields.every((field) => keys.some((key) => field.test(key)))) return undefined;
-  const [other, own] = protocol === 'raft' ? ['Multi-Paxos', 'Raft'] : ['Raft', 'Multi-Paxos'];
+  const [other, declared] = protocol === 'raft' ? ['Multi-Paxos', 'Raft'] : ['Raft', 'Multi-Paxos'];
   const ifMapped = isEvent
     ? ', or "protocol":"multi-paxos" if the log only borrows Raft terms'
     : '';
   return invalid(
     'trace.protocol',
     { line, column },
-    `${quote(name)} looks like a ${other} event, but the header is for ${own}`,
+    `${quote(name)} looks like a ${other} event, but the header is for ${declared}`,
     protocol === 'raft'
       ? 'delete "protocol":"raft" from the header'
       : `add "protocol":"raft" to the header${ifMapped}`,

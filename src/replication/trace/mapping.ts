@@ -21,7 +21,7 @@ export class Mapper {
   /** The first unmapped key that terminated an unquoted command, as `x` does in `cmd=set x=5`. */
   ambiguousKey: string | undefined;
   readonly #name: Getter;
-  readonly #kinds = new Map<string, (line: unknown) => Entries>();
+  readonly #readers = new Map<string, (line: unknown) => Entries>();
   readonly #report: (report: unknown) => Entries;
 
   constructor(
@@ -32,7 +32,7 @@ export class Mapper {
     this.#report = this.#readerOf('accepted', ['slot', 'ballot', 'value']);
     for (const [kind, { fields }] of Object.entries(shapes)) {
       const mapped = Object.keys(fields).filter((it) => it !== 'note');
-      this.#kinds.set(kind, this.#readerOf(kind, mapped));
+      this.#readers.set(kind, this.#readerOf(kind, mapped));
     }
   }
 
@@ -48,12 +48,12 @@ export class Mapper {
    */
   eventIn(line: unknown, name: string): Entries | undefined {
     const { events } = this.mapping;
-    if (events === undefined) return this.#kinds.get(name)?.(line);
-    if (Object.hasOwn(events, name)) return this.#kinds.get(events[name]!)?.(line);
+    if (events === undefined) return this.#readers.get(name)?.(line);
+    if (Object.hasOwn(events, name)) return this.#readers.get(events[name]!)?.(line);
     // A mapping may omit events that already have their standard names. Unrelated lines can use
     // such a name by chance, so the shape must match too.
     if (Object.values<string>(events).includes(name)) return undefined;
-    const event = this.#kinds.get(name)?.(line);
+    const event = this.#readers.get(name)?.(line);
     return event && isEventOf(this.shapes, event) ? event : undefined;
   }
 
@@ -61,20 +61,20 @@ export class Mapper {
   originalPath(kind: string, path: Path): Path {
     return path.flatMap((key, i): Path => {
       if (typeof key === 'number') return [key];
-      const own = this.#pathOf(i === 0 ? kind : 'accepted', key);
-      return (PLACEHOLDER.exec(own)?.[1] ?? own).split('.');
+      const source = this.#sourceOf(i === 0 ? kind : 'accepted', key);
+      return (PLACEHOLDER.exec(source)?.[1] ?? source).split('.');
     });
   }
 
-  #pathOf(kind: string, field: string): string {
+  #sourceOf(kind: string, field: string): string {
     const fields = new Map(Object.entries(this.mapping.fields ?? {}));
     return fields.get(`${kind}.${field}`) ?? fields.get(field) ?? field;
   }
 
   #readerOf(kind: string, fields: readonly string[]): (line: unknown) => Entries {
-    const places = [this.mapping.event ?? '', ...fields.map((it) => this.#pathOf(kind, it))];
+    const sources = [this.mapping.event ?? '', ...fields.map((it) => this.#sourceOf(kind, it))];
     const bounds: CommandBounds = {
-      keys: new Set(places.flatMap((place) => place.match(/\w+/g) ?? [])),
+      keys: new Set(sources.flatMap((source) => source.match(/\w+/g) ?? [])),
       onDoubt: (key) => {
         this.ambiguousKey ??= key;
       },
@@ -82,7 +82,7 @@ export class Mapper {
     const command: typeof fieldIn = (found, key) => commandFieldIn(found, key, bounds);
     const getters = fields.map((field) => ({
       field,
-      get: getterOf(this.#pathOf(kind, field), field === 'value' ? command : fieldIn),
+      get: getterOf(this.#sourceOf(kind, field), field === 'value' ? command : fieldIn),
     }));
     return (line) => {
       const event: Record<string, unknown> = {};
@@ -133,11 +133,11 @@ export class Mapper {
 const PLACEHOLDER = /\{([^{}]*)\}/;
 
 /** Compiles a path such as `a.b`, or a template such as `{a}.{b}`, into a getter. */
-function getterOf(place: string, lastField = fieldIn): Getter {
-  const keys = place.split('.');
+function getterOf(source: string, lastField = fieldIn): Getter {
+  const keys = source.split('.');
   const last = keys.pop()!;
-  if (!PLACEHOLDER.test(place)) return (line) => lastField(keys.reduce(fieldIn, line), last);
-  const parts = place
+  if (!PLACEHOLDER.test(source)) return (line) => lastField(keys.reduce(fieldIn, line), last);
+  const parts = source
     .split(PLACEHOLDER)
     .map((part, i): Getter => (i % 2 ? getterOf(part, lastField) : () => part));
   return (line) => {
@@ -169,12 +169,12 @@ function commandOf(found: unknown): unknown {
 /** Serialises a value. Returns undefined if it is missing or nested too deeply to serialise. */
 function textOf(found: unknown): string | undefined {
   if (found === undefined || typeof found === 'string') return found;
-  return isNested(found, MAX_DEPTH) ? undefined : sortedJson(found);
+  return isDeeperThan(found, MAX_DEPTH) ? undefined : sortedJson(found);
 }
 
 const MAX_DEPTH = 1000;
 
-function isNested(value: unknown, levels: number): boolean {
+function isDeeperThan(value: unknown, levels: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  return levels === 0 || Object.values(value).some((it) => isNested(it, levels - 1));
+  return levels === 0 || Object.values(value).some((it) => isDeeperThan(it, levels - 1));
 }

@@ -81,7 +81,7 @@ export class TraceReader implements Reader<ReadTrace> {
   /** Remarks on the lines that were skipped before the check stopped. */
   remarksAtHalt: readonly string[] | undefined;
   #mistakes: UsageMistakes | undefined;
-  #events: EventReader | undefined;
+  #eventReader: EventReader | undefined;
   /** Used to skip repeated headers, because each of several concatenated files may have one. */
   #headerText: string | undefined;
   #hasEvents = false;
@@ -148,13 +148,13 @@ export class TraceReader implements Reader<ReadTrace> {
       !this.#hasEvents && (!header || (header.protocol === 'raft' && !header.mapping));
     if (mayBeEtcd && etcdEventIn(record.value)) this.#beginEtcd();
     else if (mayBeEtcd && (this.#firstRecordError || isLoggerLine(record.value)))
-      return this.#postpone(record);
+      return this.#skipWhileAwaitingEtcd(record);
     return this.#read(record);
   }
 
   #read(record: LogRecord): ReadTrace | undefined {
-    if (this.#events === undefined) return this.#readHeader(record);
-    const logged = this.#events.read(record);
+    if (this.#eventReader === undefined) return this.#readHeader(record);
+    const logged = this.#eventReader.read(record);
     if (logged === undefined || 'kind' in logged) return logged;
     this.#hasEvents = true;
     this.#mistakes?.observe(logged.event as RaftEvent, record.line);
@@ -166,7 +166,7 @@ export class TraceReader implements Reader<ReadTrace> {
     return keepsReading ? undefined : this.#verdict(halt, false);
   }
 
-  #postpone(record: LogRecord): Invalid | undefined {
+  #skipWhileAwaitingEtcd(record: LogRecord): Invalid | undefined {
     this.#firstRecordError ??= this.#read(record) as Invalid;
     this.skipped.addText(record.line);
     return this.skipped.text.count > MAX_BEFORE_ETCD ? this.#firstRecordError : undefined;
@@ -191,7 +191,7 @@ export class TraceReader implements Reader<ReadTrace> {
     const header = parser ? { ...given, mapping: { ...given.mapping, parser } } : given;
     this.header = header;
     this.#records.use(header.mapping);
-    this.#events = eventReader(header, this.skipped);
+    this.#eventReader = eventReader(header, this.skipped);
     if (header.protocol === 'raft') {
       if (this.isRecording) this.history = new RaftHistory();
       const checker = new RaftChecker(header, this.history);
@@ -208,7 +208,7 @@ export class TraceReader implements Reader<ReadTrace> {
     this.#firstRecordError = undefined;
     this.#mistakes = undefined;
     this.#records.use();
-    this.#events = etcdReader(this.skipped);
+    this.#eventReader = etcdReader(this.skipped);
     if (this.isRecording) this.history = new RaftHistory();
     this.verifier = etcdVerifier(this.header ?? { protocol: 'raft', servers: [] }, this.history);
   }
@@ -220,15 +220,14 @@ export class TraceReader implements Reader<ReadTrace> {
     this.history?.stopAt(halt.record.line);
   }
 
-  /** `isWhole` means that the log has been read to its end. */
-  #verdict({ event, record, fault, others = [] }: Halt, isWhole: boolean): ReadTrace {
+  #verdict({ event, record, fault, others = [] }: Halt, isFullyRead: boolean): ReadTrace {
     const { code, message } = fault;
-    const at = fieldPosition(record, this.#events!.pathOf(event, fault.path));
+    const at = fieldPosition(record, this.#eventReader!.pathOf(event, fault.path));
     if (!isRule(code)) return invalid(code, at, message);
     const lines = `${plural(others.length, 'line')} ${list(others.map(String))}`;
     const also =
       others.length > 0 ? `; the cause may be at ${lines}, where other servers are blocked` : '';
-    const mistakeHint = this.#mistakes?.hint(event as RaftEvent, fault, record.line, isWhole);
+    const mistakeHint = this.#mistakes?.hint(event as RaftEvent, fault, record.line, isFullyRead);
     const hint = mistakeHint ?? this.verifier!.hint(fault) + also;
     return { kind: 'broken', diagnostic: diagnosticOf(code, at, message, hint) };
   }

@@ -48,7 +48,7 @@ export class RecordSplitter<Result> {
   /**
    * The decoding error in the current line or the open object, if its bytes are not valid UTF-8.
    */
-  #undecoded: Invalid | undefined;
+  #decodingError: Invalid | undefined;
 
   constructor(
     readonly take: (record: LogRecord) => Result | undefined,
@@ -66,15 +66,15 @@ export class RecordSplitter<Result> {
 
   line(bytes: Uint8Array, line: number): Result | Invalid | undefined {
     const text = readableText(bytes);
-    if (this.#open === undefined) this.#undecoded = undefined;
+    if (this.#open === undefined) this.#decodingError = undefined;
     if (this.#open === undefined && this.#parsers.length === 0 && isSingleObject(text)) {
       const value = parseQuickly(bytes, MAX_LINE_BYTES) as object | undefined;
       if (value) return this.take({ value, line, column: 1, text, parser: undefined });
     }
     const decoded = text.includes('\ufffd') && decode(bytes, { line, column: 1 });
-    if (decoded && decoded.kind === 'invalid') this.#undecoded ??= decoded;
+    if (decoded && decoded.kind === 'invalid') this.#decodingError ??= decoded;
     if (this.#parsers.length > 0) {
-      const waiting = this.#unparsed.push({ text, line, undecoded: this.#undecoded });
+      const waiting = this.#unparsed.push({ text, line, undecoded: this.#decodingError });
       return waiting < BATCH_SIZE ? undefined : this.flush();
     }
     const clean = cleanLine(text);
@@ -137,8 +137,8 @@ export class RecordSplitter<Result> {
       return this.#isDamaged(rest) ? from + Math.max(0, rest.indexOf('{')) : undefined;
     const brace = rest.search(/\{\s*"/);
     const isAfterKey = this.#keys.some((key) => rest.lastIndexOf(key, brace) >= 0);
-    const isFirst = from === afterSeparators(text, 0);
-    return brace < 0 || isAfterKey || !isFirst ? from : from + brace;
+    const isAtLineStart = from === afterSeparators(text, 0);
+    return brace < 0 || isAfterKey || !isAtLineStart ? from : from + brace;
   }
 
   #leaveOpen(open: OpenObject, how: 'open' | 'cut' | 'damaged'): Invalid | undefined {
@@ -153,9 +153,9 @@ export class RecordSplitter<Result> {
   #continueObject(open: OpenObject, clean: CleanLine, line: number): Result | Invalid | undefined {
     const { text, offset } = clean;
     const indent = text.search(/\S/);
-    const isNext =
+    const startsNextRecord =
       text.startsWith('{"event"', indent) || (indent <= open.indent && text[indent] === '{');
-    const end = open.isCut || isNext ? 'damaged' : open.scanner.scan(text, 0);
+    const end = open.isCut || startsNextRecord ? 'damaged' : open.scanner.scan(text, 0);
     const part = `\n${' '.repeat(offset)}${typeof end === 'number' ? text.slice(0, end) : text}`;
     if (end === 'damaged' && !/^\s*["}]/.test(text)) return this.#afterCut(open, text, line);
     open.text += part;
@@ -176,7 +176,7 @@ export class RecordSplitter<Result> {
   }
 
   #complete(text: string, at: Position): Result | Invalid | undefined {
-    if (this.#undecoded) return this.#undecoded;
+    if (this.#decodingError) return this.#decodingError;
     const value = parseQuickly(bytesOf(text), MAX_LINE_BYTES) as object | undefined;
     if (value === undefined) return notJson({ text, at });
     return this.take({ value, line: at.line, column: at.column, text, parser: undefined });

@@ -213,14 +213,14 @@ function viewsOf(
 /** Shortens a long table to its first row and the rows around `at`. */
 function rowsAround(rows: readonly Cell[][], at: number): readonly Cell[][] {
   if (rows.length <= 12) return rows;
-  const [first, last] = [Math.max(1, at - 2), Math.min(rows.length - 1, at + 2)];
+  const [from, to] = [Math.max(1, at - 2), Math.min(rows.length - 1, at + 2)];
   const skipped = (rowCount: number): Cell[][] =>
     rowCount > 0 ? [['…', `${rowCount} more`, '', '']] : [];
   return [
     rows[0]!,
-    ...skipped(first - 1),
-    ...rows.slice(first, last + 1),
-    ...skipped(rows.length - 1 - last),
+    ...skipped(from - 1),
+    ...rows.slice(from, to + 1),
+    ...skipped(rows.length - 1 - to),
   ];
 }
 

@@ -102,12 +102,14 @@ export function validityRemarks({ model, start, end, shard }: ProvenChain, first
     const [one, other] = [start, end].map((it) => forcedValue(model, it));
     return [`Validity forces ${one} at the start (${from}), but ${other} at the end (${to}).`];
   }
-  const isWhole = [start, end].every((it) => forcedValue(model, it) !== undefined);
+  const areBothEndsForced = [start, end].every((it) => forcedValue(model, it) !== undefined);
   const validity = (['unanimous', 'commit', 'sender'] as const).find((it) => {
     const stronger = { ...model, problem: { validity: it } };
     return !modelFault(stronger) && claimOf(stronger, start, end) === 'bound';
   });
-  return validity && !isWhole && !shard ? [`It proves the bound with --validity ${validity}.`] : [];
+  return validity && !areBothEndsForced && !shard
+    ? [`It proves the bound with --validity ${validity}.`]
+    : [];
 }
 
 function lengthText(proven: ProvenChain): string {
@@ -171,14 +173,14 @@ export function shortestChainCorollaries(model: Model, links: number): readonly 
     randomisedBoundText(model, links),
     `In approximate agreement on [0, 1], two correct processes sometimes decide at least ` +
       `${apart} apart.`,
-    ...(isExact(model)
+    ...(areBoundsTight(model)
       ? ['Both bounds are tight with a common coin, if validity applies only without failures.']
       : []),
   ];
 }
 
 export function shortestData(model: Model, links: number, unanimous?: number): object {
-  const exactForWeakValidity = isExact(model);
+  const exactForWeakValidity = areBoundsTight(model);
   return {
     chance: { ...randomisedBoundData(links), exactForWeakValidity },
     approximateAgreement: {
@@ -190,6 +192,6 @@ export function shortestData(model: Model, links: number, unanimous?: number): o
 }
 
 /** The algorithms that match the bounds support only binary inputs. */
-function isExact({ values = 2 }: Model): boolean {
+function areBoundsTight({ values = 2 }: Model): boolean {
   return values === 2;
 }

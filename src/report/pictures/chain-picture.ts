@@ -100,8 +100,8 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
     const conclusion = conclusionPicture(excerpt, decided, options);
     return [...linksOf(excerpt, decisions, options), ...(conclusion ? [conclusion] : [])];
   };
-  const whole = stripOf(shown, cells, options);
-  return blank ? whole : { ...whole, caption, isChain: true, links };
+  const fullStrip = stripOf(shown, cells, options);
+  return blank ? fullStrip : { ...fullStrip, caption, isChain: true, links };
 }
 
 /**
@@ -111,17 +111,20 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
 function withEarlyDecisions(step: DrawnStep, excerpt: Excerpt, i: number, value = 'v'): DrawnStep {
   const { model, steps } = excerpt;
   if (!hasMoreWitnesses(model)) return step;
-  const rounds = new Map<number, number>();
+  const decisionRounds = new Map<number, number>();
   for (const at of [i, i + 1].filter((it) => it > 0 && it < steps.length)) {
     const pair = [steps[at - 1]!.execution, steps[at]!.execution] as const;
     const { witness } = linkTo(excerpt, at).relation;
     const witnessComparison = compare(model, ...pair).standings[witness ?? -1];
     const round = witnessComparison && earlyDecision(model, pair, witnessComparison);
-    if (round !== undefined) rounds.set(witness!, Math.min(round, rounds.get(witness!) ?? round));
+    if (round !== undefined)
+      decisionRounds.set(witness!, Math.min(round, decisionRounds.get(witness!) ?? round));
   }
   const events = step.run.events.map((log, p) => {
-    if (!rounds.has(p)) return log;
-    const after = log.findIndex((it) => it.kind === 'compute' && it.round === rounds.get(p));
+    if (!decisionRounds.has(p)) return log;
+    const after = log.findIndex(
+      (it) => it.kind === 'compute' && it.round === decisionRounds.get(p),
+    );
     return log.toSpliced(Math.max(0, after) + 1, 0, { kind: 'decide', value });
   });
   return { ...step, run: { ...step.run, events } };

@@ -71,8 +71,11 @@ export type { Drawable };
 export function render(original: Drawable, given: Rendering): string {
   const captioned = given.caption === false ? withoutCaption(original) : original;
   const drawn = given.title === undefined ? captioned : withoutTitle(captioned);
-  const own = 'lanes' in drawn || ('cells' in drawn && drawn.showsTitle) ? drawn.title : undefined;
-  const title = given.title ?? (own && given.naming ? renameProcesses(own, given.naming) : own);
+  const defaultTitle =
+    'lanes' in drawn || ('cells' in drawn && drawn.showsTitle) ? drawn.title : undefined;
+  const title =
+    given.title ??
+    (defaultTitle && given.naming ? renameProcesses(defaultTitle, given.naming) : defaultTitle);
   const body = renderBody(drawn, { ...given, title });
   const { format } = given;
   if (!title) return body;
@@ -187,8 +190,8 @@ type LayOut = (width?: number) => Figure;
 
 function renderFigure(layOut: LayOut, rendering: Rendering): string {
   const { width, standalone, format, title } = rendering;
-  const whole: LayOut = title ? (limit) => titled(layOut(limit), title, limit) : layOut;
-  const { figure, scale } = fitFigure(whole, rendering);
+  const layOutWithTitle: LayOut = title ? (limit) => titled(layOut(limit), title, limit) : layOut;
+  const { figure, scale } = fitFigure(layOutWithTitle, rendering);
   if (format !== 'tikz') return svg(figure, { scale, theme: rendering.theme });
   const within = width?.kind === 'tex' ? width.length : undefined;
   return tikz(figure, { scale, standalone, within, theme: rendering.theme });
@@ -213,18 +216,18 @@ const SHRINK_FACTORS = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3];
  * for a page. Shrinking also makes room for more diagrams per row.
  */
 function fitFigure(layOut: LayOut, rendering: Rendering): { figure: Figure; scale: number } {
-  const { scale: asked = 1, format, height = TEXT_HEIGHT } = rendering;
-  const room = maxWidthOf(rendering);
-  if (room === undefined) return { figure: layOut(), scale: asked };
-  const fittingFor = (smaller: number) => {
-    const figure = layOut(room / asked / smaller);
-    return { figure, scale: Math.min(asked * smaller, room / figure.width) };
+  const { scale: requestedScale = 1, format, height = TEXT_HEIGHT } = rendering;
+  const maxWidth = maxWidthOf(rendering);
+  if (maxWidth === undefined) return { figure: layOut(), scale: requestedScale };
+  const fittingFor = (shrinkFactor: number) => {
+    const figure = layOut(maxWidth / requestedScale / shrinkFactor);
+    return { figure, scale: Math.min(requestedScale * shrinkFactor, maxWidth / figure.width) };
   };
   if (format !== 'tikz') return fittingFor(1);
   let found = fittingFor(1);
-  for (const smaller of SHRINK_FACTORS) {
+  for (const shrinkFactor of SHRINK_FACTORS) {
     if (found.figure.height * found.scale <= height / UNIT) break;
-    found = fittingFor(smaller);
+    found = fittingFor(shrinkFactor);
   }
   return found;
 }

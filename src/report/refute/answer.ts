@@ -79,14 +79,14 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
     why,
   } = given;
   const remark = (refuted: Refuted) => reproduceLine(again, refuted);
-  const isEnough = isSuccess(judgement, given);
-  const isRejected = judgement.kind === 'proven' && !isEnough;
+  const succeeds = isSuccess(judgement, given);
+  const isRejectedAsConditional = judgement.kind === 'proven' && !succeeds;
   const leadingNotes = [
     ...warnings,
     ...uncountedNote(judgement),
-    ...(isRejected ? [NOT_UNCONDITIONAL] : []),
+    ...(isRejectedAsConditional ? [NOT_UNCONDITIONAL] : []),
   ];
-  const remarks = [
+  const jsonNotes = [
     ...sideEffectWords(judgement),
     ...assumptionSentences(judgement.assumptions),
     ...(judgement.kind !== 'refuted' || why ? directSearchWords(judgement) : []),
@@ -95,9 +95,10 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
     ...forgeryNotes(judgement),
   ];
   // A counterexample's diagram shows the decision that counts.
-  const isShown = judgement.kind === 'refuted' && judgement.uncounted?.counts !== undefined;
+  const isDecisionInDiagram =
+    judgement.kind === 'refuted' && judgement.uncounted?.counts !== undefined;
   const extras = {
-    warnings: isShown && !why ? warnings : leadingNotes,
+    warnings: isDecisionInDiagram && !why ? warnings : leadingNotes,
     withOptions,
     remark,
     why,
@@ -105,10 +106,10 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
   };
   const outcome = isVacuous(judgement) || judgement.kind === 'refuted' ? 'fails' : 'incomplete';
   return {
-    outcome: isEnough ? 'holds' : outcome,
+    outcome: succeeds ? 'holds' : outcome,
     text: ({ style }) => renderJudgement(judgement, style, extras) + notesText(notes),
-    data: judgementData(judgement, asked, remarks, again, reproduceMalformed),
-    findings: [judgementFinding(judgement, source, isEnough)],
+    data: judgementData(judgement, asked, jsonNotes, again, reproduceMalformed),
+    findings: [judgementFinding(judgement, source, succeeds)],
   };
 }
 
@@ -133,7 +134,7 @@ export function isSuccess(
   );
 }
 
-function judgementFinding(judgement: Judgement, source: string, isEnough: boolean): Finding {
+function judgementFinding(judgement: Judgement, source: string, succeeds: boolean): Finding {
   const { algorithm, model, problem } = judgement;
   if (judgement.kind === 'refuted') {
     const { counterexample } = judgement.shrunk;
@@ -159,7 +160,7 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
     ]
       .join(' ')
       .replace(/\n */g, ' ');
-    return isEnough
+    return succeeds
       ? { source, verdict: `proven${conditionText(judgement.assumptions)}`, conclusion: proof }
       : failure(source, 'algorithm.not-proven', `${NOT_UNCONDITIONAL} ${proof}`);
   }
@@ -175,7 +176,7 @@ function judgementFinding(judgement: Judgement, source: string, isEnough: boolea
     .join(' ')
     .replace(/\n */g, ' ');
   if (isVacuous(judgement)) return failure(source, 'algorithm.not-reached', conclusion);
-  return isEnough
+  return succeeds
     ? { source, verdict: 'not refuted', conclusion }
     : failure(source, 'algorithm.not-proven', conclusion);
 }

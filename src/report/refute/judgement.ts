@@ -127,11 +127,12 @@ function renderSmallest(
   if (smallest === 'not-asked') return '';
   const sizes = unsettled.slice(0, 5).map(({ n, f }) => `n=${n} f=${f}`);
   const more = unsettled.length > sizes.length ? [`${unsettled.length - sizes.length} more`] : [];
-  const open =
+  const unsettledText =
     sizes.length === 0 ? '' : ` Neither refuted nor proven: ${list([...sizes, ...more])}.`;
-  if (smallest === 'none') return `\nNo counterexample was found for a smaller n or f.${open}\n`;
+  if (smallest === 'none')
+    return `\nNo counterexample was found for a smaller n or f.${unsettledText}\n`;
   const { n, f } = smallest.model;
-  const heading = `The smallest counterexample found has n=${n}, f=${f}.${open}`;
+  const heading = `The smallest counterexample found has n=${n}, f=${f}.${unsettledText}`;
   return `\n${heading}\n\n${renderJudgement(smallest, style, { ...extras, warnings: [] })}`;
 }
 

@@ -23,7 +23,7 @@ const WORDS = {
 };
 
 /** The number of indexes shown, and how many of them follow the violation. */
-const [SHOWN, AFTER] = [24, 3];
+const [SHOWN_INDEXES, SHOWN_AFTER_VIOLATION] = [24, 3];
 
 /** The servers' logs after each recent event, followed by any event that violates a rule. */
 export function raftSlots(
@@ -33,12 +33,15 @@ export function raftSlots(
 ): SlotHistory {
   const { moments, before, violation: wrong } = history;
   const state = history.state!;
-  const focus = wrong && 'index' in wrong.event ? wrong.event.index : undefined;
+  const violationIndex = wrong && 'index' in wrong.event ? wrong.event.index : undefined;
   const ends = [...before.values(), ...moments.map(({ after }) => after)].map(({ log, executed }) =>
     Math.max(log.index, executed),
   );
-  const last = Math.min(Math.max(0, ...ends), (focus ?? Number.POSITIVE_INFINITY) + AFTER);
-  const grid = new RaftGrid(state, Math.max(state.root.index + 1, last - SHOWN + 1), last);
+  const last = Math.min(
+    Math.max(0, ...ends),
+    (violationIndex ?? Number.POSITIVE_INFINITY) + SHOWN_AFTER_VIOLATION,
+  );
+  const grid = new RaftGrid(state, Math.max(state.root.index + 1, last - SHOWN_INDEXES + 1), last);
   const start = [...before].flatMap(([name, status]) => grid.update(name, status));
   const words = before.size > 0 ? `Before line ${moments[0]!.line}` : 'Before';
   const steps: SlotStep[] = [{ words, learned: start, ...grid.statuses() }];
@@ -62,7 +65,7 @@ export function raftSlots(
 class RaftGrid {
   readonly #cells = new Map<string, string>();
   readonly #statuses: string[];
-  #hasChanged = true;
+  #hasStatusChanged = true;
 
   constructor(
     readonly state: RaftState,
@@ -75,7 +78,7 @@ class RaftGrid {
   update(name: string, status: RaftServerState): readonly Learned[] {
     const server = this.state.servers.get(name)!.id;
     const words = statusText(status, this.#isHidden(status.log.index));
-    this.#hasChanged ||= words !== this.#statuses[server];
+    this.#hasStatusChanged ||= words !== this.#statuses[server];
     this.#statuses[server] = words;
     const learned: Learned[] = [];
     for (let slot = this.first; slot <= this.last; slot++) {
@@ -94,8 +97,8 @@ class RaftGrid {
 
   /** The servers' statuses, if they have changed since the last call. */
   statuses(): Pick<SlotStep, 'standings'> {
-    const changed = this.#hasChanged ? { standings: [...this.#statuses] } : {};
-    this.#hasChanged = false;
+    const changed = this.#hasStatusChanged ? { standings: [...this.#statuses] } : {};
+    this.#hasStatusChanged = false;
     return changed;
   }
 }

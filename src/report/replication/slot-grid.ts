@@ -106,24 +106,24 @@ function columnsOf({ names, steps }: SlotHistory, maxColumns: number): readonly 
   const broken = steps.flatMap((it) => it.broken ?? []).flatMap(({ slot }) => slot ?? []);
   const used = [...broken, ...steps.flatMap((it) => it.learned ?? []).map(({ slot }) => slot)];
   const firstSlot = used.reduce((a, b) => Math.min(a, b), used[0] ?? 1);
-  const last = used.reduce((a, b) => Math.max(a, b), 0);
+  const lastSlot = used.reduce((a, b) => Math.max(a, b), 0);
   const start = new Logs(names.length);
   start.applyStep(steps[0]!);
-  const first = Math.max(start.firstOpen(firstSlot), last - maxColumns + 1);
-  const recent = Array.from({ length: last - first + 1 }, (_, i) => first + i);
+  const firstRecent = Math.max(start.firstUnexecuted(firstSlot), lastSlot - maxColumns + 1);
+  const recent = Array.from({ length: lastSlot - firstRecent + 1 }, (_, i) => firstRecent + i);
   const columns: SlotColumn[] = [];
-  const summarize = (to: number): void => {
+  const summarizeThrough = (to: number): void => {
     const from = (columns.at(-1)?.to ?? firstSlot - 1) + 1;
     if (from <= to) columns.push({ from, to, isSummary: true });
   };
   for (const slot of [...new Set([...broken.slice(-maxColumns), ...recent])].sort(
     (a, b) => a - b,
   )) {
-    summarize(slot - 1);
+    summarizeThrough(slot - 1);
     columns.push({ from: slot, to: slot, isSummary: false });
   }
-  summarize(last);
-  if (steps.some((it) => it.asked)) summarize(Number.POSITIVE_INFINITY);
+  summarizeThrough(lastSlot);
+  if (steps.some((it) => it.asked)) summarizeThrough(Number.POSITIVE_INFINITY);
   return columns;
 }
 
@@ -150,7 +150,7 @@ class Logs {
   }
 
   /** The first slot that some server has not executed. */
-  firstOpen(firstSlot: number): number {
+  firstUnexecuted(firstSlot: number): number {
     let slot = firstSlot;
     while (this.#known.every((log) => log.get(slot)?.kind === 'executed')) slot++;
     return slot;

@@ -46,36 +46,38 @@ class ReadyOrder implements EventOrder<EtcdEvent> {
     const { name, nid: server } = traced;
     if (name === 'Ready') this.#logsReady = true;
     else if (name.startsWith('Receive') || name === 'BecomeLeader') this.#logsReady ??= false;
-    if (name === 'InitState') this.#take(server);
-    const logged = { event: { server, told: traced }, record };
+    if (name === 'InitState') this.#takeWaiting(server);
+    const logged = { event: { server, traced }, record };
     if (name === 'InitState') this.#restarts.set(record.line, logged);
     if (!this.#awaitingReady.has(server)) this.#awaitingReady.set(server, []);
     this.#awaitingReady.get(server)!.push(logged);
     const halt = this.#backlog.add(logged);
     if (halt) return halt;
-    if (this.#logsReady === false) return this.#storeAll();
-    return name === 'Ready' || name === 'InitState' ? this.#store(this.#take(server)) : undefined;
+    if (this.#logsReady === false) return this.#forwardAll();
+    return name === 'Ready' || name === 'InitState'
+      ? this.#forward(this.#takeWaiting(server))
+      : undefined;
   }
 
   end(): Halt | undefined {
-    const halt = this.#storeAll() ?? this.next.end();
+    const halt = this.#forwardAll() ?? this.next.end();
     const loss = this.checker.firstLoss;
     return halt ?? (loss && { ...this.#restarts.get(loss.line)!, fault: loss.fault });
   }
 
-  #take(server: string): readonly Logged<EtcdLine>[] {
+  #takeWaiting(server: string): readonly Logged<EtcdLine>[] {
     const lines = this.#awaitingReady.get(server) ?? [];
     this.#awaitingReady.delete(server);
     for (const logged of lines) this.#backlog.remove(logged);
     return lines;
   }
 
-  #storeAll(): Halt | undefined {
-    const lines = [...this.#awaitingReady.keys()].flatMap((server) => this.#take(server));
-    return this.#store(lines.sort((a, b) => a.record.line - b.record.line));
+  #forwardAll(): Halt | undefined {
+    const lines = [...this.#awaitingReady.keys()].flatMap((server) => this.#takeWaiting(server));
+    return this.#forward(lines.sort((a, b) => a.record.line - b.record.line));
   }
 
-  #store(lines: readonly Logged<EtcdLine>[]): Halt | undefined {
+  #forward(lines: readonly Logged<EtcdLine>[]): Halt | undefined {
     for (const logged of lines) {
       const halt = this.next.add(logged);
       if (halt) return halt;
@@ -84,10 +86,10 @@ class ReadyOrder implements EventOrder<EtcdEvent> {
   }
 }
 
-/** An event as etcd traced it (`told`), and the server that logged it. */
+/** An event as etcd traced it, and the server that logged it. */
 interface EtcdLine {
   readonly server: string;
-  readonly told: EtcdEvent;
+  readonly traced: EtcdEvent;
 }
 
 /**
@@ -101,7 +103,7 @@ class EtcdChecker {
   /** The servers that have taken part in an election or heard of a leader. */
   readonly #active = new Set<string>();
   /** For each server, the index just before the entries in the last request it received. */
-  readonly #previous = new Map<string, number>();
+  readonly #prevLogIndex = new Map<string, number>();
   readonly #durability = new Map<string, EtcdDurability>();
   /**
    * Stays false if received responses were filtered out. Every write is then durable immediately.
@@ -124,13 +126,13 @@ class EtcdChecker {
     return losses.sort((a, b) => a.line - b.line)[0];
   }
 
-  push({ server: name, told }: EtcdLine, line: number): TraceFault | undefined {
+  push({ server: name, traced }: EtcdLine, line: number): TraceFault | undefined {
     if (!this.#active.has(name)) {
-      if (isSetup(told)) return undefined;
-      const unknown = this.#activate(told);
-      if (unknown) return unknown;
+      if (isSetup(traced)) return undefined;
+      const startFault = this.#activate(traced);
+      if (startFault) return startFault;
     }
-    return this.#check(told, line);
+    return this.#check(traced, line);
   }
 
   #check(traced: EtcdEvent, line: number): TraceFault | undefined {
@@ -140,19 +142,19 @@ class EtcdChecker {
     const server = state.serverNamed(name);
     if (state.servers.size > MAX_SERVERS)
       return fault('trace.servers', [], `a trace can have at most ${MAX_SERVERS} servers`);
-    const own = this.#durabilityOf(server);
+    const durability = this.#durabilityOf(server);
     if (traced.name === 'InitState') {
-      const event = own.restart(traced.log, line);
+      const event = durability.restart(traced.log, line);
       return 'code' in event ? event : this.#checker.push(event, line);
     }
     if (traced.name === 'ReceiveAppendEntriesRequest')
-      this.#previous.set(name, traced.msg?.index ?? 0);
-    const previous = this.#previous.get(name) ?? 0;
+      this.#prevLogIndex.set(name, traced.msg?.index ?? 0);
+    const prevLogIndex = this.#prevLogIndex.get(name) ?? 0;
     return (
-      this.#pushAll(own.observe(traced, previous, line), line) ??
+      this.#pushAll(durability.observe(traced, prevLogIndex, line), line) ??
       this.#pushAll(this.#receive(traced), line) ??
-      this.#pushAll(eventsOf(state, server, traced, previous), line) ??
-      this.#pushAll(this.#logsReceipts ? own.persists() : persistAll(server), line)
+      this.#pushAll(eventsOf(state, server, traced, prevLogIndex), line) ??
+      this.#pushAll(this.#logsReceipts ? durability.persists() : persistAll(server), line)
     );
   }
 
@@ -215,24 +217,24 @@ function* persistAll({ name, log, disk }: RaftServer): Generator<RaftEvent> {
 
 function* eventsOf(
   state: RaftState,
-  own: RaftServer,
+  raftServer: RaftServer,
   traced: EtcdEvent,
-  previous: number,
+  prevLogIndex: number,
 ): Generator<RaftEvent> {
   const { name, nid: server, msg, log } = traced;
   const { term, commit } = traced.state;
-  if (traced.role === 'StateLeader') yield* leaderEvents(own, traced);
+  if (traced.role === 'StateLeader') yield* leaderEvents(raftServer, traced);
   if (msg && !msg.reject) {
     if (name === 'SendRequestVoteResponse')
       yield { event: 'vote', server, term: msg.term, candidate: msg.to };
     else if (name === 'SendAppendEntriesResponse' && msg.type === 'MsgAppResp' && msg.to !== server)
-      yield* acknowledged(state, own, msg, previous);
+      yield* acknowledged(state, raftServer, msg, prevLogIndex);
   }
   // These two events are traced partway through a log change.
   if (name === 'Replicate' || name === 'ApplyConfChange') return;
-  if (Math.max(log, state.root.index) < own.log.index)
+  if (Math.max(log, state.root.index) < raftServer.log.index)
     yield { event: 'remove', server, index: log + 1, currentTerm: term };
-  if (commit > own.committed) yield { event: 'commit', server, index: commit };
+  if (commit > raftServer.committed) yield { event: 'commit', server, index: commit };
 }
 
 /**
@@ -240,14 +242,14 @@ function* eventsOf(
  * lines.
  */
 function* leaderEvents(
-  own: RaftServer,
+  raftServer: RaftServer,
   { name, nid: server, conf, log, state: { term } }: EtcdEvent,
 ): Generator<RaftEvent> {
   const voters = conf.filter((names) => names.length > 0);
-  if (voters.length > 0 && voters.join(';') !== own.voters?.join(';'))
+  if (voters.length > 0 && voters.join(';') !== raftServer.voters?.join(';'))
     yield { event: 'reconfigure', server, voters };
-  if (own.term.name !== term || !own.leads()) yield { event: 'lead', server, term };
-  const next = own.log.index + 1;
+  if (raftServer.term.name !== term || !raftServer.leads()) yield { event: 'lead', server, term };
+  const next = raftServer.log.index + 1;
   if (name === 'Replicate') yield { event: 'append', server, index: next, term };
   else
     for (let index = Math.max(next, log - MAX_UNTRACED); index <= log; index++)
@@ -260,16 +262,20 @@ const MAX_UNTRACED = 8;
 /** A follower's acknowledgement shows that it has stored the leader's log through that index. */
 function* acknowledged(
   state: RaftState,
-  own: RaftServer,
+  raftServer: RaftServer,
   { term: currentTerm, index: last }: NonNullable<EtcdEvent['msg']>,
-  previous: number,
+  prevLogIndex: number,
 ): Generator<RaftEvent> {
   const leaderLog = state.term(currentTerm).leader?.log;
-  const known = Math.max(previous, own.committed, leaderLog ? own.log.commonIndex(leaderLog) : 0);
-  for (let index = known + 1; index <= last; index++) {
+  const alreadyStored = Math.max(
+    prevLogIndex,
+    raftServer.committed,
+    leaderLog ? raftServer.log.commonIndex(leaderLog) : 0,
+  );
+  for (let index = alreadyStored + 1; index <= last; index++) {
     const term = leaderLog?.at(index)?.term.name ?? currentTerm;
-    yield { event: 'append', server: own.name, index, term, currentTerm };
+    yield { event: 'append', server: raftServer.name, index, term, currentTerm };
     // Otherwise a leader that sends acknowledgements could create an unbounded number of entries.
-    if (own.leads()) return;
+    if (raftServer.leads()) return;
   }
 }

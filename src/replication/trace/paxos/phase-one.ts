@@ -171,24 +171,24 @@ function belowPromiseFault(context: PromiseContext, range: SlotSet): TraceFault 
  * Rejects a promise if the server accepted a higher ballot in the slot, or fails to report its
  * highest vote from a lower ballot.
  */
-function ignoredVoteFault(context: PromiseContext, number: number): TraceFault | undefined {
+function ignoredVoteFault(context: PromiseContext, slotNumber: number): TraceFault | undefined {
   const { state, server, ballot } = context;
   const { name, id } = server;
-  const slot = state.slots.get(number);
+  const slot = state.slots.get(slotNumber);
   const highest = slot?.acceptedBy(id);
   if (highest !== undefined && ballot.isBelow(highest.ballot)) {
     const message =
       `${name} promises ballot ${ballot.name}, but it accepted ` +
-      `${showVote(highest.value, highest.ballot, number)} on line ${highest.acceptedIn[id]}`;
+      `${showVote(highest.value, highest.ballot, slotNumber)} on line ${highest.acceptedIn[id]}`;
     return fault('trace.promise-not-higher', ['ballot'], message);
   }
-  if (context.ignoreOmissions || number <= server.snapshot) return undefined;
+  if (context.ignoreOmissions || slotNumber <= server.snapshot) return undefined;
   const mustReport = slot?.acceptedBy(id, ballot);
-  const reported = context.reported.get(number);
+  const reported = context.reported.get(slotNumber);
   if (mustReport === undefined || (reported && !reported.isBelow(mustReport.ballot)))
     return undefined;
   const hides = reported ? `reports ballot ${reported.name} but not` : 'does not report';
-  const how = `${hides} that it accepted ${showVote(mustReport.value, mustReport.ballot, number)}`;
+  const how = `${hides} that it accepted ${showVote(mustReport.value, mustReport.ballot, slotNumber)}`;
   const line = mustReport.acceptedIn[id]!;
   return server.contradicts(line, 'trace.promise-hides-accepted', 'accepted', how);
 }

@@ -44,21 +44,21 @@ function propose(
   context: PhaseTwoContext,
   promises: readonly string[] | undefined,
 ): TraceFault | undefined {
-  const known = context.slot.find(context.ballot);
-  const broken = known
-    ? (otherValueFault(context, known) ?? lateProposalFault(context, known))
+  const existing = context.slot.find(context.ballot);
+  const broken = existing
+    ? (otherValueFault(context, existing) ?? lateProposalFault(context, existing))
     : (afterCrashFault(context) ??
       unknownPromiseFault(context, promises) ??
       whyUnsafe(context, promises));
-  if (!broken) (known ?? addProposal(context)).proposedIn ||= context.line;
+  if (!broken) (existing ?? addProposal(context)).proposedIn ||= context.line;
   return broken;
 }
 
 /** If the proposal has not been logged yet, the acceptance implies it. */
 function accept(context: PhaseTwoContext): TraceFault | undefined {
-  const known = context.slot.find(context.ballot);
-  const broken = known ? otherValueFault(context, known) : whyUnsafe(context);
-  if (!broken) addVote(context, known ?? addProposal(context));
+  const existing = context.slot.find(context.ballot);
+  const broken = existing ? otherValueFault(context, existing) : whyUnsafe(context);
+  if (!broken) addVote(context, existing ?? addProposal(context));
   return broken;
 }
 
@@ -181,19 +181,20 @@ function whyUnsafe(context: PhaseTwoContext, members?: readonly string[]): Trace
     : [...ballot.promises.keys()].filter((id) => hasPromised(context, id));
   if (weigh(promised) < voters.promises) return lacksQuorum(context, promised, voters);
   if (slot.proposals.length === 0) return undefined;
-  const size = members ? weigh(promised) : voters.promises;
+  const quorumWeight = members ? weigh(promised) : voters.promises;
   const reports = promised.map((id) => slot.acceptedBy(id, ballot));
-  if (weigh(promised.filter((_, i) => !reports[i])) >= size) return undefined;
+  if (weigh(promised.filter((_, i) => !reports[i])) >= quorumWeight) return undefined;
   const isHighestOfQuorum = (it: ProposalRecord): boolean =>
-    weigh(promised.filter((_, i) => !reports[i] || !it.ballot.isBelow(reports[i].ballot))) >= size;
+    weigh(promised.filter((_, i) => !reports[i] || !it.ballot.isBelow(reports[i].ballot))) >=
+    quorumWeight;
   const votes = reports.filter((it) => it !== undefined);
   if (votes.some((it) => sameTraceValue(it.value, event.value) && isHighestOfQuorum(it)))
     return undefined;
   const highest = votes.reduce((a, b) => (a.ballot.isBelow(b.ballot) ? b : a));
-  const by = promised[reports.indexOf(highest)]!;
+  const reporter = promised[reports.indexOf(highest)]!;
   const message =
     `${describeEvent(context)}, but the highest ballot reported to it is ${highest.ballot.name}: ` +
-    `${state.names[by]} accepted ${showValue(highest.value)} on line ${highest.acceptedIn[by]}`;
+    `${state.names[reporter]} accepted ${showValue(highest.value)} on line ${highest.acceptedIn[reporter]}`;
   return earlyFault('trace.propose-not-highest', ['value'], message);
 }
 

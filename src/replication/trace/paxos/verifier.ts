@@ -59,10 +59,10 @@ const UNCHECKED_IF_RECEIVED =
   'and whether it acts too early.';
 
 function hintFor({ order }: TraceHeader, { code, isEarly }: TraceFault): string {
-  const isOfMerging = order === undefined && (isEarly || code.includes('-before-'));
-  const isOfArrival = order !== 'received' && ORDER_RULES.includes(code);
+  const mayBeDueToMerging = order === undefined && (isEarly || code.includes('-before-'));
+  const mayBeDueToArrival = order !== 'received' && ORDER_RULES.includes(code);
   const ifReceived = '; if messages are logged on arrival, add "order":"received" to the header';
-  return (isOfMerging ? MERGED_HINT : '') + (isOfArrival ? ifReceived : '');
+  return (mayBeDueToMerging ? MERGED_HINT : '') + (mayBeDueToArrival ? ifReceived : '');
 }
 
 /**
@@ -116,12 +116,12 @@ class ReceiptOrder implements EventOrder<TraceEvent> {
   add(logged: Logged<TraceEvent>): Halt | undefined {
     const { event, record } = logged;
     if (event.event === 'chosen') this.#chosen.push(logged);
-    else if ('ballot' in event) this.#of(event.ballot).push(logged);
+    else if ('ballot' in event) this.#messagesOf(event.ballot).push(logged);
     else this.#local.push(logged);
     // The message that announced an acceptance may have been lost.
     if (event.event === 'promise')
       for (const [report, it] of (event.accepted ?? []).entries())
-        this.#of(it.ballot).push({
+        this.#messagesOf(it.ballot).push({
           event: { event: 'accept', server: event.server, ...it },
           record,
           report,
@@ -144,7 +144,7 @@ class ReceiptOrder implements EventOrder<TraceEvent> {
     return undefined;
   }
 
-  #of(written: BallotName): Message[] {
+  #messagesOf(written: BallotName): Message[] {
     const ballot = canonicalName(written);
     if (!this.#ballots.has(ballot)) this.#ballots.set(ballot, []);
     return this.#ballots.get(ballot)!;

@@ -103,12 +103,12 @@ function compareClaims(
 ): TraceFault | undefined {
   if (event.candidate === name) return undefined;
   const claimed = logEnd(state, event.lastIndex, event.lastTerm);
-  const own = logEnd(state, event.voterLastIndex, event.voterLastTerm);
-  if (!claimed || !own) state.uncomparedVotes++;
-  if (!claimed || !own || !isOlder(claimed, own)) return undefined;
+  const voterEnd = logEnd(state, event.voterLastIndex, event.voterLastTerm);
+  if (!claimed || !voterEnd) state.uncomparedVotes++;
+  if (!claimed || !voterEnd || !isOlder(claimed, voterEnd)) return undefined;
   const message =
     `${name} votes for ${event.candidate}, which has only ${showEntry(claimed)}, but ${name} ` +
-    `has ${showEntry(own)}`;
+    `has ${showEntry(voterEnd)}`;
   return fault('trace.vote-outdated', ['candidate'], message);
 }
 
@@ -117,10 +117,10 @@ function misstatesOwnLog(
   { voterLastIndex, voterLastTerm }: RaftEventOf<'vote'>,
 ): TraceFault | undefined {
   const { name, log } = server;
-  const own = logEnd(state, voterLastIndex, voterLastTerm);
-  if (!own || (own.index === log.index && own.term === log.term)) return undefined;
+  const voterEnd = logEnd(state, voterLastIndex, voterLastTerm);
+  if (!voterEnd || (voterEnd.index === log.index && voterEnd.term === log.term)) return undefined;
   const had = `${showEntry(log)} ${server.when(server.logIn)}`;
-  const message = `${name} votes with ${showEntry(own)}, but had ${had}`;
+  const message = `${name} votes with ${showEntry(voterEnd)}, but had ${had}`;
   return fault('trace.log-forgotten', ['voterLastIndex'], message);
 }
 
@@ -138,17 +138,20 @@ function compareLogs(
       server.when(server.logIn);
     return fault('trace.log-forgotten', ['lastIndex'], message);
   }
-  const had = state.servers.get(candidate)!.newestBefore(term) ?? { index: 0, term: state.term(0) };
-  if (isOlder(claimed ?? had, log)) {
+  const bestPossible = state.servers.get(candidate)!.newestBefore(term) ?? {
+    index: 0,
+    term: state.term(0),
+  };
+  if (isOlder(claimed ?? bestPossible, log)) {
     const message =
-      `${name} votes for ${candidate}, which had ${showEntry(claimed ?? had)} before term ` +
+      `${name} votes for ${candidate}, which had ${showEntry(claimed ?? bestPossible)} before term ` +
       `${term.name}, but ${name} has ${showEntry(log)} ${server.when(server.logIn)}`;
     return (claimed ? fault : earlyFault)('trace.vote-outdated', ['candidate'], message);
   }
-  if (!claimed || !isOlder(had, claimed)) return undefined;
+  if (!claimed || !isOlder(bestPossible, claimed)) return undefined;
   const message =
     `${name} votes for ${candidate}, which claims ${showEntry(claimed)}, but never had more ` +
-    `than ${showEntry(had)}`;
+    `than ${showEntry(bestPossible)}`;
   return earlyFault('trace.vote-outdated', ['lastIndex'], message);
 }
 

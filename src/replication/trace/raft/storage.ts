@@ -33,7 +33,8 @@ export function checkAppend(context: RaftContext, event: Append): TraceFault | u
   if (differs) return differs;
   if (!server.log.has(entry)) {
     const isTermKnown = currentTerm !== undefined || entryTerm === term;
-    const broken = mismatches(server, entry) ?? removalFault(context, index, term, isTermKnown);
+    const broken =
+      logMatchingFault(server, entry) ?? removalFault(context, index, term, isTermKnown);
     if (broken) return broken;
     server.store(entry, line, term);
   }
@@ -112,11 +113,11 @@ function otherVotersFault(
   { index, term, voters }: Append,
 ): TraceFault | undefined {
   // The root represents many entries, whose voters may differ.
-  const known = entry === state.root ? undefined : entry.loggedVoters;
-  if (!voters || !known || sameVoters(known.voters, voterSets(voters))) return undefined;
+  const earlier = entry === state.root ? undefined : entry.loggedVoters;
+  if (!voters || !earlier || sameVoters(earlier.voters, voterSets(voters))) return undefined;
   const message =
     `entry ${index} of term ${term} has the voters ${showVoters(voterSets(voters))} here, but ` +
-    `${showVoters(known.voters)} on line ${known.line}`;
+    `${showVoters(earlier.voters)} on line ${earlier.line}`;
   return fault('trace.two-values-in-entry', ['voters'], message);
 }
 
@@ -126,22 +127,22 @@ function otherValueFault(
   { index, term, value }: Append,
 ): TraceFault | undefined {
   if (value === undefined) return undefined;
-  const known = entry === state.root ? state.valueAt(entry, index) : entry;
-  if (known.value === undefined || sameTraceValue(known.value, value)) return undefined;
+  const earlier = entry === state.root ? state.valueAt(entry, index) : entry;
+  if (earlier.value === undefined || sameTraceValue(earlier.value, value)) return undefined;
   const message =
-    `entry ${index} of term ${term} is ${showValue(value)} here, but ${showValue(known.value)} ` +
-    `on line ${known.valueIn}`;
+    `entry ${index} of term ${term} is ${showValue(value)} here, but ${showValue(earlier.value)} ` +
+    `on line ${earlier.valueIn}`;
   return fault('trace.two-values-in-entry', ['value'], message);
 }
 
-function mismatches(
+function logMatchingFault(
   server: RaftServer,
   { index, term, before }: RaftEntry,
 ): TraceFault | undefined {
-  const own = server.log.at(index - 1)!;
-  if (own === before) return undefined;
+  const preceding = server.log.at(index - 1)!;
+  if (preceding === before) return undefined;
   const message =
-    `${server.name} stores entry ${index} after ${showEntry(own)}, but ${term.leader!.server} ` +
+    `${server.name} stores entry ${index} after ${showEntry(preceding)}, but ${term.leader!.server} ` +
     `created it after an entry of term ${before!.term.name}`;
   return fault('trace.append-mismatch', ['index'], message);
 }
@@ -157,12 +158,12 @@ function removalFault(
   term: RaftTerm,
   isTermKnown: boolean,
 ): TraceFault | undefined {
-  const first = server.log.at(index);
-  if (first === undefined) return undefined;
-  const kept = index <= server.committed ? first : state.committedBy(term, index);
-  if (kept && server.log.has(kept)) {
-    const when = inLine(kept.committedIn);
-    const message = `${server.name} removes ${showEntry(kept)}, committed ${when}`;
+  const firstRemoved = server.log.at(index);
+  if (firstRemoved === undefined) return undefined;
+  const committedEntry = index <= server.committed ? firstRemoved : state.committedBy(term, index);
+  if (committedEntry && server.log.has(committedEntry)) {
+    const when = inLine(committedEntry.committedIn);
+    const message = `${server.name} removes ${showEntry(committedEntry)}, committed ${when}`;
     return fault('trace.committed-removed', ['index'], message);
   }
   if (!isTermKnown) return undefined;
@@ -170,13 +171,13 @@ function removalFault(
     kind(
       'trace.removed-without-conflict',
       ['index'],
-      `${server.name} removes ${showEntry(first)}, but ${why}`,
+      `${server.name} removes ${showEntry(firstRemoved)}, but ${why}`,
     );
   const { leader, name } = term;
   if (leader === undefined) return needless(earlyFault, `no server leads term ${name}`);
   const leads = `has led term ${name} since line ${leader.line}`;
   if (server.leads(term)) return needless(fault, `it ${leads}`);
-  return leader.log.has(first)
+  return leader.log.has(firstRemoved)
     ? needless(fault, `${leader.server}, which ${leads}, also has that entry`)
     : undefined;
 }
@@ -221,9 +222,9 @@ function unsafeChange(context: RaftContext, voters: VoterSets): TraceFault | und
       ['voters'],
       `${server.name} changes the voters, but ${why}`,
     );
-  const present = server.voters ? undefined : server.log.configuration;
-  if (present && !state.committed.has(present))
-    return tooEarly(`the change in entry ${present.index} is not committed`);
+  const lastChange = server.voters ? undefined : server.log.configuration;
+  if (lastChange && !state.committed.has(lastChange))
+    return tooEarly(`the change in entry ${lastChange.index} is not committed`);
   const isJoint = voters.length > 1 || state.votersOf(server).length > 1;
   if (!isJoint && !server.term.leader!.hasCommitted)
     return tooEarly(`has committed nothing in term ${server.term.name}`);

@@ -108,11 +108,11 @@ class Merger {
       if (step) steps.set(step.kind, step);
     }
     if (steps.size === 0 && received.length > 0) this.#arrive(server, received);
-    let other = [...steps.values()].at(-1);
+    let defaultSender = [...steps.values()].at(-1);
     for (const message of sent) {
       const { kind } = this.#topics[message]!;
-      other ??= this.#resend(server);
-      this.senders.set(message, steps.get(kind) ?? other);
+      defaultSender ??= this.#resend(server);
+      this.senders.set(message, steps.get(kind) ?? defaultSender);
     }
   }
 
@@ -124,7 +124,7 @@ class Merger {
   ): MergedStep | undefined {
     const named = 'ballot' in event ? event.ballot?.toString() : undefined;
     const ballot = named ?? this.#ballotOf(received[0]);
-    const own = (kind: Kind): MergedStep | undefined =>
+    const latestInBallot = (kind: Kind): MergedStep | undefined =>
       this.#lanes[server]!.findLast((it) => it.kind === kind && it.ballot === ballot);
     const step = (kind: Kind, earlier: readonly number[] = []): MergedStep =>
       this.#step(server, kind, ballot, [...earlier, ...received]);
@@ -134,14 +134,14 @@ class Merger {
       case 'recover':
         return step(event.event);
       case 'promise':
-        return (received.length === 0 && own('prepare')) || step('promise');
+        return (received.length === 0 && latestInBallot('prepare')) || step('promise');
       case 'lead':
         return step('lead', this.#takeArrivals(server, 'promise', ballot));
       case 'propose':
-        if (own('lead') ?? own('accept')) return step('accept');
+        if (latestInBallot('lead') ?? latestInBallot('accept')) return step('accept');
         return step('accept', this.#takeArrivals(server, 'promise', ballot));
       case 'accept':
-        return (received.length === 0 && own('accept')) || step('accepted');
+        return (received.length === 0 && latestInBallot('accept')) || step('accepted');
       case 'chosen':
         if (this.#topics[received[0] ?? -1]?.kind === 'chosen') return step('learn');
         return step('chosen', this.#takeArrivals(server, 'accepted', ballot));
