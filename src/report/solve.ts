@@ -132,6 +132,10 @@ function roundsText(evidence: Impossibility | Possibility): string {
   return isAny ? 'any number of rounds' : count(evidence.rounds, 'round');
 }
 
+/**
+ * A lower bound's evidence is a `chain`, a `proof` that abbreviates one with lemmas, or the
+ * `windows` (executions) of the hexagon argument for Byzantine failures with n ≤ 3f.
+ */
 function evidenceText(evidence: Impossibility | Possibility): string {
   if (evidence.kind === 'possible') return `${algorithmText(evidence)}, proven by refute`;
   if (evidence.by === 'chain')

@@ -3,6 +3,14 @@ import { type Cut, crossing, presentCut } from './cut.js';
 import { uselessCheckpoints } from './garbage.js';
 import { type CheckpointPattern, patternOf } from './pattern.js';
 
+/*
+ * `pattern.states[p]` lists p's restorable states in order, ending with its present one. A state's
+ * `kept` is the number of events that precede it. A recovery line has one index into that list per
+ * process, and a rollback's `from` and `to` are such indexes too. `receivedAt` is the index of each
+ * message's receive event, or −1. An orphan is a message whose receipt is kept but whose send is
+ * undone.
+ */
+
 /**
  * How far a rollback spreads. `none`: no process crashes. `contained`: only crashed processes roll
  * back. `propagated`: others roll back too. `domino`: rollbacks cascade past a useless checkpoint,

@@ -39,6 +39,10 @@ export function simulate(workload: Workload, name: PolicyName): Simulation {
 /** The latency of a control message, unless an application message delays it. */
 const DELAY = 1;
 
+/**
+ * Plays a workload over FIFO channels. It tells the policy about each event, and the policy calls
+ * back `checkpoint` to take a checkpoint, and `control` to send a control message.
+ */
 class Simulator implements Host {
   readonly #events: Event[][];
   readonly #times: number[][];
@@ -72,6 +76,7 @@ class Simulator implements Host {
     for (const { kind, time, subject } of this.workload.events) {
       this.#deliverDueControls(time);
       this.#now = time;
+      // `subject` is the process whose checkpoint is due, or else the message.
       if (kind === 'timer') this.#policy.timer(subject);
       else if (kind === 'send') this.#send(subject);
       else this.#receive(subject);

@@ -68,13 +68,21 @@ export interface RandomStage {
   readonly isEdited?: boolean;
 }
 
-/** Step tables that may be much faster than comparing whole states. See `shortcuts.ts`. */
+/**
+ * Ways to identify a process's state that may be much faster than comparing whole states.
+ * `histories` uses the inboxes that it has received, and `pruned` ignores the fields that no later
+ * step reads. See `shortcuts.ts`.
+ */
 export type Shortcut = 'histories' | 'pruned';
 
 /** The exhaustive search, which merges executions. All such stages share their steps and work. */
 export interface MergedStage {
   readonly kind: 'merged';
   readonly role: SearchRole;
+  /**
+   * How the tables that cache the algorithm's steps identify a state. `states` compares whole
+   * states, and `symmetric` also treats the processes as interchangeable.
+   */
   readonly tables: 'symmetric' | 'states' | Shortcut;
   /** `work` limits the total of this stage and the earlier ones. */
   readonly limits: SearchLimits;
@@ -123,7 +131,11 @@ export interface StageAttempt {
   readonly result: StageResult;
 }
 
-/** The result of any stage. */
+/**
+ * The result of any stage. `Unfit` means that the method does not suit the algorithm, `Unjudged`
+ * that the algorithm broke the model's rules, and `Discarded` that the work is void because of the
+ * way in which the program was loaded.
+ */
 export type StageResult = StageFindings &
   /** The stage finished or reached its limit without finding a violation. */
   (
@@ -154,7 +166,11 @@ export interface StageFindings {
   /** `merged`: the total work so far, and the latest decision round for each number of failures */
   readonly work?: number;
   readonly lastDecisions?: readonly number[] | undefined;
-  /** `merged` with Byzantine failures: what was covered, and what other messages would cost */
+  /**
+   * `merged` with Byzantine failures: what was covered, and what other messages would cost.
+   * `exceedOwn` means that limiting each process to its own messages gives a smaller search.
+   * `leastGrowth` is the least factor by which mixing messages' fields would multiply the inboxes.
+   */
   readonly forgeries?: ForgeryScope;
   readonly menus?: { readonly exceedOwn: boolean; readonly leastGrowth: number };
   readonly edits?: EditCounts;

@@ -48,9 +48,13 @@ const STEPS_PER_YIELD = 256;
 
 /** The configurations after one round, and what can follow each. */
 interface ValenceLayer {
-  /** A row has each process's member. With symmetry, they are sorted. */
+  /**
+   * A row has one `Member` per process, which packs its local state and failure status into a
+   * number. If the processes are interchangeable (`isAnonymous`), each row is sorted.
+   */
   readonly configurations: Rows;
   readonly outcomes: number[];
+  /** Only meaningful for a bivalent configuration, so queries go through `lastBivalent`. */
   readonly bivalentUntil: number[];
 }
 
@@ -113,6 +117,7 @@ export class ValenceGraph {
     const processes = [...members.keys()];
     if (isAnonymous) processes.sort((p, q) => members[p]! - members[q]!);
     const step = new Round(this.#space, round + 1, model.f);
+    // Many failure patterns lead to the same configuration. Keep the simplest for each.
     const cheapest = new Map<number, { execution: Execution; cost: number }>();
     for (const successor of step.successors([this.#productOf(processes.map((p) => members[p]!))]))
       for (const next of successor ? this.#configurationsIn(successor) : []) {
@@ -137,6 +142,7 @@ export class ValenceGraph {
     let steps = 0;
     for (const successor of step.successors(products)) {
       if (step.receivers.misbehaviour) throw step.receivers.misbehaviour;
+      // `Round` yields undefined from time to time, so that the caller can pause.
       if (successor === undefined) yield this.states;
       for (const members of successor ? this.#configurationsIn(successor) : []) {
         this.tables.recorder.noteStep();
@@ -146,6 +152,7 @@ export class ValenceGraph {
     }
   }
 
+  /** The product that contains only this configuration. */
   #productOf(members: ArrayLike<Member>) {
     return {
       sets: Int32Array.from(members, (it) => this.#space.sets.numberOf([it])),
@@ -162,6 +169,7 @@ export class ValenceGraph {
     return configurationsIn(lists, failuresOf(model).mostFailing(model), isAnonymous);
   }
 
+  /** Returns a shared buffer, which the next call overwrites. */
   #rowOf(members: readonly Member[]): Int32Array {
     this.#row.set(members);
     return this.tables.isAnonymous ? this.#row.sort() : this.#row;
@@ -219,6 +227,7 @@ export class ValenceGraph {
     const pattern = new PackedExecution(tables.model);
     const fault = pattern.load(past);
     if (fault) throw new RangeError(`not an execution of the model: ${fault.code}`);
+    // A process that has crashed has no local state. In an inbox, 0 means no message.
     let locals = past.inputs.map((input, p): LocalState | undefined => tables.begin(p, input));
     for (let round = 1; round <= rounds; round++) {
       const outboxes = locals.map((it, p) =>
@@ -229,6 +238,7 @@ export class ValenceGraph {
         const inbox = Int32Array.from(outboxes, (it, q) =>
           it !== undefined && q !== p && pattern.hears(p, q, round) ? tables.messageIn(it, p) : 0,
         );
+        // Anonymous tables ignore the senders, and expect the messages in decreasing order.
         if (tables.isAnonymous) inbox.sort().reverse();
         return tables.receive(tables.afterSending(outbox), round, inbox, p);
       });

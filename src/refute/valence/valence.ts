@@ -109,6 +109,8 @@ export function* valenceInSteps(
   if (fault) return { kind: 'no-execution', model, fault };
   const coin = adaptedAlgorithm.usesCoin ? checkedCoin(request.coin ?? COINS[0]) : undefined;
   const instances = new Instances(new Simulator(adaptedAlgorithm, model, recorder), request);
+  // At first, all processes share one instance of the program, which is watched for changes. If
+  // that turns out to be unsound, the job starts again in another mode.
   return yield* withInstances(instances, 'watched', job);
 
   function* job(given: Simulator): Work<ValenceResult> {
@@ -116,6 +118,7 @@ export function* valenceInSteps(
     try {
       const found = yield* catchFault(valencesIn(simulator, request));
       if (found.kind === 'valences') return { ...found, ...(coin !== undefined && { coin }) };
+      // The algorithm misbehaved. If it threw, try up to 1000 executions to find a simpler case.
       return faultWithCoin({ ...found, fault: simplestFault(simulator, found.fault, 1000) }, coin);
     } catch (error) {
       if (!(error instanceof LimitReached)) throw error;
@@ -152,6 +155,10 @@ function* valencesIn(simulator: Simulator, request: ValenceRequest): Work<Valenc
   return { ...found, tree: treeAround(graph, initial, adversary) };
 }
 
+/**
+ * The initial configurations in lexicographic order. This takes two reversals, because `allInputs`
+ * varies the first input fastest and counts down.
+ */
 function initialOf(graph: ValenceGraph, { model, recorder }: Simulator): readonly Prospect[] {
   return Array.from(allInputs(model.n, model.values ?? 2), (inputs) => {
     recorder.beginState();

@@ -75,23 +75,32 @@ const DOWN = 'down';
 /**
  * Records simulated or logged events as a run that can be drawn, with the time of every event and
  * loss. Notifications of chosen values are unlabelled, because they follow a labelled decision.
+ *
+ * For each step, call `record` or `lose` in a simulation, or `infer` for a log. Follow it with
+ * `endStep` if you need `lengths`. Read the results only after the last step, because a receipt can
+ * add a message to an earlier send event.
  */
 export class RunRecorder {
+  /** Each server's events, in groups. A group is a single event, or a `SendEvent`'s `sent`. */
   readonly #logs: readonly (readonly Event[])[][];
   readonly #arrows: Arrow[] = [];
   readonly #topics: Topic[] = [];
   readonly #acts: TimedAct[] = [];
-  /** By message content: the latest send event, and the numbers of the copies in transit. */
+  /**
+   * By message key: the latest send event, and the numbers of the copies in transit. A simulated
+   * message's key is its JSON. `infer` lists the keys of logged messages.
+   */
   readonly #sends = new Map<string, SendEvent>();
   readonly #inTransit = new Map<string, number[]>();
   /** The first send event of each known message. Its duplicates are drawn from there too. */
   readonly #originals = new Map<string, SendEvent>();
-  /** Each server's latest proposal for each slot. */
+  /** The message key of each server's latest proposal for each slot. */
   readonly #proposals = new Map<string, string>();
   /** The latest logged "prepare" for each ballot, and for each ballot in a slot that it lists. */
   readonly #prepares = new Map<string, string>();
   /** Each simulated server's ballot, while it leads in phase 2. */
   readonly #leading = new Map<number, number | undefined>();
+  /** The number of groups in each server's log at each call of `endStep`. */
   readonly #stepEnds: (readonly number[])[] = [];
   #time = 0;
 
@@ -182,6 +191,10 @@ export class RunRecorder {
   /**
    * Infers messages from a logged event. A server that promises or accepts must have received the
    * request, and responses arrive when the leader uses them.
+   *
+   * For ballot 5 and slot 3, the message keys are `prepare @5` (or `prepare 3@5` for that slot
+   * alone), `3@5` for the proposal, `0 for 3@5` for the responses to server 0, and `3` for the
+   * notification of the chosen value.
    */
   infer(server: number, it: TraceEvent): void {
     const [ballot, slot] = [`@${'ballot' in it && it.ballot}`, `${'slot' in it && it.slot}`];
@@ -242,6 +255,7 @@ export class RunRecorder {
     this.#sends.set(key, { from, topic, label, time: this.#time, sent });
   }
 
+  /** Puts one copy of a message in transit. Its send event must already exist. */
   #addArrow(key: string, to: number): void {
     const latest = this.#sends.get(key)!;
     const original = latest.sent.length > 0 ? this.#originals.get(key) : undefined;
@@ -266,6 +280,7 @@ export class RunRecorder {
     return from;
   }
 
+  /** Receives the request with this key and responds, if it came from another server. */
   #answer(server: number, key: string, kind: Topic['kind'], label: string): void {
     const to = this.#receive(server, key);
     if (to === undefined) return;

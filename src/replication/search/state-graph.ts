@@ -10,7 +10,11 @@ import { Symmetry } from './symmetry.js';
 
 /**
  * The global states discovered so far, and the transitions between them. Each state is stored as a
- * row: the local state of each server, followed by the number of crashes.
+ * row: the local state of each server, followed by the number of crashes. A local state includes
+ * every message ever sent to its server.
+ *
+ * States are numbered in order of discovery, from the initial state 0. Call `expand` on them in
+ * that order, so that the search is breadth-first and `runTo` finds a shortest run.
  */
 export class StateGraph {
   readonly locals: LocalStates;
@@ -19,6 +23,7 @@ export class StateGraph {
   /** The state from which each state was first reached, or −1 for the initial state. */
   readonly #parents = new IntList();
   readonly #requested: ReadonlySet<string>;
+  /** Reusable buffers for the current state and its successor. */
   readonly #row: Int32Array;
   readonly #next: Int32Array;
   /** The number of transitions, counted when their source state is expanded. */

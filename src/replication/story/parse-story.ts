@@ -55,6 +55,7 @@ interface StoryData {
   readonly steps: readonly StepData[];
 }
 
+/** For example, `{"crash": 1}`, `{"deliver": "all"}` or `{"request": "a1 x=5", "to": 0}`. */
 type StepData = { readonly [key: string]: number | string | MessageFilter };
 
 const readDocument = documentReader('replication', replicationSchema);
@@ -115,6 +116,7 @@ class StoryReader {
     const servers = Array.from({ length: cluster.servers }, (_, id) =>
       this.#server(states.get(id) ?? { server: id, path: [] }, chosen),
     );
+    // The servers whose promise is given in the file, rather than derived from their votes.
     const stated = new Set(
       this.#data.state?.flatMap((it) => (it.promised === undefined ? [] : [it.server])),
     );
@@ -123,7 +125,10 @@ class StoryReader {
     return this.#fail(start.code, this.#paths.get(start.at)!, start.message, start.hint);
   }
 
-  /** The chosen values. Within a slot range, the client's request numbers increase by one. */
+  /**
+   * The chosen values. Within a slot range, the client's request numbers increase by one, so
+   * `"4-6": "a1 x+=1"` puts a1, a2 and a3 in slots 4 to 6.
+   */
   #chosen(): Server['chosen'] {
     const all = Object.entries(this.#data.chosen ?? {}).flatMap(([key, text]) => {
       const path = ['chosen', key];
@@ -175,6 +180,7 @@ class StoryReader {
       );
     }
     const commands = waiting.map((text, i) => this.#command(text, [...path, 'waiting', i]));
+    // The server has executed the slots that it knows, up to the first gap.
     const machine = chosen
       .filter(({ slot }, i) => slot === i + 1)
       .reduce((it, { slot, value }) => execute(it, slot, value), EMPTY_MACHINE);
@@ -195,6 +201,7 @@ class StoryReader {
     return votes.sort((a, b) => a.slot - b.slot);
   }
 
+  /** The slots listed in `knows`, or else all chosen slots. `#chosen` must have run first. */
   #chosenKnownTo({ knows, path }: PlacedState, chosen: Server['chosen']): Server['chosen'] {
     const slots = knows?.flatMap((range, i) => {
       const at = [...path, 'knows', i];
@@ -259,6 +266,7 @@ class StoryReader {
     return value;
   }
 
+  /** Parses a value, and adds it to `#requests` unless it is a no-op. */
   #value(text: string, path: Path): SlotValue {
     const value = parseValue(text);
     if (value === undefined) {

@@ -30,6 +30,7 @@ export interface EventReader {
 /** Reads native events, or the events that the header's mapping describes. */
 export function eventReader(header: TraceHeader, skipped: SkippedLines): EventReader {
   const { shapes, validate } = header.protocol === 'raft' ? RAFT : PAXOS;
+  // A shape lists an event's fields. Raft's opt-in events are mapped only if the header has them.
   const mappedShapes = header.protocol === 'raft' ? mappedRaftFields(header) : shapes;
   const mapper = new Mapper(header.mapping ?? {}, mappedShapes);
   const readNative: EventReader['read'] = (record) => {
@@ -44,8 +45,10 @@ export function eventReader(header: TraceHeader, skipped: SkippedLines): EventRe
     const value = exactValue(record);
     const name = mapper.nameIn(value);
     const found = name === undefined ? undefined : mapper.eventIn(value, name);
+    // In etcd's text log, a vote's line also gives the voter's last entry.
     const event = found && record.parser ? withVoterLog(found, record.text) : found;
     if (event === undefined) skipped.add(record.value, name, record.line);
+    // Remember to warn that an unquoted command, as in `cmd=set x=5`, may have been cut short.
     if (mapper.ambiguousKey) skipped.cutCommand ??= { line: record.line, key: mapper.ambiguousKey };
     const other = otherProtocolError(header, record, name ?? '', event !== undefined);
     if (other || event === undefined) return other;
@@ -134,6 +137,8 @@ function otherProtocolError(
   name: string,
   isEvent: boolean,
 ): Invalid | undefined {
+  // A header that names Multi-Paxos explicitly may map Raft's terms. If Multi-Paxos is only the
+  // default, a mapped line is still rejected when it looks like a Raft vote.
   if (protocol === 'multi-paxos' && isEvent) return undefined;
   const markers = protocol === 'raft' ? PAXOS_MARKERS : isEvent ? VOTE_MARKERS : RAFT_MARKERS;
   const marker = markers.find((it) => it.name.test(name));
@@ -153,6 +158,7 @@ function otherProtocolError(
   );
 }
 
+/** The field names up to this depth, including those written as `key=` or `key:` in a string. */
 function keysOf(value: unknown, levels: number): readonly string[] {
   if (levels === 0 || value === null) return [];
   if (typeof value === 'string') return value.match(/\b\w+(?="?[=:])/g) ?? [];

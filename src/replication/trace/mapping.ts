@@ -16,7 +16,11 @@ import {
 type Entries = Readonly<Record<string, unknown>>;
 type Getter = (line: unknown) => unknown;
 
-/** Translates lines in a user's own log format into protocol events. */
+/**
+ * Translates lines in a user's own log format into protocol events. A field's source says where to
+ * find it in a line: a path such as `msg.term`, or a template such as `{round}.{node}`. A report is
+ * an item in a promise's `accepted` list, which is the only field with nested fields.
+ */
 export class Mapper {
   /** The first unmapped key that terminated an unquoted command, as `x` does in `cmd=set x=5`. */
   ambiguousKey: string | undefined;
@@ -71,8 +75,10 @@ export class Mapper {
     return fields.get(`${kind}.${field}`) ?? fields.get(field) ?? field;
   }
 
+  /** Builds the function that extracts these fields from a line, for one kind of event. */
   #readerOf(kind: string, fields: readonly string[]): (line: unknown) => Entries {
     const sources = [this.mapping.event ?? '', ...fields.map((it) => this.#sourceOf(kind, it))];
+    // In `key=value` text, the mapped keys help to find where an unquoted command ends.
     const bounds: CommandBounds = {
       keys: new Set(sources.flatMap((source) => source.match(/\w+/g) ?? [])),
       onDoubt: (key) => {
@@ -132,11 +138,12 @@ export class Mapper {
 
 const PLACEHOLDER = /\{([^{}]*)\}/;
 
-/** Compiles a path such as `a.b`, or a template such as `{a}.{b}`, into a getter. */
+/** Compiles a path or a template into a getter. `lastField` reads a path's last key. */
 function getterOf(source: string, lastField = fieldIn): Getter {
   const keys = source.split('.');
   const last = keys.pop()!;
   if (!PLACEHOLDER.test(source)) return (line) => lastField(keys.reduce(fieldIn, line), last);
+  // Splitting leaves the literal text at even indexes, and the placeholders at odd ones.
   const parts = source
     .split(PLACEHOLDER)
     .map((part, i): Getter => (i % 2 ? getterOf(part, lastField) : () => part));

@@ -67,7 +67,13 @@ export function parseHeader(bytes: Uint8Array): HeaderResult {
   };
 }
 
-/** Reads a trace of either protocol: splits it into records, maps them to events, checks those. */
+/**
+ * Reads a trace of either protocol: splits it into records, maps them to events, checks those. Call
+ * `write` with each chunk until it returns a result, and call `end` if it never does.
+ *
+ * The header comes from the settings or the first record, and selects the verifier. An etcd trace
+ * needs no header, and is recognised by its first event.
+ */
 export class TraceReader implements Reader<ReadTrace> {
   readonly limit = Number.POSITIVE_INFINITY;
   readonly skipped = new SkippedLines();
@@ -80,6 +86,7 @@ export class TraceReader implements Reader<ReadTrace> {
   halt: Halt | undefined;
   /** Remarks on the lines that were skipped before the check stopped. */
   remarksAtHalt: readonly string[] | undefined;
+  /** Raft only: looks for logging mistakes that would explain a fault, to give a better hint. */
   #mistakes: UsageMistakes | undefined;
   #eventReader: EventReader | undefined;
   /** Used to skip repeated headers, because each of several concatenated files may have one. */
@@ -121,6 +128,7 @@ export class TraceReader implements Reader<ReadTrace> {
     if (this.halt) return this.#verdict(this.halt, true);
     const cutOff = this.#records.end();
     if (this.#firstRecordError) return this.#firstRecordError;
+    // A truncated last record is only an error if no event precedes it.
     if (cutOff && !this.#hasEvents) return cutOff;
     if (this.verifier) {
       this.#stopAt(this.verifier.order.end());
@@ -141,6 +149,7 @@ export class TraceReader implements Reader<ReadTrace> {
     return advice === undefined ? FIRST_LINE : `${FIRST_LINE}; ${advice}`;
   }
 
+  /** Handles one record. Here and in the methods that it calls, undefined means "keep reading". */
   #take(record: LogRecord): ReadTrace | undefined {
     if (record.text === this.#headerText) return void this.#mistakes?.starts.banner(record.line);
     const { header } = this;
@@ -155,6 +164,7 @@ export class TraceReader implements Reader<ReadTrace> {
   #read(record: LogRecord): ReadTrace | undefined {
     if (this.#eventReader === undefined) return this.#readHeader(record);
     const logged = this.#eventReader.read(record);
+    // The record is either not an event, or a malformed one.
     if (logged === undefined || 'kind' in logged) return logged;
     this.#hasEvents = true;
     this.#mistakes?.observe(logged.event as RaftEvent, record.line);
@@ -166,6 +176,7 @@ export class TraceReader implements Reader<ReadTrace> {
     return keepsReading ? undefined : this.#verdict(halt, false);
   }
 
+  /** Skips a line that may precede an etcd trace. Keeps the first error in case none follows. */
   #skipWhileAwaitingEtcd(record: LogRecord): Invalid | undefined {
     this.#firstRecordError ??= this.#read(record) as Invalid;
     this.skipped.addText(record.line);
@@ -178,6 +189,7 @@ export class TraceReader implements Reader<ReadTrace> {
       { kind: 'value', value, at: (path) => fieldPosition(record, path) },
       this.#missingHeaderHint,
     );
+    // Such a header is well-formed, but describes an unsafe system.
     if (wrong?.code === 'trace.quorums-disjoint')
       return { kind: 'broken', diagnostic: { ...wrong, hint: TRACE_RULES[wrong.code] } };
     if (wrong) return toInvalid(wrong);

@@ -37,6 +37,9 @@ interface OpenObject {
  * Splits a log into records: JSON objects (one per line, multi-line or in an array) or lines that a
  * parser matches. Other text and a truncated last object are skipped. A damaged event anywhere else
  * is an error, because later events may depend on it.
+ *
+ * Call `line` for each line, `flush` after each chunk, and `end` last. Records go to `take`, and
+ * skipped text to `takeText`. Stop reading when a method returns an error or a result from `take`.
  */
 export class RecordSplitter<Result> {
   #parsers: readonly RegExp[] = [];
@@ -59,6 +62,7 @@ export class RecordSplitter<Result> {
   /** Applies a mapping to the lines that follow. */
   use({ parser = [], event = 'event' }: TraceMapping = {}): void {
     this.#parsers = [parser].flat().map((source) => new RegExp(source));
+    // The top-level field that holds the event name, such as `msg` for `msg.type` or `{msg.type}`.
     const key = /[^{}.]+/.exec(event)?.[0] ?? event;
     this.#isDamaged = damagedJsonTest(key);
     this.#keys = [`"${key}"`, `'${key}':`, `{${key}:`, `{ ${key}:`];
@@ -67,6 +71,7 @@ export class RecordSplitter<Result> {
   line(bytes: Uint8Array, line: number): Result | Invalid | undefined {
     const text = readableText(bytes);
     if (this.#open === undefined) this.#decodingError = undefined;
+    // Fast path for the usual case of one JSON object per line.
     if (this.#open === undefined && this.#parsers.length === 0 && isSingleObject(text)) {
       const value = parseQuickly(bytes, MAX_LINE_BYTES) as object | undefined;
       if (value) return this.take({ value, line, column: 1, text, parser: undefined });
@@ -87,6 +92,7 @@ export class RecordSplitter<Result> {
   flush(): Result | Invalid | undefined {
     const lines = this.#unparsed.splice(0);
     for (const [i, parsed] of parseLines(this.#parsers, lines).entries()) {
+      // `parsed` is a record, an error, or undefined if no parser matches the line.
       const result = parsed && ('kind' in parsed ? parsed : this.take(parsed));
       if (result) return result;
       if (parsed) continue;
@@ -133,14 +139,18 @@ export class RecordSplitter<Result> {
     const rest = text.slice(from);
     if (/^\{\s*(?:"|$)/.test(rest)) return from;
     if (/^(?:#|\/\/)/.test(rest)) return undefined;
+    // Without an event key, this is plain text unless it looks like a damaged event.
     if (!this.#keys.some((key) => rest.includes(key)))
       return this.#isDamaged(rest) ? from + Math.max(0, rest.indexOf('{')) : undefined;
+    // Skip a logger's prefix, as in `12:00 INFO {"event":…}`. Text that has the key or follows
+    // another record is not a prefix, so return its start and let the caller report the error.
     const brace = rest.search(/\{\s*"/);
     const isAfterKey = this.#keys.some((key) => rest.lastIndexOf(key, brace) >= 0);
     const isAtLineStart = from === afterSeparators(text, 0);
     return brace < 0 || isAfterKey || !isAtLineStart ? from : from + brace;
   }
 
+  /** Keeps an unfinished object for the next line, or rejects it. `how` comes from `scan`. */
   #leaveOpen(open: OpenObject, how: 'open' | 'cut' | 'damaged'): Invalid | undefined {
     if (open.text.length > MAX_LINE_BYTES) return toInvalid(tooLong(open.at));
     // A line that ends with a brace is missing a quote rather than truncated.
@@ -150,13 +160,16 @@ export class RecordSplitter<Result> {
     return undefined;
   }
 
+  /** Adds a line to the open object. If the line cannot belong to it, the object was cut off. */
   #continueObject(open: OpenObject, clean: CleanLine, line: number): Result | Invalid | undefined {
     const { text, offset } = clean;
     const indent = text.search(/\S/);
     const startsNextRecord =
       text.startsWith('{"event"', indent) || (indent <= open.indent && text[indent] === '{');
     const end = open.isCut || startsNextRecord ? 'damaged' : open.scanner.scan(text, 0);
+    // Spaces replace the prefix that `cleanLine` removed, so that errors keep their columns.
     const part = `\n${' '.repeat(offset)}${typeof end === 'number' ? text.slice(0, end) : text}`;
+    // A line that starts with a quote or a closing brace was meant as part of the object.
     if (end === 'damaged' && !/^\s*["}]/.test(text)) return this.#afterCut(open, text, line);
     open.text += part;
     if (typeof end !== 'number') return this.#leaveOpen(open, end);
@@ -164,6 +177,7 @@ export class RecordSplitter<Result> {
     return this.#complete(open.text, open.at) ?? this.#objects(clean, line, end);
   }
 
+  /** Handles a line after a cut-off object. Text is skipped, but another record is an error. */
   #afterCut(open: OpenObject, text: string, line: number): Invalid | undefined {
     open.isCut = true;
     const start = afterSeparators(text, 0);

@@ -84,6 +84,7 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
   const details = why
     ? [...reasoning(proven), ...(isBound ? [randomisedBoundText(model, links)] : [])]
     : [];
+  // The verdict line has no full stop.
   const lines = [result.slice(0, -1), ...meaning, ...(why ? ['', ...details] : [])];
   return {
     ...acceptedAnswer(file, lines, {
@@ -139,7 +140,10 @@ function rejectionSummary({ code }: Diagnostic, validLinks: number): string {
   return 'the chain does not meet the requirements';
 }
 
-/** The answer for a chain that was checked to its end. `diagnostics` explain its errors. */
+/**
+ * The answer for a chain that was checked to its end. `diagnostics` explain its errors, `more`
+ * counts the errors that are not listed, and `right` counts the valid links.
+ */
 export function allFaultsAnswer(
   file: string,
   { model, more, links, right }: FaultyChain,
@@ -170,6 +174,8 @@ function brokenLink(
   const pair = [before, execution] as const;
   const lineAt = (line: number): string | undefined => style.sourceLine?.(file, line);
   const names = typedLink(pair, diagnostic.at?.line ?? 0, lineAt, first);
+  // With uniform agreement or deadlines, it also matters when a process decides, so a table of
+  // views would not explain the error.
   if ('standings' in fault && hasMoreWitnesses(model)) {
     const shown = 'witness' in fault ? [fault.standings[fault.witness]!] : fault.standings;
     const reasons = shown.map((it) => `  ${whyNoWitness(model, pair, it, first)}.\n`).join('');
@@ -224,6 +230,7 @@ function rowsAround(rows: readonly Cell[][], at: number): readonly Cell[][] {
   ];
 }
 
+/** `told` means that a message arrives in both executions, but its sender's views differ. */
 function remarkOn({ cause }: FirstDifference, first: number): Cell {
   const contentNote =
     cause.kind === 'told' ? `: the content of p${cause.sender + first}'s message` : '';

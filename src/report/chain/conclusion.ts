@@ -17,7 +17,11 @@ import { capitalize } from '../../text/capitalize.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
 
-/** An accepted chain, or a proof that expands to one. `shard` is set for part of a chain. */
+/**
+ * An accepted chain, or a proof that expands to one. `shard` is set for part of a chain. Only a
+ * proof has `cases` (of its lemmas), and only a chain merged from separately checked shards has
+ * `results`.
+ */
 export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   readonly shard?: Shard | undefined;
   /** Whether to state a bound for crashes as one for Byzantine failures. */
@@ -179,6 +183,10 @@ export function shortestChainCorollaries(model: Model, links: number): readonly 
   ];
 }
 
+/**
+ * The corollaries as JSON. `unanimous` is the length of a shortest chain from all inputs 0 to all
+ * inputs 1 if its ends may have failures.
+ */
 export function shortestData(model: Model, links: number, unanimous?: number): object {
   const exactForWeakValidity = areBoundsTight(model);
   return {

@@ -91,6 +91,7 @@ function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Pic
   for (let step = stepAt(0); step; ) {
     const next = stepAt(shown.length + 1);
     cells.push(stripCell(step, shown.at(-1), next, options));
+    // Repeat the execution, without its link, to start the next row.
     if (breaks.has(shown.length))
       cells.push(stripCell({ ...step, relation: undefined }, undefined, next, options));
     yield shown.push(step);
@@ -125,6 +126,7 @@ function withEarlyDecisions(step: DrawnStep, excerpt: Excerpt, i: number, value 
     const after = log.findIndex(
       (it) => it.kind === 'compute' && it.round === decisionRounds.get(p),
     );
+    // The decision follows that round's computation, or the first event if there is none.
     return log.toSpliced(Math.max(0, after) + 1, 0, { kind: 'decide', value });
   });
   return { ...step, run: { ...step.run, events } };
@@ -180,6 +182,7 @@ function connectedPair(
     }),
   );
   const title = shown.map(({ name }) => name).join(' ≈ ');
+  // `required` is set if validity contradicts the decision that the chain has carried here.
   const proven = shown[1]!.decision?.required === undefined ? '' : `, so ${impossibility(model)}`;
   const caption = `A chain of similar executions connects the two${proven || '.'}`;
   const remarks = positions.flatMap((at) => longName(steps[at]!));
@@ -282,6 +285,7 @@ export function linkPicture(
 ): Picture {
   const comparison = compare(model, ...executions);
   const reason = linkReason(comparison);
+  // The process whose view is highlighted. It is pinned so that it is drawn even if n is large.
   const viewer = options.highlight ?? relation.witness;
   const pinned = viewer === undefined ? [] : [viewer];
   const diagrams = linkDiagrams({

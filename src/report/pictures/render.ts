@@ -47,6 +47,10 @@ export type PictureFormat = (typeof PICTURE_FORMATS)[number];
  */
 export interface Rendering {
   readonly format: PictureFormat;
+  /**
+   * A `plain` number of text columns or pixels, a `length` in points, or a `tex` expression such as
+   * `0.8\textwidth`, which only TeX can evaluate.
+   */
   readonly width?: PictureWidth | undefined;
   readonly scale?: number | undefined;
   readonly standalone?: boolean | undefined;
@@ -71,6 +75,7 @@ export type { Drawable };
 export function render(original: Drawable, given: Rendering): string {
   const captioned = given.caption === false ? withoutCaption(original) : original;
   const drawn = given.title === undefined ? captioned : withoutTitle(captioned);
+  // Phase diagrams (`lanes`) show their own title, and space-time diagrams (`cells`) may do so.
   const defaultTitle =
     'lanes' in drawn || ('cells' in drawn && drawn.showsTitle) ? drawn.title : undefined;
   const title =
@@ -232,7 +237,7 @@ function fitFigure(layOut: LayOut, rendering: Rendering): { figure: Figure; scal
   return found;
 }
 
-/** The maximum width in figure units. */
+/** The maximum width in figure units. A unit is a pixel in SVG, and `UNIT` points in TikZ. */
 function maxWidthOf({ width, format }: Rendering): number | undefined {
   if (width?.kind === 'plain') return width.value;
   if (format === 'tikz') return (width?.kind === 'length' ? width.points : TEXT_COLUMN) / UNIT;

@@ -104,6 +104,7 @@ export function judgementAnswer(judgement: Judgement, given: JudgementRemarks): 
     why,
     reproduceMalformed,
   };
+  // Vacuous means that no execution reaches one of the algorithm's `sometimes` checks.
   const outcome = isVacuous(judgement) || judgement.kind === 'refuted' ? 'fails' : 'incomplete';
   return {
     outcome: succeeds ? 'holds' : outcome,
@@ -134,6 +135,7 @@ export function isSuccess(
   );
 }
 
+/** The verdict as a single paragraph, which is a diagnostic unless the judgement succeeds. */
 function judgementFinding(judgement: Judgement, source: string, succeeds: boolean): Finding {
   const { algorithm, model, problem } = judgement;
   if (judgement.kind === 'refuted') {

@@ -25,6 +25,7 @@ const MAX_ROWS = 20;
 
 /**
  * Size limits for a text diagram, so that a round fits on a line and the diagram on a few screens.
+ * `slots` limits the number of possible messages, n² per round.
  */
 const MAX_DRAWN = { n: 20, slots: 4000 };
 

@@ -27,6 +27,10 @@ import { scopeOf } from './judgement.js';
 /*
  * Builds the `sameview/refutation` and `sameview/run-result` documents. Executions are written in
  * execution notation, and every count of executions, links or states is a string, however small.
+ *
+ * Some field names need explaining: `again` is the command that reproduces a result, `told`
+ * describes what Byzantine processes sent, and `forgeries` says which of their messages were tried.
+ * `tipping` is the link of the chain at which the decision changes.
  */
 
 /** @param reproduceCommand returns the command that reproduces a counterexample */
@@ -196,6 +200,7 @@ function refutedData(refuted: Refuted, reproduceCommand: (refuted: Refuted) => s
         execution: formatExecution(trials.worst.execution),
       },
     },
+    // A string means that no smaller n or f was asked for, or that none was found.
     smallest:
       typeof smallest === 'string'
         ? undefined
@@ -229,6 +234,7 @@ function foundAfter(found: Refuted['found']): object | undefined {
   return coverageData(found.method === 'random' ? { ...found, kind: 'random' } : found.coverage);
 }
 
+/** How much was searched: `merged` states, `each` execution in turn, or `random` executions. */
 function coverageData(coverage: NotFound['looked']): object {
   switch (coverage.kind) {
     case 'merged': {

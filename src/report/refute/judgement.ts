@@ -101,7 +101,10 @@ function refutedParagraphs(refuted: Refuted, style: Style, extras: Extras): read
   ];
 }
 
-/** Such a suggestion comes first, because the counterexample may answer the wrong question. */
+/**
+ * Such a suggestion comes first, because the counterexample may answer the wrong question. The
+ * exception, `own-message`, is a hint about the code: a process does not receive its own message.
+ */
 function isAboutOptions(suggestion: OptionSuggestion): boolean {
   return suggestion !== 'own-message';
 }
@@ -165,6 +168,8 @@ function briefScope({ model, addsMessages = false, forgeries }: Judgement): read
 /** States the limits of the model, because a real network may behave worse than the model. */
 export function scopeOf({ model, addsMessages = false, forgeries }: Judgement): readonly string[] {
   const { proof, search } = caveatsOf(model, addsMessages, forgeries);
+  // With Byzantine failures, `proof` starts with the sentences of `search`, which say what was
+  // tried. What was not tried goes right after them.
   return proof.toSpliced(search.length, 0, ...(forgeries ? uncoveredWords(forgeries, model) : []));
 }
 

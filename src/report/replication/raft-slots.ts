@@ -31,6 +31,7 @@ export function raftSlots(
   verdict: RecordedTrace['verdict'],
   title: string,
 ): SlotHistory {
+  // The history keeps only recent moments. `before` has the servers' states before those.
   const { moments, before, violation: wrong } = history;
   const state = history.state!;
   const violationIndex = wrong && 'index' in wrong.event ? wrong.event.index : undefined;
@@ -75,6 +76,7 @@ class RaftGrid {
     this.#statuses = Array.from(state.servers, () => '');
   }
 
+  /** Records a server's new state, and returns its changed cells. Call it before `statuses`. */
   update(name: string, status: RaftServerState): readonly Learned[] {
     const server = this.state.servers.get(name)!.id;
     const words = statusText(status, this.#isHidden(status.log.index));
@@ -108,6 +110,7 @@ function cellOf(
   { log, committed, executed }: RaftServerState,
   index: number,
 ): SlotState {
+  // Without "append" events, an entry is only known from its execution.
   if (!state.hasEntries && index <= executed)
     return { kind: 'executed', value: cellText(state.valueAt(log, index)) };
   const entry = log.at(index);

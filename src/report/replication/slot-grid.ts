@@ -123,6 +123,7 @@ function columnsOf({ names, steps }: SlotHistory, maxColumns: number): readonly 
     columns.push({ from: slot, to: slot, isSummary: false });
   }
   summarizeThrough(lastSlot);
+  // Phase 1 also covers all future slots, which get a last, open-ended column.
   if (steps.some((it) => it.asked)) summarizeThrough(Number.POSITIVE_INFINITY);
   return columns;
 }
@@ -183,6 +184,7 @@ class Logs {
   }
 }
 
+/** A range is `executed` if all its slots are, `unknown` if all are, and otherwise `omitted`. */
 function summaryOf(log: ReadonlyMap<number, SlotState>, from: number, to: number): SlotCell {
   let [known, executed] = [0, 0];
   for (const [slot, { kind }] of log) {

@@ -121,6 +121,11 @@ export function slotsByStage(story: Story, found: StoryOutcome): SlotHistory {
   return storyHistory(story, steps, found.violation);
 }
 
+/**
+ * The stages of a segment, in the order shown. `failure` is a crash or recovery. `reported`, `gap`
+ * and `command` are phase 2 for a value from a promise, a no-op and a client command. `news` has
+ * the phase-2 events without a proposal in the segment's ballot, such as a late notification.
+ */
 const STAGES = ['failure', 'phase 1', 'reported', 'gap', 'command', 'news', 'execute'] as const;
 type Stage = (typeof STAGES)[number];
 
@@ -133,6 +138,7 @@ interface StagedEvent {
 /** Splits the events into segments at every ballot change, crash and recovery. */
 function segmentsOf({ events }: StoryOutcome): readonly (readonly StagedEvent[])[] {
   const segments: StagedEvent[][] = [[]];
+  // Why each value was proposed, so that accepting and learning it fall in the same stage.
   const reasons = new Map<string, ProposalReason['kind']>();
   let current: ReturnType<typeof segmentKeyOf>;
   for (const { transition } of events.filter((it) => it.kind === 'action'))

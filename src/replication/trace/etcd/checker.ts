@@ -10,6 +10,12 @@ import type { TraceSummary, TraceVerifier } from '../verifier.js';
 import { EtcdDurability } from './durability.js';
 import type { EtcdEvent } from './event.js';
 
+/*
+ * Lines pass through `ReadyOrder` to `EtcdChecker`, which translates them for `RaftChecker`. In an
+ * etcd event, `nid` is the server, `log` is its last index, and `conf` lists its voters (two sets
+ * during joint consensus). `InitState` is a start or restart, and `Replicate` is a leader's append.
+ */
+
 /** Creates a checker for an etcd-io/raft trace. */
 export function etcdVerifier(header: TraceHeader, history?: RaftHistory): TraceVerifier<EtcdEvent> {
   const checker = new EtcdChecker(header, history);
@@ -30,7 +36,8 @@ class ReadyOrder implements EventOrder<EtcdEvent> {
   readonly #awaitingReady = new Map<string, Logged<EtcdLine>[]>();
   readonly #backlog = new Backlog();
   /**
-   * False if `Ready` was filtered out. Once a message arrives, lines then take effect immediately.
+   * Whether the trace has `Ready` lines. They are assumed to be filtered out if a receipt or a new
+   * leader comes first, and lines then take effect immediately. Undefined until this is known.
    */
   #logsReady: boolean | undefined;
 
@@ -121,6 +128,7 @@ class EtcdChecker {
     return this.#checker.summary;
   }
 
+  /** The earliest restart that lost durable entries which its server has not received again. */
   get firstLoss(): EtcdDurability['loss'] {
     const losses = [...this.#durability.values()].flatMap(({ loss }) => loss ?? []);
     return losses.sort((a, b) => a.line - b.line)[0];
@@ -158,6 +166,7 @@ class EtcdChecker {
     );
   }
 
+  /** etcd responds only after writing, so a received response proves its sender's write. */
   #receive({ name, msg }: EtcdEvent): Iterable<RaftEvent> {
     if (!/^Receive.*Response$/.test(name) || msg?.from === undefined) return [];
     this.#logsReceipts = true;
@@ -215,6 +224,7 @@ function* persistAll({ name, log, disk }: RaftServer): Generator<RaftEvent> {
   if (disk!.pending.length > 0) yield { event: 'persist', server: name, index: log.index };
 }
 
+/** The Raft events that bring the checker's `raftServer` up to date with a traced line. */
 function* eventsOf(
   state: RaftState,
   raftServer: RaftServer,

@@ -15,7 +15,9 @@ import type { PaxosContext, TraceState } from './state.js';
 
 /*
  * The rules for learning and executing values, recovery and snapshots in a Multi-Paxos trace. An
- * `earlyFault` is one that a later line from another server could still resolve.
+ * `earlyFault` is one that a later line from another server could still resolve. Fields such as
+ * `chosenIn` hold line numbers. `server.executed` is the last slot that a server has executed,
+ * which `server.reach` sets, and `state.executed` is the highest slot that any server has executed.
  */
 
 /** A server learns a slot's chosen value. A quorum must already have accepted that value. */

@@ -15,6 +15,10 @@ import { beforeFirst, type PaxosContext } from './state.js';
  * The rules for "prepare" and "promise" events in a Multi-Paxos trace. Each check returns the rule
  * that the event breaks, or else records the event. An `earlyFault` is one that a later line from
  * another server could still resolve.
+ *
+ * A `range` is the slots that an event covers: `slots`, plus `from` and above. A ballot remembers
+ * the first such event in each slot, which `find(range)` looks up. A server remembers its highest
+ * ballot in each slot, and `over(range)` returns the highest of those.
  */
 
 /**
@@ -53,6 +57,7 @@ export function claimBallot(
   const wrong = server.lacksRole('proposer');
   if (wrong) return wrong;
   const rival = ballot.uses.find(range, ({ id }) => id !== server.id);
+  // A ballot such as `5.p1` names its owner. Otherwise `ownerId` is −1, and its first user owns it.
   const owner = ballot.ownerId < 0 ? (rival ?? server).id : ballot.ownerId;
   if (owner === server.id) return void ballot.uses.add(range, { id: owner, line });
   const other = state.names[owner];
@@ -70,7 +75,11 @@ function lowerBallotFault({ server, ballot, range }: PrepareContext): TraceFault
   return fault('trace.ballot-not-higher', ['ballot'], message);
 }
 
-/** An acceptor may promise more slots than it was asked for, but must have been asked for one. */
+/**
+ * Rejects a "prepare" that another server has already promised without being asked. An acceptor may
+ * promise more slots than it was asked for, but must have been asked for one (`isAnswer`). This can
+ * only be checked if the servers' lines are in causal order (`isOrdered`).
+ */
 function latePrepareFault({
   state,
   server,
@@ -134,6 +143,10 @@ interface PromiseContext extends PaxosContext {
   readonly reported: Map<number, BallotRecord>;
 }
 
+/**
+ * Checks the promise's report number `i`, and updates `reported`. The server must have accepted
+ * that proposal, unless it is chosen, in which case the server may have learned it.
+ */
 function checkReport(
   context: PromiseContext,
   report: ReportedProposal,

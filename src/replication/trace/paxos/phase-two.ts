@@ -10,7 +10,8 @@ import type { PaxosContext } from './state.js';
 /*
  * The rules for "propose" and "accept" events in a Multi-Paxos trace. An `earlyFault` is one that a
  * later line from another server could still resolve. Fields such as `acceptedIn` hold line
- * numbers, where 0 means none yet.
+ * numbers, where 0 means none yet. `voters.promises` and `voters.accepts` are the quorum weights
+ * for phases 1 and 2. `isOrdered` means that lines from different servers are in causal order.
  */
 
 /** A proposer asks the acceptors to accept a value, or an acceptor accepts it. */
@@ -26,6 +27,7 @@ export function checkPhaseTwo(
   if ('code' in slot) return slot;
   const voting = { state, server, line, event, ballot, slot };
   if (event.event === 'accept') return outdatedFault(voting) ?? accept(voting);
+  // This slot alone, with no open-ended part.
   const range = { slots: [event.slot], from: Number.POSITIVE_INFINITY };
   return claimBallot(context, ballot, range) ?? propose(voting, event.promises);
 }
@@ -92,6 +94,7 @@ function addVote(
 function afterCrashFault(context: PhaseTwoContext): TraceFault | undefined {
   const { state, server, event, ballot } = context;
   if (server.crashedIn === 0 || state.areProposersStable) return undefined;
+  // A "prepare", "propose" or "promise" for this slot shows that the ballot had begun.
   const coverages = [ballot.uses, ...(state.isOrdered ? ballot.promises.values() : [])];
   const lines = coverages.flatMap((coverage) => coverage.at(event.slot)?.line ?? []);
   if (!lines.some((line) => server.hasCrashedSince(line))) return undefined;
@@ -181,9 +184,12 @@ function whyUnsafe(context: PhaseTwoContext, members?: readonly string[]): Trace
     : [...ballot.promises.keys()].filter((id) => hasPromised(context, id));
   if (weigh(promised) < voters.promises) return lacksQuorum(context, promised, voters);
   if (slot.proposals.length === 0) return undefined;
+  // Every cited promise counts. Without `members`, the proposer may have used any quorum.
   const quorumWeight = members ? weigh(promised) : voters.promises;
   const reports = promised.map((id) => slot.acceptedBy(id, ballot));
+  // Any value is safe if a quorum has accepted nothing in a lower ballot.
   if (weigh(promised.filter((_, i) => !reports[i])) >= quorumWeight) return undefined;
+  // Otherwise the value needs a vote such that a quorum reports nothing higher.
   const isHighestOfQuorum = (it: ProposalRecord): boolean =>
     weigh(promised.filter((_, i) => !reports[i] || !it.ballot.isBelow(reports[i].ballot))) >=
     quorumWeight;

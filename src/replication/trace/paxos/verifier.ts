@@ -16,9 +16,14 @@ import { TraceChecker } from './checker.js';
 import { TRACE_RULES } from './rules.js';
 import { UnknownReports } from './unknown-reports.js';
 
-/** Checks a Paxos trace. `kept` collects the events that follow the rules. */
+/**
+ * Checks a Paxos trace. `kept` collects the events that follow the rules. By default, lines are
+ * checked as written. The header's `order` may say that only each server's own lines are in order
+ * (`servers`), or that messages were logged on arrival (`received`).
+ */
 export function paxosVerifier(header: TraceHeader, kept?: TraceEvent[]): TraceVerifier<TraceEvent> {
   const checker = new TraceChecker(header);
+  // A log in the user's own format may never show what promises report. This wrapper allows that.
   const reports = header.mapping && new UnknownReports(checker);
   const check: CheckEvent<TraceEvent> = (event, line) => {
     const broken = (reports ?? checker).push(event, line);
@@ -99,7 +104,8 @@ const PHASES = ['prepare', 'promise', 'propose', 'accept'];
 /**
  * Orders messages that were logged on arrival. Messages can overtake each other, so the log does
  * not show the order in which they were sent. A correct acceptor's ballot never decreases, so a
- * correct run stays correct when sorted by ballot. Local events follow in log order.
+ * correct run stays correct when sorted by ballot. Local events follow in log order. `add` only
+ * collects the events, and `end` checks them.
  */
 class ReceiptOrder implements EventOrder<TraceEvent> {
   readonly #ballots = new Map<BallotName, Message[]>();
@@ -150,7 +156,11 @@ class ReceiptOrder implements EventOrder<TraceEvent> {
     return this.#ballots.get(ballot)!;
   }
 
-  /** A late promise may report a proposal of its own ballot, so one pass is not always enough. */
+  /**
+   * A late promise may report a proposal of its own ballot, so one pass is not always enough.
+   * Messages whose cause may still follow (`isEarly`) are retried for as long as a pass makes
+   * progress.
+   */
   #checkBallot(messages: readonly Message[], passes = MAX_PASSES): Halt | undefined {
     const waiting: Message[] = [];
     let first: Halt | undefined;
@@ -167,6 +177,10 @@ class ReceiptOrder implements EventOrder<TraceEvent> {
     return { ...first, fault: { code: 'trace.order', path: [], message } };
   }
 
+  /**
+   * Skips an inferred acceptance if the server has already accepted that proposal, or it is chosen.
+   * A fault in an inferred acceptance points at the report that it came from.
+   */
   #checkMessage(message: Message): Halt | undefined {
     const { event, report } = message;
     if (report === undefined || event.event !== 'accept') return checkOrHalt(this.check, message);
@@ -178,6 +192,7 @@ class ReceiptOrder implements EventOrder<TraceEvent> {
 
 const MAX_PASSES = 100;
 
+/** The sort key within a ballot. Inferred acceptances come last. */
 function phaseOf({ event, report }: Message): number {
   return report === undefined ? PHASES.indexOf(event.event) : PHASES.length;
 }

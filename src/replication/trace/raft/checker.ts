@@ -54,10 +54,15 @@ export class RaftChecker {
     this.history?.add(this.state, event, line, broken !== undefined);
     if (broken) return notingAssumedLoss(broken, server);
     this.#events++;
+    // Count a term when a server enters it.
     if (server.termIn === line) this.#terms.add(server.term);
     return undefined;
   }
 
+  /**
+   * The summary uses Paxos terms: a slot is an index, a ballot is a term, and chosen means
+   * committed. Without "append" events (`hasEntries`), executed entries also count as committed.
+   */
   get summary(): TraceSummary {
     const { servers, root, committed, hasEntries } = this.state;
     const executed = [...servers.values()].map((it) => ({ server: it.name, slot: it.executed }));
@@ -132,6 +137,7 @@ export function raftVerifier(header: TraceHeader, checker: RaftChecker): TraceVe
   const verifier = orderedVerifier(header, checker);
   return {
     ...verifier,
+    // A server may log its new commit index before the "install" that justifies it.
     order: new InstallFirst(checker.state, verifier.order),
     hint: (fault) => verifier.hint(fault) + parallelWriteHint(checker.state, fault),
     get unchecked() {

@@ -11,6 +11,8 @@ import { setWithoutMajority } from './voters.js';
 /*
  * The rules for "vote" and "lead" events in a Raft log. A server's log is represented by its last
  * entry. An `earlyFault` is one that a later line from another server could still resolve.
+ * `hasEntries` and `hasVotes` say whether the trace has "append" and "vote" events. Fields such as
+ * `termIn` and `logIn` hold the line on which the term or log was set.
  */
 
 /** A server grants its vote. */
@@ -124,6 +126,11 @@ function misstatesOwnLog(
   return fault('trace.log-forgotten', ['voterLastIndex'], message);
 }
 
+/**
+ * Checks that the candidate's log is at least as up to date as the voter's. It uses the last entry
+ * that the vote gives (`claimed`), or else the newest log that the candidate could have had
+ * (`bestPossible`). A claim must not exceed that log, and must be exact in a vote for oneself.
+ */
 function compareLogs(
   { state, server }: RaftContext,
   term: RaftTerm,
@@ -179,6 +186,7 @@ function secondLeaderFault({ name }: RaftServer, term: RaftTerm): TraceFault | u
   );
 }
 
+/** Leader completeness: a leader must have every entry committed in its term or earlier. */
 function lacksEntry({ state, server }: RaftContext, term: RaftTerm): TraceFault | undefined {
   const missing = state.committedBy(term, server.log.commonIndex(state.committed) + 1);
   if (missing === undefined) return undefined;

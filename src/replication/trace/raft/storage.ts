@@ -12,6 +12,10 @@ import { quorumsIntersect, sameVoters, showVoters, type VoterSets, voterSets } f
  * The rules for changes to a Raft server's log and voters. A log is represented by its last entry,
  * so `server.log.index` is its last index. An `earlyFault` is one that a later line from another
  * server could still resolve.
+ *
+ * `state.root` is the log with which every server starts. `server.disk` is undefined if every
+ * append is durable at once. `log.configuration` is the last entry that changes the voters, and
+ * `server.voters` overrides it after a "reconfigure" event.
  */
 
 type Append = RaftEventOf<'append'>;
@@ -21,8 +25,10 @@ export function checkAppend(context: RaftContext, event: Append): TraceFault | u
   const { state, server, line } = context;
   const { index, currentTerm } = event;
   const entryTerm = state.term(event.term);
+  // If the event omits the server's term, assume the lowest that it can be in.
   const latest = server.term.isBelow(entryTerm) ? entryTerm : server.term;
   const term = currentTerm === undefined ? latest : state.term(currentTerm);
+  // The first fault, or else the entry with this index and term, which is created if it is new.
   const entry =
     termDecreases(server, term, 'stores an entry', 'currentTerm') ??
     termOrGapFault(server, index, entryTerm, term) ??
@@ -135,6 +141,7 @@ function otherValueFault(
   return fault('trace.two-values-in-entry', ['value'], message);
 }
 
+/** An entry must follow the same entry as it did in the log of the leader that created it. */
 function logMatchingFault(
   server: RaftServer,
   { index, term, before }: RaftEntry,
@@ -189,6 +196,7 @@ function acknowledge(context: RaftContext, entry: RaftEntry): TraceFault | undef
   if (leader === undefined) return undefined;
   if (server.leads()) {
     leader.entries.set(entry.index, entry);
+    // After a crash that lost entries, keep the longer log so that `lostOwnEntries` can notice.
     if (!server.disk || server.log.has(leader.log)) leader.log = server.log;
     // Logging an old configuration change again does not restore its voters.
     if (entry === server.log.configuration) leader.voters = entry.voters!;
@@ -213,7 +221,11 @@ export function checkReconfigure(
   return advanceCommit(context);
 }
 
-/** Returns a fault if the leader may not create an entry with these voters now. */
+/**
+ * Returns a fault if the leader may not create an entry with these voters now. The previous change
+ * must be committed. Without joint consensus, the leader must also have committed an entry in its
+ * own term. The old and new quorums must always intersect.
+ */
 function unsafeChange(context: RaftContext, voters: VoterSets): TraceFault | undefined {
   const { state, server } = context;
   const tooEarly = (why: string): TraceFault =>

@@ -14,8 +14,10 @@ import type {
 export interface MergedStep {
   readonly server: number;
   /**
-   * The kind of message that the step sends, or another reaction. In an `arrival`, messages
-   * arrive and the server does nothing yet, or nothing any more.
+   * The kind of message that the step sends, or another reaction. In an `arrival`, messages arrive
+   * and the server does nothing yet, or nothing any more. In `lead`, a leader completes phase 1
+   * with nothing to propose. In `learn`, a server is told a chosen value, and in `ignore`, it does
+   * not act on a request.
    */
   readonly kind:
     | Topic['kind']
@@ -100,6 +102,10 @@ class Merger {
     this.#topics = topics;
   }
 
+  /**
+   * Call this in time order. A moment's received messages go to its first step. Each sent message
+   * comes from the step of the same kind, or else from the last step, or else from a resend.
+   */
   add({ server, received, events, sent }: Moment): void {
     const steps = new Map<Kind, MergedStep>();
     for (const event of events) {
@@ -116,7 +122,11 @@ class Merger {
     }
   }
 
-  /** The step that an event belongs to. A leader's answers to itself have no step of their own. */
+  /**
+   * The step that an event belongs to. A leader's answers to itself have no step of their own.
+   * Steps are named after the messages that they send, so a `propose` event belongs to an `accept`
+   * step, and an `accept` event to an `accepted` step.
+   */
   #stepForEvent(
     server: number,
     event: RecordedEvent,
@@ -138,6 +148,7 @@ class Merger {
       case 'lead':
         return step('lead', this.#takeArrivals(server, 'promise', ballot));
       case 'propose':
+        // Only the first step after phase 1 takes over the promises.
         if (latestInBallot('lead') ?? latestInBallot('accept')) return step('accept');
         return step('accept', this.#takeArrivals(server, 'promise', ballot));
       case 'accept':
