@@ -176,7 +176,8 @@ function nameInShell(reference: string): string {
   const { path, name } = readReference(reference, process.cwd());
   if (!isFile(path) || commandOf(reference)) return reference;
   const relativePath = relative(process.cwd(), resolve(path));
-  return `${relativePath.startsWith('..') ? relativePath : `./${relativePath}`}${name === undefined ? '' : `#${name}`}`;
+  const file = relativePath.startsWith('..') ? relativePath : `./${relativePath}`;
+  return `${file}${name === undefined ? '' : `#${name}`}`;
 }
 
 /** The options that reproduce an execution, since a command line cannot refer to test code. */

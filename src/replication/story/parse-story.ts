@@ -171,7 +171,8 @@ class StoryReader {
     const at = [...path, 'promised'];
     this.#paths.set(`promise of ${id}`, at);
     if (promised < highestAccepted) {
-      const message = `p${id} has accepted ballot ${highestAccepted}, but has promised only ${promised}`;
+      const message =
+        `p${id} has accepted ballot ${highestAccepted}, ` + `but has promised only ${promised}`;
       this.#fail(
         'story.vote-promise',
         at,

@@ -201,7 +201,8 @@ function ignoredVoteFault(context: PromiseContext, slotNumber: number): TraceFau
   if (mustReport === undefined || (reported && !reported.isBelow(mustReport.ballot)))
     return undefined;
   const hides = reported ? `reports ballot ${reported.name} but not` : 'does not report';
-  const how = `${hides} that it accepted ${showVote(mustReport.value, mustReport.ballot, slotNumber)}`;
+  const vote = showVote(mustReport.value, mustReport.ballot, slotNumber);
+  const how = `${hides} that it accepted ${vote}`;
   const line = mustReport.acceptedIn[id]!;
   return server.contradicts(line, 'trace.promise-hides-accepted', 'accepted', how);
 }

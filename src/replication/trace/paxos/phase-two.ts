@@ -200,7 +200,8 @@ function whyUnsafe(context: PhaseTwoContext, members?: readonly string[]): Trace
   const reporter = promised[reports.indexOf(highest)]!;
   const message =
     `${describeEvent(context)}, but the highest ballot reported to it is ${highest.ballot.name}: ` +
-    `${state.names[reporter]} accepted ${showValue(highest.value)} on line ${highest.acceptedIn[reporter]}`;
+    `${state.names[reporter]} accepted ${showValue(highest.value)} ` +
+    `on line ${highest.acceptedIn[reporter]}`;
   return earlyFault('trace.propose-not-highest', ['value'], message);
 }
 

@@ -151,8 +151,8 @@ function compareLogs(
   };
   if (isOlder(claimed ?? bestPossible, log)) {
     const message =
-      `${name} votes for ${candidate}, which had ${showEntry(claimed ?? bestPossible)} before term ` +
-      `${term.name}, but ${name} has ${showEntry(log)} ${server.when(server.logIn)}`;
+      `${name} votes for ${candidate}, which had ${showEntry(claimed ?? bestPossible)} before ` +
+      `term ${term.name}, but ${name} has ${showEntry(log)} ${server.when(server.logIn)}`;
     return (claimed ? fault : earlyFault)('trace.vote-outdated', ['candidate'], message);
   }
   if (!claimed || !isOlder(bestPossible, claimed)) return undefined;

@@ -149,8 +149,8 @@ function logMatchingFault(
   const preceding = server.log.at(index - 1)!;
   if (preceding === before) return undefined;
   const message =
-    `${server.name} stores entry ${index} after ${showEntry(preceding)}, but ${term.leader!.server} ` +
-    `created it after an entry of term ${before!.term.name}`;
+    `${server.name} stores entry ${index} after ${showEntry(preceding)}, but ` +
+    `${term.leader!.server} created it after an entry of term ${before!.term.name}`;
   return fault('trace.append-mismatch', ['index'], message);
 }
 
