@@ -118,7 +118,7 @@ function explainSearch(refuted: Refuted): readonly string[] {
       'It is one of the executions that prove the lower bound for ' +
         `${problem.agreement}-set agreement.`,
     ];
-  if (found.tipping === undefined) return explainEnd(model, counterexample);
+  if (found.tipping === undefined) return explainChainEnd(model, counterexample);
   return [
     ...(adversaryOf(model).forging ? [CRASH_IS_BYZANTINE] : []),
     ...explainTipping(model, found.tipping, runs, counterexample),
@@ -131,7 +131,10 @@ function explainCoverage(coverage: SearchExtent): string {
     : `An exhaustive search found it after ${groupedCount(coverage.executions, 'execution')}.`;
 }
 
-function explainEnd(model: Model, { execution, violation }: Counterexample): readonly string[] {
+function explainChainEnd(
+  model: Model,
+  { execution, violation }: Counterexample,
+): readonly string[] {
   const value = execution.inputs[0];
   const end = value === 0 ? 'α^0' : `α^${model.n}`;
   const required =

@@ -107,9 +107,11 @@ export function* replayInSteps(
   if (fault) return { kind: 'no-execution', model, fault };
   const given = new Simulator(its, model, recorder);
   // A check belongs to one instance of its module, and would not recognise the objects of another.
-  const first = its.checks && moduleCodeOf(its) ? 'watched' : 'separate';
+  const firstMode = its.checks && moduleCodeOf(its) ? 'watched' : 'separate';
   const instances = new Instances(given, { ...setting, n: model.n });
-  const result = yield* withInstances(instances, first, (it) => replayIn(it, execution, setting));
+  const result = yield* withInstances(instances, firstMode, (it) =>
+    replayIn(it, execution, setting),
+  );
   const isViolated = result.kind === 'replayed' && result.violations.length > 0;
   const varying = isViolated ? yield* varyingFault(instances, result) : undefined;
   if (varying) return varying;

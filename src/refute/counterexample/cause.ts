@@ -46,8 +46,8 @@ export function causesOf(
   const hasByzantine = byzantineIn(execution).size > 0;
   const lost = lostIn(execution, sent);
   const experiments = experimentsWith(simulator, found, lost);
-  const broken = narrowedTo(found, problem);
-  const fixes = experiments.filter(({ outcome }) => holdsIn(outcome, broken));
+  const violated = narrowedTo(found, problem);
+  const fixes = experiments.filter(({ outcome }) => holdsIn(outcome, violated));
   const relevant = fixes.length > 0 ? fixes : experiments;
   const isSigned = adversaryOf(simulator.model).forging?.isSigned ?? false;
   if (hasByzantine) return byzantineCauses(found, relevant, fixes[0], { first, isSigned });
@@ -58,7 +58,7 @@ export function causesOf(
       `The property fails because ${lossText(execution, [fixes[0].slot], first)}. ` +
         'It would hold if that message arrived.',
     ];
-  const byCrash = causesByCrash(simulator, broken, found, sent, first);
+  const byCrash = causesByCrash(simulator, violated, found, sent, first);
   if (byCrash.length > 0) return byCrash;
   if (lost.length > 0) return [`In this execution, ${lossText(execution, lost, first)}.`];
   const faulty = [...faultyIn(execution)].map((p) => `p${p + first}`);
@@ -80,11 +80,11 @@ export function nearestFix(
   found: Counterexample,
   sent: readonly MessageSlot[],
 ): Execution | undefined {
-  const broken = narrowedTo(found, problem);
+  const violated = narrowedTo(found, problem);
   const experiments = experimentsWith(simulator, found, lostIn(found.execution, sent));
   const fix =
-    experiments.find(({ outcome }) => holdsIn(outcome, broken)) ??
-    criticalCrash(simulator, broken, found.execution);
+    experiments.find(({ outcome }) => holdsIn(outcome, violated)) ??
+    criticalCrash(simulator, violated, found.execution);
   return fix?.outcome.execution;
 }
 
@@ -107,14 +107,14 @@ export function hiddenInputs(
     const [value, other] = [decided(found, p), decided(found, q)];
     if (value === other || typeof other !== 'number' || !execution.inputs.includes(other))
       return [];
-    const origins = unheard(value, q, execution, sent).map(({ process }) => process);
+    const origins = unheardOrigins(value, q, execution, sent).map(({ process }) => process);
     const inputs = execution.inputs.map((input, at) => (origins.includes(at) ? other : input));
     return origins.length > 0 ? [{ ...execution, inputs }] : [];
   });
-  const broken = narrowedTo(found, problem);
+  const violated = narrowedTo(found, problem);
   return changed.slice(0, MAX_TRIED).filter((other) => {
     const outcome = simulator.observe(other);
-    return outcome.kind === 'ran' && holdsIn(outcome, broken);
+    return outcome.kind === 'ran' && holdsIn(outcome, violated);
   });
 }
 
@@ -145,12 +145,12 @@ function experimentsWith(
 /** The first crash without which the property holds. */
 function criticalCrash(
   simulator: Simulator,
-  broken: Problem,
+  violated: Problem,
   execution: Execution,
 ): { readonly crash: Execution['crashes'][number]; readonly outcome: Outcome } | undefined {
   for (const [i, crash] of execution.crashes.slice(0, MAX_TRIED).entries()) {
     const outcome = simulator.observe({ ...execution, crashes: execution.crashes.toSpliced(i, 1) });
-    if (outcome.kind === 'ran' && holdsIn(outcome, broken)) return { crash, outcome };
+    if (outcome.kind === 'ran' && holdsIn(outcome, violated)) return { crash, outcome };
   }
   return undefined;
 }
@@ -173,12 +173,12 @@ function byzantineCauses(
   { first, isSigned }: { readonly first: number; readonly isSigned: boolean },
 ): readonly string[] {
   // With signatures, "forged" would suggest a false signature.
-  const changed = isSigned ? 'deviated from the algorithm in' : 'forged';
+  const tamperVerb = isSigned ? 'deviated from the algorithm in' : 'forged';
   const deviation = ({ slot: { from, to, round } }: Experiment): string => {
-    const own = forgeriesIn(found.execution).find(
+    const forgery = forgeriesIn(found.execution).find(
       (it) => it.process === from && it.round === round,
     );
-    const verb = own?.forged?.[to] === undefined ? 'withheld' : changed;
+    const verb = forgery?.forged?.[to] === undefined ? 'withheld' : tamperVerb;
     return `p${from + first} ${verb} its round-${round} message to p${to + first}`;
   };
   const causes = involvedProcesses(found.violation).flatMap((p) => {
@@ -199,13 +199,13 @@ function byzantineCauses(
 /** A crash can also matter because of the messages that it suppresses in later rounds. */
 function causesByCrash(
   simulator: Simulator,
-  broken: Problem,
+  violated: Problem,
   found: Counterexample,
   sent: readonly MessageSlot[],
   first: number,
 ): readonly string[] {
   const { execution, violation } = found;
-  const fix = criticalCrash(simulator, broken, execution);
+  const fix = criticalCrash(simulator, violated, execution);
   if (fix === undefined) return [];
   const { outcome } = fix;
   const { process, round } = fix.crash;
@@ -217,7 +217,7 @@ function causesByCrash(
     return [`The property fails because ${crashed}. It would hold without that crash.`];
   return changed.map((p) => {
     const instead = decided(outcome, p);
-    const [origin] = unheard(instead, p, execution, sent);
+    const [origin] = unheardOrigins(instead, p, execution, sent);
     const cause = origin
       ? `p${origin.process + first}'s ${instead} never reached it: ${crashed}`
       : `${crashed}. Without that crash it would decide ${instead}`;
@@ -248,9 +248,9 @@ function causeFor(
   const { slot, outcome } = changing[0];
   const instead = decided(outcome, p);
   const prefix = `p${p + first} decides ${decided(found, p)} because`;
-  const proposers = unheard(instead, p, execution, sent);
-  const carries = ({ heard }: Proposer, it: MessageSlot) => heard[it.from]! < it.round;
-  const origin = proposers.find((it) => carries(it, slot));
+  const origins = unheardOrigins(instead, p, execution, sent);
+  const carries = ({ reachedIn }: InputOrigin, it: MessageSlot) => reachedIn[it.from]! < it.round;
+  const origin = origins.find((it) => carries(it, slot));
   if (origin === undefined)
     return (
       `${prefix} ${lossText(execution, [slot], first)}. ` +
@@ -272,37 +272,39 @@ function unheardBy(
 ): readonly string[] {
   return involvedProcesses(found.violation).flatMap((q) => {
     const value = decided(found, q);
-    const [origin] = q === p ? [] : unheard(value, p, found.execution, sent);
+    const [origin] = q === p ? [] : unheardOrigins(value, p, found.execution, sent);
     if (origin === undefined) return [];
     return [`p${origin.process + first}'s ${value} cannot reach p${p + first} in time.`];
   });
 }
 
 /**
- * `heard` gives, for each process, the first round by which a message path from `process` reaches
+ * `reachedIn` gives, for each process, the first round by which a message path from `process` reaches
  * it.
  */
-interface Proposer {
+interface InputOrigin {
   readonly process: number;
-  readonly heard: readonly number[];
+  readonly reachedIn: readonly number[];
 }
 
 /** The processes with input `value`, provided that none has a message path to `receiver`. */
-function unheard(
+function unheardOrigins(
   value: number | string,
   receiver: number,
   execution: Execution,
   sent: readonly MessageSlot[],
-): readonly Proposer[] {
+): readonly InputOrigin[] {
   const arriving = sent.filter((it) => !lossAt(execution, it));
-  const proposers = execution.inputs.flatMap((input, process) => {
+  const origins = execution.inputs.flatMap((input, process) => {
     if (input !== value) return [];
-    const heard = execution.inputs.map((_, p) => (p === process ? 0 : Number.POSITIVE_INFINITY));
+    const reachedIn = execution.inputs.map((_, p) =>
+      p === process ? 0 : Number.POSITIVE_INFINITY,
+    );
     for (const { from, to, round } of arriving)
-      if (heard[from]! < round) heard[to] = Math.min(heard[to]!, round);
-    return [{ process, heard }];
+      if (reachedIn[from]! < round) reachedIn[to] = Math.min(reachedIn[to]!, round);
+    return [{ process, reachedIn }];
   });
-  return proposers.some(({ heard }) => Number.isFinite(heard[receiver])) ? [] : proposers;
+  return origins.some(({ reachedIn }) => Number.isFinite(reachedIn[receiver])) ? [] : origins;
 }
 
 function decided({ decisions }: Outcome, p: number): number | string {

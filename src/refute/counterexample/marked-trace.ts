@@ -31,7 +31,7 @@ export function markedTrace(
 ): readonly TracedRound[] {
   const traceOf = (execution: Execution) => trace(simulator.plainRuns(), execution);
   const rounds = traceOf(found.execution);
-  const own = stepsIn(rounds);
+  const actual = stepsIn(rounds);
   const { violation, decisions } = found;
   const named = involvedProcesses(violation);
   const lastRound = 'round' in violation ? violation.round : undefined;
@@ -45,15 +45,15 @@ export function markedTrace(
     hidden.length > 0
       ? []
       : [nearestFix(simulator, problem, found, sent), withoutForgeries(found.execution)];
-  const all = [
-    ...fixes.flatMap((fix) => (fix ? [differences(own, stepsIn(traceOf(fix)), ends)] : [])),
-    ...hidden.map((other) => hiddenPath(own, stepsIn(traceOf(other)), ends, simulator.model)),
+  const markings = [
+    ...fixes.flatMap((fix) => (fix ? [differences(actual, stepsIn(traceOf(fix)), ends)] : [])),
+    ...hidden.map((other) => hiddenPath(actual, stepsIn(traceOf(other)), ends, simulator.model)),
   ];
-  if (all.length === 0) all.push(changes(own, ends));
+  if (markings.length === 0) markings.push(stateChanges(actual, ends));
   return rounds.map(({ round, steps }) => ({
     round,
     steps: steps.map((step) => {
-      const marks = mergeMarks(all.flatMap((it) => it.get(`${round} ${step.process}`) ?? []));
+      const marks = mergeMarks(markings.flatMap((it) => it.get(`${round} ${step.process}`) ?? []));
       return marks ? { ...step, marks } : step;
     }),
   }));
@@ -88,19 +88,19 @@ type Marks = Map<string, TraceMarks>;
 const UNMARKED: TraceMarks = { sends: [], receives: [], state: false, decides: false };
 
 /**
- * Marks where the counterexample (`own`) differs from another execution (`fixed`). It goes back
+ * Marks where the counterexample (`actual`) differs from another execution (`fixed`). It goes back
  * from the decisions that differ, along the messages that differ.
  */
-function differences(own: Steps, fixed: Steps, all: readonly End[]): Marks {
+function differences(actual: Steps, fixed: Steps, allEnds: readonly End[]): Marks {
   const marks: Marks = new Map();
   const at = (round: number, p: number) => marks.get(`${round} ${p}`) ?? UNMARKED;
   const differs = ({ round, process }: End, part: 'state' | 'decides'): boolean =>
-    own(round, process)?.[part] !== fixed(round, process)?.[part];
-  const changed = all.filter((it) => differs(it, 'decides'));
-  const ends = changed.length > 0 ? changed : all;
+    actual(round, process)?.[part] !== fixed(round, process)?.[part];
+  const changed = allEnds.filter((it) => differs(it, 'decides'));
+  const ends = changed.length > 0 ? changed : allEnds;
   const relevant = new Set<number>();
   const markSend = (round: number, from: number, to: number): void => {
-    const [a, b] = [own, fixed].map((steps) => steps(round, from)?.sends ?? []);
+    const [a, b] = [actual, fixed].map((steps) => steps(round, from)?.sends ?? []);
     // Otherwise the message is lost on the way, and its sender is not to blame.
     if (!differingPeers(a!, b!).includes(to)) return;
     const sends = [...at(round, from).sends, to].sort((p, q) => p - q);
@@ -108,7 +108,7 @@ function differences(own: Steps, fixed: Steps, all: readonly End[]): Marks {
     relevant.add(from);
   };
   const markStep = (round: number, process: number): void => {
-    const step = own(round, process);
+    const step = actual(round, process);
     if (step?.state === undefined) return;
     const receives = differingPeers(step.receives, fixed(round, process)?.receives ?? []);
     const state = differs({ round, process }, 'state');
@@ -127,8 +127,8 @@ function differences(own: Steps, fixed: Steps, all: readonly End[]): Marks {
  * Follows an input to the processes whose decision depends on it, and marks the lost messages that
  * would have brought it to the others, and their decisions. `changed` has another input.
  */
-function hiddenPath(own: Steps, changed: Steps, ends: readonly End[], { n }: Model): Marks {
-  const marks = differences(own, changed, ends);
+function hiddenPath(actual: Steps, changed: Steps, ends: readonly End[], { n }: Model): Marks {
+  const marks = differences(actual, changed, ends);
   const add = (round: number, process: number, part: 'sends' | 'receives', peer: number): void => {
     const existing = marks.get(`${round} ${process}`) ?? UNMARKED;
     marks.set(`${round} ${process}`, { ...existing, [part]: [...existing[part], peer] });
@@ -138,13 +138,13 @@ function hiddenPath(own: Steps, changed: Steps, ends: readonly End[], { n }: Mod
     marks.set(`${round} ${process}`, { ...existing, state: true, decides: true });
   };
   const unaware = ends.filter(
-    ({ round, process }) => own(round, process)?.decides === changed(round, process)?.decides,
+    ({ round, process }) => actual(round, process)?.decides === changed(round, process)?.decides,
   );
   for (const { process: to, round: last } of unaware)
     for (let round = 1; round <= last; round++) {
-      const heard = new Set(own(round, to)?.receives.flatMap(({ peers }) => peers));
+      const heard = new Set(actual(round, to)?.receives.flatMap(({ peers }) => peers));
       for (let from = 0; from < n; from++) {
-        const [a, b] = [own, changed].map((steps) => steps(round, from)?.sends ?? []);
+        const [a, b] = [actual, changed].map((steps) => steps(round, from)?.sends ?? []);
         const isSent = a!.some(({ peers }) => peers.includes(to));
         if (heard.has(from) || !isSent || !differingPeers(a!, b!).includes(to)) continue;
         add(round, from, 'sends', to);
@@ -155,13 +155,13 @@ function hiddenPath(own: Steps, changed: Steps, ends: readonly End[], { n }: Mod
   return marks;
 }
 
-function changes(own: Steps, ends: readonly End[]): Marks {
+function stateChanges(actual: Steps, ends: readonly End[]): Marks {
   const marks: Marks = new Map();
   for (const { process, round: last } of ends)
     for (let round = 0; round <= last; round++) {
-      const step = own(round, process);
+      const step = actual(round, process);
       if (step?.state === undefined) break;
-      const state = step.state !== own(round - 1, process)?.state;
+      const state = step.state !== actual(round - 1, process)?.state;
       const receives = state ? differingPeers(step.receives, []) : [];
       const decides = round === last && step.decides !== undefined;
       marks.set(`${round} ${process}`, { sends: [], receives, state, decides });

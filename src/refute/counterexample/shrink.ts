@@ -41,18 +41,18 @@ export function shrink(
   found: Counterexample,
   limit: number,
 ): Shrunk {
-  const same = narrowedTo(found, problem);
+  const sameProperty = narrowedTo(found, problem);
   let smallest = found;
   const shrinker = new Shrinker(simulator, found.execution, limit, (execution) => {
     const outcome = simulator.runOnce(execution);
-    const smaller = outcome.kind === 'ran' ? counterexample(outcome, same) : undefined;
+    const smaller = outcome.kind === 'ran' ? counterexample(outcome, sameProperty) : undefined;
     smallest = smaller ?? smallest;
     return smaller !== undefined;
   });
   if (shrinker.limit === 0 && limit > 0) return { counterexample: found, runs: 0, minimal: false };
   const minimal = shrinker.shrinkToFixpoint();
-  const decided = simulator.run(normalizeFailures(shrinker.current));
-  const recheck = decided.kind === 'ran' ? counterexample(decided, same) : undefined;
+  const trial = simulator.run(normalizeFailures(shrinker.current));
+  const recheck = trial.kind === 'ran' ? counterexample(trial, sameProperty) : undefined;
   return { counterexample: recheck ?? smallest, runs: shrinker.runs, minimal };
 }
 
@@ -112,12 +112,12 @@ class Shrinker {
   /** A send omission in the round of a crash can be folded into the crash. */
   #mergeIntoCrashes(): void {
     for (const crash of this.current.crashes) {
-      const own = this.#omissions.find(
+      const omission = this.#omissions.find(
         (it) => it.kind === 'send' && it.process === crash.process && it.round === crash.round,
       );
-      if (own === undefined) continue;
-      const reaches = crash.reaches.filter((q) => !own.peers.includes(q));
-      const others = this.#omissions.filter((it) => it !== own);
+      if (omission === undefined) continue;
+      const reaches = crash.reaches.filter((q) => !omission.peers.includes(q));
+      const others = this.#omissions.filter((it) => it !== omission);
       this.#try(this.#withOmissions(others, this.#withCrash({ ...crash, reaches })));
     }
   }

@@ -58,7 +58,7 @@ export class MessageEdits {
 
   /** Every edit of a message, with repeats. */
   *of(message: MessageTerm, round: number): Generator<MessageEdit> {
-    yield* this.#within(message, this.#root(round), 0);
+    yield* this.#editsWithin(message, this.#root(round), 0);
   }
 
   /** One random edit that is certainly well-formed, or the message itself if the draw gave none. */
@@ -85,14 +85,18 @@ export class MessageEdits {
     return this.#positions[round];
   }
 
-  *#within(term: MessageTerm, position: MessagePosition, depth: number): Generator<MessageEdit> {
+  *#editsWithin(
+    term: MessageTerm,
+    position: MessagePosition,
+    depth: number,
+  ): Generator<MessageEdit> {
     const { model, damages } = this.rules;
     // Replacing the whole message with another one is no edit.
     if (depth > 0 || term.signer) yield* this.#replacements(term, position);
     yield* this.#additions(term, position);
     if (damages) for (const it of damageTo(term, model, depth)) yield { kind: 'damaged', term: it };
     for (const [i, part] of term.parts.entries())
-      for (const edit of this.#within(part, position.inside(term, i), depth + 1))
+      for (const edit of this.#editsWithin(part, position.inside(term, i), depth + 1))
         if (edit.kind !== 'damaged' || !this.#isSigner(term, i))
           yield { kind: edit.kind, term: term.withParts(term.parts.with(i, edit.term)) };
   }

@@ -47,7 +47,7 @@ export class CoveringHistories {
   readonly #nodes = new IntList();
   readonly #outboxes = new Rows(1);
   /** For each node, how many steps of its group it has looked at. */
-  readonly #seen = new IntList();
+  readonly #cursors = new IntList();
   readonly #random = new Random(1);
 
   constructor(readonly tables: RecordingTables) {
@@ -57,12 +57,14 @@ export class CoveringHistories {
 
   *[Symbol.iterator](): Generator<TabledHistory, void> {
     const byRound = Array.from({ length: this.tables.model.rounds + 1 }, (): number[] => []);
-    for (let node = 0; node < this.#seen.size; node++) byRound[this.#at(node, ROUND)]!.push(node);
+    for (let node = 0; node < this.#cursors.size; node++)
+      byRound[this.#cell(node, ROUND)]!.push(node);
     for (const nodes of byRound) {
       // Each node gets one history per pass, until all its steps have been taken.
       for (let open = this.#random.shuffled(nodes); open.length > 0; ) {
-        for (const node of open) if (this.#newStep(node) !== NONE) yield this.#historyThrough(node);
-        open = open.filter((node) => this.#newStep(node) !== NONE);
+        for (const node of open)
+          if (this.#untakenStep(node) !== NONE) yield this.#historyThrough(node);
+        open = open.filter((node) => this.#untakenStep(node) !== NONE);
       }
     }
   }
@@ -76,9 +78,10 @@ export class CoveringHistories {
       const step = tables.stepIn(row);
       if (!step) continue;
       this.total++;
-      const known = this.#groups.size;
+      const groupsBefore = this.#groups.size;
       const group = this.#groups.intern(this.#keyOf(step.source, step.round));
-      if (step.round === tables.model.rounds && group < known && row % stride !== 0) continue;
+      if (step.round === tables.model.rounds && group < groupsBefore && row % stride !== 0)
+        continue;
       rows.push(row);
       groups.push(group);
     }
@@ -104,11 +107,11 @@ export class CoveringHistories {
     for (let p = 0; p < n && rounds > 0; p++)
       for (let input = 0; input < values; input++)
         this.#addNode(tables.begin(p, input), [p, 1], [NONE, input]);
-    for (let node = 0; node < this.#seen.size; node++) {
+    for (let node = 0; node < this.#cursors.size; node++) {
       const [p, round, group] = [
-        this.#at(node, PROCESS),
-        this.#at(node, ROUND),
-        this.#at(node, GROUP),
+        this.#cell(node, PROCESS),
+        this.#cell(node, ROUND),
+        this.#cell(node, GROUP),
       ];
       if (round === rounds) continue;
       tables.recorder.noteStep();
@@ -127,12 +130,12 @@ export class CoveringHistories {
     if (outbox === undefined) return;
     const group = this.#groups.find(this.#keyOf(this.tables.afterSending(outbox), round));
     this.#key[0] = outbox;
-    if (group === undefined || this.#outboxes.intern(this.#key) < this.#seen.size) return;
+    if (group === undefined || this.#outboxes.intern(this.#key) < this.#cursors.size) return;
     for (const cell of [process, round, outbox, group, parent, via]) this.#nodes.push(cell);
-    this.#seen.push(0);
+    this.#cursors.push(0);
   }
 
-  #at(node: number, column: number): number {
+  #cell(node: number, column: number): number {
     return this.#nodes.at(node * WIDTH + column);
   }
 
@@ -143,10 +146,10 @@ export class CoveringHistories {
 
   /** The node that a step leads to. Undefined after the last round, or if it never sent. */
   #nodeAfter(node: number, step: number): number | undefined {
-    const round = this.#at(node, ROUND);
+    const round = this.#cell(node, ROUND);
     if (round === this.tables.model.rounds) return undefined;
     const { result } = this.tables.stepIn(this.#rows[step]!)!;
-    const outbox = this.tables.knownOutbox(result, this.#at(node, PROCESS), round + 1);
+    const outbox = this.tables.knownOutbox(result, this.#cell(node, PROCESS), round + 1);
     if (outbox === undefined) return undefined;
     this.#key[0] = outbox;
     return this.#outboxes.find(this.#key);
@@ -154,30 +157,30 @@ export class CoveringHistories {
 
   /** Whether a node can take a step, and then go on to the next round if there is one. */
   #canTake(node: number, step: number): boolean {
-    const isLast = this.#at(node, ROUND) === this.tables.model.rounds;
-    const fits = this.#fitsInbox(step, this.#at(node, PROCESS));
+    const isLast = this.#cell(node, ROUND) === this.tables.model.rounds;
+    const fits = this.#fitsInbox(step, this.#cell(node, PROCESS));
     return fits && (isLast || this.#nodeAfter(node, step) !== undefined);
   }
 
   /** A node's steps in a scattered order, because neighbours have similar inboxes. */
   #stepAt(node: number, index: number): number {
-    const group = this.#at(node, GROUP);
+    const group = this.#cell(node, GROUP);
     const size = this.#starts[group + 1]! - this.#starts[group]!;
     const stride = size % PRIME === 0 ? 1 : PRIME;
     return this.#starts[group]! + (((index + node) * stride) % size);
   }
 
   #sizeOf(node: number): number {
-    const group = this.#at(node, GROUP);
+    const group = this.#cell(node, GROUP);
     return this.#starts[group + 1]! - this.#starts[group]!;
   }
 
   /** A step of the node that no history has taken, or `NONE`. */
-  #newStep(node: number): number {
+  #untakenStep(node: number): number {
     for (
-      let index = this.#seen.at(node);
+      let index = this.#cursors.at(node);
       index < this.#sizeOf(node);
-      this.#seen.set(node, ++index)
+      this.#cursors.set(node, ++index)
     ) {
       const step = this.#stepAt(node, index);
       if (this.#isTaken[step] === 0 && this.#canTake(node, step)) return step;
@@ -195,10 +198,10 @@ export class CoveringHistories {
   #historyThrough(middle: number): TabledHistory {
     const path: (readonly [node: number, step: number])[] = [];
     let first = middle;
-    for (; this.#at(first, PARENT) !== NONE; first = this.#at(first, PARENT))
-      path.unshift([this.#at(first, PARENT), this.#at(first, VIA)]);
+    for (; this.#cell(first, PARENT) !== NONE; first = this.#cell(first, PARENT))
+      path.unshift([this.#cell(first, PARENT), this.#cell(first, VIA)]);
     for (let node: number | undefined = middle; node !== undefined; ) {
-      const fresh = this.#newStep(node);
+      const fresh = this.#untakenStep(node);
       const step = fresh === NONE ? this.#randomStep(node) : fresh;
       if (step === NONE) break;
       path.push([node, step]);
@@ -209,9 +212,9 @@ export class CoveringHistories {
       this.#isTaken[step] = 1;
     }
     return {
-      process: this.#at(first, PROCESS),
-      input: this.#at(first, VIA),
-      outboxes: path.map(([node]) => this.#at(node, OUTBOX)),
+      process: this.#cell(first, PROCESS),
+      input: this.#cell(first, VIA),
+      outboxes: path.map(([node]) => this.#cell(node, OUTBOX)),
       rows: path.map(([, step]) => this.#rows[step]!),
     };
   }

@@ -45,25 +45,25 @@ export function* checkSteps(simulator: Simulator, tables: RecordingTables): Work
   const plain = simulator.plainRuns();
   const cost = costOfHistory(simulator);
   const usual = Math.min(DEFAULT_BUDGET.histories * cost, DEFAULT_BUDGET.work);
-  let left = Math.max(usual, BUDGET_SHARE * tables.meter.spent);
+  let workLeft = Math.max(usual, BUDGET_SHARE * tables.meter.spent);
   const covering = new CoveringHistories(tables);
   const batch: TabledHistory[] = [];
   const size = languageOf(plain.algorithm).playHistories ? BATCH_SIZE : 1;
-  const check = (): void => {
+  const checkBatch = (): void => {
     const histories = batch.splice(0);
     for (const [i, played] of playAll(plain, tables, histories).entries()) {
       const reason = differenceIn(simulator, tables, histories[i]!, played);
       if (reason !== undefined) throw discardErrorFor(simulator, reason);
-      left -= (played as PlayedHistory).copyingWork ?? 0;
+      workLeft -= (played as PlayedHistory).copyingWork ?? 0;
     }
   };
   for (const history of covering) {
-    if (batch.push(history) === size) check();
+    if (batch.push(history) === size) checkBatch();
     yield 0;
-    left -= cost;
-    if (left <= 0) break;
+    workLeft -= cost;
+    if (workLeft <= 0) break;
   }
-  if (batch.length > 0) check();
+  if (batch.length > 0) checkBatch();
   return { checked: covering.covered, total: covering.total };
 }
 
@@ -162,10 +162,12 @@ function differentMessage(
   { sent }: PlayedHistory,
 ): Difference | undefined {
   for (const [i, outbox] of outboxes.entries())
-    for (const [to, own] of sent[i]!.entries()) {
-      const other = tables.copyOfMessage(tables.messageIn(outbox, to));
-      if (to === process || isSameMessage(simulator, own, other)) continue;
-      const [plain, searched] = [own, other].map((it) => `sends ${messageText(simulator, it)}`);
+    for (const [to, actual] of sent[i]!.entries()) {
+      const expected = tables.copyOfMessage(tables.messageIn(outbox, to));
+      if (to === process || isSameMessage(simulator, actual, expected)) continue;
+      const [plain, searched] = [actual, expected].map(
+        (it) => `sends ${messageText(simulator, it)}`,
+      );
       return [`${plain} to p${to} in round ${i + 1}`, searched!];
     }
   return undefined;

@@ -58,12 +58,12 @@ export function transcriptByTables(tables: StepTables, plain: Transcript): Trans
   );
   const sent = heard.map((inboxes, i) => {
     const numbers = locals.map((local, p) => {
-      const own = plain.sent[i]![p];
-      if (own === undefined || local === undefined)
-        return own?.map((it) => (it === undefined ? 0 : tables.numberOfMessage(it)));
+      const plainSent = plain.sent[i]![p];
+      if (plainSent === undefined || local === undefined)
+        return plainSent?.map((it) => (it === undefined ? 0 : tables.numberOfMessage(it)));
       const outbox = tables.send(local, p, i + 1);
       locals[p] = tables.afterSending(outbox);
-      return own.map((_, to) => tables.messageIn(outbox, to));
+      return plainSent.map((_, to) => tables.messageIn(outbox, to));
     });
     for (const [p, local] of locals.entries()) {
       if (local === undefined || inboxes[p] === undefined) continue;
@@ -96,12 +96,14 @@ export function differenceBetween(
   const { execution } = plain;
   const byzantine = byzantineOf(simulator.model, execution);
   for (const [i, outboxes] of plain.sent.entries())
-    for (const [process, own] of outboxes.entries()) {
+    for (const [process, plainSent] of outboxes.entries()) {
       const other = searched.sent[i]![process];
-      if (!own || !other || byzantine.has(process)) continue;
-      const to = own.findIndex((it, q) => q !== process && !isSameMessage(simulator, it, other[q]));
+      if (!plainSent || !other || byzantine.has(process)) continue;
+      const to = plainSent.findIndex(
+        (it, q) => q !== process && !isSameMessage(simulator, it, other[q]),
+      );
       if (to < 0) continue;
-      const [a, b] = [own[to], other[to]].map((it) => `sends ${messageText(simulator, it)}`);
+      const [a, b] = [plainSent[to], other[to]].map((it) => `sends ${messageText(simulator, it)}`);
       return { execution, process, message: { round: i + 1, to }, plain: a!, searched: b! };
     }
   return differenceInOutcome(plain.trial, searched.trial);

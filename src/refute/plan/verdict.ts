@@ -36,11 +36,17 @@ export function verdictOf(
 ): Judgement | TooSlow | Unjudged {
   const { result: last } = attempts.at(-1)!;
   if ('fault' in last) return { kind: 'faulty', fault: last.fault };
-  const [own = [], ...checks] = splitAtChecks(validAttempts(attempts));
-  const { name: algorithm, problem } = own[0]!.result.loaded!;
+  const [forProperties = [], ...checks] = splitAtChecks(validAttempts(attempts));
+  const { name: algorithm, problem } = forProperties[0]!.result.loaded!;
   const { model } = question;
-  if (last.kind !== 'violated' && !decidingSearch(own))
-    return { kind: 'too-slow', because: reasonOf('chain', own)!, algorithm, model, problem };
+  if (last.kind !== 'violated' && !decidingSearch(forProperties))
+    return {
+      kind: 'too-slow',
+      because: reasonOf('chain', forProperties)!,
+      algorithm,
+      model,
+      problem,
+    };
   // Only a search that cannot be done at all ends the plan without a summary.
   if (!last.summary) return notComparable(attempts);
   const { effects, addsMessages, ...described } = last.summary;
@@ -51,11 +57,12 @@ export function verdictOf(
     ...described,
     ...(addsMessages && { addsMessages }),
     ...reportedEffects(effects),
-    ...(!question.request.method && !isByProof && { notByProof: whyNotByProof(question, own) }),
+    ...(!question.request.method &&
+      !isByProof && { notByProof: whyNotByProof(question, forProperties) }),
     ...(checks.length > 0 && { sometimes: checks.map(reachabilityIn) }),
     attempts: attempts.flatMap(recordOf),
   };
-  if (last.kind !== 'violated') return withoutCounterexample(checked, own, last);
+  if (last.kind !== 'violated') return withoutCounterexample(checked, forProperties, last);
   const { found, runs, counterexample, confirmed } = last;
   return {
     kind: 'refuted',
@@ -152,11 +159,11 @@ function extentOf(search: StageResult, attempts: readonly StageAttempt[]): NotFo
   // A search that met an exception has no extent, but the one that examined the exception has.
   const extent =
     search.extent ?? attempts.findLast((it) => it.result.extent?.kind === 'merged')!.result.extent!;
-  const first = attempts.find(
+  const symmetric = attempts.find(
     ({ stage }) => stage.kind === 'merged' && stage.tables === 'symmetric',
   );
-  if (extent.kind !== 'merged' || !extent.stop || first?.result.kind !== 'unfit') return extent;
-  return { ...extent, stop: { ...extent.stop, asymmetry: first.result.reason } };
+  if (extent.kind !== 'merged' || !extent.stop || symmetric?.result.kind !== 'unfit') return extent;
+  return { ...extent, stop: { ...extent.stop, asymmetry: symmetric.result.reason } };
 }
 
 function notComparable(attempts: readonly StageAttempt[]): Unjudged {

@@ -70,9 +70,9 @@ export function guarded(
   return withLanguage(wrapped, javaScript({ original: algorithm, instantiate }, tested));
 }
 
-function guardedInit(algorithm: Algorithm, own: Algorithm['init']) {
-  const usesCoin = takesCoin({ usesCoin: algorithm.usesCoin, init: own });
-  const init = guard(algorithm, own);
+function guardedInit(algorithm: Algorithm, unguarded: Algorithm['init']) {
+  const usesCoin = takesCoin({ usesCoin: algorithm.usesCoin, init: unguarded });
+  const init = guard(algorithm, unguarded);
   const withoutCoin: Algorithm['init'] = (p, n, f, input) => init(p, n, f, input, NO_COIN);
   return { usesCoin: usesCoin === true, init: usesCoin === undefined ? withoutCoin : init };
 }
@@ -152,8 +152,8 @@ export function guardedExternal(adapter: Algorithm, language: Language): Algorit
 
 /** The guarded algorithm, with additional checks. */
 export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck[]): Algorithm {
-  const own = guarded(algorithm);
-  return withLanguage({ ...own, checks: [own.checks ?? [], checks].flat() }, languageOf(own));
+  const base = guarded(algorithm);
+  return withLanguage({ ...base, checks: [base.checks ?? [], checks].flat() }, languageOf(base));
 }
 
 /** Declares the language of an algorithm whose functions are guarded already. */

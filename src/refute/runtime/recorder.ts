@@ -8,9 +8,9 @@ import type { SearchProgress } from '../algorithm/limits.js';
 
 const FUNCTIONS = ['init', 'send', 'receive', 'decide'] as const;
 /** Maximum number of cells for omissions (64 MiB). */
-const MAX_OF_OMISSIONS = 1 << 24;
+const MAX_OMISSION_CELLS = 1 << 24;
 /** The number of cells for the text of forged messages (1 MiB). */
-const FORGED_TEXT = 1 << 18;
+const FORGED_TEXT_CELLS = 1 << 18;
 /** Takes the place of an omission's kind. */
 const FORGERY = -1;
 const [RUNS, STATES, STEPS, FOUND, VERSION, FUNCTION, PROCESS, ROUND] = [0, 1, 2, 3, 4, 5, 6, 7];
@@ -43,8 +43,8 @@ export class Recorder {
     const { n, rounds } = model;
     const { blamesProcesses, mostFailing, omits } = failuresOf(model);
     const omissions = omits.length * (blamesProcesses ? mostFailing(model) : n) * rounds * (n + 4);
-    const texts = isByzantine(model) ? FORGED_TEXT : 0;
-    const cells = EXECUTION + 3 + n + n * (n + 3) + Math.min(omissions, MAX_OF_OMISSIONS) + texts;
+    const texts = isByzantine(model) ? FORGED_TEXT_CELLS : 0;
+    const cells = EXECUTION + 3 + n + n * (n + 3) + Math.min(omissions, MAX_OMISSION_CELLS) + texts;
     // A web page has no shared memory.
     const Memory = typeof SharedArrayBuffer === 'undefined' ? ArrayBuffer : SharedArrayBuffer;
     return new Recorder(new Int32Array(new Memory(4 * cells)));
@@ -184,8 +184,8 @@ export class Recorder {
     const version = Atomics.load(this.cells, VERSION);
     if (version % 2 !== 0) return undefined;
     const { execution, call } = this;
-    const isWhole = Atomics.load(this.cells, VERSION) === version;
-    return isWhole && call ? { execution, call } : undefined;
+    const isConsistent = Atomics.load(this.cells, VERSION) === version;
+    return isConsistent && call ? { execution, call } : undefined;
   }
 
   /** The most recently started execution. Undefined before the first. See `CurrentCall`. */

@@ -117,8 +117,8 @@ export class FullSearch {
     const spent = Math.min(meter.spent, meter.limit);
     const thisRound = (spent - spentBefore) / done;
     const growth = Math.max(1, ((reached / done) * joinedShare) / this.main.products.length);
-    const whole = spentBefore + thisRound * (1 + growth * (model.rounds - round));
-    const factor = done > 0 && { factor: Math.max(1, whole / spent) };
+    const estimatedTotal = spentBefore + thisRound * (1 + growth * (model.rounds - round));
+    const factor = done > 0 && { factor: Math.max(1, estimatedTotal / spent) };
     return {
       round,
       statesByRound: [...this.main.states],

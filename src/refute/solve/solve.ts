@@ -175,9 +175,11 @@ function* slowerAlgorithm(
   last: number,
 ): Work<Possibility | undefined> {
   for (const name of candidatesFor(model)) {
-    const own = bundled.get(name)!.rounds(model.n, model.f);
+    const ownRounds = bundled.get(name)!.rounds(model.n, model.f);
     const possible =
-      own > rounds && own <= last && (yield* provenCandidate({ ...model, rounds: own }, name));
+      ownRounds > rounds &&
+      ownRounds <= last &&
+      (yield* provenCandidate({ ...model, rounds: ownRounds }, name));
     if (possible) return possible;
   }
   return undefined;

@@ -113,29 +113,29 @@ export function countExecutions(model: Model, fates: Fates): bigint | undefined 
   const { n, rounds, values = 2 } = model;
   if (n > 12 || rounds > 40) return undefined;
   const { mostAtOnce, mostFailing } = failuresOf(model);
-  const known = new Map<string, bigint>();
+  const cache = new Map<string, bigint>();
   return BigInt(values) ** BigInt(n) * count(1, n, 0);
 
   function count(round: number, correct: number, omitting: number): bigint {
     const key = `${round} ${correct} ${omitting}`;
-    if (round > rounds || known.has(key)) return known.get(key) ?? 1n;
-    const all = fates('correct', round);
-    const mayOmit = all.some(({ status }) => status === 'omitting');
+    if (round > rounds || cache.has(key)) return cache.get(key) ?? 1n;
+    const possibleFates = fates('correct', round);
+    const mayOmit = possibleFates.some(({ status }) => status === 'omitting');
     let sum = 0n;
-    for (let k = 0; k <= Math.min(mostAtOnce, mostFailing(model) - (n - correct)); k++)
-      for (
-        let survivingOmitters = 0;
-        survivingOmitters <= (mayOmit ? omitting + k : 0);
-        survivingOmitters++
-      )
+    for (
+      let newlyFaulty = 0;
+      newlyFaulty <= Math.min(mostAtOnce, mostFailing(model) - (n - correct));
+      newlyFaulty++
+    )
+      for (let omitters = 0; omitters <= (mayOmit ? omitting + newlyFaulty : 0); omitters++)
         sum +=
-          binomial(correct, k) *
-          binomial(omitting + k, survivingOmitters) *
-          countCrashes(all, correct - k + survivingOmitters) **
-            BigInt(omitting + k - survivingOmitters) *
-          countLosses(model, correct - k, survivingOmitters) *
-          count(round + 1, correct - k, survivingOmitters);
-    known.set(key, sum);
+          binomial(correct, newlyFaulty) *
+          binomial(omitting + newlyFaulty, omitters) *
+          countCrashes(possibleFates, correct - newlyFaulty + omitters) **
+            BigInt(omitting + newlyFaulty - omitters) *
+          countLosses(model, correct - newlyFaulty, omitters) *
+          count(round + 1, correct - newlyFaulty, omitters);
+    cache.set(key, sum);
     return sum;
   }
 }

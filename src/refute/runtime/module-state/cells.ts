@@ -127,13 +127,13 @@ export function fieldsCell(
     new Map(keys().map((key) => [key, Reflect.getOwnPropertyDescriptor(owner, key)!]));
   const initial = read();
   const prototype: unknown = Object.getPrototypeOf(owner);
-  let changed: PropertyKey | undefined;
+  let firstChangedKey: PropertyKey | undefined;
   const hasChanged = (): boolean => {
     const now = read();
     const key = [...now.keys(), ...initial.keys()].find(
       (it) => !isSameField(now.get(it), initial.get(it)),
     );
-    changed ??= key;
+    firstChangedKey ??= key;
     return key !== undefined || Object.getPrototypeOf(owner) !== prototype;
   };
   const write = ([fields]: Content): void => {
@@ -142,7 +142,7 @@ export function fieldsCell(
   };
   return {
     get name() {
-      return memberName(name, changed);
+      return memberName(name, firstChangedKey);
     },
     owner,
     hasChanged,
@@ -203,7 +203,7 @@ export function interceptCalls(
   onCall: (argument: unknown) => void,
 ): () => void {
   const undo = methods.map((name) => {
-    const own = Object.getOwnPropertyDescriptor(object, name);
+    const descriptor = Object.getOwnPropertyDescriptor(object, name);
     const original = Reflect.get(object, name) as (...all: unknown[]) => unknown;
     const value = function (this: unknown, ...all: unknown[]): unknown {
       onCall(all[0]);
@@ -211,7 +211,9 @@ export function interceptCalls(
     };
     Object.defineProperty(object, name, { value, configurable: true, writable: true });
     return () =>
-      own ? Reflect.defineProperty(object, name, own) : Reflect.deleteProperty(object, name);
+      descriptor
+        ? Reflect.defineProperty(object, name, descriptor)
+        : Reflect.deleteProperty(object, name);
   });
   return () => undo.forEach((it) => void it());
 }

@@ -59,7 +59,7 @@ export class ModuleSnapshot {
   /** Whether it reaches a function that treats proxies specially, as `structuredClone` does. */
   mayNoticeProxies = false;
   /** By subject, or by script for Node's own functions. */
-  readonly #unknown = new Map<string, Assumption>();
+  readonly #assumptions = new Map<string, Assumption>();
   /** Each object and its name, in discovery order. */
   readonly #objects = new Map<object, string>();
   readonly #weakMaps: WeakMap<object, unknown>[] = [];
@@ -68,22 +68,22 @@ export class ModuleSnapshot {
   #init: unknown;
 
   get unknown(): readonly Assumption[] {
-    return [...this.#unknown.values()];
+    return [...this.#assumptions.values()];
   }
 
   /** @throws if the module is too large or partly unreadable, in which case call `dispose` */
   take(inspector: Inspector, algorithm: object, onProgress: () => void, replaced?: object): void {
     this.#init = Object(replaced).init ?? Object(algorithm).init;
-    this.#reach(algorithm, 'this');
-    this.#reach(replaced, 'this');
-    for (const { name, prototype } of PROTOTYPES) this.#reach(prototype, name);
+    this.#enqueue(algorithm, 'this');
+    this.#enqueue(replaced, 'this');
+    for (const { name, prototype } of PROTOTYPES) this.#enqueue(prototype, name);
     const pending = this.#objects.entries();
     for (let visited = 1; visited <= this.#objects.size; visited++) {
       if (this.#functions > LIMITS.functions || visited > LIMITS.objects) throw new RangeError();
       const [object, name] = pending.next().value!;
       this.#visit(inspector, object, name, object === algorithm);
       onProgress();
-      if (visited === this.#objects.size) this.#reachWeakValues();
+      if (visited === this.#objects.size) this.#enqueueWeakValues();
     }
   }
 
@@ -95,28 +95,28 @@ export class ModuleSnapshot {
   }
 
   #assume(assumption: Assumption, key = assumption.subject): void {
-    if (!this.#unknown.has(key)) this.#unknown.set(key, assumption);
+    if (!this.#assumptions.has(key)) this.#assumptions.set(key, assumption);
   }
 
   #noteUnrepeatable(subject: string, key?: string): void {
     this.#assume({ kind: 'unrepeatable', subject }, key);
   }
 
-  #reach(value: unknown, name: string): void {
+  #enqueue(value: unknown, name: string): void {
     if (Object(value) !== value || value === console || value === process) return;
     if (!this.#objects.has(value as object)) this.#objects.set(value as object, name);
   }
 
   /** Reaches a value that the user's code has stored, as in `const { random } = Math`. */
-  #reachStored(value: unknown, name: string): void {
+  #enqueueStored(value: unknown, name: string): void {
     if (value === Math.random || value === Date.now) this.#noteUnrepeatable(name);
-    this.#reach(value, name);
+    this.#enqueue(value, name);
   }
 
-  #reachWeakValues(): void {
+  #enqueueWeakValues(): void {
     for (const map of this.#weakMaps)
       for (const key of this.#objects.keys())
-        this.#reach(WeakMap.prototype.get.call(map, key), this.#objects.get(map)!);
+        this.#enqueue(WeakMap.prototype.get.call(map, key), this.#objects.get(map)!);
   }
 
   #visit(inspector: Inspector, object: object, name: string, isAlgorithm: boolean): void {
@@ -124,7 +124,7 @@ export class ModuleSnapshot {
     if (detail) this.#assume({ kind: 'opaque', subject: name, detail });
     if (types.isProxy(object)) this.#visitSlots(inspector, object, name);
     else if (object === globalThis) this.#visitGlobalObject();
-    else if (isTestTool(object)) this.#reach(Object(object).getMockImplementation?.(), name);
+    else if (isTestTool(object)) this.#enqueue(Object(object).getMockImplementation?.(), name);
     else if (typeof object !== 'function' || this.#visitCode(inspector, object, name))
       this.#visitData(inspector, object, name, isAlgorithm);
   }
@@ -139,22 +139,22 @@ export class ModuleSnapshot {
     if (types.isModuleNamespaceObject(object)) return;
     for (const cell of cellsOf(object, name)) {
       const { access } = cell;
-      const fixed = { access: undefined, reset: () => access?.write(access.initial) };
-      this.cells.push(isStandard(object) ? Object.assign(cell, fixed) : cell);
+      const resetOnly = { access: undefined, reset: () => access?.write(access.initial) };
+      this.cells.push(isStandard(object) ? Object.assign(cell, resetOnly) : cell);
     }
   }
 
   #visitContent(object: object, name: string): void {
-    if (ArrayBuffer.isView(object)) this.#reach(object.buffer, name);
+    if (ArrayBuffer.isView(object)) this.#enqueue(object.buffer, name);
     else if (types.isWeakMap(object)) this.#weakMaps.push(object);
-    else if (object instanceof WeakRef) this.#reach(object.deref(), name);
+    else if (object instanceof WeakRef) this.#enqueue(object.deref(), name);
     else if (!types.isAnyArrayBuffer(object))
-      for (const part of collectionAccess(object)?.read() ?? []) this.#reachStored(part, name);
+      for (const part of collectionAccess(object)?.read() ?? []) this.#enqueueStored(part, name);
   }
 
   #visitFields(object: object, name: string, isAlgorithm: boolean): void {
     const prototype: object | null = Object.getPrototypeOf(object);
-    this.#reach(prototype, name);
+    this.#enqueue(prototype, name);
     for (const key of keysToFollow(object)) {
       const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
       // Checks and properties only observe the processes, so they may keep their own state.
@@ -162,7 +162,7 @@ export class ModuleSnapshot {
       if (isAlgorithm && isObserver && typeof value !== 'function') continue;
       // Like most built-in functions, these have nothing to inspect.
       if (isNative(value) && (object === Math || key === 'now')) continue;
-      for (const it of [value, get, set]) this.#reachStored(it, memberName(name, key));
+      for (const it of [value, get, set]) this.#enqueueStored(it, memberName(name, key));
     }
   }
 
@@ -222,8 +222,8 @@ export class ModuleSnapshot {
   #visitVariable(name: string, value: unknown, source: string): void {
     if (name === 'require') this.#noteUnrepeatable(name);
     else if (name === 'module' && 'exports' in Object(value))
-      this.#reach(Object(value).exports, 'exports');
-    else this.#reachStored(value, name);
+      this.#enqueue(Object(value).exports, 'exports');
+    else this.#enqueueStored(value, name);
     if (value === Math && name !== 'Math' && /\.random\b/.test(source))
       this.#noteUnrepeatable('Math.random');
     if (value === process) this.#visitProcess(source);
@@ -257,14 +257,14 @@ export class ModuleSnapshot {
       Reflect.ownKeys(globalThis).filter((it) => !INITIAL_GLOBALS.has(it));
     for (const key of keys())
       if (typeof key === 'string') this.#visitGlobal(key, '', false);
-      else this.#reach(Reflect.getOwnPropertyDescriptor(globalThis, key)!.value, 'globalThis');
+      else this.#enqueue(Reflect.getOwnPropertyDescriptor(globalThis, key)!.value, 'globalThis');
     this.cells.push(globalCell(keys));
   }
 
   /** Private fields, and the targets of a proxy or a bound function. */
   #visitSlots(inspector: Inspector, object: object, name: string): void {
     const { slots } = inspector.read(object);
-    for (const [key, value] of slots) this.#reachStored(value, memberName(name, key));
+    for (const [key, value] of slots) this.#enqueueStored(value, memberName(name, key));
     if (![...slots.keys()].some((key) => key.startsWith('#'))) return;
     const read = (): readonly unknown[] => [...inspector.read(object).slots.values()];
     const cell = comparedCell(object, name, { read });

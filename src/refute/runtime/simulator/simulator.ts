@@ -152,11 +152,11 @@ export class Simulator {
   /** Like `run` without the repetition, for outcomes that only guide the search. */
   runOnce(execution: Execution): Trial {
     this.#begin(execution);
-    if (++this.#runs === 1) return this.#try(execution, 'compared');
+    if (++this.#runs === 1) return this.#attemptAndDiagnose(execution, 'compared');
     const decisions = this.#runner?.run(this.#pattern);
     if (decisions === undefined) {
       this.#runner = undefined;
-      return this.#try(execution, 'frozen');
+      return this.#attemptAndDiagnose(execution, 'frozen');
     }
     this.#sent.latest = this.#sent.most = Number.NaN;
     return { kind: 'ran', execution, decisions };
@@ -165,7 +165,7 @@ export class Simulator {
   /** Reruns an execution, and returns a fault if the outcome differs. */
   repeat(outcome: Outcome): Trial {
     this.#begin(outcome.execution);
-    const rerun = this.#try(outcome.execution, 'frozen');
+    const rerun = this.#attemptAndDiagnose(outcome.execution, 'frozen');
     const fault = rerun.kind === 'faulty' ? rerun.fault : nondeterminism(outcome, rerun);
     return fault ? { kind: 'faulty', fault } : rerun;
   }
@@ -183,7 +183,7 @@ export class Simulator {
   }
 
   /** Modifying a frozen inbox throws. A rerun with a mutable inbox shows if that was the cause. */
-  #try(execution: Execution, inboxes: InboxMode): Trial {
+  #attemptAndDiagnose(execution: Execution, inboxes: InboxMode): Trial {
     const trial = this.#attempt(execution, inboxes);
     if (trial.kind === 'ran') return trial;
     const { fault } = trial;
@@ -288,12 +288,12 @@ export class Simulator {
     const mailbox = new Mailbox(this.model.n, active);
     for (const q of this.#activeProcesses(round - 1)) {
       const state = this.#states[q];
-      const isWhole = pattern.computes(q, round) && !has(pattern.omitted, q);
-      const others = isWhole
+      const reachesAll = pattern.computes(q, round) && !has(pattern.omitted, q);
+      const receivers = reachesAll
         ? active.toSpliced(active.indexOf(q), 1)
         : active.filter((p) => pattern.hears(p, q, round));
       recorder.enter('send', q, round);
-      const count = mailbox.send(q, others, (to) => algorithm.send(state, round, to));
+      const count = mailbox.send(q, receivers, (to) => algorithm.send(state, round, to));
       if (!this.#byzantine.has(q)) this.#sent.latest += count;
     }
     return mailbox;
@@ -309,13 +309,13 @@ export class Simulator {
   /** Passes the algorithm a copy of the inbox, and checks afterwards that it is unchanged. */
   #receiveCopy(p: number, round: number, mailbox: Mailbox, inboxes: InboxMode): unknown {
     const isFrozen = inboxes === 'frozen';
-    const own = isFrozen
+    const inbox = isFrozen
       ? mailbox.inbox(p)
       : mailbox.inbox(p).map(({ from, message }) => ({ from, message: mutableCopy(message) }));
     try {
-      return this.#calls.receive(this.#states[p], round, own);
+      return this.#calls.receive(this.#states[p], round, inbox);
     } finally {
-      const isUnchanged = isFrozen ? mailbox.isInbox(p, own) : sameData(own, mailbox.inbox(p));
+      const isUnchanged = isFrozen ? mailbox.isInbox(p, inbox) : sameData(inbox, mailbox.inbox(p));
       // biome-ignore lint/correctness/noUnsafeFinally: a changed inbox explains what it threw
       if (!isUnchanged) throw new InboxChanged();
     }

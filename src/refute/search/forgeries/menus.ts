@@ -101,10 +101,10 @@ export class Menus {
   }
 
   /** The menu of each of these Byzantine processes, if that set of signatures has been sent. */
-  signed(byzantine: readonly number[], known: number): readonly number[] {
-    const key = `${known} ${byzantine}`;
+  signed(byzantine: readonly number[], sentSet: number): readonly number[] {
+    const key = `${sentSet} ${byzantine}`;
     if (!this.#byPower.has(key)) {
-      const power = { byzantine, known: this.space.signatures!.at(known) };
+      const power = { byzantine, known: this.space.signatures!.at(sentSet) };
       const mixtures = this.#mixtures(power);
       this.#byPower.set(
         key,
@@ -118,10 +118,10 @@ export class Menus {
    * The menu of the edited messages that these Byzantine processes can send, if that set of
    * signatures has been sent. Undefined if there are none.
    */
-  edited(byzantine: readonly number[], known: number): number | undefined {
-    const key = this.space.signatures ? `${known} ${byzantine}` : '';
+  edited(byzantine: readonly number[], sentSet: number): number | undefined {
+    const key = this.space.signatures ? `${sentSet} ${byzantine}` : '';
     if (!this.#editsByPower.has(key)) {
-      const edits = this.#numbered(this.#signableEdits(byzantine, known));
+      const edits = this.#numbered(this.#signableEdits(byzantine, sentSet));
       const menu = edits.length > 0 ? this.#numberOf([...edits, 0], 'edits') : undefined;
       if (menu !== undefined) this.#editMenus.add(menu);
       this.#editsByPower.set(key, menu);
@@ -135,7 +135,7 @@ export class Menus {
   }
 
   /** Most edits need a signature that is never sent, so those are removed once per coalition. */
-  #signableEdits(byzantine: readonly number[], known: number): readonly MessageTerm[] {
+  #signableEdits(byzantine: readonly number[], sentSet: number): readonly MessageTerm[] {
     const { repertoire, signatures, tables } = this.space;
     const all = repertoire.edits![this.round] ?? [];
     if (!signatures) return all;
@@ -146,7 +146,7 @@ export class Menus {
     const coalition = String(byzantine);
     if (!this.#editsByCoalition.has(coalition))
       this.#editsByCoalition.set(coalition, signable(all, this.knownSignatures()));
-    return signable(this.#editsByCoalition.get(coalition)!, signatures.at(known));
+    return signable(this.#editsByCoalition.get(coalition)!, signatures.at(sentSet));
   }
 
   get #processes(): readonly number[] {

@@ -98,7 +98,11 @@ export class SignedTables extends StepTables {
       if (message !== 0)
         checkRelayed(this.termOf(message), { sender, n }, (it) => received.has(it.key));
     if (!this.isExact)
-      this.#arrive(this.#placeOf(this.afterSending(outbox), sender, 2 * round - 1), received, []);
+      this.#noteArrival(
+        this.#placeOf(this.afterSending(outbox), sender, 2 * round - 1),
+        received,
+        [],
+      );
     return outbox;
   }
 
@@ -109,7 +113,7 @@ export class SignedTables extends StepTables {
       return this.#intern(inner, this.#signatures.with(this.#receivedBy(local), inbox));
     const after = this.#intern(inner, 0);
     const before = this.#certainAt(this.#placeOf(local, process, 2 * round - 1));
-    this.#arrive(this.#placeOf(after, process, 2 * round), before, inbox);
+    this.#noteArrival(this.#placeOf(after, process, 2 * round), before, inbox);
     return after;
   }
 
@@ -173,16 +177,16 @@ export class SignedTables extends StepTables {
   }
 
   /** Notes one more way to a place, on which these signatures and messages were received. */
-  #arrive(place: number, before: ReceivedKeys, inbox: Iterable<number>): void {
-    const known = this.#certain.get(place);
-    if (known?.size === 0) return;
+  #noteArrival(place: number, before: ReceivedKeys, inbox: Iterable<number>): void {
+    const certain = this.#certain.get(place);
+    if (certain?.size === 0) return;
     const sources = [before];
     for (const message of inbox)
       if (message > 0) sources.push(this.#signatures.at(this.#signatures.with(0, [message])));
-    const candidates = known ? [...known] : sources.flatMap((it) => [...it.keys()]);
+    const candidates = certain ? [...certain] : sources.flatMap((it) => [...it.keys()]);
     this.meter.spend(COST.lookup * candidates.length);
     const kept = candidates.filter((key) => sources.some((it) => it.has(key)));
-    if (kept.length !== known?.size) this.#certain.set(place, new Set(kept));
+    if (kept.length !== certain?.size) this.#certain.set(place, new Set(kept));
   }
 
   #intern(inner: LocalState, received: number): LocalState {

@@ -192,14 +192,14 @@ export class Receivers {
     const isExclusive = this.senders.isExclusive(offer);
     for (const message of this.senders.choicesOf(offer)) {
       this.#key[from] = message;
-      if (isExclusive && message !== 0 ? this.#withoutOthers(accept) : accept()) return true;
+      if (isExclusive && message !== 0 ? this.#withOthersSilent(accept) : accept()) return true;
     }
     this.#key[from] = offer;
     return false;
   }
 
   /** The child in which the remaining Byzantine processes send nothing. */
-  #withoutOthers(accept: () => boolean): boolean {
+  #withOthersSilent(accept: () => boolean): boolean {
     if (this.#firstUncertain() === this.#n) return accept();
     const before = this.#key.slice();
     for (let from = 0; from < this.#n; from++) if (isMenu(before[from]!)) this.#key[from] = 0;
@@ -228,20 +228,20 @@ export class Receivers {
   /** With receive omissions, the omitting members and the other members get separate children. */
   #someStatus(accept: () => boolean): boolean {
     const [key, n] = [this.#key, this.#n];
-    const whole = key[n]!;
-    for (const [set, losses] of this.#splitByStatus(whole)) {
+    const unsplit = key[n]!;
+    for (const [set, losses] of this.#splitByStatus(unsplit)) {
       key[n] = set;
       key[n + 2] = losses;
       if (accept()) return true;
     }
-    key[n] = whole;
+    key[n] = unsplit;
     key[n + 2] = BY_STATUS;
     return false;
   }
 
   #splitByStatus(set: number): readonly (readonly [set: number, losses: number])[] {
-    const known = this.#bySetStatus.get(set);
-    if (known) return known;
+    const cached = this.#bySetStatus.get(set);
+    if (cached) return cached;
     const parts = [0, this.#n].flatMap((losses) => {
       const members = this.#sets
         .members(set)
@@ -278,8 +278,8 @@ export class Receivers {
     this.#tables.meter.spend(members.length * (COST.lookup + COST.cell * this.#n));
     for (let i = 0; i < members.length; i++)
       if (isRunning(statusOf(members[i]!))) members[i] = this.#step(members[i]!);
-    const isWhole = !members.includes(LEFT_OUT);
-    return this.#sets.numberOf(isWhole ? members : members.filter((it) => it !== LEFT_OUT));
+    const keepsAll = !members.includes(LEFT_OUT);
+    return this.#sets.numberOf(keepsAll ? members : members.filter((it) => it !== LEFT_OUT));
   }
 
   /** What a running member becomes with the inbox of the stored question. */

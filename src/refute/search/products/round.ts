@@ -170,7 +170,7 @@ export class Round {
       moves.find(({ after }) => after === member) ?? moves[0]!;
     const isStopped = target !== undefined && target !== MISBEHAVED && !isRunning(statusOf(target));
     if (isStopped || !receives) return { move: moveTo(target) };
-    const set = this.#offer(branch, p, p === edited ? branch.editMenu : undefined);
+    const set = this.#loadOffers(branch, p, p === edited ? branch.editMenu : undefined);
     const question = [p, set, losses?.[p] ?? 0] as const;
     const { inbox, member } = this.receivers.inboxLeadingTo(target, question);
     return { move: moveTo(member), inbox };
@@ -188,7 +188,7 @@ export class Round {
     picked: readonly SenderClass[],
   ): void {
     const [n, maxLost] = [this.#n, this.#maxLost];
-    const known = this.#knownAfter(product, picked);
+    const known = this.#adversaryAfter(product, picked);
     const classes = this.space.signatures ? this.#withSignedMenus(picked, known) : picked;
     let [faulty, messages] = [0, product.messages];
     for (const it of classes) {
@@ -213,17 +213,18 @@ export class Round {
           editNodes: editMenu === undefined ? undefined : [],
         }),
       );
-    const lossy = maxLost === 0 ? product.tally : this.space.memory.tallyAfterLoss(product.tally);
-    add(product.tally, NONE, lossy === product.tally ? maxLost : 0);
-    for (let lost = 0; lossy !== product.tally && lost < n * n; lost++)
-      if (lost % (n + 1) !== 0) add(lossy, lost, maxLost - 1);
+    const lossyTally =
+      maxLost === 0 ? product.tally : this.space.memory.tallyAfterLoss(product.tally);
+    add(product.tally, NONE, lossyTally === product.tally ? maxLost : 0);
+    for (let lost = 0; lossyTally !== product.tally && lost < n * n; lost++)
+      if (lost % (n + 1) !== 0) add(lossyTally, lost, maxLost - 1);
   }
 
   /**
    * The adversary's state after these classes have sent. The adversary sees every message,
    * including those of the current round.
    */
-  #knownAfter({ known = 0 }: Product, classes: readonly SenderClass[]): number {
+  #adversaryAfter({ known = 0 }: Product, classes: readonly SenderClass[]): number {
     const { signatures } = this.space;
     if (!signatures) return known;
     const sent = classes.reduce((set, it) => signatures.with(set, it.offers), signaturesOf(known));
@@ -260,11 +261,13 @@ export class Round {
   }
 
   #ask(branch: Branch, to: number, levels: number): void {
-    const set = branch.classes[to]!.receives ? this.#offer(branch, to) : NONE;
+    const set = branch.classes[to]!.receives ? this.#loadOffers(branch, to) : NONE;
     for (let losses = 0; losses < levels; losses++)
       branch.nodes.push(set === NONE ? NONE : this.receivers.ask(to, set, losses));
     branch.editNodes?.push(
-      set === NONE ? NONE : this.receivers.ask(to, this.#offer(branch, to, branch.editMenu), 0),
+      set === NONE
+        ? NONE
+        : this.receivers.ask(to, this.#loadOffers(branch, to, branch.editMenu), 0),
     );
   }
 
@@ -272,7 +275,7 @@ export class Round {
    * Tells `receivers` what a process is offered, and returns its set.
    * @param menu replaces the menus of all Byzantine processes
    */
-  #offer({ classes, lost, isBudgetSpent }: Branch, to: number, menu?: number): number {
+  #loadOffers({ classes, lost, isBudgetSpent }: Branch, to: number, menu?: number): number {
     const { offers } = this.receivers;
     const n = this.#n;
     for (let from = 0; from < n; from++) offers[from] = classes[from]!.offers[to]!;
@@ -311,15 +314,15 @@ export class Round {
    * matters if it takes its receiver to a member that whole messages do not reach.
    */
   *#withEdit(branch: Branch, nodes: readonly number[]): Generator<Successor, void> {
-    const [sets, all, { tally, messages }] = [this.#next, this.space.sets, branch];
+    const [sets, memberSets, { tally, messages }] = [this.#next, this.space.sets, branch];
     const known = adversaryState(signaturesOf(branch.known), true);
     for (const [edited, node] of nodes.entries()) {
       const usual = sets[edited]!;
       const reached = node === NONE ? usual : this.receivers.answerOf(node);
       if (reached === usual) continue;
-      this.space.tables.meter.spend(COST.branch + COST.part * all.sizeOf(usual));
-      sets[edited] = all.without(reached, usual);
-      if (sets.every((it) => all.sizeOf(it) > 0))
+      this.space.tables.meter.spend(COST.branch + COST.part * memberSets.sizeOf(usual));
+      sets[edited] = memberSets.without(reached, usual);
+      if (sets.every((it) => memberSets.sizeOf(it) > 0))
         yield { sets, tally, messages, known, branch, edited };
       sets[edited] = usual;
     }
@@ -332,13 +335,17 @@ export class Round {
   *#shareLosses(branch: Branch): Generator<Successor, void> {
     const { nodes, maxLosses, tally, messages } = branch;
     const [sets, levels] = [this.#next, nodes.length / this.#n];
-    const known = new Map<number, readonly LossOption[]>();
-    const all = Array.from(sets, (_, p) => {
-      const own = nodes.slice(p * levels, (p + 1) * levels);
-      return known.get(own[0]!) ?? known.set(own[0]!, this.#optionsOf(own)).get(own[0]!)!;
+    const optionsByNode = new Map<number, readonly LossOption[]>();
+    const byReceiver = Array.from(sets, (_, p) => {
+      const receiverNodes = nodes.slice(p * levels, (p + 1) * levels);
+      return (
+        optionsByNode.get(receiverNodes[0]!) ??
+        optionsByNode.set(receiverNodes[0]!, this.#optionsOf(receiverNodes)).get(receiverNodes[0]!)!
+      );
     });
-    const fitsBudget = all.reduce((sum, options) => sum + options.at(-1)!.cost, 0) <= maxLosses;
-    const lists = fitsBudget ? all.map((options) => options.slice(-1)) : all;
+    const fitsBudget =
+      byReceiver.reduce((sum, options) => sum + options.at(-1)!.cost, 0) <= maxLosses;
+    const lists = fitsBudget ? byReceiver.map((options) => options.slice(-1)) : byReceiver;
     for (const picked of choicesWithin(lists, { ...this.#bounds, cost: maxLosses })) {
       this.space.tables.meter.spend(COST.lookup + COST.cell * sets.length);
       this.space.tables.recorder.noteStep();

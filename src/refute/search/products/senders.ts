@@ -103,8 +103,8 @@ export class Senders {
   /** Splits a process's set of members by what the other processes may receive from it. */
   classesOf(set: number, process: number): readonly SenderClass[] {
     const p = this.space.tables.isAnonymous ? 0 : process;
-    const known = this.#classes[p]!;
-    return known.get(set) ?? known.set(set, this.#split(set, p)).get(set)!;
+    const cache = this.#classes[p]!;
+    return cache.get(set) ?? cache.set(set, this.#split(set, p)).get(set)!;
   }
 
   /**
@@ -130,14 +130,14 @@ export class Senders {
   }
 
   #movesOf(member: Member, process: number): readonly OfferedMove[] {
-    const known = this.#moves[process]!;
-    return known.get(member) ?? known.set(member, this.#newMoves(member, process)).get(member)!;
+    const cache = this.#moves[process]!;
+    return cache.get(member) ?? cache.set(member, this.#newMoves(member, process)).get(member)!;
   }
 
   #makeRoomFor(members: number): void {
     this.#cachedMembers += members;
     if (this.#cachedMembers * this.space.tables.model.n <= MAX_CACHED) return;
-    for (const known of [...this.#moves, ...this.#classes]) known.clear();
+    for (const cache of [...this.#moves, ...this.#classes]) cache.clear();
     this.#rows = new Rows(this.#row.length);
     this.#offers.length = 0;
     this.#cachedMembers = members;
@@ -163,18 +163,18 @@ export class Senders {
 
   #classOf(row: number, correct: readonly Move[], faulty: readonly Move[]): SenderClass {
     const { n } = this.space.tables.model;
-    const cheap = correct.length > 0 ? correct : faulty;
+    const leastFaulty = correct.length > 0 ? correct : faulty;
     // Unlike an array that has grown, this one has no spare capacity, and many are cached.
     const moves = correct.concat(faulty);
     const set = this.#setAfter(moves);
     return {
-      cost: cheap === correct ? 0 : 1,
+      cost: leastFaulty === correct ? 0 : 1,
       onset: this.#rows.cell(row, n + 1),
       offers: this.#offers[row]!,
       messages: this.#rows.cell(row, n),
       moves,
       set,
-      leastFaultySet: moves.length === cheap.length ? set : this.#setAfter(cheap),
+      leastFaultySet: moves.length === leastFaulty.length ? set : this.#setAfter(leastFaulty),
       receives: moves.some(({ fate }) => isRunning(fate.status)),
     };
   }

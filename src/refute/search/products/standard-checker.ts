@@ -140,21 +140,21 @@ export class StandardChecker implements PropertyChecker {
         const member = members[i]!;
         const tally = rest.tally | bits[i]!;
         const faulty = rest.faulty + Number(isFaulty(member));
-        const known = next.findIndex((it) => it.tally === tally);
-        if (faulty <= (known < 0 ? maxFaulty : next[known]!.faulty - 1))
-          next[known < 0 ? next.length : known] = { tally, faulty, member, rest };
+        const rival = next.findIndex((it) => it.tally === tally);
+        if (faulty <= (rival < 0 ? maxFaulty : next[rival]!.faulty - 1))
+          next[rival < 0 ? next.length : rival] = { tally, faulty, member, rest };
       }
     return next;
   }
 
   /** What one process adds to the tally at the end of an execution. */
   bitsOf(decision: PackedDecision, isCorrect: boolean, input: Value, process: number): number {
-    const counts = this.keepsInputs && (isCorrect || !this.problem.ignoresFaultyInputs);
+    const inputCounts = this.keepsInputs && (isCorrect || !this.problem.ignoresFaultyInputs);
     const failure = this.#isBroadcast && process !== 0 ? 0 : FAILURE;
-    const known = (counts ? 1 << input : 0) | (isCorrect ? 0 : failure);
-    if (decision === 0) return isCorrect ? known | UNDECIDED : known;
+    const facts = (inputCounts ? 1 << input : 0) | (isCorrect ? 0 : failure);
+    if (decision === 0) return isCorrect ? facts | UNDECIDED : facts;
     const bit = 1 << this.#indexOf(unpackDecision(decision)!.value);
-    return known | (bit << BY_ANY) | (isCorrect ? bit << BY_CORRECT : 0);
+    return facts | (bit << BY_ANY) | (isCorrect ? bit << BY_CORRECT : 0);
   }
 
   /** A broadcast may decide other values than inputs. They get the bits that no input uses. */

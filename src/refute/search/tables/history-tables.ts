@@ -63,7 +63,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
 
   begin(process: number, input: Value): number {
     this.#key.fill(0).set([START, process, input]);
-    return this.#localOf(this.#enter(process, 0, 0), 0);
+    return this.#localOf(this.#internHistory(process, 0, 0), 0);
   }
 
   send(history: number, sender: number, round: number): Outbox {
@@ -79,7 +79,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
     this.#key[0] = history;
     this.#key[2] = 0;
     for (let from = 0; from < inbox.length; from++) this.#key[1 + from] = inbox[from]!;
-    return this.#localOf(this.#enter(process, round, this.decisionOf(history)), round);
+    return this.#localOf(this.#internHistory(process, round, this.decisionOf(history)), round);
   }
 
   stepIn(history: number): RecordedStep | undefined {
@@ -115,17 +115,17 @@ export class HistoryTables extends StepTables implements RecordingTables {
   }
 
   /** Interns the history in `#key`. Its state is computed only if `decide` must be called now. */
-  #enter(process: number, round: number, decided: PackedDecision): number {
+  #internHistory(process: number, round: number, decided: PackedDecision): number {
     const history = this.#histories.intern(this.#key);
-    const isOver = round === this.model.rounds;
+    const isLastRound = round === this.model.rounds;
     if (history === this.#decisions.size) this.#add(UNKNOWN);
     if (this.decisionOf(history) === UNKNOWN) {
       this.recorder.noteStep();
       this.meter.spend(this.values.takeCost());
-      const isNeeded = isOver || this.callsDecide(round, decided);
+      const isNeeded = isLastRound || this.callsDecide(round, decided);
       const state = isNeeded ? this.#stateBeforeDecide(history, process, round, false) : undefined;
       this.#decisions.set(history, this.decide(state, round, decided));
-      if (!isOver && this.sample.shouldSample(round))
+      if (!isLastRound && this.sample.shouldSample(round))
         this.sample.add(round, process, this.#numberOfState(history));
     }
     return history;
@@ -264,8 +264,8 @@ export class HistoryTables extends StepTables implements RecordingTables {
   /** Sender and round are part of the key, so no process receives one object twice. */
   #entry(message: number, from: number, round: number): Received<unknown> {
     const key = (message * this.model.rounds + round) * this.model.n + from;
-    const known = this.#entries.get(key);
-    if (known) return known;
+    const cached = this.#entries.get(key);
+    if (cached) return cached;
     if (this.#entries.size === MAX_ENTRIES) this.#entries.clear();
     const entry = this.#newEntry(message, from);
     this.#entries.set(key, entry);

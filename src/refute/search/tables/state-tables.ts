@@ -76,9 +76,9 @@ export class StateTables extends StepTables implements RecordingTables {
   readonly #sendKey = new Int32Array(3);
   readonly #sent = new IntList();
   readonly #key = new Int32Array(this.model.n + 2);
-  /** The calls of `receive`, as local state, round and inbox. `#received` has their results. */
-  readonly #receipts = new Rows(this.#key.length);
-  readonly #received = new IntList();
+  /** The calls of `receive`, as local state, round and inbox. `#results` has their results. */
+  readonly #receiveCalls = new Rows(this.#key.length);
+  readonly #results = new IntList();
   /** The two calls of `receive` get separate copies of each message. */
   readonly #inboxes: readonly [InboxEntries, InboxEntries];
   readonly #batched = languageOf(this.algorithm).batched;
@@ -87,7 +87,7 @@ export class StateTables extends StepTables implements RecordingTables {
   #lent: object[] = [];
   /** Stands for every exception in a batch, since a real run reports the one that matters. */
   #thrown: ThrownByAlgorithm | undefined;
-  readonly #kept = { all: 0, new: 0 };
+  readonly #keptStates = { all: 0, new: 0 };
 
   constructor(
     context: TableContext,
@@ -100,12 +100,12 @@ export class StateTables extends StepTables implements RecordingTables {
 
   /** The number of process steps computed so far. Each send is tried once per sender. */
   get answers(): number {
-    return this.#received.size + this.#sent.size * this.model.n;
+    return this.#results.size + this.#sent.size * this.model.n;
   }
 
   /** The fraction of `receive` calls with retained states that gave a new local state. */
   get shareOfNew(): number {
-    return this.#kept.new / this.#kept.all;
+    return this.#keptStates.new / this.#keptStates.all;
   }
 
   override get isBatched(): boolean {
@@ -153,17 +153,17 @@ export class StateTables extends StepTables implements RecordingTables {
   }
 
   get rows(): number {
-    return this.#received.size;
+    return this.#results.size;
   }
 
   stepIn(row: number): RecordedStep | undefined {
-    const [receipts, result] = [this.#receipts, this.#received.at(row)];
+    const [table, result] = [this.#receiveCalls, this.#results.at(row)];
     if (result < 0) return undefined;
-    return { source: receipts.cell(row, 0), round: receipts.cell(row, 1), result };
+    return { source: table.cell(row, 0), round: table.cell(row, 1), result };
   }
 
   messageInRow(row: number, from: number): number {
-    return this.#receipts.cell(row, 2 + from);
+    return this.#receiveCalls.cell(row, 2 + from);
   }
 
   knownOutbox(local: LocalState, sender: number, round: number): Outbox | undefined {
@@ -186,7 +186,7 @@ export class StateTables extends StepTables implements RecordingTables {
   }
 
   override announce(local: LocalState, round: number, inbox: Int32Array, process: number): void {
-    const { size } = this.#received;
+    const { size } = this.#results;
     const entry = this.#entryOf(local, round, inbox);
     if (entry < size) return;
     if (this.#announced[0]?.round !== round) this.#announced = [];
@@ -197,16 +197,16 @@ export class StateTables extends StepTables implements RecordingTables {
   receive(local: LocalState, round: number, inbox: Int32Array, process: number): LocalState {
     const entry = this.#entryOf(local, round, inbox);
     if (this.#announced.length > 0) this.#receiveAnnounced();
-    if (this.#received.at(entry) === THREW && this.#thrown) throw this.#thrown;
-    if (this.#received.at(entry) < 0) {
+    if (this.#results.at(entry) === THREW && this.#thrown) throw this.#thrown;
+    if (this.#results.at(entry) < 0) {
       const { size } = this.#locals;
-      this.#received.set(entry, this.#receive({ entry, local, round, inbox, process }));
+      this.#results.set(entry, this.#receive({ entry, local, round, inbox, process }));
       if (!this.#discardsState(round)) {
-        this.#kept.all++;
-        this.#kept.new += this.#locals.size - size;
+        this.#keptStates.all++;
+        this.#keptStates.new += this.#locals.size - size;
       }
     }
-    return this.#received.at(entry);
+    return this.#results.at(entry);
   }
 
   #entryOf(local: LocalState, round: number, inbox: Int32Array): number {
@@ -214,8 +214,8 @@ export class StateTables extends StepTables implements RecordingTables {
     key[0] = local;
     key[1] = round;
     for (let from = 0; from < inbox.length; from++) key[2 + from] = inbox[from]!;
-    const entry = this.#receipts.intern(key);
-    if (entry === this.#received.size) this.#received.push(UNKNOWN);
+    const entry = this.#receiveCalls.intern(key);
+    if (entry === this.#results.size) this.#results.push(UNKNOWN);
     return entry;
   }
 
@@ -371,18 +371,18 @@ export class StateTables extends StepTables implements RecordingTables {
 
   /** If a call fails, nothing is stored, and `receive` repeats each step to locate the failure. */
   #receiveAnnounced(): void {
-    const receipts = this.#announced.splice(0);
+    const announced = this.#announced.splice(0);
     const results = new Map<number, LocalState>();
     const calls: ReceiveCall[] = [];
     const receiveAll = (): void => {
-      for (const receipt of receipts)
-        for (const order of this.#ordersOf(receipt.inbox))
-          if (calls.push({ ...receipt, inbox: order.slice() }) === BATCH)
+      for (const call of announced)
+        for (const order of this.#ordersOf(call.inbox))
+          if (calls.push({ ...call, inbox: order.slice() }) === BATCH)
             this.#receiveBatch(calls.splice(0), results);
       if (calls.length > 0) this.#receiveBatch(calls, results);
     };
     if (catchMisbehaviour(() => this.#unlessSenderRead(receiveAll))) return;
-    for (const [entry, after] of results) this.#received.set(entry, after);
+    for (const [entry, after] of results) this.#results.set(entry, after);
   }
 
   #receiveBatch(calls: readonly ReceiveCall[], results: Map<number, LocalState>): void {

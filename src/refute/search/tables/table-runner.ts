@@ -87,16 +87,16 @@ export class TableRunner implements DecisionRunner {
     const tables = this.#tables;
     try {
       let locals: readonly number[] = pattern.inputs.map((input, p) => tables.begin(p, input));
-      const last = [...locals];
+      const beforeCrash = [...locals];
       const failing = failingByRound(pattern);
       for (let round = 1; round <= rounds; round++) {
         this.recorder.noteStep();
         const lossy = failing[round]!;
-        for (const p of lossy) last[p] = locals[p]!;
+        for (const p of lossy) beforeCrash[p] = locals[p]!;
         locals = this.#round(pattern, round, lossy, locals);
       }
       return locals.map((it, p) =>
-        unpackDecision(tables.decisionOf(it === STOPPED ? last[p]! : it)),
+        unpackDecision(tables.decisionOf(it === STOPPED ? beforeCrash[p]! : it)),
       );
     } catch (error) {
       // If the algorithm misbehaved, a rerun without tables locates the fault.
@@ -128,9 +128,10 @@ export class TableRunner implements DecisionRunner {
     before: readonly number[],
   ) {
     const losses = lossesIn(pattern, round, lossy);
-    const known = this.#rounds[round];
-    const isKnown = known && isSameList(known.losses, losses) && isSameList(known.before, before);
-    const after = isKnown ? known.after : this.#step(pattern, round, lossy, before);
+    const cached = this.#rounds[round];
+    const isCached =
+      cached && isSameList(cached.losses, losses) && isSameList(cached.before, before);
+    const after = isCached ? cached.after : this.#step(pattern, round, lossy, before);
     this.#rounds[round] = { before, losses, after };
     this.#steps += before.length;
     return after;
@@ -146,19 +147,20 @@ export class TableRunner implements DecisionRunner {
     const outboxes = this.#send(round, before);
     const after = before.slice();
     // Adjacent processes that send each other the same message see it at the same inbox position.
-    let twin = -1;
-    for (let p = 0, next = 0; p < before.length; p++) {
+    let previous = -1;
+    for (let p = 0, nextLossy = 0; p < before.length; p++) {
       if (before[p] === STOPPED) continue;
-      const isLossy = next < lossy.length && lossy[next] === p;
-      if (isLossy) next++;
-      const isTwin = !isLossy && twin >= 0 && before[p] === before[twin];
+      const isLossy = nextLossy < lossy.length && lossy[nextLossy] === p;
+      if (isLossy) nextLossy++;
+      const isTwin = !isLossy && previous >= 0 && before[p] === before[previous];
       if (!pattern.computes(p, round)) after[p] = STOPPED;
-      else if (isTwin && haveSameSenders(pattern, p, twin, lossy, round)) after[p] = after[twin]!;
+      else if (isTwin && haveSameSenders(pattern, p, previous, lossy, round))
+        after[p] = after[previous]!;
       else {
         const inbox = this.#inboxOf(p, pattern, round, outboxes);
         after[p] = tables.receive(tables.afterSending(outboxes[p]!), round, inbox, p);
       }
-      twin = isLossy ? -1 : p;
+      previous = isLossy ? -1 : p;
     }
     return after;
   }

@@ -187,8 +187,8 @@ export class Values {
     this.#visited.set(object, this.#visited.size);
     const kind = kindOf(object);
     this.#kinds[kind.number] = kind;
-    const lock = integrityLevelOf(object);
-    const content = contentOf(object, kind, lock);
+    const level = integrityLevelOf(object);
+    const content = contentOf(object, kind, level);
     this.#count(content.length);
     this.objectsRead++;
     this.partsRead += content.length;
@@ -197,7 +197,7 @@ export class Values {
     const end = start + 1 + content.length;
     while (end > this.#parts.length) this.#parts = doubled(this.#parts);
     this.#end = end;
-    this.#parts[start] = 4 * kind.number + lock;
+    this.#parts[start] = 4 * kind.number + level;
     for (let i = 0; i < content.length; i++) {
       const part = content[i];
       const number = isObject(part)
