@@ -33,7 +33,7 @@ export class Editor {
   readonly #language = new Compartment();
   readonly #label = new Compartment();
   readonly #view: EditorView;
-  #isSilent = false;
+  #isProgrammaticEdit = false;
 
   /**
    * `changed` is called for the user's edits, but not for programmatic ones. `languageOf` selects
@@ -60,7 +60,7 @@ export class Editor {
         this.#language.of([]),
         this.#label.of([]),
         EditorView.updateListener.of(({ docChanged }) => {
-          if (docChanged && !this.#isSilent) this.changed(this.text);
+          if (docChanged && !this.#isProgrammaticEdit) this.changed(this.text);
         }),
       ],
     });
@@ -73,7 +73,7 @@ export class Editor {
 
   /** Replaces the text. The extension of `name` selects the language. */
   open(name: string, text: string): void {
-    this.#isSilent = true;
+    this.#isProgrammaticEdit = true;
     this.#view.dispatch({
       changes: { from: 0, to: this.#view.state.doc.length, insert: text },
       selection: { anchor: 0 },
@@ -85,7 +85,7 @@ export class Editor {
         ),
       ],
     });
-    this.#isSilent = false;
+    this.#isProgrammaticEdit = false;
     this.mark([]);
   }
 
@@ -95,29 +95,33 @@ export class Editor {
     if (text === old) return;
     let from = 0;
     while (from < old.length && old[from] === text[from]) from++;
-    let kept = 0;
+    let suffixLength = 0;
     const shortest = Math.min(old.length, text.length);
-    while (from + kept < shortest && old.at(-1 - kept) === text.at(-1 - kept)) kept++;
-    const insert = this.#view.state.toText(text.slice(from, text.length - kept));
-    this.#isSilent = true;
+    while (
+      from + suffixLength < shortest &&
+      old.at(-1 - suffixLength) === text.at(-1 - suffixLength)
+    )
+      suffixLength++;
+    const insert = this.#view.state.toText(text.slice(from, text.length - suffixLength));
+    this.#isProgrammaticEdit = true;
     this.#view.dispatch({
-      changes: { from, to: old.length - kept, insert },
+      changes: { from, to: old.length - suffixLength, insert },
       selection: { anchor: from + insert.length },
       scrollIntoView: true,
     });
-    this.#isSilent = false;
+    this.#isProgrammaticEdit = false;
   }
 
   /** Replaces all error marks. */
-  mark(remarks: readonly ErrorMark[]): void {
+  mark(errors: readonly ErrorMark[]): void {
     const { doc } = this.#view.state;
-    const marks = remarks.map((it): Mark => ({ ...rangeOf(doc, it), severity: 'error', ...it }));
+    const marks = errors.map((it): Mark => ({ ...rangeOf(doc, it), severity: 'error', ...it }));
     this.#view.dispatch(setDiagnostics(this.#view.state, marks));
   }
 
   /** Moves the cursor to a remark and scrolls it into view. */
-  goTo(remark: ErrorMark): void {
-    const { from } = rangeOf(this.#view.state.doc, remark);
+  goTo(error: ErrorMark): void {
+    const { from } = rangeOf(this.#view.state.doc, error);
     this.#view.dispatch({ selection: { anchor: from }, scrollIntoView: true });
     this.#view.focus();
   }

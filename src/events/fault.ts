@@ -112,44 +112,48 @@ class RunCheck {
    * still waiting at the end are deadlocked.
    */
   #cycleFault(): RunFault | undefined {
-    const done = this.run.events.map(() => 0);
-    const waiting = new Map<number, number>();
-    const todo = done.map((_, process) => process);
+    const nextIndex = this.run.events.map(() => 0);
+    const waiterByMessage = new Map<number, number>();
+    const todo = nextIndex.map((_, process) => process);
     for (let process = todo.pop(); process !== undefined; process = todo.pop()) {
       const log = this.run.events[process]!;
-      for (let event = log[done[process]!]; event !== undefined; event = log[done[process]!]) {
-        if (event.kind === 'receive' && !this.#isSent(event.message, done)) {
-          waiting.set(event.message, process);
+      for (
+        let event = log[nextIndex[process]!];
+        event !== undefined;
+        event = log[nextIndex[process]!]
+      ) {
+        if (event.kind === 'receive' && !this.#isSent(event.message, nextIndex)) {
+          waiterByMessage.set(event.message, process);
           break;
         }
-        const waiter = event.kind === 'send' ? waiting.get(event.message) : undefined;
+        const waiter = event.kind === 'send' ? waiterByMessage.get(event.message) : undefined;
         if (waiter !== undefined) todo.push(waiter);
-        done[process]!++;
+        nextIndex[process]!++;
       }
     }
-    const stuck = done.findIndex((count, process) => count < this.run.events[process]!.length);
-    return stuck < 0 ? undefined : this.#cycleFrom(stuck, done);
+    const stuck = nextIndex.findIndex((count, process) => count < this.run.events[process]!.length);
+    return stuck < 0 ? undefined : this.#cycleFrom(stuck, nextIndex);
   }
 
-  #isSent(message: number, done: readonly number[]): boolean {
-    return this.#sent[message]! < done[this.run.messages[message]!.from]!;
+  #isSent(message: number, nextIndex: readonly number[]): boolean {
+    return this.#sent[message]! < nextIndex[this.run.messages[message]!.from]!;
   }
 
   /** Follows the wait-for edges from a blocked process until a process repeats. */
-  #cycleFrom(stuck: number, done: readonly number[]): RunFault {
+  #cycleFrom(stuck: number, nextIndex: readonly number[]): RunFault {
     const path: number[] = [];
     let process = stuck;
     while (!path.includes(process)) {
       path.push(process);
-      process = this.run.messages[this.#awaited(process, done)]!.from;
+      process = this.run.messages[this.#awaited(process, nextIndex)]!.from;
     }
     const cycle = path.slice(path.indexOf(process));
-    const at = { process, index: done[process]! };
-    return { code: 'run.cycle', at, message: this.#awaited(process, done), cycle };
+    const at = { process, index: nextIndex[process]! };
+    return { code: 'run.cycle', at, message: this.#awaited(process, nextIndex), cycle };
   }
 
-  #awaited(process: number, done: readonly number[]): number {
-    const event = this.run.events[process]![done[process]!];
+  #awaited(process: number, nextIndex: readonly number[]): number {
+    const event = this.run.events[process]![nextIndex[process]!];
     if (event?.kind !== 'receive') throw new Error(`p${process} waits for nothing`);
     return event.message;
   }

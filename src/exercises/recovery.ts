@@ -29,17 +29,19 @@ import type { SheetTexts } from './texts/en.js';
 
 /** Shows a global checkpoint, and asks which messages are orphans. */
 export const orphansExercise: MakeExercise = ({ random, difficulty, texts }) => {
-  const cutOf = ({ states }: CheckpointPattern) => states.map((it) => Math.max(0, it.length - 2));
-  const orphansOf = (pattern: CheckpointPattern) => crossing(pattern, cutOf(pattern)).orphans;
+  const lastCheckpoints = ({ states }: CheckpointPattern) =>
+    states.map((it) => Math.max(0, it.length - 2));
+  const orphansOf = (pattern: CheckpointPattern) =>
+    crossing(pattern, lastCheckpoints(pattern)).orphans;
   const run = smallRun(random, difficulty, (it) => orphansOf(patternOf(it)).length > 0);
   const pattern = patternOf(run);
-  const kept = keptBy(pattern, cutOf(pattern));
+  const kept = keptBy(pattern, lastCheckpoints(pattern));
   const { title, task, question, key } = texts.orphans;
   const names = run.messages.map((it) => it.label!);
   const found = orphansOf(pattern).map((m) => names[m]!);
   const questions = [listQuestion(question, names, found)];
   return {
-    given: eventsOf(withCrashes(run, [])),
+    given: serialiseEvents(withCrashes(run, [])),
     title,
     task,
     // Only the line is drawn, because shading the undone events would single out the orphans.
@@ -55,12 +57,12 @@ export const recoveryLine: MakeExercise = ({ random, difficulty, texts }) => {
     const targets = forcedStates(recover(it));
     return targets.length > 0 && !targets.includes(0);
   });
-  return recoveryOf(run, 'line', texts);
+  return rollbackExercise(run, 'line', texts);
 };
 
 /** Shows a crash that undoes one checkpoint after another. */
 export const dominoExercise: MakeExercise = ({ random, difficulty, texts }) =>
-  recoveryOf(dominoRun(random, difficulty), 'dominoes', texts);
+  rollbackExercise(dominoRun(random, difficulty), 'dominoes', texts);
 
 /** The edition 1 version, in which a process might have no checkpoint to lose. */
 export const legacyDominoes: MakeExercise = ({ random, difficulty, texts }) => {
@@ -68,7 +70,7 @@ export const legacyDominoes: MakeExercise = ({ random, difficulty, texts }) => {
     const recovery = recover(it);
     return forcedStates(recovery).includes(0) && recovery.steps.length > 2;
   });
-  return recoveryOf(run, 'dominoes', texts);
+  return rollbackExercise(run, 'dominoes', texts);
 };
 
 /**
@@ -101,7 +103,7 @@ function makeUselessExercise(
   const { title, task, question, key } = texts.useless;
   const questions = [listQuestion(question, all, found)];
   return {
-    given: eventsOf(run),
+    given: serialiseEvents(run),
     title,
     task,
     picture: (isSolved) => annotatedPicture(run, isSolved ? found : [], key),
@@ -137,7 +139,7 @@ function checkpointsIn(log: readonly Event[]): readonly string[] {
   return log.flatMap((event) => (event.kind === 'checkpoint' ? [event.label!] : []));
 }
 
-function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exercise {
+function rollbackExercise(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exercise {
   const recovery = recover(run);
   const { pattern, line, steps } = recovery;
   const { crash, restart, question, step } = texts.recovery;
@@ -159,7 +161,7 @@ function recoveryOf(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exe
   const names = processChoices(run.events.length);
   const rule = crash(`p${pattern.crashed[0]}`);
   return {
-    given: eventsOf(run),
+    given: serialiseEvents(run),
     title: texts[kind].title,
     task: `${rule} ${texts[kind].task} ${restart}`,
     quizTask: `${rule} ${restart}`,
@@ -179,7 +181,7 @@ const MAX_TRIES = 2000;
  * Generates a random run with uncoordinated checkpoints that suits an exercise. One process crashes
  * at the end.
  */
-function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) => boolean): Run {
+function smallRun(random: Random, difficulty: Difficulty, isSuitable: (run: Run) => boolean): Run {
   const processes = sizeFor(difficulty, [2, 3, 3]);
   const messages = sizeFor(difficulty, [5, 7, 10]);
   for (let i = 0; i < MAX_TRIES; i++) {
@@ -188,7 +190,7 @@ function smallRun(random: Random, difficulty: Difficulty, isUseful: (run: Run) =
     const run = labelRun(
       withCrashes(simulate(load, 'uncoordinated').run, [random.below(processes)]),
     );
-    if (isUseful(run)) return run;
+    if (isSuitable(run)) return run;
   }
   throw new Error('no small run is useful for this exercise');
 }
@@ -220,7 +222,7 @@ export function dominoRun(random: Random, difficulty: Difficulty): Run {
 }
 
 /** Serialises the order of all events. */
-function eventsOf({ events }: Run): string {
+function serialiseEvents({ events }: Run): string {
   const word = (event: Event) => `${event.kind}${'message' in event ? event.message : ''}`;
   return events.map((log) => log.map(word).join()).join(';');
 }

@@ -72,12 +72,13 @@ export function preface(
   { naming }: SheetStyle,
 ): readonly Prose[] {
   const words = texts.preface;
-  const inModel = names.flatMap((name, i) =>
+  const exercisesUsingModel = names.flatMap((name, i) =>
     coversSubject([name], 'chain', 'views') ? `${i + 1}` : [],
   );
-  const scope = inModel.length < names.length ? `${words.scope(inModel)} ` : '';
+  const scope =
+    exercisesUsingModel.length < names.length ? `${words.scope(exercisesUsingModel)} ` : '';
   return [
-    ...(inModel.length > 0 ? [scope + words.model(model)] : []),
+    ...(exercisesUsingModel.length > 0 ? [scope + words.model(model)] : []),
     ...(coversSubject(names, 'chain') ? [words.similar, words.notation(model.n)] : []),
     ...(coversSubject(names, 'valence') ? [words.valence] : []),
   ].map((it) => prose(it, naming));

@@ -136,14 +136,14 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
   const disguise: Disguise = (it) => it;
   const source: ExerciseSource = { chain, model, random, difficulty, texts, disguise, edition };
   const made = names.flatMap((name, i) => {
-    const first = (FIRST_EDITION[name] ?? EXERCISES[name].make)(source);
+    const original = (FIRST_EDITION[name] ?? EXERCISES[name].make)(source);
     const exercise =
       edition > 1 && name in FIRST_EDITION
         ? EXERCISES[name].make({
             ...source,
             random: new Random(saltedSeed(secret, `exercise ${i}`)),
           })
-        : first;
+        : original;
     return exercise === undefined ? [] : [{ name, exercise }];
   });
   return {

@@ -10,9 +10,11 @@ import { type ConfigurationTree, nodeText, type TreeNode } from './configuration
  * per level, the followed node, has its children drawn.
  */
 
-const [MARGIN, NAMES, LINE, FONT, SMALL] = [16, 64, 16, 12.5, 10.5];
+const [MARGIN, NAME_COLUMN_WIDTH, LINE_HEIGHT, FONT_SIZE, VALENCE_FONT_SIZE] = [
+  16, 64, 16, 12.5, 10.5,
+];
 /** The gaps between initial configurations, between siblings, and between levels. */
-const [TIGHT, GAP, DROP] = [5, 16, 36];
+const [INITIAL_GAP, SIBLING_GAP, LEVEL_GAP] = [5, 16, 36];
 /** The number of levels that fit on a slide. */
 const LEVELS_PER_SLIDE = 4;
 
@@ -75,16 +77,21 @@ function levelBlocks({ levels, relation }: ConfigurationTree, maxWidth: number):
       width: widthOf(node),
       isFollowed: i === followed,
     }));
-    if (level === 0) return { name, rows: wrapped(row, maxWidth - NAMES - 2 * MARGIN), gap: TIGHT };
+    if (level === 0)
+      return {
+        name,
+        rows: wrapped(row, maxWidth - NAME_COLUMN_WIDTH - 2 * MARGIN),
+        gap: INITIAL_GAP,
+      };
     return relation && level === levels.length - 1
-      ? { name, rows: [row], gap: measure(relation, 15) + GAP, relation }
-      : { name, rows: [row], gap: GAP };
+      ? { name, rows: [row], gap: measure(relation, 15) + SIBLING_GAP, relation }
+      : { name, rows: [row], gap: SIBLING_GAP };
   });
-  const spans = sizedLevels.flatMap(({ rows, gap }) => rows.map((row) => spanOf(row, gap)));
-  let parent: number | undefined;
+  const spans = sizedLevels.flatMap(({ rows, gap }) => rows.map((row) => rowWidth(row, gap)));
+  let parentX: number | undefined;
   return sizedLevels.map((level) => {
-    const { followed, ...block } = levelBlock(level, Math.max(300, ...spans), parent);
-    parent = followed;
+    const { followed, ...block } = levelBlock(level, Math.max(300, ...spans), parentX);
+    parentX = followed;
     return block;
   });
 }
@@ -94,68 +101,75 @@ function levelBlocks({ levels, relation }: ConfigurationTree, maxWidth: number):
  * that its arrows cross no other row.
  */
 function wrapped(nodes: readonly SizedNode[], width: number): SizedLevel['rows'] {
-  if (spanOf(nodes, TIGHT) <= width) return [nodes];
+  if (rowWidth(nodes, INITIAL_GAP) <= width) return [nodes];
   const tone = nodes.find((it) => it.isFollowed)?.node.tone;
   const groups = [false, true].map((isSame) =>
     nodes.filter((it) => (it.node.tone === tone) === isSame),
   );
-  const isLast = (row: readonly SizedNode[]) => Number(row.some((it) => it.isFollowed));
-  return groups.flatMap((it) => flow(it, width, TIGHT)).toSorted((a, b) => isLast(a) - isLast(b));
+  const sortKey = (row: readonly SizedNode[]) => Number(row.some((it) => it.isFollowed));
+  return groups
+    .flatMap((it) => flow(it, width, INITIAL_GAP))
+    .toSorted((a, b) => sortKey(a) - sortKey(b));
 }
 
-function spanOf(row: readonly SizedNode[], gap: number): number {
+function rowWidth(row: readonly SizedNode[], gap: number): number {
   return row.reduce((sum, it) => sum + it.width, (row.length - 1) * gap);
 }
 
 /** Centres a level below the x coordinate `parent`, and returns that of its followed node. */
 function levelBlock(
   { name, rows, gap, relation }: SizedLevel,
-  room: number,
-  parent: number | undefined,
+  treeWidth: number,
+  parentX: number | undefined,
 ): Block & { readonly followed: number | undefined } {
-  const height = LINE * (1 + Math.max(...rows.flat().map((it) => it.node.lines.length))) + 8;
-  const top = parent === undefined ? 0 : DROP;
+  const height = LINE_HEIGHT * (1 + Math.max(...rows.flat().map((it) => it.node.lines.length))) + 8;
+  const top = parentX === undefined ? 0 : LEVEL_GAP;
   const placed = rows.flatMap((row, r) => {
-    const span = spanOf(row, gap);
-    const left = Math.max(NAMES, Math.min(NAMES + room - span, (parent ?? 0) - span / 2));
-    const y = top + r * (height + TIGHT) + height / 2;
+    const span = rowWidth(row, gap);
+    const left = Math.max(
+      NAME_COLUMN_WIDTH,
+      Math.min(NAME_COLUMN_WIDTH + treeWidth - span, (parentX ?? 0) - span / 2),
+    );
+    const y = top + r * (height + INITIAL_GAP) + height / 2;
     return row.map((it, i) => ({
       ...it,
-      at: { x: left + spanOf(row.slice(0, i + 1), gap) - it.width / 2, y },
+      at: { x: left + rowWidth(row.slice(0, i + 1), gap) - it.width / 2, y },
     }));
   });
   const arrowTo = ({ at, isFollowed }: (typeof placed)[number]) =>
     arrow(
-      { x: parent!, y: 0 },
+      { x: parentX!, y: 0 },
       { x: at.x, y: top - 2 },
       isFollowed || relation ? 'changed' : 'plain',
     );
   const { at, width } = placed[0]!;
-  const between = { x: at.x + (width + gap) / 2, y: at.y };
+  const relationAt = { x: at.x + (width + gap) / 2, y: at.y };
   return {
-    width: NAMES + room,
-    height: top + rows.length * (height + TIGHT) - TIGHT + 1,
+    width: NAME_COLUMN_WIDTH + treeWidth,
+    height: top + rows.length * (height + INITIAL_GAP) - INITIAL_GAP + 1,
     followed: placed.find((it) => it.isFollowed)?.at.x,
     items: [
       text({ x: 0, y: at.y }, 'start', name, 12, 'round'),
-      ...(parent === undefined ? [] : placed.map(arrowTo)),
+      ...(parentX === undefined ? [] : placed.map(arrowTo)),
       ...placed.flatMap((it) => nodeItems(it.node, it.at, it.width, height)),
-      ...(relation ? [text(between, 'middle', relation, 15, 'relation')] : []),
+      ...(relation ? [text(relationAt, 'middle', relation, 15, 'relation')] : []),
     ],
   };
 }
 
 function widthOf({ lines, valence }: TreeNode): number {
-  return 12 + Math.max(measure(valence, SMALL), ...lines.map((it) => measure(it, FONT)));
+  return (
+    12 + Math.max(measure(valence, VALENCE_FONT_SIZE), ...lines.map((it) => measure(it, FONT_SIZE)))
+  );
 }
 
 function nodeItems(node: TreeNode, at: Point, width: number, height: number): readonly Item[] {
   const { lines, valence, tone } = node;
   const role = tone === 'one' ? 'inverse' : 'label';
-  const lineAt = (i: number) => ({ x: at.x, y: at.y + LINE * (i - lines.length / 2) });
+  const lineAt = (i: number) => ({ x: at.x, y: at.y + LINE_HEIGHT * (i - lines.length / 2) });
   return [
     box(at, width, height, 6, ROLES[tone], tone === 'one' ? 'lit' : 'plain'),
-    ...lines.map((it, i) => text(lineAt(i), 'middle', it, FONT, role)),
-    text(lineAt(lines.length), 'middle', valence, SMALL, role),
+    ...lines.map((it, i) => text(lineAt(i), 'middle', it, FONT_SIZE, role)),
+    text(lineAt(lines.length), 'middle', valence, VALENCE_FONT_SIZE, role),
   ];
 }

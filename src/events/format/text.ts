@@ -19,7 +19,7 @@ interface Line {
   readonly start: number;
 }
 
-type Draft = { -readonly [Key in keyof Message]: Message[Key] };
+type DraftMessage = { -readonly [Key in keyof Message]: Message[Key] };
 
 /**
  * The text format for runs, with one line per process: `p0: [] a! b? [] c! x`. `a!` sends a, `a?`
@@ -42,16 +42,16 @@ export class RunGrammar implements TextGrammar<RunResult> {
   /** The start of the first line, which decides whether lines have numbers. */
   #firstPrefix: LinePrefix | undefined;
   readonly #events: Event[][] = [];
-  readonly #messages: Draft[] = [];
+  readonly #messages: DraftMessage[] = [];
   readonly #messageIndexes = new Map<string, number>();
 
   /** Names may contain any character, so a line that parses is left unchanged. */
   line(line: TextLine, normalize: Normalizer): Invalid | undefined {
     const isLiteral = !mayHaveLookalikes(line.text) || isReadable(line.text);
-    return this.#take((isLiteral ? undefined : normalize(line)) ?? line);
+    return this.#addProcess((isLiteral ? undefined : normalize(line)) ?? line);
   }
 
-  #take({ text, indent, number: line }: TextLine): Invalid | undefined {
+  #addProcess({ text, indent, number: line }: TextLine): Invalid | undefined {
     const at = { line, column: indent + 1 };
     const prefix = prefixOf(text);
     if (prefix === undefined) return notAProcess(text.slice(indent), at);
@@ -74,7 +74,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
     this.#processes.set(name, process);
     this.#names[process] = name;
     this.#lines[process] = { text, line, start: prefix.length };
-    return this.#read(process);
+    return this.#readEvents(process);
   }
 
   end(end: Position): RunResult {
@@ -95,7 +95,8 @@ export class RunGrammar implements TextGrammar<RunResult> {
     const run: Run = { events: this.#events, messages: this.#messages };
     const naming = this.#firstPrefix?.number === undefined ? this.#names : first;
     const error =
-      rejectRun(run, (it) => this.#faultPosition(it) ?? end, naming) ?? this.#unaddressed();
+      rejectRun(run, (it) => this.#faultPosition(it) ?? end, naming) ??
+      this.#missingReceiverError();
     const placeOf = (event: EventPosition): Position => this.#positionOf(event);
     const counting = first === 1 && {
       first,
@@ -113,7 +114,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
     }
   }
 
-  #read(process: number): Invalid | undefined {
+  #readEvents(process: number): Invalid | undefined {
     const { text, line, start } = this.#lines[process] as Line;
     const log: Event[] = [];
     this.#events[process] = log;
@@ -133,8 +134,8 @@ export class RunGrammar implements TextGrammar<RunResult> {
    * receiver that is not yet known is −1.
    */
   #message(token: Extract<EventToken, { name: string }>, process: number): number {
-    const number = this.#messageIndexes.get(token.name) ?? this.#begin(token.name);
-    const message = this.#messages[number] as Draft;
+    const number = this.#messageIndexes.get(token.name) ?? this.#addMessage(token.name);
+    const message = this.#messages[number] as DraftMessage;
     if (token.kind === 'receive' && message.to < 0) message.to = process;
     if (token.kind !== 'send' || message.from >= 0) return number;
     message.from = process;
@@ -145,9 +146,9 @@ export class RunGrammar implements TextGrammar<RunResult> {
     return number;
   }
 
-  #begin(name: string): number {
+  #addMessage(name: string): number {
     const isControl = name.startsWith('*');
-    const message: Draft = {
+    const message: DraftMessage = {
       from: -1,
       to: -1,
       lost: false,
@@ -159,7 +160,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
     return number;
   }
 
-  #unaddressed(): Invalid | undefined {
+  #missingReceiverError(): Invalid | undefined {
     const number = this.#messages.findIndex((message) => message.to < 0);
     if (number < 0) return undefined;
     const name = [...this.#messageIndexes.keys()][number];

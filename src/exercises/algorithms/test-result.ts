@@ -119,7 +119,7 @@ function explainFault(
   const report = isThrown
     ? (faultDiagnostic(fault, setting, directory, again).hint ?? '').split('\n')
     : details;
-  const advice = OWN_HINTS.includes(fault.code) ? hint : HINTS[fault.code];
+  const advice = KEEPS_USUAL_HINT.includes(fault.code) ? hint : STUDENT_HINTS[fault.code];
   return withoutFolder(directory, {
     diagnostic: diagnosticOf(code, undefined, message, advice),
     failure: CODES[code],
@@ -128,7 +128,7 @@ function explainFault(
 }
 
 /** The faults whose usual hint asks for a change of the code. */
-const OWN_HINTS: readonly AlgorithmFault['code'][] = [
+const KEEPS_USUAL_HINT: readonly AlgorithmFault['code'][] = [
   'algorithm.shape',
   'algorithm.rounds',
   'algorithm.built-in-changed',
@@ -137,7 +137,7 @@ const OWN_HINTS: readonly AlgorithmFault['code'][] = [
   'algorithm.message',
 ];
 
-const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
+const STUDENT_HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
   'algorithm.decision': 'decide one of the possible input values, or nothing if it is too early',
   'algorithm.time': 'look for an infinite loop, or for code that runs on import',
   'algorithm.memory': 'look for a collection that keeps growing',

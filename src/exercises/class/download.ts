@@ -89,8 +89,8 @@ async function matchLayout(
 /** What the student called a file, and where it is in the upload. */
 function namesIn(path: string, { file }: Fields, layout: DownloadLayout) {
   const name = file ?? path.split('/').at(-1)!;
-  const { index, 0: known } = layout.path.exec(path)!;
-  const place = path.slice(index + known.length).replace(/^\//, '') || name;
+  const { index, 0: matched } = layout.path.exec(path)!;
+  const place = path.slice(index + matched.length).replace(/^\//, '') || name;
   const unnumbered = layout.suffix && name.replace(layout.suffix, '');
   return { name, place, unnumberedName: unnumbered === name ? undefined : unnumbered };
 }
@@ -111,13 +111,14 @@ function membersByTeam(
  */
 function selectAssignment(entries: readonly Fields[], title: string) {
   const found = [...new Set(entries.flatMap(({ assignment }) => assignment ?? []))];
-  const own = found.filter((name) => wordsOf(name).join() === wordsOf(title).join());
-  const isClear = found.length <= 1 || own.length === 1;
+  const withTitle = found.filter((name) => wordsOf(name).join() === wordsOf(title).join());
+  const isClear = found.length <= 1 || withTitle.length === 1;
   const warning =
     `The download has the assignments ${list(found.map(quote))}, and none is called ` +
     `${quote(title)}. Select one with --title.`;
   return {
-    isWanted: ({ assignment }: Fields): boolean => own.length !== 1 || assignment === own[0],
+    isWanted: ({ assignment }: Fields): boolean =>
+      withTitle.length !== 1 || assignment === withTitle[0],
     isClear,
     warnings: isClear ? [] : [warning],
   };
@@ -134,14 +135,15 @@ async function manifestsIn(
   const depthOf = (it: SubmittedFile) => it.path.split('/').length;
   const found = files.filter((it) => manifest?.path.test(pathOf(it)));
   // A deeper file with a manifest's name is a student's upload.
-  const top = found.reduce((min, it) => Math.min(min, depthOf(it)), Number.POSITIVE_INFINITY);
-  for (const file of found.filter((it) => depthOf(it) === top)) {
+  const minDepth = found.reduce((min, it) => Math.min(min, depthOf(it)), Number.POSITIVE_INFINITY);
+  for (const file of found.filter((it) => depthOf(it) === minDepth)) {
     const read = await file.read();
     if (manifest === undefined || read.kind === 'invalid') continue;
     const text = readableText(read.bytes).replaceAll('\r', '');
-    const own = manifest.path.exec(pathOf(file))?.groups?.['label'] ?? '';
+    const manifestLabel = manifest.path.exec(pathOf(file))?.groups?.['label'] ?? '';
     const listed = new Map<string, Student[]>();
-    for (const [label, author] of manifest.authors(text, own)) addToGroup(listed, label, author);
+    for (const [label, author] of manifest.authors(text, manifestLabel))
+      addToGroup(listed, label, author);
     for (const [label, group] of listed) authors.set(label, group);
     if (text.replace(manifest.boilerplate, '').trim() === '') generated.add(file);
   }

@@ -47,8 +47,8 @@ export function rosterOf(
   earlier?: Roster,
 ): Roster | Invalid {
   const moodle = moodleWorksheet(table);
-  const ofMoodle = moodle.kind === 'worksheet' ? moodle.students : undefined;
-  const start = ofMoodle ? 0 : table.rows.findIndex(isHeader);
+  const moodleStudents = moodle.kind === 'worksheet' ? moodle.students : undefined;
+  const start = moodleStudents ? 0 : table.rows.findIndex(isHeader);
   const headerRow = table.rows[start];
   if (headerRow === undefined)
     return rowFault(
@@ -60,11 +60,11 @@ export function rosterOf(
   const rows = table.rows.slice(start + 1).filter((it) => isStudent(it, headerRow));
   // Moodle's first column is called "ID", but does not hold a student number.
   const fields = headerRow.cells.map((it, i) =>
-    ofMoodle && i === 0 ? undefined : fieldOf(it, layout),
+    moodleStudents && i === 0 ? undefined : fieldOf(it, layout),
   );
   const all = rows.map((row, i) => ({
     ...entryOf(withoutPrefixes(row, layout), fields, table.separator),
-    ...ofMoodle?.[i],
+    ...moodleStudents?.[i],
   }));
   const isEnrolled = (it: Student): boolean =>
     it.number !== undefined || !layout?.otherRows?.test(it.name);
@@ -161,23 +161,24 @@ function withoutPrefixes(row: SavedRow, layout: RosterLayout | undefined): Saved
 function entryOf(saved: SavedRow, fields: readonly (RosterField | undefined)[], separator: string) {
   // A single-column table has no separator, so the comma is part of a name: "Lovelace, Ada".
   const row = fields.length === 1 ? { ...saved, cells: [saved.cells.join(separator)] } : saved;
-  const all = (field: RosterField) =>
+  const valuesOf = (field: RosterField) =>
     fields.flatMap((it, i) => (it === field && visible(cellOf(row, i)).replace(/\s+/g, ' ')) || []);
-  const [identifier] = all('identifier');
+  const [identifier] = valuesOf('identifier');
   const ids = identifier && /[\d@]/.test(identifier) ? [identifier] : [];
-  const whole = ids.length > 0 ? (all('name')[0] ?? identifier) : (identifier ?? all('name')[0]);
-  const [[first], [last]] = [all('first'), all('last')];
-  const names = first && last ? [first, last] : [first, whole, last];
-  const logins = all('login').flatMap((it) => it.split(' '));
-  const [number, ...otherNumbers] = [...ids, ...all('number')].map(plainNumber);
+  const fullName =
+    ids.length > 0 ? (valuesOf('name')[0] ?? identifier) : (identifier ?? valuesOf('name')[0]);
+  const [[first], [last]] = [valuesOf('first'), valuesOf('last')];
+  const names = first && last ? [first, last] : [first, fullName, last];
+  const logins = valuesOf('login').flatMap((it) => it.split(' '));
+  const [number, ...otherNumbers] = [...ids, ...valuesOf('number')].map(plainNumber);
   return {
     row,
     name: names.filter(Boolean).join(' ') || (logins[0] ?? ''),
     number,
-    participant: all('participant').find((it) => /^\d{1,15}$/.test(it)),
-    account: all('account').map(plainNumber)[0],
+    participant: valuesOf('participant').find((it) => /^\d{1,15}$/.test(it)),
+    account: valuesOf('account').map(plainNumber)[0],
     logins: [...logins, ...otherNumbers] as readonly string[] | undefined,
-    variant: all('variant')[0]?.replace(/^[A-Z]$/i, (it) => `${Number.parseInt(it, 36) - 9}`),
+    variant: valuesOf('variant')[0]?.replace(/^[A-Z]$/i, (it) => `${Number.parseInt(it, 36) - 9}`),
   };
 }
 

@@ -65,9 +65,9 @@ function htmlOf({ kind, text, hint, svg = '' }: Block): string {
 
 /** The feedback on one part as plain text, for an autograder that needs a score at once. */
 export function feedbackText(assignment: Assignment, grade: Grade): string {
-  const isOpen = pointsOf(grade) === undefined;
+  const needsReview = pointsOf(grade) === undefined;
   return [
-    ...paragraphs(isOpen && assignment.texts.feedback.provisional),
+    ...paragraphs(needsReview && assignment.texts.feedback.provisional),
     ...section(grade, assignment, false),
   ]
     .filter(({ kind }) => kind !== 'heading' && kind !== 'figure')
@@ -98,23 +98,27 @@ export function firstErrors(assignment: Assignment, { grades }: StudentGrades): 
   return lines.join('\n');
 }
 
-type Audience = Assignment & { readonly isBrief?: true };
+type FeedbackSetting = Assignment & { readonly isBrief?: true };
 
-function blocksOf(assignment: Audience, own: StudentGrades): readonly Block[] {
+function blocksOf(assignment: FeedbackSetting, studentGrades: StudentGrades): readonly Block[] {
   const { earned, changed } = assignment.texts.feedback;
-  const { total, comment = '' } = own.override ?? {};
-  const open = gradesToReview(own);
+  const { total, comment = '' } = studentGrades.override ?? {};
+  const toReview = gradesToReview(studentGrades);
   return [
     ...paragraphs(
-      earned(totalOf(own), maxPoints(assignment)),
+      earned(totalOf(studentGrades), maxPoints(assignment)),
       total !== undefined && changed,
       ...comment.split('\n'),
     ),
-    ...own.grades.flatMap((it) => section(it, assignment, open.includes(it))),
+    ...studentGrades.grades.flatMap((it) => section(it, assignment, toReview.includes(it))),
   ];
 }
 
-function section(grade: Grade, assignment: Audience, isOpen: boolean): readonly Block[] {
+function section(
+  grade: Grade,
+  assignment: FeedbackSetting,
+  needsReview: boolean,
+): readonly Block[] {
   const { part, file = '', graded, status, tally, proven, notes = [], override } = grade;
   const words = assignment.texts.feedback;
   const heading = part
@@ -130,7 +134,7 @@ function section(grade: Grade, assignment: Audience, isOpen: boolean): readonly 
         tally &&
         tally.right < tally.of &&
         words[tally.unit](tally.right, tally.of),
-      isOpen && words.open,
+      needsReview && words.open,
       override !== undefined && words.changed,
       notes.length > 0 && `${words.note}: ${notes.join('; ')}`,
     ),
@@ -163,9 +167,9 @@ function faults(grade: Grade, assignment: Assignment): readonly Block[] {
 }
 
 function messageOf({ code, message }: Diagnostic, { texts, hints }: Assignment): string {
-  const kind =
+  const translatedSummary =
     hints === 'none' && code.startsWith('link.') ? undefined : texts.feedback.faults[code];
-  return kind ? `${kind} – ${message}` : message;
+  return translatedSummary ? `${translatedSummary} – ${message}` : message;
 }
 
 function paragraphs(...texts: readonly (string | false | undefined)[]): readonly Block[] {

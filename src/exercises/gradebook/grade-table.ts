@@ -46,14 +46,14 @@ export function gradebookSpreadsheet(book: Gradebook): string {
 
 function rowsOf(
   { assignment, students, ownColumns = [] }: Gradebook,
-  isTracked: boolean,
+  hasComputedColumn: boolean,
   forMoodle: (comment: string) => string,
 ) {
   const parts = assignment.parts.map((it) => it.name);
   const header = [
     ...Object.values(HEADERS),
     ...parts,
-    ...(isTracked ? [COMPUTED_COLUMN] : []),
+    ...(hasComputedColumn ? [COMPUTED_COLUMN] : []),
     ...ownColumns,
   ];
   const rows = students.map((it) => {
@@ -66,7 +66,7 @@ function rowsOf(
       '',
       it.student.participant ? forMoodle(comment) : comment,
       ...parts.map((_, i) => pointsOf(it.grades[i]!) ?? ''),
-      ...(isTracked ? [computedCell(assignment, it)] : []),
+      ...(hasComputedColumn ? [computedCell(assignment, it)] : []),
       ...ownColumns.map((_, i) => it.override?.cells[i] ?? ''),
     ];
   });
@@ -78,10 +78,10 @@ function identifierOf({ participant, account, number, logins }: Student): string
 }
 
 /** The sum, the computed points of each part, and the comment: `sum 3: 1 2 #12345678`. */
-function computedCell(assignment: Assignment, own: StudentGrades): string {
-  const parts = assignment.parts.map((_, i) => computedPoints(own.grades[i]!) ?? '?');
-  const sum = knownSum(own.grades.map(pointsOf)) ?? '?';
-  return `sum ${sum}: ${parts.join(' ')} ${commentHash(firstErrors(assignment, own))}`;
+function computedCell(assignment: Assignment, studentGrades: StudentGrades): string {
+  const parts = assignment.parts.map((_, i) => computedPoints(studentGrades.grades[i]!) ?? '?');
+  const sum = knownSum(studentGrades.grades.map(pointsOf)) ?? '?';
+  return `sum ${sum}: ${parts.join(' ')} ${commentHash(firstErrors(assignment, studentGrades))}`;
 }
 
 /** Hashes a comment, ignoring whitespace and characters that a spreadsheet may change. */
@@ -111,8 +111,8 @@ export function withOverrides(
       `expected a "${HEADERS.name}" column, and a column for "${HEADERS.total}" or a part`,
       'use the table written by -o',
     );
-  const known = [...Object.values(HEADERS), COMPUTED_COLUMN, ...changeable];
-  const own = headers.flatMap((it, i) => (known.includes(it) ? [] : [i]));
+  const standardHeaders = [...Object.values(HEADERS), COMPUTED_COLUMN, ...changeable];
+  const addedColumns = headers.flatMap((it, i) => (standardHeaders.includes(it) ? [] : [i]));
   const find = rowFinder(book);
   const changed = new Map<StudentGrades, StudentGrades>();
   for (const row of rows) {
@@ -124,7 +124,7 @@ export function withOverrides(
     if (fault) return fault;
     const { parts, ...override } = {
       ...changesIn(cells, computed, assignment),
-      cells: own.map((i) => cellOf(row, i)),
+      cells: addedColumns.map((i) => cellOf(row, i)),
     };
     const name = quote(cells(HEADERS.name));
     if (student === undefined && isUntouched(parts, override)) continue;
@@ -139,7 +139,7 @@ export function withOverrides(
     changed.set(student, { ...student, grades, override });
   }
   const students = book.students.map((it) => changed.get(it) ?? it);
-  return { ...book, students, ownColumns: own.map((i) => headers[i]!) };
+  return { ...book, students, ownColumns: addedColumns.map((i) => headers[i]!) };
 }
 
 /** Finds a student by name, or by identifier if the name is shared or garbled. */

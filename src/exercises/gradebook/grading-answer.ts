@@ -63,8 +63,8 @@ export function gradingAnswer(book: Gradebook, folder: string, { why = false } =
 function totalAsOneStudent({ assignment, students, folderName }: Gradebook): number {
   const top = students.find(({ student }) => student.name === folderName);
   const points = assignment.parts.map((_, i) => {
-    const own = top?.grades[i];
-    const grades = own?.file === undefined ? students.map((it) => it.grades[i]!) : [own];
+    const topGrade = top?.grades[i];
+    const grades = topGrade?.file === undefined ? students.map((it) => it.grades[i]!) : [topGrade];
     return Math.max(...grades.map((grade) => pointsOf(grade) ?? 0));
   });
   return Math.min(sumOf(points), maxPoints(assignment));

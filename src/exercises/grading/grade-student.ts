@@ -48,8 +48,8 @@ export async function gradeStudent(
   const fragments = all.filter((it) => it.mayBeFragment);
   const answered = new Map<TextPart, Grade>();
   for (const part of task.parts) {
-    const own = all.filter((it) => it.part === part.name);
-    const found = own.length === 0 && task.parts.length === 1 ? unmatched.splice(0) : own;
+    const forPart = all.filter((it) => it.part === part.name);
+    const found = forPart.length === 0 && task.parts.length === 1 ? unmatched.splice(0) : forPart;
     if (found.length > 0)
       answered.set(part, await gradeOf(found, { unmatched, fragments }, part, task));
   }
@@ -244,8 +244,8 @@ async function markingOf(
 ): Promise<Marking> {
   if ('questions' in part) return markForm(attempt.text, part, reading);
   const marking = await markChain(attempt, part, reading);
-  const isOtherClaim = marking.faults('few')[0]?.code.startsWith('claim.');
-  if (marking.status !== 'wrong' || !isOtherClaim || marking.share) return marking;
+  const missesDemand = marking.faults('few')[0]?.code.startsWith('claim.');
+  if (marking.status !== 'wrong' || !missesDemand || marking.share) return marking;
   for (const other of task.parts)
     if ('demands' in other && (await markChain(attempt, other, task.reading())).status === 'right')
       return simpleMarking('wrong', 'submission.other-part', `this is an answer to ${other.name}`);

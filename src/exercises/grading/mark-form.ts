@@ -36,10 +36,14 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
   if (entries.size === 0)
     return simpleMarking('open', 'answer.unclear', `expected a line such as "${number}a: …"`);
   const wrongCode = entries.get(`${number}code`)?.find((it) => it.written !== code);
-  const isMixed = once(() => hasProse(text));
+  const mayBeElsewhere = once(() => hasProse(text));
   const lines = questions.map((question, i) => {
     const label = lineLabel(number, i);
-    return { question, label, ...lineOf(question, entries.get(label) ?? [], part.first, isMixed) };
+    return {
+      question,
+      label,
+      ...lineOf(question, entries.get(label) ?? [], part.first, mayBeElsewhere),
+    };
   });
   const wrong = lines.filter(({ question, named }) => !named || !isCorrectAnswer(question, named));
   const tally = { unit: 'lines', right: lines.length - wrong.length, of: lines.length } as const;
@@ -67,9 +71,11 @@ function entriesIn(text: string, number: number, reading: Reading): Map<string, 
   const entries = new Map<string, Entry[]>();
   for (const [i, line] of text.split('\n').entries()) {
     if (line === '') continue;
-    const [own = '', comment = ''] = line.split('#', 2);
+    const [beforeComment = '', comment = ''] = line.split('#', 2);
     const notes: string[] = [];
-    const normalised = reading.isStrict ? own : normalizeLine(own, (_, note) => notes.push(note));
+    const normalised = reading.isStrict
+      ? beforeComment
+      : normalizeLine(beforeComment, (_, note) => notes.push(note));
     const [, exercise, letter = '', rest = ''] = FORM_LINE.exec(normalised) ?? [];
     if (Number(exercise) !== number) continue;
     const at = { line: i + 1, column: normalised.length - rest.trimStart().length + 1 };

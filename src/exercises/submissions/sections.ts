@@ -80,16 +80,26 @@ function skippedIn(
   isRead: (index: number) => boolean,
   names: PartNames,
 ): readonly SkippedLine[] {
-  let heading: string | undefined;
+  let currentHeading: string | undefined;
   return lines.flatMap((line, i) => {
-    const own = names.inHeading(line);
-    heading = own ?? heading;
+    const headingOnLine = names.inHeading(line);
+    currentHeading = headingOnLine ?? currentHeading;
     // `#1 ~p1 000` parses as a comment, but the student meant a numbered link.
     const isNumbered = /^[\s|]*#\d/.test(line) && hasNotation(line);
     const text = (isNumbered ? line : line.replace(/#.*/s, '')).trim();
-    if ((isRead(i) && !isNumbered) || !/[\p{L}\d~]/u.test(text) || (own && !hasNotation(text)))
+    if (
+      (isRead(i) && !isNumbered) ||
+      !/[\p{L}\d~]/u.test(text) ||
+      (headingOnLine && !hasNotation(text))
+    )
       return [];
-    return [{ number: i + 1, text, parts: heading ? [heading, ...names.inText(text)] : undefined }];
+    return [
+      {
+        number: i + 1,
+        text,
+        parts: currentHeading ? [currentHeading, ...names.inText(text)] : undefined,
+      },
+    ];
   });
 }
 
@@ -100,20 +110,20 @@ export function isProse(line: string): boolean {
 
 function chainsIn(lines: readonly string[], names: PartNames): readonly ChainBlock[] {
   const blocks: ChainBlock[] = [];
-  let heading: string | undefined;
+  let currentHeading: string | undefined;
   const plain = lines.map((it) => plainNotation(it.replace(/#.*/s, '')).trim());
   for (const [i, line] of lines.entries()) {
     const last = blocks.at(-1);
     const isWrapped = last?.to === i - 1 && wrapSeparator(plain[i - 1]!, plain[i]!) !== undefined;
     const stage = isWrapped ? last.stage : CHAIN_LINES.findIndex((it) => it.test(plain[i]!));
     if (stage < 0) {
-      heading = FORM_LINE.test(line) ? undefined : (names.inHeading(line) ?? heading);
+      currentHeading = FORM_LINE.test(line) ? undefined : (names.inHeading(line) ?? currentHeading);
       continue;
     }
-    const isContinuation = isWrapped || continues(last, stage, heading);
+    const isContinuation = isWrapped || continues(last, stage, currentHeading);
     if (last && isContinuation) Object.assign(last, { to: i, stage });
-    else blocks.push({ part: heading, from: i, to: i, stage });
-    heading = undefined;
+    else blocks.push({ part: currentHeading, from: i, to: i, stage });
+    currentHeading = undefined;
   }
   return joinStrayExecutions(blocks).filter((it) => it.to > it.from);
 }

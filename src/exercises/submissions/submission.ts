@@ -67,17 +67,19 @@ export function submissionsIn(
   );
   const hasRootAnswer = all.some((it) => ownerOf(it) === '');
   const ownersWithAnswer = new Set(all.filter(isNamedAfterPart).map(ownerOf));
-  const isPackage = (it: ParsedPath) =>
+  const isSupportCode = (it: ParsedPath) =>
     SOURCE_FILE.test(it.file.name) && !ownersWithAnswer.has(ownerOf(it));
   const isAuxiliary = (it: ParsedPath): boolean => {
     const isInProject = it.folders.length > 0 ? it.before !== '' : TEST_FILE.test(it.file.name);
-    return hasRootAnswer && (isLoose(it) || (isInProject && isPackage(it)));
+    return hasRootAnswer && (isLoose(it) || (isInProject && isSupportCode(it)));
   };
   const authorOf = (it: ParsedPath) =>
     it.participant ?? studentOf(isAuxiliary(it) ? rootName : ownerOf(it) || rootName);
-  return [...groupBy(all, (it) => JSON.stringify(authorOf(it))).values()].map((own) => ({
-    student: authorOf(own[0]!),
-    files: own.map((it) => (it.participant || isAuxiliary(it) ? it.file : withoutOwner(it))),
+  return [...groupBy(all, (it) => JSON.stringify(authorOf(it))).values()].map((studentFiles) => ({
+    student: authorOf(studentFiles[0]!),
+    files: studentFiles.map((it) =>
+      it.participant || isAuxiliary(it) ? it.file : withoutOwner(it),
+    ),
   }));
 }
 
@@ -189,18 +191,21 @@ const CLASS_THRESHOLD = 4;
  * answers or each part once. An archive named after its only folder, as macOS's "Compress" creates,
  * also suggests a class.
  */
-function isClass(files: readonly ParsedPath[], isCompressed: boolean): boolean {
+function isClass(files: readonly ParsedPath[], isNamedLikeArchive: boolean): boolean {
   const hasRootAnswer = files.some((it) => ownerOf(it) === '');
-  const kinds = new Map<string, Set<string>>();
-  const isShared = files.some((it) => {
+  const ownersByKind = new Map<string, Set<string>>();
+  const hasEnoughOwners = files.some((it) => {
     const kind = isLoose(it) ? '' : (it.file.part ?? it.file.name);
-    const owners = kinds.get(kind) ?? new Set();
-    kinds.set(kind, owners.add(ownerOf(it)));
+    const owners = ownersByKind.get(kind) ?? new Set();
+    ownersByKind.set(kind, owners.add(ownerOf(it)));
     return kind === ''
       ? !hasRootAnswer && owners.size >= CLASS_THRESHOLD
       : owners.size >= (hasRootAnswer ? CLASS_THRESHOLD : 2);
   });
-  return isShared || (isCompressed && !hasRootAnswer && new Set(files.map(ownerOf)).size > 1);
+  return (
+    hasEnoughOwners ||
+    (isNamedLikeArchive && !hasRootAnswer && new Set(files.map(ownerOf)).size > 1)
+  );
 }
 
 function studentOf(name: string): Student {

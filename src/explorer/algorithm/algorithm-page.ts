@@ -43,7 +43,7 @@ export class AlgorithmPage {
   readonly #valence: ValenceLine | undefined;
   readonly #byzantine: ByzantineControls | undefined;
   readonly #table: RoundTable;
-  readonly #board = new BoardFrame((handle) => this.#touch(handle));
+  readonly #board = new BoardFrame((handle) => this.#onBoardClick(handle));
   readonly #title = h('h1');
   readonly #verdict = h('div', { class: 'outcome', role: 'status' });
   readonly #notice = h('p', { class: 'notice', role: 'status' });
@@ -203,7 +203,7 @@ export class AlgorithmPage {
     this.#valence?.show(round);
   }
 
-  #touch(handle: Handle): void {
+  #onBoardClick(handle: Handle): void {
     const [{ execution }, { model }] = [this.place, this.subject];
     if (handle.kind === 'input') this.#edit(withNextInput(execution, handle.process, model));
     if (handle.kind !== 'message') return;

@@ -49,7 +49,7 @@ export class LinkView implements Panel {
   #zoom: Zoom | undefined;
   #shown: ShownLink | undefined;
   #cachedViewport: { readonly key: string; readonly viewport: Viewport } | undefined;
-  #room: { readonly width: number; readonly height: number } | undefined;
+  #availableSize: { readonly width: number; readonly height: number } | undefined;
 
   constructor() {
     const figure = (i: 0 | 1) =>
@@ -63,8 +63,8 @@ export class LinkView implements Panel {
   }
 
   show(link: ShownLink): void {
-    const isOther = link.after !== this.#shown?.after;
-    if (isOther && this.#zoom) this.#zoom = { ...this.#zoom, centre: undefined };
+    const isNewLink = link.after !== this.#shown?.after;
+    if (isNewLink && this.#zoom) this.#zoom = { ...this.#zoom, centre: undefined };
     this.#shown = link;
     const { before, after } = link;
     set(this.#pair, 'data-single', before === after ? 'true' : undefined);
@@ -99,19 +99,27 @@ export class LinkView implements Panel {
     // In a narrow window the page scrolls, and in a wide window the pane does.
     const start = top + pane.scrollTop + window.scrollY;
     const height = bar.getBoundingClientRect().top - start - NOTES_HEIGHT;
-    if (this.#room?.width === width && this.#room.height === height) return;
-    this.#room = { width, height };
+    if (this.#availableSize?.width === width && this.#availableSize.height === height) return;
+    this.#availableSize = { width, height };
     this.#draw();
   }
 
   /** Draws both executions as large as space allows. Does nothing while the tab is hidden. */
   #draw(): void {
-    if (this.#shown === undefined || this.#room === undefined || this.#room.width === 0) return;
+    if (
+      this.#shown === undefined ||
+      this.#availableSize === undefined ||
+      this.#availableSize.width === 0
+    )
+      return;
     const { before, after } = this.#shown;
     const viewport = this.#viewport();
     const diagrams = this.#diagrams(viewport);
-    const height = this.#room.height - (diagrams[1].notes.length > 0 ? NOTES_HEIGHT : 0);
-    const { isBeside, width, scale, metrics } = arrange(diagrams[0], { ...this.#room, height });
+    const height = this.#availableSize.height - (diagrams[1].notes.length > 0 ? NOTES_HEIGHT : 0);
+    const { isBeside, width, scale, metrics } = arrange(diagrams[0], {
+      ...this.#availableSize,
+      height,
+    });
     set(this.#pair, 'data-beside', isBeside);
     for (const [i, step] of [before, after].entries()) {
       const panels = layOut(diagrams[i]!, metrics, width / scale);
@@ -138,8 +146,9 @@ export class LinkView implements Panel {
     const zoom = this.#currentZoom();
     const pinned = process === undefined ? zoom.pinned : [process, ...zoom.pinned];
     const key = JSON.stringify({ ...zoom, pinned });
-    const kept = this.#cachedViewport;
-    if (kept?.key === key && containsLink(kept.viewport, reason, witness)) return kept.viewport;
+    const cached = this.#cachedViewport;
+    if (cached?.key === key && containsLink(cached.viewport, reason, witness))
+      return cached.viewport;
     const wanted = witness === undefined ? pinned : [...pinned, witness];
     const viewport = viewportOf(comparison, { ...zoom, pinned: wanted });
     this.#cachedViewport = { key, viewport };
@@ -159,10 +168,11 @@ export class LinkView implements Panel {
   #showZoom(viewport: Viewport): void {
     const { comparison, witness } = this.#link;
     const { n, rounds } = comparison.model;
-    const isWhole = viewport.processes.length === n && viewport.to - viewport.from + 1 === rounds;
-    set(this.#minimap.element, 'hidden', isWhole);
-    set(this.#controls.element, 'hidden', isWhole);
-    if (isWhole) return;
+    const showsEverything =
+      viewport.processes.length === n && viewport.to - viewport.from + 1 === rounds;
+    set(this.#minimap.element, 'hidden', showsEverything);
+    set(this.#controls.element, 'hidden', showsEverything);
+    if (showsEverything) return;
     this.#minimap.show(comparison, viewport, witness);
     this.#controls.show(comparison, this.#currentZoom(), viewport);
   }

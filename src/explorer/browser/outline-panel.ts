@@ -22,7 +22,7 @@ export class OutlinePanel {
   readonly #items = new KeyedList<TreeLine>((line) => this.#item(line));
   readonly #opened = new Set<string>();
   readonly #closed = new Set<string>();
-  readonly #full = new Set<string>();
+  readonly #listedInFull = new Set<string>();
   #lines: readonly TreeLine[] = [];
   #link = 0n;
   #focused: string | undefined;
@@ -48,7 +48,7 @@ export class OutlinePanel {
   }
 
   #render(): void {
-    const state = { opened: this.#opened, closed: this.#closed, full: this.#full };
+    const state = { opened: this.#opened, closed: this.#closed, full: this.#listedInFull };
     this.#lines = treeLines(this.lemmas, this.#link, state);
     const hadFocus = this.#list.contains(document.activeElement);
     this.#keepFocusable();
@@ -123,7 +123,7 @@ export class OutlinePanel {
   /** Goes to the first link of a part, or lists the parts that were left out. */
   #choose(line: TreeLine): void {
     this.#focused = idOf(line);
-    if (line.kind !== 'part') this.#full.add(line.key);
+    if (line.kind !== 'part') this.#listedInFull.add(line.key);
     if (line.kind === 'part' && line.first !== this.#link) this.onGo(line.first);
     else this.#render();
   }

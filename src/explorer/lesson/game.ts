@@ -126,8 +126,8 @@ export class Game {
   #move(play: PuzzleState, move: Handle): PuzzleState {
     const { shortcut, reply } = this.puzzle;
     const frames: PuzzleState[] = [];
-    for (const small of shortcut?.(move, this.given) ?? [move])
-      frames.push(this.#step(frames.at(-1) ?? play, small));
+    for (const singleMove of shortcut?.(move, this.given) ?? [move])
+      frames.push(this.#step(frames.at(-1) ?? play, singleMove));
     const next = { ...frames.pop()!, film: frames, previous: play, isRefused: false };
     return replied(next, reply(next, move));
   }
@@ -139,10 +139,14 @@ export class Game {
     const next = { ...play, run, comparison: compare(model, play.run, run) };
     if (!isFree && next.comparison.witnesses.length === 0)
       return { ...next, isBroken: true, mistakes: play.mistakes + 1 };
-    const known = isFree ? -1 : play.runs.findIndex((it) => isSame(it, run, model.rounds));
-    return known < 0
+    const revisitedIndex = isFree ? -1 : play.runs.findIndex((it) => isSame(it, run, model.rounds));
+    return revisitedIndex < 0
       ? { ...next, runs: [...play.runs, run], moves: [...play.moves, move] }
-      : { ...next, runs: play.runs.slice(0, known + 1), moves: play.moves.slice(0, known) };
+      : {
+          ...next,
+          runs: play.runs.slice(0, revisitedIndex + 1),
+          moves: play.moves.slice(0, revisitedIndex),
+        };
   }
 
   #undo(play: PuzzleState): PuzzleState {

@@ -143,11 +143,13 @@ function invalidAt(line: number, message: string): Invalid {
  */
 function chooseSide(log: string, above: Layout, below: Layout): Layout {
   const [aboveEvidence, belowEvidence] = [evidence(log, above), evidence(log, below)];
-  const lead = aboveEvidence.agreement - belowEvidence.agreement;
+  const aboveAdvantage = aboveEvidence.agreement - belowEvidence.agreement;
   const isAbove =
-    lead === 0 ? aboveEvidence.start < belowEvidence.start && !BANNER.test(log) : lead > 0;
+    aboveAdvantage === 0
+      ? aboveEvidence.start < belowEvidence.start && !BANNER.test(log)
+      : aboveAdvantage > 0;
   const [taken, other] = isAbove ? ['above', 'below'] : ['below', 'above'];
-  const why = lead === 0 ? 'based on the first line' : 'based on its wording';
+  const why = aboveAdvantage === 0 ? 'based on the first line' : 'based on its wording';
   const warning = `assuming that event text is ${taken} its clock rather than ${other} it, ${why}`;
   return { ...(isAbove ? above : below), warning };
 }
@@ -160,7 +162,7 @@ const FIRST_EVENT = 'Initialization Complete';
 
 /** Finds where the first event begins, and counts the events whose text agrees with their clock. */
 function evidence(log: string, layout: Layout) {
-  const sums = new Map<string, number>();
+  const lastClockSums = new Map<string, number>();
   let [start, agreement] = [log.length, 0];
   for (const event of layout.events(log, { start: 0, end: log.length })) {
     const clock = parseClock(event.clock);
@@ -168,10 +170,10 @@ function evidence(log: string, layout: Layout) {
     if (event.text.trim() !== '') start = Math.min(start, event.start);
     const host = hostIn(clock, event.host);
     const sum = [...clock.values()].reduce((a, b) => a + b, 0);
-    const hasReceived = sum > (sums.get(host) ?? 0) + 1;
+    const hasReceived = sum > (lastClockSums.get(host) ?? 0) + 1;
     if (hasReceived ? RECEIPT.test(event.text) : sum === 1 && event.text === FIRST_EVENT)
       agreement++;
-    sums.set(host, sum);
+    lastClockSums.set(host, sum);
   }
   return { start, agreement };
 }

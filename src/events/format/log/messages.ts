@@ -144,9 +144,12 @@ export function eventsOfRun(
     );
     const sends = (sent.get(entry) ?? []).map((message): Event => ({ kind: 'send', message }));
     const localEvent = localEventOf(entry);
-    const own = localEvent ? [localEvent] : [];
-    const isLast = isSendFirst || localEvent?.kind === 'crash';
-    const events = [...receipts, ...(isLast ? [...sends, ...own] : [...own, ...sends])];
+    const localEvents = localEvent ? [localEvent] : [];
+    const isLocalAfterSends = isSendFirst || localEvent?.kind === 'crash';
+    const events = [
+      ...receipts,
+      ...(isLocalAfterSends ? [...sends, ...localEvents] : [...localEvents, ...sends]),
+    ];
     return events.map((event) => ({ event, entry }));
   });
   return withMissingWork(drafts);
@@ -157,12 +160,12 @@ export function eventsOfRun(
  * before it. One computation step then represents the missing events.
  */
 function withMissingWork(drafts: readonly DraftedEvent[]): readonly DraftedEvent[] {
-  let count = 0;
+  let previousNumber = 0;
   for (const [i, { event, entry }] of drafts.entries()) {
     if (event.kind !== 'checkpoint') break;
-    if (eventNumberOf(entry) > count + 1)
+    if (eventNumberOf(entry) > previousNumber + 1)
       return drafts.toSpliced(i, 0, { event: { kind: 'compute' }, entry });
-    count = eventNumberOf(entry);
+    previousNumber = eventNumberOf(entry);
   }
   return drafts;
 }

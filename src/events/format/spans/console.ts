@@ -117,8 +117,8 @@ export const nodeSchema = record(
 export function spanOfNode(span: NodeSpan, source?: string): TracedSpan {
   const parent = span.parentSpanContext ?? { traceId: span.traceId, spanId: span.parentId };
   const causes = [parent, ...(span.links ?? []).map((it) => it.context)];
-  const whole = (it: number) => BigInt(Math.round(it));
-  const start = 1000n * whole(span.timestamp);
+  const toBigInt = (it: number) => BigInt(Math.round(it));
+  const start = 1000n * toBigInt(span.timestamp);
   return {
     id: spanId(span.traceId, span.id),
     causes: causes.flatMap((it) => causeId(it?.traceId, it?.spanId)),
@@ -126,10 +126,10 @@ export function spanOfNode(span: NodeSpan, source?: string): TracedSpan {
     kind: KINDS[span.kind] ?? '',
     name: span.name,
     start,
-    end: start + whole(1000 * span.duration),
+    end: start + toBigInt(1000 * span.duration),
     events: (span.events ?? []).map(({ name, time }) => ({
       name,
-      time: whole(time[0]!) * 10n ** 9n + whole(time[1]!),
+      time: toBigInt(time[0]!) * 10n ** 9n + toBigInt(time[1]!),
     })),
     isAnswered: isAnswered(mapOf(span.attributes), span.status?.code === 2),
   };
@@ -160,8 +160,8 @@ function timeOf(written: string): bigint {
  * multiline string is kept. Nothing is evaluated.
  */
 export function printedAsJson(text: string): string {
-  return text.replace(TOKEN, (token, joint?: string, quoted?: string, key?: string) => {
-    if (joint !== undefined) return '\n';
+  return text.replace(TOKEN, (token, continuation?: string, quoted?: string, key?: string) => {
+    if (continuation !== undefined) return '\n';
     if (key !== undefined) return `"${key}"`;
     if (quoted === undefined) return /^(?:true|false|-?\d)/.test(token) ? token : 'null';
     return JSON.stringify(quoted.slice(1, -1).replace(/\\(.)/g, (_, it) => ESCAPES[it] ?? it));

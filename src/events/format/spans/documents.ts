@@ -45,7 +45,7 @@ export class ExportSplitter {
       : text[0] !== BRACE && !DOCUMENT_START.test(startOf(text, 200));
     const prefix = isText ? loggerPrefix(text) : 0;
     if (prefix === undefined) return yield { kind: 'text', text, line, column: 1, source };
-    if (pending && (isText || (text[0] === BRACE && !pending.takesValue)))
+    if (pending && (isText || (text[0] === BRACE && !pending.expectsValue)))
       yield this.#close(source);
     yield* this.#add(text.subarray(prefix), source, offset + prefix);
   }
@@ -72,9 +72,9 @@ export class ExportSplitter {
    */
   takeIndented(chunk: Uint8Array, start: number): number {
     const open = this.#open.get(undefined);
-    if (open?.next !== this.#line + 1) return 0;
+    if (open?.nextLine !== this.#line + 1) return 0;
     const length = open.addIndented(chunk, start);
-    this.#line = open.next - 1;
+    this.#line = open.nextLine - 1;
     this.size += length;
     return length;
   }
@@ -84,11 +84,11 @@ export class ExportSplitter {
   }
 
   #close(source: string | undefined): ExportPart {
-    const { buffer, line, column, depth, beginnings, colons } = this.#open.get(source)!;
+    const { buffer, line, column, depth, linesStartingWithBrace, colons } = this.#open.get(source)!;
     this.#open.delete(source);
     this.size -= buffer.length;
     // A fragment that may have swallowed whole documents is not skipped.
-    const kind = depth > 0 && beginnings <= 1 ? 'cut-off' : 'document';
+    const kind = depth > 0 && linesStartingWithBrace <= 1 ? 'cut-off' : 'document';
     this.#spare.push(buffer);
     return { kind, text: buffer.take(NO_BYTES), line, column, source, colons };
   }
@@ -148,31 +148,31 @@ class OpenDocument {
   depth = 0;
   colons = 0;
   /** The number of lines that begin with a brace. */
-  beginnings = 0;
+  linesStartingWithBrace = 0;
   /** The last non-whitespace byte, or the opening quote if that byte ends a string. */
   #last = 0;
   /** The number of the line after the document's last line. */
-  next: number;
+  nextLine: number;
 
   constructor(
     readonly line: number,
     readonly column: number,
     readonly buffer = new GrowingBuffer(),
   ) {
-    this.next = line;
+    this.nextLine = line;
   }
 
   /** Whether an object can come next. If not, a brace begins the next document. */
-  get takesValue(): boolean {
+  get expectsValue(): boolean {
     return BEFORE_VALUE.includes(this.#last);
   }
 
   /** Adds a line, up to the next document if one follows. Returns the number of bytes taken. */
   add(text: Uint8Array, line: number, offset: number): number {
-    const padding = '\n'.repeat(line - this.next) + ' '.repeat(offset);
+    const padding = '\n'.repeat(line - this.nextLine) + ' '.repeat(offset);
     if (padding !== '') this.buffer.add(bytesOf(padding));
-    this.next = line;
-    if (text[0] === BRACE) this.beginnings++;
+    this.nextLine = line;
+    if (text[0] === BRACE) this.linesStartingWithBrace++;
     const end = this.#scan(text, 0, Number.NEGATIVE_INFINITY) || text.length;
     this.buffer.add(text.subarray(0, end));
     return end;
@@ -212,7 +212,7 @@ class OpenDocument {
     this.depth = depth;
     this.colons = colons;
     this.#last = last;
-    this.next++;
+    this.nextLine++;
     return text[i] === LINE_FEED ? i + 1 : i;
   }
 }

@@ -26,7 +26,7 @@ export class SpansReader implements Reader<RunResult> {
   readonly limit = Number.POSITIVE_INFINITY;
   readonly #spans: StoredSpans;
   /** The part of the current line that has arrived so far. */
-  readonly #text = new GrowingBuffer();
+  readonly #partialLine = new GrowingBuffer();
   readonly #splitter = new ExportSplitter();
   /** The first skipped parts, and their total number. */
   readonly #skipped = { first: [] as string[], count: 0 };
@@ -34,9 +34,9 @@ export class SpansReader implements Reader<RunResult> {
   #firstError: Invalid | undefined;
   /** Set if the text comes from an exporter whose format is not supported. */
   #unsupported: Invalid | undefined;
-  #untimed = 0;
+  #untimedSpans = 0;
   /** The first document, kept for locating errors. */
-  #first: { readonly text: Uint8Array | undefined; readonly line: number } | undefined;
+  #firstDocument: { readonly text: Uint8Array | undefined; readonly line: number } | undefined;
 
   constructor(
     checkpoint = CHECKPOINT,
@@ -46,16 +46,18 @@ export class SpansReader implements Reader<RunResult> {
   }
 
   write(chunk: Uint8Array): Invalid | undefined {
-    const isPlain = !chunk.includes(ESCAPE);
+    const hasNoColourCodes = !chunk.includes(ESCAPE);
     for (let start = 0; start < chunk.length; ) {
-      if (isPlain && this.#text.length === 0) start += this.#splitter.takeIndented(chunk, start);
+      if (hasNoColourCodes && this.#partialLine.length === 0)
+        start += this.#splitter.takeIndented(chunk, start);
       const end = chunk.indexOf(LINE_FEED, start) + 1;
       const piece = chunk.subarray(start, end || chunk.length);
-      if (this.#splitter.size + this.#text.length + piece.length > MAX_MEGABYTES * 1e6)
+      if (this.#splitter.size + this.#partialLine.length + piece.length > MAX_MEGABYTES * 1e6)
         return this.#tooLong();
       start += piece.length;
-      if (end === 0) this.#text.add(piece);
-      const fault = end === 0 ? undefined : this.#read(this.#splitter.take(this.#text.take(piece)));
+      if (end === 0) this.#partialLine.add(piece);
+      const fault =
+        end === 0 ? undefined : this.#read(this.#splitter.take(this.#partialLine.take(piece)));
       if (fault) return fault;
     }
     return undefined;
@@ -65,7 +67,7 @@ export class SpansReader implements Reader<RunResult> {
     const fault = this.#read(this.#splitter.end());
     if (fault) return fault;
     if (this.#spans.all.length === 0) {
-      const message = `the export has no spans${this.#untimed > 0 ? ' with timestamps' : ''}`;
+      const message = `the export has no spans${this.#untimedSpans > 0 ? ' with timestamps' : ''}`;
       return (
         this.#unsupported ??
         this.#firstError ??
@@ -114,11 +116,11 @@ export class SpansReader implements Reader<RunResult> {
       if (fault) return toInvalid(fault);
       for (const span of exporter.spans(value as never, source))
         if (span) this.#spans.add(span, placeBelow(path, span), line);
-        else this.#untimed++;
+        else this.#untimedSpans++;
       // A line number no longer identifies the first document if another starts on that line.
-      if (column > 1 && (this.#first?.line ?? line) === line)
-        this.#first = { text: undefined, line };
-      this.#first ??= { text: text.slice(0, MAX_LINE_BYTES), line };
+      if (column > 1 && (this.#firstDocument?.line ?? line) === line)
+        this.#firstDocument = { text: undefined, line };
+      this.#firstDocument ??= { text: text.slice(0, MAX_LINE_BYTES), line };
     }
     return undefined;
   }
@@ -133,9 +135,9 @@ export class SpansReader implements Reader<RunResult> {
     const { first, count: all } = this.#skipped;
     return [
       ...(all === 0 ? [] : [`skipped: ${listFirst(first, all - first.length)}`]),
-      ...(this.#untimed === 0
+      ...(this.#untimedSpans === 0
         ? []
-        : [`skipped: ${count(this.#untimed, 'span')} without timestamps`]),
+        : [`skipped: ${count(this.#untimedSpans, 'span')} without timestamps`]),
     ];
   }
 
@@ -168,7 +170,7 @@ export class SpansReader implements Reader<RunResult> {
   #positionOf({ line, list, index }: StoredSpan): Position {
     const path = [...list.split('/').slice(1), ...(index < 0 ? [] : [index])];
     return positionIn(
-      this.#first?.line === line ? this.#first.text : undefined,
+      this.#firstDocument?.line === line ? this.#firstDocument.text : undefined,
       startOf(line),
       path,
     );
@@ -183,8 +185,8 @@ const SPAN_ID = /"(?:span_?id|traceId|resourceSpans)"/i;
 function asJson(text: Uint8Array): Uint8Array {
   const start = text.indexOf(0x7b);
   const first = text.find((byte, i) => i > start && byte > 0x20);
-  const isPrinted = first !== 0x22 && /\straceId: '/.test(readableText(text));
-  return isPrinted ? bytesOf(printedAsJson(readableText(text))) : text;
+  const isPrintedByNode = first !== 0x22 && /\straceId: '/.test(readableText(text));
+  return isPrintedByNode ? bytesOf(printedAsJson(readableText(text))) : text;
 }
 
 type Path = readonly (string | number)[];

@@ -36,8 +36,8 @@ export interface RunOfSpans {
 export function runOfSpans(spans: StoredSpans): RunOfSpans {
   const builder = new RunBuilder(spans);
   for (const span of spans.all)
-    for (const cause of builder.causesOf(span)) builder.follow(cause, span);
-  for (const span of spans.all) builder.complete(span);
+    for (const cause of builder.causesOf(span)) builder.addMessages(cause, span);
+  for (const span of spans.all) builder.addLocalEvents(span);
   return builder.end();
 }
 
@@ -71,8 +71,8 @@ class RunBuilder {
   }
 
   /** Missing causes are undefined. If several spans share an id, the nearest one is used. */
-  causesOf({ id: own, causes, process, mayShareId }: StoredSpan): (StoredSpan | undefined)[] {
-    if (mayShareId && this.#sharing.has(own)) return [this.#byId[own]];
+  causesOf({ id: ownId, causes, process, mayShareId }: StoredSpan): (StoredSpan | undefined)[] {
+    if (mayShareId && this.#sharing.has(ownId)) return [this.#byId[ownId]];
     return causes.map((id) => {
       const [span, servers] = [this.#byId[id], this.#sharing.get(id)];
       if (servers === undefined) return span;
@@ -83,7 +83,7 @@ class RunBuilder {
   }
 
   /** Adds the messages between a span and one of its causes, if they are in different processes. */
-  follow(cause: StoredSpan | undefined, span: StoredSpan): void {
+  addMessages(cause: StoredSpan | undefined, span: StoredSpan): void {
     if (cause === undefined) this.#missing++;
     if (cause === undefined || cause.process === span.process) return;
     this.#send(cause, span, 'start');
@@ -92,7 +92,7 @@ class RunBuilder {
   }
 
   /** Adds a span's checkpoints. A span without checkpoints or messages is just a computation. */
-  complete(span: StoredSpan): void {
+  addLocalEvents(span: StoredSpan): void {
     for (const { name, time } of span.checkpoints)
       this.#add({ event: CHECKPOINT, span, time, side: 'within', text: name });
     if (span.checkpoint !== undefined)
@@ -169,7 +169,7 @@ export class StoredSpans {
   readonly all: StoredSpan[] = [];
   #ids = new Interner<string>((id) => id);
   readonly #processes = new Interner<TracedProcess>((it) => `${it.service}\n${it.instance}`);
-  #list = '';
+  #lastListPointer = '';
   /** Spans whose names have not yet been tested against the checkpoint pattern. */
   readonly #unfiltered: StoredSpan[] = [];
 
@@ -178,7 +178,7 @@ export class StoredSpans {
   add(span: TracedSpan, place: PlaceInList, line: number): void {
     const { id, causes, kind, start, end, isAnswered, mayShareId } = span;
     // Most single-line documents have the same structure, so they can share the pointer.
-    if (place.list !== this.#list) this.#list = place.list;
+    if (place.list !== this.#lastListPointer) this.#lastListPointer = place.list;
     this.all.push({
       id: this.#ids.numberOf(id),
       causes: causes.map((it) => this.#ids.numberOf(it)),
@@ -191,7 +191,7 @@ export class StoredSpans {
       checkpoint: span.name,
       checkpoints: span.events,
       line,
-      list: this.#list,
+      list: this.#lastListPointer,
       index: place.index,
     });
     if (this.#unfiltered.push(this.all.at(-1)!) >= BATCH_SIZE) this.#filterNames();

@@ -29,10 +29,10 @@ export class LessonPage implements Mode, LessonStage {
   readonly #lead = h('div', { class: 'premise' });
   readonly #sentence = h('p', { class: 'sentence', role: 'status' });
   readonly #more = h('p', { class: 'explanation' });
-  readonly #moreButton = textButton('More', () => this.#explain(Boolean(this.#more.hidden)));
+  readonly #moreButton = textButton('More', () => this.#setMoreOpen(Boolean(this.#more.hidden)));
   readonly #content = h('div', { class: 'mode' });
   readonly #footer = h('footer', { class: 'row' });
-  readonly #next = textButton('', () => this.#leave());
+  readonly #next = textButton('', () => this.#onNextButton());
   #progress = new LessonProgress(stored());
   /** The proof shared in the URL, kept separate from the reader's own progress. */
   #shared: LessonProgress | undefined;
@@ -143,7 +143,7 @@ export class LessonPage implements Mode, LessonStage {
     fill(this.#title, number > 0 ? `${number}. ${title}` : title);
     fill(this.#more, emphasised(more));
     fill(this.#lead, each('p', lead.map(emphasised)));
-    this.#explain(false);
+    this.#setMoreOpen(false);
     const links = SCENES.map((it, i) =>
       h('a', {
         href: `#lesson=${it.name}`,
@@ -155,7 +155,7 @@ export class LessonPage implements Mode, LessonStage {
     fill(this.#scenes, links);
   }
 
-  #explain(isOpen: boolean): void {
+  #setMoreOpen(isOpen: boolean): void {
     set(this.#more, 'hidden', !isOpen);
     set(this.#moreButton, 'aria-expanded', String(isOpen));
   }
@@ -166,7 +166,7 @@ export class LessonPage implements Mode, LessonStage {
     else this.#view?.showMe?.();
   }
 
-  #leave(): void {
+  #onNextButton(): void {
     if (this.#scene === ENDING) {
       if (!this.#shared) this.#progress = new LessonProgress(stored(''));
       this.#go(SCENES[0]!);

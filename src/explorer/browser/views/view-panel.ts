@@ -23,14 +23,14 @@ export class ViewPanel implements Panel {
   readonly hasViewer = true;
   readonly element = h('section', { class: 'process-view', 'aria-live': 'off' });
   /** The paths of the expanded messages. */
-  readonly #unfolded = new Set<string>();
+  readonly #expandedPaths = new Set<string>();
   #shown: { readonly comparison: Comparison; readonly process: number } | undefined;
 
   show(link: ShownLink): void {
     const { comparison, process = link.witness ?? 0 } = link;
     if (this.#shown?.comparison === comparison && this.#shown.process === process) return;
     this.#shown = { comparison, process };
-    this.#unfolded.clear();
+    this.#expandedPaths.clear();
     this.#unfoldReason(comparison, process);
     this.#render();
   }
@@ -39,7 +39,7 @@ export class ViewPanel implements Panel {
   #unfoldReason({ standings }: Comparison, process: number): void {
     const difference = standings[process]?.difference;
     if (difference?.cause.kind === 'told')
-      this.#unfolded.add(`${process}/${difference.round}:${difference.cause.sender}`);
+      this.#expandedPaths.add(`${process}/${difference.round}:${difference.cause.sender}`);
   }
 
   #render(): void {
@@ -76,13 +76,13 @@ export class ViewPanel implements Panel {
     const when = from === to ? `round ${from}` : `rounds ${from}–${to}`;
     const isSame =
       heard.every((it) => it.side === 'both' && !it.differs) && (dead ?? 'both') === 'both';
-    const at = `${path}/${to}`;
+    const rowPath = `${path}/${to}`;
     const cell = (side: 'first' | 'second'): Child =>
-      dead === side || dead === 'both' ? 'crashed' : this.#heard(row, side, at);
-    const unfolded = heard.filter((it) => this.#unfolded.has(`${at}:${it.process}`));
+      dead === side || dead === 'both' ? 'crashed' : this.#sendersCell(row, side, rowPath);
+    const unfolded = heard.filter((it) => this.#expandedPaths.has(`${rowPath}:${it.process}`));
     return [
       tableRow('', status, when, isSame ? [cell('first')] : [cell('first'), cell('second')]),
-      ...unfolded.map((it) => this.#message(comparison, it, to, `${at}:${it.process}`)),
+      ...unfolded.map((it) => this.#message(comparison, it, to, `${rowPath}:${it.process}`)),
     ];
   }
 
@@ -103,34 +103,36 @@ export class ViewPanel implements Panel {
     return h('tr', {}, cell);
   }
 
-  #heard({ heard, missed }: ViewRow, side: 'first' | 'second', at: string): Child {
+  #sendersCell({ heard, missed }: ViewRow, side: 'first' | 'second', rowPath: string): Child {
     const isHeard = (it: HeardProcess): boolean => it.side === 'both' || it.side === side;
     const here = heard.filter(isHeard);
     if (here.length === 0) return 'receives no messages';
     const isFew = heard.length <= MAX_BUTTONS;
     const isRelevant = (it: HeardProcess): boolean => isFew || it.side !== 'both' || it.differs;
-    const buttons = here.filter(isRelevant).map((it) => this.#button(it, at));
+    const buttons = here.filter(isRelevant).map((it) => this.#button(it, rowPath));
     const others = here.filter((it) => !isRelevant(it)).map((it) => it.process);
     const silent = heard.filter((it) => !isHeard(it)).map((it) => it.process);
     const absent = [...silent, ...missed];
     return [
       'hears from ',
       buttons.map((it) => [it, ' ']),
-      ...(others.length === 0 ? [] : [this.#select(others, at, buttons.length > 0)]),
+      ...(others.length === 0 ? [] : [this.#select(others, rowPath, buttons.length > 0)]),
       ...(absent.length === 0 || isFew ? [] : label(`, but not from ${processNames(absent)}`)),
     ];
   }
 
   /** A drop-down menu for choosing among many senders whose messages do not differ. */
-  #select(processes: readonly number[], at: string, isMore: boolean): HTMLElement {
-    const title = isMore ? `and ${processes.length} more` : count(processes.length, 'other');
-    const unfold = (p: number): void => this.#toggle(`${at}:${p}`);
+  #select(processes: readonly number[], rowPath: string, followsButtons: boolean): HTMLElement {
+    const title = followsButtons
+      ? `and ${processes.length} more`
+      : count(processes.length, 'other');
+    const unfold = (p: number): void => this.#toggle(`${rowPath}:${p}`);
     return menu('Expand a process’s message', title, processes, (p) => `p${p}`, unfold);
   }
 
-  #button({ process, side, differs }: HeardProcess, at: string): HTMLElement {
-    const key = `${at}:${process}`;
-    const isUnfolded = this.#unfolded.has(key);
+  #button({ process, side, differs }: HeardProcess, rowPath: string): HTMLElement {
+    const key = `${rowPath}:${process}`;
+    const isUnfolded = this.#expandedPaths.has(key);
     const symbol = side !== 'both' ? ' only here' : differs ? ' ≠' : '';
     const act = `${isUnfolded ? 'collapse' : 'expand'} its message`;
     const name = `p${process}${symbol}: ${act}${differs ? ', which differs between the two' : ''}`;
@@ -145,7 +147,7 @@ export class ViewPanel implements Panel {
 
   #toggle(key: string): void {
     const isFocused = document.activeElement?.getAttribute('data-key') === key;
-    if (!this.#unfolded.delete(key)) this.#unfolded.add(key);
+    if (!this.#expandedPaths.delete(key)) this.#expandedPaths.add(key);
     this.#render();
     if (isFocused) this.element.querySelector<HTMLElement>(`[data-key="${key}"]`)?.focus();
   }
