@@ -112,6 +112,7 @@ function explainSearch(refuted: Refuted): readonly string[] {
   if (found.method === 'random')
     return [`It is random execution number ${grouped(found.tried)} for seed ${found.seed}.`];
   if (found.method === 'exhaustive') return [explainCoverage(found.coverage)];
+  // The remaining cases follow a proof. The hexagon is the one for n ≤ 3f with Byzantine failures.
   if (found.hexagon) return explainHexagon(model, found.hexagon);
   if (problem.agreement > 1)
     return [
@@ -131,6 +132,7 @@ function explainCoverage(coverage: SearchExtent): string {
     : `An exhaustive search found it after ${groupedCount(coverage.executions, 'execution')}.`;
 }
 
+/** The algorithm already fails at an end of the chain: α^0 (all inputs 0) or α^n (all 1). */
 function explainChainEnd(
   model: Model,
   { execution, violation }: Counterexample,
@@ -142,7 +144,10 @@ function explainChainEnd(
   return [`In ${end}, nothing fails and all inputs are ${value}${required}.`];
 }
 
-/** @lemma tipping point */
+/**
+ * Explains the tipping point, a link of the chain at which the decision changes.
+ * @lemma tipping point
+ */
 function explainTipping(
   { n }: Model,
   tipping: Tipping,
@@ -183,6 +188,7 @@ export function propertyName(property: string): string {
 
 /** Explains which result of `decide` was ignored, and why. */
 export function explainUncounted(uncounted: UncountedAnswer, first = 0): string {
+  // `answer` was ignored. `counts` is the earlier decision that counts instead, if there is one.
   const { answer, counts, execution } = uncounted;
   const process = uncounted.process + first;
   const where = `in execution ${quotedExecution(execution, first)}`;

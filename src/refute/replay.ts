@@ -107,12 +107,15 @@ export function* replayInSteps(
   if (fault) return { kind: 'no-execution', model, fault };
   const given = new Simulator(its, model, recorder);
   // A check belongs to one instance of its module, and would not recognise the objects of another.
+  // So with checks, the processes share one instance that is `watched` for changes. Otherwise each
+  // gets a `separate` one. `withInstances` tries another mode if this one turns out to be unsound.
   const firstMode = its.checks && moduleCodeOf(its) ? 'watched' : 'separate';
   const instances = new Instances(given, { ...setting, n: model.n });
   const result = yield* withInstances(instances, firstMode, (it) =>
     replayIn(it, execution, setting),
   );
   const isViolated = result.kind === 'replayed' && result.violations.length > 0;
+  // The violation may be due to a variable that differs between instances, such as a random key.
   const varying = isViolated ? yield* varyingFault(instances, result) : undefined;
   if (varying) return varying;
   return result.kind === 'replayed' && ownRounds !== undefined ? { ...result, ownRounds } : result;
@@ -127,7 +130,9 @@ export function prepareReplay(
   { inputs, crashes, omissions = [] }: Execution,
   setting: ReplaySetting,
 ): {
+  /** The algorithm after `forProblem` has adapted it. */
   readonly its: Algorithm;
+  /** The model or, if it has a `kind`, the reason why there is none. */
   readonly model: ReturnType<typeof modelOf>;
   readonly ownRounds?: number;
 } {
@@ -141,6 +146,7 @@ export function prepareReplay(
     : { its: adaptedAlgorithm, model };
 }
 
+/** Runs and checks the execution. With `trials`, those run first and determine the coin. */
 function* replayIn(given: Simulator, execution: Execution, setting: ReplaySetting): Work<Replay> {
   const { algorithm: adaptedAlgorithm, model } = given;
   const { trials: count, seed = 1 } = setting;

@@ -33,6 +33,14 @@ interface Experiment {
 /**
  * Explains a counterexample in sentences. Every "because" is verified by rerunning the algorithm
  * without the failure that it names. Processes are numbered from `first`.
+ *
+ * Without Byzantine processes, it gives the first of these explanations that applies:
+ * 1. a lost message changes the decision of a process that the violation names;
+ * 2. the property would hold if one lost message arrived;
+ * 3. the property would hold without one crash;
+ * 4. no single failure was found to matter, so the lost messages are only listed;
+ * 5. no message is lost, so it names the faulty processes and the inputs that cannot arrive.
+ * @param sent the messages that were sent, including lost ones, in round order
  */
 export function causesOf(
   simulator: Simulator,
@@ -235,6 +243,11 @@ function holdsIn(outcome: Outcome, problem: Problem): boolean {
   }
 }
 
+/**
+ * Explains `p`'s decision by a lost message that would change it, if there is one. If the other
+ * decision is an input that never reached `p`, and that message could have carried it, the sentence
+ * also says whose input it is.
+ */
 function causeFor(
   p: number,
   found: Outcome,
@@ -278,12 +291,10 @@ function unheardBy(
   });
 }
 
-/**
- * `reachedIn` gives, for each process, the first round by which a message path from `process` reaches
- * it.
- */
+/** How far the input of `process` can have spread. */
 interface InputOrigin {
   readonly process: number;
+  /** For each process, the first round in which a message path reaches it, or infinity. */
   readonly reachedIn: readonly number[];
 }
 
@@ -307,6 +318,7 @@ function unheardOrigins(
   return origins.some(({ reachedIn }) => Number.isFinite(reachedIn[receiver])) ? [] : origins;
 }
 
+/** `p`'s decision. Anything but a number becomes text, so that `===` compares it by content. */
 function decided({ decisions }: Outcome, p: number): number | string {
   const value = decisions[p]?.value;
   return Number.isFinite(value) ? value! : valueText(value);

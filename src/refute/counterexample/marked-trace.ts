@@ -13,6 +13,7 @@ import {
 import { runRecordingSent } from '../runtime/simulator/watched.js';
 import { hiddenInputs, nearestFix } from './cause.js';
 
+/** Looks up a step in the trace of one execution. Round 0 has the initial states. */
 type Steps = (round: number, process: number) => TracedStep | undefined;
 
 /**
@@ -98,6 +99,7 @@ function differences(actual: Steps, fixed: Steps, allEnds: readonly End[]): Mark
     actual(round, process)?.[part] !== fixed(round, process)?.[part];
   const changed = allEnds.filter((it) => differs(it, 'decides'));
   const ends = changed.length > 0 ? changed : allEnds;
+  // The processes whose steps, in the current round and before, have a path to one of the ends.
   const relevant = new Set<number>();
   const markSend = (round: number, from: number, to: number): void => {
     const [a, b] = [actual, fixed].map((steps) => steps(round, from)?.sends ?? []);
@@ -137,6 +139,7 @@ function hiddenPath(actual: Steps, changed: Steps, ends: readonly End[], { n }: 
     const existing = marks.get(`${round} ${process}`) ?? UNMARKED;
     marks.set(`${round} ${process}`, { ...existing, state: true, decides: true });
   };
+  // These processes decide the same with either input.
   const unaware = ends.filter(
     ({ round, process }) => actual(round, process)?.decides === changed(round, process)?.decides,
   );
@@ -146,6 +149,7 @@ function hiddenPath(actual: Steps, changed: Steps, ends: readonly End[], { n }: 
       for (let from = 0; from < n; from++) {
         const [a, b] = [actual, changed].map((steps) => steps(round, from)?.sends ?? []);
         const isSent = a!.some(({ peers }) => peers.includes(to));
+        // Only a message that is sent, is lost and depends on the input gets a mark.
         if (heard.has(from) || !isSent || !differingPeers(a!, b!).includes(to)) continue;
         add(round, from, 'sends', to);
         add(round, to, 'receives', from);
@@ -155,6 +159,7 @@ function hiddenPath(actual: Steps, changed: Steps, ends: readonly End[], { n }: 
   return marks;
 }
 
+/** Marks each step up to an end that changes the process's state, its inbox, and the decision. */
 function stateChanges(actual: Steps, ends: readonly End[]): Marks {
   const marks: Marks = new Map();
   for (const { process, round: last } of ends)
@@ -169,6 +174,7 @@ function stateChanges(actual: Steps, ends: readonly End[]): Marks {
   return marks;
 }
 
+/** The processes whose message differs between the two lists, or is in only one of them. */
 function differingPeers(one: readonly TracedMessage[], other: readonly TracedMessage[]): number[] {
   const [a, b] = [one, other].map(
     (all) => new Map(all.flatMap(({ message, peers }) => peers.map((p) => [p, message] as const))),

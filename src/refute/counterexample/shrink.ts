@@ -49,6 +49,7 @@ export function shrink(
     smallest = smaller ?? smallest;
     return smaller !== undefined;
   });
+  // The execution is too large to afford a useful number of runs.
   if (shrinker.limit === 0 && limit > 0) return { counterexample: found, runs: 0, minimal: false };
   const minimal = shrinker.shrinkToFixpoint();
   const trial = simulator.run(normalizeFailures(shrinker.current));
@@ -69,6 +70,13 @@ export function shrinkExecution(
   return stillFails(normalized) ? normalized : shrinker.current;
 }
 
+/**
+ * Each pass proposes simpler executions to `#try`. Call `shrinkToFixpoint`, and then read the
+ * result from `current`.
+ *
+ * Forgeries are stored as omissions, whose `peers` get a forged message or none. Without peers, the
+ * process follows the algorithm in that round, but still counts as Byzantine.
+ */
 class Shrinker {
   runs = 0;
   readonly limit: number;
@@ -130,7 +138,7 @@ class Shrinker {
     );
   }
 
-  /** Makes processes correct, then lets those that must stay Byzantine skip whole rounds. */
+  /** Makes processes correct, then lets the remaining ones follow the algorithm in whole rounds. */
   #dropForgeries(): void {
     this.#removeChunks(
       () => [...faultyIn({ ...this.current, crashes: [] })],
@@ -145,6 +153,7 @@ class Shrinker {
     );
   }
 
+  /** Replaces forged messages with ones that are closer to what a correct process sends. */
   #forgeNaturally(): void {
     const forgeries = forgeriesIn(this.current);
     if (forgeries.every(({ peers, forged }) => peers.every((to) => forged?.[to] === undefined)))
@@ -203,8 +212,8 @@ class Shrinker {
   }
 
   /**
-   * Tries removing chunks of a list, from halves down to single elements. The list is reread after
-   * every success.
+   * Tries removing chunks of a list: all of it, then halves, and so on down to single elements. The
+   * list is reread after every success.
    */
   #removeChunks<T>(list: () => readonly T[], without: (chunk: readonly T[]) => Execution): void {
     let items = list();
@@ -225,6 +234,7 @@ class Shrinker {
     return { ...this.current, crashes };
   }
 
+  /** Makes the execution the current one if it is valid and still fails. Returns whether it did. */
   #try(execution: Execution): boolean {
     if (this.runs >= this.limit || !this.simulator.allows(execution)) return false;
     this.runs++;
@@ -246,6 +256,10 @@ function normalizeFailures(execution: Execution): Execution {
   return { ...execution, crashes, ...(isForged && { omissions: normalizeForgeries(execution) }) };
 }
 
+/**
+ * The notation lists either the receivers that a crash reaches or those that it misses. Crashed
+ * receivers notice neither, so they are left out of the shorter list.
+ */
 function normalizeCrash(execution: Execution, crash: Crash): Crash {
   const reached = activeReceivers(execution, crash).filter((q) => crash.reaches.includes(q));
   const lost = lostTo(execution, crash);

@@ -65,6 +65,7 @@ export class MessageEdits {
   randomEdit(message: MessageTerm, round: number, random: Random): MessageTerm {
     const edited = (term: MessageTerm, position: MessagePosition): MessageTerm => {
       const { parts } = term;
+      // With probability 2/3, the edit is made inside one of the parts.
       if (parts.length > 0 && random.below(3) > 0) {
         const i = random.below(parts.length);
         return term.withParts(parts.with(i, edited(parts[i]!, position.inside(term, i))));
@@ -78,6 +79,10 @@ export class MessageEdits {
     return edited(message, this.#root(round));
   }
 
+  /**
+   * The position of an entire message. A position is a place in the tree, such as "the field
+   * `value` of the first item", and its `values` are what correct processes send there.
+   */
   #root(round: number): MessagePosition {
     const { sent, rules } = this;
     const counted = () => sent.slice(rules.isSigned ? 0 : round - 1, round).flat();
@@ -119,6 +124,7 @@ export class MessageEdits {
       .map((it) => ({ kind: 'replaced', term: it }));
   }
 
+  /** The `added` and `longer` edits of this term itself, without those of its parts. */
   #additions(term: MessageTerm, position: MessagePosition): readonly MessageEdit[] {
     const { top, parts } = term;
     if (top.kind === 'leaf') return longerStrings(term, position, this.rules.model.n);
@@ -130,10 +136,12 @@ export class MessageEdits {
       return items
         .filter(({ key }) => !parts.some((it) => it.key === key))
         .map((it) => ({ kind: 'added', term: term.withParts([...parts, it]) }));
+    // A list with items of different types is taken for a tuple, which cannot grow.
     if (!position.hasOneItemType()) return [];
     const { isSigned, model } = this.rules;
     const isBatch =
       position.hasVaryingLength() || (isSigned && items.some((it) => it.signatures.length > 0));
+    // n copies are enough to reach any quorum in an algorithm that counts duplicates.
     return items.flatMap((item) =>
       [1, model.n].map((copies) => ({
         kind: isBatch ? 'added' : 'longer',

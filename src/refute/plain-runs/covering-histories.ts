@@ -22,7 +22,10 @@ export interface TabledHistory {
 /** Of more steps than this in the last round, an even sample is indexed, to save memory. */
 const MAX_LAST_STEPS = 250_000;
 
-/** The columns of a node: a process that is about to receive, and one way to get there. */
+/**
+ * The columns of a node: a process that has sent `OUTBOX` and is about to receive. `GROUP` has the
+ * steps that it may take next. One way to get there is step `VIA` of node `PARENT`.
+ */
 const [PROCESS, ROUND, OUTBOX, GROUP, PARENT, VIA, WIDTH] = [0, 1, 2, 3, 4, 5, 6];
 const NONE = -1;
 
@@ -38,13 +41,16 @@ export class CoveringHistories {
   /** The number of distinct steps, and the number that the histories so far have taken. */
   total = 0;
   covered = 0;
-  /** The steps with the same round and source form a group, whose rows are consecutive. */
+  /** The steps with the same round and source (the state before `receive`) form a group. */
   readonly #groups = new Rows(2);
   readonly #key = new Int32Array(2);
+  /** Steps are numbered by group: group g has those from `#starts[g]` to `#starts[g + 1]` − 1. */
   #starts = new Int32Array(1);
+  /** Each step's row in the tables. */
   #rows = new Int32Array(0);
   #isTaken = new Uint8Array(0);
   readonly #nodes = new IntList();
+  /** Maps an outbox to the number of its node. */
   readonly #outboxes = new Rows(1);
   /** For each node, how many steps of its group it has looked at. */
   readonly #cursors = new IntList();
@@ -80,11 +86,13 @@ export class CoveringHistories {
       this.total++;
       const groupsBefore = this.#groups.size;
       const group = this.#groups.intern(this.#keyOf(step.source, step.round));
+      // The sample of the last round has the first step of each group, and every `stride`-th row.
       if (step.round === tables.model.rounds && group < groupsBefore && row % stride !== 0)
         continue;
       rows.push(row);
       groups.push(group);
     }
+    // A counting sort by group. Each entry moves from the end of its group to the start.
     const starts = new Int32Array(this.#groups.size + 1);
     for (let i = 0; i < rows.size; i++) starts[groups.at(i)]!++;
     for (let group = 1; group < starts.length; group++) starts[group]! += starts[group - 1]!;
@@ -121,6 +129,7 @@ export class CoveringHistories {
     }
   }
 
+  /** Adds a node, unless it exists already or the search never continued from this state. */
   #addNode(
     local: LocalState,
     [process, round]: readonly [number, number],
@@ -195,6 +204,7 @@ export class CoveringHistories {
     return NONE;
   }
 
+  /** Follows the parents back to round 1, extends the path forwards, and marks its steps taken. */
   #historyThrough(middle: number): TabledHistory {
     const path: (readonly [node: number, step: number])[] = [];
     let first = middle;

@@ -67,6 +67,7 @@ export function* checkSteps(simulator: Simulator, tables: RecordingTables): Work
   return { checked: covering.covered, total: covering.total };
 }
 
+/** Plays the histories in one batch if possible. Any that this leaves out are played singly. */
 function playAll(
   plain: Simulator,
   tables: RecordingTables,

@@ -32,6 +32,7 @@ export function transcriptOf(simulator: Simulator, execution: Execution): Transc
   let [last, copy]: unknown[] = [];
   const trial = runWatched(simulator, execution, {
     sent(process, round, to, message) {
+      // The first receiver is p0, or p1 if p0 is the sender.
       const isFirst = to === Number(process === 0);
       if (isFirst) sent[round - 1]![process] = [];
       // The simulator notices if one object changes between two receivers.
@@ -53,12 +54,14 @@ export function transcriptOf(simulator: Simulator, execution: Execution): Transc
 export function transcriptByTables(tables: StepTables, plain: Transcript): Transcript {
   const { execution, heard } = plain;
   const byzantine = byzantineOf(tables.model, execution);
+  // The tables use numbers for local states and for messages, with 0 for no message.
   const locals = execution.inputs.map((it, p) =>
     byzantine.has(p) ? undefined : tables.begin(p, it),
   );
   const sent = heard.map((inboxes, i) => {
     const numbers = locals.map((local, p) => {
       const plainSent = plain.sent[i]![p];
+      // A crashed process sends nothing, and a Byzantine one sends the same as in the plain run.
       if (plainSent === undefined || local === undefined)
         return plainSent?.map((it) => (it === undefined ? 0 : tables.numberOfMessage(it)));
       const outbox = tables.send(local, p, i + 1);
@@ -69,6 +72,7 @@ export function transcriptByTables(tables: StepTables, plain: Transcript): Trans
       if (local === undefined || inboxes[p] === undefined) continue;
       const inbox = new Int32Array(tables.model.n);
       for (const from of inboxes[p]) inbox[from] = numbers[from]![p]!;
+      // Anonymous tables ignore the senders, and expect the messages in decreasing order.
       if (tables.isAnonymous) inbox.sort().reverse();
       locals[p] = tables.receive(local, i + 1, inbox, p);
     }

@@ -39,6 +39,8 @@ export function verdictOf(
   const [forProperties = [], ...checks] = splitAtChecks(validAttempts(attempts));
   const { name: algorithm, problem } = forProperties[0]!.result.loaded!;
   const { model } = question;
+  // Only the lower bound's chain was tried, and it does not apply. Usually the algorithm is "too
+  // slow" for it, which means that it takes more rounds than the chain rules out.
   if (last.kind !== 'violated' && !decidingSearch(forProperties))
     return {
       kind: 'too-slow',
@@ -75,7 +77,10 @@ export function verdictOf(
   };
 }
 
-/** @param attempts those for the properties */
+/**
+ * `proven` if the three conditions at the top of this file hold, and otherwise `not-found`.
+ * @param attempts those for the properties, without those for `sometimes` checks
+ */
 function withoutCounterexample(
   checked: CheckedAlgorithm,
   attempts: readonly StageAttempt[],
@@ -112,7 +117,11 @@ function isComplete(attempts: readonly StageAttempt[]): boolean {
   return isChecked && decidingSearch(attempts)?.kind === 'passed';
 }
 
-/** The last search that a proof would rest on. It supersedes those that it fell back from. */
+/**
+ * The last search that a proof would rest on. It supersedes those that it fell back from. A
+ * `required` search counts whatever its result, and an `optional` one only if it passed. Searches
+ * with other roles never count.
+ */
 function decidingSearch(attempts: readonly StageAttempt[]): StageResult | undefined {
   return attempts.findLast(({ stage, result }) => {
     const role = 'role' in stage ? stage.role : 'attack';
@@ -166,11 +175,13 @@ function extentOf(search: StageResult, attempts: readonly StageAttempt[]): NotFo
   return { ...extent, stop: { ...extent.stop, asymmetry: symmetric.result.reason } };
 }
 
+/** Executions can be neither merged nor run one by one, which is what the `each` stage does. */
 function notComparable(attempts: readonly StageAttempt[]): Unjudged {
   const reason = reasonOf('each', attempts)!;
   return { kind: 'faulty', fault: { code: 'algorithm.not-comparable', reason } };
 }
 
+/** Why the verdict comes from a search, and not from following an impossibility proof. */
 function whyNotByProof({ request }: PlanQuestion, attempts: readonly StageAttempt[]): string {
   const chain = request.properties ? undefined : reasonOf('chain', attempts);
   return reasonOf('impossibility', attempts) ?? chain ?? OTHER_PROPERTIES;
@@ -180,6 +191,7 @@ function resultOf(kind: Stage['kind'], attempts: readonly StageAttempt[]): Stage
   return attempts.findLast(({ stage }) => stage.kind === kind)?.result;
 }
 
+/** Why the last stage of this kind did not suit the algorithm, if it did not. */
 function reasonOf(kind: Stage['kind'], attempts: readonly StageAttempt[]): string | undefined {
   const result = resultOf(kind, attempts);
   return result?.kind === 'unfit' ? result.reason : undefined;

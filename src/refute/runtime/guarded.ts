@@ -29,6 +29,7 @@ const GUARDED = Symbol('guarded');
 /**
  * Wraps a user's algorithm for checking. Its fields are captured now, its functions keep their
  * `this`, its exceptions are safe to inspect, and returning a promise is an error.
+ * @param instantiate loads a fresh instance of the algorithm's module
  */
 export function guarded(
   algorithm: Algorithm,
@@ -70,6 +71,10 @@ export function guarded(
   return withLanguage(wrapped, javaScript({ original: algorithm, instantiate }, tested));
 }
 
+/**
+ * `takesCoin` is undefined for a variadic `init`, which may or may not read the common coin. It
+ * then gets `NO_COIN`, which throws if it is used as a number.
+ */
 function guardedInit(algorithm: Algorithm, unguarded: Algorithm['init']) {
   const usesCoin = takesCoin({ usesCoin: algorithm.usesCoin, init: unguarded });
   const init = guard(algorithm, unguarded);
@@ -90,6 +95,7 @@ export function adapted(
   if (forProblem === undefined) return general;
   const { agreement = 1, values = agreement + 1 } = setting;
   const language = languageOf(general);
+  // Undefined for code in another language, whose adapter needs no guards.
   const code = moduleCodeOf(general);
   let replaced: Partial<Algorithm> = {};
   let adaptedAlgorithm: Algorithm;
@@ -111,6 +117,7 @@ export function adapted(
         : new AlgorithmFaultError({ code: 'algorithm.shape', reason, hint });
     adaptedAlgorithm = {
       ...rest,
+      // `modelOf` calls this, and so reports the failure.
       supportsSize() {
         throw failure;
       },
@@ -156,15 +163,18 @@ export function withChecks(algorithm: Algorithm, checks: readonly AlgorithmCheck
   return withLanguage({ ...base, checks: [base.checks ?? [], checks].flat() }, languageOf(base));
 }
 
-/** Declares the language of an algorithm whose functions are guarded already. */
+/**
+ * Declares the language of an algorithm whose functions are guarded already. A language describes
+ * how the code runs: as a JavaScript module, or in another process (`language.ts`).
+ */
 export function withLanguage(algorithm: Algorithm, language: Language): Algorithm {
   const declared = { ...algorithm, [LANGUAGE]: language };
   return Object.defineProperty(declared, GUARDED, { value: true });
 }
 
 /**
- * Rejects promises. A promise would be mistaken for a state, so a correct algorithm would appear
- * never to decide.
+ * Binds a function to `owner`, wraps its exceptions in `ThrownByAlgorithm`, and rejects promises. A
+ * promise would be mistaken for a state, so a correct algorithm would appear never to decide.
  */
 function guard<Arguments extends unknown[], Result>(
   owner: object,

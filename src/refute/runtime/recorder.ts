@@ -13,6 +13,11 @@ const MAX_OMISSION_CELLS = 1 << 24;
 const FORGED_TEXT_CELLS = 1 << 18;
 /** Takes the place of an omission's kind. */
 const FORGERY = -1;
+/**
+ * The indexes of the cells. `RUNS`, `STATES` and `STEPS` count progress, and `FUNCTION`, `PROCESS`
+ * and `ROUND` describe the current call. `VERSION` is a seqlock for the execution, which takes up
+ * the cells from `EXECUTION` on. That cell is 0 if no execution is recorded.
+ */
 const [RUNS, STATES, STEPS, FOUND, VERSION, FUNCTION, PROCESS, ROUND] = [0, 1, 2, 3, 4, 5, 6, 7];
 const [SEARCHED_ROUND, ROUNDS, EXECUTION] = [8, 9, 10];
 
@@ -42,6 +47,7 @@ export class Recorder {
   static sized(model: Model): Recorder {
     const { n, rounds } = model;
     const { blamesProcesses, mostFailing, omits } = failuresOf(model);
+    // See `#write`: 3 list lengths, n inputs, up to n + 3 cells per crash and n + 4 per omission.
     const omissions = omits.length * (blamesProcesses ? mostFailing(model) : n) * rounds * (n + 4);
     const texts = isByzantine(model) ? FORGED_TEXT_CELLS : 0;
     const cells = EXECUTION + 3 + n + n * (n + 3) + Math.min(omissions, MAX_OMISSION_CELLS) + texts;
@@ -87,6 +93,7 @@ export class Recorder {
     Atomics.add(this.cells, VERSION, 1);
   }
 
+  /** Writes the inputs, crashes, omissions and forged texts. Each list begins with its length. */
   #write({ inputs, crashes, omissions = [] }: Execution): void {
     const { cells } = this;
     let i = EXECUTION;
@@ -153,6 +160,7 @@ export class Recorder {
     this.cells[FOUND] = 1;
   }
 
+  /** Call this just before each call of the algorithm. */
   enter(called: Call['function'], process: number, round: number): void {
     const { cells } = this;
     cells[FUNCTION] = FUNCTIONS.indexOf(called);

@@ -80,9 +80,13 @@ export function searchOptions(
  * The product search sees no decision before its last round, so it could run out of time on an
  * algorithm that a single crash breaks. Searches with 0, 1, … failures therefore run alongside it.
  * They cost little, because the main search needs the steps that they compute.
+ *
+ * Call `run` first. Then use `withFewestFailures` after a finding, `stop` after a limit, or
+ * `mostMessages` if the search passed.
  */
 export class FullSearch {
   readonly main: ProductSearch;
+  /** The searches with fewer failures, as one generator that `#advanceSmaller` resumes. */
   readonly #smaller = untilLimit(this.#smallerSearches());
   #spentOnSmaller = 0;
 
@@ -115,6 +119,8 @@ export class FullSearch {
     const round = Math.min(this.main.states.length, model.rounds);
     // One operation can be charged far beyond the limit before it is done.
     const spent = Math.min(meter.spent, meter.limit);
+    // The round's work is extrapolated from the fraction that is `done`. Each later round is taken
+    // to cost `growth` times as much: the expected ratio of states after and before this round.
     const thisRound = (spent - spentBefore) / done;
     const growth = Math.max(1, ((reached / done) * joinedShare) / this.main.products.length);
     const estimatedTotal = spentBefore + thisRound * (1 + growth * (model.rounds - round));

@@ -46,6 +46,7 @@ export function* everyRound(
   round: number,
 ): Generator<RoundEvents> {
   const { mostAtOnce, mostFailing, mostLost } = failuresOf(model);
+  // `mostFailing` limits the faulty processes in total, and `mostAtOnce` the new ones per round.
   const budget = mostFailing(model) - before.filter((it) => it !== 'correct').length;
   const choices = before.map((status) => fatesOf(fates, status, round));
   for (const chosen of assignments(choices, before, Math.min(mostAtOnce, budget))) {
@@ -116,6 +117,11 @@ export function countExecutions(model: Model, fates: Fates): bigint | undefined 
   const cache = new Map<string, bigint>();
   return BigInt(values) ** BigInt(n) * count(1, n, 0);
 
+  /**
+   * The number of ways to continue from `round`, with this many correct processes and this many
+   * that are faulty but still running. Each term picks the newly faulty processes, the faulty ones
+   * that survive the round (`omitters`), how each of the rest crashes, and the lost messages.
+   */
   function count(round: number, correct: number, omitting: number): bigint {
     const key = `${round} ${correct} ${omitting}`;
     if (round > rounds || cache.has(key)) return cache.get(key) ?? 1n;
@@ -153,6 +159,7 @@ function countCrashes(fates: readonly ProcessFate[], receivers: number): bigint 
 /** The number of ways to lose messages between the processes that take a step. */
 function countLosses(model: Model, correct: number, omitting: number): bigint {
   const { lossOf, mostLost } = failuresOf(model);
+  // `lossOf(isSenderFaulty, isReceiverFaulty)` is undefined if such a message cannot be lost.
   const pairs = [
     lossOf(false, false) && correct * (correct - 1),
     lossOf(false, true) && correct * omitting,

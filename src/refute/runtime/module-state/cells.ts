@@ -25,6 +25,7 @@ export interface CellAccess {
   write(content: Content): void;
 }
 
+/** A shallow copy as a flat list, such as an array's elements or a map's keys and values. */
 type Content = readonly unknown[];
 
 /** The cells of an object itself, without those of the objects that it refers to. */
@@ -47,6 +48,7 @@ export function comparedCell(
 ): StateCell {
   const { read, write } = access;
   const initial = read();
+  // An array is compared in place, which saves a copy.
   const current = Array.isArray(owner) ? () => owner : read;
   const hasChanged = (): boolean => !isSameContent(current(), initial);
   const quick = { cost: initial.length + 1, hasChanged };
@@ -60,7 +62,10 @@ function isSameContent(a: Content, b: Content): boolean {
   return true;
 }
 
-/** Subclasses may override methods, so the built-in ones are called directly. */
+/**
+ * Reads and writes the content of an array, map, set, date, regular expression or buffer. Undefined
+ * for other objects. Subclasses may override methods, so the built-in ones are called directly.
+ */
 export function collectionAccess(object: object): Omit<CellAccess, 'initial'> | undefined {
   if (Array.isArray(object))
     return {
@@ -159,7 +164,10 @@ function isSameField(
   return Object.is(a.value, b.value) && a.get === b.get && a.set === b.set;
 }
 
-/** Compares the enumerable properties without allocating, and calls `confirm` if they differ. */
+/**
+ * Compares the enumerable properties without allocating, and calls `confirm` if they differ.
+ * Returns undefined if the object is not worth comparing after every step.
+ */
 function quickFields(owner: object, confirm: () => boolean): StateCell['quick'] {
   const object = owner as Readonly<Record<string, unknown>>;
   const keys: string[] = [];

@@ -27,7 +27,9 @@ const HOST_GLOBALS: ReadonlyMap<string, boolean> = new Map(
     ['crypto', 'eval', 'fetch', 'performance', 'require'].map((name) => [name, true]),
   ),
 );
+/** `Math.random`, `Date.now`, and `new Date` without arguments. */
 const UNREPEATABLE_CALL = /\b(Math\.random|Date\.now)\b|\bnew Date\b(?!\(\s*[^\s)])/g;
+/** Any use of `process` other than `process.stdout` and `process.stderr`. */
 const USE_OF_PROCESS = /(?<![\w$.])process(?!\.std(out|err)\b)(\.\w+)?\b/g;
 const PACKAGE = /.*\bnode_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/s;
 
@@ -53,6 +55,8 @@ const PROTOTYPES = [Object, Array, Map, Set, String, Number];
  * the variables and objects that can be watched for changes (`cells.ts`). It follows properties,
  * collections, private fields, and the variables that each function uses. Whatever it does not
  * fully understand becomes an assumption, which makes a proof conditional.
+ *
+ * Call `take` once, then read `cells` and `unknown`, and finally call `dispose`.
  */
 export class ModuleSnapshot {
   readonly cells: StateCell[] = [];
@@ -60,18 +64,22 @@ export class ModuleSnapshot {
   mayNoticeProxies = false;
   /** By subject, or by script for Node's own functions. */
   readonly #assumptions = new Map<string, Assumption>();
-  /** Each object and its name, in discovery order. */
+  /** Each object and its name, in discovery order. This is also the queue of objects to visit. */
   readonly #objects = new Map<object, string>();
   readonly #weakMaps: WeakMap<object, unknown>[] = [];
   readonly #undo: (() => void)[] = [];
   #functions = 0;
   #init: unknown;
 
+  /** The assumptions about everything that could not be inspected or watched. */
   get unknown(): readonly Assumption[] {
     return [...this.#assumptions.values()];
   }
 
-  /** @throws if the module is too large or partly unreadable, in which case call `dispose` */
+  /**
+   * @param replaced the functions that the algorithm's `forProblem` returned
+   * @throws if the module is too large or partly unreadable, in which case call `dispose`
+   */
   take(inspector: Inspector, algorithm: object, onProgress: () => void, replaced?: object): void {
     this.#init = Object(replaced).init ?? Object(algorithm).init;
     this.#enqueue(algorithm, 'this');
@@ -107,12 +115,13 @@ export class ModuleSnapshot {
     if (!this.#objects.has(value as object)) this.#objects.set(value as object, name);
   }
 
-  /** Reaches a value that the user's code has stored, as in `const { random } = Math`. */
+  /** Enqueues a value that the user's code has stored, as in `const { random } = Math`. */
   #enqueueStored(value: unknown, name: string): void {
     if (value === Math.random || value === Date.now) this.#noteUnrepeatable(name);
     this.#enqueue(value, name);
   }
 
+  /** A WeakMap cannot be listed, so every object found so far is tried as a key. */
   #enqueueWeakValues(): void {
     for (const map of this.#weakMaps)
       for (const key of this.#objects.keys())
@@ -139,6 +148,7 @@ export class ModuleSnapshot {
     if (types.isModuleNamespaceObject(object)) return;
     for (const cell of cellsOf(object, name)) {
       const { access } = cell;
+      // Our own code uses the built-in objects too, so their content is never swapped.
       const resetOnly = { access: undefined, reset: () => access?.write(access.initial) };
       this.cells.push(isStandard(object) ? Object.assign(cell, resetOnly) : cell);
     }
@@ -166,7 +176,10 @@ export class ModuleSnapshot {
     }
   }
 
-  /** Returns false for Node's own functions, whose caches are irrelevant here. */
+  /**
+   * Visits what a function can reach, and returns whether its properties must be visited too. That
+   * is false only for Node's own functions, whose caches are irrelevant here.
+   */
   #visitCode(inspector: Inspector, code: object, name: string): boolean {
     const source = sourceOf(code);
     if (isNative(code)) {
@@ -201,6 +214,7 @@ export class ModuleSnapshot {
       this.#assume({ kind: 'opaque', subject: name, detail: 'an arrow function that uses "this"' });
     const constants = code === this.#init ? constantsSetBy(code, scopes) : [];
     for (const [variable, isAssigned] of variables) {
+      // The last scope is the global object, so −1 means a global variable.
       const depth = scopes.slice(0, -1).findIndex(({ object }) => variable in object);
       if (depth < 0) this.#visitGlobal(variable, source, isAssigned);
       else this.#visitVariable(variable, scopes[depth]!.object[variable], source);
@@ -274,7 +288,11 @@ export class ModuleSnapshot {
     this.cells.push(isAssigned ? cell : { ...cell, quick: undefined });
   }
 
-  /** An entry keyed by an object that a process created is private to that process. */
+  /**
+   * Watches the writes to a WeakMap or WeakSet, with a cell for each of two flags. `shared` is set
+   * if the key is an object in this snapshot. Any other key was created by a process, so the entry
+   * is private to it. That sets `own`, the only flag that restoring the cells clears.
+   */
   #intercept(owner: object, name: string): void {
     const methods = hiddenMutators(owner);
     if (methods.length === 0) return;
@@ -340,6 +358,7 @@ function classSourcesOf(object: object): readonly string[] {
 function looksAssigned(field: string, source: string): boolean {
   const use = `\\.${field.replace(/[$[\]]/g, '\\$&')}\\b`;
   const step = '(\\+\\+|--)';
+  // These match `.#x … =`, `.#x++` and `++this.#x`.
   const writes = [`${use}[^;]*?(?<![=!])=(?![=>])`, `${use}\\s*${step}`, `${step}[\\w.\\s]*${use}`];
   return new RegExp(writes.join('|')).test(source.replace(/\bconstructor\([^{}]*\{[^{}]*\}/g, ''));
 }

@@ -45,7 +45,7 @@ export type RoundObserver = (
   decisions: Outcome['decisions'],
 ) => void;
 
-/** A faster way to get the decisions of an execution than making every call. */
+/** Gets an execution's decisions faster than by making every call, from tables of cached steps. */
 export interface DecisionRunner {
   /** Returns undefined if it does not suit the algorithm. */
   run(pattern: PackedExecution): Outcome['decisions'] | undefined;
@@ -57,6 +57,10 @@ export interface DecisionRunner {
  */
 export class Simulator {
   readonly #early: boolean;
+  /**
+   * The current execution's failures, as `#begin` loaded them. `computes(p, round)` says whether p
+   * completes that round without crashing.
+   */
   #pattern: PackedExecution;
   readonly #states: unknown[];
   #runs = 0;
@@ -137,6 +141,7 @@ export class Simulator {
 
   /** Whether the execution is valid in the model. */
   allows(execution: Execution): boolean {
+    // `load` returns a fault for an invalid execution, and the pattern is then replaced.
     if (this.#pattern.load(execution) === undefined)
       return !failuresOf(this.model).excludes?.(execution);
     this.#pattern = new PackedExecution(this.model);
@@ -152,6 +157,7 @@ export class Simulator {
   /** Like `run` without the repetition, for outcomes that only guide the search. */
   runOnce(execution: Execution): Trial {
     this.#begin(execution);
+    // Outside strict mode, writing to a frozen message fails silently, so the first run compares.
     if (++this.#runs === 1) return this.#attemptAndDiagnose(execution, 'compared');
     const decisions = this.#runner?.run(this.#pattern);
     if (decisions === undefined) {

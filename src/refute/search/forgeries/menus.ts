@@ -48,8 +48,8 @@ export class Menus {
   );
 
   /**
-   * The distinct whole messages. With signatures, they include those of earlier rounds, because old
-   * signatures stay valid.
+   * The distinct whole messages: those that any correct process sends in this round. With
+   * signatures, they include those of earlier rounds, because old signatures stay valid.
    */
   readonly whole = once((): readonly number[] => {
     const rounds = this.space.signatures ? this.round : 1;
@@ -65,7 +65,10 @@ export class Menus {
     return new Map(all.map((it) => [it.key, it]));
   });
 
-  /** The forms of the whole messages. */
+  /**
+   * The forms of the whole messages: their structure, and the values seen at each position. A
+   * mixture combines such values, so [0, 0] and [1, 1] also give [0, 1] and [1, 0].
+   */
   readonly forms = once((): Forms => {
     const { tables, signatures } = this.space;
     const forms = new Forms(signatures !== undefined);
@@ -75,7 +78,8 @@ export class Menus {
 
   /**
    * The factor by which mixtures would multiply the number of possible inboxes. It is 1 if there
-   * are no new ones.
+   * are no new ones. Each of f Byzantine senders picks one message or none, hence the + 1 and the
+   * exponent.
    */
   readonly growth = once((): number => {
     const { tables } = this.space;
@@ -100,7 +104,10 @@ export class Menus {
     return this.#menus[menu];
   }
 
-  /** The menu of each of these Byzantine processes, if that set of signatures has been sent. */
+  /**
+   * The menu of each of these Byzantine processes.
+   * @param sentSet the signatures sent so far, as the number of a set in `space.signatures`
+   */
   signed(byzantine: readonly number[], sentSet: number): readonly number[] {
     const key = `${sentSet} ${byzantine}`;
     if (!this.#byPower.has(key)) {
@@ -179,6 +186,7 @@ export class Menus {
     return ((mixtures.length + 1) / (whole.length + 1)) ** power.byzantine.length;
   }
 
+  /** A process's menu. With `power`, it omits messages with a signature that cannot be forged. */
   #menuOf(process: number, mixtures: readonly number[], power?: SigningPower): readonly number[] {
     const { tables, adversary, repertoire } = this.space;
     const declared = adversary.forging!.declared(tables.algorithm, process, this.round);
@@ -194,6 +202,7 @@ export class Menus {
     return [...all].filter((it) => !(power && it !== 0 && unforgeableIn(tables.termOf(it), power)));
   }
 
+  /** The numbers of these messages in the tables, without those that cannot be built. */
   #numbered(invented: readonly MessageTerm[]): readonly number[] {
     return invented.flatMap((it) => {
       if (!this.#numbers.has(it)) this.#numbers.set(it, this.#buildMessage(it));
@@ -211,7 +220,10 @@ export class Menus {
     return undefined;
   }
 
-  /** Equal menus get one number, so that the receivers' answers can be reused. */
+  /**
+   * Equal menus get one number, so that the receivers' answers can be reused.
+   * @param purpose keeps a menu of edits apart from an ordinary one with the same messages
+   */
   #numberOf(menu: readonly number[], purpose = ''): number {
     const content = purpose + menu;
     if (!this.#byContent.has(content)) {

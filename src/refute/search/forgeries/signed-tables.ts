@@ -12,9 +12,11 @@ const NONE: ReadonlySet<string> = new Set();
 
 /** Numbers sets of signatures. The empty set is number 0. */
 export class SignatureSets {
+  /** Each set's number by its name, which lists the `#indexes` of its signatures. */
   readonly #numbers = new Map<string, number>([['', 0]]);
   readonly #sets: ReadonlyMap<string, MessageTerm>[] = [new Map()];
   readonly #indexes = new Map<string, number>();
+  /** The cache of `#withMessage`. A row has a set and a message, and `#results` has their union. */
   readonly #steps = new Rows(2);
   readonly #step = new Int32Array(2);
   readonly #results: number[] = [];
@@ -108,6 +110,7 @@ export class SignedTables extends StepTables {
 
   receive(local: LocalState, round: number, inbox: Int32Array, process: number): LocalState {
     const inner = this.inner.receive(this.#innerOf(local), round, inbox, process);
+    // Nothing is sent after the last round, so the received signatures no longer matter.
     if (round === this.model.rounds) return this.#intern(inner, 0);
     if (this.isExact)
       return this.#intern(inner, this.#signatures.with(this.#receivedBy(local), inbox));
@@ -176,7 +179,10 @@ export class SignedTables extends StepTables {
     return this.#certain.get(place) ?? NONE;
   }
 
-  /** Notes one more way to a place, on which these signatures and messages were received. */
+  /**
+   * Notes one more way to a place, on which these signatures and messages were received. The
+   * signatures that are certain there are the intersection over all ways so far.
+   */
   #noteArrival(place: number, before: ReceivedKeys, inbox: Iterable<number>): void {
     const certain = this.#certain.get(place);
     if (certain?.size === 0) return;

@@ -98,6 +98,7 @@ export class Layer implements Products {
  * row's hash is a sum over its cells, so leaving out one process takes a subtraction.
  */
 class Joiner {
+  /** The indexes of the products that have not been joined into another one. */
   remaining: readonly number[];
   readonly #width: number;
   readonly #cells: Int32Array;
@@ -131,7 +132,9 @@ class Joiner {
     };
   }
 
+  /** Joins each group of products that differ only at process `p` into the first of them. */
   joinAt(p: number): void {
+    // A hash table with linear probing. Its size is a power of two, and it is under half full.
     const mask = 2 ** (33 - Math.clz32(this.remaining.length)) - 1;
     const slots = new Int32Array(mask + 1).fill(-1);
     const groups = new Map<number, number[]>();

@@ -191,9 +191,11 @@ export class ProductSearch {
   *#findingEndIn(round: Round, next: Successor): Work<FindingEnd | undefined> {
     const { sets } = this.options.space;
     const { misbehaviour } = round.receivers;
+    // `MISBEHAVED` sorts before every member, so only the first of each set is checked.
     const culprit = misbehaviour
       ? next.sets.findIndex((set) => sets.at(set, 0) === MISBEHAVED)
       : -1;
+    // The member that each process must reach, or undefined if any will do.
     const targets =
       culprit < 0
         ? yield* this.#violationIn(next)

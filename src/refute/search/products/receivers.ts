@@ -41,7 +41,11 @@ export class Receivers {
   readonly #tables: StepTables;
   readonly #sets: MemberSets;
   readonly #n: number;
-  /** The current question. The offers are followed by the set, the receiver and the losses. */
+  /**
+   * The current question, which the methods below change in place. Cells 0 to n − 1 have the
+   * offers: a message's number, 0 for none, or a negative number if the adversary has a choice.
+   * Cell n has the set, n + 1 the receiver, and n + 2 the number of messages that it may miss.
+   */
   readonly #key: Int32Array;
   /** The current question as the table stores it, and the part of it that holds the offers. */
   readonly #stored: Int32Array;
@@ -50,6 +54,7 @@ export class Receivers {
   readonly #answers = new IntList();
   /** The unanswered nodes, children first. Each is followed by the count and list of children. */
   #pending: number[] = [];
+  /** A stack with the children of the nodes that `#node` is still building. */
   readonly #children: number[] = [];
   readonly #hasReceiveOmissions: boolean;
   readonly #bySetStatus = new Map<number, readonly (readonly [set: number, losses: number])[]>();
@@ -120,6 +125,7 @@ export class Receivers {
         ? this.#sets.sizeOf(reached) > 0
         : this.#sets.has(reached, target);
     };
+    // Each pass moves down to a child question that still reaches the target.
     while (!this.#isLeaf())
       if (!this.#someChild(reachesTarget)) throw new Error('no inbox leads to a reachable member');
     const inbox = this.#key.slice(0, this.#n);
@@ -146,6 +152,7 @@ export class Receivers {
     return this.#stored;
   }
 
+  /** The current question's node. A new one is added to `#pending`, after its new descendants. */
   #node(): number {
     const { meter, recorder } = this.#tables;
     meter.spend(COST.lookup + COST.cell * this.#n);
@@ -181,7 +188,8 @@ export class Receivers {
 
   /**
    * Turns the current question into each of its children, until `accept` returns true. Otherwise
-   * the question is restored.
+   * the question is restored. Choices are made in this order: the receiver's failure status, each
+   * uncertain offer, and then the missed messages.
    */
   #someChild(accept: () => boolean): boolean {
     const losses = this.#key[this.#n + 2]!;
@@ -189,6 +197,7 @@ export class Receivers {
     const from = this.#firstUncertain();
     if (from === this.#n) return losses > 0 && this.#someLoss(losses, accept);
     const offer = this.#key[from]!;
+    // A message from an exclusive offer must be the only forged one in its inbox.
     const isExclusive = this.senders.isExclusive(offer);
     for (const message of this.senders.choicesOf(offer)) {
       this.#key[from] = message;
@@ -258,6 +267,7 @@ export class Receivers {
     return this.#stored[this.#n]!;
   }
 
+  /** Tells the tables which steps the pending leaves need, so that they can be run as a batch. */
   *#announce(pending: readonly number[]): Generator<undefined, void> {
     for (let i = 0, count = 1; i < pending.length; i += 2 + pending[i + 1]!, count++) {
       if (pending[i + 1] !== 0) continue;

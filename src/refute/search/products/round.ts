@@ -32,11 +32,14 @@ interface Branch {
   readonly maxLosses: number;
   readonly tally: number;
   readonly messages: number;
-  /** The `AdversaryState` once this round's messages have been sent. */
+  /** The `AdversaryState` after sending: the signatures seen, and whether a message was edited. */
   readonly known: number;
   /** For each receiver in turn, its node for 0, 1, … `maxLosses` lost messages. */
   readonly nodes: number[];
-  /** The menu of edited messages, if the adversary may still send one. */
+  /**
+   * The menu of edited messages, if the adversary may still send one. Such a message is a correct
+   * one that is changed in one place, and each execution has at most one.
+   */
   readonly editMenu: number | undefined;
   /** With such a menu, each receiver's node for the case that it gets an edited message. */
   readonly editNodes: number[] | undefined;
@@ -79,8 +82,11 @@ export class Round {
   readonly senders: Senders;
   receivers: Receivers;
   readonly #n: number;
+  /** Limits the faulty processes in total (`cost`), and the new ones in this round (`onsets`). */
   readonly #bounds: ChoiceBounds;
+  /** The messages that the network may lose per round. It is 0 if f counts faulty processes. */
   readonly #maxLost: number;
+  /** The sets of the latest successor. Every successor reuses this array. */
   readonly #next: Int32Array;
 
   /** @param budget the model's f, or less to search only some of its executions */
@@ -126,7 +132,8 @@ export class Round {
   }
 
   /**
-   * What the adversary does to reach one configuration of the latest successor.
+   * What the adversary does to reach one configuration of the latest successor. A position is an
+   * index into its sets, which need not be the process's number if processes are interchangeable.
    * @param targets the member at each position, or undefined if any will do
    * @param processes the process at each position
    * @returns the events, and each process's member before the round
@@ -160,6 +167,7 @@ export class Round {
     return { events, members: steps.map(({ move }) => move.before) };
   }
 
+  /** How position `p` reaches `target`: its move when sending and, if it receives, its inbox. */
   #stepTo(
     { branch, losses, edited }: Successor,
     p: number,
@@ -216,6 +224,7 @@ export class Round {
     const lossyTally =
       maxLost === 0 ? product.tally : this.space.memory.tallyAfterLoss(product.tally);
     add(product.tally, NONE, lossyTally === product.tally ? maxLost : 0);
+    // `lost` is n·from + to, so a multiple of n + 1 would be a message from a process to itself.
     for (let lost = 0; lossyTally !== product.tally && lost < n * n; lost++)
       if (lost % (n + 1) !== 0) add(lossyTally, lost, maxLost - 1);
   }
@@ -237,6 +246,7 @@ export class Round {
     return byzantine.length === 0 ? undefined : this.menus.edited(byzantine, signaturesOf(known));
   }
 
+  /** Gives each Byzantine process the menu that is possible with the signatures sent so far. */
   #withSignedMenus(classes: readonly SenderClass[], known: number): readonly SenderClass[] {
     const byzantine = byzantineAmong(classes);
     if (byzantine.length === 0) return classes;
@@ -250,6 +260,7 @@ export class Round {
   /** Fills in a branch's nodes. Interchangeable receivers of one class ask the same question. */
   #fillNodes(branch: Branch): Branch {
     const { classes, nodes, lost, maxLosses } = branch;
+    // A receiver has one node for each number of losses, and can lose at most n − 1 messages.
     const levels = Math.min(maxLosses + 1, this.#n);
     const hasTwins = this.#bounds.isSymmetric && lost === NONE;
     for (let to = 0; to < this.#n; to++) {
@@ -260,6 +271,7 @@ export class Round {
     return branch;
   }
 
+  /** Appends one receiver's nodes to the branch. They are `NONE` if it does not receive. */
   #ask(branch: Branch, to: number, levels: number): void {
     const set = branch.classes[to]!.receives ? this.#loadOffers(branch, to) : NONE;
     for (let losses = 0; losses < levels; losses++)
@@ -289,6 +301,7 @@ export class Round {
   /** Computes the receivers' sets for these branches, and yields the resulting products. */
   *#answer(branches: readonly Branch[]): Generator<Successor | undefined, void> {
     const [sets, { meter, recorder }] = [this.#next, this.space.tables];
+    // If steps that throw are left out, a receiver may reach no member at all.
     const mayBeEmpty = this.space.repertoire.skipsExceptions === true;
     const hasMembers = (set: number) => this.space.sets.sizeOf(set) > 0;
     yield* this.receivers.answerPending();
@@ -296,6 +309,7 @@ export class Round {
       const { classes, nodes, tally, messages, known } = branch;
       meter.spend(COST.branch);
       recorder.noteStep();
+      // Receivers have several nodes each only if the network may lose messages.
       if (nodes.length > sets.length) {
         yield* this.#shareLosses(branch);
         continue;
@@ -311,7 +325,8 @@ export class Round {
 
   /**
    * The successors in which one receiver gets the execution's one edited message. An edit only
-   * matters if it takes its receiver to a member that whole messages do not reach.
+   * matters if it takes its receiver to a member that unedited messages do not reach. `#next` must
+   * hold the branch's sets without an edit.
    */
   *#withEdit(branch: Branch, nodes: readonly number[]): Generator<Successor, void> {
     const [sets, memberSets, { tally, messages }] = [this.#next, this.space.sets, branch];
@@ -343,6 +358,7 @@ export class Round {
         optionsByNode.set(receiverNodes[0]!, this.#optionsOf(receiverNodes)).get(receiverNodes[0]!)!
       );
     });
+    // If all receivers can have their largest sets at once, that one product covers the others.
     const fitsBudget =
       byReceiver.reduce((sum, options) => sum + options.at(-1)!.cost, 0) <= maxLosses;
     const lists = fitsBudget ? byReceiver.map((options) => options.slice(-1)) : byReceiver;
@@ -356,6 +372,7 @@ export class Round {
     }
   }
 
+  /** The distinct sets of one receiver's nodes, each with the fewest losses that give it. */
   #optionsOf(nodes: readonly number[]): readonly LossOption[] {
     const growing = nodes
       .map((node, cost) => ({ set: this.receivers.answerOf(node), cost }))

@@ -65,7 +65,10 @@ const MAX_CACHED = 1 << 18;
 
 /** The first half of a round: what each process may send, and what may happen to it. */
 export class Senders {
-  /** A row has an offer for each receiver, the number of messages, and `Costed.onset`. */
+  /**
+   * A row has an offer for each receiver, the number of messages, and the onset: 1 if the process
+   * becomes faulty now, in a model that limits this per round. Moves with one row form a class.
+   */
   #rows: Rows;
   readonly #row: Int32Array;
   readonly #offers: (readonly Offer[])[] = [];
@@ -92,6 +95,7 @@ export class Senders {
    * message comes before none. Forgeries require that `send` has been called for every member.
    */
   choicesOf(offer: Offer): readonly number[] {
+    // `~offer >> 1` is the inverse of `menuOffer`.
     return isMenu(offer) ? this.menus.at(~offer >> 1) : [-offer / 2, 0];
   }
 
@@ -121,6 +125,7 @@ export class Senders {
       if (this.space.skips(error)) return undefined;
       throw error;
     }
+    // A search with edited messages takes these from an earlier search, so it records none.
     const sent = adversary.forging && !repertoire.edits && this.space.sentBy(process, this.round);
     for (let to = 0; sent && to < tables.model.n; to++) {
       const message = tables.messageIn(outbox, to);
@@ -185,6 +190,7 @@ export class Senders {
     return this.space.sets.numberOf(members);
   }
 
+  /** One move for each possible fate. There are none if `send` throws and the search skips that. */
   #newMoves(before: Member, p: number): readonly OfferedMove[] {
     const { tables, adversary, memory } = this.space;
     const status = statusOf(before);
@@ -192,6 +198,7 @@ export class Senders {
     if (outbox === undefined && isRunning(status)) return [];
     const local = outbox === undefined ? localOf(before) : tables.afterSending(outbox);
     return fatesOf(adversary.fates, status, this.round).map((fate) => {
+      // A process that stops keeps only as much of its decision as the properties need.
       const kept = isRunning(fate.status)
         ? local
         : tables.stopped(memory.decisionAfterCrash(tables.decisionOf(local)));

@@ -52,6 +52,7 @@ interface Prefix {
  */
 export class StandardChecker implements PropertyChecker {
   readonly initialProducts: PropertyChecker['initialProducts'];
+  /** Whether members record their inputs. If not, the initial tally has the possible inputs. */
   readonly keepsInputs: boolean;
   readonly #isBroadcast: boolean;
   readonly #otherValues = new Map<string, number>();
@@ -70,6 +71,8 @@ export class StandardChecker implements PropertyChecker {
     };
     this.keepsInputs = this.#checks.validity && problem.validity === 'commit';
     const all = fullSet(model.values ?? 2);
+    // The input sets that rule out a decision, as bit sets. With `proposed` validity they lack one
+    // value, and otherwise they have only one value.
     const restrictive = membersOf(this.#checks.validity && !this.keepsInputs ? all : 0).map(
       (value) => (problem.validity === 'proposed' ? all & ~(1 << value) : 1 << value),
     );
@@ -178,6 +181,7 @@ export class StandardChecker implements PropertyChecker {
     );
   }
 
+  /** In a broadcast (`sender` validity), correct processes must decide a correct p0's input. */
   #isInvalid(tally: number): boolean {
     const inputs = tally & VALUES;
     if (this.#isBroadcast)
@@ -185,7 +189,13 @@ export class StandardChecker implements PropertyChecker {
     return ((tally >> BY_ANY) & VALUES & ~this.#allowed(inputs, (tally & FAILURE) !== 0)) !== 0;
   }
 
-  /** The values that may be decided, given the inputs in `proposed`. */
+  /**
+   * The values that may be decided, given the inputs in `proposed`. Both are bit sets.
+   * - `proposed`: any input.
+   * - `unanimous`: the common input if there is one, and otherwise any value.
+   * - `weak`: like `unanimous`, but any value after a failure.
+   * - `commit`: 1 (yes) if all inputs are 1, and 0 (no) if an input is 0 or anything failed.
+   */
   #allowed(proposed: number, hasFailure: boolean): number {
     const { validity } = this.problem;
     if (validity === 'proposed') return proposed;

@@ -12,8 +12,10 @@ import type { RecordedStep, RecordingTables } from './step-tables.js';
 import { type LocalState, type Outbox, StepTables, type TableContext } from './step-tables.js';
 
 /**
- * A history is the previous history plus an inbox. The initial history is `START`, the process and
- * its input. Final decisions are stored in the same table, after `END`.
+ * A history is the number of a row, which has one of three forms:
+ * - `[START, process, input]` before the first round;
+ * - `[previous history, message from p0, message from p1, …]` after a round;
+ * - `[END, decision]` for a process that takes no more steps.
  */
 const [START, END] = [-1, -2];
 const UNSENT = -1;
@@ -77,6 +79,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
 
   receive(history: number, round: number, inbox: Int32Array, process: number): number {
     this.#key[0] = history;
+    // With n=1, the inbox does not overwrite the input that `begin` left in this cell.
     this.#key[2] = 0;
     for (let from = 0; from < inbox.length; from++) this.#key[1 + from] = inbox[from]!;
     return this.#localOf(this.#internHistory(process, round, this.decisionOf(history)), round);
@@ -207,6 +210,10 @@ export class HistoryTables extends StepTables implements RecordingTables {
     return this.deliver(state, round, inbox, process);
   }
 
+  /**
+   * The state after sending in `round`, from the cheapest source: the spare state, a stored copy,
+   * or a replay. A state that is replayed often gets stored.
+   */
   #afterSending(history: number, process: number, round: number, isUnshared: boolean): unknown {
     const spare = this.#spare[process];
     if (spare?.history === history && !isUnshared) {
@@ -219,6 +226,7 @@ export class HistoryTables extends StepTables implements RecordingTables {
     const { partsRead, objectsRead } = this.values;
     if (stored < MAX_REPLAYS || partsRead < MIN_PARTS_PER_OBJECT * objectsRead)
       return this.#replaySending(history, process, round, isUnshared);
+    // `Values` needs two independent results to tell new objects from the module's constants.
     const state = this.#replaySending(history, process, round, true);
     const replayed = this.#replaySending(history, process, round, true);
     this.#stored.set(history, -1 - this.values.numberOfAnswer(state, replayed));

@@ -69,9 +69,11 @@ const BATCH = 512;
  * algorithm's module.
  */
 export class StateTables extends StepTables implements RecordingTables {
+  /** A local state is a row with the state's number in `values`, and the decision. */
   readonly #locals = new Rows(2);
   readonly #localKey = new Int32Array(2);
   readonly #initialStates = new Map<number, LocalState>();
+  /** The calls of `send`, as local state, sender and round. `#sent` has their outboxes. */
   readonly #sends = new Rows(3);
   readonly #sendKey = new Int32Array(3);
   readonly #sent = new IntList();
@@ -81,12 +83,17 @@ export class StateTables extends StepTables implements RecordingTables {
   readonly #results = new IntList();
   /** The two calls of `receive` get separate copies of each message. */
   readonly #inboxes: readonly [InboxEntries, InboxEntries];
+  /**
+   * Set if the algorithm runs in another process. `announce` then queues calls in `#announced`,
+   * which run together when the batch is full, or at the next `receive`.
+   */
   readonly #batched = languageOf(this.algorithm).batched;
   #announced: ReceiveCall[] = [];
   /** The objects of the state that the latest call was given. */
   #lent: object[] = [];
   /** Stands for every exception in a batch, since a real run reports the one that matters. */
   #thrown: ThrownByAlgorithm | undefined;
+  /** The counts for `shareOfNew`. */
   readonly #keptStates = { all: 0, new: 0 };
 
   constructor(
@@ -225,6 +232,7 @@ export class StateTables extends StepTables implements RecordingTables {
     return this.#locals.intern(this.#localKey);
   }
 
+  /** Whether p0's entries for `init` and `send` stand for those of every process. */
   get #isSharedByAll(): boolean {
     return this.options.anonymous === 'given-order';
   }
@@ -262,6 +270,7 @@ export class StateTables extends StepTables implements RecordingTables {
     return this.values.copyOf(this.numberOf(local), this.#lent);
   }
 
+  /** Numbers a call's resulting state. `repeat` makes the second call, if that is needed. */
   #numberOfAnswer(state: object, repeat: () => unknown): number {
     const number = this.isDeterministic
       ? this.values.numberIfInPlace(state, this.#lent)
@@ -296,6 +305,7 @@ export class StateTables extends StepTables implements RecordingTables {
   #send(local: LocalState, process: number, round: number): Sent {
     const sent = this.#sendAs(process, local, round);
     if (!this.#isSharedByAll) return sent;
+    // Every process must send everyone the message that p0 sends to p1, and reach the same state.
     const message = sent.messages[1] ?? 0;
     for (let p = 0; p < this.model.n; p++) {
       const { messages, after } = p === 0 ? sent : this.#sendAs(p, local, round);
@@ -385,6 +395,9 @@ export class StateTables extends StepTables implements RecordingTables {
     for (const [entry, after] of results) this.#results.set(entry, after);
   }
 
+  /**
+   * Makes the calls in one round trip, and adds each entry's local state or `THREW` to `results`.
+   */
   #receiveBatch(calls: readonly ReceiveCall[], results: Map<number, LocalState>): void {
     const { round } = calls[0]!;
     const keepsStates = !this.#discardsState(round);

@@ -28,7 +28,7 @@ const MAX_PARTS = 256;
 /** Tables with more cells are discarded and rebuilt. */
 const MAX_CELLS = 1 << 23;
 
-/** Filling in a table entry costs about as much as this many calls to the algorithm. */
+/** Filling in a table entry (an answer) costs about as much as this many calls to the algorithm. */
 const COST_OF_ANSWER = 32;
 
 /** Tables start empty, so they get this many executions to warm up before they must save time. */
@@ -87,6 +87,7 @@ export class TableRunner implements DecisionRunner {
     const tables = this.#tables;
     try {
       let locals: readonly number[] = pattern.inputs.map((input, p) => tables.begin(p, input));
+      // A crashed process becomes `STOPPED`, so its decision is read from the state saved here.
       const beforeCrash = [...locals];
       const failing = failingByRound(pattern);
       for (let round = 1; round <= rounds; round++) {
@@ -137,6 +138,10 @@ export class TableRunner implements DecisionRunner {
     return after;
   }
 
+  /**
+   * Computes a round that is not cached. A process reuses the result of the previous running one if
+   * they are twins: they have equal states, neither is lossy, and they hear the same senders.
+   */
   #step(
     pattern: PackedExecution,
     round: number,
@@ -173,6 +178,10 @@ export class TableRunner implements DecisionRunner {
     return inbox;
   }
 
+  /**
+   * Each process's outbox, or `STOPPED`. Neighbours with equal states share one lookup.
+   * @throws LimitReached if filling the tables has cost more than they save
+   */
   #send(round: number, locals: readonly number[]): readonly Outbox[] {
     const { n, rounds } = this.model;
     const affordable = WARM_UP_EXECUTIONS * n * rounds + this.#steps / COST_OF_ANSWER;
@@ -197,6 +206,7 @@ function failingByRound(pattern: PackedExecution): readonly (readonly number[])[
   for (let round = 0; round <= rounds + 1; round++) failing.push([]);
   for (let p = 0; p < n; p++) {
     const omits = has(pattern.omitted, p);
+    // The loop ends at p's crash round, or at the unused entry `rounds + 1` if p never crashes.
     let round = 1;
     for (; round <= rounds && pattern.computes(p, round); round++)
       if (omits && losesMessages(pattern, p, round)) failing[round]!.push(p);
@@ -206,6 +216,7 @@ function failingByRound(pattern: PackedExecution): readonly (readonly number[])[
 }
 
 function losesMessages(pattern: PackedExecution, sender: number, round: number): boolean {
+  // Sets of processes are bit sets, and `w` is the index of a word.
   return pattern.everybody.some((all, w) => pattern.sent(sender, round, w) !== all);
 }
 

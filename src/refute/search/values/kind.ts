@@ -234,6 +234,7 @@ function fields(object: object, level: IntegrityLevel): readonly unknown[] {
 function ordinaryValue(field: PropertyDescriptor, level: IntegrityLevel): unknown {
   if (!field.enumerable || field.get || field.set)
     throw new Opaque('an object with a hidden field');
+  // A property is normally writable unless frozen (3), and configurable unless sealed (2) too.
   if (field.writable !== level < 3 || field.configurable !== level < 2)
     throw new Opaque('an object with a read-only field');
   return field.value;

@@ -11,7 +11,10 @@ import {
   withIntegrityLevel,
 } from './kind.js';
 
-/** Lets `DeadFields` put a proxy in front of each copied object that has a hidden part. */
+/**
+ * Lets `DeadFields` put a proxy in front of each copied object that has a hidden part. A part is
+ * hidden if it stands for a field that is presumed unused, and the proxy notices if it is read.
+ */
 export interface CopyGuard {
   isHidden(number: number): boolean;
   wrap(object: object): object;
@@ -35,7 +38,9 @@ const MAX_DEPTH = 2000;
  * own objects never change.
  *
  * Values stored as they are get even numbers, and objects stored by their parts get odd numbers.
- * Undefined is number 0.
+ * Undefined is number 0. Number 2i is `#items[i]`, and 2i + 1 is entry i of `#objects`. Among an
+ * object's parts, −1 − i refers back to the i-th object visited in the same value, which captures
+ * aliasing and cycles.
  */
 export class Values {
   /** Primitive values, functions, and objects that belong to the module. */
@@ -44,7 +49,9 @@ export class Values {
   #hasConstants = false;
   /** The number of functions and symbols so far. A new one may have been created by the call. */
   #identities = 0;
-  /** Each object is stored as its kind, its integrity level and the numbers of its parts. */
+  /**
+   * Each object is stored as a header (4 · kind + integrity level) and the numbers of its parts.
+   */
   readonly #objects = new Sequences();
   readonly #kinds: Kind[] = [];
   /** The objects in the value being numbered, in the order visited. */
@@ -91,11 +98,13 @@ export class Values {
     const constants = isObject(answer)
       ? [...this.#visited.keys()].filter((it) => objects.has(it))
       : [];
+    // Objects in both results belong to the module. That changes the numbers, so start again.
     if (constants.length > 0) {
       for (const it of constants) this.numberOfConstant(it);
       return this.numberOfAnswer(answer, repeated);
     }
     if (number === other) return number;
+    // The results differ. A function or symbol that each call creates anew is the likely reason.
     const last = typeof this.#items.at(-1);
     throw new Opaque(last === 'function' || last === 'symbol' ? `a ${last}` : 'something random');
   }
@@ -250,6 +259,7 @@ export class Values {
 }
 
 const MINUS_ZERO = Symbol('-0');
+/** Reserves an object's index in `visited`, because `make` may copy some of its parts first. */
 const UNFINISHED = {};
 
 /** Whether `copy` is another plain object with identical fields. This is cheaper than numbering. */
