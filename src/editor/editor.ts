@@ -119,7 +119,7 @@ export class Editor {
     this.#view.dispatch(setDiagnostics(this.#view.state, marks));
   }
 
-  /** Moves the cursor to a remark and scrolls it into view. */
+  /** Moves the cursor to an error and scrolls it into view. */
   goTo(error: ErrorMark): void {
     const { from } = rangeOf(this.#view.state.doc, error);
     this.#view.dispatch({ selection: { anchor: from }, scrollIntoView: true });

@@ -1,6 +1,10 @@
 import type { Event, EventPosition, Message, Run } from './run.js';
 
-/** Why a run is malformed, and the event or message responsible. */
+/**
+ * Why a run (each process's events, and the messages between them) is malformed. `message` is an
+ * index into `run.messages`. `at` is the event responsible, or 'message' if it is the message
+ * itself.
+ */
 export type RunFault =
   | { readonly code: 'run.empty' }
   | {
@@ -50,6 +54,7 @@ class RunCheck {
     this.#received = new Int32Array(run.messages.length).fill(NOWHERE);
   }
 
+  /** Call this once. Each pass relies on what the earlier passes have checked and recorded. */
   fault(): RunFault | undefined {
     const { events, messages } = this.run;
     return (

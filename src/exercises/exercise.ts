@@ -125,7 +125,10 @@ export function isCorrectAnswer(
   return isEnough && named.every((it) => answers.includes(it));
 }
 
-/** A choice as written in the worksheet's language. */
+/**
+ * A choice as written in the worksheet's language. Here and below, `first` is the number that the
+ * worksheet gives its first process.
+ */
 export function choiceWord(choice: string, texts: SheetTexts, first = 0): string {
   const words: Readonly<Record<string, readonly string[]>> = texts.words;
   return words[choice]?.[0] ?? shiftChoice(choice, first);

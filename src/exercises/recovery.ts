@@ -29,6 +29,7 @@ import type { SheetTexts } from './texts/en.js';
 
 /** Shows a global checkpoint, and asks which messages are orphans. */
 export const orphansExercise: MakeExercise = ({ random, difficulty, texts }) => {
+  // A process's states end with its current one, so its last checkpoint is second to last.
   const lastCheckpoints = ({ states }: CheckpointPattern) =>
     states.map((it) => Math.max(0, it.length - 2));
   const orphansOf = (pattern: CheckpointPattern) =>
@@ -54,6 +55,7 @@ export const orphansExercise: MakeExercise = ({ random, difficulty, texts }) => 
 /** Asks where each process restarts after a crash. */
 export const recoveryLine: MakeExercise = ({ random, difficulty, texts }) => {
   const run = smallRun(random, difficulty, (it) => {
+    // Some process must roll back because of an orphan, but not to its initial state.
     const targets = forcedStates(recover(it));
     return targets.length > 0 && !targets.includes(0);
   });
@@ -74,9 +76,9 @@ export const legacyDominoes: MakeExercise = ({ random, difficulty, texts }) => {
 };
 
 /**
- * The states to which orphans force processes back; 0 is the initial state. A seed must keep its
- * exercises, so runs are selected by these states rather than by the verdict, which also counts
- * initial checkpoints.
+ * The states to which orphans force processes back; 0 is the initial state. Runs are selected by
+ * these states rather than by the recovery's verdict, which also counts initial checkpoints.
+ * Changing that would change the exercises that a seed produces.
  */
 function forcedStates({ steps }: Recovery): readonly number[] {
   return steps.filter(({ reason }) => reason.kind === 'orphan').map(({ to }) => to);
@@ -139,6 +141,10 @@ function checkpointsIn(log: readonly Event[]): readonly string[] {
   return log.flatMap((event) => (event.kind === 'checkpoint' ? [event.label!] : []));
 }
 
+/**
+ * Asks for each process's checkpoint on the recovery line: `0` for its initial state, or `-` if it
+ * does not roll back. `kind` selects the wording and the space to write in.
+ */
 function rollbackExercise(run: Run, kind: 'line' | 'dominoes', texts: SheetTexts): Exercise {
   const recovery = recover(run);
   const { pattern, line, steps } = recovery;
@@ -204,6 +210,7 @@ export function dominoRun(random: Random, difficulty: Difficulty): Run {
   const events: Event[][] = [[], [], []];
   const messages: Run['messages'][number][] = [];
   const otherThan = (p: number) => (p + 1 + random.below(2)) % 3;
+  // Adds a message, and a checkpoint after its receipt. Returns the sender.
   const deliver = (from: number, to: number) => {
     const message = messages.push({ from, to, lost: false }) - 1;
     events[from]!.push({ kind: 'send', message });

@@ -18,6 +18,7 @@ import { coversSubject, type ExerciseName, FIRST_EDITION, type Worksheet } from 
 
 /** How to print a worksheet. */
 export interface SheetStyle {
+  /** True to print the solutions, and false for the students' copy. */
   readonly isSolved: boolean;
   readonly paper: 'a4' | 'letter';
   /** The seed, with the salt if there is one, is enough to print the solution. */
@@ -47,6 +48,7 @@ export function frameOf(sheet: Worksheet, style: SheetStyle): SheetFrame {
     [head.name, student?.name],
     [head.number, student?.number],
   ] as const;
+  // The footer names the edition only if an exercise's generator was replaced after edition 1.
   const isRevised = edition > 1 && names.some((name) => name in FIRST_EDITION);
   const footer = [!hidesSeed && `${head.sheet(sheet.seed)}.`, isRevised && head.edition(edition)];
   return {
@@ -58,6 +60,7 @@ export function frameOf(sheet: Worksheet, style: SheetStyle): SheetFrame {
   };
 }
 
+/** The given title, or else the subject if there is only one, or else a generic title. */
 export function sheetTitle({ title, names, texts }: Worksheet): string {
   const [first, ...others] = Object.entries(texts.subjects).filter(([it]) =>
     coversSubject(names, it),
@@ -162,6 +165,7 @@ function submissionInstructions(
   ].join(' ');
 }
 
+/** Whether the answer is submitted as a file. Edition 1 leaves short answers on paper. */
 function hasForm({ chain }: Exercise, { edition }: Worksheet): boolean {
   return chain !== undefined || edition > 1;
 }

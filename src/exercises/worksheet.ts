@@ -106,6 +106,7 @@ export interface WorksheetOptions {
   /** The exercises to include, in order. A name may occur several times. */
   readonly names?: readonly ExerciseName[] | undefined;
   readonly difficulty?: Difficulty | undefined;
+  /** A secret that is mixed into the seed, so that the seed alone does not give the solutions. */
   readonly salt?: string | undefined;
   /** Repeats as needed. */
   readonly points?: readonly number[] | undefined;
@@ -133,9 +134,11 @@ export function worksheet(chain: Chain, seed: number, options: WorksheetOptions 
   const secret = saltedSeed(seed, salt);
   const random = new Random(secret);
   const { model } = chain;
+  // A disguise permutes processes and flips inputs for a variant. This one changes nothing.
   const disguise: Disguise = (it) => it;
   const source: ExerciseSource = { chain, model, random, difficulty, texts, disguise, edition };
   const made = names.flatMap((name, i) => {
+    // A revised exercise has its own random source, so the shared one advances as in edition 1.
     const original = (FIRST_EDITION[name] ?? EXERCISES[name].make)(source);
     const exercise =
       edition > 1 && name in FIRST_EDITION

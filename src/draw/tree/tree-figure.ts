@@ -10,6 +10,7 @@ import { type ConfigurationTree, nodeText, type TreeNode } from './configuration
  * per level, the followed node, has its children drawn.
  */
 
+/** Sizes are in pixels. The name column, on the left, holds each level's name. */
 const [MARGIN, NAME_COLUMN_WIDTH, LINE_HEIGHT, FONT_SIZE, VALENCE_FONT_SIZE] = [
   16, 64, 16, 12.5, 10.5,
 ];
@@ -116,15 +117,20 @@ function rowWidth(row: readonly SizedNode[], gap: number): number {
   return row.reduce((sum, it) => sum + it.width, (row.length - 1) * gap);
 }
 
-/** Centres a level below the x coordinate `parent`, and returns that of its followed node. */
+/**
+ * Centres a level's rows below `parentX`, as far as `treeWidth` allows. The top level has no parent
+ * and is left-aligned. `followed` is the x coordinate of the followed node's centre.
+ */
 function levelBlock(
   { name, rows, gap, relation }: SizedLevel,
   treeWidth: number,
   parentX: number | undefined,
 ): Block & { readonly followed: number | undefined } {
+  // Each box fits the longest label, one more line for the valence, and padding.
   const height = LINE_HEIGHT * (1 + Math.max(...rows.flat().map((it) => it.node.lines.length))) + 8;
   const top = parentX === undefined ? 0 : LEVEL_GAP;
   const placed = rows.flatMap((row, r) => {
+    // A node's position `at` is its centre.
     const span = rowWidth(row, gap);
     const left = Math.max(
       NAME_COLUMN_WIDTH,
@@ -165,6 +171,7 @@ function widthOf({ lines, valence }: TreeNode): number {
 
 function nodeItems(node: TreeNode, at: Point, width: number, height: number): readonly Item[] {
   const { lines, valence, tone } = node;
+  // A 1-valent node is a solid box, so its text is inverted.
   const role = tone === 'one' ? 'inverse' : 'label';
   const lineAt = (i: number) => ({ x: at.x, y: at.y + LINE_HEIGHT * (i - lines.length / 2) });
   return [

@@ -27,6 +27,9 @@ type DraftMessage = { -readonly [Key in keyof Message]: Message[Key] };
  * names its destination (`a!p2`, or `a!-p2` if it is lost). A process may have a name:
  * `p0 bank: []`. If there is no line for p0, processes are numbered from 1. If all lines have only
  * names (`bank: []`), processes are numbered in the order of their lines.
+ *
+ * Call `line` for each line, and then `end` once. Until then, arrays are indexed by the file's
+ * process numbers, and may have gaps.
  */
 export class RunGrammar implements TextGrammar<RunResult> {
   readonly format = 'run';
@@ -45,7 +48,10 @@ export class RunGrammar implements TextGrammar<RunResult> {
   readonly #messages: DraftMessage[] = [];
   readonly #messageIndexes = new Map<string, number>();
 
-  /** Names may contain any character, so a line that parses is left unchanged. */
+  /**
+   * `normalize` replaces look-alike characters. Names may contain any character, so a line that
+   * already parses is left unchanged.
+   */
   line(line: TextLine, normalize: Normalizer): Invalid | undefined {
     const isLiteral = !mayHaveLookalikes(line.text) || isReadable(line.text);
     return this.#addProcess((isLiteral ? undefined : normalize(line)) ?? line);
@@ -78,6 +84,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
   }
 
   end(end: Position): RunResult {
+    // The number that the file gives its first process.
     const first = this.#lines[0] === undefined && this.#lines[1] !== undefined ? 1 : 0;
     const missing = this.#lines.findIndex((line, p) => !line && p >= first);
     if (missing >= 0) {
@@ -89,6 +96,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
         `p${last} is defined but p${missing} is not; number processes from 0 or 1 without gaps`,
       );
     }
+    // An unknown name gets a number that is out of range, which `rejectRun` then reports.
     for (const [message, name] of this.#receivers)
       this.#messages[message]!.to = this.#processes.get(name) ?? MAX_PROCESSES + first;
     if (first === 1) this.#countFromZero();
@@ -146,6 +154,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
     return number;
   }
 
+  /** A leading `*` marks a control message, such as a snapshot marker. */
   #addMessage(name: string): number {
     const isControl = name.startsWith('*');
     const message: DraftMessage = {
@@ -179,6 +188,7 @@ export class RunGrammar implements TextGrammar<RunResult> {
     if (fault.code !== 'run.process-range') return at;
     const { from, lost } = this.#messages[fault.message]!;
     const { text } = this.#lines[from]!;
+    // Point at the receiver, which follows `!` or `!-`. Columns count from 1.
     return { ...at, column: text.indexOf('!', at.column) + (lost ? 3 : 2) };
   }
 

@@ -33,6 +33,8 @@ export interface TestContext extends RunContext {
 /**
  * A test's grade, and its explanation for the student. Students cannot change a test's options, so
  * the explanation suggests none.
+ *
+ * The status is `right`, `wrong`, or `open` if the instructor must review the result.
  */
 export function resultOf(test: AlgorithmTest, run: TestRun, context: TestContext): TestResult {
   const { n, f } = test.setting;
@@ -59,6 +61,10 @@ type Explanation = Pick<TestResult, 'failure' | 'report' | 'figure'> & {
   readonly diagnostic: Diagnostic;
 };
 
+/**
+ * Explains why a test did not pass: the algorithm takes too many rounds, has a counterexample
+ * (`refuted`), fails to run (`faulty`), timed out (`stopped`), or has no unconditional proof.
+ */
 function explanationOf(
   test: AlgorithmTest,
   run: TestRun,
@@ -137,6 +143,7 @@ const KEEPS_USUAL_HINT: readonly AlgorithmFault['code'][] = [
   'algorithm.message',
 ];
 
+/** Replacements for the usual hints. A fault in neither list gets no hint. */
 const STUDENT_HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
   'algorithm.decision': 'decide one of the possible input values, or nothing if it is too early',
   'algorithm.time': 'look for an infinite loop, or for code that runs on import',
@@ -159,6 +166,7 @@ function explainUnproven(run: Proven | NotFound, assumption: Assumption | undefi
     return unproven(visible(`no counterexample was found, but ${reason}`));
   }
   const { kind, subject } = assumption;
+  // These assumptions concern how the search was run, which a student cannot change.
   const isAboutOptions = kind === 'whole-messages' || kind === 'unchecked';
   return {
     ...unproven(`the proof is conditional on ${subject} (${kind})`),

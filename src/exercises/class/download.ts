@@ -46,12 +46,18 @@ export async function readDownload(
   return { files, warnings: [] };
 }
 
-/** The named groups of a layout's path. */
+/**
+ * The named groups of a layout's path pattern. `label` and `id` identify the author, `file` is the
+ * student's own file name, and `time` or `fileId` orders the uploads.
+ */
 type Fields = Readonly<
   Partial<Record<'label' | 'id' | 'time' | 'fileId' | 'file' | 'team' | 'assignment', string>>
 >;
 
-/** Undefined if the files do not have this layout. */
+/**
+ * Reads the files according to one platform's naming scheme, its layout. Returns undefined if no
+ * path matches, a required manifest is missing, or the matches look like a coincidence.
+ */
 async function matchLayout(
   all: readonly SubmittedFile[],
   { root, title }: DownloadSetting,
@@ -77,6 +83,7 @@ async function matchLayout(
     const seconds = isClear && fields.time ? layout.seconds?.(fields.time) : undefined;
     const order = { upload: seconds, fileId: fields.fileId ? Number(fields.fileId) : undefined };
     const names = namesIn(pathOf(file), fields, layout);
+    // The authors are the team, or else those in the manifest, or else the one in the path.
     return (teams.get(team) ?? authors.get(label) ?? [authorOf(fields)]).map((author) => ({
       ...file,
       time: isClear ? (seconds ?? file.time) : undefined,
@@ -86,7 +93,10 @@ async function matchLayout(
   return { files, warnings };
 }
 
-/** What the student called a file, and where it is in the upload. */
+/**
+ * What the student called a file, and its path in the upload (`place`). `unnumberedName` is set if
+ * the name may have the suffix of a repeated upload: `a.chain` for `a-1.chain`.
+ */
 function namesIn(path: string, { file }: Fields, layout: DownloadLayout) {
   const name = file ?? path.split('/').at(-1)!;
   const { index, 0: matched } = layout.path.exec(path)!;
@@ -124,7 +134,10 @@ function selectAssignment(entries: readonly Fields[], title: string) {
   };
 }
 
-/** The authors by label, and the manifests that contain nothing a student wrote. */
+/**
+ * Reads the manifests, the files in which a platform lists who submitted what. Returns the authors
+ * by label, and the manifests that contain nothing a student wrote (`generated`).
+ */
 async function manifestsIn(
   files: readonly SubmittedFile[],
   pathOf: (file: SubmittedFile) => string,
@@ -153,6 +166,8 @@ async function manifestsIn(
 /**
  * True if most files have a layout's form, and an author has only one ID. This rules out
  * `Submissions/DS_HW_3_NUMBER/`.
+ *
+ * In a flat layout, the matching files must also be in one folder.
  */
 function isPlausible(
   files: readonly SubmittedFile[],

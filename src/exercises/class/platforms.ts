@@ -14,7 +14,7 @@ export interface DownloadLayout {
    * a time, `fileId` is a number that grows with each uploaded file.
    */
   readonly path: RegExp;
-  /** The author according to the path alone. */
+  /** The author according to the path alone. `id` is the group with the platform's user ID. */
   readonly author: (label: string, id: string) => Student;
   /** Converts `time` to seconds, or to anything else in the same order. */
   readonly seconds?: (time: string) => number | undefined;
@@ -26,6 +26,7 @@ export interface DownloadLayout {
   readonly isFlat?: true;
   /** Matches the paths of files that no student submitted. */
   readonly ignored?: RegExp;
+  /** A file in which the platform lists who submitted what. */
   readonly manifest?: {
     readonly path: RegExp;
     /** True if `DownloadLayout.path` applies only to a download that has a manifest. */
@@ -40,7 +41,11 @@ export interface DownloadLayout {
   };
 }
 
-/** `identifier` is whatever the instructor chose: a name, a student number or an email address. */
+/**
+ * What a roster column holds. `number` is the student number, `participant` is Moodle's ID for the
+ * student, and `account` is Canvas's. `identifier` is whatever the instructor chose: a name, a
+ * student number or an email address.
+ */
 export type RosterField =
   | ('name' | 'first' | 'last' | 'number' | 'login' | 'variant')
   | ('participant' | 'account' | 'identifier');
@@ -181,7 +186,12 @@ export const PLATFORMS = {
   },
 } as const satisfies Readonly<Record<string, LearningPlatform>>;
 
-/** The possible logins at the end of a label, shortest first, since a login can contain `_`. */
+/**
+ * The possible logins at the end of a label, shortest first, since a login can contain `_`.
+ *
+ * The first `skipped` pieces are not part of it: with 2, `Lovelace_Ada_a_love` gives `love` and
+ * `a_love`.
+ */
 function loginSuffixes(label: string, skipped: number): readonly string[] {
   const pieces = label.split('_').slice(skipped).slice(-4);
   return pieces.map((_, i) => pieces.slice(-1 - i).join('_'));

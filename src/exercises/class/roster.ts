@@ -108,6 +108,7 @@ export function rosterFile({ students }: Roster, { decimalSign }: SheetTexts): s
   return spreadsheet([hasAccounts ? [...header, 'canvas id'] : header, ...rows], decimalSign);
 }
 
+/** What each column header means, in any language. Keys are normalised by `keyOf`. */
 const FIELDS = new Map<string, RosterField>([
   ['canvasid', 'account'],
   ['participant', 'participant'],
@@ -127,6 +128,7 @@ function keyOf(header: string): string {
 
 /** The layout of the platform that exported these rows, if any. The header comes first. */
 export function layoutOf([header, ...rows]: readonly SavedRow[]): RosterLayout | undefined {
+  // A platform is recognised by its column headers, and by row headers such as "Points Possible".
   const keys = [...(header?.cells ?? []), ...rows.slice(0, 2).map((it) => cellOf(it, 0))].map(
     keyOf,
   );
@@ -158,11 +160,13 @@ function withoutPrefixes(row: SavedRow, layout: RosterLayout | undefined): Saved
   return prefix ? { ...row, cells: row.cells.map((cell) => cell.replace(prefix, '')) } : row;
 }
 
+/** Reads one student's row. `fields` says what each column holds. */
 function entryOf(saved: SavedRow, fields: readonly (RosterField | undefined)[], separator: string) {
   // A single-column table has no separator, so the comma is part of a name: "Lovelace, Ada".
   const row = fields.length === 1 ? { ...saved, cells: [saved.cells.join(separator)] } : saved;
   const valuesOf = (field: RosterField) =>
     fields.flatMap((it, i) => (it === field && visible(cellOf(row, i)).replace(/\s+/g, ' ')) || []);
+  // GitHub Classroom's identifier is an ID if it has a digit or an @, and otherwise a name.
   const [identifier] = valuesOf('identifier');
   const ids = identifier && /[\d@]/.test(identifier) ? [identifier] : [];
   const fullName =
@@ -178,6 +182,7 @@ function entryOf(saved: SavedRow, fields: readonly (RosterField | undefined)[], 
     participant: valuesOf('participant').find((it) => /^\d{1,15}$/.test(it)),
     account: valuesOf('account').map(plainNumber)[0],
     logins: [...logins, ...otherNumbers] as readonly string[] | undefined,
+    // Variant A is 1, B is 2, and so on.
     variant: valuesOf('variant')[0]?.replace(/^[A-Z]$/i, (it) => `${Number.parseInt(it, 36) - 9}`),
   };
 }
@@ -202,6 +207,7 @@ function firstFault(
         `${quote(variant)} is not a variant`,
         `write a letter, or 1 to ${MAX_STUDENTS}`,
       );
+    // Spreadsheets round long numbers, as in 1.23E+11.
     if (/^\d[.,]\d+E\+\d+$/i.test(number ?? ''))
       return rowFault(row, `${quote(number)} may have lost digits`, 'format the column as text');
     const key = JSON.stringify([name, participant ?? account ?? number ?? logins?.[0]]);

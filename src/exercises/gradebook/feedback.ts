@@ -11,6 +11,13 @@ import {
   totalOf,
 } from '../grading/grade.js';
 
+/*
+ * Feedback is built as a list of blocks, and then rendered as Markdown, HTML or plain text. A part
+ * is one exercise, and an override is the instructor's manual edit. `assignment.hints` says what
+ * students learn about a mistake: the reason (`all`), the location (`few`), or only the verdict
+ * (`none`).
+ */
+
 /** Maximum number of errors shown per answer; later ones are often consequences. */
 const MAX_SHOWN = 5;
 
@@ -98,6 +105,7 @@ export function firstErrors(assignment: Assignment, { grades }: StudentGrades): 
   return lines.join('\n');
 }
 
+/** `isBrief` omits the reports and figures of algorithm tests. */
 type FeedbackSetting = Assignment & { readonly isBrief?: true };
 
 function blocksOf(assignment: FeedbackSetting, studentGrades: StudentGrades): readonly Block[] {
@@ -166,6 +174,10 @@ function faults(grade: Grade, assignment: Assignment): readonly Block[] {
   return left > 0 ? [...shown, { kind: 'item', text: more(left) }] : shown;
 }
 
+/**
+ * Diagnostics are in English, so other languages prefix a summary. Without hints, an invalid link
+ * gets none, because it would give away the reason.
+ */
 function messageOf({ code, message }: Diagnostic, { texts, hints }: Assignment): string {
   const translatedSummary =
     hints === 'none' && code.startsWith('link.') ? undefined : texts.feedback.faults[code];

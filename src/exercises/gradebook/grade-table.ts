@@ -44,6 +44,10 @@ export function gradebookSpreadsheet(book: Gradebook): string {
   return spreadsheet(rows, book.assignment.texts.decimalSign);
 }
 
+/**
+ * The header and a row per student. `ownColumns` are those that the instructor added. `forMoodle`
+ * formats the comment for a student with a Moodle ID (`participant`).
+ */
 function rowsOf(
   { assignment, students, ownColumns = [] }: Gradebook,
   hasComputedColumn: boolean,
@@ -77,7 +81,7 @@ function identifierOf({ participant, account, number, logins }: Student): string
   return participant ? `Participant ${participant}` : (number ?? logins?.[0] ?? account ?? '');
 }
 
-/** The sum, the computed points of each part, and the comment: `sum 3: 1 2 #12345678`. */
+/** The sum, each part's computed points, and the comment's hash: `sum 3: 1 2 #12345678`. */
 function computedCell(assignment: Assignment, studentGrades: StudentGrades): string {
   const parts = assignment.parts.map((_, i) => computedPoints(studentGrades.grades[i]!) ?? '?');
   const sum = knownSum(studentGrades.grades.map(pointsOf)) ?? '?';
@@ -87,6 +91,7 @@ function computedCell(assignment: Assignment, studentGrades: StudentGrades): str
 /** Hashes a comment, ignoring whitespace and characters that a spreadsheet may change. */
 function commentHash(comment: string): string {
   const text = visibleLines(comment).normalize();
+  // Keep printable ASCII except `?`, which replaces characters that an encoding lacks.
   return `#${checkDigits(text.replace(/[^!->@-~]/g, ''), 8)}`;
 }
 
@@ -144,6 +149,7 @@ export function withOverrides(
 
 /** Finds a student by name, or by identifier if the name is shared or garbled. */
 function rowFinder({ students }: Gradebook): (cells: Cells) => StudentGrades | undefined {
+  // The keys to try, in order: name and ID, ID alone, and name alone unless the ID is Moodle's.
   const keysOf = (name = '', identifier = '') => {
     const id = identifier.replace(/^0+/, '');
     return [
@@ -152,6 +158,7 @@ function rowFinder({ students }: Gradebook): (cells: Cells) => StudentGrades | u
       ...(/^Participant/.test(id) ? [] : [name]),
     ];
   };
+  // A key that several students share maps to undefined.
   const index = new Map<string, StudentGrades | undefined>();
   for (const it of students)
     for (const key of new Set([
@@ -186,10 +193,11 @@ function cellFault(row: SavedRow, cells: Cells, assignment: Assignment): Invalid
 }
 
 /**
- * An empty cell leaves the points unchanged. A total that equals the sum of its row is recomputed
- * from the parts.
+ * A row's manual edits, with undefined for each value that is unchanged. An empty cell is no edit.
+ * Nor is a total that equals the sum of its row, so it is recomputed from the parts.
  */
 function changesIn(cells: Cells, computed: string | undefined, { parts }: Assignment) {
+  // `before` holds each part's computed points, followed by the comment's hash.
   const [, sum = '', ...before] = computed?.split(/:? /) ?? [];
   const written = parts.map((it) => pointsIn(cells(it.name) ?? ''));
   const total = pointsIn(cells(HEADERS.total) ?? '');

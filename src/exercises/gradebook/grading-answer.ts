@@ -29,7 +29,12 @@ const MAX_MISTAKES = 5;
 /** Maximum number of possible authors shown for an unmatched submission. */
 const MAX_CANDIDATES = 3;
 
-/** Reports a class's grades. `folder` contains the submissions, and `why` lists the matches. */
+/**
+ * Reports a class's grades. `folder` contains the submissions, and `why` lists the matches.
+ *
+ * The result has the text report, its JSON data, and one finding per grade for CI reporters and
+ * autograders.
+ */
 export function gradingAnswer(book: Gradebook, folder: string, { why = false } = {}): Answer {
   const { students, assignment } = book;
   const isRight = (it: Grade) =>
@@ -80,6 +85,7 @@ function reportOf(book: Gradebook, style: Style, why: boolean): string {
     'Matched submissions': why ? students.flatMap(matchRows) : [],
     'No submission': names(students.filter((it) => it.isAbsent && gradesToReview(it).length === 0)),
     'Not on the roster': students.filter((it) => it.isUnlisted).map(unlistedRow),
+    // A grade with a `review` cause is listed in the next section instead.
     'Needs review': students.flatMap((it) =>
       gradesToReview(it).flatMap((grade) => (grade.review ? [] : [reviewRow(it.student, grade)])),
     ),
@@ -124,6 +130,10 @@ function verdictOf(everyone: readonly StudentGrades[]): string {
   return `Graded ${all}: ${right} correct.${left}`;
 }
 
+/**
+ * One line of the main table. The verdict is `right`, `wrong`, `partly` (wrong, with partial
+ * credit), `open` (needs review), or `set` (the instructor set the points).
+ */
 function row(student: Student, grade: Grade): readonly Cell[] {
   const { part, file, status, graded, notes = [], isChosen, override } = grade;
   const points = pointsOf(grade);
@@ -137,6 +147,7 @@ function row(student: Student, grade: Grade): readonly Cell[] {
     part === undefined ? '' : `${points ?? '?'}/${part.points}`,
     [
       [graded && visible(graded), reasonOf(grade)].filter(Boolean).join(': '),
+      // If there were several files, the first note says which one counts.
       isChosen && visible(notes[0] ?? ''),
     ]
       .filter(Boolean)

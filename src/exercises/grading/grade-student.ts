@@ -49,6 +49,7 @@ export async function gradeStudent(
   const answered = new Map<TextPart, Grade>();
   for (const part of task.parts) {
     const forPart = all.filter((it) => it.part === part.name);
+    // If the only part has no attempt, it takes over all unmatched ones.
     const found = forPart.length === 0 && task.parts.length === 1 ? unmatched.splice(0) : forPart;
     if (found.length > 0)
       answered.set(part, await gradeOf(found, { unmatched, fragments }, part, task));
@@ -83,6 +84,7 @@ function detachFromFile(grade: Grade): Grade {
   return { ...grade, faults: fixedFaults(few, all), content: structuredClone(grade.content) };
 }
 
+/** Returns ready-made diagnostics for each hint level: `few` is terse, and `all` explains. */
 function fixedFaults(few: readonly Diagnostic[], all = few): Marking['faults'] {
   return (hints) => (hints === 'all' ? all : few);
 }
@@ -155,6 +157,7 @@ async function gradeOf(
     ? attempts.filter((it) => it.isAnswer)
     : attempts;
   const attempt = newest(answers);
+  // There are several answers, and none is clearly the newest.
   if (attempt === undefined) return duplicateGrade(part, answers);
   if (attempt.fault) return unreadableGrade(part, attempt);
   const { file } = attempt;
@@ -244,6 +247,7 @@ async function markingOf(
 ): Promise<Marking> {
   if ('questions' in part) return markForm(attempt.text, part, reading);
   const marking = await markChain(attempt, part, reading);
+  // A `claim.` code means that the chain is not the one asked for. `share` is partial credit.
   const missesDemand = marking.faults('few')[0]?.code.startsWith('claim.');
   if (marking.status !== 'wrong' || !missesDemand || marking.share) return marking;
   for (const other of task.parts)

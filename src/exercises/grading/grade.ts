@@ -100,7 +100,10 @@ const VERDICTS: Readonly<Partial<Record<Code, string>>> = {
   'algorithm.refuted': 'the algorithm fails at least one test',
 };
 
-/** The diagnostics that a student may see at this hint level. */
+/**
+ * The diagnostics that a student may see. `all` explains each mistake, and `few` only locates it.
+ * `none` replaces the diagnostics that would help to solve the exercise with one bare verdict.
+ */
 export function diagnosticsFor({ faults }: Grade, hints: FeedbackHints): readonly Diagnostic[] {
   const all = faults(hints === 'all' ? 'all' : 'few');
   const isSecret = ({ code }: Diagnostic) => code.startsWith('link.') || code in VERDICTS;

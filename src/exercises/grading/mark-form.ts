@@ -126,6 +126,10 @@ function isPrintedQuestion(comment: string, { text }: Question): boolean {
   return text.includes(comment) || earlier.includes(comment);
 }
 
+/**
+ * Explains a line that is wrong, blank or unclear. With `all` hints it gives the solution, and with
+ * `few` at most the question's own hint.
+ */
 function faultOf(
   { question, label, entry, named }: Line & { readonly question: Question; readonly label: string },
   { texts, first }: FormTask,
@@ -171,6 +175,7 @@ export function choicesIn(
     .filter((it) => !FILLER_WORDS.has(it));
   const named = words.map((it) => choiceOf(shiftChoice(it, -first), choices));
   if (named.length === 0 || !named.every((it) => it !== undefined)) return undefined;
+  // Naming both `0-valent` and `1-valent`, for example, means `bivalent`.
   const isBoth = both !== undefined && choices.every((it) => it === both || named.includes(it));
   return isBoth ? [both] : [...new Set(named)].sort();
 }

@@ -42,7 +42,12 @@ export interface SplitText {
 
 const UNSPLIT: SplitText = { sections: [], skipped: [] };
 
-/** Splits a text into answers, which may be surrounded by headings and greetings. */
+/**
+ * Splits a text into answers, which may be surrounded by headings and greetings.
+ *
+ * An answer is a chain, or the form lines of one exercise, such as `3a: p1`. A part is an
+ * exercise's name, such as `answer3`. If a part has both kinds of answer, the chain counts.
+ */
 export function sectionsOf(text: string, names: PartNames): SplitText {
   if (text.length > MAX_TEXT_LENGTH) return UNSPLIT;
   const lines = text.split('\n');
@@ -75,6 +80,10 @@ export function sectionsOf(text: string, names: PartNames): SplitText {
   };
 }
 
+/**
+ * The lines that no answer includes, with the parts that they may belong to. Comments, bare
+ * headings and lines of punctuation are left out.
+ */
 function skippedIn(
   lines: readonly string[],
   isRead: (index: number) => boolean,
@@ -108,12 +117,14 @@ export function isProse(line: string): boolean {
   return /^[^#]/.test(line) && ![FORM_LINE, ...CHAIN_LINES].some((it) => it.test(line));
 }
 
+/** Finds the chains of at least two lines. A heading names the part of the next chain only. */
 function chainsIn(lines: readonly string[], names: PartNames): readonly ChainBlock[] {
   const blocks: ChainBlock[] = [];
   let currentHeading: string | undefined;
   const plain = lines.map((it) => plainNotation(it.replace(/#.*/s, '')).trim());
   for (const [i, line] of lines.entries()) {
     const last = blocks.at(-1);
+    // A long line may have been wrapped, in which case this is the rest of it.
     const isWrapped = last?.to === i - 1 && wrapSeparator(plain[i - 1]!, plain[i]!) !== undefined;
     const stage = isWrapped ? last.stage : CHAIN_LINES.findIndex((it) => it.test(plain[i]!));
     if (stage < 0) {

@@ -69,6 +69,8 @@ export function submissionsIn(
   const ownersWithAnswer = new Set(all.filter(isNamedAfterPart).map(ownerOf));
   const isSupportCode = (it: ParsedPath) =>
     SOURCE_FILE.test(it.file.name) && !ownersWithAnswer.has(ownerOf(it));
+  // Whether a file accompanies a top-level answer, rather than being another student's work. Next
+  // to `floodset.py`, these are files such as `notes.txt`, `test_floodset.py` and `lib/util.py`.
   const isAuxiliary = (it: ParsedPath): boolean => {
     const isInProject = it.folders.length > 0 ? it.before !== '' : TEST_FILE.test(it.file.name);
     return hasRootAnswer && (isLoose(it) || (isInProject && isSupportCode(it)));
@@ -126,8 +128,12 @@ function isNamedAfterPart({ file, before }: ParsedPath): boolean {
 interface ParsedPath {
   readonly file: NamedFile;
   readonly folders: readonly string[];
-  /** The file name's prefix before the part name. */
+  /**
+   * The file name's prefix before the part name: `ada` in `ada-answer1.chain`. If the name has no
+   * part, this is its stem, up to any word such as "answers".
+   */
   readonly before: string;
+  /** The author, if a learning platform recorded one. */
   readonly participant: Student | undefined;
 }
 
@@ -193,6 +199,9 @@ const CLASS_THRESHOLD = 4;
  */
 function isClass(files: readonly ParsedPath[], isNamedLikeArchive: boolean): boolean {
   const hasRootAnswer = files.some((it) => ownerOf(it) === '');
+  // A file's kind is its part, or else its name, and all loose files have the kind ''. Two owners
+  // of one kind suggest a class. Loose files are weaker evidence, and a top-level answer suggests a
+  // single student, so those cases need more.
   const ownersByKind = new Map<string, Set<string>>();
   const hasEnoughOwners = files.some((it) => {
     const kind = isLoose(it) ? '' : (it.file.part ?? it.file.name);

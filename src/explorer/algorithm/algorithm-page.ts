@@ -35,9 +35,16 @@ const DEFAULT_INSTRUCTIONS = 'Click a message to drop or deliver it, or an input
 const RECORDED_INSTRUCTIONS =
   'This execution is a recording. You can step through it, but not change it.';
 
-/** Shows an algorithm in one execution. The reader can edit it, unless it is a recording. */
+/**
+ * Shows an algorithm in one execution. The reader can edit it, unless it is a recording.
+ *
+ * Call `open` to show the first execution. The board is the clickable space-time diagram, and a
+ * handle is an input or a message on it. A place is an execution, the round on display, and the
+ * coin (the fixed random value) of a randomised algorithm.
+ */
 export class AlgorithmPage {
   readonly element: HTMLElement;
+  /** Runs the algorithm in the background. Undefined for a recording. */
   readonly #runner: AlgorithmRunner | undefined;
   readonly #search: SearchControls | undefined;
   readonly #valence: ValenceLine | undefined;
@@ -53,6 +60,7 @@ export class AlgorithmPage {
     spellcheck: 'false',
     onchange: () => this.#edit(readRun(this.#notation.value, this.subject.model)),
   });
+  /** What the algorithm does in this execution. Undefined while the runner is working on it. */
   #shown: ShownRun | undefined;
 
   /** `onMove` is called with the reader's new position, and whether the execution was edited. */
@@ -123,7 +131,10 @@ export class AlgorithmPage {
     );
   }
 
-  /** Shows the execution at `given`, in its round or else in the round that causes a violation. */
+  /**
+   * Shows the execution at `given`. With 'violation', it opens on the round that causes a
+   * violation, if there is one, instead of `given.round`.
+   */
   open(given: RunPlace, opensOn: 'round' | 'violation' = 'round'): void {
     const { execution } = given;
     const place = this.#byzantine
@@ -140,6 +151,7 @@ export class AlgorithmPage {
     };
     set(this.element, 'aria-busy', 'true');
     this.#runner?.ask('run', place, (reply) => {
+      // A reply with `steps` only reports progress.
       if (!('steps' in reply)) show('answer' in reply ? reply.answer : this.#failed(reply.error));
     });
     this.#valence?.reset();
@@ -212,6 +224,7 @@ export class AlgorithmPage {
     this.#edit(next, handle.round);
   }
 
+  /** Goes to an edited execution if the model allows it. A string says why the edit failed. */
   #edit(wanted: Execution | string, round = this.place.round): void {
     const execution = typeof wanted === 'string' ? wanted : inModel(wanted, this.subject.model);
     if (typeof execution === 'string') this.showNotice(`Not possible: ${execution}.`);

@@ -49,6 +49,10 @@ interface SearchReply {
 /**
  * The requests that an algorithm's page can send to its worker. Each takes the algorithm wrapped by
  * `guarded`, the page's data (`subject`), and the execution and round on display (`place`).
+ *
+ * Each is a generator that yields its progress and returns its answer. `demands` are the properties
+ * to check, and `coin` is the fixed random value of a randomised algorithm. A `faulty` result means
+ * that the algorithm's code failed, for example by throwing.
  */
 export const QUESTIONS = { run, messages, valences, fromHere, anywhere };
 
@@ -74,6 +78,7 @@ function* run(
   return { name: algorithm.name, coin, ...failed, ...forging };
 }
 
+/** The messages that would be sent without forgery, and labels for those and the forged ones. */
 function forgeableIn(simulator: Simulator, execution: Execution): Partial<ShownRun> {
   const honest = honestMessages(simulator, execution);
   const forged = forgeriesIn(execution).flatMap((it) => Object.values(it.forged ?? {}));
@@ -167,6 +172,7 @@ function* anywhere(
   }
 }
 
+/** Runs a counterexample to find the round on which the page should open. */
 function* atViolation(
   algorithm: Algorithm,
   subject: AlgorithmSubject,
@@ -176,6 +182,7 @@ function* atViolation(
   return { ...found, round: violation?.round ?? 0 };
 }
 
+/** Sentences that say which Byzantine messages the search covers. */
 function messagesTried({ byzantineMessages }: Algorithm, model: Model): readonly string[] {
   if (!isByzantine(model)) return [];
   return searchScope({ model, ...(byzantineMessages && { addsMessages: true }) });
@@ -186,7 +193,8 @@ function simulatorOf(
   { model, demands }: Pick<AlgorithmSubject, 'model' | 'demands'>,
   coin: number | undefined,
 ) {
-  // Nothing cross-checks this simulator, so code in another language makes plain runs.
+  // Nothing cross-checks this simulator, so code in another language makes plain runs, in which
+  // each process has its own instance of the program and no state is copied.
   const { code } = languageOf(algorithm);
   const external = code.kind === 'external' ? code : undefined;
   const effects = external?.prepare({});

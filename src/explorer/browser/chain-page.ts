@@ -24,7 +24,12 @@ import { linkSentence, motionPanel } from './views/motion-panel.js';
 import { ViewPanel } from './views/view-panel.js';
 import { WhoKnows } from './views/who-knows.js';
 
-/** Shows the proof link by link: the lemma outline, one link's diagrams, and why it is valid. */
+/**
+ * Shows the proof link by link: the lemma outline, one link's diagrams, and why it is valid.
+ *
+ * Call `follow` to show the first link. The `subject` is a chain that the page generates itself, or
+ * one from a file, which the checker may have rejected.
+ */
 export class ChainPage implements Mode, ChainContext {
   readonly element: HTMLElement;
   readonly chain: IndexedChain;
@@ -53,6 +58,7 @@ export class ChainPage implements Mode, ChainContext {
   );
   /** The browser tab's title. Other modes set their own. */
   readonly #title: string;
+  /** The reader's position as the URL records it: the link, the selected process and the tab. */
   #fragment: PageFragment;
 
   constructor(
@@ -88,13 +94,14 @@ export class ChainPage implements Mode, ChainContext {
     return this.#fragment.link;
   }
 
-  /** A URL without a link number keeps the current link. */
+  /** Shows what the URL selects. A URL without a link number keeps the current link. */
   follow(): void {
     document.title = this.#title;
     const { link = this.link, process, tab } = parseFragment(this.addressBar.read());
     this.#show({ link, process, tab });
   }
 
+  /** Moves to a position. 'push' adds a history entry, and 'write' replaces the current one. */
   readonly go: ChainContext['go'] = (to, how = 'push') => {
     this.#show({ ...this.#fragment, ...to });
     this.addressBar[how](formatFragment(this.#fragment));
@@ -110,6 +117,10 @@ export class ChainPage implements Mode, ChainContext {
     return rejection ? BigInt(rejection.link ?? last) : first;
   }
 
+  /**
+   * The slider's range and marks. If the page refutes an algorithm, `samples` are its decisions
+   * along the chain, and `tipping` is the link at which they change.
+   */
   #track(): Track {
     const { samples = [], tipping } = refutedIn(this.subject) ?? {};
     const { first: start, milestones } = this.chain;

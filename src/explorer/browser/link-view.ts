@@ -46,6 +46,10 @@ export class LinkView implements Panel {
   readonly #minimap = new Minimap((round, process) => this.#lookAt(round, process));
   readonly #allMessages = h('input', { type: 'checkbox', onchange: () => this.#draw() });
   readonly #messages = h('label', { class: 'messages' }, this.#allMessages, 'show all messages');
+  /**
+   * The reader's choice of how much to draw, which round to centre on, and which processes to keep
+   * in view (`pinned`). Undefined until the reader changes the default.
+   */
   #zoom: Zoom | undefined;
   #shown: ShownLink | undefined;
   #cachedViewport: { readonly key: string; readonly viewport: Viewport } | undefined;
@@ -74,6 +78,7 @@ export class LinkView implements Panel {
     this.#draw();
   }
 
+  /** Both diagrams as one figure to download. Call `show` first. */
   figure(): Figure {
     const { before, after } = this.#link;
     const [first, second] = this.#diagrams(this.#viewport());
@@ -140,7 +145,10 @@ export class LinkView implements Panel {
     return this.#zoom ?? defaultZoom(this.#link.comparison.model);
   }
 
-  /** The viewport stays the same until a link no longer fits in it. */
+  /**
+   * The processes and rounds to draw. They stay the same until the zoom or the selected process
+   * changes, or a link no longer fits.
+   */
   #viewport(): Viewport {
     const { comparison, reason, process, witness } = this.#link;
     const zoom = this.#currentZoom();
@@ -177,6 +185,7 @@ export class LinkView implements Panel {
     this.#controls.show(comparison, this.#currentZoom(), viewport);
   }
 
+  /** Centres on a round and pins a process. Only the three latest pins are kept. */
   #lookAt(round: number, process: number): void {
     const zoom = this.#currentZoom();
     const pinned = [process, ...zoom.pinned.filter((p) => p !== process)].slice(0, 3);

@@ -10,7 +10,13 @@ import { type Keys, onKeys } from './keys.js';
 /** Deeper levels are not indented further. */
 const MAX_INDENTED = 6;
 
-/** The chain's lemmas as a tree, expanded along the path to the current link. */
+/**
+ * The chain's lemmas as a tree, expanded along the path to the current link.
+ *
+ * A line is a `part` (a lemma or a single link), or a placeholder for omitted siblings (`more`) or
+ * `levels`. A part's `current` is 'here' if it is the current link, and 'within' if it contains
+ * that link.
+ */
 export class OutlinePanel {
   readonly #list = h('div', {
     role: 'tree',
@@ -20,6 +26,7 @@ export class OutlinePanel {
   });
   readonly element = sidePane('left', 'Outline', this.#list);
   readonly #items = new KeyedList<TreeLine>((line) => this.#item(line));
+  /** The keys of the lines that the reader has expanded, collapsed, or asked to list in full. */
   readonly #opened = new Set<string>();
   readonly #closed = new Set<string>();
   readonly #listedInFull = new Set<string>();

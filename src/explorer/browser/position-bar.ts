@@ -10,7 +10,13 @@ import { Slider, type Track } from './slider.js';
 /** Steps per second. */
 const SPEEDS = [1, 2, 5, 10, 25];
 
-/** The bar that shows the current position and holds all the navigation controls. */
+/**
+ * The bar that shows the current position and holds all the navigation controls.
+ *
+ * The controls only call `onGo`, and the owner then calls `show`. A jump adds a history entry
+ * ('push'), but a step does not ('write'). Milestones are named positions, such as α^2, and the
+ * tipping point is the link at which an algorithm's decision changes.
+ */
 export class PositionBar {
   readonly element: HTMLElement;
   readonly #slider: Slider;

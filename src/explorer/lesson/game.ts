@@ -11,6 +11,10 @@ import { SCENES } from './scenes.js';
  * The rules of the lesson's puzzles, in which the reader builds a chain by changing an execution
  * one move at a time. A move taps a handle: an input, message or decision in the diagram (the
  * board). An action is `undo` or a handle's name, and `play` is the puzzle's state.
+ *
+ * In that state, `run` is the execution on the board and `runs` is the chain so far. `isBroken`
+ * means that the last move has no witness, and `isRefused` that it was not made because it needs
+ * too many failures. In a puzzle that `isFree`, moves need no witness.
  */
 export class Game {
   readonly start: PuzzleState;
@@ -53,6 +57,7 @@ export class Game {
     return this.mustUndo(play) ? 'undo' : handleName(this.puzzle.hint(play));
   }
 
+  /** A move without a witness must be undone, unless the puzzle `insists` on a repair. */
   mustUndo({ isBroken, isDone }: PuzzleState): boolean {
     return isBroken && !isDone && !this.puzzle.insists;
   }
@@ -123,6 +128,10 @@ export class Game {
     return play.isDone ? [] : this.puzzle.handles(play);
   }
 
+  /**
+   * Makes a move and adds the puzzle's reply. A shortcut expands the move into several, and `film`
+   * keeps the states in between for the animation.
+   */
   #move(play: PuzzleState, move: Handle): PuzzleState {
     const { shortcut, reply } = this.puzzle;
     const frames: PuzzleState[] = [];
@@ -132,6 +141,10 @@ export class Game {
     return replied(next, reply(next, move));
   }
 
+  /**
+   * Extends the chain by one link, or marks the state as broken if there is no witness. Returning
+   * to an earlier execution cuts the chain back to it.
+   */
   #step(play: PuzzleState, move: Handle): PuzzleState {
     if (move.kind === 'decision') return play;
     const { model, isFree } = this.puzzle;
@@ -149,6 +162,7 @@ export class Game {
         };
   }
 
+  /** Restores the previous state. Undoing a move without a witness still counts it as a mistake. */
   #undo(play: PuzzleState): PuzzleState {
     if (play.previous === undefined) return this.start;
     const back = { ...play.previous, isRefused: false, film: [] };
@@ -201,6 +215,7 @@ export class LessonProgress {
       if ('continues' in other && other.continues === scene) this.#actions.delete(other.name);
   }
 
+  /** A puzzle (a scene with a `model`) is replayed. Other scenes record the action `done`. */
   isDone(scene: Scene): boolean {
     const actions = this.actions(scene);
     return 'model' in scene
@@ -216,6 +231,7 @@ export class LessonProgress {
     return this.game(puzzle).replay(this.actions(puzzle));
   }
 
+  /** The reader's solution to a puzzle, or else the textbook's, or else the one from the hints. */
   readonly solutions: Solutions = (puzzle) => {
     const play = this.play(puzzle);
     return play.isDone ? play.moves : (puzzle.solution ?? this.game(puzzle).solved().moves);

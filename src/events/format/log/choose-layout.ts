@@ -29,7 +29,10 @@ export function chooseLayout(logText: string, span: Span): Layout | Invalid {
   );
 }
 
-/** Loose layouts are used only if they match more lines than the strict ones. */
+/**
+ * The highest line count (`best`), and the layouts that reach it (`found`). A later group, such as
+ * the loose layouts, wins only if it matches more lines than the earlier ones.
+ */
 function bestLayouts(sample: string, groups = [LAYOUTS, LOOSE_LAYOUTS]) {
   const results = groups.map((layouts) => {
     const scores = layouts.map((layout) => countMatchedLines(sample, layout));
@@ -39,7 +42,10 @@ function bestLayouts(sample: string, groups = [LAYOUTS, LOOSE_LAYOUTS]) {
   return results.reduce((first, next) => (next.best > first.best ? next : first));
 }
 
-/** Whether more of a log parses after stripping what look like container prefixes. */
+/**
+ * Whether more of a log parses after stripping what look like container prefixes, such as Docker
+ * Compose's `web-1 | `. `parser` is the user's event pattern, if any.
+ */
 export function hasPrefixes(logText: string, parser: RegExp | undefined): boolean {
   const sample = sampleOf(logText, { start: 0, end: logText.length });
   if (sample.split('\n').every((line) => cleanLine(line).text === line)) return false;
@@ -170,6 +176,7 @@ function evidence(log: string, layout: Layout) {
     if (event.text.trim() !== '') start = Math.min(start, event.start);
     const host = hostIn(clock, event.host);
     const sum = [...clock.values()].reduce((a, b) => a + b, 0);
+    // A local event or a send adds 1 to the clock's sum, so a larger jump means a receive.
     const hasReceived = sum > (lastClockSums.get(host) ?? 0) + 1;
     if (hasReceived ? RECEIPT.test(event.text) : sum === 1 && event.text === FIRST_EVENT)
       agreement++;

@@ -5,6 +5,12 @@ import { directSources, newSources, type Source } from './clock.js';
 import { type Entry, entryOf, eventNumberOf, type Hosts, indexFrom } from './entries.js';
 import { positionIn } from './layout.js';
 
+/*
+ * Turns the entries of a vector-clock log into messages and events. A host is a process, and an
+ * entry is one logged event. A `Source` identifies an event by its host and its number (`count`,
+ * from 1). Messages are referred to by their index in `messages`.
+ */
+
 /** A log's messages, indexed by the events that send and receive them. */
 export interface LogMessages {
   readonly kind: 'messages';
@@ -58,8 +64,8 @@ function* newKnowledge(hosts: Hosts) {
 
 /**
  * Inserts the missing events that other hosts know of, which must have sent a message. Each keeps
- * its position among its host's events, so that it is undone with them. Hosts without any events
- * stay unknown.
+ * its position among its host's events, so that a rollback undoes it with them. Hosts without any
+ * events stay unknown. For an incomplete log, call this before `messagesOf`.
  */
 export function withMissingEvents(hosts: Hosts): Hosts {
   const missing = new Map<string, Map<number, Entry>>();

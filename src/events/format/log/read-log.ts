@@ -59,6 +59,7 @@ export interface LogOptions extends EventOptions {
 export function readLog(logText: string, options: LogOptions, reading?: Reading): RunResult {
   const isPrefixed =
     !reading?.isStrict && catchTimeout(positionsIn(''), () => hasPrefixes(logText, options.parser));
+  // Anything but a boolean is the error for a timeout.
   if (typeof isPrefixed !== 'boolean') return isPrefixed;
   if (isPrefixed)
     reading?.note({ line: 1, column: 1 }, 'container prefixes and terminal codes were ignored');
@@ -75,6 +76,10 @@ function positionsIn(logText: string): (offset: number) => Position {
   return (offset) => positionIn(logText, Math.min(offset, logText.length));
 }
 
+/**
+ * Selects the execution and the layout (the event format), then parses the events. A header, span
+ * or layout that has a `kind` is an error. Positions refer to `log.text`, not to the file.
+ */
 function readText(log: LogText, options: LogOptions): RunResult {
   const logText = log.text;
   const header = uploadHeader(logText);
@@ -90,6 +95,7 @@ function readText(log: LogText, options: LogOptions): RunResult {
   return entries.kind === 'entries' ? runOf(entries, log, layout, options) : entries;
 }
 
+/** Checks the clocks, infers the messages and builds the run, with notes on how it was read. */
 function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOptions): RunResult {
   const logText = text.text;
   const { isIncomplete = false } = options;
@@ -177,6 +183,7 @@ function chooseExecution(
   return found ?? invalid('log.execution', at, message);
 }
 
+/** Splits a log into its non-blank executions, each named by the separator above it. */
 function parts(logText: string, from: number, separator: RegExp): readonly Part[] {
   const found: Part[] = [];
   let [start, name]: [number, string | undefined] = [from, undefined];

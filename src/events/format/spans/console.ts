@@ -48,6 +48,7 @@ export const pythonSchema = record(
   },
 );
 
+/** Here and below, `source` is the container that printed the span, if known. */
 export function spanOfPython(span: PythonSpan, source?: string): TracedSpan {
   const { context, resource } = span;
   const causes = [{ context: { ...context, span_id: span.parent_id } }, ...(span.links ?? [])];
@@ -131,6 +132,7 @@ export function spanOfNode(span: NodeSpan, source?: string): TracedSpan {
       name,
       time: toBigInt(time[0]!) * 10n ** 9n + toBigInt(time[1]!),
     })),
+    // Status code 2 means an error.
     isAnswered: isAnswered(mapOf(span.attributes), span.status?.code === 2),
   };
 }
@@ -175,10 +177,14 @@ const STRING = [...'\'"`'].map((q) => String.raw`${q}(?:[^${q}\\\n]|\\.){0,20000
 
 const TOKEN = new RegExp(
   [
+    // A string (group 2). Group 1 is the ` +` that joins it to the previous line's string.
     String.raw`( \+[ \t]*\n\s*)?(${STRING})(?:\.\.\. \d+ more characters?)?`,
+    // An unquoted key (group 3).
     String.raw`([A-Za-z_$][\w$]*)(?=:)`,
+    // A placeholder such as `[Object]`, or a TraceState instance. These become null.
     String.raw`\[[A-Z]\w*\]|\.\.\. \d+ more items?`,
     String.raw`_?TraceState\w{0,9} \{[^{}]*(?:\{[^{}]*\}\s*)?\}`,
+    // A number or a boolean, which is kept, or any other word, which becomes null.
     String.raw`-?[\w$][\w$.+-]*`,
   ].join('|'),
   'g',

@@ -20,8 +20,11 @@ export interface ExportPart {
  * by matching brackets. A document starts at the beginning of a line, after a logger's prefix, or
  * right after another document, and may span many lines. Other text, and lines from other
  * containers, may appear in between.
+ *
+ * Pass each line, with its line feed, to `take` (or `takeIndented`), and then call `end`.
  */
 export class ExportSplitter {
+  /** Each container's unfinished document. Lines that name no container have the key undefined. */
   readonly #open = new Map<string | undefined, OpenDocument>();
   /** Buffers are reused, because allocating one takes longer than reading a short document. */
   readonly #spare: GrowingBuffer[] = [];
@@ -43,8 +46,10 @@ export class ExportSplitter {
     const isText = pending
       ? isProse(text)
       : text[0] !== BRACE && !DOCUMENT_START.test(startOf(text, 200));
+    // A line of text may still hold a document after a logger's prefix.
     const prefix = isText ? loggerPrefix(text) : 0;
     if (prefix === undefined) return yield { kind: 'text', text, line, column: 1, source };
+    // A new document starts here, so the pending one will never be finished.
     if (pending && (isText || (text[0] === BRACE && !pending.expectsValue)))
       yield this.#close(source);
     yield* this.#add(text.subarray(prefix), source, offset + prefix);
@@ -94,7 +99,9 @@ export class ExportSplitter {
   }
 }
 
+/** How a record in Docker's JSON log begins. */
 const DOCKER = [...bytesOf('{"log"')];
+/** How a document in the OpenTelemetry Protocol (OTLP) format begins. */
 const OTLP = [...bytesOf('{"resource')];
 const NO_BYTES = new Uint8Array();
 const DOCUMENT_START = /^\s*(?:\{|\[\s*(?:[{[\]]|$)|$)/;
@@ -109,6 +116,7 @@ function startOf(text: Uint8Array, length: number): string {
 function loggerPrefix(text: Uint8Array): number | undefined {
   for (let i = text.indexOf(BRACE); i >= 0; i = text.indexOf(BRACE, i + 1))
     if (OTLP.every((byte, k) => text[i + k] === byte))
+      // The first 10 characters are `OTLP`, so the key is "resource" or "resourceSpans".
       return /^.{10}(?:Spans)?": ?[[{]/.test(startOf(text.subarray(i), 20)) ? i : undefined;
   return undefined;
 }
@@ -120,7 +128,10 @@ function isProse(text: Uint8Array): boolean {
   );
 }
 
-/** For most lines, the first few bytes show that there is no prefix. */
+/**
+ * Removes a line's container prefix and colour codes. For most lines, the first few bytes show that
+ * there is no prefix.
+ */
 function cleaned(line: Uint8Array) {
   const isBare =
     line[0]! <= SPACE || (line[0] === BRACE && !DOCKER.every((it, i) => line[i] === it));
@@ -138,12 +149,14 @@ for (const [characters, meaning] of [
   [':', COLON],
 ] as const)
   for (const byte of bytesOf(characters)) BYTE_CLASSES[byte] = meaning;
+/** How each byte changes the bracket depth: by 1, −1 or 0. */
 const NESTING = Int8Array.from(
   BYTE_CLASSES,
   (byteClass) => Number(byteClass === OPENS) - Number(byteClass === CLOSES),
 );
 const BEFORE_VALUE = bytesOf(',:[');
 
+/** A document that is still being read. It is complete once `depth` returns to 0. */
 class OpenDocument {
   depth = 0;
   colons = 0;
@@ -169,6 +182,7 @@ class OpenDocument {
 
   /** Adds a line, up to the next document if one follows. Returns the number of bytes taken. */
   add(text: Uint8Array, line: number, offset: number): number {
+    // Whitespace stands in for skipped lines and prefixes, so that positions match the file.
     const padding = '\n'.repeat(line - this.nextLine) + ' '.repeat(offset);
     if (padding !== '') this.buffer.add(bytesOf(padding));
     this.nextLine = line;

@@ -21,6 +21,8 @@ const [MAX_SPANS, MAX_MEGABYTES] = [2_000_000, 128];
 /**
  * Reads a run from exported spans in one or more documents, which may be mixed with other program
  * output. Only unfinished documents are kept in memory.
+ *
+ * Call `write` for each chunk, and then `end`. The input must end with a line feed.
  */
 export class SpansReader implements Reader<RunResult> {
   readonly limit = Number.POSITIVE_INFINITY;
@@ -50,6 +52,7 @@ export class SpansReader implements Reader<RunResult> {
     for (let start = 0; start < chunk.length; ) {
       if (hasNoColourCodes && this.#partialLine.length === 0)
         start += this.#splitter.takeIndented(chunk, start);
+      // This is 0 if the line continues in the next chunk.
       const end = chunk.indexOf(LINE_FEED, start) + 1;
       const piece = chunk.subarray(start, end || chunk.length);
       if (this.#splitter.size + this.#partialLine.length + piece.length > MAX_MEGABYTES * 1e6)
@@ -103,6 +106,7 @@ export class SpansReader implements Reader<RunResult> {
     return this.#skip(part);
   }
 
+  /** Stores a document's spans. Skips values in an unknown format, and rejects malformed ones. */
   #readSpans(document: unknown, part: ExportPart): Invalid | undefined {
     const { text, line, column, source } = part;
     for (const { value, path, exporter } of exportsIn(document)) {
@@ -181,7 +185,10 @@ const startOf = (line: number): Position => ({ line, column: 1 });
 
 const SPAN_ID = /"(?:span_?id|traceId|resourceSpans)"/i;
 
-/** Node prints spans with unquoted keys. */
+/**
+ * Converts a span that Node printed to JSON. Its keys are unquoted, so no quote (0x22) follows the
+ * first brace (0x7b). Any other text is returned as it is.
+ */
 function asJson(text: Uint8Array): Uint8Array {
   const start = text.indexOf(0x7b);
   const first = text.find((byte, i) => i > start && byte > 0x20);
@@ -197,6 +204,10 @@ function positionIn(text: Uint8Array | undefined, start: Position, path: Path): 
   return json?.kind === 'value' ? json.at(path) : { ...start, pointer: pointerOf(path) };
 }
 
+/**
+ * Where a span is in its document, given the `path` of the value that it was read from. `list` is a
+ * JSON pointer. If the span is in no list, it points to the span itself, and `index` is −1.
+ */
 function placeBelow(path: Path, { place }: TracedSpan): PlaceInList {
   if (place) return { list: pointerOf(path) + place.list, index: place.index };
   const index = path.at(-1);

@@ -47,12 +47,17 @@ const COMPUTE: Event = { kind: 'compute' };
 /** Maximum depth of a span's chain of causes, for the purpose of ordering events. */
 const MAX_DEPTH = 1000;
 
-/** Collects each process's events. A span's causes are its parent and its linked spans. */
+/**
+ * Collects each process's events. A span's causes are its parent and its linked spans.
+ *
+ * Add all messages first, because `addLocalEvents` must know which spans have none. Then add the
+ * local events, and call `end`.
+ */
 class RunBuilder {
   readonly #names: readonly string[];
   readonly #events: readonly TimedEvent[][];
   readonly #byId: StoredSpan[] = [];
-  /** Server spans that share their client's id, indexed by that id and their process. */
+  /** Server spans that share their client's id, as Zipkin allows, by that id and their process. */
   readonly #sharing = new Map<number, Map<number, StoredSpan>>();
   readonly #messages: Message[] = [];
   readonly #spansWithEvents = new Set<StoredSpan>();
@@ -70,7 +75,11 @@ class RunBuilder {
     }
   }
 
-  /** Missing causes are undefined. If several spans share an id, the nearest one is used. */
+  /**
+   * Missing causes are undefined. A server span that shares its client's id is caused by that
+   * client. A reference to a shared id means the server span in this process, or else the client
+   * span if that is in this process, or else the first server span.
+   */
   causesOf({ id: ownId, causes, process, mayShareId }: StoredSpan): (StoredSpan | undefined)[] {
     if (mayShareId && this.#sharing.has(ownId)) return [this.#byId[ownId]];
     return causes.map((id) => {
@@ -130,8 +139,8 @@ class RunBuilder {
   }
 
   /**
-   * Breaks ties between simultaneous events. A cause starts before its effects, and ends after
-   * them.
+   * Breaks ties between simultaneous events: span starts come first, then events within spans, then
+   * span ends. A cause starts before its effects, and ends after them.
    */
   #rankOf({ span, side }: TimedEvent): number {
     if (side === 'within') return MAX_DEPTH;
@@ -164,7 +173,7 @@ export interface StoredSpan
 
 type TracedProcess = Pick<TracedSpan, 'service' | 'instance'>;
 
-/** The spans of an export, as they are read. */
+/** The spans of an export. Call `add` for each span, and `close` before `runOfSpans`. */
 export class StoredSpans {
   readonly all: StoredSpan[] = [];
   #ids = new Interner<string>((id) => id);
@@ -188,6 +197,7 @@ export class StoredSpans {
       end,
       isAnswered,
       mayShareId,
+      // Every name counts as a checkpoint until `#filterNames` has tested it.
       checkpoint: span.name,
       checkpoints: span.events,
       line,
@@ -213,6 +223,7 @@ export class StoredSpans {
   /** Finishes reading and discards the ids, because they take as much memory as the run. */
   close(): void {
     this.#filterNames();
+    // Older tracers truncate trace ids to 64 bits, so map those ids to their full form.
     const full = fullIds(this.#ids.size, (index) => this.#ids.item(index));
     if (full.size > 0)
       for (const span of this.all) {

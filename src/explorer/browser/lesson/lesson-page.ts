@@ -82,10 +82,14 @@ export class LessonPage implements Mode, LessonStage {
     });
   }
 
+  /**
+   * Shows the scene that the URL selects, as in `#lesson=witness`. Call this after construction.
+   */
   readonly follow = (): void => {
     const params = new URLSearchParams(this.addressBar.read().slice(1));
     const name = params.get('lesson');
     this.#scene = name === '' ? this.#scene : (sceneNamed(name ?? '') ?? SCENES[0]!);
+    // A shared URL carries the moves that solve the `trick` puzzle, from which the proof is built.
     this.#shared = params.has(trick.name) ? new LessonProgress(String(params)) : undefined;
     set(this.element, 'data-presented', params.has('present'));
     this.#showHeader();
@@ -98,6 +102,7 @@ export class LessonPage implements Mode, LessonStage {
     window.scrollTo(0, 0);
   };
 
+  /** Shows an instruction or a reply, and cancels `later`. `isDone` marks the scene as solved. */
   say(words: string, isDone: boolean): void {
     window.clearTimeout(this.#timer);
     if (words !== this.#sentence.textContent) fill(this.#sentence, emphasised(words));
@@ -121,6 +126,10 @@ export class LessonPage implements Mode, LessonStage {
     this.#timer = window.setTimeout(next, pause);
   }
 
+  /**
+   * A scene is the ending, the recursion of a `textbook` chain, a walk along a `chain`, or else a
+   * puzzle. Each view restores its state from the reader's saved actions.
+   */
   #viewOf(scene: Scene): SceneView {
     const progress = this.#shared ?? this.#progress;
     if (scene === ENDING) return endingView(progress, this.#shared !== undefined, this);
@@ -173,6 +182,7 @@ export class LessonPage implements Mode, LessonStage {
     } else this.#moveBy(1);
   }
 
+  /** Bonus scenes are not in `SCENES`, and lead back to the ending. */
   #moveBy(by: number): void {
     const index = SCENES.indexOf(this.#scene);
     this.#go(index < 0 ? ENDING : (SCENES[index + by] ?? this.#scene));

@@ -16,13 +16,18 @@ const MAX_BUTTONS = 10;
 /**
  * The views of one process in both executions, side by side. Each received message can be expanded
  * to show its sender's view.
+ *
+ * A message's `side` says in which execution it arrives: 'first', 'second' or 'both'.
  */
 export class ViewPanel implements Panel {
   readonly name = 'process';
   readonly title = 'One process';
   readonly hasViewer = true;
   readonly element = h('section', { class: 'process-view', 'aria-live': 'off' });
-  /** The paths of the expanded messages. */
+  /**
+   * The paths of the expanded messages. `0/2:1` is p1's round-2 message in p0's view, and
+   * `0/2:1/1:3` is p3's round-1 message within that one. A row's path lacks the last sender: `0/2`.
+   */
   readonly #expandedPaths = new Set<string>();
   #shown: { readonly comparison: Comparison; readonly process: number } | undefined;
 
@@ -103,6 +108,10 @@ export class ViewPanel implements Panel {
     return h('tr', {}, cell);
   }
 
+  /**
+   * Lists who the process hears from in one execution. `heard` are the senders that reach it in at
+   * least one execution, and `missed` are those that reach it in neither.
+   */
   #sendersCell({ heard, missed }: ViewRow, side: 'first' | 'second', rowPath: string): Child {
     const isHeard = (it: HeardProcess): boolean => it.side === 'both' || it.side === side;
     const here = heard.filter(isHeard);
