@@ -43,10 +43,10 @@ const STORE: SessionStore = {
 /** The page: tabs, each with a command line, its files, and the program's output. */
 class Playground {
   readonly #source = new SourcePanel({
-    type: (session) => this.#type(session),
+    type: (session) => this.#onTyped(session),
     change: (session) => this.#load(this.#tab, session),
-    undo: () => this.#step('undo'),
-    redo: () => this.#step('redo'),
+    undo: () => this.#undoOrRedo('undo'),
+    redo: () => this.#undoOrRedo('redo'),
     open: (files) => void this.#open(files),
     reset: () => this.#load(this.#tab, this.#startOf(this.#tab), 'The example'),
   });
@@ -55,7 +55,7 @@ class Playground {
     'aria-label': 'Command line',
     spellcheck: 'false',
     autocapitalize: 'off',
-    oninput: () => this.#type({ ...this.#session, line: this.#line.value }),
+    oninput: () => this.#onTyped({ ...this.#session, line: this.#line.value }),
   });
   readonly #tabButtons = TABS.map((tab) => textButton(tab.title, () => this.#show(tab)));
   readonly #explore = textButton(
@@ -76,7 +76,7 @@ class Playground {
     this.#histories = new Map(
       TABS.map((tab) => [tab, new TabHistory(STORE, `sameview/${tab.id}`, this.#startOf(tab))]),
     );
-    this.#options = new OptionFields(options, (line) => this.#type({ ...this.#session, line }));
+    this.#options = new OptionFields(options, (line) => this.#onTyped({ ...this.#session, line }));
     this.#runner = new SessionRunner(python, (remarks) => this.#source.mark(remarks));
     this.element = this.#build();
   }
@@ -162,26 +162,26 @@ class Playground {
     this.#runner.run(this.#session, delay);
   }
 
-  #type(session: Session): void {
+  #onTyped(session: Session): void {
     this.#histories.get(this.#tab)!.change(session, Date.now());
     this.#show(this.#tab, this.#tab.id === 'algorithm' ? DELAY.algorithm : DELAY.other);
   }
 
-  #step(direction: 'undo' | 'redo'): void {
+  #undoOrRedo(direction: 'undo' | 'redo'): void {
     this.#histories.get(this.#tab)![direction]();
     this.#show(this.#tab, DELAY.other);
   }
 
   /** Replaces a tab's session. If that came from a `source`, the user is told how to get back. */
-  #load(tab: Tab, session: Session, source?: string): void {
+  #load(tab: Tab, session: Session, originLabel?: string): void {
     const versions = this.#histories.get(tab)!;
     const losesWork = [session, this.#startOf(tab)].every(
       (it) => !isSameSession(it, versions.current),
     );
     versions.change(session);
     this.#show(tab);
-    if (source && losesWork && versions.isSaved)
-      this.#source.tell(`${source} has replaced what was in this tab. Undo brings it back.`);
+    if (originLabel && losesWork && versions.isSaved)
+      this.#source.tell(`${originLabel} has replaced what was in this tab. Undo brings it back.`);
   }
 
   /** The first file that a tab knows takes the place of that tab's main file. */

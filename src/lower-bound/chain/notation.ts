@@ -129,7 +129,7 @@ class Parser {
   readonly #forgeries = new Map<string, number>();
   #at = 0;
   #column: number;
-  #depth = 0;
+  #matchedDepth = 0;
 
   /**
    * If `wanted` is given, the parser also finds the column of the item at that path, or of the
@@ -207,20 +207,20 @@ class Parser {
    * Parses a Byzantine process's messages in one round, starting at the sign. They are added to
    * those that the text has already listed for that round.
    */
-  #forgery(process: number, n: number, start: number, all: Omission[]): Notation | undefined {
+  #forgery(process: number, n: number, start: number, omissions: Omission[]): Notation | undefined {
     const roundAt = ++this.#at;
     const digits = this.#take(/\d+/y);
     if (digits === undefined && this.#peek(/\S/y)) return this.#expected('a round number');
     const round = Number(digits ?? 1);
-    const index = this.#forgeries.get(`${process} ${round}`) ?? all.length;
+    const index = this.#forgeries.get(`${process} ${round}`) ?? omissions.length;
     this.#forgeries.set(`${process} ${round}`, index);
     const blank: ParsedForgery = { process, round, kind: 'send', peers: [], forged: {} };
-    all[index] ??= blank;
+    omissions[index] ??= blank;
     const path = ['omissions', index];
     this.#markAt(start, path);
     if (digits === undefined) return undefined;
     this.#markAt(roundAt, [...path, 'round']);
-    const forgery = all[index] as ParsedForgery;
+    const forgery = omissions[index] as ParsedForgery;
     if (!this.#take(/:/y)) return this.#forgedMessage(forgery, others([], process, n), path);
     do {
       const named = this.#named([...path, 'peers'], true, forgery.peers.length);
@@ -261,11 +261,11 @@ class Parser {
    * Parses the reached processes: those after `:`, all but those after `-`, or none. For an
    * omission it returns the complement, whose messages are lost.
    */
-  #peers(isReached: boolean, process: number, n: number, path: Path): readonly number[] | Notation {
+  #peers(isCrash: boolean, process: number, n: number, path: Path): readonly number[] | Notation {
     this.#mark(...path);
     const sign = this.#take(/[:-]/y);
     const named = sign === undefined ? [] : this.#named(path, sign === ':');
-    if ('kind' in named || (sign !== '-') === isReached) return named;
+    if ('kind' in named || (sign !== '-') === isCrash) return named;
     return this.#othersThan(named, process, n, path);
   }
 
@@ -322,8 +322,8 @@ class Parser {
   }
 
   #markAt(at: number, path: Path): void {
-    if (path.length <= this.#depth || path.some((key, i) => key !== this.wanted[i])) return;
-    this.#depth = path.length;
+    if (path.length <= this.#matchedDepth || path.some((key, i) => key !== this.wanted[i])) return;
+    this.#matchedDepth = path.length;
     this.#column = this.offset + at + 1;
   }
 

@@ -97,8 +97,8 @@ function faultChanges(p: number, comparison: Comparison): readonly LinkChange[] 
   const { first, second } = comparison;
   const groups = changedMessages(p, comparison);
   const omitted = groups.filter(({ cause }) => cause !== 'crash');
-  const cut = groups.filter(({ cause }) => cause === 'crash');
-  const messages = cut.flatMap((group) => group.messages);
+  const lostToCrash = groups.filter(({ cause }) => cause === 'crash');
+  const messages = lostToCrash.flatMap((group) => group.messages);
   if (new Set(messages.map(({ round }) => round)).size > 1)
     return [
       { kind: 'crash', process: p, before: first.crashOf(p), after: second.crashOf(p), messages },
@@ -120,9 +120,9 @@ function changedMessages(p: number, comparison: Comparison): readonly MessageCha
     const { from, to, round } = message;
     const isLost = isReceived(comparison.first, message);
     if (isLost === isReceived(comparison.second, message)) continue;
-    const loser = isLost ? comparison.second : comparison.first;
-    if (!loser.pattern.computes(to, round)) continue;
-    const cause = loser.omitted(from, to, round) ?? 'crash';
+    const whereLost = isLost ? comparison.second : comparison.first;
+    if (!whereLost.pattern.computes(to, round)) continue;
+    const cause = whereLost.omitted(from, to, round) ?? 'crash';
     if ((cause === 'receive' ? to : from) !== p) continue;
     const key = `${round} ${cause} ${isLost}`;
     const group = groups.get(key) ?? { kind: 'messages', process: p, cause, isLost, messages: [] };
@@ -135,13 +135,17 @@ function changedMessages(p: number, comparison: Comparison): readonly MessageCha
 /** The messages that `p` might lose in just one execution: those that it sends or receives. */
 function* candidates(p: number, comparison: Comparison): Generator<MessageSlot> {
   const { first, second, processes, model } = comparison;
-  const omits = [first, second].some((it) => it.omitsOf(p).includes('receive'));
+  const hasReceiveOmission = [first, second].some((it) => it.omitsOf(p).includes('receive'));
   const start = first.pattern.firstChange(second.pattern, p);
-  for (let round = omits ? 1 : start; round !== NEVER && round <= model.rounds; round++)
+  for (
+    let round = hasReceiveOmission ? 1 : start;
+    round !== NEVER && round <= model.rounds;
+    round++
+  )
     for (const q of processes) {
       if (q === p) continue;
       yield { from: p, to: q, round };
-      if (omits) yield { from: q, to: p, round };
+      if (hasReceiveOmission) yield { from: q, to: p, round };
     }
 }
 

@@ -111,7 +111,11 @@ export class Body {
     else if (statement.kind === 'undo') this.#run(statement.body, !isUndo);
     else if (statement.kind === 'if') this.#run(this.#branch(statement), isUndo);
     else if (statement.kind === 'let')
-      this.#named(this.#others().at(statement.end === 'lowest' ? 0 : -1)!, statement.body, isUndo);
+      this.#runWithName(
+        this.#others().at(statement.end === 'lowest' ? 0 : -1)!,
+        statement.body,
+        isUndo,
+      );
     else if (statement.kind === 'for') this.#loop(statement, isUndo);
     else this.#changeMessages(statement, (statement.kind === 'restore') === isUndo);
   }
@@ -131,19 +135,19 @@ export class Body {
   #loop({ of, first, body }: Loop<number>, isUndo: boolean): void {
     const range = this.#selection(of);
     const outer = [...this.#names];
-    const done = this.#steps;
+    const outerSteps = this.#steps;
     for (const process of (first === 'lowest') === isUndo ? range.toReversed() : range) {
       const from = this.#failing;
       // An iteration's steps are recomputed on demand, since keeping them would take gigabytes.
       const steps = () => this.#stepsFrom([...outer, process], from, body, isUndo);
       const inside = steps();
-      this.#steps = done;
+      this.#steps = outerSteps;
       this.#record({ kind: 'turn', process, from, steps }, linksOf(inside), proposalsIn(inside));
     }
     this.#names.splice(0, this.#names.length, ...outer);
   }
 
-  #named(p: number, body: readonly Statement<number>[], isUndo: boolean): void {
+  #runWithName(p: number, body: readonly Statement<number>[], isUndo: boolean): void {
     this.#names.push(p);
     this.#run(body, isUndo);
     this.#names.pop();
@@ -188,8 +192,8 @@ export class Body {
     const reaches = isRemoval
       ? reached.filter((q) => !receivers.includes(q))
       : this.#aliveAmong(new Set([...reached, ...receivers]));
-    const isWhole = !isRemoval && alive.every((q) => reaches.includes(q));
-    const to = isWhole ? this.#silent(process, round + 1) : { process, round, reaches };
+    const reachesAll = !isRemoval && alive.every((q) => reaches.includes(q));
+    const to = reachesAll ? this.#silentFrom(process, round + 1) : { process, round, reaches };
     const others = this.#failing.filter((crash) => crash !== from);
     this.#failing = to === undefined ? others : [...others, to];
     const receiver = receivers.length === 1 ? receivers[0] : undefined;
@@ -211,7 +215,7 @@ export class Body {
     return alive;
   }
 
-  #silent(process: number, round: number): Crash | undefined {
+  #silentFrom(process: number, round: number): Crash | undefined {
     return round > this.model.rounds ? undefined : { process, round, reaches: [] };
   }
 
@@ -222,11 +226,11 @@ export class Body {
   #witness(
     name: number | undefined,
     round: number,
-    differ: readonly number[],
+    firstAware: readonly number[],
     changed: number,
   ): number {
     if (name !== undefined) return this.#names[name]!;
-    const aware = new Set(differ);
+    const aware = new Set(firstAware);
     for (let k = round + 1; k <= this.#lastRoundOf(aware); k++)
       for (const p of [...aware]) for (const q of this.#sendsTo(p, k)) aware.add(q);
     return (

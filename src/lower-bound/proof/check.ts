@@ -66,7 +66,7 @@ interface Context {
 
 function contextAt(proof: Proof<string>, path: Path): Context {
   const names: string[] = [];
-  let [isUndone, isInner] = [false, false];
+  let [isUndone, isStatement] = [false, false];
   let part: unknown = proof;
   for (const key of path) {
     part = (part as Readonly<Record<string | number, unknown>>)[key];
@@ -76,9 +76,9 @@ function contextAt(proof: Proof<string>, path: Path): Context {
     if ('kind' in part && (part.kind === 'for' || part.kind === 'let'))
       names.push((part as unknown as { readonly name: string }).name);
     if ('kind' in part && part.kind === 'undo') isUndone = !isUndone;
-    isInner = 'kind' in part;
+    isStatement = 'kind' in part;
   }
-  return { names, isUndone: isInner && isUndone };
+  return { names, isUndone: isStatement && isUndone };
 }
 
 /** `silence from round k=3, with 5 alive`. */

@@ -32,16 +32,17 @@ export function* subdivision(model: SetAgreementModel): Work<readonly Simplex[]>
   const views = new Views();
   const pattern = new PackedExecution(executionModel(model));
   const kept = new Map<string, Simplex>();
-  for (const { point, sets, share } of new Triangulation(coarse, model).points()) {
+  for (const { point, sets, progress } of new Triangulation(coarse, model).points()) {
     if (sets.size > 0) {
       const execution = merge(point.map((i) => coarse.steps[i]!));
       if (pattern.load(execution)) throw new Error('merged executions have too many failures');
-      const seen = views.of(pattern, execution.inputs);
-      for (const set of sets) toggle(kept, views, seen, { execution, processes: membersOf(set) });
+      const finalViews = views.of(pattern, execution.inputs);
+      for (const set of sets)
+        toggle(kept, views, finalViews, { execution, processes: membersOf(set) });
       if (kept.size > LIMITS.simplices)
         throw new LimitReached(`the proof needs more than ${grouped(LIMITS.simplices)} simplices`);
     }
-    if (share !== undefined) yield share;
+    if (progress !== undefined) yield progress;
   }
   return [...kept.values()];
 }
@@ -64,7 +65,7 @@ function* coarseChainOf({ n, rounds, agreement }: SetAgreementModel): Work<Coars
   if (links > LIMITS.links)
     throw new LimitReached(`the underlying consensus chain is too long (${links} links)`);
   const coarse = yield* coarsenChain(chain, Math.floor((n - 1) / agreement));
-  const orders = stepsIn(coarse.steps.length - 1, agreement);
+  const orders = estimatedVisits(coarse.steps.length - 1, agreement);
   if (orders > LIMITS.orders)
     throw new LimitReached(
       `the construction would have to visit about ${orders.toExponential(0)} simplices`,
@@ -73,8 +74,8 @@ function* coarseChainOf({ n, rounds, agreement }: SetAgreementModel): Work<Coars
 }
 
 /** There are about N^k/k! points, and each can grow in about 2^k·k! ways. */
-function stepsIn(top: number, k: number): number {
-  return (2 * top) ** k;
+function estimatedVisits(linkCount: number, k: number): number {
+  return (2 * linkCount) ** k;
 }
 
 /**
@@ -84,13 +85,13 @@ function stepsIn(top: number, k: number): number {
 function toggle(
   kept: Map<string, Simplex>,
   views: Views,
-  seen: readonly (number | undefined)[],
+  finalViews: readonly (number | undefined)[],
   simplex: Simplex,
 ): void {
-  const known = simplex.processes.reduce((set, p) => set | views.knows[seen[p]!]!, 0);
-  if (known !== 2 ** simplex.processes.length - 1) return;
+  const knownValues = simplex.processes.reduce((set, p) => set | views.knows[finalViews[p]!]!, 0);
+  if (knownValues !== 2 ** simplex.processes.length - 1) return;
   const key = simplex.processes
-    .map((p) => seen[p]!)
+    .map((p) => finalViews[p]!)
     .sort((a, b) => a - b)
     .join();
   if (!kept.delete(key)) kept.set(key, simplex);
@@ -103,7 +104,7 @@ function toggle(
 interface PointSimplices {
   readonly point: readonly number[];
   readonly sets: ReadonlySet<number>;
-  readonly share: number | undefined;
+  readonly progress: number | undefined;
 }
 
 /**
@@ -114,8 +115,8 @@ interface PointSimplices {
  * skipped.
  */
 class Triangulation {
-  readonly #top: number;
-  readonly #all: number;
+  readonly #linkCount: number;
+  readonly #everyone: number;
   readonly #low: number[] = [];
   readonly #high: number[] = [];
   readonly #unfit: number[] = [];
@@ -126,8 +127,8 @@ class Triangulation {
     readonly coarse: CoarseChain,
     { n, agreement }: SetAgreementModel,
   ) {
-    this.#top = coarse.steps.length - 1;
-    this.#all = 2 ** n - 1;
+    this.#linkCount = coarse.steps.length - 1;
+    this.#everyone = 2 ** n - 1;
     this.#isGrown = new Array(agreement).fill(false);
   }
 
@@ -143,14 +144,14 @@ class Triangulation {
       yield {
         point,
         sets: this.#sets,
-        share: isLast ? ((point[0]! + 1) / (this.#top + 1)) ** point.length : undefined,
+        progress: isLast ? ((point[0]! + 1) / (this.#linkCount + 1)) ** point.length : undefined,
       };
     }
   }
 
   *#points(coordinate: number, point: number[]): Generator<readonly number[]> {
     if (coordinate === this.#isGrown.length) return yield point;
-    const max = coordinate === 0 ? this.#top : point[coordinate - 1]!;
+    const max = coordinate === 0 ? this.#linkCount : point[coordinate - 1]!;
     for (let x = 0; x <= max; x++) {
       point[coordinate] = x;
       yield* this.#points(coordinate + 1, point);
@@ -169,7 +170,8 @@ class Triangulation {
     for (let i = 0; i < this.#isGrown.length; i++) {
       if (this.#isGrown[i]) continue;
       const [low, high] = [this.#low[i]!, this.#high[i]!];
-      if (high < (this.#high[i - 1] ?? this.#top)) this.#growAt(this.#high, i, 1, high, count, set);
+      if (high < (this.#high[i - 1] ?? this.#linkCount))
+        this.#growAt(this.#high, i, 1, high, count, set);
       if (low > (this.#low[i + 1] ?? 0)) this.#growAt(this.#low, i, -1, low - 1, count, set);
     }
   }
@@ -188,7 +190,7 @@ class Triangulation {
 
   /** The lowest-numbered process that is correct, with the same view, throughout the segment. */
   #witness(): number {
-    const fit = this.#all & ~this.#unfit.reduce((set, it) => set | it, 0);
+    const fit = this.#everyone & ~this.#unfit.reduce((set, it) => set | it, 0);
     if (fit === 0) throw new Error('executions of a simplex without a witness');
     return fit & -fit;
   }

@@ -157,12 +157,12 @@ class Round implements Level {
   /** `rounds` is the number of rounds to enumerate. */
   *run(limit: number, rounds: number): Work<void> {
     const { before, ways } = this;
-    for (let state = 0, entered = 0; state < before.states.size; state++) {
+    for (let state = 0, followed = 0; state < before.states.size; state++) {
       const deliveries = ways.each(...situationOf(before, state), this.#isLast);
       while (this.#filled.length > 0) this.#viewCache[this.#filled.pop()!] = NONE;
       for (let i = 0; i < deliveries.length; i++) {
         this.#follow(state, i, deliveries[i]!);
-        if (entered++ % PROGRESS_INTERVAL > 0) continue;
+        if (followed++ % PROGRESS_INTERVAL > 0) continue;
         if (this.states.size > limit) throw new LimitReached();
         const done = this.round - 1 + (state + i / deliveries.length) / before.states.size;
         yield* this.#reserve(done / rounds);
@@ -178,22 +178,22 @@ class Round implements Level {
       for (const _ of rows.reserve(PROGRESS_INTERVAL)) yield done;
   }
 
-  #follow(state: number, number: number, delivery: Delivery): void {
-    this.#enter(state, delivery);
+  #follow(state: number, deliveryIndex: number, delivery: Delivery): void {
+    this.#computeState(state, delivery);
     if (this.states.intern(this.#state) < this.parents.length) return;
     this.parents.push(state);
-    this.deliveries.push(number);
+    this.deliveries.push(deliveryIndex);
   }
 
   /**
    * Records the state that a delivery leads to. After the last round, only the views of correct
    * processes count.
    */
-  #enter(state: number, { faulty, heard }: Delivery): void {
+  #computeState(state: number, { faulty, heard }: Delivery): void {
     const { n } = this.model;
     for (let p = 0; p < n; p++) {
-      const isSeen = heard[p] !== 0 && !(this.#isLast && (faulty >>> p) & 1);
-      this.#state[p] = isSeen ? this.#viewOf(state, p, heard[p]!) : NONE;
+      const hasView = heard[p] !== 0 && !(this.#isLast && (faulty >>> p) & 1);
+      this.#state[p] = hasView ? this.#viewOf(state, p, heard[p]!) : NONE;
     }
     this.#state[n] = this.#isLast ? 0 : faulty;
   }

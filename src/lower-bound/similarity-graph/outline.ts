@@ -59,31 +59,32 @@ export function* outline(
 ): Work<Outline> {
   const distances = distancesFrom(graph, graph.zero);
   const orbits = isRenamed ? facetOrbits(graph) : undefined;
-  const numbers = new Map<number, number>();
+  const nodeNumbers = new Map<number, number>();
   const representatives: number[] = [];
   const sizes: number[] = [];
   const order = [graph.zero, ...Array.from({ length: graph.facetCount }, (_, x) => x)];
-  const numberOf = (facet: number): number | undefined => numbers.get(orbits?.find(facet) ?? facet);
+  const numberOf = (facet: number): number | undefined =>
+    nodeNumbers.get(orbits?.find(facet) ?? facet);
   for (const [i, facet] of order.entries()) {
     if (isOwnOnly && distances[facet] === NONE) continue;
     const number = numberOf(facet) ?? representatives.push(facet) - 1;
-    numbers.set(orbits?.find(facet) ?? facet, number);
+    nodeNumbers.set(orbits?.find(facet) ?? facet, number);
     if (i > 0) sizes[number] = (sizes[number] ?? 0) + 1;
   }
   const edges = yield* edgesOf(graph, numberOf, limit ?? Number.POSITIVE_INFINITY);
   const components = componentsOf(graph);
   for (let x = 0; x < graph.facetCount && orbits !== undefined; x++)
     components.union(x, orbits.find(x));
-  const named = new Map<number, number>();
+  const componentNumbers = new Map<number, number>();
   const nodes = representatives.map((facet, i): OutlineNode => {
     const root = components.find(facet);
-    if (!named.has(root)) named.set(root, named.size);
+    if (!componentNumbers.has(root)) componentNumbers.set(root, componentNumbers.size);
     const distance = distances[facet] === NONE ? undefined : distances[facet];
     return {
       execution: notationOf(graph, facet),
       facets: sizes[i]!,
       correct: seenIn(graph, facet).length,
-      component: named.get(root)!,
+      component: componentNumbers.get(root)!,
       distance,
     };
   });
@@ -106,20 +107,20 @@ function* edgesOf(
   numberOf: (facet: number) => number | undefined,
   limit: number,
 ): Work<readonly OutlineEdge[]> {
-  const known = new Set<number>();
-  const most = graph.facetCount + 1;
+  const edgeKeys = new Set<number>();
+  const keyBase = graph.facetCount + 1;
   for (let v = 0; v < graph.viewCount; v++) {
     const members = new Set(
       [...graph.facets.subarray(graph.first[v]!, graph.first[v + 1]!)].map(numberOf),
     );
     const nodes = [...members].filter((node) => node !== undefined).sort((a, b) => a - b);
     for (const [i, from] of nodes.entries())
-      for (const to of nodes.slice(i + 1)) known.add(from * most + to);
-    if (known.size > limit) throw new LimitReached();
+      for (const to of nodes.slice(i + 1)) edgeKeys.add(from * keyBase + to);
+    if (edgeKeys.size > limit) throw new LimitReached();
     yield v / graph.viewCount;
   }
-  const edges = [...known].sort((a, b) => a - b);
-  return edges.map((edge) => ({ from: Math.floor(edge / most), to: edge % most }));
+  const edges = [...edgeKeys].sort((a, b) => a - b);
+  return edges.map((edge) => ({ from: Math.floor(edge / keyBase), to: edge % keyBase }));
 }
 
 /**

@@ -85,8 +85,8 @@ export class TextWriter extends ByteWriter {
   }
 
   #title(title: string): void {
-    const known = this.#titles.get(title);
-    if (known !== undefined) this.repeat(known.from, known.to);
+    const written = this.#titles.get(title);
+    if (written !== undefined) this.repeat(written.from, written.to);
     else {
       const from = this.length;
       this.text(title);
@@ -106,11 +106,11 @@ export class TextWriter extends ByteWriter {
   }
 
   #execution({ inputs, crashes, omissions }: Execution): void {
-    const known = this.#inputs;
-    if (known?.part === inputs) this.repeat(known.from, known.to);
+    const written = this.#inputs;
+    if (written?.part === inputs) this.repeat(written.from, written.to);
     else {
       // How a crash is spelled depends on the number of processes.
-      if (known?.part.length !== inputs.length) this.#crashes = [];
+      if (written?.part.length !== inputs.length) this.#crashes = [];
       const from = this.length;
       this.text(inputs.join(''));
       this.#inputs = { part: inputs, from, to: this.length };
@@ -124,9 +124,9 @@ export class TextWriter extends ByteWriter {
 
   #crash(crash: Crash, n: number): void {
     const { process, round, reaches } = crash;
-    const known = this.#crashes[process];
-    if (known?.part === crash) {
-      this.repeat(known.from, known.to);
+    const written = this.#crashes[process];
+    if (written?.part === crash) {
+      this.repeat(written.from, written.to);
       return;
     }
     const from = this.length;
@@ -154,16 +154,16 @@ export class TextWriter extends ByteWriter {
     peers: readonly number[],
     n: number,
   ): boolean {
-    const listed = widthOfList(peers, process, n);
-    if (listed < 0) return false;
+    const peersWidth = widthOfList(peers, process, n);
+    if (peersWidth < 0) return false;
     this.#process(process);
     this.char(marker);
     this.number(round);
     const isCrash = marker === '@';
-    const others = widthOfAll(n) - widthOf(process) - listed;
-    const reached = isCrash ? listed : others;
-    if (reached === 0) return true;
-    const listsLost = (isCrash ? others : listed) <= reached;
+    const othersWidth = widthOfAll(n) - widthOf(process) - peersWidth;
+    const reachedWidth = isCrash ? peersWidth : othersWidth;
+    if (reachedWidth === 0) return true;
+    const listsLost = (isCrash ? othersWidth : peersWidth) <= reachedWidth;
     this.char(listsLost ? '-' : ':');
     if (listsLost === isCrash) this.#complement(peers, process, n);
     else this.#list(peers);
@@ -197,8 +197,8 @@ export class TextWriter extends ByteWriter {
 
   /** Adds the processes from `from` up to, but not including, `to` to the list at `start`. */
   #range(from: number, to: number, start: number): void {
-    const comma = this.length === start ? 1 : 0;
-    if (from < to) this.slice(this.#everyone, widthOfAll(from) + comma, widthOfAll(to));
+    const skippedComma = this.length === start ? 1 : 0;
+    if (from < to) this.slice(this.#everyone, widthOfAll(from) + skippedComma, widthOfAll(to));
   }
 
   #process(process: number): void {

@@ -50,8 +50,8 @@ const LATER_KEYS = [['failures', 'values', ...PROBLEM_KEYS], PROBLEM_KEYS];
 export class ChainGrammar implements TextGrammar<ReadResult> {
   readonly format = 'chain';
   #model: Model | undefined;
-  #last: Position | undefined;
-  #count = 0;
+  #lastExecutionAt: Position | undefined;
+  #executionCount = 0;
   /** Created at the first execution, because it reads only links. */
   #scanner: TextScanner | undefined;
   /** The sink's objection to a scanned line. The parser then finds the column. */
@@ -99,9 +99,10 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
       this.#model = this.known;
       this.sink.model(this.known, () => ({ line: line.number, column: 1 }));
     }
-    const before = this.#count;
+    const before = this.#executionCount;
     const stop = this.#readLeniently(line);
-    if (this.#last?.line === line.number) this.#last = unwrapped(line, this.#last);
+    if (this.#lastExecutionAt?.line === line.number)
+      this.#lastExecutionAt = unwrapped(line, this.#lastExecutionAt);
     if (stop === undefined) return undefined;
     const result = located(stop, line);
     const [at, unreadable, cause] =
@@ -109,7 +110,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
         ? [result.at]
         : [result.diagnostic.at, result.diagnostic, result.cause];
     if (at === undefined || !continuesAfterError(this.sink, at, unreadable, cause)) return result;
-    this.#count = before + 1;
+    this.#executionCount = before + 1;
     return undefined;
   }
 
@@ -140,7 +141,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   }
 
   skip(links: number): void {
-    this.#count += links;
+    this.#executionCount += links;
   }
 
   #takeScanned(bytes: Uint8Array, end: number, line: number): boolean {
@@ -150,8 +151,8 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     if (execution === undefined) return true;
     this.#rejectedPath = this.sink.execution(execution, witness, name);
     if (this.#rejectedPath !== undefined) return false;
-    this.#last = { line, column };
-    this.#count++;
+    this.#lastExecutionAt = { line, column };
+    this.#executionCount++;
     return true;
   }
 
@@ -168,7 +169,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     const plain = this.#plain(line);
     if (plain) return this.#read({ ...plain, comment: line.comment }, line.text);
     // After the first execution, a table row of words is not a header and may represent a link.
-    return this.#count > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : undefined;
+    return this.#executionCount > 0 && /^\s*\|.*\p{L}/u.test(line.text) ? result : undefined;
   }
 
   /** Returns the line in plain notation, or undefined if it holds only markup. */
@@ -182,43 +183,44 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   #read(line: TextLine, typed = line.text): Stop | undefined {
     const { text, indent, number } = line;
     const at = { line: number, column: indent + 1 };
-    const [link = '', sign, name] = /^(~)(p\d+)?[ \t]*/.exec(text.slice(indent)) ?? [];
-    if (this.#count === 0 && MODEL_FIELD.test(text))
+    const [link = '', tilde, witnessName] = /^(~)(p\d+)?[ \t]*/.exec(text.slice(indent)) ?? [];
+    if (this.#executionCount === 0 && MODEL_FIELD.test(text))
       return invalid(
         'format.syntax',
         at,
         'the model must be on a single line',
         `move ${quote(typed.trim())} to the end of the model line`,
       );
-    if (sign === undefined && this.#count > 0) return toInvalid(notALink(text, at, typed));
-    if (sign !== undefined && name === undefined && this.#count === 0)
+    if (tilde === undefined && this.#executionCount > 0)
+      return toInvalid(notALink(text, at, typed));
+    if (tilde !== undefined && witnessName === undefined && this.#executionCount === 0)
       return invalid(
         'format.syntax',
         at,
         'the first execution has no link',
         'remove the "~", or add an execution before this one',
       );
-    return this.#execution(line, indent + link.length, name, typed);
+    return this.#execution(line, indent + link.length, witnessName, typed);
   }
 
   end(end: Position): ReadResult {
-    return { kind: 'complete', at: this.#last ?? end };
+    return { kind: 'complete', at: this.#lastExecutionAt ?? end };
   }
 
   #execution(
     { text, indent, number: line, comment }: TextLine,
     start: number,
-    name: string | undefined,
+    witnessName: string | undefined,
     typed: string,
   ): Stop | undefined {
     const { first } = this.reading;
-    const witness = name === undefined ? undefined : Number(name.slice(1)) - first;
+    const witness = witnessName === undefined ? undefined : Number(witnessName.slice(1)) - first;
     if (witness === -1)
       return invalid('format.syntax', { line, column: indent + 2 }, `expected ${FROM_ONE}`);
     const notation = parseExecution(text.slice(start), start, this.#model?.n, first);
     if (notation.kind === 'invalid') return this.#notationFault(notation.fault, text, line, typed);
-    this.#last = { line, column: start + 1 };
-    this.#count++;
+    this.#lastExecutionAt = { line, column: start + 1 };
+    this.#executionCount++;
     this.#scanner ??= new TextScanner(this.#model!.n, first);
     const path =
       this.#rejectedPath ?? this.sink.execution(notation.execution, witness, this.#nameOf(comment));
@@ -232,7 +234,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   #notationFault(notation: NotationFault, text: string, line: number, typed: string): Stop {
     const at = { line, column: notation.column };
     if (notation.kind === 'syntax') return toInvalid(unexpected(notation, text, at, HINT, typed));
-    const [index, { fault }] = [this.#count, notation];
+    const [index, { fault }] = [this.#executionCount, notation];
     const diagnostic = { code: fault.code, at, ...explainExecution(index, fault, this.#model) };
     return { ...toInvalid(diagnostic), cause: { index, fault } };
   }

@@ -66,7 +66,7 @@ export function merge(shards: readonly FiledShard[], claim?: Claim): MergeResult
   const inconsistent = findInconsistentShard(sorted);
   if (inconsistent) return { kind: 'invalid', ...inconsistent };
   return (
-    rejected(sorted) ??
+    findRejected(sorted) ??
     findGap(sorted) ??
     findUnfinished(sorted) ??
     finalVerdict(first.result.model, sorted, claim)
@@ -79,7 +79,7 @@ const NO_RESULTS: Diagnostic = {
   message: 'no shard results found',
 };
 
-function rejected(sorted: readonly FiledShard[]): MergeResult | undefined {
+function findRejected(sorted: readonly FiledShard[]): MergeResult | undefined {
   for (const filed of sorted) {
     const { outcome, shard } = filed.result;
     if (outcome.kind !== 'rejected') continue;
@@ -94,9 +94,9 @@ function rejectedAt(
   { file, at, result: { model } }: FiledShard,
   field: string,
   code: Code,
-  words: Explanation,
+  explanation: Explanation,
 ): MergeResult {
-  return { kind: 'rejected', file, diagnostic: { code, at: at(field), ...words }, model };
+  return { kind: 'rejected', file, diagnostic: { code, at: at(field), ...explanation }, model };
 }
 
 /** Finds a shard that does not start where the previous one ends. */
@@ -129,15 +129,15 @@ function findUnfinished(sorted: readonly FiledShard[]): MergeResult | undefined 
   const indices = (shards: readonly FiledShard[]): bigint[] =>
     shards.map(({ result }) => result.shard.index);
   const partial = sorted.filter(({ result }) => result.outcome.kind === 'partial');
-  const lost = rangesWithout(indices(sorted), of);
+  const withoutResult = rangesWithout(indices(sorted), of);
   const missing = rangesWithout(
     indices(sorted.filter(({ result }) => result.outcome.kind !== 'partial')),
     of,
   );
   const [firstPartial] = partial;
-  if (lost.length > 0) {
+  if (withoutResult.length > 0) {
     const also = firstPartial === undefined ? '' : `; ${partial.length} more only partly checked`;
-    const message = `no result for shard ${formatRanges(lost, 20)} of ${of}${also}`;
+    const message = `no result for shard ${formatRanges(withoutResult, 20)} of ${of}${also}`;
     const diagnostic = diagnosticOf('merge.missing', undefined, message);
     return { kind: 'incomplete', file: undefined, diagnostic, missing, like };
   }

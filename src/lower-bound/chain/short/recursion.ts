@@ -96,17 +96,24 @@ export class Recursion {
     };
     const parts = () =>
       turns.flatMap((turn, i) => {
-        const way = i === 0 ? this.#enter(1, turn) : this.#nextTurn(1, turns[i - 1]!, turn, []);
+        const approach =
+          i === 0 ? this.#enter(1, turn) : this.#nextTurn(1, turns[i - 1]!, turn, []);
         const flip = this.#flip(turn, range(i * size, Math.min(size, n - i * size)));
-        return i === blocks - 1 ? [way, flip, this.#leave(1, turn)] : [way, flip];
+        return i === blocks - 1 ? [approach, flip, this.#leave(1, turn)] : [approach, flip];
       });
     return lemma('α^0 to α^n', length, parts, stateAt, 2 * blocks + 1);
   }
 
   #flip(turn: SilencedSet, flipping: Processes): Derivation {
     const title = `${names(flipping)} ${plural(flipping.length, 'proposes', 'propose')} 1`;
-    const isEnd = this.split.rounds === 1 && (turn.before.length === 0 || turn.after.length === 0);
-    return this.#act(1, { turn, title, before: noCrashes, after: noCrashes }, flipping, isEnd);
+    const isFirstOrLast =
+      this.split.rounds === 1 && (turn.before.length === 0 || turn.after.length === 0);
+    return this.#act(
+      1,
+      { turn, title, before: noCrashes, after: noCrashes },
+      flipping,
+      isFirstOrLast,
+    );
   }
 
   /** From α^0 to the first turn of round `k`. */
@@ -131,7 +138,7 @@ export class Recursion {
     const stateAt = (i: number) =>
       i === 0
         ? withoutFlips([])
-        : this.#at(k, acts.at((i - 1) >> 1), i % 2 === 1 ? 'before' : 'after');
+        : this.#stateAround(k, acts.at((i - 1) >> 1), i % 2 === 1 ? 'before' : 'after');
     return lemma(title, this.split.entry(k), parts, stateAt, 2 * groups - 1);
   }
 
@@ -159,7 +166,7 @@ export class Recursion {
     const stateAt = (i: number) =>
       i === count
         ? withoutFlips([])
-        : this.#at(k, acts.at((i + 1) >> 1), i % 2 === 1 ? 'before' : 'after');
+        : this.#stateAround(k, acts.at((i + 1) >> 1), i % 2 === 1 ? 'before' : 'after');
     return lemma(title, this.split.entry(k), parts, stateAt, count);
   }
 
@@ -176,7 +183,7 @@ export class Recursion {
     const acts = once(() => this.#acts(this.#drafts(k, turn, next, above)));
     const parts = () => this.#between(k + 1, acts());
     const stateAt = (i: number) =>
-      this.#at(k, acts().at((i + 1) >> 1), i % 2 === 1 ? 'before' : 'after');
+      this.#stateAround(k, acts().at((i + 1) >> 1), i % 2 === 1 ? 'before' : 'after');
     const count = 4 * this.split.groups(k) - (this.split.canSwap(k, incoming.length) ? 5 : 3);
     return lemma(title, this.split.step(k, incoming.length), parts, stateAt, count);
   }
@@ -252,16 +259,19 @@ export class Recursion {
 
   /** The groups regain messages, then the turns change, then the groups lose messages. */
   #drafts(k: number, turn: SilencedSet, next: SilencedSet, above: Processes): LazyList<DraftedAct> {
-    const change = this.#change(k, turn, next, above);
-    const [before, after] = [this.split.groups(k) - 1, this.split.groups(k) - 2 + change.length];
-    return new LazyList(before + after + 1, (i) => {
-      if (i < before) return this.#regain(k, turn, above, i);
-      return change[i - before] ?? this.#loss(k, next, above, i - after);
+    const handover = this.#handover(k, turn, next, above);
+    const [handoverStart, handoverLast] = [
+      this.split.groups(k) - 1,
+      this.split.groups(k) - 2 + handover.length,
+    ];
+    return new LazyList(handoverStart + handoverLast + 1, (i) => {
+      if (i < handoverStart) return this.#regain(k, turn, above, i);
+      return handover[i - handoverStart] ?? this.#loss(k, next, above, i - handoverLast);
     });
   }
 
   /** All crashes from round `k` on before or after an act in round k+1. */
-  #at(k: number, act: PlannedAct, when: When): CrashesAndInputs {
+  #stateAround(k: number, act: PlannedAct, when: When): CrashesAndInputs {
     const { crashes, silent } = act[when]();
     return withoutFlips([...crashes, ...this.#crashesFrom(k + 1, act.turn, silent, when)]);
   }
@@ -271,19 +281,19 @@ export class Recursion {
    * other process learns of the change before the end. If only two processes are correct, a second
    * link swaps which of the two hears the processes silenced in the last round.
    */
-  #act(k: number, act: PlannedAct, flipping: Processes, isEnd: boolean): Derivation {
+  #act(k: number, act: PlannedAct, flipping: Processes, isFirstOrLast: boolean): Derivation {
     const [start, end] = [
-      () => this.#at(k - 1, act, 'before').crashes,
-      () => this.#at(k - 1, act, 'after').crashes,
+      () => this.#stateAround(k - 1, act, 'before').crashes,
+      () => this.#stateAround(k - 1, act, 'after').crashes,
     ];
     const receivers = once(() => this.#receivers(this.#innermostTurn(k, act.turn)));
     const changes = (to: readonly Crash[]) => [...flips(flipping), ...crashesBetween(start(), to)];
-    const free = () => receivers().neither;
-    if (!this.split.isTight || isEnd)
+    const bystander = () => receivers().neither;
+    if (!this.split.isTight || isFirstOrLast)
       return link(
         act.title,
         () => changes(end()),
-        () => free()!,
+        () => bystander()!,
       );
     const unheard = () =>
       end().map((crash) => (crash.round === this.split.rounds ? { ...crash, reaches: [] } : crash));
@@ -291,12 +301,12 @@ export class Recursion {
       link(
         act.title,
         () => changes(unheard()),
-        () => free() ?? receivers().after,
+        () => bystander() ?? receivers().after,
       ),
       link(
         undefined,
         () => crashesBetween(unheard(), end()),
-        () => free() ?? receivers().before,
+        () => bystander() ?? receivers().before,
       ),
     ];
     const stateAt = (i: number): CrashesAndInputs => ({
@@ -409,7 +419,7 @@ export class Recursion {
    * The incoming processes replace the outgoing ones at once if both fit in one silent set.
    * Otherwise the outgoing processes leave first.
    */
-  #change(
+  #handover(
     k: number,
     turn: SilencedSet,
     next: SilencedSet,
@@ -430,8 +440,8 @@ export class Recursion {
 
   /** The round-(k+1) turn during which a round-`k` turn's act takes place. */
   #nestedTurn(k: number, turn: SilencedSet): SilencedSet {
-    const known = this.#nested.get(turn);
-    if (known !== undefined) return known;
+    const cached = this.#nested.get(turn);
+    if (cached !== undefined) return cached;
     const order = this.#groupOrder(k, turn);
     const [before, silent, after] = [
       order.lose(order.count - 2),
@@ -461,8 +471,8 @@ export class Recursion {
   }
 
   #groupOrder(k: number, turn: SilencedSet): GroupOrder {
-    const known = this.#groupOrders.get(turn);
-    if (known !== undefined) return known;
+    const cached = this.#groupOrders.get(turn);
+    if (cached !== undefined) return cached;
     const made = new GroupOrder(this.split, k, turn);
     this.#groupOrders.set(turn, made);
     return made;
@@ -506,11 +516,11 @@ function link(
   changes: () => readonly Change[],
   witness: () => number,
 ): Link {
-  const known = once(changes);
+  const cached = once(changes);
   return {
     kind: 'link',
     get changes() {
-      return known();
+      return cached();
     },
     get witness() {
       return witness();
@@ -534,13 +544,13 @@ function lemma(
       ...crashesBetween(start.crashes, then.crashes),
     ];
   };
-  const whole = once(() => until(count));
+  const totalEffect = once(() => until(count));
   return {
     kind: 'lemma',
     title,
     length,
     get effect() {
-      return whole();
+      return totalEffect();
     },
     until,
     parts,

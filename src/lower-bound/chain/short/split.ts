@@ -96,9 +96,9 @@ export class Split {
 
   /** L: the number of links in the whole chain. */
   get length(): bigint {
-    const ends = this.rounds === 1 ? 2n * (this.act - 1n) : 0n;
+    const savedAtEnds = this.rounds === 1 ? 2n * (this.act - 1n) : 0n;
     const steps = BigInt(this.blocks - 2) * this.step(1) + this.step(1, this.rest);
-    return 2n * this.entry(1) + steps + BigInt(this.blocks) * this.act - ends;
+    return 2n * this.entry(1) + steps + BigInt(this.blocks) * this.act - savedAtEnds;
   }
 }
 
@@ -157,13 +157,13 @@ class Search {
 
   #bestTail(k: number, silent: number, size: number): Tail | undefined {
     let best: Tail | undefined;
-    const left = this.rounds - k;
+    const roundsLeft = this.rounds - k;
     for (
       let next = k === 1 ? 1 : size;
-      silent + next + left - 1 <= this.most && this.n - silent > 2 * next;
+      silent + next + roundsLeft - 1 <= this.most && this.n - silent > 2 * next;
       next++
     ) {
-      if (k > 1 && silent + next * left > this.most) break;
+      if (k > 1 && silent + next * roundsLeft > this.most) break;
       const tail = this.#canFollow(size, next) ? this.#tail(k + 1, silent + next, next) : undefined;
       const log = tail && this.#log(tail.log, Math.ceil((this.n - silent) / next), size > next);
       if (tail && log !== undefined && (best === undefined || log < best.log))
@@ -183,8 +183,8 @@ class Search {
   /**
    * Computes log T_k from log T_(k+1) (see `Split`), because the lengths would overflow a float.
    */
-  #log(below: number, groups: number, isInTwo: boolean): number {
-    const acts = 2 * groups - (isInTwo ? 2 : 3);
-    return below + Math.log(acts + 1 + acts * (this.least > 0 ? 2 : 1) * Math.exp(-below));
+  #log(nextLog: number, groups: number, cannotSwap: boolean): number {
+    const acts = 2 * groups - (cannotSwap ? 2 : 3);
+    return nextLog + Math.log(acts + 1 + acts * (this.least > 0 ? 2 : 1) * Math.exp(-nextLog));
   }
 }

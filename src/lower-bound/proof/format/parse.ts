@@ -52,7 +52,7 @@ const START: Position = { line: 1, column: 1 };
 
 class Parser {
   readonly places = new SourcePositions();
-  #at = 0;
+  #lineIndex = 0;
   #depth = 0;
 
   constructor(
@@ -62,9 +62,9 @@ class Parser {
 
   proof(): Proof<string> {
     const lemmas: ProofLemma<string>[] = [];
-    this.#close(0);
+    this.#closeBlock(0);
     while (this.#startsWith('lemma')) lemmas.push(this.#lemma());
-    const cursor = this.#begin(0, '"lemma" or "theorem:"');
+    const cursor = this.#beginLine(0, '"lemma" or "theorem:"');
     cursor.word('theorem', '"lemma" or "theorem:"');
     const theorem = this.places.mark(this.#block(cursor, 0), cursor.start);
     if (this.#line)
@@ -87,10 +87,10 @@ class Parser {
     cursor.word(')');
     cursor.words('from round');
     const [roundAt, round] = [cursor.here, cursor.name('a name for the round')];
-    const indent = this.#open(cursor, 0);
+    const indent = this.#openBlock(cursor, 0);
     const [from, to] = [this.#failures('from', indent), this.#failures('to', indent)];
     const body = this.#statements(indent);
-    this.#close(0);
+    this.#closeBlock(0);
     const lemma = { name, processes, round, numbers, from, to, body };
     this.places.mark(lemma, nameAt, 'name');
     this.places.mark(lemma, roundAt, 'round');
@@ -100,7 +100,7 @@ class Parser {
   /** Parses `from:` or `to:` and the failures that follow. */
   #failures(word: 'from' | 'to', indent: number): readonly Clause<string>[] {
     const expected = `"${word}:" and a list of failures`;
-    const cursor = this.#begin(indent, expected);
+    const cursor = this.#beginLine(indent, expected);
     cursor.word(word, expected);
     cursor.word(':');
     const clauses: Clause<string>[] = [];
@@ -138,23 +138,23 @@ class Parser {
   }
 
   /** Parses the colon at the end of the line. Returns the indentation of the block below it. */
-  #open(cursor: Cursor, above: number): number {
+  #openBlock(cursor: Cursor, outerIndent: number): number {
     cursor.word(':');
     this.#endLine(cursor);
     const line = this.#line;
-    if (line && line.indent > above) return line.indent;
+    if (line && line.indent > outerIndent) return line.indent;
     throw this.#unexpected('a block', 'indent the body by two spaces');
   }
 
   /** Checks that the line after a block returns to an enclosing indentation level. */
-  #close(above: number): void {
-    if (this.#line && this.#line.indent > above)
+  #closeBlock(outerIndent: number): void {
+    if (this.#line && this.#line.indent > outerIndent)
       throw this.#unexpected('indentation that matches an enclosing block');
   }
 
-  #block(cursor: Cursor, above: number): readonly Statement<string>[] {
-    const statements = this.#nested(this.#open(cursor, above));
-    this.#close(above);
+  #block(cursor: Cursor, outerIndent: number): readonly Statement<string>[] {
+    const statements = this.#nested(this.#openBlock(cursor, outerIndent));
+    this.#closeBlock(outerIndent);
     return statements;
   }
 
@@ -173,12 +173,12 @@ class Parser {
   #statements(indent: number): readonly Statement<string>[] {
     const statements: Statement<string>[] = [];
     while (this.#line?.indent === indent)
-      if (!this.#isNothing()) statements.push(this.#statement(indent));
+      if (!this.#skipDoNothing()) statements.push(this.#statement(indent));
     return statements;
   }
 
   /** Skips `do nothing`, which fills an empty block. */
-  #isNothing(): boolean {
+  #skipDoNothing(): boolean {
     const cursor = new Cursor(this.#line!);
     if (!cursor.skip('do')) return false;
     cursor.word('nothing');
@@ -264,14 +264,14 @@ class Parser {
 
   #loop(cursor: Cursor, indent: number): Loop<string> {
     cursor.word('each');
-    const isAll = cursor.skip('other');
+    const isEachOther = cursor.skip('other');
     const [at, name] = [cursor.here, cursor.name('a name for the process')];
-    if (!isAll) cursor.word('of', '"of" and a set of processes');
-    const of: ProcessSelection<string> = isAll
+    if (!isEachOther) cursor.word('of', '"of" and a set of processes');
+    const of: ProcessSelection<string> = isEachOther
       ? { kind: 'others' }
       : this.#selection(cursor, 'a set of processes');
     cursor.word(',', '", lowest first" or ", highest first"');
-    const first = this.#end(cursor);
+    const first = this.#lowestOrHighest(cursor);
     cursor.word('first');
     return this.places.mark(
       { kind: 'for', name, of, first, body: this.#block(cursor, indent) },
@@ -283,7 +283,7 @@ class Parser {
   #let(cursor: Cursor, indent: number): Let<string> {
     const [at, name] = [cursor.here, cursor.name('a name for the process')];
     cursor.words('be the');
-    const end = this.#end(cursor);
+    const end = this.#lowestOrHighest(cursor);
     cursor.word('other');
     this.#endLine(cursor);
     return this.places.mark({ kind: 'let', name, end, body: this.#nested(indent) }, at, 'name');
@@ -306,7 +306,7 @@ class Parser {
     return this.#block(cursor, indent);
   }
 
-  #end(cursor: Cursor): End {
+  #lowestOrHighest(cursor: Cursor): End {
     if (cursor.skip('lowest')) return 'lowest';
     cursor.word('highest', '"lowest" or "highest"');
     return 'highest';
@@ -321,12 +321,12 @@ class Parser {
     if (cursor.skip('others')) {
       if (!cursor.skip('but')) return { kind: 'others' };
       cursor.word('the');
-      return { kind: 'but', end: this.#end(cursor), count: this.#count(cursor) };
+      return { kind: 'but', end: this.#lowestOrHighest(cursor), count: this.#count(cursor) };
     }
     if (cursor.skip('the')) {
       const selection: ProcessSelection<string> = {
         kind: 'end',
-        end: this.#end(cursor),
+        end: this.#lowestOrHighest(cursor),
         count: this.#count(cursor),
       };
       if (!cursor.skip('other')) cursor.word('others', '"other" or "others"');
@@ -358,7 +358,7 @@ class Parser {
   }
 
   get #line(): Line | undefined {
-    return this.lines[this.#at];
+    return this.lines[this.#lineIndex];
   }
 
   /** Whether the next line begins with this word. */
@@ -367,14 +367,14 @@ class Parser {
   }
 
   /** A cursor on the next line, which must exist and have this indentation. */
-  #begin(indent: number, expected: string): Cursor {
+  #beginLine(indent: number, expected: string): Cursor {
     if (this.#line?.indent !== indent) throw this.#unexpected(expected);
     return new Cursor(this.#line);
   }
 
   #endLine(cursor: Cursor): void {
     cursor.expectEnd();
-    this.#at++;
+    this.#lineIndex++;
   }
 
   #unexpected(expected: string, hint?: string): ParseError {

@@ -48,7 +48,7 @@ export class Pseudospheres {
   readonly heard = new IntList();
   /** Whether there is a facet for executions with no correct process. */
   hasEmptyFacet = false;
-  readonly #known = new Rows(2);
+  readonly #sphereKeys = new Rows(2);
   readonly #excerpt: Int32Array;
   readonly #pair = new Int32Array(2);
 
@@ -78,12 +78,12 @@ export class Pseudospheres {
 
   *find(): Work<void> {
     const last = this.tree.levels.at(-1)!;
-    let due = 0;
+    let nextReport = 0;
     for (let state = 0; state < last.states.size; state++) {
       for (const ways of this.tree.deliveries.ways(...situationOf(last, state), true)) {
         this.#addPseudosphere(state, ways);
-        if (this.heard.size < due) continue;
-        due = this.heard.size + PROGRESS_INTERVAL;
+        if (this.heard.size < nextReport) continue;
+        nextReport = this.heard.size + PROGRESS_INTERVAL;
         if (this.excerpts.size > this.limit || this.size > this.limit) throw new LimitReached();
         yield state / last.states.size;
         for (const _ of this.excerpts.reserve(PROGRESS_INTERVAL)) yield state / last.states.size;
@@ -99,8 +99,8 @@ export class Pseudospheres {
       return;
     }
     const hearer = membersOf(correct)[0]!;
-    const whole = this.#excerptOf(state, must[hearer]! | may[hearer]!);
-    if (this.#numberOf(this.#known, whole, correct) < this.size) return;
+    const fullExcerpt = this.#excerptOf(state, must[hearer]! | may[hearer]!);
+    if (this.#numberOf(this.#sphereKeys, fullExcerpt, correct) < this.size) return;
     this.correct.push(correct);
     this.states.push(state);
     this.first.push(this.heard.size);
@@ -114,8 +114,8 @@ export class Pseudospheres {
     this.heard.push(excerpt);
     if (excerpt === this.hearers.size) this.hearers.push(correct);
     else this.hearers.set(excerpt, this.hearers.at(excerpt) | correct);
-    const known = this.unions.size;
-    if (this.#numberOf(this.unions, excerpt, correct) < known) return;
+    const unionCount = this.unions.size;
+    if (this.#numberOf(this.unions, excerpt, correct) < unionCount) return;
     this.#optional.push(sizeOf(some));
   }
 

@@ -77,13 +77,16 @@ export class PseudosphereSearch {
       hearers,
       model: { n },
     } = this.found;
-    const known = knownFrom(knownValues(tree), excerpts, n);
+    const knownInputs = knownFrom(knownValues(tree), excerpts, n);
     const zeros: number[] = [];
     for (let excerpt = 0; excerpt < excerpts.size; excerpt++)
-      if (known[excerpt] === ONLY_ZERO)
+      if (knownInputs[excerpt] === ONLY_ZERO)
         for (const p of membersOf(hearers.at(excerpt))) zeros.push(excerpt * n + p);
     this.distances.fill(NONE);
-    const end = yield* this.#searchFrom(zeros, (view) => known[Math.floor(view / n)] === ONLY_ONE);
+    const end = yield* this.#searchFrom(
+      zeros,
+      (view) => knownInputs[Math.floor(view / n)] === ONLY_ONE,
+    );
     return end === undefined ? undefined : this.distances[end]! + 1;
   }
 
@@ -93,7 +96,7 @@ export class PseudosphereSearch {
     isEnd?: (view: number) => boolean,
   ): Work<number | undefined> {
     const { n } = this.found.model;
-    const touched = new Int8Array(this.found.size).fill(UNTOUCHED);
+    const enteredBy = new Int8Array(this.found.size).fill(UNTOUCHED);
     const queue = new Int32Array(this.distances.length);
     let tail = 0;
     const reach = (view: number, distance: number): void => {
@@ -107,9 +110,9 @@ export class PseudosphereSearch {
       if (isEnd?.(view)) return view;
       const process = view % n;
       for (const sphere of this.spheresWith(view)) {
-        const before = touched[sphere]!;
+        const before = enteredBy[sphere]!;
         if (before === DONE || before === process) continue;
-        touched[sphere] = before === UNTOUCHED ? process : DONE;
+        enteredBy[sphere] = before === UNTOUCHED ? process : DONE;
         this.#forEachView(sphere, (other) => {
           // Two different views of one process never share a facet.
           if (other % n !== process) reach(other, this.distances[view]! + 1);
@@ -233,8 +236,10 @@ function heardIn({ excerpts, model: { n } }: Pseudospheres, excerpt: number): nu
 
 /** An indistinguishable execution in which faulty processes that lose no message are correct. */
 function withoutIdle({ inputs, crashes, omissions }: Execution, rounds: number): Execution {
-  const others = inputs.length - crashes.length;
-  const left = crashes.filter(({ round, reaches }) => round < rounds || reaches.length < others);
+  const correctCount = inputs.length - crashes.length;
+  const keptCrashes = crashes.filter(
+    ({ round, reaches }) => round < rounds || reaches.length < correctCount,
+  );
   const lost = omissions?.filter(({ peers }) => peers.length > 0) ?? [];
-  return withFailures(inputs, left, lost);
+  return withFailures(inputs, keptCrashes, lost);
 }

@@ -31,11 +31,11 @@ export function* componentCount(states: States, joined: UnionFind): Work<bigint>
 
 /** The size of a state's component. */
 export function* extentOf({ last, model }: States, joined: UnionFind, state: number): Work<Extent> {
-  const own = joined.find(state);
+  const component = joined.find(state);
   const counts: bigint[] = new Array(model.n + 1).fill(0n);
   for (let u = 0; u < last.largerCount + last.minimalCount; u++) {
     if (u % PROGRESS_INTERVAL === 0) yield u / (last.largerCount + last.minimalCount);
-    if (joined.find(u) === own) counts[last.sizes[u]!]! += BigInt(last.counts?.[u] ?? 1);
+    if (joined.find(u) === component) counts[last.sizes[u]!]! += BigInt(last.counts?.[u] ?? 1);
   }
   return extent(model.n - model.f, counts);
 }
@@ -92,11 +92,11 @@ function* renamedComponents(states: States, sets: UnionFind): Work<bigint> {
   // Every renaming fixes α^0 and α^n, so their components count once and need no traversal.
   const ends = new Set([states.unanimous(0), states.unanimous(1)].map((end) => sets.find(end)));
   let [components, done] = [BigInt(ends.size), 0];
-  for (let root = 0; root < names.length; root++) {
-    if (names[root] !== undefined || ends.has(sets.find(root))) continue;
+  for (let start = 0; start < names.length; start++) {
+    if (names[start] !== undefined || ends.has(sets.find(start))) continue;
     const group = new Subgroup(model.n);
-    names[root] = identity(model.n);
-    const queue = [root];
+    names[start] = identity(model.n);
+    const queue = [start];
     for (const state of queue) {
       yield done++ / names.length;
       new ComponentNaming(states, names, group, queue).visit(state, neighbours);
@@ -151,29 +151,29 @@ class ComponentNaming {
 
   visit(state: number, neighbours: Neighbours): void {
     const { last } = this.states;
-    const own = this.names[state]!;
-    this.#addOwnSymmetries(state, own);
+    const stateNames = this.names[state]!;
+    this.#addOwnSymmetries(state, stateNames);
     const links = state < last.largerCount ? last.start[state + 1]! - last.start[state]! : 0;
     for (let x = 0; x < links; x++)
-      this.#nameSmaller(forgetAll(this.states, this.#round, state, 1 << x), own);
+      this.#nameSmaller(forgetAll(this.states, this.#round, state, 1 << x), stateNames);
     for (const [above, x] of neighbours.above(state))
       if (this.names[above] === undefined)
-        this.#nameLarger(above, forgetAll(this.states, this.#round, above, 1 << x), own);
+        this.#nameLarger(above, forgetAll(this.states, this.#round, above, 1 << x), stateNames);
   }
 
   /** Adds the state's own symmetries, including swaps of processes that it has not heard of. */
-  #addOwnSymmetries(state: number, own: readonly number[]): void {
+  #addOwnSymmetries(state: number, stateNames: readonly number[]): void {
     const { n } = this.states.model;
     for (const images of stabilizer(this.states, this.#round, state))
       this.#addRenaming(
-        own,
-        own.map((_, i) => own[images[i] ?? i]!),
+        stateNames,
+        stateNames.map((_, i) => stateNames[images[i] ?? i]!),
       );
-    const heard = this.#rootCount(state);
-    for (let i = heard + 1; i < n; i++)
+    const rootCount = this.#rootCount(state);
+    for (let i = rootCount + 1; i < n; i++)
       this.#addRenaming(
-        own,
-        own.map((_, p) => own[p === i ? i - 1 : p === i - 1 ? i : p]!),
+        stateNames,
+        stateNames.map((_, p) => stateNames[p === i ? i - 1 : p === i - 1 ? i : p]!),
       );
   }
 
@@ -181,14 +181,18 @@ class ComponentNaming {
     const names: number[] = [];
     for (const [i, root] of roots.entries()) if (root >= 0) names[root] = above[i]!;
     const all = [...names, ...above.filter((name) => !names.includes(name)).sort((a, b) => a - b)];
-    const known = this.names[state];
-    if (known !== undefined) this.#addRenaming(known, all);
+    const earlierNames = this.names[state];
+    if (earlierNames !== undefined) this.#addRenaming(earlierNames, all);
     else this.#enqueue(state, all);
   }
 
-  #nameLarger(above: number, { state, roots }: StateWithRoots, own: readonly number[]): void {
-    const free = own.slice(this.#rootCount(state));
-    const names = roots.map((root) => (root < 0 ? free.shift()! : own[root]!));
+  #nameLarger(
+    above: number,
+    { state, roots }: StateWithRoots,
+    stateNames: readonly number[],
+  ): void {
+    const free = stateNames.slice(this.#rootCount(state));
+    const names = roots.map((root) => (root < 0 ? free.shift()! : stateNames[root]!));
     this.#enqueue(above, [...names, ...free]);
   }
 

@@ -108,8 +108,8 @@ export class Links {
         ? level.renamings[level.start[t]! + setIndex - 1]!
         : this.#renamings![this.#severalStart[t]! + setIndex - 1 - size]!;
     if (renaming === 0) return place;
-    const left = setIndex <= size ? size - 1 : level.sizes[this.target(t, setIndex)]!;
-    return Renamings.of(left).images[renaming * left + place]!;
+    const targetSize = setIndex <= size ? size - 1 : level.sizes[this.target(t, setIndex)]!;
+    return Renamings.of(targetSize).images[renaming * targetSize + place]!;
   }
 
   /**
@@ -167,14 +167,18 @@ function stepsOf(
   minSize: number,
 ): readonly (readonly ViewMove[])[] {
   const all = 2 ** size - 1;
-  return sets.flatMap((now) =>
+  return sets.flatMap((missedByCurrent) =>
     Array.from({ length: size }, (_, from) => {
-      if ((now >>> from) & 1) return [];
-      return sets.flatMap((then, setIndex) => {
+      if ((missedByCurrent >>> from) & 1) return [];
+      return sets.flatMap((missedByNext, setIndex) => {
         const isPossible =
-          (now & then) === 0 && ((then >>> from) & 1) === 0 && size - sizeOf(now | then) >= minSize;
-        const others = isPossible ? membersOf(all & ~(now | then | (1 << from))) : [];
-        return others.map((q) => ({ setIndex, place: placeIn(all & ~then, q) }));
+          (missedByCurrent & missedByNext) === 0 &&
+          ((missedByNext >>> from) & 1) === 0 &&
+          size - sizeOf(missedByCurrent | missedByNext) >= minSize;
+        const others = isPossible
+          ? membersOf(all & ~(missedByCurrent | missedByNext | (1 << from)))
+          : [];
+        return others.map((q) => ({ setIndex, place: placeIn(all & ~missedByNext, q) }));
       });
     }),
   );

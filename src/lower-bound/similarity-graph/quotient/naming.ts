@@ -27,19 +27,19 @@ export function forgetAll(
   state: number,
   forgotten: number,
 ): StateWithRoots {
-  let now: StateWithRoots = { state, roots: rootsOf(states, round, state) };
+  let result: StateWithRoots = { state, roots: rootsOf(states, round, state) };
   const forgetting = new Forgetting();
-  let done = 0;
+  let forgottenSoFar = 0;
   for (const p of [...membersOf(forgotten)].reverse()) {
-    forgetting.run(states.levels[round]!, state, done);
-    const step = forgetOne(states, round, now.state, forgetting.to[p]!);
-    now = {
+    forgetting.run(states.levels[round]!, state, forgottenSoFar);
+    const step = forgetOne(states, round, result.state, forgetting.to[p]!);
+    result = {
       state: step.state,
-      roots: now.roots.map((root) => (root < 0 ? root : step.roots[root]!)),
+      roots: result.roots.map((root) => (root < 0 ? root : step.roots[root]!)),
     };
-    done |= 1 << p;
+    forgottenSoFar |= 1 << p;
   }
-  return now;
+  return result;
 }
 
 /** The processes of the input state that a state descends from (positions, under symmetry). */
@@ -92,11 +92,11 @@ function forgetOne(states: States, round: number, state: number, position: numbe
   if (!forgetting.keepsOrder)
     code = states.codes(size).renamed(code, forgetting.permutation(codes.size, forgotten), 0);
   const renaming = states.orbits(size, before.groups[forgetting.state]!)?.renamingOf(code) ?? 0;
-  const below = forgetAll(states, round - 1, parent, forgotten);
-  const renamedRoots = rootsUnder(states, round - 1, below.state, imagesOf(size, renaming));
+  const newParent = forgetAll(states, round - 1, parent, forgotten);
+  const renamedRoots = rootsUnder(states, round - 1, newParent.state, imagesOf(size, renaming));
   return {
     state: target,
-    roots: below.roots.map((root) => (root < 0 ? root : renamedRoots[root]!)),
+    roots: newParent.roots.map((root) => (root < 0 ? root : renamedRoots[root]!)),
   };
 }
 

@@ -27,7 +27,7 @@ export class RoundCodes {
   /** The result of `decode`: the survivors, and those that each crashing process reaches. */
   survivors = 0;
   readonly reached: Int32Array;
-  #loaded = 0;
+  #loadedSurvivors = 0;
   readonly #loadedReached: Int32Array;
   /** The result of `without`: the processes to forget in the previous state. */
   forgotten = 0;
@@ -91,13 +91,13 @@ export class RoundCodes {
 
   /** Loads a code so that it can be renamed repeatedly. */
   load(code: number): void {
-    this.#loaded = this.decode(code).survivors;
+    this.#loadedSurvivors = this.decode(code).survivors;
     this.#loadedReached.set(this.reached);
   }
 
   /** The loaded code after renaming position i to `images[start + i]`. */
   renameLoaded(images: ArrayLike<number>, start: number): number {
-    const loaded = this.#loaded;
+    const loaded = this.#loadedSurvivors;
     this.survivors = imageOf(loaded, images, start);
     for (const c of this.#crashing[loaded]!)
       this.reached[images[start + c]!] = imageOf(this.#loadedReached[c]!, images, start);
@@ -121,10 +121,10 @@ export class RoundCodes {
   }
 
   #forget(code: number, x: number, smaller: (size: number) => RoundCodes): number {
-    const all = this.decode(code).survivors;
-    const p = membersOf(all)[x]!;
-    const crashing = this.#crashing[all]!;
-    const survivors = all & ~(1 << p);
+    const oldSurvivors = this.decode(code).survivors;
+    const p = membersOf(oldSurvivors)[x]!;
+    const crashing = this.#crashing[oldSurvivors]!;
+    const survivors = oldSurvivors & ~(1 << p);
     const forgotten = crashing.reduce(
       (set, c) => (this.reached[c] === 1 << p ? set | (1 << c) : set),
       0,

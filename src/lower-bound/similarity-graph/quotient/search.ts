@@ -72,12 +72,12 @@ export class QuotientSearch {
   }
 
   /** Searches the component of α^0. Stops as soon as it reaches α^n, unless `isWhole` is set. */
-  *run(isWhole: boolean): Work<void> {
+  *run(isExhaustive: boolean): Work<void> {
     const { last } = this.states;
     yield* scaleProgress(this.links.build(), 0, 0.5);
     for (let p = 0; p < last.sizes[this.zero]!; p++) this.#reach(this.zero, p, 0);
     const total = this.distances.length;
-    for (let head = 0; head < this.#tail && (isWhole || this.shortest === undefined); head++) {
+    for (let head = 0; head < this.#tail && (isExhaustive || this.shortest === undefined); head++) {
       if (head % PROGRESS_INTERVAL === 0) yield 0.5 + head / total / 2;
       this.#expand(this.#queuedStates[head]!, this.#queuedPositions[head]!);
     }
@@ -86,16 +86,16 @@ export class QuotientSearch {
   /** See `Survey.shortestUnanimous`. Call it last, because it overwrites the distances. */
   *shortestUnanimous(): Work<number | undefined> {
     const { sizes } = this.states.last;
-    const known = this.states.knownValues();
+    const knownInputs = this.states.knownValues();
     this.distances.fill(UNREACHED);
     this.#tail = 0;
-    for (let state = 0; state < known.length; state++)
-      if (known[state] === ONLY_ZERO)
+    for (let state = 0; state < knownInputs.length; state++)
+      if (knownInputs[state] === ONLY_ZERO)
         for (let p = 0; p < sizes[state]!; p++) this.#reach(state, p, 0);
     for (let head = 0; head < this.#tail; head++) {
       if (head % PROGRESS_INTERVAL === 0) yield head / this.distances.length;
       const [state, position] = [this.#queuedStates[head]!, this.#queuedPositions[head]!];
-      if (known[state] === ONLY_ONE) return this.distance(state, position) + 1;
+      if (knownInputs[state] === ONLY_ONE) return this.distance(state, position) + 1;
       this.#expand(state, position);
     }
     return undefined;

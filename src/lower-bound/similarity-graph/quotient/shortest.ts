@@ -60,19 +60,19 @@ function stepBack(
   const { use, setIndex, place } = nearer(search, view);
   const { source } = use;
   const sets = links.sets(last.sizes[source]!);
-  const [now, then] = [sets[use.setIndex]!, sets[setIndex]!];
+  const [missedByCurrent, missedByNext] = [sets[use.setIndex]!, sets[setIndex]!];
   const everyone = fullSet(last.sizes[source]!);
-  const names = namesOfSource(search, view, use, now);
-  const viewer = membersOf(everyone & ~then)[place]!;
-  const after = forgetAll(states, round, source, then);
+  const names = namesOfSource(search, view, use, missedByCurrent);
+  const nextViewer = membersOf(everyone & ~missedByNext)[place]!;
+  const after = forgetAll(states, round, source, missedByNext);
   const nextNames: number[] = [];
   for (const [i, root] of after.roots.entries()) if (root >= 0) nextNames[root] = names[i]!;
   const position = links.position(source, setIndex, place);
   const nameAt = rootOfPositions(states, round, source).map((root) => names[root]!);
   const past = history(states, round, source, names);
-  const survivors = everyone & ~(now | then);
-  const crashes = membersOf(now | then).map((c): Crash => {
-    const unreached = (now >>> c) & 1 ? use.position : viewer;
+  const survivors = everyone & ~(missedByCurrent | missedByNext);
+  const crashes = membersOf(missedByCurrent | missedByNext).map((c): Crash => {
+    const unreached = (missedByCurrent >>> c) & 1 ? use.position : nextViewer;
     return {
       process: nameAt[c]!,
       round: round + 1,
@@ -123,9 +123,13 @@ function namesOfSource(
   const round = states.levels.length - 1;
   if (!states.isRenamed) return membersOf(originOf(states, round, source));
   const size = states.last.sizes[source]!;
-  const seen = links.position(source, setIndex, placeIn(fullSet(size) & ~forgotten, position));
+  const seenPosition = links.position(
+    source,
+    setIndex,
+    placeIn(fullSet(size) & ~forgotten, position),
+  );
   const group = states.groups.at(states.last.groups[view.state]!);
-  const images = Array.from(group.mapping(seen, view.position)).slice(
+  const images = Array.from(group.mapping(seenPosition, view.position)).slice(
     0,
     states.last.sizes[view.state]!,
   );
@@ -153,12 +157,12 @@ function history(
   const nameAt = rootOfPositions(states, round - 1, parent).map((root) => names[root]!);
   const survivors = survivorsOf(states, round, state);
   const { reached } = states.codes(level.before!.sizes[parent]!);
-  const now = nameAt.flatMap((process, c): Crash[] =>
+  const newCrashes = nameAt.flatMap((process, c): Crash[] =>
     (survivors >>> c) & 1
       ? []
       : [{ process, round, reaches: sorted(membersOf(reached[c]!).map((p) => nameAt[p]!)) }],
   );
-  return { inputs, crashes: [...crashes, ...now] };
+  return { inputs, crashes: [...crashes, ...newCrashes] };
 }
 
 /**
@@ -166,13 +170,13 @@ function history(
  */
 function complete(
   n: number,
-  known: ReadonlyMap<number, Value>,
+  knownInputs: ReadonlyMap<number, Value>,
   crashes: readonly Crash[],
-  otherwise: readonly Value[],
+  defaultInputs: readonly Value[],
 ): Execution {
-  const unheard = identity(n).filter((p) => !known.has(p));
+  const unheard = identity(n).filter((p) => !knownInputs.has(p));
   const silent = unheard.map((process): Crash => ({ process, round: 1, reaches: [] }));
-  const inputs = otherwise.map((input, p) => known.get(p) ?? input);
+  const inputs = defaultInputs.map((input, p) => knownInputs.get(p) ?? input);
   return { inputs, crashes: [...crashes, ...silent].sort((a, b) => a.process - b.process) };
 }
 

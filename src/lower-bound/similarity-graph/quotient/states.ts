@@ -123,18 +123,18 @@ export class States {
   /** The stabiliser of a code within a group. Cached, since many states share both. */
   symmetries(size: number, group: number, code: number): CodeSymmetries {
     const key = group * 2 ** 32 + code;
-    let known = this.#symmetries.get(key);
-    if (known === undefined) {
-      known = symmetriesOf(this.codes(size), this.groups.at(group).elements(), code);
-      this.#symmetries.set(key, known);
+    let cached = this.#symmetries.get(key);
+    if (cached === undefined) {
+      cached = symmetriesOf(this.codes(size), this.groups.at(group).elements(), code);
+      this.#symmetries.set(key, cached);
     }
-    return known;
+    return cached;
   }
 
   codes(size: number): RoundCodes {
-    const known = this.#codes.get(size) ?? new RoundCodes(size, this.minSize);
-    this.#codes.set(size, known);
-    return known;
+    const cached = this.#codes.get(size) ?? new RoundCodes(size, this.minSize);
+    this.#codes.set(size, cached);
+    return cached;
   }
 
   /**
@@ -262,9 +262,10 @@ class NextLevel {
     this.#counts = states.isRenamed ? new Float64Array(this.#largerCount) : undefined;
     this.#addLargerStates();
     this.#start = new Int32Array(this.#largerCount + 1);
-    const fewest = isLast ? states.minSize : states.minSize + 1;
+    const minTargetSize = isLast ? states.minSize : states.minSize + 1;
     for (let u = 0; u < this.#largerCount; u++)
-      this.#start[u + 1] = this.#start[u]! + (this.#sizes[u]! > fewest ? this.#sizes[u]! : 0);
+      this.#start[u + 1] =
+        this.#start[u]! + (this.#sizes[u]! > minTargetSize ? this.#sizes[u]! : 0);
     this.#targets = new Int32Array(this.#start[this.#largerCount]!);
     this.#renamings = states.isRenamed ? new Int32Array(this.#targets.length) : undefined;
   }
@@ -350,8 +351,10 @@ class NextLevel {
     const { images } = Renamings.of(size);
     const imageAt = (i: number): number => images[renaming * size + this.#forgetting.to[i]!]!;
     const members = membersOf(survivors).filter((_, i) => i !== x);
-    const goal = members.reduce((set, i) => set | (1 << imageAt(i)), 0);
-    return Renamings.of(members.length).numberOf(members.map((i) => placeIn(goal, imageAt(i))));
+    const newSurvivors = members.reduce((set, i) => set | (1 << imageAt(i)), 0);
+    return Renamings.of(members.length).numberOf(
+      members.map((i) => placeIn(newSurvivors, imageAt(i))),
+    );
   }
 
   /** The number of the minimal state with this parent and code, which is added if it is new. */

@@ -45,13 +45,13 @@ export function editedAttacks(simulator: Simulator, seed: number): Generator<Exe
 function* rotateAttacks(
   simulator: Simulator,
   seed: number,
-  turns: readonly AttackKind[],
+  rotation: readonly AttackKind[],
 ): Generator<Execution, never> {
   const attacker = new Attacker(simulator, seed);
   const forge = forgeOf(simulator.model);
   for (const { execution } of attacker.warmUp()) yield execution;
   for (;;)
-    for (const kind of turns) {
+    for (const kind of rotation) {
       const { execution, trial } = attacker.attack(kind);
       const hasThrown = trial.kind === 'faulty' && trial.fault.code === 'algorithm.threw';
       if (!hasThrown || kind === 'own' || forge === 'malformed') yield execution;
@@ -118,26 +118,26 @@ function perCampScript(
 ): Script {
   const { n, rounds } = model;
   // A signed message does the most harm when it is too late to relay it.
-  const start = hasSignatures(model)
+  const firstSendingRound = hasSignatures(model)
     ? random.pick([1, 1, rounds, 1 + random.below(rounds + 1)])!
     : 1;
   // A strategy usually lasts, because independent lies tend to cancel each other out.
-  const duration = random.pick([1, 2, rounds, rounds * rounds])!;
-  const isUnited = random.below(4) > 0;
+  const meanDuration = random.pick([1, 2, rounds, rounds * rounds])!;
+  const sharesStrategy = random.below(4) > 0;
   const randomStrategy = (): readonly Script[] => {
     const scripts = Array.from({ length: random.pick([1, 2, 2, 2, 3, n])! }, randomScript);
     return assignCamps(n, scripts.length, random).map((camp) => scripts[camp]!);
   };
   const byRound: ReadonlyMap<number, readonly Script[]>[] = [];
   for (let round = 1; round <= rounds && byzantine.length > 0; round++) {
-    const isKept = round > 1 && random.below(duration) > 0;
-    const shared = isUnited && !isKept ? randomStrategy() : undefined;
+    const isKept = round > 1 && random.below(meanDuration) > 0;
+    const shared = sharesStrategy && !isKept ? randomStrategy() : undefined;
     byRound[round] = isKept
       ? byRound[round - 1]!
       : new Map(byzantine.map((q) => [q, shared ?? randomStrategy()]));
   }
   return (from, round, to, power) =>
-    round < start ? undefined : byRound[round]!.get(from)![to]!(from, round, to, power);
+    round < firstSendingRound ? undefined : byRound[round]!.get(from)![to]!(from, round, to, power);
 }
 
 /** Prefers many processes, and neighbours, because leaders usually take turns in order. */

@@ -34,12 +34,12 @@ const EDIT_LIMITS = { messages: 100, edits: 3, draws: 8 };
  */
 export class Scripts {
   /** The twins from the failure-free executions with equal inputs, and from attacks. */
-  readonly #unanimous: Script[] = [];
-  readonly #others: Script[] = [];
+  readonly #unanimousTwins: Script[] = [];
+  readonly #attackTwins: Script[] = [];
   #recorded = 0;
   readonly #forms: Forms[] = [];
   /** Some messages of each round, by key, and their edits. */
-  readonly #whole: Map<string, MessageTerm>[] = [];
+  readonly #observed: Map<string, MessageTerm>[] = [];
   #edits: MessageEdits | undefined;
 
   constructor(
@@ -67,19 +67,21 @@ export class Scripts {
   }
 
   #keep(term: MessageTerm, round: number): void {
-    this.#whole[round] ??= new Map();
-    const known = this.#whole[round];
-    if (known.size === EDIT_LIMITS.messages || known.has(term.key)) return;
-    known.set(term.key, term);
+    this.#observed[round] ??= new Map();
+    const observed = this.#observed[round];
+    if (observed.size === EDIT_LIMITS.messages || observed.has(term.key)) return;
+    observed.set(term.key, term);
     this.#edits = undefined;
   }
 
   /** Keeps the messages of a run in which every forged message was its sender's own. */
   learnTwins({ sent }: AttackRun, byzantine: readonly number[], isUnanimous: boolean): void {
     const twin: Script = (from, round, to) =>
-      byzantine.includes(from) ? this.#unanimous[0]!(from, round, to) : sent[round]?.[from]?.[to];
-    if (isUnanimous) this.#unanimous.push(twin);
-    else this.#others[this.#recorded++ % MAX_RECORDED] = twin;
+      byzantine.includes(from)
+        ? this.#unanimousTwins[0]!(from, round, to)
+        : sent[round]?.[from]?.[to];
+    if (isUnanimous) this.#unanimousTwins.push(twin);
+    else this.#attackTwins[this.#recorded++ % MAX_RECORDED] = twin;
   }
 
   randomScript(kind: AttackKind): Script {
@@ -101,17 +103,18 @@ export class Scripts {
 
   #randomOwnScript(): Script {
     const { random, simulator } = this;
-    const [kind, usual] = [random.below(7), random.pick(this.#unanimous)!];
-    if (kind < 2 && simulator.algorithm.byzantineMessages) return this.#declaredScript(usual);
-    return kind < 4 ? (random.pick(this.#others) ?? usual) : usual;
+    const [choice, unanimousTwin] = [random.below(7), random.pick(this.#unanimousTwins)!];
+    if (choice < 2 && simulator.algorithm.byzantineMessages)
+      return this.#declaredScript(unanimousTwin);
+    return choice < 4 ? (random.pick(this.#attackTwins) ?? unanimousTwin) : unanimousTwin;
   }
 
   /** Sends one of the declared messages where there are any. */
   #declaredScript(otherwise: Script): Script {
-    const share = this.random.fraction();
+    const fraction = this.random.fraction();
     return (from, round, to) => {
       const all = declaredMessages(this.simulator, from, round);
-      return all.length === 0 ? otherwise(from, round, to) : all[Math.floor(share * all.length)];
+      return all.length === 0 ? otherwise(from, round, to) : all[Math.floor(fraction * all.length)];
     };
   }
 
@@ -144,10 +147,12 @@ export class Scripts {
     const edits = this.#currentEdits();
     const drawn = new Map<string, unknown>();
     const draw: Script = (from, round, to, power) => {
-      const own = script(from, round, to);
+      const scripted = script(from, round, to);
       for (let i = 0; i < EDIT_LIMITS.draws; i++) {
-        const isOwn = own !== undefined && random.below(2) === 0;
-        let term = isOwn ? termOf(simulator.algorithm, own) : random.pick(edits.wholeIn(round));
+        const editsScripted = scripted !== undefined && random.below(2) === 0;
+        let term = editsScripted
+          ? termOf(simulator.algorithm, scripted)
+          : random.pick(edits.wholeIn(round));
         for (let left = 1 + random.below(EDIT_LIMITS.edits); term && left > 0; left--)
           term = edits.randomEdit(term, round, random);
         if (!(term && power && unforgeableIn(term, power))) return this.#sendable(term);
@@ -163,7 +168,7 @@ export class Scripts {
 
   #currentEdits(): MessageEdits {
     const { model } = this.simulator;
-    const sentIn = (_: unknown, i: number) => [...(this.#whole[i + 1]?.values() ?? [])];
+    const sentIn = (_: unknown, i: number) => [...(this.#observed[i + 1]?.values() ?? [])];
     const rules = { model, isSigned: hasSignatures(model), damages: false };
     this.#edits ??= new MessageEdits(Array.from({ length: model.rounds }, sentIn), rules);
     return this.#edits;
@@ -179,14 +184,14 @@ export class Scripts {
   /** Damages every message in the same way. */
   #damagedScript(script: Script): Script {
     const { algorithm, model } = this.simulator;
-    const share = this.random.fraction();
+    const fraction = this.random.fraction();
     const damaged = new Map<unknown, unknown>([[undefined, undefined]]);
     return (from, round, to) => {
       const message = script(from, round, to);
       if (!damaged.has(message)) {
         const rules = { model, isSigned: hasSignatures(model) };
         const all = damagedForms(termOf(algorithm, message), rules);
-        damaged.set(message, this.#sendable(all[Math.floor(share * all.length)]));
+        damaged.set(message, this.#sendable(all[Math.floor(fraction * all.length)]));
       }
       return damaged.get(message);
     };
