@@ -134,7 +134,7 @@ async function draw(
   if (isExecution(what[0] ?? '')) {
     const isForged = what.some((text) => /^[^#]*\*/.test(withPlainCharacters(text)));
     if (failures !== 'lying' && (failures !== undefined || !isForged))
-      return drawSelected(context, givenExecutions(what, { ...others, failures }), others);
+      return drawOneOrTwo(context, givenExecutions(what, { ...others, failures }), others);
     assertHasChains({ ...others, failures: 'byzantine' });
     const { byzantinePicture } = await import('./draw/byzantine.js');
     return { picture: byzantinePicture(what, others), first: others.first };
@@ -149,7 +149,7 @@ async function draw(
         '--failures byzantine cannot be combined with a file or a name',
         'pass an execution, or use -n and -f to draw the generated proof',
       );
-    return drawWindows(context, given);
+    return drawByzantineProof(context, given);
   }
   const { processes } = options;
   return processes === undefined
@@ -158,7 +158,7 @@ async function draw(
 }
 
 /** Draws the proof that Byzantine agreement needs n > 3f (see `byzantine.ts`). */
-async function drawWindows(
+async function drawByzantineProof(
   context: Context,
   options: OrByzantine<DrawOptions>,
   file?: InputFile,
@@ -191,7 +191,7 @@ async function drawGenerated(
   const model = withChosenProblem(textbookModel, options);
   if (what.length > 0) {
     const named = namedExcerpt({ ...chainFor(strategy, textbookModel), model }, what, options);
-    return drawSelected(context, named, options);
+    return drawOneOrTwo(context, named, options);
   }
   const chain = model.problem
     ? await problemChain(context, model, strategy)
@@ -210,14 +210,14 @@ async function drawFile(
   what: readonly string[],
   options: DrawOptions,
 ): Promise<Drawn> {
-  const [first, ...others] = what;
-  if (first === undefined)
+  const [path, ...others] = what;
+  if (path === undefined)
     throw usageError(
       'nothing to draw',
       'pass an execution such as "0000 p0@1-p3", a chain file, or -n and -f',
     );
-  if (parseTextbookName(first) && !(await exists(context.files, first)))
-    throw usageError(`${visible(first)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
+  if (parseTextbookName(path) && !(await exists(context.files, path)))
+    throw usageError(`${visible(path)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
   if (others.length > 0) throw usageError('cannot draw several files', 'draw one file at a time');
   if ((options.faulty ?? options.rounds ?? options.failures) !== undefined)
     throw usageError(
@@ -225,8 +225,8 @@ async function drawFile(
       'remove them, because the file specifies its own model',
     );
   const selection = selectionOf(options);
-  const file = await openFor(context, first, 'draw');
-  if (file.input.format?.name === 'windows') return drawWindows(context, options, file);
+  const file = await openFor(context, path, 'draw');
+  if (file.input.format?.name === 'windows') return drawByzantineProof(context, options, file);
   const { reading } = file.input;
   reading.first = options.first ?? 0;
   const { arrangement = 'strip', from = 0n, to } = selection ?? {};
@@ -243,7 +243,7 @@ function isExecution(text: string): boolean {
 }
 
 /** Draws one execution, or compares two. */
-function drawSelected(
+function drawOneOrTwo(
   context: Context,
   excerpt: Excerpt,
   options: Omit<DrawOptions, 'failures'>,

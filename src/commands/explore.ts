@@ -106,9 +106,9 @@ export const declare: Declare = (command, context, toAction) => {
           throw usageError('--header requires a log file');
         const given = Object.keys(typed).filter((it) => command.getOptionValueSource(it) === 'cli');
         const isLesson = file === undefined && given.every((it) => it === 'output');
-        const stray = given.find((it) => ALGORITHM_OPTIONS.includes(it));
-        if (stray && !hasAlgorithm) {
-          const { long } = command.options.find((it) => it.attributeName() === stray)!;
+        const algorithmOption = given.find((it) => ALGORITHM_OPTIONS.includes(it));
+        if (algorithmOption && !hasAlgorithm) {
+          const { long } = command.options.find((it) => it.attributeName() === algorithmOption)!;
           throw usageError(`${long} requires --algorithm`);
         }
         const page = await (isLesson

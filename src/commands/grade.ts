@@ -139,7 +139,7 @@ async function grade(
     options,
   );
   const { title } = book.assignment;
-  const exported =
+  const platformExport =
     gradebook &&
     throwIfInvalid(platformGradebook(await readTableFile(files, gradebook), title), gradebook);
   if (output !== '-') await files.assertWritable(output);
@@ -154,7 +154,8 @@ async function grade(
       );
   }
   if (feedback !== undefined) await writeFeedback(files, feedback, book);
-  if (exported) book = withWarnings(book, await writeFilled(files, gradebook, exported, book));
+  if (platformExport)
+    book = withWarnings(book, await writeFilled(files, gradebook, platformExport, book));
   return replyOf(book, path ?? '', options);
 }
 
@@ -173,7 +174,7 @@ async function gradeSubmissions(
   const assignment = await loadAssignment(context, sheet, options, roster);
   if (path === undefined) throw usageError('nothing to grade', 'specify a folder or a zip archive');
   const { hints = assignment.hints, strict, first } = options;
-  const own = [
+  const courseFiles = [
     sheet,
     options.roster,
     options.authors,
@@ -183,7 +184,12 @@ async function gradeSubmissions(
     ...rulesFiles(assignment, sheet),
   ];
   const submissions = {
-    files: withoutCourseFiles(await listSubmittedFiles(files, path), files.directory, path, own),
+    files: withoutCourseFiles(
+      await listSubmittedFiles(files, path),
+      files.directory,
+      path,
+      courseFiles,
+    ),
     name: basename(resolve(files.directory, path), '.zip'),
     isSingle: options.single,
     roster,

@@ -316,7 +316,7 @@ function whyNoChain(
   options: RefuteOptions,
 ): Diagnostic {
   const maxRounds = provableRounds(model);
-  const cut = maxRounds > 0 && maxRounds < model.rounds && problem.agreement === 1;
+  const fewerRoundsHelp = maxRounds > 0 && maxRounds < model.rounds && problem.agreement === 1;
   const run = runCommand(
     reference,
     {
@@ -329,7 +329,7 @@ function whyNoChain(
     'bound.not-provable',
     undefined,
     `--trials cannot follow the lower bound's chain because ${because}`,
-    `remove --trials to search for a counterexample${cut ? `, use -r ${maxRounds}` : ''}, or ` +
+    `remove --trials to search for a counterexample${fewerRoundsHelp ? `, use -r ${maxRounds}` : ''}, or ` +
       `count failures in one execution: ${run} --trials ${options.trials}`,
   );
 }

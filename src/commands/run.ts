@@ -212,7 +212,7 @@ async function replay(
 }
 
 /** With more processes than this, finding the path for a figure would take too long. */
-const MAX_MARKED = 100;
+const MAX_TRACED_PROCESSES = 100;
 
 /** What the report or figure adds to the outcome. */
 function detailsOf(
@@ -220,8 +220,12 @@ function detailsOf(
   { inputs }: Execution,
 ): Pick<ReplaySetting, 'isTraced' | 'explain' | 'first'> {
   const { trace, why } = options;
-  const isMarked = isDrawn(options) && inputs.length <= MAX_MARKED;
-  return { isTraced: trace ?? isMarked, explain: why ?? isMarked, first: firstInCauses(options) };
+  const figureShowsCause = isDrawn(options) && inputs.length <= MAX_TRACED_PROCESSES;
+  return {
+    isTraced: trace ?? figureShowsCause,
+    explain: why ?? figureShowsCause,
+    first: firstInCauses(options),
+  };
 }
 
 /** Reports for programs number the processes from 0. */

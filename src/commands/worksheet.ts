@@ -92,7 +92,8 @@ function notesOn(
   options: WorksheetOptions,
 ): readonly string[] {
   const revised = [...new Set(names.filter((it) => it in FIRST_EDITION))];
-  const mayBeOld = options.solution && options.seed !== undefined && !options.edition && !variant;
+  const mayBeFirstEdition =
+    options.solution && options.seed !== undefined && !options.edition && !variant;
   const printsSeed = !options.hideSeed && !['form', 'moodle'].includes(formatOf(FORMATS, options));
   return [
     printsSeed &&
@@ -103,7 +104,7 @@ function notesOn(
     shared.length > 0 &&
       `Some worksheets share an exercise because there are too few distinct ones for ` +
         `${list(shared)}. Increase -n or --difficulty to get more.`,
-    mayBeOld &&
+    mayBeFirstEdition &&
       revised.length > 0 &&
       `If the worksheet you handed out does not end with "Edition 2", add --edition 1. The ` +
         `editions have different exercises for ${list(revised)}.`,

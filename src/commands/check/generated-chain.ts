@@ -99,14 +99,14 @@ async function checkRange(
 ): Promise<Similar | Rejected> {
   const { result, resume, checkpoint } = options;
   const file = result === undefined ? undefined : await context.files.resultFile(result);
-  const known = file && resume ? await earlierResult(context, file, origin, chain) : undefined;
-  if (known?.kind === 'complete') return known;
+  const resumed = file && resume ? await earlierResult(context, file, origin, chain) : undefined;
+  if (resumed?.kind === 'complete') return resumed;
   const save = async (outcome: ShardOutcome): Promise<void> => {
     await file?.write(formatResult({ ...origin, outcome }));
   };
   // Other threads build the chain again from its strategy, which gives the textbook chain.
   const openPool = async () => (chain.model.problem ? undefined : poolFor(context, options));
-  const check = new GeneratedLinks(chain, stretch, known, openPool);
+  const check = new GeneratedLinks(chain, stretch, resumed, openPool);
   const task = { doing: 'checked', unit: 'links', total: Number(check.remaining) };
   // Once saving has started, an interrupt must also save the latest progress.
   const release = file === undefined ? undefined : context.holdInterrupts();
@@ -154,10 +154,10 @@ function provenResult(
   { links, start, end }: Similar,
   { claim, shard }: CheckOptions,
 ): ProvenChain {
-  const own = claimOf(model, start, end);
-  if (claim === 'bound' && own !== 'bound')
+  const provenClaim = claimOf(model, start, end);
+  if (claim === 'bound' && provenClaim !== 'bound')
     throw new Error('a generated chain does not prove the bound');
-  return { kind: 'accepted', claim: claim ?? own, model, links, start, end, shard };
+  return { kind: 'accepted', claim: claim ?? provenClaim, model, links, start, end, shard };
 }
 
 /**

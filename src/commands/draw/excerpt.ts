@@ -131,16 +131,16 @@ function smallestModel(
   texts: readonly string[],
   { faulty, rounds, failures = weakestFailures(texts) }: GivenOptions,
 ): Omit<AlgorithmModelOptions, 'processes'> {
-  const named = texts.map((text) => [...text.matchAll(FAILURE)]);
-  const faultyIn = named.map((matches) => new Set(matches.map((it) => it[1])).size);
-  const roundsIn = named.flat().map((it) => Number(it[2]));
+  const failureMatches = texts.map((text) => [...text.matchAll(FAILURE)]);
+  const faultyCounts = failureMatches.map((matches) => new Set(matches.map((it) => it[1])).size);
+  const failureRounds = failureMatches.flat().map((it) => Number(it[2]));
   const n = Math.min(...texts.map((text) => /\d+/.exec(text)?.[0].length ?? 1));
   const f = failuresOf(failureFields(failures)).blamesProcesses
-    ? Math.max(...faultyIn)
+    ? Math.max(...faultyCounts)
     : n * (n - 1);
   return {
     faulty: faulty ?? f,
-    rounds: rounds ?? faulty ?? Math.max(1, ...roundsIn),
+    rounds: rounds ?? faulty ?? Math.max(1, ...failureRounds),
     failures,
     values: Math.max(2, ...texts.map(valuesIn)),
   };

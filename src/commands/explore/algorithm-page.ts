@@ -129,11 +129,12 @@ async function findPageStart(
     const request = { n: options.processes, ...settingFrom(options), ...(method && { method }) };
     return runSearch(context, reference, request, options);
   };
-  const isThorough = isExternal(reference) && options.run === undefined;
-  const next: Method | undefined = isThorough ? undefined : { kind: 'random', limit: 20 };
+  const needsFullSearch = isExternal(reference) && options.run === undefined;
+  const fallback: Method | undefined = needsFullSearch ? undefined : { kind: 'random', limit: 20 };
   const proof: Method = { kind: 'proof', ...(hasChain(options) && { samples: SAMPLES }) };
-  let found = await search(hasProof(options) ? proof : next);
-  if (found.kind === 'too-slow' && (isThorough || !hasChain(options))) found = await search(next);
+  let found = await search(hasProof(options) ? proof : fallback);
+  if (found.kind === 'too-slow' && (needsFullSearch || !hasChain(options)))
+    found = await search(fallback);
   if (found.kind === 'refuted') return pageStartOf(found);
   if (found.kind === 'faulty') {
     const { fault } = found;
@@ -141,7 +142,7 @@ async function findPageStart(
     throw algorithmError(context, reference, found, options);
   }
   const ordinary = { model: found.model, execution: ordinaryExecution(found.model) };
-  if (!isThorough || found.kind === 'too-slow') return ordinary;
+  if (!needsFullSearch || found.kind === 'too-slow') return ordinary;
   return { ...ordinary, searched: `${NOT_REFUTED} ${describeSearch(found)}` };
 }
 

@@ -100,8 +100,8 @@ function topLevelAnswers(answer: Answer): readonly CommandAnswer[] {
 function answersIn(answer: Reply, command: CommandUnknownOpts): readonly CommandAnswer[] {
   const { attachment, form = command.opts() as OutputForm } = answer;
   const format = form.json ? 'json' : formatIn(command, form);
-  const own = { command: nameOf(command), answer, form: { ...form, format } };
-  return attachment ? [...answersIn(attachment, command), own] : [own];
+  const main = { command: nameOf(command), answer, form: { ...form, format } };
+  return attachment ? [...answersIn(attachment, command), main] : [main];
 }
 
 /** For example, "recover line". */

@@ -68,13 +68,13 @@ async function contentOf(
 ): Promise<Content | Uint8Array | undefined> {
   const { format = 'text', output = '-' } = form;
   const { screen, isTerminal } = output === '-' ? host.stdout : FILE_SCREEN;
-  const words =
+  const content =
     answer.document ??
     answer.documents?.[format]?.() ??
     (await sources.renderWithSources(screen.style, (style) =>
       textContentOf(answer, format, { ...screen, style }),
     ));
-  if (words !== undefined) return words;
+  if (content !== undefined) return content;
   const { page, picture } = answer;
   const drawn = picture && (await renderDrawable(picture(), form, screen));
   if (format === 'png' || format === 'pdf') {
@@ -105,9 +105,9 @@ async function renderDrawable(
   const { render } = await import('../../report/pictures/render.js');
   const format = form.format as PictureFormat;
   const width = form.width ?? (format === 'text' || format === 'ascii' ? screen.width : undefined);
-  const how = { ...form, format, width, naming: namingOf(form) };
+  const renderOptions = { ...form, format, width, naming: namingOf(form) };
   try {
-    const text = render(picture, how);
+    const text = render(picture, renderOptions);
     return format === 'text' ? colourText(text, screen.style) : text;
   } catch (error) {
     throw error instanceof SlidesTooLarge ? tooLarge(error.message, error.hint) : error;

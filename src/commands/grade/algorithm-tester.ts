@@ -104,11 +104,13 @@ export class Tester {
   async #rerunAlone(testCase: TestCase, fault: AlgorithmFault): Promise<TestResult> {
     const alone = (it: TestCase) => this.#jobs.exclusive(() => this.#search(it));
     const rerun = await alone(testCase);
-    const isSame = (it: RunInFolder): boolean => faultOf(it)?.code === fault.code;
-    const mayBeRules = testCase.part.rules !== undefined && testCase.test.setting.properties;
+    const hasSameFault = (it: RunInFolder): boolean => faultOf(it)?.code === fault.code;
+    const usesInstructorProperties =
+      testCase.part.rules !== undefined && testCase.test.setting.properties;
     const isRepeated =
-      isSame(rerun) &&
-      (!mayBeRules || isSame(await alone(withSetting(testCase, { properties: undefined }))));
+      hasSameFault(rerun) &&
+      (!usesInstructorProperties ||
+        hasSameFault(await alone(withSetting(testCase, { properties: undefined }))));
     return resultIn(testCase, rerun, { isRepeated });
   }
 

@@ -70,10 +70,10 @@ function diagramBlock(board: Board, layout: BoardLayout): Block {
 /** What the Byzantine processes send. */
 function labels(board: Board, layout: BoardLayout): readonly Item[] {
   return boardMessages(board).flatMap((it) => {
-    const [own, place] = [board.tampering?.(it), layout.box(it)];
-    if (!own?.label || !place) return [];
-    const frame = box(place.at, place.width, place.height, 2, own.tampered ? 'change' : 'value');
-    return [frame, text(place.at, 'middle', own.label, layout.geometry.metrics.small, 'label')];
+    const [sent, place] = [board.tampering?.(it), layout.box(it)];
+    if (!sent?.label || !place) return [];
+    const frame = box(place.at, place.width, place.height, 2, sent.tampered ? 'change' : 'value');
+    return [frame, text(place.at, 'middle', sent.label, layout.geometry.metrics.small, 'label')];
   });
 }
 
@@ -83,13 +83,13 @@ function headings(
 ): readonly Item[] {
   const { crashes } = comparison.second.execution;
   const isBudgetUsed = marks === 'zero' && crashes.length === comparison.model.f;
-  const free = geometry.diagram.columns.flatMap((_, k) =>
+  const crashFreeXs = geometry.diagram.columns.flatMap((_, k) =>
     isBudgetUsed && crashes.every(({ round }) => round !== k + 1) ? [geometry.endOf(k - 0.5)] : [],
   );
   return [
     note({ x: isWide ? geometry.value(0).x : 30, y: 11 }, 'input'),
     note({ x: geometry.end + 39, y: 11 }, 'decides'),
-    ...free.map((x) => text({ x, y: 28 }, 'middle', 'no crash', 15, 'process', 'lit')),
+    ...crashFreeXs.map((x) => text({ x, y: 28 }, 'middle', 'no crash', 15, 'process', 'lit')),
   ];
 }
 
@@ -97,7 +97,7 @@ function decision(board: Board, layout: BoardLayout, p: number): readonly Item[]
   const { comparison, decisions, wrong } = board;
   const at = (shift: number) => layout.rightOfLine(p, shift);
   const { words } = lineEnd(board, p);
-  const value = (shift: number, it: string, pill: number) =>
+  const valueDisc = (shift: number, it: string, pill: number) =>
     disc(at(shift), it, { pill, small: 15 });
   const [mark, round] = [decisionOf(board, p), earlyDecisionRound(board, p)];
   // The disc of an early decision is on the line, so this only refers to it.
@@ -107,18 +107,21 @@ function decision(board: Board, layout: BoardLayout, p: number): readonly Item[]
       text(moved(at(39), 0, 8), 'middle', `round ${round}`, 13, 'note'),
     ].map((it) => (mark?.isWrong ? { ...it, emphasis: 'changed' } : it));
   if (mark?.isWrong)
-    return [contradiction({ at: at(42), width: 38, height: 38 }), ...value(42, decisions[p]!, 14)];
+    return [
+      contradiction({ at: at(42), width: 38, height: 38 }),
+      ...valueDisc(42, decisions[p]!, 14),
+    ];
   if (byzantineOn(board).includes(p))
     return [layout.isWide ? note(at(46), words) : note(at(38), 'faulty')];
   if (!mark && comparison.second.pattern.isFaulty(p)) return [note(at(38), words)];
-  const isWrong = wrong?.processes.includes(p);
-  const items = isWrong
+  const contradictsRule = wrong?.processes.includes(p);
+  const items = contradictsRule
     ? [
-        ...value(8, decisions[p]!, 11),
+        ...valueDisc(8, decisions[p]!, 11),
         ...equality(at(29.5), '≠', 6),
-        ...value(51, wrong!.demanded, 11),
+        ...valueDisc(51, wrong!.demanded, 11),
       ]
-    : value(42, decisions[p]!, 14);
+    : valueDisc(42, decisions[p]!, 14);
   if (layout.isWide) items.push(text(at(68), 'start', words, 13, 'note'));
   return items;
 }
@@ -141,7 +144,7 @@ function bead({ x, y }: Point, action: keyof typeof BEAD_ICONS): string {
 function button({ comparison, tampering }: Board, layout: BoardLayout, handle: Handle): string {
   const { process } = handle;
   const spot = layout.handlePoint(handle);
-  const named = (name: string, sign: string): string =>
+  const buttonTag = (name: string, sign: string): string =>
     tag(
       'g',
       { role: 'button', tabindex: 0, 'aria-label': name, 'data-handle': handleName(handle) },
@@ -150,14 +153,17 @@ function button({ comparison, tampering }: Board, layout: BoardLayout, handle: H
     );
   if (handle.kind !== 'message') {
     const name = handle.kind === 'input' ? `Change p${process}’s input` : `Choose p${process}`;
-    return named(name, circle('hoop', spot, 18));
+    return buttonTag(name, circle('hoop', spot, 18));
   }
   if (tampering) {
-    const own = tampering(handle);
-    const now = own ? ` (now ${own.label ?? 'nothing'})` : '';
-    return named(`Change ${messageText(handle)}${now}`, own?.label ? '' : bead(spot, 'change'));
+    const sent = tampering(handle);
+    const now = sent ? ` (now ${sent.label ?? 'nothing'})` : '';
+    return buttonTag(
+      `Change ${messageText(handle)}${now}`,
+      sent?.label ? '' : bead(spot, 'change'),
+    );
   }
   return comparison.second.pattern.hears(handle.to, process, handle.round)
-    ? named(`Drop ${messageText(handle)}`, bead(spot, 'drop'))
-    : named(`Restore ${messageText(handle)}`, bead(spot, 'restore'));
+    ? buttonTag(`Drop ${messageText(handle)}`, bead(spot, 'drop'))
+    : buttonTag(`Restore ${messageText(handle)}`, bead(spot, 'restore'));
 }

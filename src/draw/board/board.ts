@@ -94,12 +94,14 @@ export function boardMessages({ comparison, marks, run }: Board): readonly Board
     if (process === to || !second.pattern.computes(to, round)) return [];
     const arrives = second.pattern.hears(to, process, round);
     const isChanged = arrives !== first.pattern.hears(to, process, round);
-    const isTold = arrives && viewsDiffer(process, round - 1);
-    const isKnown = marks === 'zero' && viewsDiffer(to, round - 1);
+    const carriesDifference = arrives && viewsDiffer(process, round - 1);
+    const alreadyKnowsZero = marks === 'zero' && viewsDiffer(to, round - 1);
     const isCompared = marks !== 'none' && first.pattern.computes(to, round);
-    const isNews = isCompared && !isKnown && (isChanged || isTold);
-    const isOver = (second.crashOf(process)?.round ?? round) < round;
-    return isOver && !isNews ? [] : [{ kind: 'message', process, to, round, arrives, isNews }];
+    const isNews = isCompared && !alreadyKnowsZero && (isChanged || carriesDifference);
+    const senderCrashedEarlier = (second.crashOf(process)?.round ?? round) < round;
+    return senderCrashedEarlier && !isNews
+      ? []
+      : [{ kind: 'message', process, to, round, arrives, isNews }];
   };
   return Array.from({ length: model.rounds }, (_, k) =>
     processes.flatMap((from) => processes.flatMap((to) => between(from, to, k + 1))),

@@ -68,11 +68,11 @@ function connectedBlock(
 ): Block {
   const { layout, radius } = layOutComponent(component, room);
   const points = chain.map(({ node }) => layout.nodes[node]!);
-  const column = room.width / Math.max(...component.distances);
-  const labels = chainLabels(chain, column, room.height + LINE);
+  const columnWidth = room.width / Math.max(...component.distances);
+  const labels = chainLabels(chain, columnWidth, room.height + LINE);
   const items = [
     ...componentItems(component, layout, radius),
-    ...chainItems(points, Math.min(4, column / 4)),
+    ...chainItems(points, Math.min(4, columnWidth / 4)),
     ...endItems(points[0]!, 0, decisions),
     ...endItems(points.at(-1)!, 1, decisions),
     ...labels,
@@ -89,15 +89,23 @@ function disconnectedBlock(
 ): Block {
   const height = 0.75 * tallest;
   const items = [component, other].flatMap((it, side) => {
-    const { layout: own, radius } = layOutComponent(it, { width: 0.4 * width, height });
+    const { layout: unmirrored, radius } = layOutComponent(it, { width: 0.4 * width, height });
     const mirrored = (points: readonly Point[]) => points.map(({ x, y }) => ({ x: width - x, y }));
-    const layout = side === 0 ? own : { nodes: mirrored(own.nodes), views: mirrored(own.views) };
+    const layout =
+      side === 0
+        ? unmirrored
+        : { nodes: mirrored(unmirrored.nodes), views: mirrored(unmirrored.views) };
     const start = layout.nodes[it.distances.indexOf(0)]!;
     return [...componentItems(it, layout, radius), ...endItems(start, side, decisions)];
   });
   const middle = { x: width / 2, y: height / 2 };
-  const divider = [-1, 1].map((way) =>
-    line(moved(middle, 0, way * LINE), moved(middle, 0, (way * height) / 2), 'lost', 'muted'),
+  const divider = [-1, 1].map((direction) =>
+    line(
+      moved(middle, 0, direction * LINE),
+      moved(middle, 0, (direction * height) / 2),
+      'lost',
+      'muted',
+    ),
   );
   const words = text(middle, 'middle', 'no chain', FONT, 'note');
   return { width, height, items: [...items, ...divider, words] };
@@ -108,8 +116,8 @@ function layOutComponent(
   component: GraphComponent,
   room: Room,
 ): { layout: GraphLayout; radius: number } {
-  const share = Math.sqrt((room.width * room.height) / component.distances.length);
-  const radius = Math.min(3, share / 9);
+  const nodeSpacing = Math.sqrt((room.width * room.height) / component.distances.length);
+  const radius = Math.min(3, nodeSpacing / 9);
   return { layout: layOutGraph(component, room, 2.5 * radius), radius };
 }
 
@@ -158,20 +166,23 @@ function discWidth(name: string): number {
  */
 function chainLabels(
   chain: readonly ChainNode[],
-  column: number,
+  columnWidth: number,
   top: number,
 ): readonly TextItem[] {
   const labels = chain.flatMap(({ execution, witness }, i) => [
     ...(witness === undefined
       ? []
-      : [text({ x: (i - 0.5) * column, y: top }, 'middle', `~${witness}`, FONT, 'relation')]),
+      : [text({ x: (i - 0.5) * columnWidth, y: top }, 'middle', `~${witness}`, FONT, 'relation')]),
     ...execution
       .split(' ')
-      .map((word, k) => text({ x: i * column, y: top + k * LINE }, 'middle', word, SMALL, 'label')),
+      .map((word, k) =>
+        text({ x: i * columnWidth, y: top + k * LINE }, 'middle', word, SMALL, 'label'),
+      ),
   ]);
   const widest = (some: readonly TextItem[]) =>
     Math.max(...some.map((it) => measure(it.text, it.size)));
   const firstLine = labels.filter((it) => it.at.y === top);
-  const fits = widest(labels) <= Math.min(column, 2 * INSET) && widest(firstLine) <= column / 2;
+  const fits =
+    widest(labels) <= Math.min(columnWidth, 2 * INSET) && widest(firstLine) <= columnWidth / 2;
   return fits ? labels : [];
 }

@@ -27,20 +27,20 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
   if (arrows.every(({ cut }, i) => contents[i] === undefined && cut === undefined)) return [];
   const { small, dot, cross } = geometry.metrics;
   const height = 1.1 * small;
-  const stretches = arrows.map((arrow) => {
+  const segments = arrows.map((arrow) => {
     return { from: geometry.point(arrow.from), to: geometry.tip(arrow) };
   });
   const letters = arrows.flatMap(
     ({ letter: content = '', cut, hidden }, i): readonly LabelContent[] => {
       if (cut === undefined) return [];
       const width = Math.max(height, measure(content, small) + small / 2);
-      return [{ arrow: stretches[i]!, content, hidden, near: cut, width, height }];
+      return [{ arrow: segments[i]!, content, hidden, near: cut, width, height }];
     },
   );
   const names = arrows.flatMap((it, i): readonly LabelContent[] => {
     const [content, { cut, hidden, from, tampered }] = [contents[i], it];
     if (content === undefined || cut === 'from') return [];
-    const name = { arrow: stretches[i]!, content, hidden, width: measure(content, small), height };
+    const name = { arrow: segments[i]!, content, hidden, width: measure(content, small), height };
     const isFramed = rows[from.row]?.isByzantine || (violation !== undefined && isOnPath(it));
     if (it.label !== undefined && !isFramed) return [name];
     const frame = tampered ? 'change' : 'value';
@@ -54,9 +54,9 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
     ...rows.flatMap((_, row) => geometry.boxesIn(row)),
     ...numberPlaces(geometry),
   ];
-  const letterPlaces = placeLabels(letters, { boxes, lines, arrows: stretches });
+  const letterPlaces = placeLabels(letters, { boxes, lines, arrows: segments });
   // At the end of a round, thick arrowheads from all directions meet in one point.
-  const heads = stretches.map(({ to }, i) =>
+  const heads = segments.map(({ to }, i) =>
     arrows[i]!.to.side === 'end'
       ? { at: to, width: 10 * dot, height: 8 * dot }
       : { at: to, width: 3 * dot, height: 4 * dot },
@@ -67,10 +67,10 @@ export function arrowLabels(geometry: Geometry): readonly Item[] {
       : [],
   );
   const taken = [...boxes, ...letterPlaces, ...heads, ...crashes];
-  const marked = stretches.filter(
+  const marked = segments.filter(
     (_, i) => violation && (arrows[i]!.emphasis !== 'muted' || isOnPath(arrows[i]!)),
   );
-  const namePlaces = placeLabels(names, { boxes: taken, lines, arrows: stretches, marked });
+  const namePlaces = placeLabels(names, { boxes: taken, lines, arrows: segments, marked });
   return [
     ...letters.flatMap((it, i) => labelItems(it, letterPlaces[i]!, small)),
     ...names.flatMap((it, i) => labelItems(it, namePlaces[i]!, small)),
@@ -156,7 +156,7 @@ const TOWARDS_SENDER = Array.from({ length: 17 }, (_, i) => 1 - 0.05 * i);
 const MAX_HIDDEN = 0.25;
 
 /** The penalties for covering a box or another label, a process line, and another arrow. */
-const [BOX, LINE, ARROW] = [100, 10, 1];
+const [BOX_COST, LINE_COST, ARROW_COST] = [100, 10, 1];
 
 /**
  * Places each label on or next to its arrow, where it covers as little as possible. Ties go to the
@@ -175,14 +175,14 @@ export function placeLabels(
   return labels.map((label) => {
     const others = (label.frame ? marked : arrows).filter((arrow) => arrow !== label.arrow);
     const costOf = (place: CentredBox): number =>
-      BOX * taken.filter((other) => overlap(place, other)).length +
-      LINE * lines.filter((y) => Math.abs(y - place.at.y) <= place.height / 2).length +
-      ARROW * others.filter((arrow) => isCrossed(place, arrow)).length +
-      ARROW * Number(marked.length > 0 && isNextToLabel(place));
-    let [best, least] = [undefined as CentredBox | undefined, Number.POSITIVE_INFINITY];
+      BOX_COST * taken.filter((other) => overlap(place, other)).length +
+      LINE_COST * lines.filter((y) => Math.abs(y - place.at.y) <= place.height / 2).length +
+      ARROW_COST * others.filter((arrow) => isCrossed(place, arrow)).length +
+      ARROW_COST * Number(marked.length > 0 && isNextToLabel(place));
+    let [best, bestCost] = [undefined as CentredBox | undefined, Number.POSITIVE_INFINITY];
     for (const place of candidatesFor(label)) {
       const cost = costOf(place);
-      if (cost < least) [best, least] = [place, cost];
+      if (cost < bestCost) [best, bestCost] = [place, cost];
       if (cost === 0) break;
     }
     taken.push(best!);
@@ -198,22 +198,24 @@ function* candidatesFor({ arrow, width, height, near, frame }: Label): Generator
   const { from, to } = arrow;
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
-  const beside = (Math.abs(dy) * width + Math.abs(dx) * height) / length / 2 + 2;
-  const placeAt = (part: number, side: number): CentredBox => {
-    const x = from.x + dx * part + (side * beside * dy) / length;
-    const y = from.y + dy * part - (side * beside * dx) / length;
+  const clearance = (Math.abs(dy) * width + Math.abs(dx) * height) / length / 2 + 2;
+  const placeAt = (fraction: number, side: number): CentredBox => {
+    const x = from.x + dx * fraction + (side * clearance * dy) / length;
+    const y = from.y + dy * fraction - (side * clearance * dx) / length;
     return { at: { x, y }, width, height };
   };
   // A framed label leaves the arrowhead visible.
-  const last = Math.max(0.5, 1 - (width / 2 + 1.5 * height) / length);
-  if (frame) return yield* TOWARDS_SENDER.map((part) => placeAt(part * last, 0));
-  const hidden = Math.min(width / Math.abs(dx), height / Math.abs(dy));
-  const isLong = Math.max(hidden, height / length) <= MAX_HIDDEN;
-  const parts = near === undefined ? LABEL_FRACTIONS : fractionsFrom(near, width / length);
-  if (isLong || near !== undefined) yield* parts.map((part) => placeAt(part, 0));
+  const maxFraction = Math.max(0.5, 1 - (width / 2 + 1.5 * height) / length);
+  if (frame) return yield* TOWARDS_SENDER.map((fraction) => placeAt(fraction * maxFraction, 0));
+  const coveredFraction = Math.min(width / Math.abs(dx), height / Math.abs(dy));
+  const isLong = Math.max(coveredFraction, height / length) <= MAX_HIDDEN;
+  const fractions = near === undefined ? LABEL_FRACTIONS : fractionsFrom(near, width / length);
+  if (isLong || near !== undefined) yield* fractions.map((fraction) => placeAt(fraction, 0));
   if (near !== undefined) return;
   const sides = isLong ? [0.5, -0.5, 1, -1] : [1, -1];
-  const places = LABEL_FRACTIONS.flatMap((part) => sides.map((side) => placeAt(part, side)));
+  const places = LABEL_FRACTIONS.flatMap((fraction) =>
+    sides.map((side) => placeAt(fraction, side)),
+  );
   yield* places.filter(({ at }) => (at.y - from.y) * (at.y - to.y) <= 0);
   const offsetY = Math.sign(dy) * (height / 2 + 3);
   yield { at: { x: from.x, y: from.y - offsetY }, width, height };
@@ -221,8 +223,8 @@ function* candidatesFor({ arrow, width, height, near, frame }: Label): Generator
 
 /** Positions from one end of an arrow to the other, in steps of half a label. */
 function fractionsFrom(end: 'from' | 'to', width: number): readonly number[] {
-  const parts = Array.from({ length: Math.ceil(2 / width) }, (_, i) => (i * width) / 2);
-  return end === 'from' ? parts : parts.map((part) => 1 - part);
+  const fractions = Array.from({ length: Math.ceil(2 / width) }, (_, i) => (i * width) / 2);
+  return end === 'from' ? fractions : fractions.map((fraction) => 1 - fraction);
 }
 
 /**

@@ -52,21 +52,22 @@ export class Geometry {
     this.isHeaded = hasHeader(diagram, metrics);
     this.#eventWidth = diagram.isTimed ? metrics.pill : metrics.event;
     this.#boxHeight = maxBoxHeight(diagram, metrics);
-    let half = Math.max(Math.min(this.rowHeight / 2, 2 * metrics.small), this.#boxHeight / 2);
+    let rowMargin = Math.max(Math.min(this.rowHeight / 2, 2 * metrics.small), this.#boxHeight / 2);
     for (const it of diagram.isTimed ? diagram.marks : [])
       this.#markWidths.set(
         it.at.column,
         isBoxed(diagram, it) ? boxSize(it, metrics).width : pad / 2,
       );
-    if (diagram.rollbacks) half = Math.max(half, 2.1 * metrics.pill + 0.65 * metrics.small - edge);
+    if (diagram.rollbacks)
+      rowMargin = Math.max(rowMargin, 2.1 * metrics.pill + 0.65 * metrics.small - edge);
     this.namesAbove = diagram.rollbacks && hasNamesAbove(diagram) ? 1.2 * metrics.small : 0;
-    this.#top = (this.isHeaded ? metrics.header : edge) + half + this.namesAbove;
-    this.height = this.#top + (rows.length - 1) * this.rowHeight + half + edge;
+    this.#top = (this.isHeaded ? metrics.header : edge) + rowMargin + this.namesAbove;
+    this.height = this.#top + (rows.length - 1) * this.rowHeight + rowMargin + edge;
     this.valueWidth = valueWidthOf(diagram, metrics);
     this.start = edge + nameWidthOf(diagram, metrics) + this.valueWidth;
     this.#losses = lossesOf(diagram);
-    this.edges = this.#edgesFrom(this.start + pad / 2 + this.#roomAt('from'));
-    this.end = this.edges.at(-1)! + this.#roomAt('to') + pad + this.#lastTextWidth();
+    this.edges = this.#edgesFrom(this.start + pad / 2 + this.#letterSpaceAt('from'));
+    this.end = this.edges.at(-1)! + this.#letterSpaceAt('to') + pad + this.#lastTextWidth();
     const symbolWidth = rows.some((row) => row.sign) ? 4 * metrics.cross : 0;
     this.width = this.end + Math.max(symbolWidth, metrics.tail) + edge;
   }
@@ -80,7 +81,7 @@ export class Geometry {
   get key(): string {
     const { font } = this.metrics;
     const rows = this.diagram.rows.length;
-    const edges = this.edges.map((x, column) => `${x}+${this.#lead(column)}`);
+    const edges = this.edges.map((x, column) => `${x}+${this.#spaceBeforeEvent(column)}`);
     return [font, rows, this.rowHeight, this.#top, this.start, this.end, ...edges].join(' ');
   }
 
@@ -89,19 +90,19 @@ export class Geometry {
     const { event } = this.metrics;
     const inTransit = this.#inTransit();
     // A diagram that was stretched to this width must fit despite rounding errors.
-    const free = width - this.margin + 0.01;
-    const isCut = this.edges.at(-1)! - this.edges[0]! > free && inTransit.some((it) => it > 0);
-    const room = isCut ? free - event : free;
-    if (!this.diagram.isTimed) return panels(this.edges, inTransit, room);
+    const available = width - this.margin + 0.01;
+    const isCut = this.edges.at(-1)! - this.edges[0]! > available && inTransit.some((it) => it > 0);
+    const columnsWidth = isCut ? available - event : available;
+    if (!this.diagram.isTimed) return panels(this.edges, inTransit, columnsWidth);
     // A box stays in the same panel as the message that causes it.
     const costs = inTransit.map(
       (count, i) => count + (this.#markWidths.has(i) ? inTransit.length : 0),
     );
-    return panels(this.edges, costs, room);
+    return panels(this.edges, costs, columnsWidth);
   }
 
   /** Space at a panel edge for the letters of the messages that are clipped there. */
-  #roomAt(end: 'from' | 'to'): number {
+  #letterSpaceAt(end: 'from' | 'to'): number {
     const isCut = this.diagram.arrows.some(({ cut }) => cut === end);
     return isCut ? this.metrics.event / 2 : 0;
   }
@@ -129,7 +130,7 @@ export class Geometry {
     const places = {
       left: this.start + pad / 2,
       start: left + 2 * dot,
-      middle: left + this.#lead(column) + this.#eventWidth / 2,
+      middle: left + this.#spaceBeforeEvent(column) + this.#eventWidth / 2,
       end: right - 2 * dot,
       right: this.end - pad,
     };
@@ -147,8 +148,9 @@ export class Geometry {
 
   point(spot: Spot): Point {
     // A message that is clipped between two rows stays clear of their boxes.
-    const share = spot.row % 1;
-    const inset = share && this.#boxHeight ? (1 - 2 * share) * (this.#boxHeight / 2) : 0;
+    const rowFraction = spot.row % 1;
+    const inset =
+      rowFraction && this.#boxHeight ? (1 - 2 * rowFraction) * (this.#boxHeight / 2) : 0;
     return { x: this.x(spot), y: this.y(spot.row) + inset };
   }
 
@@ -167,23 +169,24 @@ export class Geometry {
    */
   #lossX(to: Spot): number {
     if (this.diagram.isTimed) return this.x(to);
-    if (to.side === 'middle') return this.edges[to.column]! + 0.65 * this.#lead(to.column);
+    if (to.side === 'middle')
+      return this.edges[to.column]! + 0.65 * this.#spaceBeforeEvent(to.column);
     const { cross } = this.metrics;
     const end = this.x(to);
     const width = end - this.x({ ...to, side: 'start' });
-    const clear = Math.min(0.22, (1.8 * cross) / this.rowHeight) * width;
-    return end - Math.max(2.8 * cross, clear);
+    const clearance = Math.min(0.22, (1.8 * cross) / this.rowHeight) * width;
+    return end - Math.max(2.8 * cross, clearance);
   }
 
   /** The space before a column's events, for a box or for the ends of lost messages. */
-  #lead(column: number): number {
+  #spaceBeforeEvent(column: number): number {
     if (this.diagram.isTimed) return this.#markWidths.get(column) ?? 0;
     return this.#losses[column]?.size ? 4 * this.metrics.cross : 0;
   }
 
   /** A crash is drawn after the last messages that the process sends. */
   crash(at: Spot): Point {
-    if (this.diagram.isTimed) return moved(this.point(at), -this.#lead(at.column) / 2);
+    if (this.diagram.isTimed) return moved(this.point(at), -this.#spaceBeforeEvent(at.column) / 2);
     const width = this.endOf(at.column) - this.edges[at.column]!;
     return moved(this.point(at), this.metrics.pad + (at.side === 'start' ? width / 10 : 0));
   }
@@ -223,9 +226,9 @@ export class Geometry {
     if (!this.#isFramed(mark))
       return { at: { x: x + width / 2 - dot, y }, width, height: 2 * pill };
     // A frame would hide the arrowheads, so it starts after them. Other decisions line up with it.
-    const room = Math.max(dot, Math.min(pill, 0.9 * this.rowHeight - 2 * pill));
-    const frame = mark.isWrong ? room : 0;
-    const at = { x: x + (width + room + dot) / 2, y };
+    const frameSpace = Math.max(dot, Math.min(pill, 0.9 * this.rowHeight - 2 * pill));
+    const frame = mark.isWrong ? frameSpace : 0;
+    const at = { x: x + (width + frameSpace + dot) / 2, y };
     return { at, width: width + frame, height: 2 * pill + frame };
   }
 
@@ -243,22 +246,23 @@ export class Geometry {
   /** In a run without rounds, a process's next event is drawn to the right of its last decision. */
   #edgesFrom(start: number): readonly number[] {
     const { columns, rows, arrows, marks } = this.diagram;
-    const busy = columns.map((): Set<number> => new Set());
+    const rowsWithEvent = columns.map((): Set<number> => new Set());
     const spots = [...arrows.flatMap(({ from, to }) => [from, to]), ...marks.map(({ at }) => at)];
-    for (const { row, column, side } of spots) if (side === 'middle') busy[column]?.add(row);
+    for (const { row, column, side } of spots)
+      if (side === 'middle') rowsWithEvent[column]?.add(row);
     const decided = marks.filter(
       ({ kind, at }) => kind === 'decide' && at.side === 'middle' && !this.diagram.isTimed,
     );
     const decisions = groupBy(decided, ({ at }) => at.column);
-    const free = rows.map(() => Number.NEGATIVE_INFINITY);
+    const decisionEnds = rows.map(() => Number.NEGATIVE_INFINITY);
     const edges = [start];
     for (const [i, column] of columns.entries()) {
       const overhang = (row: number) => (this.#losses[i]!.has(row) ? this.metrics.event / 2 : 0);
-      const limits = [...busy[i]!].map((row) => free[row]! + overhang(row));
+      const limits = [...rowsWithEvent[i]!].map((row) => decisionEnds[row]! + overhang(row));
       edges[i] = Math.max(edges[i]!, ...limits);
-      const left = edges[i] + this.#lead(i);
+      const left = edges[i] + this.#spaceBeforeEvent(i);
       for (const mark of decisions.get(i) ?? [])
-        free[mark.at.row] = left + this.#decisionWidth(mark);
+        decisionEnds[mark.at.row] = left + this.#decisionWidth(mark);
       edges.push(left + this.#widthOf(column));
     }
     return edges;
@@ -268,11 +272,11 @@ export class Geometry {
     const { gap, roundSlope, roundMin, roundMax } = this.metrics;
     if (column.kind === 'gap') return gap;
     if (column.kind === 'event') return this.#eventWidth;
-    const slope = roundSlope * (this.diagram.rows.length - 1) * this.rowHeight;
+    const widthForSlope = roundSlope * (this.diagram.rows.length - 1) * this.rowHeight;
     // Arrows that cross need room for their labels on both sides of the crossing.
     const labels = this.diagram.arrows.map(({ label = '' }) => measure(label, this.metrics.small));
     const widest = labels.reduce((max, it) => Math.max(max, it), 0);
-    return Math.min(roundMax, Math.max(roundMin, slope, 7 * widest));
+    return Math.min(roundMax, Math.max(roundMin, widthForSlope, 7 * widest));
   }
 
   /** Space for decisions and checkpoint names at the very end of the lines. */
@@ -337,8 +341,8 @@ export function stretched(
   const width = (room.width - margin - gaps * base.gap) / Math.max(1, columns.length - gaps);
   const height = room.height - (isHeaded ? base.header : base.edge) - base.edge;
   // Tall rows need less than half their height above the first line and below the last.
-  const high = (height - 4 * base.small) / Math.max(1, rows.length - 1);
-  const row = clamp(Math.max(height / rows.length, high), limits.row);
+  const tallRowHeight = (height - 4 * base.small) / Math.max(1, rows.length - 1);
+  const row = clamp(Math.max(height / rows.length, tallRowHeight), limits.row);
   const column = clamp(width, limits.column);
   return {
     ...base,

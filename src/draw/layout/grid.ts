@@ -57,7 +57,7 @@ function isSynchronous(run: Run): boolean {
 function eventGrid(run: Run): Grid {
   const table = causalColumns(run);
   return {
-    columns: Array.from({ length: eventWidth(run, table) }, () => ({ kind: 'event' })),
+    columns: Array.from({ length: columnCount(run, table) }, () => ({ kind: 'event' })),
     spotOf: (process, index) => {
       const column = table[process]?.[index] ?? -1;
       return column < 0 ? undefined : middle(process, column);
@@ -67,7 +67,7 @@ function eventGrid(run: Run): Grid {
 }
 
 /** A message needs a column to arrive in, even if it is not received. */
-function eventWidth(run: Run, table: readonly (readonly number[])[]): number {
+function columnCount(run: Run, table: readonly (readonly number[])[]): number {
   let width = 0;
   for (const [process, log] of run.events.entries())
     for (const [index, event] of log.entries())
@@ -84,10 +84,10 @@ type Moment = { readonly time: number } & (
 /** One column for each event and each loss, in order of time. A broadcast takes one column. */
 function timedGrid(run: Run): Grid {
   const table = run.events.map((): number[] => []);
-  const ends = new Map<number, number>();
+  const endColumns = new Map<number, number>();
   let last = -1;
   for (const moment of momentsOf(run)) {
-    if ('message' in moment) ends.set(moment.message, ++last);
+    if ('message' in moment) endColumns.set(moment.message, ++last);
     else {
       const { event, process, index } = moment;
       const isShared = sharesColumn(run, run.events[process]![index - 1], event);
@@ -101,7 +101,7 @@ function timedGrid(run: Run): Grid {
       const column = table[process]?.[index];
       return column === undefined ? undefined : middle(process, column);
     },
-    targetOf: (message) => middle(run.messages[message]!.to, ends.get(message)!),
+    targetOf: (message) => middle(run.messages[message]!.to, endColumns.get(message)!),
   };
 }
 

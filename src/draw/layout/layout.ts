@@ -58,16 +58,23 @@ function continuation({ diagram, metrics, width }: Geometry): Block {
   return { width, height: 1.2 * small, items };
 }
 
-export function panelsOf(whole: Diagram, metrics: Metrics, width: number): readonly Geometry[] {
-  const diagram = drawnPart(whole);
-  const measures = squeezed(diagram, withTallerRows(diagram, metrics), width);
-  const geometry = new Geometry(diagram, measures);
+export function panelsOf(
+  fullDiagram: Diagram,
+  metrics: Metrics,
+  width: number,
+): readonly Geometry[] {
+  const diagram = drawnPart(fullDiagram);
+  const fittedMetrics = withFittedColumns(diagram, withTallerRows(diagram, metrics), width);
+  const geometry = new Geometry(diagram, fittedMetrics);
   const panels = geometry.panels(width);
   if (panels.length === 1) return [geometry];
   const lettered = withLetters(diagram, panels);
   return panels.map(([from, to]) => {
     const part = slice(lettered, from, to);
-    return new Geometry(part, part.isTimed ? withRoomForLetters(part, measures) : measures);
+    return new Geometry(
+      part,
+      part.isTimed ? withRoomForLetters(part, fittedMetrics) : fittedMetrics,
+    );
   });
 }
 
@@ -92,8 +99,8 @@ function withRoomForLetters(panel: Diagram, metrics: Metrics): Metrics {
 function withTallerRows(diagram: Diagram, metrics: Metrics): Metrics {
   const { flat, pill } = metrics;
   const factor = diagram.arrows.some(isFlat) ? flat : diagram.rollbacks ? (1 + flat) / 2 : 1;
-  const least = diagram.isTimed ? maxBoxHeight(diagram, metrics) + 2 * pill : 0;
-  const higher = (row: number): number => Math.max(least, factor * row);
+  const minHeight = diagram.isTimed ? maxBoxHeight(diagram, metrics) + 2 * pill : 0;
+  const higher = (row: number): number => Math.max(minHeight, factor * row);
   return { ...metrics, row: higher(metrics.row), crowdedRow: higher(metrics.crowdedRow) };
 }
 
@@ -110,31 +117,33 @@ const COUNTEREXAMPLE = { width: 14, slope: 2 };
 function withFittedRounds(diagram: Diagram, usual: Metrics, width: number): Metrics {
   const metrics = { ...usual, row: 1.2 * usual.row };
   const { margin, width: natural } = new Geometry(diagram, metrics);
-  const share = (whole: number): number => (whole - margin) / diagram.columns.length;
-  const roomy = Math.min(
-    share(COUNTEREXAMPLE.width * metrics.row),
+  const perRound = (totalWidth: number): number => (totalWidth - margin) / diagram.columns.length;
+  const preferred = Math.min(
+    perRound(COUNTEREXAMPLE.width * metrics.row),
     COUNTEREXAMPLE.slope * diagram.rows.length * metrics.row,
   );
-  const round = Math.min(share(width), Math.max(share(natural), roomy));
-  const least = diagram.arrows.reduce(
+  const roundWidth = Math.min(perRound(width), Math.max(perRound(natural), preferred));
+  const minWidth = diagram.arrows.reduce(
     (max, { label = '' }) => Math.max(max, measure(label, metrics.small) + 6 * metrics.pill),
     0.6 * metrics.roundMin,
   );
-  return round >= least ? { ...metrics, roundMin: round, roundMax: round } : metrics;
+  return roundWidth >= minWidth
+    ? { ...metrics, roundMin: roundWidth, roundMax: roundWidth }
+    : metrics;
 }
 
 /** Narrows the columns of a rollback if it then fits in one panel, and its labels still fit. */
-function squeezed(diagram: Diagram, metrics: Metrics, width: number): Metrics {
+function withFittedColumns(diagram: Diagram, metrics: Metrics, width: number): Metrics {
   if (diagram.violation) return withFittedRounds(diagram, metrics, width);
   if (diagram.rollbacks === undefined) return metrics;
   const excess = new Geometry(diagram, metrics).width - width;
   const event = metrics.event - excess / diagram.columns.length;
   const labels = [...diagram.arrows.map((it) => it.label), ...diagram.marks.map((it) => it.text)];
-  const least = Math.max(
+  const minWidth = Math.max(
     1.3 * metrics.pill,
     ...labels.map((it = '') => measure(it, metrics.small)),
   );
-  return excess > 0 && event >= least ? { ...metrics, event } : metrics;
+  return excess > 0 && event >= minWidth ? { ...metrics, event } : metrics;
 }
 
 /**
@@ -148,10 +157,12 @@ export function drawnPart(diagram: Diagram): Diagram {
   // A counterexample without arrows would suggest that the algorithm sends nothing.
   const arrows = violation && seen.length === 0 ? diagram.arrows : seen;
   const isTampered = violation !== undefined && arrows.some((it) => it.tampered);
-  const isTold = (it: Arrow) => violation && it.label && rows[it.from.row]?.isByzantine;
+  const isByzantineLabel = (it: Arrow) => violation && it.label && rows[it.from.row]?.isByzantine;
   const isFaded = arrows.some(isChangedMessage) || hasHalo(diagram) || isTampered;
   const faded = (it: Arrow): Arrow =>
-    it.emphasis === 'plain' && !it.tampered && !isTold(it) ? { ...it, emphasis: 'muted' } : it;
+    it.emphasis === 'plain' && !it.tampered && !isByzantineLabel(it)
+      ? { ...it, emphasis: 'muted' }
+      : it;
   return {
     ...diagram,
     arrows: isFaded ? arrows.map(faded) : arrows,
@@ -186,9 +197,9 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
     draw: (geometry: Geometry, part: T, index: number) => readonly Item[],
     keyOf: (part: T) => string = JSON.stringify,
   ): Item => {
-    const whole = cache ? `${key} ${name} ${parts.map(keyOf)}` : '';
-    const items = cache?.get(whole) ?? parts.map((part, i) => group(draw(geometry, part, i)));
-    cache?.set(whole, items);
+    const cacheKey = cache ? `${key} ${name} ${parts.map(keyOf)}` : '';
+    const items = cache?.get(cacheKey) ?? parts.map((part, i) => group(draw(geometry, part, i)));
+    cache?.set(cacheKey, items);
     return group(items);
   };
   const { rows, columns, marks } = diagram;
@@ -197,21 +208,21 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
     if (!it.hidden && !isChangedMessage(it)) sent[it.from.column]!.push(it);
   const changedArrows = diagram.arrows.filter((it) => !it.hidden && isChangedMessage(it));
   const lost = diagram.arrows.filter((it) => !it.hidden && it.fate === 'lost' && it.cut !== 'to');
-  const stops = [...groupBy(onePerBar(lost), ({ to }) => to.column).values()];
+  const barsByColumn = [...groupBy(onePerBar(lost), ({ to }) => to.column).values()];
   const [name, draw] = isCrowded(diagram) ? ['crowd', messageInCrowd] : ['arrows', message];
   const items = [
     group(rows.flatMap((row, y) => band(geometry, row, y))),
     layer('columns', columns, heading),
     ...valueHeadings(geometry),
-    ...sent.map((arrows) => layer(name, arrows.sort(byWeight), draw, arrowKey)),
+    ...sent.map((arrows) => layer(name, arrows.sort(prominentLast), draw, arrowKey)),
     layer('lines', rows, lifeline, (it) => JSON.stringify({ ...it, value: 0, changed: 0 })),
     layer('news', changedArrows, message, arrowKey),
     ...recoveryLine(geometry),
     ...rollbackArrows(geometry),
     layer('marks', marks, mark),
     group(arrowLabels(geometry)),
-    ...stops.map((ends) => layer('bars', ends, stopItems, barKey)),
-    layer('starts', rows, start, (it) => JSON.stringify({ ...it, crash: 0 })),
+    ...barsByColumn.map((ends) => layer('bars', ends, barItems, barKey)),
+    layer('starts', rows, rowLabels, (it) => JSON.stringify({ ...it, crash: 0 })),
   ];
   return { width, height, items };
 }
@@ -233,7 +244,7 @@ function arrowKey(arrow: Arrow): string {
   return ends + fate + tampered + control + shownEmphasis(arrow) + cut + reach;
 }
 
-function byWeight(a: Arrow, b: Arrow): number {
+function prominentLast(a: Arrow, b: Arrow): number {
   const weight = (it: Arrow) =>
     Number(it.emphasis === 'lit' || it.tampered === 'forged' || it.fate === 'lost');
   return weight(a) - weight(b);
@@ -257,14 +268,15 @@ function heading(geometry: Geometry, column: Column, i: number): readonly Item[]
   if (column.kind === 'event') return [];
   const { edges, metrics, isHeaded, height } = geometry;
   const { small, header, edge } = metrics;
-  const [x, room] = [edges[i]!, edges[i + 1]! - edges[i]!];
+  const [x, columnWidth] = [edges[i]!, edges[i + 1]! - edges[i]!];
   const number = column.kind === 'gap' ? '⋯' : `${column.round}`;
   const full = `${geometry.diagram.roundWord ?? 'round'} ${number}`;
   const margin = hasValueHeadings(geometry.diagram) ? 2 * small : 4;
-  const words = column.kind === 'round' && measure(full, small) < room - margin ? full : number;
+  const words =
+    column.kind === 'round' && measure(full, small) < columnWidth - margin ? full : number;
   return [
     ...(isHeaded
-      ? [text({ x: x + room / 2, y: 0.85 * small }, 'middle', words, small, 'round')]
+      ? [text({ x: x + columnWidth / 2, y: 0.85 * small }, 'middle', words, small, 'round')]
       : []),
     ...(i > 0
       ? [line({ x, y: isHeaded ? header : edge }, { x, y: height - edge }, 'boundary')]
@@ -315,7 +327,7 @@ function barKey(it: Arrow): string {
   return `${it.to.row}${it.to.side}${it.to.column}${shownEmphasis(it)}`;
 }
 
-function stopItems(geometry: Geometry, it: Arrow): readonly Item[] {
+function barItems(geometry: Geometry, it: Arrow): readonly Item[] {
   return [bar(geometry.tip(it), 1.15 * geometry.metrics.cross, shownEmphasis(it))];
 }
 
@@ -325,14 +337,17 @@ function stopItems(geometry: Geometry, it: Arrow): readonly Item[] {
 function lifeline(geometry: Geometry, row: Row, index: number): readonly Item[] {
   const { crash, lit, notices, sign } = row;
   const [{ start, end, metrics }, y] = [geometry, geometry.y(index)];
-  const last = crash === undefined ? end : crash === 'before' ? start : geometry.crash(crash).x;
-  const seen = lit === undefined ? start : lit === 'end' ? last : Math.min(last, geometry.x(lit));
-  const since = notices === undefined ? last : notices === 'before' ? start : geometry.x(notices);
+  const aliveUntil =
+    crash === undefined ? end : crash === 'before' ? start : geometry.crash(crash).x;
+  const litUntil =
+    lit === undefined ? start : lit === 'end' ? aliveUntil : Math.min(aliveUntil, geometry.x(lit));
+  const noticesFrom =
+    notices === undefined ? aliveUntil : notices === 'before' ? start : geometry.x(notices);
   const stretches = [
-    [last, end, 'dead', 'plain'],
-    [seen, last, 'process', lit || row.emphasis === 'muted' ? 'muted' : 'plain'],
-    [start, seen, 'process', 'lit'],
-    [since, last, 'process', 'changed'],
+    [aliveUntil, end, 'dead', 'plain'],
+    [litUntil, aliveUntil, 'process', lit || row.emphasis === 'muted' ? 'muted' : 'plain'],
+    [start, litUntil, 'process', 'lit'],
+    [noticesFrom, aliveUntil, 'process', 'changed'],
   ] as const;
   return [
     ...stretches.flatMap(([from, to, role, emphasis]) =>
@@ -343,7 +358,7 @@ function lifeline(geometry: Geometry, row: Row, index: number): readonly Item[] 
 }
 
 /** The labels to the left of a line: the name, the input and an optional ellipsis. */
-function start(geometry: Geometry, row: Row, y: number): readonly Item[] {
+function rowLabels(geometry: Geometry, row: Row, y: number): readonly Item[] {
   const { valueWidth, metrics, diagram, rowHeight } = geometry;
   const { font, pill, names } = metrics;
   const at = geometry.value(y);
@@ -377,8 +392,8 @@ function mark(geometry: Geometry, it: Mark): readonly Item[] {
   if (kind === 'decide') {
     const place = geometry.decision(it);
     if (it.isWrong) {
-      const inner = place.width - place.height + 2 * pill;
-      return [contradiction(place), ...disc(place.at, words, metrics, emphasis, inner)];
+      const discWidth = place.width - place.height + 2 * pill;
+      return [contradiction(place), ...disc(place.at, words, metrics, emphasis, discWidth)];
     }
     if (it.at.side !== 'middle' || geometry.diagram.violation)
       return disc(place.at, words, metrics, emphasis, place.width);

@@ -89,19 +89,19 @@ export const CHAIN_LEGEND: readonly LegendEntry[] = [
 
 /** The legend entries for the symbols that these diagrams use. */
 export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}): LegendEntry[] {
-  const own: LegendWords = {
+  const customWords: LegendWords = {
     forged: forgedWords(diagrams[0]),
     ...violationText(diagrams[0]),
     ...given,
   };
-  const found = new Set(diagrams.flatMap((it) => [...symbolsIn(drawnPart(it))]));
+  const usedSymbols = new Set(diagrams.flatMap((it) => [...symbolsIn(drawnPart(it))]));
   const viewers = diagrams.flatMap(({ rows }) => rows.filter((it) => it.emphasis === 'lit'));
   const names = [...new Set(viewers.map((it) => it.name ?? `p${it.process}`))].join(', ');
   const entries = Object.entries(SYMBOLS)
-    .filter(([name]) => found.has(name) && own[name] !== '')
+    .filter(([name]) => usedSymbols.has(name) && customWords[name] !== '')
     .map(([name, [words, ...items]]) => ({
-      items: keyOf(name, diagrams, items),
-      words: (own[name] ?? words) + (name === 'seen' ? ` ${names}` : ''),
+      items: adaptedSymbol(name, diagrams, items),
+      words: (customWords[name] ?? words) + (name === 'seen' ? ` ${names}` : ''),
     }));
   const faults = omissionLegend(diagrams).map((words) => ({
     items: words.startsWith(FORGERY_SIGN) ? [box(MIDDLE, 24, 14, 3, 'tint5')] : [],
@@ -130,7 +130,7 @@ function violationText(diagram: Diagram | undefined): LegendWords {
 }
 
 /** Adapts a symbol to the way these diagrams draw it. A change is a line, a ring or both. */
-function keyOf(
+function adaptedSymbol(
   name: string,
   diagrams: readonly Diagram[],
   usual: readonly Item[],
@@ -155,7 +155,7 @@ function symbolsIn(diagram: Diagram): ReadonlySet<string> {
   const isRollback = !hasViewer && (isLit || hasCut) && rows.some((it) => it.emphasis === 'muted');
   const isCause = isRollback && arrows.some((it) => it.changed && it.from.side === 'middle');
   const faded = isRollback ? (rollbacks ? 'rolledBack' : 'undone') : 'unchanged';
-  const others = {
+  const isUsed = {
     input: rows.some((it) => it.value),
     [rollbacks ? 'orphan' : isCause ? 'cause' : 'changed']:
       hasChangedLine(diagram) || hasHalo(diagram),
@@ -176,7 +176,7 @@ function symbolsIn(diagram: Diagram): ReadonlySet<string> {
   return new Set([
     ...arrows.filter((it) => !(rollbacks && it.changed)).map((it) => it.tampered ?? roleOf(it)),
     ...marks.map((it) => it.kind).filter((kind) => kind !== 'decide'),
-    ...Object.keys(others).filter((name) => others[name]),
+    ...Object.keys(isUsed).filter((name) => isUsed[name]),
   ]);
 }
 

@@ -40,14 +40,14 @@ export function overview(
   { width = 900, depth = 10 }: OverviewOptions = {},
 ): Figure {
   const rows = rowsBelow(outline, depth);
-  const isDeeper = (rows.at(-1)?.opened ?? -1) >= 0;
+  const hasDeeperLevels = (rows.at(-1)?.opened ?? -1) >= 0;
   const notes = [
     `${OPENED_NOTE}; widths are not to scale`,
-    ...(isDeeper ? ['deeper levels are not shown'] : []),
+    ...(hasDeeperLevels ? ['deeper levels are not shown'] : []),
   ];
-  const whole: OutlineLevel = { entries: [outline], opened: 0 };
-  const chart = chartOf([whole, ...rows], width - 2 * MARGIN);
-  const collapsed = [whole, ...rows].flatMap(({ entries, opened }, i) =>
+  const topRow: OutlineLevel = { entries: [outline], opened: 0 };
+  const chart = chartOf([topRow, ...rows], width - 2 * MARGIN);
+  const collapsed = [topRow, ...rows].flatMap(({ entries, opened }, i) =>
     entries.filter((_, k) => k !== opened || i === rows.length),
   );
   const roles = new Set(collapsed.map(roleOf));

@@ -16,17 +16,22 @@ export type ColumnRange = readonly [from: number, to: number];
 export function panels(
   edges: readonly number[],
   inTransit: readonly number[],
-  room: number,
+  maxWidth: number,
 ): readonly ColumnRange[] {
   const count = inTransit.length;
-  const ends = latestEnds(edges, room);
-  const needed = Array<number>(count + 1).fill(0);
-  for (let column = count - 1; column >= 0; column--) needed[column] = 1 + needed[ends[column]!]!;
+  const ends = latestEnds(edges, maxWidth);
+  const panelsNeededFrom = Array<number>(count + 1).fill(0);
+  for (let column = count - 1; column >= 0; column--)
+    panelsNeededFrom[column] = 1 + panelsNeededFrom[ends[column]!]!;
   const found: ColumnRange[] = [];
   for (let from = 0, to: number; from < count; from = to) {
     const latest = ends[from]!;
     to = latest;
-    for (let end = latest - 1; end > from && needed[end] === needed[latest]; end--)
+    for (
+      let end = latest - 1;
+      end > from && panelsNeededFrom[end] === panelsNeededFrom[latest];
+      end--
+    )
       if (inTransit[end]! < inTransit[to]!) to = end;
     found.push([from, to]);
   }
@@ -34,12 +39,12 @@ export function panels(
 }
 
 /** For each column, the latest possible end of a panel that starts there. */
-function latestEnds(edges: readonly number[], room: number): readonly number[] {
+function latestEnds(edges: readonly number[], maxWidth: number): readonly number[] {
   const count = edges.length - 1;
   let to = 0;
   return edges.slice(0, count).map((start, from) => {
     to = Math.max(to, from + 1);
-    while (to < count && edges[to + 1]! - start <= room) to++;
+    while (to < count && edges[to + 1]! - start <= maxWidth) to++;
     return to;
   });
 }
@@ -101,14 +106,14 @@ function letterOf(index: number): string {
 function sliceRow(row: Row, from: number, to: number): Row {
   const { crash, lit, value, changed, notices } = row;
   const isFirst = from === 0;
-  const since = (spot: Row['crash']): Row['crash'] =>
+  const sliceOnset = (spot: Row['crash']): Row['crash'] =>
     typeof spot === 'object' ? sliceSpot(spot, from, to, 'before', undefined) : spot;
   return {
     ...row,
     value: isFirst ? value : undefined,
     changed: isFirst && changed,
-    crash: since(crash),
-    notices: since(notices),
+    crash: sliceOnset(crash),
+    notices: sliceOnset(notices),
     lit: lit === undefined || lit === 'end' ? lit : sliceSpot(lit, from, to, undefined, 'end'),
   };
 }

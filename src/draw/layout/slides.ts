@@ -52,46 +52,55 @@ export function stepSlides(
 ): readonly (readonly Figure[])[] {
   const isGrowing = isSingle && steps.length > 1;
   const cells = steps.flatMap((it) => it.cells);
-  const slot = slotWidth(cells, 'full');
-  const half = (room.width - slot) / 2;
-  const isBeside =
+  const relationWidth = slotWidth(cells, 'full');
+  const halfWidth = (room.width - relationWidth) / 2;
+  const isSideBySide =
     cells.length > steps.length &&
-    cells.every(({ diagram }) => panels(diagram, { ...room, width: half }).length === 1);
-  const width = isBeside ? half : room.width;
-  const headingOf = (cell: PictureCell): Block => heading(cell, width, isBeside);
-  const footOf = (cell: PictureCell): Block => decisionBlock(cell.diagram.decision, width, FONT);
-  const words = steps.map((it) => captionBlock(it, room.width, legend));
+    cells.every(({ diagram }) => panels(diagram, { ...room, width: halfWidth }).length === 1);
+  const width = isSideBySide ? halfWidth : room.width;
+  const headingOf = (cell: PictureCell): Block => heading(cell, width, isSideBySide);
+  const decisionOf = (cell: PictureCell): Block =>
+    decisionBlock(cell.diagram.decision, width, FONT);
+  const captions = steps.map((it) => captionBlock(it, room.width, legend));
   // Each part has the same height in every step, so that the diagrams do not move.
-  const [top, bottom] = [maxHeight(cells.map(headingOf)), maxHeight(words) + GAP];
-  const foot = maxHeight(cells.map(footOf));
+  const [headingHeight, captionHeight] = [
+    maxHeight(cells.map(headingOf)),
+    maxHeight(captions) + GAP,
+  ];
+  const decisionHeight = maxHeight(cells.map(decisionOf));
   const rows = Math.max(...cells.map(({ diagram }) => diagram.rows.length));
-  const free = room.height - top - foot;
-  const areWordsApart = SLIDE.header + SLIDE.edge + rows * MIN_ROW_HEIGHT + bottom > free;
-  const height = free - (areWordsApart ? 0 : bottom);
+  const freeHeight = room.height - headingHeight - decisionHeight;
+  const isCaptionSeparate =
+    SLIDE.header + SLIDE.edge + rows * MIN_ROW_HEIGHT + captionHeight > freeHeight;
+  const height = freeHeight - (isCaptionSeparate ? 0 : captionHeight);
   const draw = (cell: PictureCell): readonly Block[] => {
-    const above = { ...headingOf(cell), height: top };
-    const below = foot > 0 ? [{ ...footOf(cell), height: foot }] : [];
+    const above = { ...headingOf(cell), height: headingHeight };
+    const below = decisionHeight > 0 ? [{ ...decisionOf(cell), height: decisionHeight }] : [];
     return panels(cell.diagram, { width, height })
       .slice(isGrowing ? -1 : 0)
       .map((it) => stack([above, layOutPanel(it), ...below], 0, 'centre'));
   };
   // The relation goes between the names, if there are any, where it cannot pass for a row label.
-  const between = (cell: PictureCell, high: number): Block => {
+  const relationColumn = (cell: PictureCell, signHeight: number): Block => {
     const { relation } = cell;
-    const sign = relation ? relationBlock(relation, 'full', slot, 1.2 * top || high) : space(slot);
-    const carried = { ...carryBlock(cell, slot, FONT), height: foot };
-    return stack([{ ...sign, height: high }, carried], 0, 'left');
+    const sign = relation
+      ? relationBlock(relation, 'full', relationWidth, 1.2 * headingHeight || signHeight)
+      : space(relationWidth);
+    const impliesArrow = { ...carryBlock(cell, relationWidth, FONT), height: decisionHeight };
+    return stack([{ ...sign, height: signHeight }, impliesArrow], 0, 'left');
   };
   return steps.map((step, i) => {
     const all = step.cells.flatMap(draw);
-    const sign = isBeside && between(step.cells[1]!, all[1]!.height - foot);
+    const sign = isSideBySide && relationColumn(step.cells[1]!, all[1]!.height - decisionHeight);
     const pages = sign ? [row([all[0]!, sign, all[1]!], 0)] : all;
-    const blocks = areWordsApart
+    const blocks = isCaptionSeparate
       ? [
           ...pages,
-          ...(words[i]!.height > 0 && (!isGrowing || i === steps.length - 1) ? [words[i]!] : []),
+          ...(captions[i]!.height > 0 && (!isGrowing || i === steps.length - 1)
+            ? [captions[i]!]
+            : []),
         ]
-      : pages.map((it) => stack([it, words[i]!], GAP, 'centre'));
+      : pages.map((it) => stack([it, captions[i]!], GAP, 'centre'));
     return blocks.map((it) => ({ ...it, title: step.title, description: '', stroke: 0.9 }));
   });
 }
@@ -115,8 +124,8 @@ function captionBlock(picture: Picture, width: number, legend: SheetOptions['leg
 }
 
 /** If an execution is not next to the previous one, its heading shows the relation. */
-function heading({ name, relation }: PictureCell, width: number, isBeside: boolean): Block {
-  const { sign = '', witness = '' } = relation && !isBeside ? symbolOf(relation) : {};
+function heading({ name, relation }: PictureCell, width: number, isSideBySide: boolean): Block {
+  const { sign = '', witness = '' } = relation && !isSideBySide ? symbolOf(relation) : {};
   const words = `${sign}${witness} ${name ?? ''}`.trim();
   return words ? textBlock(words, width, FONT + 1, 'name') : stack([], 0, 'left');
 }
@@ -128,10 +137,11 @@ function maxHeight(blocks: readonly Block[]): number {
 /** A diagram's panels. For a growing run, they stop at the panel with the latest visible event. */
 function panels(diagram: Diagram, room: Room): readonly Geometry[] {
   const maxLabelLength = Math.max(0, ...diagram.arrows.map(({ label = '' }) => label.length));
-  const least = diagram.columns[0]?.kind === 'event' ? Math.min(40, 8 + 3 * maxLabelLength) : 60;
+  const minColumnWidth =
+    diagram.columns[0]?.kind === 'event' ? Math.min(40, 8 + 3 * maxLabelLength) : 60;
   const metrics = stretched(diagram, SLIDE, room, {
     row: [MIN_ROW_HEIGHT, 72],
-    column: [least, 220],
+    column: [minColumnWidth, 220],
   });
   const all = panelsOf(diagram, metrics, room.width);
   const partsOf = ({ arrows, marks }: Diagram) => [...arrows, ...marks];
@@ -144,10 +154,10 @@ function panels(diagram: Diagram, room: Room): readonly Geometry[] {
 
 /** A chain's lemmas as a list, because bars would leave no room for readable titles. */
 export function outlineSlides(outline: ChainOutline, { width, height }: Room): readonly Figure[] {
-  const [lines, high] = [outlineLines(outline, 5), 1.4 * FONT];
-  const maxLines = Math.floor(height / high) - 1;
+  const [lines, lineHeight] = [outlineLines(outline, 5), 1.4 * FONT];
+  const maxLines = Math.floor(height / lineHeight) - 1;
   const note = text(
-    { x: 0, y: height - high / 2 },
+    { x: 0, y: height - lineHeight / 2 },
     'start',
     `up to 5 levels; ${OPENED_NOTE}`,
     SLIDE.small,
@@ -157,8 +167,14 @@ export function outlineSlides(outline: ChainOutline, { width, height }: Room): r
     const items = lines
       .slice(page * maxLines, (page + 1) * maxLines)
       .flatMap((it, i) => [
-        text({ x: FONT * it.path.length, y: (i + 0.5) * high }, 'start', it.title, FONT, 'name'),
-        text({ x: width, y: (i + 0.5) * high }, 'end', linkCount(it.length), FONT, 'round'),
+        text(
+          { x: FONT * it.path.length, y: (i + 0.5) * lineHeight },
+          'start',
+          it.title,
+          FONT,
+          'name',
+        ),
+        text({ x: width, y: (i + 0.5) * lineHeight }, 'end', linkCount(it.length), FONT, 'round'),
       ]);
     return {
       title: outline.title,

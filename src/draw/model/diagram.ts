@@ -187,9 +187,9 @@ class DiagramBuilder {
   /** The full text of each truncated label. */
   readonly fullTexts: string[] = [];
   /** The highlighted events, or undefined if nothing is highlighted. */
-  readonly #lit: Prefix | undefined;
+  readonly #litCounts: Prefix | undefined;
   readonly #fates: readonly Fate[];
-  readonly #seen: ReadonlySet<number>;
+  readonly #litMessages: ReadonlySet<number>;
   readonly #crashRounds: readonly number[];
 
   constructor(
@@ -198,11 +198,11 @@ class DiagramBuilder {
   ) {
     const { kept, highlight } = options;
     this.grid = grid(run, options.isComplete ? Number.POSITIVE_INFINITY : undefined);
-    this.#lit = kept ?? (highlight === undefined ? undefined : causalPast(run, highlight));
+    this.#litCounts = kept ?? (highlight === undefined ? undefined : causalPast(run, highlight));
     this.#fates = fates(run);
     this.#crashRounds = crashRounds(run);
-    const lit = run.events.flatMap((log, p) => log.slice(0, this.#lit?.[p] ?? 0));
-    this.#seen = new Set(lit.flatMap((it) => (it.kind === 'receive' ? it.message : [])));
+    const lit = run.events.flatMap((log, p) => log.slice(0, this.#litCounts?.[p] ?? 0));
+    this.#litMessages = new Set(lit.flatMap((it) => (it.kind === 'receive' ? it.message : [])));
   }
 
   row(log: readonly Event[], process: number): Row {
@@ -241,7 +241,7 @@ class DiagramBuilder {
   }
 
   #litUntil(process: number, length: number): Row['lit'] {
-    const count = this.#lit?.[process] ?? 0;
+    const count = this.#litCounts?.[process] ?? 0;
     if (count === 0) return undefined;
     return count === length ? 'end' : this.grid.spotOf(process, count - 1);
   }
@@ -283,7 +283,7 @@ class DiagramBuilder {
     const { changes, labels } = this.options;
     const fate = this.#fates[message]!;
     if (fate !== 'received' && this.options.lost === 'hide') return [];
-    const emphasis = this.#emphasis(this.#seen.has(message));
+    const emphasis = this.#emphasis(this.#litMessages.has(message));
     const changed = changes?.messages.has(message) ?? false;
     const isLabelled = labels !== false && label !== undefined && !this.grid.isTimed;
     const text = isLabelled ? this.#truncate(label) : undefined;
@@ -314,7 +314,11 @@ class DiagramBuilder {
     const { kind } = event;
     if (at === undefined || kind === 'init' || kind === 'receive') return [];
     const changed = kind === 'crash' && (this.options.changes?.crashes.has(process) ?? false);
-    const look = { at, emphasis: this.#emphasis(index < (this.#lit?.[process] ?? 0)), changed };
+    const look = {
+      at,
+      emphasis: this.#emphasis(index < (this.#litCounts?.[process] ?? 0)),
+      changed,
+    };
     if (!this.grid.isTimed)
       return kind === 'send' ? [] : [{ kind, text: this.#textOf(event), ...look }];
     // Events that share a column get one mark, which the last of them names.
@@ -348,7 +352,7 @@ class DiagramBuilder {
   }
 
   #emphasis(isLit: boolean): Emphasis {
-    if (this.#lit === undefined) return 'plain';
+    if (this.#litCounts === undefined) return 'plain';
     return isLit ? 'lit' : 'muted';
   }
 }

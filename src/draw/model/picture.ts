@@ -54,7 +54,7 @@ export interface PictureOptions
 /** A picture of a single run. */
 export function single(shown: DrawnRun, options: PictureOptions = {}): Picture {
   const { run, name, blank, isSigned } = shown;
-  const drawn = styled(diagram(run, { ...options, blank }), [run], options);
+  const drawn = withChosenMessages(diagram(run, { ...options, blank }), [run], options);
   const cell = { diagram: isSigned ? { ...drawn, isSigned } : drawn, name, relation: undefined };
   return picture(name ?? 'A run', describe(run, shown), [cell], undefined, options);
 }
@@ -82,13 +82,13 @@ export function link(
   };
   const draw = ({ run, blank }: DrawnRun, other: DrawnRun): Diagram => {
     const changed = options.marks === false ? undefined : changes(run, other.run);
-    const whole = diagram(run, {
+    const unfiltered = diagram(run, {
       highlight: relation.witness,
       ...options,
       blank,
       changes: changed,
     });
-    const drawn = styled(whole, [run, other.run], options);
+    const drawn = withChosenMessages(unfiltered, [run, other.run], options);
     if (blank || changed === undefined) return drawn;
     return { ...drawn, rows: drawn.rows.map((row) => ({ ...row, sign: signAt(row.process) })) };
   };
@@ -104,7 +104,11 @@ export function link(
 }
 
 /** Keeps only the messages of the processes silenced in `runs`, if the options ask for that. */
-function styled(drawn: Diagram, runs: readonly Run[], { messages }: PictureOptions): Diagram {
+function withChosenMessages(
+  drawn: Diagram,
+  runs: readonly Run[],
+  { messages }: PictureOptions,
+): Diagram {
   if (messages !== 'silenced') return drawn;
   return sentBy(
     drawn,
@@ -156,8 +160,8 @@ export function stripCell(
 ): PictureCell {
   const isMarked = options.marks !== false && !blank && !before?.blank;
   const changed = isMarked && before ? changes(run, before.run) : undefined;
-  const whole = diagram(run, { ...options, blank, changes: changed });
-  const drawn = styled(whole, [run, (before ?? after)?.run ?? run], options);
+  const unfiltered = diagram(run, { ...options, blank, changes: changed });
+  const drawn = withChosenMessages(unfiltered, [run, (before ?? after)?.run ?? run], options);
   return { diagram: decision ? { ...drawn, decision } : drawn, name, relation };
 }
 
@@ -193,8 +197,8 @@ export function picture(
 ): Picture {
   const isCommon = (note: string): boolean =>
     cells.every(({ diagram }) => diagram.notes.includes(note));
-  const notes = cells.flatMap(({ diagram: { notes: own }, name }) =>
-    own.map((note) => (isCommon(note) || !name ? note : `${name}: ${note}`)),
+  const notes = cells.flatMap(({ diagram: { notes: cellNotes }, name }) =>
+    cellNotes.map((note) => (isCommon(note) || !name ? note : `${name}: ${note}`)),
   );
   const style = messages === 'silenced' ? [SILENCED_NOTE] : [];
   const all = [...new Set([...remarks, ...style, ...notes])];

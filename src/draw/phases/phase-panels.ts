@@ -25,16 +25,16 @@ const [NAME_FONT, HEADER] = [17, 28];
  */
 export function splitColumns(grid: PhaseGrid, width: number): readonly PanelColumns[] {
   const cuts = cutCosts(grid);
-  const room = Math.max(1, width - namesWidth(grid.diagram));
+  const maxWidth = Math.max(1, width - namesWidth(grid.diagram));
   const best = [{ cost: 0, first: 0 }];
   for (let end = 1; end <= grid.columns.length; end++) {
     best[end] = { cost: Number.POSITIVE_INFINITY, first: 0 };
     for (let first = end - 1; first >= 0; first--) {
       const [left, right] = edgesOf(grid, { first, end });
-      if (right - left > room && first < end - 1) break;
-      const own = 100 + 4 * ((right - left) / room) ** 2 + cuts[end - 1]!;
-      if (best[first]!.cost + own < best[end]!.cost)
-        best[end] = { cost: best[first]!.cost + own, first };
+      if (right - left > maxWidth && first < end - 1) break;
+      const panelCost = 100 + 4 * ((right - left) / maxWidth) ** 2 + cuts[end - 1]!;
+      if (best[first]!.cost + panelCost < best[end]!.cost)
+        best[end] = { cost: best[first]!.cost + panelCost, first };
     }
   }
   const panels: PanelColumns[] = [];
@@ -50,7 +50,7 @@ export function splitColumns(grid: PhaseGrid, width: number): readonly PanelColu
 export function phasePanel(grid: PhaseGrid, columns: PanelColumns, until = columns.end): Block {
   const { diagram } = grid;
   const [left, right] = edgesOf(grid, columns);
-  const names = namesWidth(diagram);
+  const nameWidth = namesWidth(diagram);
   const steps = diagram.steps.filter(({ column }) => column >= columns.first && column < until);
   const headings = phaseHeadings(grid, columns);
   const top = headings.length > 0 ? HEADER : 0;
@@ -64,7 +64,7 @@ export function phasePanel(grid: PhaseGrid, columns: PanelColumns, until = colum
   });
   const items = [
     ...diagram.lanes.flatMap((name, lane) => [
-      text({ x: left - names, y: grid.y(lane) }, 'start', name, NAME_FONT, 'process'),
+      text({ x: left - nameWidth, y: grid.y(lane) }, 'start', name, NAME_FONT, 'process'),
       ...laneItems(grid, lane, [left, right], until),
     ]),
     ...headings,
@@ -72,9 +72,9 @@ export function phasePanel(grid: PhaseGrid, columns: PanelColumns, until = colum
     ...arrows,
   ];
   return {
-    width: names + right - left,
+    width: nameWidth + right - left,
     height: top + grid.height,
-    items: [group(items, { x: names - left, y: top })],
+    items: [group(items, { x: nameWidth - left, y: top })],
   };
 }
 
@@ -174,9 +174,10 @@ function messageItems(
       ? [line(path[0]!, tip, 'lost'), bar(tip, 6)]
       : [arrow(path[0]!, tip, 'muted', 'more')];
   }
-  const isIdle = steps[message.to]!.kind === 'arrival';
-  const role = message.isMarked || isIdle ? 'message' : ballotRole(steps[message.from]!.ballot);
-  const emphasis = message.isMarked ? 'changed' : isIdle ? 'muted' : 'plain';
+  const causesNoStep = steps[message.to]!.kind === 'arrival';
+  const role =
+    message.isMarked || causesNoStep ? 'message' : ballotRole(steps[message.from]!.ballot);
+  const emphasis = message.isMarked ? 'changed' : causesNoStep ? 'muted' : 'plain';
   return points
     .slice(1)
     .map((to, i) => ({ ...line(points[i]!, to, role, emphasis), head: to === tip }));

@@ -18,7 +18,7 @@ export interface Lanes {
 }
 
 /** The width of a gap, and the minimum width of a round. */
-const [GAP, NARROWEST] = [7, 8];
+const [GAP, MIN_ROUND_WIDTH] = [7, 8];
 
 /**
  * Lanes for a diagram with rounds. `step` is the distance between adjacent lanes, which grows to
@@ -43,7 +43,7 @@ export function roundLanes(
       lanes.set(`${row} ${i}`, start + 2 + used);
       used += Math.max(step, (widths.get(`${row} ${i}`) ?? 0) + 2);
     }
-    const width = column.kind === 'gap' ? GAP : Math.max(NARROWEST, used + 4);
+    const width = column.kind === 'gap' ? GAP : Math.max(MIN_ROUND_WIDTH, used + 4);
     edges.push(start + width + endWidth(diagram, i));
   }
   return {
@@ -112,11 +112,11 @@ export function timedLanes(diagram: Diagram, toGlyphs: (text: string) => string)
   const boxes = diagram.marks.filter((mark) => isBoxed(diagram, mark));
   const widths = new Map(boxes.map((it) => [it.at.column, textBox(it, toGlyphs).width]));
   const direct = diagram.arrows.filter((it) => it.to.column === it.from.column + 1);
-  const joined = new Set(direct.map(({ to }) => to.column));
+  const sharedLaneColumns = new Set(direct.map(({ to }) => to.column));
   const [x, breaks] = [[] as number[], [0]];
   let last = 0;
   for (const column of diagram.columns.keys()) {
-    if (!joined.has(column)) {
+    if (!sharedLaneColumns.has(column)) {
       if (last > 0) breaks.push(last + 1);
       last += 2 + (widths.get(column) ?? 0);
     }
@@ -154,31 +154,31 @@ function labelWidths({ arrows, marks }: Diagram): ReadonlyMap<string, number> {
  */
 class LaneOrder {
   /** For each row, the spots that have no lane yet, in order. */
-  readonly #left: Spot[][];
+  readonly #unplaced: Spot[][];
   readonly #sent: ReadonlyMap<string, Arrow>;
   readonly #received: ReadonlyMap<string, Arrow>;
   readonly #placed = new Set<string>();
 
   constructor(diagram: Diagram) {
     const received = diagram.arrows.filter((arrow) => arrow.fate === 'received');
-    this.#left = spotsByRow(diagram);
+    this.#unplaced = spotsByRow(diagram);
     this.#sent = new Map(received.map((arrow) => [key(arrow.from), arrow]));
     this.#received = new Map(received.map((arrow) => [key(arrow.to), arrow]));
   }
 
   /** Yields each lane's spots. A send and its receive share a lane if nothing comes between. */
   *lanes(): Generator<readonly Spot[]> {
-    while (this.#left.some((spots) => spots.length > 0)) {
+    while (this.#unplaced.some((spots) => spots.length > 0)) {
       const spot = this.#take(this.#next());
       const target = this.#sent.get(key(spot))?.to;
-      const isNext = target !== undefined && key(this.#left[target.row]![0]) === key(target);
+      const isNext = target !== undefined && key(this.#unplaced[target.row]![0]) === key(target);
       yield isNext ? [spot, this.#take(target)] : [spot];
     }
   }
 
   /** The leftmost spot that can have the next lane. */
   #next(): Spot {
-    const [next] = this.#left
+    const [next] = this.#unplaced
       .flatMap((spots) => spots.slice(0, 1))
       .filter((spot) => this.#isReady(spot))
       .sort((a, b) => a.column - b.column);
@@ -193,7 +193,7 @@ class LaneOrder {
   }
 
   #take(spot: Spot): Spot {
-    this.#left[spot.row]!.shift();
+    this.#unplaced[spot.row]!.shift();
     this.#placed.add(key(spot));
     return spot;
   }
@@ -226,7 +226,7 @@ export class Tracks {
   readonly #trackOf = new Map<number, number>();
   /** For each gap between two lines: where the last message on each track ends. */
   readonly #ends: readonly number[][];
-  readonly #rows: readonly number[];
+  readonly #lineYs: readonly number[];
   /** The number of extra rows below each line. */
   readonly #below: number;
 
@@ -242,16 +242,16 @@ export class Tracks {
       const [from, to] = [lanes.x(arrow.from), lanes.x(arrow.to)];
       if (from !== to) this.#trackOf.set(arrow.message, this.#take(gapOf(arrow), from, to));
     }
-    const label = arrows.some((arrow) => arrow.label !== undefined) ? 1 : 0;
-    const heights = this.#ends.map(({ length }) => (length === 0 ? 1 : length + label));
+    const labelRows = arrows.some((arrow) => arrow.label !== undefined) ? 1 : 0;
+    const heights = this.#ends.map(({ length }) => (length === 0 ? 1 : length + labelRows));
     const lines = [0];
     for (const height of heights) lines.push(lines.at(-1)! + 1 + this.#below + height);
-    this.#rows = lines;
+    this.#lineYs = lines;
   }
 
   /** The y coordinate of a process's line. */
   line(row: number): number {
-    return this.#rows[row]!;
+    return this.#lineYs[row]!;
   }
 
   /** Where a message changes lanes. */

@@ -95,8 +95,8 @@ interface SharedGroup {
 class Writer implements Pen {
   /** One sample item for each style written so far. */
   readonly samples = new Map<string, SimpleItem>();
-  readonly #groups = new Map<string, SharedGroup>();
-  readonly #known = new Map<readonly Item[], SharedGroup>();
+  readonly #groupsByContent = new Map<string, SharedGroup>();
+  readonly #groupsByArray = new Map<readonly Item[], SharedGroup>();
 
   constructor(readonly stroke: number) {}
 
@@ -109,13 +109,13 @@ class Writer implements Pen {
   /** The SVG lines of each layer. Afterwards, `definitions` returns the groups that they use. */
   bodies(layers: readonly (readonly Item[])[]): readonly (readonly string[])[] {
     const all = layers.map((items) => ({ parts: this.#parts(items) }));
-    for (const group of [...all, ...this.#groups.values()])
+    for (const group of [...all, ...this.#groupsByContent.values()])
       for (const part of group.parts) if ('group' in part) part.group.uses++;
     return all.map(({ parts }) => this.#lines(parts, ORIGIN));
   }
 
   definitions(): readonly string[] {
-    const shared = [...this.#groups.values()].filter(isShared);
+    const shared = [...this.#groupsByContent.values()].filter(isShared);
     return shared.map(
       (group) => `<g id="${group.id}">${this.#lines(group.parts, ORIGIN).join('')}</g>`,
     );
@@ -131,8 +131,8 @@ class Writer implements Pen {
 
   /** Identical contents share one group. An array that was seen before needs no comparison. */
   #group(items: readonly Item[]): SharedGroup {
-    const known = this.#known.get(items) ?? this.#groupOf(this.#parts(items));
-    this.#known.set(items, known);
+    const known = this.#groupsByArray.get(items) ?? this.#groupOf(this.#parts(items));
+    this.#groupsByArray.set(items, known);
     return known;
   }
 
@@ -140,10 +140,10 @@ class Writer implements Pen {
     const content = parts
       .map((part) => ('group' in part ? `{${part.group.id} ${point(part.at)}}` : part.element))
       .join('');
-    const known = this.#groups.get(content);
+    const known = this.#groupsByContent.get(content);
     if (known) return known;
     const group = { id: `g${fingerprint(content)}`, parts, uses: 0 };
-    this.#groups.set(content, group);
+    this.#groupsByContent.set(content, group);
     return group;
   }
 
@@ -172,37 +172,37 @@ function use({ id }: SharedGroup, at: Point): string {
 /** Renders an item with its origin at `origin`. */
 function element(item: SimpleItem, origin: Point, pen: Pen): string {
   if (item.kind === 'line') return lineElement(item, origin, pen);
-  const kind = pen.styleOf(item);
+  const look = pen.styleOf(item);
   const at = sum(origin, item.at);
-  if (item.kind === 'text') return textElement(item, kind, at);
-  if (item.kind === 'box') return boxElement(item, kind, at);
-  if (item.kind === 'cross') return crossElement(kind, at, item.radius);
+  if (item.kind === 'text') return textElement(item, look, at);
+  if (item.kind === 'box') return boxElement(item, look, at);
+  if (item.kind === 'cross') return crossElement(look, at, item.radius);
   const [cx, cy, r] = [at.x, at.y, item.radius].map(decimal);
-  return `<circle ${kind} cx="${cx}" cy="${cy}" r="${r}"/>`;
+  return `<circle ${look} cx="${cx}" cy="${cy}" r="${r}"/>`;
 }
 
 /** The head of a dashed arrow is solid, so it needs a separate path. */
 function lineElement(item: LineItem, origin: Point, pen: Pen): string {
-  const way = (...points: readonly Point[]) =>
+  const pathData = (...points: readonly Point[]) =>
     `M${points.map((it) => point(sum(origin, it))).join('L')}`;
   const path = (it: LineItem, d: string) => `<path ${pen.styleOf(it)} d="${d}"/>`;
-  if (!item.head) return path(item, way(item.from, item.to));
+  if (!item.head) return path(item, pathData(item.from, item.to));
   const corners = arrowHead(item, pen.stroke);
-  const [shaft, head] = [way(item.from, corners[0]!), `${way(...corners)}z`];
+  const [shaft, head] = [pathData(item.from, corners[0]!), `${pathData(...corners)}z`];
   return lookOf(item).dash
     ? path(item, shaft) + path({ ...item, role: 'message' }, head)
     : path(item, shaft + head);
 }
 
-function boxElement({ width, height, corner }: BoxItem, kind: string, { x, y }: Point): string {
+function boxElement({ width, height, corner }: BoxItem, look: string, { x, y }: Point): string {
   const at = `x="${decimal(x - width / 2)}" y="${decimal(y - height / 2)}"`;
   const size = `width="${decimal(width)}" height="${decimal(height)}"`;
-  return `<rect ${kind} ${at} ${size} rx="${decimal(corner)}"/>`;
+  return `<rect ${look} ${at} ${size} rx="${decimal(corner)}"/>`;
 }
 
-function crossElement(kind: string, { x, y }: Point, r: number): string {
+function crossElement(look: string, { x, y }: Point, r: number): string {
   const [left, right, top, bottom] = [x - r, x + r, y - r, y + r].map(decimal);
-  return `<path ${kind} d="M${left},${top}L${right},${bottom}M${left},${bottom}L${right},${top}"/>`;
+  return `<path ${look} d="M${left},${top}L${right},${bottom}M${left},${bottom}L${right},${top}"/>`;
 }
 
 /**
@@ -211,13 +211,13 @@ function crossElement(kind: string, { x, y }: Point, r: number): string {
  */
 function textElement(
   { size, anchor, text, role }: TextItem,
-  kind: string,
+  look: string,
   { x, y }: Point,
 ): string {
   const at = `x="${decimal(x)}" y="${decimal(y + size * 0.34)}"`;
   const end = anchor === 'start' ? '' : ` text-anchor="${anchor}"`;
   const content = role === 'bold' ? escapeXml(text) : spans(text, size);
-  return `<text ${kind} ${at} font-size="${decimal(size)}"${end}>${content}</text>`;
+  return `<text ${look} ${at} font-size="${decimal(size)}"${end}>${content}</text>`;
 }
 
 /** The gap that keeps a superscript clear of its slanted base, at font size 1. */
@@ -228,14 +228,19 @@ const KERN = 0.12;
  * part first undoes the previous shift.
  */
 function spans(label: string, size: number): string {
-  let [height, ahead] = [0, 0];
-  const span = (content: string, font: string, to: number, back = -ahead): string => {
-    const dy = decimal((to - height) * size);
-    [height, ahead] = [to, 0];
+  let [baseline, pendingAdvance] = [0, 0];
+  const span = (
+    content: string,
+    font: string,
+    newBaseline: number,
+    moveLeft = -pendingAdvance,
+  ): string => {
+    const dy = decimal((newBaseline - baseline) * size);
+    [baseline, pendingAdvance] = [newBaseline, 0];
     const attributes = [
       font,
       dy === '0' ? '' : ` dy="${dy}"`,
-      back === 0 ? '' : ` dx="${decimal(-back * size)}"`,
+      moveLeft === 0 ? '' : ` dx="${decimal(-moveLeft * size)}"`,
     ].join('');
     const escaped = escapeXml(content);
     return attributes === '' ? escaped : `<tspan${attributes}>${escaped}</tspan>`;
@@ -247,12 +252,12 @@ function spans(label: string, size: number): string {
     const slant = /[a-z]/.test(below + above) ? italic : '';
     const small = ` font-size="${decimal(0.75 * size)}"${slant}`;
     // The superscript moves back above the subscript. Later text must clear the wider of the two.
-    const [low, high] = [0.7 * scriptWidth(below), 0.7 * scriptWidth(above)];
+    const [subWidth, superWidth] = [0.7 * scriptWidth(below), 0.7 * scriptWidth(above)];
     const symbol =
       span(base, italic, 0) +
       (below && span(below, small, above ? 0.3 : 0.22)) +
-      (above && span(above, small, -0.44, low - KERN));
-    ahead = above ? Math.max(0, low - high - KERN) : 0;
+      (above && span(above, small, -0.44, subWidth - KERN));
+    pendingAdvance = above ? Math.max(0, subWidth - superWidth - KERN) : 0;
     return symbol;
   });
   return parts.join('');

@@ -70,12 +70,17 @@ function cellBlock(
   const nameWidth = Math.min(room, Math.max(panelWidth, MIN_NAME_WIDTH));
   const heading = name === undefined ? [] : wrapped(wordsOf(glyphs.text(name)), ' ', nameWidth);
   const { decision } = diagram;
-  const foot = decision ? wrapped(decisionPhrases(decision).map(glyphs.text), ' ', nameWidth) : [];
-  const inner = Math.max(panelWidth, ...[...heading, ...foot].map((line) => stringWidth(line)));
+  const decisionLines = decision
+    ? wrapped(decisionPhrases(decision).map(glyphs.text), ' ', nameWidth)
+    : [];
+  const contentWidth = Math.max(
+    panelWidth,
+    ...[...heading, ...decisionLines].map((line) => stringWidth(line)),
+  );
   const canvas = new Canvas();
   const centre = (lines: readonly string[], top: number): void => {
     for (const [y, line] of lines.entries())
-      canvas.put(sign.length + Math.floor((inner - stringWidth(line)) / 2), top + y, line);
+      canvas.put(sign.length + Math.floor((contentWidth - stringWidth(line)) / 2), top + y, line);
   };
   centre(heading, 0);
   let y = heading.length;
@@ -84,11 +89,11 @@ function cellBlock(
     canvas.place(sign.length, y, panel.canvas);
     y += panel.height + 1;
   }
-  centre(foot, y - 1);
+  centre(decisionLines, y - 1);
   if (relation && decision?.reason === 'link') canvas.put(0, y - 1, glyphs.text('→'));
   const middle = heading.length + panels[0]!.middle;
   canvas.put(0, middle, sign);
-  return { canvas, width: sign.length + inner, height: y - 1, middle };
+  return { canvas, width: sign.length + contentWidth, height: y - 1, middle };
 }
 
 function relationText(relation: NonNullable<PictureCell['relation']>, glyphs: Glyphs): string {
@@ -182,7 +187,7 @@ export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): strin
   const all = [
     ...ring.windows.flatMap(({ title, note, members }) => [
       glyphs.text(title),
-      ...loop(
+      ...ringLines(
         ring,
         names.map((name, i) => (members.includes(i) ? `[${name}]` : ` ${name} `)),
       ),
@@ -195,23 +200,23 @@ export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): strin
   return `${all.map(glyphs.line).join('\n')}\n`;
 }
 
-function loop({ nodes }: Ring, cells: readonly string[]): readonly string[] {
+function ringLines({ nodes }: Ring, cells: readonly string[]): readonly string[] {
   const size = nodes.length;
   const half = Math.ceil(size / 2);
   const width = Math.max(...cells.map((it) => stringWidth(it)));
   /** The connector between node i and the next, or spaces unless they hear from each other. */
-  const after = (i: number, signs: string): string => {
+  const connectorAfter = (i: number, signs: string): string => {
     const next = (i + 1) % size;
     const isJoined = nodes[i]!.hears.includes(next) && nodes[next]!.hears.includes(i);
     return isJoined ? signs : ' '.repeat(signs.length);
   };
   const cell = (i: number, edge: number): string =>
-    cells[i] + after(edge, '─'.repeat(width + 2 - stringWidth(cells[i]!)));
+    cells[i] + connectorAfter(edge, '─'.repeat(width + 2 - stringWidth(cells[i]!)));
   const top = Array.from({ length: half }, (_, i) => cell(i, i));
   const bottom = Array.from({ length: size - half }, (_, i) => cell(size - 1 - i, size - 2 - i));
-  const rest = '─'.repeat((size % 2) * (width + 2));
+  const oddFiller = '─'.repeat((size % 2) * (width + 2));
   return [
-    `  ${after(size - 1, '┌──')}${top.join('')}${after(half - 1, '┐')}`.trimEnd(),
-    `  ${after(size - 1, '└──')}${bottom.join('')}${after(half - 1, `${rest}┘`)}`.trimEnd(),
+    `  ${connectorAfter(size - 1, '┌──')}${top.join('')}${connectorAfter(half - 1, '┐')}`.trimEnd(),
+    `  ${connectorAfter(size - 1, '└──')}${bottom.join('')}${connectorAfter(half - 1, `${oddFiller}┘`)}`.trimEnd(),
   ];
 }

@@ -18,8 +18,8 @@ import {
  */
 export function slotFigure(tables: SlotTables, width = 960): Figure {
   const room = width - 2 * MARGIN;
-  const rows = flowedRows(tableBlocks(tables, room), room, BETWEEN);
-  return framed(tables, stack(rows, BETWEEN / 2, 'left'));
+  const rows = flowedRows(tableBlocks(tables, room), room, TABLE_GAP);
+  return withLegend(tables, stack(rows, TABLE_GAP / 2, 'left'));
 }
 
 /**
@@ -40,25 +40,25 @@ export function slotFrames(
   // The tables have similar widths, so it is enough to measure the last one.
   const sample = { ...tables, tables: tables.tables.slice(-1) };
   let best = { width, scale: 0 };
-  for (let wider = 1; best.scale < 1 / wider; wider *= 1.15) {
-    const figure = slotFigure(sample, wider * width);
+  for (let widthFactor = 1; best.scale < 1 / widthFactor; widthFactor *= 1.15) {
+    const figure = slotFigure(sample, widthFactor * width);
     const scale = Math.min(1, width / figure.width, height / figure.height);
-    if (scale > best.scale) best = { width: wider * width, scale };
+    if (scale > best.scale) best = { width: widthFactor * width, scale };
   }
-  return tableBlocks(tables, best.width - 2 * MARGIN).map((block) => framed(tables, block));
+  return tableBlocks(tables, best.width - 2 * MARGIN).map((block) => withLegend(tables, block));
 }
 
 /** A larger table is unreadable on a slide, and close to what TeX can hold in memory. */
 const MAX_SLIDE_CELLS = 600;
 
-const [MARGIN, BETWEEN, GAP] = [4, 28, 8];
+const [MARGIN, TABLE_GAP, GAP] = [4, 28, 8];
 const [LARGE, SMALL, LINE] = [14, 12, 18];
 const CELL = { width: 30, height: 36 } as const;
 
 /** A caption above a narrow table may be this wide. */
 const CAPTION = 360;
 
-function framed(tables: SlotTables, body: Block): Figure {
+function withLegend(tables: SlotTables, body: Block): Figure {
   const keys = flowedRows(slotLegend(tables).map(legendKey), body.width, GAP);
   return {
     title: tables.title,
@@ -87,7 +87,7 @@ interface SizedColumn {
 /** Equally sized blocks. Columns that do not fit side by side continue below. */
 function tableBlocks(all: SlotTables, room: number): readonly Block[] {
   const rows = all.tables.flatMap((table) => table.rows);
-  const left = Math.max(
+  const namesWidth = Math.max(
     maxWidth([all.words.slot, ...rows.map((it) => it.standing)], SMALL),
     maxWidth(all.servers, LARGE) + LINE,
   );
@@ -95,11 +95,13 @@ function tableBlocks(all: SlotTables, room: number): readonly Block[] {
     const labels = rows.flatMap(({ cells }) => labelsOf(cells[index]!));
     return { index, width: Math.max(CELL.width, maxWidth([name, ...labels], SMALL) + 6) };
   });
-  const panels = columns.length === 0 ? [[]] : flow(columns, room - left - 2 * GAP, GAP);
-  const bodies = all.tables.map((table) => panels.map((it) => panel(all, table, it, left)));
-  const limit = Math.max(Math.min(CAPTION, room), ...bodies[0]!.map((it) => it.width));
-  const captions = all.tables.map(({ caption }) => (caption ? lines(caption, limit, LARGE) : []));
-  const width = Math.max(limit, maxWidth(captions.flat(), LARGE));
+  const panels = columns.length === 0 ? [[]] : flow(columns, room - namesWidth - 2 * GAP, GAP);
+  const bodies = all.tables.map((table) => panels.map((it) => panel(all, table, it, namesWidth)));
+  const captionWidth = Math.max(Math.min(CAPTION, room), ...bodies[0]!.map((it) => it.width));
+  const captions = all.tables.map(({ caption }) =>
+    caption ? lines(caption, captionWidth, LARGE) : [],
+  );
+  const width = Math.max(captionWidth, maxWidth(captions.flat(), LARGE));
   const height = LINE * Math.max(...captions.map((it) => it.length));
   return captions.map((caption, i) => {
     const items = caption.map((it, line) =>
@@ -117,7 +119,7 @@ function panel(
   all: SlotTables,
   table: SlotTable,
   columns: readonly SizedColumn[],
-  left: number,
+  namesWidth: number,
 ): Block {
   const height = LINE + table.rows.length * (CELL.height + GAP);
   const blocks = columns.map(({ index, width }): Block => {
@@ -130,7 +132,7 @@ function panel(
     ];
     return { width: width + GAP, height, items };
   });
-  return row([{ width: left, height, items: nameItems(all, table) }, ...blocks], 0);
+  return row([{ width: namesWidth, height, items: nameItems(all, table) }, ...blocks], 0);
 }
 
 function yOf(server: number): number {
@@ -179,8 +181,14 @@ function shapes(cell: SlotCell, at: Point, width: number, height: number): reado
   if (kind === 'unknown') items.push(box(at, width, height, 4, 'more'));
   else if (kind === 'accepted') items.push(box(at, width, height, 4, fill));
   else if (kind !== 'omitted') {
-    const foot = kind === 'executed' ? 4 : 0;
-    const inner = box({ x: at.x, y: at.y - foot / 2 }, width - 3, height - 3 - foot, 3, fill);
+    const bottomEdge = kind === 'executed' ? 4 : 0;
+    const inner = box(
+      { x: at.x, y: at.y - bottomEdge / 2 },
+      width - 3,
+      height - 3 - bottomEdge,
+      3,
+      fill,
+    );
     items.push(box(at, width - 1, height - 1, 4, 'one', 'lit'), ...(isSolid(cell) ? [] : [inner]));
   }
   if (mark === 'broken') items.push(...cross({ x: at.x + width / 2 - 1, y: at.y - height / 2 }));
