@@ -182,7 +182,7 @@ class OpenDocument {
 
   /** Adds a line, up to the next document if one follows. Returns the number of bytes taken. */
   add(text: Uint8Array, line: number, offset: number): number {
-    // Whitespace stands in for skipped lines and prefixes, so that positions match the file.
+    // Whitespace replaces skipped lines and prefixes, so that positions match the file.
     const padding = '\n'.repeat(line - this.nextLine) + ' '.repeat(offset);
     if (padding !== '') this.buffer.add(bytesOf(padding));
     this.nextLine = line;
