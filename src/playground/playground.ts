@@ -40,7 +40,10 @@ const STORE: SessionStore = {
   setItem: (key, value) => localStorage.setItem(key, value),
 };
 
-/** The page: tabs, each with a command line, its files, and the program's output. */
+/**
+ * The page: tabs, each with a session (a command line and its files) and the program's output.
+ * Every edit is recorded in the tab's history, and then `#show` updates the page from there.
+ */
 class Playground {
   readonly #source = new SourcePanel({
     type: (session) => this.#onTyped(session),
@@ -145,6 +148,7 @@ class Playground {
     return example ?? { name: '', line: questions[0]!.line, files: {} };
   }
 
+  /** Displays a tab's current session, and runs it after `delay` milliseconds. */
   #show(tab: Tab, delay = 0): void {
     if (tab !== this.#tab) {
       this.#runner.result.show(undefined);
@@ -172,7 +176,10 @@ class Playground {
     this.#show(this.#tab, DELAY.other);
   }
 
-  /** Replaces a tab's session. If that came from a `source`, the user is told how to get back. */
+  /**
+   * Replaces a tab's session. If that overwrites the user's work, and there is an `originLabel`
+   * such as "The link", a notice says how to get the work back.
+   */
   #load(tab: Tab, session: Session, originLabel?: string): void {
     const versions = this.#histories.get(tab)!;
     const losesWork = [session, this.#startOf(tab)].every(
@@ -184,9 +191,14 @@ class Playground {
       this.#source.tell(`${originLabel} has replaced what was in this tab. Undo brings it back.`);
   }
 
-  /** The first file that a tab knows takes the place of that tab's main file. */
+  /**
+   * Opens files from the user's computer. The first file whose extension belongs to a tab selects
+   * that tab and becomes its main file, and the tab's old files are replaced. If there is no such
+   * file, all are added to the current tab.
+   */
   async #open(chosen: readonly File[]): Promise<void> {
     const files = await textsOf(chosen);
+    // A string is an error message.
     if (typeof files === 'string') return this.#source.tell(files);
     const [tab, name] =
       Object.keys(files).flatMap((file) =>

@@ -23,7 +23,10 @@ export type Notation =
   | { readonly kind: 'invalid'; readonly fault: NotationFault };
 
 /**
- * Formats an execution, such as `0000 p0@1-p3` (docs/reference/notation.md).
+ * Formats an execution as its inputs and its failures (docs/reference/notation.md). In `0000
+ * p0@1-p3`, p0 crashes in round 1 and reaches all but p3. `p0@1:p3` reaches only p3, and `p0@1`
+ * reaches no process. In place of `@`, `!` marks a send omission, `?` a receive omission, `/`
+ * messages that the network loses, and `*` forged messages.
  * @param maxFailures the maximum number of crashes, and of omissions, to write
  */
 export function formatExecution(execution: Execution, maxFailures?: number): string {
@@ -124,10 +127,16 @@ interface ParsedForgery extends Forgery {
   readonly forged: Record<number, string>;
 }
 
+/**
+ * Parses one execution, with a single call to `execution`. A private method returns a `Notation`
+ * only to report an error, which callers detect with tests such as `'kind' in result`. A path
+ * identifies an item of the execution, as in `['crashes', 0, 'round']`.
+ */
 class Parser {
   /** The index among the omissions for each Byzantine process and round. */
   readonly #forgeries = new Map<string, number>();
   #at = 0;
+  /** The column of the longest prefix of `wanted` marked so far, and that prefix's length. */
   #column: number;
   #matchedDepth = 0;
 
@@ -205,7 +214,8 @@ class Parser {
 
   /**
    * Parses a Byzantine process's messages in one round, starting at the sign. They are added to
-   * those that the text has already listed for that round.
+   * those that the text has already listed for that round. `p0*2:p1=0,p2=1` gives each receiver its
+   * own message, `p0*2=1` gives all the same one, and `p0*` only marks p0 as Byzantine.
    */
   #forgery(process: number, n: number, start: number, omissions: Omission[]): Notation | undefined {
     const roundAt = ++this.#at;
@@ -265,6 +275,7 @@ class Parser {
     this.#mark(...path);
     const sign = this.#take(/[:-]/y);
     const named = sign === undefined ? [] : this.#named(path, sign === ':');
+    // A crash stores the reached processes, and an omission stores those listed after `-`.
     if ('kind' in named || (sign !== '-') === isCrash) return named;
     return this.#othersThan(named, process, n, path);
   }
@@ -335,6 +346,7 @@ class Parser {
   }
 
   #invalid(fault: ExecutionFault): Notation {
+    // A parser that `columnOf` started must not call it again, or it would recurse forever.
     const isHere = fault.path.length === 0 || this.wanted.length > 0;
     const column = isHere ? this.offset + this.#at + 1 : columnOf(this, fault.path);
     return { kind: 'invalid', fault: { kind: 'execution', column, fault } };

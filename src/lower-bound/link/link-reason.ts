@@ -121,8 +121,10 @@ function changedMessages(p: number, comparison: Comparison): readonly MessageCha
     const isLost = isReceived(comparison.first, message);
     if (isLost === isReceived(comparison.second, message)) continue;
     const whereLost = isLost ? comparison.second : comparison.first;
+    // If the receiver has crashed, that is a change of the receiver, and not a lost message.
     if (!whereLost.pattern.computes(to, round)) continue;
     const cause = whereLost.omitted(from, to, round) ?? 'crash';
+    // A receive omission is attributed to the receiver, and any other loss to the sender.
     if ((cause === 'receive' ? to : from) !== p) continue;
     const key = `${round} ${cause} ${isLost}`;
     const group = groups.get(key) ?? { kind: 'messages', process: p, cause, isLost, messages: [] };
@@ -187,7 +189,7 @@ export function silenceAfter(
   return one === other ? one : undefined;
 }
 
-/** Why each message that `p` would send after `round` is lost; undefined if it arrives. */
+/** Why each message that `p` would send after `round` is lost (see `lossOf`). */
 function reasonsAfter(
   round: number,
   p: number,
@@ -206,6 +208,7 @@ function reasonsAfter(
   return reasons.size === 0 ? new Set(['unheard']) : reasons;
 }
 
+/** Why a message is lost. Undefined if it arrives, or if its receiver omits to receive it. */
 function lossOf(message: MessageSlot, execution: ComparedExecution): Silence | undefined {
   if (isReceived(execution, message)) return undefined;
   const omission = execution.omitted(message.from, message.to, message.round);

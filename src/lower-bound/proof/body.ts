@@ -54,7 +54,9 @@ export interface LoopIteration {
 /**
  * Interprets a lemma's body for concrete processes, recording its links and lemma uses. `expand.ts`
  * builds a chain from these steps. The proof must have been accepted, because nothing is checked
- * here. `kernel/proof/proof.ts` defines the statements.
+ * here. `kernel/proof/proof.ts` defines the statements. Statements refer to processes and numbers
+ * by their indices in `#names` and `#numbers`. Wherever `isUndo` is set, they run in reverse order
+ * and with the opposite effect.
  */
 export class Body {
   /** The process that each name in scope is bound to. */
@@ -127,6 +129,7 @@ export class Body {
 
   #propose(link: Proposal<number>, isUndo: boolean): void {
     const process = this.#names[link.process]!;
+    // Undoing "p proposes v" sets the input to 1−v.
     const to = isUndo === (link.value === 1) ? 0 : 1;
     const change: Change = { kind: 'input', process, from: 1 - to, to };
     this.#link(change, this.#witness(link.witness, 0, [process], process), [change]);
@@ -153,6 +156,11 @@ export class Body {
     this.#names.pop();
   }
 
+  /**
+   * Records a lemma use without running its body. Processes that are already silent in its round,
+   * other than its arguments, are dead to the lemma and keep their crashes. All other failures are
+   * replaced by those that the lemma ends with.
+   */
   #use(use: LemmaUse<number>, isUndo: boolean): void {
     const lemma = this.proof.lemmas[use.lemma]!;
     const processes = use.processes.map((name) => this.#names[name]!);
@@ -193,6 +201,7 @@ export class Body {
       ? reached.filter((q) => !receivers.includes(q))
       : this.#aliveAmong(new Set([...reached, ...receivers]));
     const reachesAll = !isRemoval && alive.every((q) => reaches.includes(q));
+    // A sender that reaches everyone again crashes in the next round instead, if there is one.
     const to = reachesAll ? this.#silentFrom(process, round + 1) : { process, round, reaches };
     const others = this.#failing.filter((crash) => crash !== from);
     this.#failing = to === undefined ? others : [...others, to];
@@ -220,8 +229,9 @@ export class Body {
   }
 
   /**
-   * The named witness, or else the lowest correct process that no difference in `differ` reaches
-   * after the round.
+   * The named witness, or else the lowest correct process that never learns of the change. The
+   * processes in `firstAware` notice it in `round`, and their later messages spread the news.
+   * `changed` is the process whose input or messages change, and is used only as a last resort.
    */
   #witness(
     name: number | undefined,
@@ -271,6 +281,7 @@ export class Body {
     if (selection.kind === 'named') return selection.processes.map((name) => this.#names[name]!);
     const others = this.#others();
     if (selection.kind === 'others') return others;
+    // `end` selects the lowest or highest `count` of the others, and `but` selects the rest.
     const count = this.#number(selection.count);
     const isChosen = (i: number): boolean =>
       selection.end === 'lowest' ? i < count : i >= others.length - count;
@@ -302,6 +313,7 @@ function without(
     : processes.filter((p) => !crashed.some(({ process }) => process === p));
 }
 
+/** The values of the numbers in scope, in the order in which `resolve.ts` indexes them. */
 function numbersOf(
   { round, numbers, alive }: AppliedLemma,
   { n, f, rounds }: Model,

@@ -71,6 +71,7 @@ function contextAt(proof: Proof<string>, path: Path): Context {
   for (const key of path) {
     part = (part as Readonly<Record<string | number, unknown>>)[key];
     if (typeof part !== 'object' || part === null || Array.isArray(part)) continue;
+    // Statements have a `kind` and lemmas do not, so these are a lemma's parameters.
     if ('processes' in part && !('kind' in part))
       names.push(...(part as ProofLemma<string>).processes);
     if ('kind' in part && (part.kind === 'for' || part.kind === 'let'))
@@ -96,6 +97,8 @@ function explain(
 ): Explanation {
   const names = fault.processes.map((p) => processLabel(p, fault, context));
   const [first = '', second = ''] = names;
+  // This is a round, except that it is the argument for `proof.number`, and the number of faulty
+  // processes for `execution.too-many-crashes`.
   const round = fault.found;
   switch (fault.code) {
     case 'proof.start':
@@ -167,6 +170,7 @@ function explain(
   }
 }
 
+/** Explains that a lemma is used where the failures are not those that it starts from. */
 function wrongStart(
   { part, found }: ProofFault,
   names: readonly string[],

@@ -12,13 +12,14 @@ import { type CoarseChain, coarsenChain } from './coarsen-chain.js';
 
 /**
  * Limits on generation. A set of processes must fit in one word; the other limits bound time and
- * memory.
+ * memory. `orders` limits the estimated number of simplices to visit, and `simplices` the number to
+ * keep.
  */
 const LIMITS = { processes: 31, links: 40_000, orders: 1e10, simplices: 3_000_000 };
 
 /**
  * Generates simplices that prove that k-set agreement needs more than `rounds` rounds. Call
- * `notProvable` first.
+ * `notProvable` first. The model's `agreement` is k.
  *
  * A simplex is an execution with k + 1 of its correct processes. Take a consensus chain with N
  * links and at most `rounds` failures. Each integer point N ≥ x_1 ≥ … ≥ x_k ≥ 0 stands for the
@@ -117,10 +118,14 @@ interface PointSimplices {
 class Triangulation {
   readonly #linkCount: number;
   readonly #everyone: number;
+  /** The points at the two ends of the current segment. */
   readonly #low: number[] = [];
   readonly #high: number[] = [];
+  /** For each coordinate, the bit set of processes that it rules out as the segment's witness. */
   readonly #unfit: number[] = [];
+  /** For each of the k coordinates, whether the segment already spans it. */
   readonly #isGrown: boolean[];
+  /** The current point's simplices, as bit sets of witnesses. Duplicates cancel in pairs. */
   readonly #sets = new Set<number>();
 
   constructor(
@@ -132,6 +137,7 @@ class Triangulation {
     this.#isGrown = new Array(agreement).fill(false);
   }
 
+  /** Each entry's `point` and `sets` are overwritten when the next entry is requested. */
   *points(): Generator<PointSimplices> {
     for (const point of this.#points(0, [])) {
       for (const [i, x] of point.entries()) {
@@ -161,6 +167,7 @@ class Triangulation {
   /** The segment has grown `count` times; `before` holds the earlier segments' witnesses. */
   #grow(count: number, before: number): void {
     const witness = this.#witness();
+    // A repeated witness would make the simplex degenerate.
     if ((before & witness) !== 0) return;
     const set = before | witness;
     if (count === this.#isGrown.length) {
@@ -170,13 +177,17 @@ class Triangulation {
     for (let i = 0; i < this.#isGrown.length; i++) {
       if (this.#isGrown[i]) continue;
       const [low, high] = [this.#low[i]!, this.#high[i]!];
+      // Both ends must keep satisfying N ≥ x_1 ≥ … ≥ x_k ≥ 0.
       if (high < (this.#high[i - 1] ?? this.#linkCount))
         this.#growAt(this.#high, i, 1, high, count, set);
       if (low > (this.#low[i + 1] ?? 0)) this.#growAt(this.#low, i, -1, low - 1, count, set);
     }
   }
 
-  /** Moves one end by one step in coordinate `i`, recurses, and moves it back. */
+  /**
+   * Moves one end by one step in coordinate `i`, recurses, and moves it back. `link` is the index
+   * of the chain's link that this step crosses.
+   */
   #growAt(end: number[], i: number, by: number, link: number, count: number, set: number): void {
     const unfit = this.#unfit[i]!;
     end[i]! += by;
@@ -188,7 +199,10 @@ class Triangulation {
     end[i]! -= by;
   }
 
-  /** The lowest-numbered process that is correct, with the same view, throughout the segment. */
+  /**
+   * The lowest-numbered process that is correct, with the same view, throughout the segment. It is
+   * returned as a bit set with one member.
+   */
   #witness(): number {
     const fit = this.#everyone & ~this.#unfit.reduce((set, it) => set | it, 0);
     if (fit === 0) throw new Error('executions of a simplex without a witness');

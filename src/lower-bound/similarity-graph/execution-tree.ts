@@ -9,6 +9,9 @@ import { Deliveries } from './deliveries.js';
  * Enumerates a model's executions round by round. Equal views get the same number, so a global
  * state is a row of numbers. After the last round only the views of the correct processes are kept.
  * Such a row is called a facet, and is a node of the similarity graph.
+ *
+ * A delivery is one outcome of a round: who is faulty, and who hears whom, as bit sets. `Rows`
+ * numbers distinct rows consecutively, and `intern` returns a row's number, adding it if it is new.
  */
 
 /** The placeholder for the view of a crashed process or, in a facet, of a faulty one. */
@@ -53,7 +56,7 @@ export interface ExecutionTree extends StateTree {
 
 /**
  * Enumerates every execution of the model.
- * @throws LimitReached if there are more than `limit` facets and states in total
+ * @throws LimitReached if a round has more than `limit` states, or `statesInTree` exceeds `limit`
  */
 export function* executionTree(
   model: Model,
@@ -131,6 +134,7 @@ class Round implements Level {
   readonly parents: number[] = [];
   readonly deliveries: number[] = [];
   readonly #isLast: boolean;
+  /** Scratch rows for the view and the state that are being built. */
   readonly #view: Int32Array;
   readonly #state: Int32Array;
   readonly #viewCache: Int32Array;
@@ -178,6 +182,7 @@ class Round implements Level {
       for (const _ of rows.reserve(PROGRESS_INTERVAL)) yield done;
   }
 
+  /** Adds the state that a delivery leads to and, if it is new, records how it was reached. */
   #follow(state: number, deliveryIndex: number, delivery: Delivery): void {
     this.#computeState(state, delivery);
     if (this.states.intern(this.#state) < this.parents.length) return;
@@ -186,8 +191,8 @@ class Round implements Level {
   }
 
   /**
-   * Records the state that a delivery leads to. After the last round, only the views of correct
-   * processes count.
+   * Fills `#state` with the state that a delivery leads to. After the last round, only the views of
+   * correct processes count.
    */
   #computeState(state: number, { faulty, heard }: Delivery): void {
     const { n } = this.model;

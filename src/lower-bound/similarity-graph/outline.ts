@@ -35,7 +35,8 @@ export interface OutlineEdge {
 
 /**
  * The similarity graph as plain data, small enough to draw. `chain` lists the nodes of a shortest
- * chain from α^0 to α^n, and is empty if there is none.
+ * chain from α^0 to α^n, and is empty if there is none. Those are the failure-free executions with
+ * all inputs 0 and 1, whose facets are `graph.zero` and `graph.one`.
  */
 export interface Outline {
   readonly nodes: readonly OutlineNode[];
@@ -62,6 +63,7 @@ export function* outline(
   const nodeNumbers = new Map<number, number>();
   const representatives: number[] = [];
   const sizes: number[] = [];
+  // α^0 goes first so that it becomes node 0. It comes up again later, and is counted only then.
   const order = [graph.zero, ...Array.from({ length: graph.facetCount }, (_, x) => x)];
   const numberOf = (facet: number): number | undefined =>
     nodeNumbers.get(orbits?.find(facet) ?? facet);
@@ -73,6 +75,7 @@ export function* outline(
   }
   const edges = yield* edgesOf(graph, numberOf, limit ?? Number.POSITIVE_INFINITY);
   const components = componentsOf(graph);
+  // Components that are renamings of each other share a number.
   for (let x = 0; x < graph.facetCount && orbits !== undefined; x++)
     components.union(x, orbits.find(x));
   const componentNumbers = new Map<number, number>();
@@ -110,6 +113,7 @@ function* edgesOf(
   const edgeKeys = new Set<number>();
   const keyBase = graph.facetCount + 1;
   for (let v = 0; v < graph.viewCount; v++) {
+    // The nodes of the facets that contain view v.
     const members = new Set(
       [...graph.facets.subarray(graph.first[v]!, graph.first[v + 1]!)].map(numberOf),
     );

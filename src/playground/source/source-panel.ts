@@ -8,9 +8,14 @@ import { hintFor, type Tab } from '../tabs.js';
 import { languageIn } from './languages.js';
 import type { TabHistory } from './tab-history.js';
 
-/** What the user can do in the panel. */
+/**
+ * What the user can do in the panel. The owner applies each action and then calls `show`. A session
+ * is a command line and its files.
+ */
 export interface SourceActions extends UndoHistory {
+  /** An edit by a keystroke. Several in quick succession are undone together. */
   type(session: Session): void;
+  /** An edit that is an undo step of its own, such as renaming a file. */
   change(session: Session): void;
   open(files: readonly File[]): void;
   reset(): void;

@@ -14,7 +14,8 @@ const COMMENT_COLUMN = 24;
 
 /**
  * Writes a chain in the text format. It spells executions exactly like `formatExecution`, but
- * writes bytes directly and copies the parts that it has written before.
+ * writes bytes directly and copies the parts that it has written before. Call `begin` first, then
+ * `execution` or `outlined` for each execution in order.
  */
 export class TextWriter extends ByteWriter {
   #isFirst = true;
@@ -23,6 +24,10 @@ export class TextWriter extends ByteWriter {
   #depth = -1;
   /** The list `,p0,p1,…` of all processes that a model can have. */
   readonly #everyone = literal(Array.from({ length: MAX_PROCESSES }, (_, p) => `,p${p}`).join(''));
+  /**
+   * Where earlier parts are in the buffer: each title, each process's latest crash, and the latest
+   * inputs. `take` empties the buffer, so it clears these too.
+   */
   readonly #titles = new Map<string, Written<string>>();
   #crashes: (Written<Crash> | undefined)[] = [];
   #inputs: Written<Execution['inputs']> | undefined;
@@ -145,7 +150,8 @@ export class TextWriter extends ByteWriter {
   /**
    * Lists the reached processes or the others, whichever is shorter. `peers` are the reached ones
    * for a crash, and the others for an omission. Returns false, and writes nothing, if they are
-   * unsorted or invalid.
+   * unsorted or invalid. With n=4, `p0@1:p1` reaches only p1, `p0@1-p1` reaches all but p1, and
+   * `p0@1` reaches no process.
    */
   #failure(
     process: number,
@@ -181,6 +187,7 @@ export class TextWriter extends ByteWriter {
     }
   }
 
+  /** Lists every process except `peers` and `process`. */
   #complement(peers: readonly number[], process: number, n: number): void {
     const start = this.length;
     let from = 0;
@@ -232,7 +239,10 @@ function widthOf(process: number): number {
   return process < 10 ? 3 : process < 100 ? 4 : 5;
 }
 
-/** The width of the first `n` processes. */
+/**
+ * The width of the first `n` processes, which is also the offset of process `n` in `#everyone`. The
+ * constants correct for the shorter names below p10 and p100.
+ */
 function widthOfAll(n: number): number {
   return n <= 10 ? 3 * n : n <= 100 ? 4 * n - 10 : 5 * n - 110;
 }

@@ -46,7 +46,14 @@ const MODEL: ModelGrammar = {
 /** The keys that versions 1 and 2 do not have. */
 const LATER_KEYS = [['failures', 'values', ...PROBLEM_KEYS], PROBLEM_KEYS];
 
-/** The text format of chains (docs/reference/notation.md). */
+/**
+ * The text format of chains (docs/reference/notation.md). `TextReader` calls `modelLine` and
+ * `model` for the header, then `line` for each execution, and finally `end`. Each execution is
+ * passed to the sink, which can reject it by returning the path of its invalid part.
+ *
+ * Lines in plain notation can bypass `line` through `fastPath`, which scans their bytes. If the
+ * sink rejects such a line, `line` parses it again to locate the error.
+ */
 export class ChainGrammar implements TextGrammar<ReadResult> {
   readonly format = 'chain';
   #model: Model | undefined;
@@ -86,6 +93,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     const model = modelForSink({ ...modelOfLine(line), ...problemOfLine(line) }, this.sink);
     const fault = modelDiagnostic(model, line.at);
     if (fault) return fault;
+    // `first` says whether the text numbers its processes from p0 or from p1.
     const first = line.number('first') ?? this.reading.first;
     if (first > 1) return diagnosticOf('format.schema', line.at('first'), 'first must be 0 or 1');
     this.reading.first = first;
@@ -94,6 +102,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return undefined;
   }
 
+  /** Reads one execution. An error stops the reading, unless the sink asks to continue. */
   line(line: TextLine): Stop | undefined {
     if (this.#model === undefined && this.known) {
       this.#model = this.known;
@@ -110,10 +119,12 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
         ? [result.at]
         : [result.diagnostic.at, result.diagnostic, result.cause];
     if (at === undefined || !continuesAfterError(this.sink, at, unreadable, cause)) return result;
+    // The invalid line counts as one execution, whether or not it could be parsed.
     this.#executionCount = before + 1;
     return undefined;
   }
 
+  /** Joins a wrapped line with `next`. Returns undefined if `next` does not continue it. */
   join(line: TextLine, next: TextLine): TextLine | undefined {
     if (next.text[next.indent] === '~') return undefined;
     const [head, tail] = [plainNotation(line.text), plainNotation(next.text)];
@@ -140,10 +151,12 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return this.#scanner && { model: this.#model!, isJson: false, first: this.reading.first };
   }
 
+  /** Counts links that were checked elsewhere, and will not be read here. */
   skip(links: number): void {
     this.#executionCount += links;
   }
 
+  /** Passes the scanned line to the sink. Returns false if the sink rejects it. */
   #takeScanned(bytes: Uint8Array, end: number, line: number): boolean {
     const { execution, witness, column, comment: hash } = this.#scanner!;
     const comment = hash < 0 || this.sink.ignoresNames ? undefined : commentIn(bytes, hash, end);
@@ -156,6 +169,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return true;
   }
 
+  /** An execution's name: its comment, with the enclosing headings if the sink needs them. */
   #nameOf(comment: string | undefined): string | undefined {
     if (comment === undefined || this.sink.ignoresNames) return undefined;
     this.#outline.add(comment);
@@ -207,6 +221,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     return { kind: 'complete', at: this.#lastExecutionAt ?? end };
   }
 
+  /** Parses the execution at offset `start`, after any `~p1`, and passes it to the sink. */
   #execution(
     { text, indent, number: line, comment }: TextLine,
     start: number,
@@ -226,6 +241,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
       this.#rejectedPath ?? this.sink.execution(notation.execution, witness, this.#nameOf(comment));
     this.#rejectedPath = undefined;
     if (path === undefined) return undefined;
+    // Point at the witness after the `~`, at the whole line, or at a part of the execution.
     const column =
       path[0] === 'witness' ? indent + 2 : path.length === 0 ? indent + 1 : notation.columnOf(path);
     return { kind: 'stopped', at: { line, column } };

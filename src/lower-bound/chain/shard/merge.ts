@@ -148,7 +148,11 @@ function findUnfinished(sorted: readonly FiledShard[]): MergeResult | undefined 
   return { kind: 'incomplete', file: firstPartial.file, diagnostic, missing, like };
 }
 
-/** The verdict on a full set of complete, adjoining shards. */
+/**
+ * The verdict on a full set of complete, adjoining shards. The chain proves the claim `bound` if
+ * validity forces different decisions at its ends. Otherwise it proves only `similar`: that the
+ * ends are connected. `claim` is the one that the caller requires, if any.
+ */
 function finalVerdict(
   model: Model,
   sorted: readonly FiledShard[],

@@ -30,6 +30,9 @@ import type { Split } from './split.js';
  * - The other processes lose a turn's messages group by group, and regain them after the act. Each
  *   group does so in its own turn of the next round, in the order that `GroupOrder` gives.
  * - The split says how many processes are silenced together in each round (`split.ts`).
+ * - α^0 and α^n, the chain's ends, are the failure-free executions with all inputs 0 and 1.
+ * - A lemma is a titled sequence of parts, each of which is a link or another lemma.
+ * - A turn's `before` and `after` are the silent sets of the previous and next turns.
  * - `above` holds the processes that the enclosing turns have silenced from an earlier round.
  */
 
@@ -83,10 +86,12 @@ export class Recursion {
   whole(): Lemma {
     const { n, blocks, length } = this.split;
     const size = this.split.size(1);
+    // The last block overlaps the previous one if `size` does not divide n.
     const sets = Array.from({ length: blocks }, (_, i) =>
       range(Math.min(i * size, n - size), size),
     );
     const turns = silencedSets([[], ...sets, []]);
+    // Part 2j leads to turn j, part 2j+1 flips its inputs, and the last part leads to α^n.
     const stateAt = (i: number): CrashesAndInputs => {
       const crashes =
         i === 0 || i > 2 * blocks
@@ -116,7 +121,10 @@ export class Recursion {
     );
   }
 
-  /** From α^0 to the first turn of round `k`. */
+  /**
+   * From α^0 to the first turn of round `k`. Before the last round, part 2j leads to the turn of
+   * group j, and part 2j+1 is the act in which that group loses its messages.
+   */
   #enter(k: number, turn: SilencedSet): Derivation {
     const title = `silence ${names(turn.silent)} from round ${k}`;
     if (k === this.split.rounds)
@@ -142,7 +150,10 @@ export class Recursion {
     return lemma(title, this.split.entry(k), parts, stateAt, 2 * groups - 1);
   }
 
-  /** From the last turn of round `k` to α^n. */
+  /**
+   * From the last turn of round `k` to α^n. Before the last round, part 2j−1 is the act in which
+   * group j regains its messages, and part 2j leads away from that group's turn.
+   */
   #leave(k: number, turn: SilencedSet): Derivation {
     const title = `let ${names(turn.silent)} speak from round ${k}`;
     if (k === this.split.rounds)
@@ -184,6 +195,7 @@ export class Recursion {
     const parts = () => this.#between(k + 1, acts());
     const stateAt = (i: number) =>
       this.#stateAround(k, acts().at((i + 1) >> 1), i % 2 === 1 ? 'before' : 'after');
+    // `#between` makes 2a−3 parts from a acts, and a is 2·groups, or one less with a swap.
     const count = 4 * this.split.groups(k) - (this.split.canSwap(k, incoming.length) ? 5 : 3);
     return lemma(title, this.split.step(k, incoming.length), parts, stateAt, count);
   }
@@ -225,7 +237,10 @@ export class Recursion {
     return lemma(title, 2n, parts, (i) => withoutFlips([start, () => [], end][i]!()), 2);
   }
 
-  /** The parts between the first act and the last. The turns belong to round `k`. */
+  /**
+   * The parts between the first act and the last, excluding both. Part 2j leads from the turn of
+   * act j to the next turn, and part 2j+1 is act j+1. The turns belong to round `k`.
+   */
   #between(k: number, acts: LazyList<PlannedAct>): Parts {
     const pass = (from: PlannedAct, to: PlannedAct): Derivation =>
       this.#nextTurn(k, from.turn, to.turn, from.after().silent);
@@ -240,8 +255,8 @@ export class Recursion {
   }
 
   /**
-   * No process is silent before the first act or after the last, unless that act's turn is already
-   * known.
+   * Completes each draft from its neighbours. No process is silent before the first act or after
+   * the last, unless that act's turn is already known.
    */
   #acts(drafts: LazyList<DraftedAct>): LazyList<PlannedAct> {
     const silentIn = (i: number): Processes =>
@@ -257,7 +272,12 @@ export class Recursion {
     });
   }
 
-  /** The groups regain messages, then the turns change, then the groups lose messages. */
+  /**
+   * The round-(k+1) acts from `turn` to `next`. All groups but the last regain the messages of
+   * `turn`. The handover covers the last regain and the first loss, and then the other groups lose
+   * the messages of `next`. The first and last drafts are untitled placeholders for the acts of
+   * `turn` and `next` themselves.
+   */
   #drafts(k: number, turn: SilencedSet, next: SilencedSet, above: Processes): LazyList<DraftedAct> {
     const handover = this.#handover(k, turn, next, above);
     const [handoverStart, handoverLast] = [
@@ -279,7 +299,8 @@ export class Recursion {
   /**
    * An act in round `k`. All processes that are silent from that round on change at once, and no
    * other process learns of the change before the end. If only two processes are correct, a second
-   * link swaps which of the two hears the processes silenced in the last round.
+   * link swaps which of the two hears the processes silenced in the last round. The chain's first
+   * and last acts (`isFirstOrLast`) never need that link.
    */
   #act(k: number, act: PlannedAct, flipping: Processes, isFirstOrLast: boolean): Derivation {
     const [start, end] = [
@@ -460,7 +481,8 @@ export class Recursion {
 
   /**
    * The only process that hears the processes silenced in the last round. It does not notice the
-   * change from one turn to the next.
+   * change from one turn to the next. It is the lowest process that is silent in neither this turn
+   * nor the adjacent one or, failing that, the lowest that is not silent in this turn.
    */
   #receiver({ silent, before, after }: SilencedSet, when: When): number {
     const adjacent =

@@ -2,7 +2,8 @@
  * How the short chain distributes its crashes. In round k, `sizes[k−1]` processes are silenced at a
  * time, in addition to those silenced in earlier rounds. The lengths are derived in
  * docs/explanation/short.md. An act is the change that a silent group hides: its inputs flip, or it
- * loses or regains messages of the previous round.
+ * loses or regains messages of the previous round. The chain leads from α^0 to α^n, the
+ * failure-free executions with all inputs 0 and 1.
  */
 export class Split {
   readonly n: number;
@@ -72,6 +73,7 @@ export class Split {
 
   /** T_k: the number of links from one round-`k` group to the next. */
   step(k: number, incoming = this.size(k)): bigint {
+    // In the last round, one link is enough if some process is silent on neither side of it.
     if (k === this.rounds) return this.silent(k) + incoming < this.n ? 1n : 2n;
     if (incoming !== this.size(k)) return this.#step(k, incoming);
     this.#steps[k] ??= this.#step(k, incoming);
@@ -79,6 +81,8 @@ export class Split {
   }
 
   #step(k: number, incoming: number): bigint {
+    // s_k−1 groups regain the old group's messages, and s_k−1 lose the new group's. A swap merges
+    // two of these acts. A round-(k+1) step comes before each act, and after the last.
     const acts = BigInt(2 * this.groups(k) - (this.canSwap(k, incoming) ? 3 : 2));
     return (acts + 1n) * this.step(k + 1) + acts * this.act;
   }
@@ -91,11 +95,13 @@ export class Split {
     let links = 1n;
     for (let j = this.rounds - 1; j >= k; j--)
       links += BigInt(this.groups(j) - 1) * (this.step(j + 1) + this.act);
+    // The chain's first act is among these, and always takes a single link.
     return k === this.rounds ? 1n : links - (this.act - 1n);
   }
 
   /** L: the number of links in the whole chain. */
   get length(): bigint {
+    // The first and last acts take one link each. With several rounds, `entry` accounts for that.
     const savedAtEnds = this.rounds === 1 ? 2n * (this.act - 1n) : 0n;
     const steps = BigInt(this.blocks - 2) * this.step(1) + this.step(1, this.rest);
     return 2n * this.entry(1) + steps + BigInt(this.blocks) * this.act - savedAtEnds;
@@ -107,6 +113,7 @@ export class Split {
  * decrease. One exists for 1 ≤ rounds ≤ min(f, n−2): a single process in every round.
  */
 export function bestSplit(n: number, f: number, rounds: number): Split {
+  // Tight splits, with exactly n−2 crashes, are searched separately because their acts cost more.
   const splits = [
     ...new Search(n, rounds, n - 2, Math.min(f, n - 2)).splits(),
     ...new Search(n, rounds, 0, Math.min(f, n - 3)).splits(),
@@ -155,6 +162,10 @@ class Search {
     return this.#tails.get(key);
   }
 
+  /**
+   * Tries each group size `next` for round k+1. It must leave enough crashes for the later rounds,
+   * and divide the processes that are not silent into at least three groups.
+   */
   #bestTail(k: number, silent: number, size: number): Tail | undefined {
     let best: Tail | undefined;
     const roundsLeft = this.rounds - k;
@@ -185,6 +196,7 @@ class Search {
    */
   #log(nextLog: number, groups: number, cannotSwap: boolean): number {
     const acts = 2 * groups - (cannotSwap ? 2 : 3);
+    // T_k = (acts+1)·T_(k+1) + acts·a, where a is 2 in the search for tight splits (`least` > 0).
     return nextLog + Math.log(acts + 1 + acts * (this.least > 0 ? 2 : 1) * Math.exp(-nextLog));
   }
 }

@@ -50,6 +50,19 @@ export function parseSum(text: string): Sum<string> {
 
 const START: Position = { line: 1, column: 1 };
 
+/**
+ * A recursive-descent parser for lemmas like this one, followed by a `theorem:` block:
+ *
+ *     lemma quiet(p) from round k:
+ *       from: nobody fails
+ *       to: p is silent from round k
+ *       for each other q, lowest first:
+ *         remove p→q in round k
+ *
+ * A `Cursor` reads one line, and only `#endLine` moves on to the next. `cursor.skip` consumes an
+ * optional token, and `cursor.word` a required one. `places.mark` records the source position of a
+ * node, or of one of its fields, and returns the node.
+ */
 class Parser {
   readonly places = new SourcePositions();
   #lineIndex = 0;
@@ -72,7 +85,7 @@ class Parser {
     return this.places.mark({ lemmas, theorem }, START);
   }
 
-  /** Parses a sum and stops after it. */
+  /** Parses a sum, such as `k+1`, that fills the rest of the line. */
   sum(cursor: Cursor): Sum<string> {
     return this.#ended(cursor, this.#sum(cursor));
   }
@@ -113,6 +126,7 @@ class Parser {
     return clauses;
   }
 
+  /** Parses `p is silent from round k`, or `p reaches [all but] q, r in round k`. */
   #clause(cursor: Cursor): Clause<string> {
     const at = cursor.here;
     const process = cursor.name('"nobody fails" or a process');
@@ -235,6 +249,7 @@ class Parser {
     );
   }
 
+  /** Parses an optional `, witness s` and the end of the line. */
   #witnessed<Link extends { readonly witness: string | undefined }>(
     cursor: Cursor,
     link: Link,
@@ -312,6 +327,10 @@ class Parser {
     return 'highest';
   }
 
+  /**
+   * Parses a set of processes: `p` or `{p, q}` (kind `named`), `others`, `the lowest 2 others`
+   * (kind `end`), or `others but the lowest 2` (kind `but`).
+   */
   #selection(cursor: Cursor, expected: string): ProcessSelection<string> {
     if (cursor.skip('{')) {
       const processes = this.#names(cursor);

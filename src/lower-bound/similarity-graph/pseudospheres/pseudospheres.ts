@@ -20,7 +20,8 @@ const PROGRESS_INTERVAL = 1 << 12;
  * share a pseudosphere.
  *
  * An excerpt is what a process hears in the last round: the views of some processes in that state.
- * A view is an excerpt plus its receiver, and has the number n·excerpt + process.
+ * A view is an excerpt plus its receiver, and has the number n·excerpt + process. Sets of processes
+ * are bit sets. The tables are empty until `find` has run.
  */
 export class Pseudospheres {
   readonly model: Model;
@@ -45,9 +46,11 @@ export class Pseudospheres {
   readonly correct = new IntList();
   readonly states = new IntList();
   readonly first = new IntList();
+  /** The excerpts that can be heard in each pseudosphere, one pseudosphere after another. */
   readonly heard = new IntList();
   /** Whether there is a facet for executions with no correct process. */
   hasEmptyFacet = false;
+  /** Identifies each pseudosphere by its largest excerpt and its correct processes. */
   readonly #sphereKeys = new Rows(2);
   readonly #excerpt: Int32Array;
   readonly #pair = new Int32Array(2);
@@ -92,12 +95,14 @@ export class Pseudospheres {
     if (this.excerpts.size > this.limit || this.size > this.limit) throw new LimitReached();
   }
 
+  /** Adds a pseudosphere if it is new. Process p hears all of `must[p]` and any of `may[p]`. */
   #addPseudosphere(state: number, { faulty, must, may }: RoundOutcome): void {
     const correct = fullSet(this.model.n) & ~faulty;
     if (correct === 0) {
       this.hasEmptyFacet = true;
       return;
     }
+    // All correct processes have the same choice of senders, so any one can stand for them.
     const hearer = membersOf(correct)[0]!;
     const fullExcerpt = this.#excerptOf(state, must[hearer]! | may[hearer]!);
     if (this.#numberOf(this.#sphereKeys, fullExcerpt, correct) < this.size) return;
@@ -174,6 +179,8 @@ export function estimate(model: Model): {
       bytes: Number.POSITIVE_INFINITY,
     };
   const deliveries = new Deliveries(model, failuresOf(model));
+  // A situation packs two sets of processes as stopped·2^n + faulty. `counts` holds the number of
+  // states in each situation.
   const waysAfter = (situation: number, isLast: boolean) =>
     deliveries.ways(situation % 2 ** n, Math.floor(situation / 2 ** n), isLast);
   let counts = new Map([[0, values ** n]]);

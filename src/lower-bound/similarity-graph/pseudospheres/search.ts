@@ -23,7 +23,10 @@ const [UNTOUCHED, DONE] = [-1, -2];
  *
  * A pseudosphere holds the executions that share their correct processes and their state before the
  * last round. An excerpt is what a process hears in the last round, and a view has the number
- * n·excerpt + process (see `pseudospheres.ts`).
+ * n·excerpt + process (see `pseudospheres.ts`). A facet is the correct processes' views in one
+ * execution. α^0 and α^n are the failure-free executions with all inputs 0 and 1.
+ *
+ * Call `run` before any other method, and `shortestUnanimous` last.
  */
 export class PseudosphereSearch {
   /** The distance of each view, or NONE if it is unreachable. */
@@ -69,7 +72,10 @@ export class PseudosphereSearch {
     }
   }
 
-  /** See `Survey.shortestUnanimous`. Call it last, because it overwrites the distances. */
+  /**
+   * The length of a shortest chain from all inputs 0 to all inputs 1, if its ends may have
+   * failures. Call it last, because it overwrites the distances.
+   */
   *shortestUnanimous(): Work<number | undefined> {
     const {
       tree,
@@ -110,6 +116,8 @@ export class PseudosphereSearch {
       if (isEnd?.(view)) return view;
       const process = view % n;
       for (const sphere of this.spheresWith(view)) {
+        // The first process to enter a pseudosphere reaches the views of all the others, and a
+        // second process reaches the rest. So each pseudosphere is expanded at most twice.
         const before = enteredBy[sphere]!;
         if (before === DONE || before === process) continue;
         enteredBy[sphere] = before === UNTOUCHED ? process : DONE;

@@ -12,7 +12,12 @@ import type { States } from './states.js';
 /*
  * Counts and measures the similarity graph's connected components, using only the states before the
  * last round. A state is in the same component as those that result from forgetting one of its
- * processes. See `states.ts` for these terms, and `naming.ts` for roots and names.
+ * processes, that is, removing its view. States with more than `minSize` processes are called
+ * larger, and are numbered before the minimal ones (`states.ts`).
+ *
+ * Under symmetry (`isRenamed`), the quotient stores one state for all its renamings (permutations
+ * of the processes). A state's roots are the processes that it has heard of, and giving each a
+ * name, or process number, picks one renaming (`naming.ts`). `joined` comes from `joinedStates`.
  */
 
 /** The number of states to join or count between progress reports. */
@@ -40,7 +45,10 @@ export function* extentOf({ last, model }: States, joined: UnionFind, state: num
   return extent(model.n - model.f, counts);
 }
 
-/** The numbers of facets and views, given the number of states of each size. */
+/**
+ * The numbers of facets (the graph's nodes) and views, given the number of states of each size. At
+ * least `fewest` processes survive the last round.
+ */
 export function extent(fewest: number, counts: readonly bigint[]): Extent {
   const facets = counts.map((count, size) => {
     const survivors = Array.from({ length: size }, (_, i) => i + 1).filter(
@@ -177,6 +185,10 @@ class ComponentNaming {
       );
   }
 
+  /**
+   * Names a state that results from forgetting a process of the state whose names are `above`. If
+   * it already has names, the two assignments give a symmetry of the component.
+   */
   #nameSmaller({ state, roots }: StateWithRoots, above: readonly number[]): void {
     const names: number[] = [];
     for (const [i, root] of roots.entries()) if (root >= 0) names[root] = above[i]!;
@@ -186,6 +198,10 @@ class ComponentNaming {
     else this.#enqueue(state, all);
   }
 
+  /**
+   * Names the state `above`, from which forgetting a process leads to `state`. Shared roots keep
+   * their names, and the others (−1 in `roots`) take unused ones.
+   */
   #nameLarger(
     above: number,
     { state, roots }: StateWithRoots,

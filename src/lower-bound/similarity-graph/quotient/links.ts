@@ -89,6 +89,10 @@ export class Links {
     return this.#sets[size]!;
   }
 
+  /**
+   * The state that results from forgetting a set in state t. Set 0 is empty, sets 1 to `size` are
+   * the single processes, and the rest have several members.
+   */
   target(t: number, setIndex: number): number {
     const { level } = this;
     const size = level.sizes[t]!;
@@ -107,6 +111,7 @@ export class Links {
       setIndex <= size
         ? level.renamings[level.start[t]! + setIndex - 1]!
         : this.#renamings![this.#severalStart[t]! + setIndex - 1 - size]!;
+    // A renaming is the number of a permutation, and 0 is the identity.
     if (renaming === 0) return place;
     const targetSize = setIndex <= size ? size - 1 : level.sizes[this.target(t, setIndex)]!;
     return Renamings.of(targetSize).images[renaming * targetSize + place]!;
@@ -122,6 +127,7 @@ export class Links {
     return this.#steps[size]![setIndex * size + from]!;
   }
 
+  /** Fills in state t's entries in `#targets` and `#renamings`. */
   #forgetSeveral(t: number): void {
     const { level } = this;
     const size = level.sizes[t]!;
@@ -161,6 +167,10 @@ export class Links {
   }
 }
 
+/**
+ * The table behind `Links.steps`, indexed by setIndex·size + from. The two views miss disjoint sets
+ * of senders, because a smaller state covers the case in which both miss the same sender.
+ */
 function stepsOf(
   size: number,
   sets: readonly number[],

@@ -8,7 +8,10 @@ import type { States } from './states.js';
  * A state up to renaming does not identify its processes. To make it concrete, we must name every
  * process that any of its processes has heard of, including crashed ones. These are the state's
  * roots: the positions in the input state from which it descends. This file tracks the roots when a
- * state is renamed or a process is forgotten. See `states.ts` for those terms.
+ * state is renamed (its positions are permuted) or a process is forgotten (its view is removed).
+ *
+ * A state is stored as its parent, the state a round earlier, and a code for the round's outcome
+ * (`states.ts`). It shares its parent's roots, so most functions here recurse down to round 0.
  */
 
 /**
@@ -31,6 +34,7 @@ export function forgetAll(
   const forgetting = new Forgetting();
   let forgottenSoFar = 0;
   for (const p of [...membersOf(forgotten)].reverse()) {
+    // The earlier steps have moved p. Replaying them gives its position as `forgetting.to[p]`.
     forgetting.run(states.levels[round]!, state, forgottenSoFar);
     const step = forgetOne(states, round, result.state, forgetting.to[p]!);
     result = {
@@ -44,6 +48,7 @@ export function forgetAll(
 
 /** The processes of the input state that a state descends from (positions, under symmetry). */
 export function originOf(states: States, round: number, state: number): number {
+  // An input state has no parent, so its entry in `parents` holds its processes as a bit set.
   let origin = state;
   for (let k = round; k >= 0; k--) origin = states.levels[k]!.parents[origin]!;
   return origin;
@@ -85,12 +90,16 @@ function forgetOne(states: States, round: number, state: number, position: numbe
   const parent = level.parents[state]!;
   const before = level.before!;
   const codes = states.codes(before.sizes[parent]!);
+  // Crashed processes that reached only the forgotten one must be forgotten in the parent.
+  // `without` leaves them in `codes.forgotten`.
   let code = codes.without(level.codes[state]!, position, (size) => states.codes(size));
   const { forgotten } = codes;
   forgetting.run(before, parent, forgotten);
   const size = before.sizes[forgetting.state]!;
   if (!forgetting.keepsOrder)
     code = states.codes(size).renamed(code, forgetting.permutation(codes.size, forgotten), 0);
+  // Only one of several symmetric codes is stored. The renaming that leads to it moves the roots
+  // too.
   const renaming = states.orbits(size, before.groups[forgetting.state]!)?.renamingOf(code) ?? 0;
   const newParent = forgetAll(states, round - 1, parent, forgotten);
   const renamedRoots = rootsUnder(states, round - 1, newParent.state, imagesOf(size, renaming));
@@ -100,7 +109,11 @@ function forgetOne(states: States, round: number, state: number, position: numbe
   };
 }
 
-/** How a renaming that fixes a state permutes its roots. */
+/**
+ * How a renaming that leaves a state unchanged permutes its roots. It moves position i to
+ * `images[i]`, and is extended to a symmetry of the parent that moves the survivors in the same
+ * way.
+ */
 export function rootsUnder(
   states: States,
   round: number,
@@ -155,7 +168,10 @@ function stabilizerOfCrashed(
   ];
 }
 
-/** The renamings of the previous state that fix the round's outcome, acting on the roots. */
+/**
+ * The renamings of the previous state that fix the round's outcome, acting on the roots. `which`
+ * selects generators for all of them, or only for those that move no survivor (`ofCrashed`).
+ */
 function lifted(
   states: States,
   round: number,

@@ -11,6 +11,10 @@ const UNKNOWN = -1;
  *
  * A code is an offset for its set of survivors, plus a number with one digit for each crashing
  * process. Sets are bit sets of the positions 0 … size−1. See `states.ts` for the other terms.
+ *
+ * For example, with `size` 3 and `minSize` 2, code 0 means that all survive. In codes 1, 2 and 3,
+ * position 2 crashes and reaches {0}, {1} and {0, 1}. A digit is the reached set minus 1, so with s
+ * survivors the base is 2^s − 1.
  */
 export class RoundCodes {
   readonly count: number;
@@ -23,6 +27,7 @@ export class RoundCodes {
   /** For each set of survivors, its first code. */
   readonly #offset: Float64Array;
   readonly #survivorSets: readonly number[];
+  /** For each set of survivors, the other positions. */
   readonly #crashing: readonly (readonly number[])[];
   /** The result of `decode`: the survivors, and those that each crashing process reaches. */
   survivors = 0;
@@ -163,7 +168,10 @@ export function placeIn(set: number, p: number): number {
   return sizeOf(set & ((1 << p) - 1));
 }
 
-/** The members of `part`, numbered by their places in `set`. */
+/**
+ * The members of `part`, numbered by their places in `set`. For example, {1, 4} in {1, 3, 4} gives
+ * {0, 2}. `rest & -rest` is the lowest remaining member.
+ */
 function gather(part: number, set: number): number {
   let gathered = 0;
   let place = 0;

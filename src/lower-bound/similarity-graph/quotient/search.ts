@@ -27,6 +27,9 @@ export interface ViewUse {
  * A final view is a state before the last round plus one of its processes, which hears from exactly
  * that state's processes. Views of two different processes occur in one execution if both states
  * are restrictions of a common state and share enough processes.
+ *
+ * The goal is α^n, the failure-free execution with all inputs 1. Call `run` before any other
+ * method, and `shortestUnanimous` last.
  */
 export class QuotientSearch {
   readonly links: Links;
@@ -63,6 +66,7 @@ export class QuotientSearch {
 
   /** The length of a shortest chain, once it has been found. */
   get shortest(): number | undefined {
+    // By symmetry, all views of α^n have the same distance.
     const nearest = this.distance(this.one, 0);
     return nearest === UNREACHED ? undefined : nearest + 1;
   }
@@ -71,7 +75,7 @@ export class QuotientSearch {
     return this.distances[this.#view(state, position)]!;
   }
 
-  /** Searches the component of α^0. Stops as soon as it reaches α^n, unless `isWhole` is set. */
+  /** Searches the component of α^0. Stops as soon as it reaches α^n, unless `isExhaustive`. */
   *run(isExhaustive: boolean): Work<void> {
     const { last } = this.states;
     yield* scaleProgress(this.links.build(), 0, 0.5);
@@ -83,7 +87,10 @@ export class QuotientSearch {
     }
   }
 
-  /** See `Survey.shortestUnanimous`. Call it last, because it overwrites the distances. */
+  /**
+   * The length of a shortest chain from all inputs 0 to all inputs 1, if its ends may have
+   * failures. Call it last, because it overwrites the distances.
+   */
   *shortestUnanimous(): Work<number | undefined> {
     const { sizes } = this.states.last;
     const knownInputs = this.states.knownValues();
@@ -101,6 +108,7 @@ export class QuotientSearch {
     return undefined;
   }
 
+  /** Queues the unreached views that share an execution with this one. */
   #expand(state: number, position: number): void {
     const next = this.distance(state, position) + 1;
     if (next === UNREACHED) throw new Error('a distance exceeds the supported maximum');
@@ -153,7 +161,11 @@ export class QuotientSearch {
     return Math.min(...perSurvivor);
   }
 
-  /** Visits every use of a view. */
+  /**
+   * Visits the ways in which a view arises: from its own state with no message missed, unless that
+   * state has the minimum size, and from each larger state whose extra processes are not heard.
+   * Positions with the same representative are symmetric, so they count as the same view.
+   */
   visitUses(state: number, position: number, visit: (use: ViewUse) => void): void {
     const { links, states } = this;
     const { last } = states;

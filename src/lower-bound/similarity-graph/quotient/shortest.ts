@@ -12,7 +12,8 @@ import type { States } from './states.js';
  * Turns the distances from `search.ts` into a chain of concrete executions. The search knows
  * processes only by their positions in a state (`states.ts`), so this file gives each a name: its
  * process number in the chain. A state's roots are all the processes that it has heard of,
- * including crashed ones (`naming.ts`).
+ * including crashed ones (`naming.ts`). The chain leads from α^0 to α^n, the failure-free
+ * executions with all inputs 0 and 1.
  */
 
 /** A view with a name for each root of its state. */
@@ -58,6 +59,7 @@ function stepBack(
   const { last } = states;
   const round = states.levels.length - 1;
   const { use, setIndex, place } = nearer(search, view);
+  // Both views arise from the state `source`, each by missing a set of senders in the last round.
   const { source } = use;
   const sets = links.sets(last.sizes[source]!);
   const [missedByCurrent, missedByNext] = [sets[use.setIndex]!, sets[setIndex]!];
@@ -71,6 +73,7 @@ function stepBack(
   const nameAt = rootOfPositions(states, round, source).map((root) => names[root]!);
   const past = history(states, round, source, names);
   const survivors = everyone & ~(missedByCurrent | missedByNext);
+  // Each missed sender crashes, and reaches every survivor except the one that misses it.
   const crashes = membersOf(missedByCurrent | missedByNext).map((c): Crash => {
     const unreached = (missedByCurrent >>> c) & 1 ? use.position : nextViewer;
     return {
@@ -83,7 +86,11 @@ function stepBack(
   return [{ state: after.state, position, names: nextNames }, execution];
 }
 
-/** A move towards α^0: how the current view arises, and which view comes next. */
+/**
+ * A move towards α^0: how the current view arises, and which view comes next. The next view misses
+ * the senders in set number `setIndex`, and belongs to the process with index `place` among the
+ * rest.
+ */
 interface Nearer {
   readonly use: ViewUse;
   readonly setIndex: number;
@@ -128,6 +135,7 @@ function namesOfSource(
     setIndex,
     placeIn(fullSet(size) & ~forgotten, position),
   );
+  // The use may lead to a position that is only symmetric to the view's, so map it to the view's.
   const group = states.groups.at(states.last.groups[view.state]!);
   const images = Array.from(group.mapping(seenPosition, view.position)).slice(
     0,
@@ -156,6 +164,7 @@ function history(
   const { inputs, crashes } = history(states, round - 1, parent, names);
   const nameAt = rootOfPositions(states, round - 1, parent).map((root) => names[root]!);
   const survivors = survivorsOf(states, round, state);
+  // `survivorsOf` has just decoded this state's code, which filled in `reached`.
   const { reached } = states.codes(level.before!.sizes[parent]!);
   const newCrashes = nameAt.flatMap((process, c): Crash[] =>
     (survivors >>> c) & 1

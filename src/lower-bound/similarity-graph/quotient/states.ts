@@ -29,7 +29,10 @@ import { largeSets, placeIn, RoundCodes } from './round-codes.js';
 /** The number of states to add or link between progress reports. */
 const PROGRESS_INTERVAL = 1 << 4;
 
-/** The states of a model after each round but the last, optionally up to renaming. */
+/**
+ * The states of a model after each round but the last, optionally up to renaming. Run `find` first,
+ * because it fills `levels`.
+ */
 export class States {
   readonly groups = new Groups();
   /**
@@ -98,6 +101,7 @@ export class States {
    */
   unanimous(value: Value): number {
     const { n } = this.model;
+    // The input states with all n processes come first, from all zeros to all ones.
     let state = value === 0 ? 0 : this.isRenamed ? n : 2 ** n - 1;
     for (const level of this.levels.slice(1))
       state = level.parents.subarray(0, level.largerCount).indexOf(state);
@@ -151,6 +155,7 @@ export class States {
     const { n } = this.model;
     const [parents, codes, targets]: [number[], number[], number[]] = [[], [], []];
     const [groups, counts]: [number[], number[]] = [[], []];
+    // There are s+1 states of size s, so this is the sum of s+1 over all sizes above `size`.
     const startOf = (size: number): number => ((n - size) * (n + size + 3)) / 2;
     for (let size = n; size >= this.minSize; size--) {
       for (let ones = 0; ones <= size; ones++) {
@@ -185,6 +190,12 @@ export class States {
     return this.#level(parents, codes, new Array(parents.length).fill(TRIVIAL), targets, undefined);
   }
 
+  /**
+   * Builds the level for round 0. Input states have no parent or outcome, so `parents` holds their
+   * processes and `codes` their positions with input 1, both as bit sets. `targets` lists the
+   * result of forgetting each position of each larger state. `counts` says how many concrete states
+   * each state stands for.
+   */
   #level(
     parents: readonly number[],
     codes: readonly number[],
@@ -221,7 +232,9 @@ function without(set: number, x: number): number {
 
 /**
  * Adds a round: every state of `before` with more than the minimum number of processes continues in
- * every possible way.
+ * every possible way. The constructor lists the larger states. `run` then links each to the results
+ * of forgetting one process, which also discovers the minimal states. Throughout, t is a state of
+ * `before`, and u is a new state.
  */
 class NextLevel {
   /** The larger successors of state t are numbered consecutively from `#firstSuccessor[t]`. */
@@ -232,6 +245,7 @@ class NextLevel {
   readonly #groups: Uint16Array;
   readonly #counts: Float64Array | undefined;
   readonly #largerCount: number;
+  /** Forgetting position x of u has the entry `#start[u] + x` in `#targets` and `#renamings`. */
   readonly #start: Int32Array;
   readonly #targets: Int32Array;
   readonly #renamings: Int32Array | undefined;
@@ -262,6 +276,7 @@ class NextLevel {
     this.#counts = states.isRenamed ? new Float64Array(this.#largerCount) : undefined;
     this.#addLargerStates();
     this.#start = new Int32Array(this.#largerCount + 1);
+    // Only the last level stores minimal states, so the earlier ones have no links to them.
     const minTargetSize = isLast ? states.minSize : states.minSize + 1;
     for (let u = 0; u < this.#largerCount; u++)
       this.#start[u + 1] =
@@ -309,7 +324,11 @@ class NextLevel {
     }
   }
 
-  /** Records the state that results from forgetting position x of u. */
+  /**
+   * Records the state that results from forgetting position x of u. Its parent is u's parent
+   * without the crashed processes that reached only x (`forgotten`). Its code is u's code without
+   * x, renamed to match that parent's positions, and then replaced by its orbit's representative.
+   */
   #link(u: number, x: number): void {
     const { states, before } = this;
     const t = this.#parents[u]!;

@@ -12,8 +12,10 @@ import { type AttackRun, runAttack, type Script } from './attack-run.js';
 import { type AttackKind, Scripts } from './scripts.js';
 
 /**
- * The kinds of attack that take turns. Every list has `own`, in which a Byzantine process replays
- * its own correct messages, because that is the most likely to work.
+ * The kinds of attack that take turns, for each limit on what may be forged. In `own`, a Byzantine
+ * process replays its own correct messages. Every list has it, because it is the most likely to
+ * work. `well-formed` adds other processes' messages and mixtures of their fields, and `malformed`
+ * adds damaged messages.
  */
 const ATTACK_ROTATION: Readonly<Record<Forge, readonly Forge[]>> = {
   own: ['own'],
@@ -21,7 +23,7 @@ const ATTACK_ROTATION: Readonly<Record<Forge, readonly Forge[]>> = {
   malformed: ['own', 'well-formed', 'malformed'],
 };
 
-/** After this many attacks, only a share of them adds its messages to the scripts. */
+/** The scripts may learn from each of the first `always` attacks, and then from one in `oneIn`. */
 const LEARNING = { always: 200, oneIn: 5 };
 
 /**
@@ -60,7 +62,8 @@ function* rotateAttacks(
 
 /**
  * Makes random attacks. The correct processes are split into camps, and a Byzantine process follows
- * a different script for each camp.
+ * a different script for each camp. The scripts learn twins, which replay an earlier execution's
+ * messages, and forms, which are the message shapes and field values to mix.
  */
 export class Attacker {
   readonly scripts: Scripts;
@@ -109,7 +112,10 @@ export class Attacker {
   }
 }
 
-/** A script that picks another one for each sender, round and camp. */
+/**
+ * A script that picks another one for each sender, round and camp. A strategy assigns a script to
+ * each receiver. Values are repeated in the lists for `random.pick` to make them more likely.
+ */
 function perCampScript(
   model: Model,
   byzantine: readonly number[],
@@ -140,7 +146,10 @@ function perCampScript(
     round < firstSendingRound ? undefined : byRound[round]!.get(from)![to]!(from, round, to, power);
 }
 
-/** Prefers many processes, and neighbours, because leaders usually take turns in order. */
+/**
+ * Picks the Byzantine processes. It prefers f of them, with consecutive numbers, because leaders
+ * usually take turns in order.
+ */
 function randomCoalition({ n, f, rounds }: Model, random: Random): readonly number[] {
   const size = rounds === 0 ? 0 : random.below(4) > 0 ? f : random.below(f + 1);
   const all = Array.from({ length: n }, (_, p) => p);

@@ -17,7 +17,13 @@ import type { Simulator } from '../../runtime/simulator/simulator.js';
 import type { AttackRun, Script } from './attack-run.js';
 import { declaredMessages } from './declared-messages.js';
 
-/** Which messages an attack forges. `edited` ones are well-formed, and close to whole messages. */
+/**
+ * Which messages an attack forges.
+ * - `own`: those that the sender sent when it was correct, or that the algorithm declares.
+ * - `well-formed`: also other processes' messages, and mixtures of their fields.
+ * - `malformed`: also damaged messages, and those of other rounds.
+ * - `edited`: well-formed messages that are a few edits away from whole ones.
+ */
 export type AttackKind = Forge | 'edited';
 
 const SILENCE: Script = () => undefined;
@@ -30,7 +36,9 @@ const EDIT_LIMITS = { messages: 100, edits: 3, draws: 8 };
 
 /**
  * Draws scripts for Byzantine processes, and learns the messages for them from earlier executions.
- * The basic script is a twin, which replays what the same process sent when it was correct.
+ * The basic script is a twin, which replays what the same process sent when it was correct. Call
+ * `learnTwins` with a unanimous run before `randomScript`. Mixtures and edits also need
+ * `learnForms`.
  */
 export class Scripts {
   /** The twins from the failure-free executions with equal inputs, and from attacks. */
@@ -53,6 +61,7 @@ export class Scripts {
     return this.#forms[round];
   }
 
+  /** Records a run's messages, and their forms (shapes and field values), to edit and mix later. */
   learnForms({ sent }: AttackRun): void {
     const { algorithm, model } = this.simulator;
     for (const [round, outboxes] of sent.entries())
@@ -76,6 +85,7 @@ export class Scripts {
 
   /** Keeps the messages of a run in which every forged message was its sender's own. */
   learnTwins({ sent }: AttackRun, byzantine: readonly number[], isUnanimous: boolean): void {
+    // A process that was Byzantine in this run replays the first unanimous run instead.
     const twin: Script = (from, round, to) =>
       byzantine.includes(from)
         ? this.#unanimousTwins[0]!(from, round, to)
@@ -92,6 +102,7 @@ export class Scripts {
     if (kind === 'own') return own;
     if (kind === 'edited')
       return random.below(4) === 0 ? own : this.#editedScript(this.#borrowedScript(own, 0));
+    // Choices 0 to 3 are well-formed, and 4 to 7 are malformed.
     const choice = random.below(kind === 'malformed' ? 8 : 4);
     if (choice === 0) return own;
     if (choice === 1) return this.#borrowedScript(own);
@@ -109,7 +120,7 @@ export class Scripts {
     return choice < 4 ? (random.pick(this.#attackTwins) ?? unanimousTwin) : unanimousTwin;
   }
 
-  /** Sends one of the declared messages where there are any. */
+  /** Sends one of the messages that the algorithm's `byzantineMessages` declares, if any. */
   #declaredScript(otherwise: Script): Script {
     const fraction = this.random.fraction();
     return (from, round, to) => {
@@ -155,6 +166,7 @@ export class Scripts {
           : random.pick(edits.wholeIn(round));
         for (let left = 1 + random.below(EDIT_LIMITS.edits); term && left > 0; left--)
           term = edits.randomEdit(term, round, random);
+        // Draw again if the message needs a signature that is beyond the adversary's `power`.
         if (!(term && power && unforgeableIn(term, power))) return this.#sendable(term);
       }
       return undefined;
