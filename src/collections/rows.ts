@@ -31,6 +31,7 @@ export class Rows {
     const known = this.#slots[slot]!;
     if (known >= 0) return known;
     if (2 * this.#size > this.#mask) {
+      // Runs all the steps of `reserve` at once.
       for (const _ of this.reserve(1));
       slot = this.#slotOf(row);
     }

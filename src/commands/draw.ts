@@ -125,6 +125,10 @@ type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimat
   readonly first?: number | undefined;
 };
 
+/**
+ * Chooses what to draw: the executions on the command line, the Byzantine proof, a file (without
+ * -n) or a generated chain (with -n). `--failures byzantine` arrives here as `lying`.
+ */
 async function draw(
   context: Context,
   typed: readonly string[],
@@ -132,6 +136,7 @@ async function draw(
 ): Promise<Drawn> {
   const what = typed.some(isExecution) ? expandExecutionNames(typed, others) : typed;
   if (isExecution(what[0] ?? '')) {
+    // A `*` outside a comment marks a forged message, which makes Byzantine failures the default.
     const isForged = what.some((text) => /^[^#]*\*/.test(withPlainCharacters(text)));
     if (failures !== 'lying' && (failures !== undefined || !isForged))
       return drawOneOrTwo(context, givenExecutions(what, { ...others, failures }), others);
@@ -177,7 +182,7 @@ async function drawGenerated(
   options: DrawOptions & { readonly processes: number },
 ): Promise<Drawn> {
   const { processes, rounds, failures, strategy = 'textbook' } = options;
-  // The names are those of the chain for one crash.
+  // Names such as alpha_1^2 refer to the chain for one crash, so f defaults to 1 for them.
   const { faulty = what.length > 0 ? 1 : undefined } = options;
   if (!what.every(parseTextbookName))
     throw usageError(
@@ -226,8 +231,10 @@ async function drawFile(
     );
   const selection = selectionOf(options);
   const file = await openFor(context, path, 'draw');
+  // `windows` is the file format of the Byzantine proof.
   if (file.input.format?.name === 'windows') return drawByzantineProof(context, options, file);
   const { reading } = file.input;
+  // The reader may change `reading.first` if it finds that the file numbers processes from 1.
   reading.first = options.first ?? 0;
   const { arrangement = 'strip', from = 0n, to } = selection ?? {};
   const excerpt = await fileExcerpt(file, from, to, arrangement === 'strip', options);
@@ -251,6 +258,10 @@ function drawOneOrTwo(
   return drawExcerpt(context, excerpt, excerpt.steps.length === 1 ? 'single' : 'link', options);
 }
 
+/**
+ * Draws consecutive executions. `arrangement` selects one diagram (`single`), a pair to compare
+ * (`link`) or a row (`strip`), unless --animate or --ends is given.
+ */
 async function drawExcerpt(
   context: Context,
   excerpt: Excerpt,

@@ -127,7 +127,10 @@ function formOf(output: string, given: readonly string[], isLesson: boolean): Ou
 
 type GivenOptions = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOptions, 'failures'>;
 
-/** The options for a page without an algorithm. @throws CommandError */
+/**
+ * The options for a page without an algorithm, in which Byzantine failures are called `lying`.
+ * @throws CommandError
+ */
 function proofOptions({ failures, ...others }: GivenOptions): OrByzantine<SubjectOptions> {
   assertHasChains({ ...others, failures });
   if (failures === 'byzantine') return { ...others, failures: 'lying' };
@@ -166,6 +169,7 @@ export async function generatedPage(
     return algorithmPage(context, given.algorithm, requireSize(context, given));
   }
   const options = asChainOptions(proofOptions(given));
+  // The options select the proof that Byzantine agreement needs n > 3f, which is not a chain.
   if (options === undefined)
     return explorerPage(await windowsSubject(proofOptions(given)), await context.pageAssets());
   const { strategy = 'textbook' } = options;

@@ -85,6 +85,11 @@ export const declare: Declare = (command, context, toAction) => {
     );
 };
 
+/**
+ * Generates one of four documents: the proof that Byzantine agreement needs n > 3f (windows), the
+ * proof for k-set agreement (simplices), a proof with lemmas, or a chain. `model.problem` is set
+ * for a problem other than plain consensus, such as atomic commit.
+ */
 async function generate(context: Context, given: OrByzantine<GenerateOptions>): Promise<Content> {
   assertHasChains(given);
   const options = asChainOptions(given);

@@ -125,6 +125,10 @@ interface GradeOptions extends SheetChoice {
   readonly hints?: FeedbackHints | undefined;
 }
 
+/**
+ * Grades the submissions and writes the feedback. `book` holds the grades, whereas the option
+ * `gradebook` names a Moodle or Canvas export to copy them into.
+ */
 async function grade(
   context: Context,
   sheet: string,
@@ -143,6 +147,7 @@ async function grade(
     gradebook &&
     throwIfInvalid(platformGradebook(await readTableFile(files, gradebook), title), gradebook);
   if (output !== '-') await files.assertWritable(output);
+  // An existing table may hold manual edits, so it is backed up unless --overrides has read them.
   if (output !== '-' && tableFormat(options) !== 'json' && !overridesAreOutput(files, options)) {
     const table = tableFormat(options) === 'excel' ? gradebookSpreadsheet : gradebookCsv;
     const copy = await backUp(files, output, table(book));

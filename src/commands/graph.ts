@@ -53,7 +53,10 @@ interface GraphOptions extends AlgorithmModelOptions {
   readonly output: string;
 }
 
-/** Default state limits. A search or an export of this size needs a few gigabytes. */
+/**
+ * Default state limits for the statistics (`figures`) and for an export. A search of this size
+ * needs a few gigabytes.
+ */
 const LIMITS = { figures: 40_000_000, export: 2_000_000 };
 
 function limitOf(options: GraphOptions): number {

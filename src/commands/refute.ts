@@ -188,6 +188,8 @@ async function refute(context: Context, reference: string, options: RefuteOption
   };
   const judgement = await runSearch(context, reference, request, options);
   const source = sourceOf(reference, context.files.directory);
+  // Two results are not verdicts. `faulty` means that the algorithm's code failed, and `too-slow`
+  // that --trials has no chain to follow because the lower bound does not apply.
   if (judgement.kind === 'faulty') throw algorithmError(context, reference, judgement, options);
   if (judgement.kind === 'too-slow')
     throw new CommandError(whyNoChain(context, reference, judgement, options), source);
@@ -214,6 +216,10 @@ function requestedSetting(options: RefuteOptions): FullSetting {
   return { n: options.processes, ...settingFrom(options) };
 }
 
+/**
+ * The report for a verdict (`proven`, `refuted`, or `not-found` if neither was established), with
+ * the commands that reproduce it.
+ */
 async function reply(
   context: Context,
   reference: string,
@@ -235,6 +241,8 @@ async function reply(
       isPiped,
       isTraced: refuted.sent !== undefined,
     });
+  // An algorithm that is proven for well-formed Byzantine messages may still fail on malformed
+  // ones.
   const attack = judgement.kind === 'proven' ? malformedReproduction(asked, judgement) : undefined;
   const remarks = {
     source: sourceOf(reference, context.files.directory),
@@ -249,6 +257,7 @@ async function reply(
     unconditional: options.unconditional ?? false,
   };
   if (judgement.kind !== 'refuted' || !judgement.trials) return judgementAnswer(judgement, remarks);
+  // With --trials, the command to reproduce runs the execution that failed most often.
   const { algorithm, trials } = judgement;
   const worst = {
     execution: trials.worst.execution,
@@ -262,9 +271,14 @@ async function reply(
   return { ...answer, attachment: { outcome: 'fails', document, form: { output: options.plot } } };
 }
 
-/** Offers a complete search after a default one has reached its limit. */
+/**
+ * Offers a complete search after a default one has reached its limit. `notByProof` is set if the
+ * search covered executions because it could not follow the lower bound's proof.
+ */
 function limitNotes(judgement: Judgement): readonly string[] {
   if (judgement.kind !== 'not-found' || judgement.notByProof === undefined) return [];
+  // The limit is not the cause if every coin was searched in full or a `sometimes` is unreachable.
+  // Removing it only helps if states can be merged and the rest of the search is feasible.
   const isLimited = !judgement.isCompleteForCoins && !isVacuous(judgement);
   return isLimited && !whyUnmerged(judgement.sideEffects ?? {}) && mayFinish(judgement)
     ? ['Use --exhaustive to search without a limit.']
@@ -317,6 +331,7 @@ function whyNoChain(
 ): Diagnostic {
   const maxRounds = provableRounds(model);
   const fewerRoundsHelp = maxRounds > 0 && maxRounds < model.rounds && problem.agreement === 1;
+  const roundsHint = fewerRoundsHelp ? `, use -r ${maxRounds}` : '';
   const run = runCommand(
     reference,
     {
@@ -329,7 +344,7 @@ function whyNoChain(
     'bound.not-provable',
     undefined,
     `--trials cannot follow the lower bound's chain because ${because}`,
-    `remove --trials to search for a counterexample${fewerRoundsHelp ? `, use -r ${maxRounds}` : ''}, or ` +
+    `remove --trials to search for a counterexample${roundsHint}, or ` +
       `count failures in one execution: ${run} --trials ${options.trials}`,
   );
 }

@@ -196,12 +196,15 @@ async function replay(
   const result = await performIsolated(context, reference, options, (limits) =>
     replayIsolated(reference, context.files.directory, setting, limits),
   );
+  // `no-model`: n, f or the number of rounds is out of range. `no-execution`: the model does not
+  // allow this execution. `faulty`: the algorithm could not be run.
   switch (result.kind) {
     case 'no-model':
       throw settingError(result, { ...setting, n: execution.inputs.length });
     case 'no-execution':
       throw errorAt(result.fault, result.model);
     case 'faulty':
+      // A path points to the part of the typed execution that caused the fault.
       if ('path' in result.fault) throw locate(diagnose(result.fault), result.fault.path);
       throw algorithmError(context, reference, result, options);
     default:
@@ -211,7 +214,7 @@ async function replay(
   }
 }
 
-/** With more processes than this, finding the path for a figure would take too long. */
+/** With more processes, finding the messages that cause a violation takes too long for a figure. */
 const MAX_TRACED_PROCESSES = 100;
 
 /** What the report or figure adds to the outcome. */
@@ -228,7 +231,7 @@ function detailsOf(
   };
 }
 
-/** Reports for programs number the processes from 0. */
+/** The number of the first process in explanations. Machine-readable reports always use 0. */
 function firstInCauses({ reporter, first }: RunOptions): number | undefined {
   return reporter === 'human' ? first : 0;
 }

@@ -140,6 +140,8 @@ async function valencesOf(
   const result = await performIsolated(context, reference, options, (limits) =>
     valenceIsolated(reference, directory, request, limits),
   );
+  // `no-model`: n, f or the number of rounds is out of range. `no-execution`: the model does not
+  // allow the given execution. `faulty`: the algorithm could not be run.
   switch (result.kind) {
     case 'no-model':
       throw settingError(result, request);

@@ -56,6 +56,10 @@ export const declare: Declare = (command, context, toAction) => {
     .action(toAction((given) => writeWorksheets(context, given as WorksheetOptions)));
 };
 
+/**
+ * Produces one document with all worksheets, a file for each of them with --split, and with
+ * --roster a record of which student has which variant.
+ */
 async function writeWorksheets(context: Context, options: WorksheetOptions): Promise<Reply> {
   const { files } = context;
   const { output, split, seed = randomSeed() } = options;
@@ -74,18 +78,21 @@ async function writeWorksheets(context: Context, options: WorksheetOptions): Pro
       sheets.map((_, i) => ({ name: `variant-${i + 1}`, participant: undefined }));
     const names = fileNames(students, options.solution ? 'solution' : 'sheet', EXTENSIONS[format]);
     const paths = await pathsIn(files, split, names);
+    // With --split, the combined document is written only if -o names a file for it.
     if (output === '-') replies.pop();
     for (const [i, path] of paths.entries())
       replies.push(await documentOf(files, [sheets[i]!], style, { format, output: path }));
   }
   const record = recorded && (await recordOf(files, recorded, variants[0]!.texts, options));
   for (const note of notesOn(variants[0]!, shared, options)) await context.note(`${note}\n`);
+  // A command returns one reply, so each output becomes the attachment of the next.
   return [...replies, ...(record ? [record] : [])].reduce((attachment, it) => ({
     ...it,
     attachment,
   }));
 }
 
+/** Warnings for the instructor. `shared` lists the exercises that some variants have in common. */
 function notesOn(
   { names, seed, variant }: Worksheet,
   shared: readonly ExerciseName[],

@@ -50,6 +50,7 @@ export async function checkGeneratedChain(
   given: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
   const options = asChainOptions(given);
+  // Byzantine failures (`lying` in the options) have a separate proof for n ≤ 3f.
   if (options === undefined) return (await import('../byzantine.js')).check(undefined, given);
   const chain = await chainOf(context, options);
   const fileOnlyOption = firstFileOnlyOption(options);
@@ -149,6 +150,7 @@ async function* checkAndSave(
   return check.known;
 }
 
+/** A chain's claim says what it proves. It is `bound` if its two ends prove the lower bound. */
 function provenResult(
   { model }: Chain,
   { links, start, end }: Similar,

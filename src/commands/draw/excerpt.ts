@@ -40,7 +40,8 @@ export function generatedExcerpt(chain: Chain, from: bigint, to: bigint): Excerp
 
 /**
  * The executions `from` to `to` of a chain file. `to` defaults to the end of the chain.
- * @throws CommandError if they are out of range or do not fit in one diagram
+ * @param findsDecision whether to check the earlier links, to find the decision that they force
+ * @throws CommandError if the executions are out of range or do not fit in one diagram
  */
 export async function fileExcerpt(
   { name, input }: InputFile,
@@ -121,6 +122,7 @@ export function assertOneOrTwo(what: readonly string[], options: SelectionOption
     );
 }
 
+/** Matches the start of a failure, such as `p0@1`, and captures its process and its round. */
 const FAILURE = new RegExp(`p(\\d{1,4})${FAILURE_SIGN}(\\d{1,4})`, 'g');
 
 /**

@@ -132,11 +132,14 @@ async function findPageStart(
   const needsFullSearch = isExternal(reference) && options.run === undefined;
   const fallback: Method | undefined = needsFullSearch ? undefined : { kind: 'random', limit: 20 };
   const proof: Method = { kind: 'proof', ...(hasChain(options) && { samples: SAMPLES }) };
+  // The method `proof` follows the lower bound's proof, and returns `too-slow` if the bound does
+  // not apply, as when the algorithm uses enough rounds. No method means `refute`'s default search.
   let found = await search(hasProof(options) ? proof : fallback);
   if (found.kind === 'too-slow' && (needsFullSearch || !hasChain(options)))
     found = await search(fallback);
   if (found.kind === 'refuted') return pageStartOf(found);
   if (found.kind === 'faulty') {
+    // The algorithm's code failed. If it threw, the page opens on the execution in which it did.
     const { fault } = found;
     if (fault.code === 'algorithm.threw' && fault.model) return { ...fault, model: fault.model };
     throw algorithmError(context, reference, found, options);

@@ -48,6 +48,7 @@ export async function fileSubject(
   const options = asChainOptions(given);
   const { name: format = 'chain' } = file.input.format ?? {};
   if (format !== 'chain' || given.header || logOptions(given)) rejectProblem(given, 'this file');
+  // The file's format or --failures selects the proof that Byzantine agreement needs n > 3f.
   if (file.input.format?.name === 'windows' || options === undefined)
     return windowsSubject(given, file);
   rejectChainOptions(options, file.input.format?.name === 'proof');
@@ -80,6 +81,12 @@ function rejectChainOptions(options: SubjectOptions, isProof: boolean): void {
     );
 }
 
+/**
+ * Reads a file according to its format:
+ * - a `run`, tracing `spans` or a vector-clock log is shown as a rollback recovery;
+ * - a `replication-trace` (recorded) or a `replication` story (scripted) is shown as Multi-Paxos;
+ * - a `proof` is expanded into its chain, and anything else is read as a chain.
+ */
 async function subjectOf(
   context: Context,
   file: InputFile,
@@ -128,8 +135,9 @@ async function expandedProof(
 }
 
 /**
- * The page for a model with a problem. A chain that is too long for a page is replaced by the
- * textbook chain, which the page builds on demand, and which proves the same.
+ * The page for a problem other than plain consensus, such as broadcast. A chain that is too long
+ * for a page is replaced by the textbook chain, which the page builds on demand, and which proves
+ * the same.
  * @throws CommandError
  */
 export async function problemSubject(

@@ -65,6 +65,7 @@ export async function dispatch(
     declareCommand(command, context, toAction),
   );
   if (argv.includes('-h')) withDescendants(program).forEach(useShortHelp);
+  // Remembers which subcommand rejected the command line, so that the hint can be about it.
   let failed: CommandUnknownOpts | undefined;
   for (const command of withDescendants(program))
     command.exitOverride((error) => {
@@ -75,6 +76,8 @@ export async function dispatch(
     await program.parseAsync([...(await withoutHelpCommand(argv, program))], { from: 'user' });
     return answers;
   } catch (error) {
+    // Commander also throws after --help and --version (exit code 0), and after showing the help
+    // because a subcommand is missing.
     if (error instanceof CommanderError && error.exitCode === 0)
       return topLevelAnswers({ outcome: 'holds', document: help });
     if (error instanceof CommanderError && error.code === 'commander.help')
@@ -97,6 +100,7 @@ function topLevelAnswers(answer: Answer): readonly CommandAnswer[] {
   return [{ command: '', answer, form: {} }];
 }
 
+/** Flattens a reply and its attachments (extra outputs, such as a figure), attachments first. */
 function answersIn(answer: Reply, command: CommandUnknownOpts): readonly CommandAnswer[] {
   const { attachment, form = command.opts() as OutputForm } = answer;
   const format = form.json ? 'json' : formatIn(command, form);

@@ -133,6 +133,7 @@ const MAY_BE_MISTYPED = [
 
 /** The user's command line with the missing `-n` and `-f`, or an example if it lacks more. */
 function sizeHint(command: CommandUnknownOpts, context: Context): string | undefined {
+  // The example is for a command that takes an argument but got none. --exec counts as one.
   const { processes, faulty, exec } = command.opts();
   if (
     command.args.length + Number(exec !== undefined) <
@@ -140,6 +141,7 @@ function sizeHint(command: CommandUnknownOpts, context: Context): string | undef
   )
     return exampleHint(command, context);
   const needsProcesses = command.options.some((it) => it.short === '-n' && it.mandatory);
+  // The value to suggest for -n, or 0 if -n need not be added.
   const n = needsProcesses && processes === undefined ? Math.max(4, Number(faulty ?? 0) + 2) : 0;
   const added = [...(n > 0 ? ['-n', String(n)] : []), ...(faulty === undefined ? ['-f', '1'] : [])];
   return `try: ${withExtraOptions(context, added)}`;

@@ -60,6 +60,10 @@ async function reportOf(
   );
 }
 
+/**
+ * Picks the first form that the answer offers: a finished document, a document in the requested
+ * format, text or JSON, and finally a page or a diagram, which the host can print as PNG or PDF.
+ */
 async function contentOf(
   host: CommandHost,
   answer: Answer,

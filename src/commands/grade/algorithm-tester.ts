@@ -53,14 +53,17 @@ export class Tester {
     return checkRules(part, this.context.files.directory, this.#limitsOf(part));
   }
 
+  /** Runs all the tests of a part on one program. */
   readonly run: AlgorithmTester = async (program, part) => {
     if (program.main.endsWith('.py')) checkPython(part, await this.#pythonVersion());
     const tests: TestResult[] = [];
+    // Undefined until a run reveals them. They do not matter if one algorithm was chosen by name.
     let others: readonly string[] | undefined = program.choice === undefined ? undefined : [];
     for (const test of part.tests) {
       const testCase = { program, part, test };
       const first = await this.#jobs.shared(() => this.#search(testCase));
       const fault = faultOf(first);
+      // The file has several algorithms and no default, so there is nothing to test.
       if (fault?.code === 'algorithm.shape' && fault.choices)
         return { tests: [], others: fault.choices };
       // A file that cannot be loaded fails every test in the same way.
@@ -107,6 +110,7 @@ export class Tester {
     const hasSameFault = (it: RunInFolder): boolean => faultOf(it)?.code === fault.code;
     const usesInstructorProperties =
       testCase.part.rules !== undefined && testCase.test.setting.properties;
+    // Only a stop that happens every time can be attributed to the student's algorithm.
     const isRepeated =
       hasSameFault(rerun) &&
       (!usesInstructorProperties ||
@@ -114,6 +118,9 @@ export class Tester {
     return resultIn(testCase, rerun, { isRepeated });
   }
 
+  /**
+   * Runs one test. The run ends as `stopped` if it exceeds the test's total time or `maxRounds`.
+   */
   #search({ program, part, test }: TestCase): Promise<RunInFolder> {
     const { setting, method, maxRounds = Number.POSITIVE_INFINITY, limits } = test;
     const request = { ...setting, ...(method && { method }), explain: true, isTraced: true };
@@ -204,6 +211,7 @@ function faultOf({ run }: RunInFolder): AlgorithmFault | undefined {
   return run.kind === 'faulty' ? run.fault : undefined;
 }
 
+/** Whether the algorithm reached its time limit per execution or its memory limit, or exited. */
 function isStopped({ code }: AlgorithmFault): boolean {
   return code === 'algorithm.time' || code === 'algorithm.memory' || code === 'algorithm.exited';
 }

@@ -130,8 +130,9 @@ export type OrByzantine<O> = Omit<O, 'failures'> & {
 };
 
 /**
- * The options for a chain, or undefined if they select the Byzantine proof with windows. With
- * n > 3f there is no such proof, but the crash chain still bounds a given number of rounds.
+ * The options for a chain, or undefined if they select the proof that Byzantine agreement needs n >
+ * 3f. Byzantine failures select that proof unless n > 3f and -r is given, without --algorithm or
+ * --agreement. In that case the crash chain is used, because a Byzantine process can also crash.
  * @throws CommandError if that many rounds are enough for Byzantine failures
  */
 export function asChainOptions<O extends OrByzantine<Partial<Omit<ModelOptions, 'values'>>>>(

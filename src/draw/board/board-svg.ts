@@ -77,6 +77,10 @@ function labels(board: Board, layout: BoardLayout): readonly Item[] {
   });
 }
 
+/**
+ * The headings above the inputs and the decisions. If the board traces the input 0 and all f
+ * crashes are used, the rounds without a crash are labelled too.
+ */
 function headings(
   { comparison, marks }: Board,
   { geometry, isWide }: BoardLayout,
@@ -93,6 +97,16 @@ function headings(
   ];
 }
 
+/**
+ * What is drawn to the right of a process's line. The first case that applies wins:
+ * - an early decision gets a note with its round;
+ * - an algorithm's wrong decision gets a framed disc;
+ * - a Byzantine process, or a faulty one without a decision, gets a word such as "crashed";
+ * - a decision that contradicts a rule gets two discs, as in 0 ≠ 1;
+ * - any other decision gets a plain disc.
+ *
+ * `shift` counts pixels from the end of the line, and `pill` is a disc's radius.
+ */
 function decision(board: Board, layout: BoardLayout, p: number): readonly Item[] {
   const { comparison, decisions, wrong } = board;
   const at = (shift: number) => layout.rightOfLine(p, shift);
@@ -134,6 +148,7 @@ function circle(kind: string, { x, y }: Point, r: number): string {
   return tag('circle', { class: kind, cx: x, cy: y, r });
 }
 
+/** SVG paths from a bead's top left corner: nothing, a minus sign and a plus sign. */
 const BEAD_ICONS = { change: '', drop: 'm3 7h8', restore: 'm3 7h8m-4-4v8' };
 
 /** A message's handle, drawn on its arrow. It is a square, because discs stand for values. */

@@ -11,7 +11,8 @@ export interface Board {
   readonly comparison: Comparison;
   /**
    * What orange marks: nothing, who notices the last change (`step`), or who learns of the only
-   * input 0 (`zero`).
+   * input 0 (`zero`). With `zero`, the first execution is the same one with all inputs 1, so a
+   * process knows the 0 exactly if its two views differ.
    */
   readonly marks: 'none' | 'step' | 'zero';
   /** What each process decides; `?` if only the algorithm knows. */
@@ -82,7 +83,7 @@ export interface BoardMessage extends MessageHandle {
 
 /**
  * The messages to processes that are still running. A crash shows lost messages only in the round
- * in which it happens.
+ * in which it happens, unless a later loss is news.
  */
 export function boardMessages({ comparison, marks, run }: Board): readonly BoardMessage[] {
   if (run)
@@ -97,6 +98,8 @@ export function boardMessages({ comparison, marks, run }: Board): readonly Board
     const carriesDifference = arrives && viewsDiffer(process, round - 1);
     const alreadyKnowsZero = marks === 'zero' && viewsDiffer(to, round - 1);
     const isCompared = marks !== 'none' && first.pattern.computes(to, round);
+    // A message is news if it arrives in only one execution, or if its sender's view already
+    // differs. When tracing the 0, only messages to processes that do not know it yet count.
     const isNews = isCompared && !alreadyKnowsZero && (isChanged || carriesDifference);
     const senderCrashedEarlier = (second.crashOf(process)?.round ?? round) < round;
     return senderCrashedEarlier && !isNews
@@ -143,6 +146,7 @@ function signedEnd({ comparison, marks, wrong, tampering }: Board, p: number): L
   if (wrong?.processes.includes(p)) return { sign: '', words: `must be ${wrong.demanded}` };
   if (marks === 'none') return { sign: '', words: '' };
   if (marks === 'zero') return { sign: '', words: witness ? 'knows only 1' : 'knows the 0' };
+  // The process is correct in this execution, so it was faulty in the previous one.
   if (faulty)
     return { sign: '', words: first.crashOf(p) ? 'no crash this time' : 'correct this time' };
   return witness ? { sign: '=', words: 'same view' } : { sign: '≠', words: 'notices' };

@@ -61,6 +61,7 @@ const CHAIN_KEY: LegendEntry = {
   words: 'a shortest chain',
 };
 
+/** One component with a shortest chain marked. A node's column is its distance from α^0. */
 function connectedBlock(
   { component, decisions }: DrawnGraph,
   chain: readonly ChainNode[],
@@ -182,6 +183,7 @@ function chainLabels(
   const widest = (some: readonly TextItem[]) =>
     Math.max(...some.map((it) => measure(it.text, it.size)));
   const firstLine = labels.filter((it) => it.at.y === top);
+  // The first line alternates inputs and witnesses, so each gets only half a column.
   const fits =
     widest(labels) <= Math.min(columnWidth, 2 * INSET) && widest(firstLine) <= columnWidth / 2;
   return fits ? labels : [];

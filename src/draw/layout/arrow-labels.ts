@@ -16,7 +16,10 @@ interface LabelContent extends Label {
 
 /**
  * The message labels in a panel, which is one of the pieces into which a wide diagram is split. A
- * message that continues in another panel also gets a letter, which is the same in both.
+ * message that continues in another panel also gets a letter, which is the same in both. An arrow's
+ * `cut` names its end that is in the other panel, and `violation` is set in a counterexample.
+ *
+ * The letters are placed first. The names then avoid them, as well as the arrowheads.
  */
 export function arrowLabels(geometry: Geometry): readonly Item[] {
   const { rows, arrows, marks, violation } = geometry.diagram;
@@ -92,7 +95,10 @@ function repeatedLabels({ arrows, rows }: Diagram): ReadonlySet<Arrow> {
   );
 }
 
-/** Says which end omits a message, if the symbols after the process names allow both. */
+/**
+ * The symbol for a send or receive omission. A lost message needs one only if either its sender or
+ * its receiver could have caused the loss.
+ */
 function omissionSymbol({ from, to, fate, omitted }: Arrow, rows: readonly Row[]) {
   if (fate !== 'lost' || !isFault(omitted)) return undefined;
   const [sender, receiver] = [rows[from.row], rows[to.row]];
@@ -147,6 +153,7 @@ export interface Obstacles {
 
 /** Candidate label positions, as fractions of the arrow's length. */
 const LABEL_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18];
+/** The same for a framed label, from the receiver's end (1) back to 0.2. */
 const TOWARDS_SENDER = Array.from({ length: 17 }, (_, i) => 1 - 0.05 * i);
 
 /**
@@ -191,14 +198,17 @@ export function placeLabels(
 }
 
 /**
- * A label near an end goes on the arrow. So do other labels if enough of the arrow stays visible;
- * otherwise they go next to it, or at its source on the other side of the line.
+ * The possible places for a label, best first. A framed label, or one near an end, always goes on
+ * the arrow. So do other labels if enough of the arrow stays visible; otherwise they go next to it,
+ * or as a last resort on the far side of the sender's line.
  */
 function* candidatesFor({ arrow, width, height, near, frame }: Label): Generator<CentredBox> {
   const { from, to } = arrow;
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
+  // How far the label's centre must be from the arrow to leave 2 pixels between them.
   const clearance = (Math.abs(dy) * width + Math.abs(dx) * height) / length / 2 + 2;
+  // `fraction` runs along the arrow, and `side` across it: 0 is on it, and ±1 is just clear of it.
   const placeAt = (fraction: number, side: number): CentredBox => {
     const x = from.x + dx * fraction + (side * clearance * dy) / length;
     const y = from.y + dy * fraction - (side * clearance * dx) / length;
@@ -216,12 +226,16 @@ function* candidatesFor({ arrow, width, height, near, frame }: Label): Generator
   const places = LABEL_FRACTIONS.flatMap((fraction) =>
     sides.map((side) => placeAt(fraction, side)),
   );
+  // Keeps the places whose height is between those of the arrow's ends.
   yield* places.filter(({ at }) => (at.y - from.y) * (at.y - to.y) <= 0);
   const offsetY = Math.sign(dy) * (height / 2 + 3);
   yield { at: { x: from.x, y: from.y - offsetY }, width, height };
 }
 
-/** Positions from one end of an arrow to the other, in steps of half a label. */
+/**
+ * Positions from one end of an arrow to the other, in steps of half a label. `width` is the label's
+ * width as a fraction of the arrow's length.
+ */
 function fractionsFrom(end: 'from' | 'to', width: number): readonly number[] {
   const fractions = Array.from({ length: Math.ceil(2 / width) }, (_, i) => (i * width) / 2);
   return end === 'from' ? fractions : fractions.map((fraction) => 1 - fraction);
@@ -237,6 +251,7 @@ function isCrossed({ at, width, height }: CentredBox, { from, to }: Segment): bo
   if (Math.max(from.x, to.x) < left || Math.min(from.x, to.x) > right) return false;
   if (Math.max(from.y, to.y) < top || Math.min(from.y, to.y) > bottom) return false;
   const [dx, dy] = [to.x - from.x, to.y - from.y];
+  // Both sides of the comparison are multiplied by the segment's length, which avoids a division.
   const distance = Math.abs((at.x - from.x) * dy - (at.y - from.y) * dx);
   return distance <= (Math.abs(dy) * width + Math.abs(dx) * height) / 2;
 }

@@ -15,6 +15,11 @@ const MAX_FULL_HEIGHT_ROWS = 7;
  * Maps a space-time diagram's grid to pixels. A row is a process, a column is a round or an event,
  * and a spot is a position in that grid. A timed diagram orders all events by time, and draws steps
  * as labelled boxes. A diagram that is too wide is split into panels.
+ *
+ * From left to right, a row has the process's name, its input, its line (`start` to `end`), and
+ * perhaps = or ≠. Among the metrics, `pill`, `dot` and `cross` are the radii of a value's disc, a
+ * local step and a crash. `small` is the font size of labels, `edge` is the padding around the
+ * diagram, and `pad` is the padding along a line.
  */
 export class Geometry {
   readonly rowHeight: number;
@@ -31,10 +36,11 @@ export class Geometry {
   readonly height: number;
   /** The height of the checkpoint names between the first row and its rollback arrows. */
   readonly namesAbove: number;
+  /** The y coordinate of the first row's line. */
   readonly #top: number;
   /** For each event column, the rows in which lost messages end. */
   readonly #losses: readonly ReadonlySet<number>[];
-  /** The width of an event column, without the space that `#lead` adds before the event. */
+  /** The width of an event column, not counting `#spaceBeforeEvent`. */
   readonly #eventWidth: number;
   /** The width of the box or the crash in each column of a timed diagram. */
   readonly #markWidths = new Map<number, number>();
@@ -52,6 +58,7 @@ export class Geometry {
     this.isHeaded = hasHeader(diagram, metrics);
     this.#eventWidth = diagram.isTimed ? metrics.pill : metrics.event;
     this.#boxHeight = maxBoxHeight(diagram, metrics);
+    // The space above the first line and below the last, which must hold boxes and rollback arrows.
     let rowMargin = Math.max(Math.min(this.rowHeight / 2, 2 * metrics.small), this.#boxHeight / 2);
     for (const it of diagram.isTimed ? diagram.marks : [])
       this.#markWidths.set(
@@ -92,6 +99,7 @@ export class Geometry {
     // A diagram that was stretched to this width must fit despite rounding errors.
     const available = width - this.margin + 0.01;
     const isCut = this.edges.at(-1)! - this.edges[0]! > available && inTransit.some((it) => it > 0);
+    // If messages may be clipped, their letters need half an event's width at each edge of a panel.
     const columnsWidth = isCut ? available - event : available;
     if (!this.diagram.isTimed) return panels(this.edges, inTransit, columnsWidth);
     // A box stays in the same panel as the message that causes it.
@@ -124,6 +132,10 @@ export class Geometry {
     return this.#top + row * this.rowHeight;
   }
 
+  /**
+   * `start` and `end` are where a round's messages leave and arrive, and `middle` is where an event
+   * is. `left` and `right` are the panel's edges, where clipped messages end.
+   */
   x({ column, side }: Spot): number {
     const [left, right] = [this.edges[column] ?? this.start, this.edges[column + 1] ?? this.end];
     const { pad, dot } = this.metrics;
@@ -147,7 +159,8 @@ export class Geometry {
   }
 
   point(spot: Spot): Point {
-    // A message that is clipped between two rows stays clear of their boxes.
+    // A message that is clipped between two rows has a fractional row. The inset maps that fraction
+    // onto the space between the two rows' boxes.
     const rowFraction = spot.row % 1;
     const inset =
       rowFraction && this.#boxHeight ? (1 - 2 * rowFraction) * (this.#boxHeight / 2) : 0;
@@ -164,8 +177,9 @@ export class Geometry {
   }
 
   /**
-   * The messages that a process misses in one round share a bar. If the round is wide enough, even
-   * an arrow from the next row passes clear of it.
+   * Where a lost message ends, at a bar across its receiver's line. The messages that a process
+   * misses in one round share a bar. If the round is wide enough, even an arrow from the next row
+   * passes clear of it.
    */
   #lossX(to: Spot): number {
     if (this.diagram.isTimed) return this.x(to);
@@ -174,6 +188,8 @@ export class Geometry {
     const { cross } = this.metrics;
     const end = this.x(to);
     const width = end - this.x({ ...to, side: 'start' });
+    // That far before the end, such an arrow is 1.8 × `cross` away from the line. The cap keeps the
+    // bar near the end of the round.
     const clearance = Math.min(0.22, (1.8 * cross) / this.rowHeight) * width;
     return end - Math.max(2.8 * cross, clearance);
   }
@@ -225,7 +241,8 @@ export class Geometry {
     const width = this.#decisionWidth(mark);
     if (!this.#isFramed(mark))
       return { at: { x: x + width / 2 - dot, y }, width, height: 2 * pill };
-    // A frame would hide the arrowheads, so it starts after them. Other decisions line up with it.
+    // A wrong decision has a frame, which would hide the arrowheads, so it starts after them. The
+    // other decisions in its column line up with it.
     const frameSpace = Math.max(dot, Math.min(pill, 0.9 * this.rowHeight - 2 * pill));
     const frame = mark.isWrong ? frameSpace : 0;
     const at = { x: x + (width + frameSpace + dot) / 2, y };
@@ -243,7 +260,10 @@ export class Geometry {
     return Math.max(2 * pill, measure(text, small) + pill);
   }
 
-  /** In a run without rounds, a process's next event is drawn to the right of its last decision. */
+  /**
+   * Computes `edges`. In a run without rounds, a column moves right if one of its events would
+   * otherwise overlap the box of that process's last decision.
+   */
   #edgesFrom(start: number): readonly number[] {
     const { columns, rows, arrows, marks } = this.diagram;
     const rowsWithEvent = columns.map((): Set<number> => new Set());
@@ -328,7 +348,10 @@ export interface Room {
 /** The minimum and maximum row height, and width of a round or an event. */
 export type StretchLimits = Readonly<Record<'row' | 'column', readonly [number, number]>>;
 
-/** The metrics that make a diagram fill the available space, as far as the limits allow. */
+/**
+ * The metrics that make a diagram fill the available space, as far as the limits allow. Setting
+ * `flat` to 1 keeps the layout from making the rows taller for long messages.
+ */
 export function stretched(
   diagram: Diagram,
   base: Metrics,

@@ -38,7 +38,7 @@ const MAX_ROUNDS = 16;
 
 /**
  * The columns are rounds if all messages and computations have a round, and single events if all
- * events have a time. Otherwise they are causal steps. A run with more than `mostRounds` rounds
+ * events have a time. Otherwise they are causal steps. A run with more than `maxRounds` rounds
  * loses its uneventful ones.
  */
 export function grid(run: Run, maxRounds = MAX_ROUNDS): Grid {
@@ -54,6 +54,7 @@ function isSynchronous(run: Run): boolean {
   return all.length > 0 && all.every((it) => it.round !== undefined);
 }
 
+/** The columns are causal steps. `table[process][index]` is an event's column, if not negative. */
 function eventGrid(run: Run): Grid {
   const table = causalColumns(run);
   return {
@@ -124,6 +125,7 @@ function sharesColumn({ messages }: Run, before: Event | undefined, event: Event
   if (event.kind !== 'send' || before === undefined || before.time !== event.time) return false;
   const { label } = messages[event.message]!;
   if (before.kind === 'send') return messages[before.message]!.label === label;
+  // A labelled message joins the computation before it, and an unlabelled one the decision.
   return before.kind === (label === undefined ? 'decide' : 'compute');
 }
 
@@ -145,6 +147,7 @@ function roundGrid(run: Run, maxRounds: number): Grid {
     return log.map((event, i) => {
       if (event.kind === 'init') return undefined;
       const round = rounds[i]!;
+      // The event precedes round 1, as a decision on the input alone does.
       if (round === 0) return { row, column: 0, side: 'start' } as const;
       return spot(row, round, event.kind === 'send' || event.kind === 'crash' ? 'start' : 'end');
     });
@@ -191,8 +194,8 @@ function roundColumns(run: Run, maxRounds: number): readonly Column[] {
 }
 
 /**
- * The last of the consecutive uneventful rounds from `round` on. The run's first and last rounds
- * are never omitted.
+ * The last of the consecutive uneventful rounds from `round` on, or `round - 1` if there are none.
+ * The run's first and last rounds are never omitted.
  */
 function lastQuietRound(eventful: ReadonlySet<number>, round: number, last: number): number {
   if (round === 1) return round;

@@ -23,6 +23,20 @@ import { isBoxed, maxBoxHeight, stepBox } from './step-box.js';
 import { arrow, bar, contradiction, cross, disc, dot, equality, halo } from './symbols.js';
 import { hasValueHeadings, valueHeadings } from './value-headings.js';
 
+/*
+ * Turns a space-time diagram into lines, boxes and text. `panelsOf` chooses the sizes and splits
+ * the diagram, and `layOutPanel` draws each panel.
+ *
+ * - `violation` is set in a counterexample, `rollbacks` in a recovery, and `isTimed` if the columns
+ *   order all events by time.
+ * - `lit` is what the highlighted process has seen or a rollback keeps, and `muted` is the rest.
+ * - A message is `unseen` if its receiver has crashed or it is still in transit. Its `cut` names
+ *   the end that is in another panel, where a letter identifies it.
+ * - A spot's side is `start` or `end` in a round, and `middle` in a run without rounds.
+ * - Among the metrics, `pill` is the radius of a value's disc and `small` the font size of labels.
+ *   `flat` is the factor by which rows grow for long messages, or 1 if their height is fixed.
+ */
+
 /**
  * Laid-out items, keyed by what they show. The executions of a chain repeat the same few rounds
  * many times.
@@ -58,6 +72,7 @@ function continuation({ diagram, metrics, width }: Geometry): Block {
   return { width, height: 1.2 * small, items };
 }
 
+/** Adapts the metrics to the diagram, and splits it into panels of at most `width`. */
 export function panelsOf(
   fullDiagram: Diagram,
   metrics: Metrics,
@@ -81,6 +96,7 @@ export function panelsOf(
 /** Makes the rows high enough for the letters at a panel's edges, unless their height is fixed. */
 function withRoomForLetters(panel: Diagram, metrics: Metrics): Metrics {
   if (metrics.flat === 1) return metrics;
+  // Letters share a key if they are at the same edge and between the same two rows.
   const ends = panel.arrows.flatMap((it) =>
     it.cut ? `${it.cut} ${Math.floor(it[it.cut].row)}` : [],
   );
@@ -132,7 +148,10 @@ function withFittedRounds(diagram: Diagram, usual: Metrics, width: number): Metr
     : metrics;
 }
 
-/** Narrows the columns of a rollback if it then fits in one panel, and its labels still fit. */
+/**
+ * Adapts the column width of a counterexample or a rollback. A rollback's columns are narrowed if
+ * it then fits in one panel, and its labels still fit.
+ */
 function withFittedColumns(diagram: Diagram, metrics: Metrics, width: number): Metrics {
   if (diagram.violation) return withFittedRounds(diagram, metrics, width);
   if (diagram.rollbacks === undefined) return metrics;
@@ -191,6 +210,8 @@ function isFlat({ from, to }: Arrow): boolean {
 /** Lays out one panel in layers, from back to front. */
 export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
   const { width, height, diagram, key } = geometry;
+  // Draws the parts, or reuses an equal layer from the cache. `keyOf` must cover every field that
+  // `draw` reads, and may blank the others so that more layers are equal.
   const layer = <T>(
     name: string,
     parts: readonly T[],
@@ -227,7 +248,10 @@ export function layOutPanel(geometry: Geometry, cache?: ItemCache): Block {
   return { width, height, items };
 }
 
-/** True if a message differs from the one in the other execution. */
+/**
+ * True if a message differs from the one in the other execution, or is the first to tell its
+ * receiver about a change (`tells`).
+ */
 export function isChangedMessage({ changed, tells = false }: Arrow): boolean {
   return changed || tells;
 }
@@ -292,6 +316,7 @@ export function shownEmphasis(it: Arrow): Emphasis {
 function message(geometry: Geometry, it: Arrow): readonly Item[] {
   const [from, tip] = [geometry.point(it.from), geometry.tip(it)];
   const [role, emphasis] = [roleOf(it), shownEmphasis(it)];
+  // A lost message may follow its intended path for the fraction `reach` before turning to its bar.
   const turn = role === 'lost' && it.reach ? [along(from, geometry.point(it.to), it.reach)] : [];
   const bends = geometry.diagram.isTimed ? bendsOf(geometry, it) : turn;
   const last = bends.at(-1) ?? from;
@@ -343,6 +368,7 @@ function lifeline(geometry: Geometry, row: Row, index: number): readonly Item[] 
     lit === undefined ? start : lit === 'end' ? aliveUntil : Math.min(aliveUntil, geometry.x(lit));
   const noticesFrom =
     notices === undefined ? aliveUntil : notices === 'before' ? start : geometry.x(notices);
+  // Each entry is [from x, to x, role, emphasis]. Later entries are drawn over earlier ones.
   const stretches = [
     [aliveUntil, end, 'dead', 'plain'],
     [litUntil, aliveUntil, 'process', lit || row.emphasis === 'muted' ? 'muted' : 'plain'],
@@ -378,6 +404,7 @@ function rowLabels(geometry: Geometry, row: Row, y: number): readonly Item[] {
   return items;
 }
 
+/** The symbol for a local step, a crash, a decision or a checkpoint. */
 function mark(geometry: Geometry, it: Mark): readonly Item[] {
   if (it.hidden) return [];
   const { kind, emphasis, text: words = '' } = it;
@@ -392,6 +419,7 @@ function mark(geometry: Geometry, it: Mark): readonly Item[] {
   if (kind === 'decide') {
     const place = geometry.decision(it);
     if (it.isWrong) {
+      // `place` includes the frame, which adds the same amount to the disc's width and height.
       const discWidth = place.width - place.height + 2 * pill;
       return [contradiction(place), ...disc(place.at, words, metrics, emphasis, discWidth)];
     }

@@ -110,6 +110,7 @@ export function legendOf(diagrams: readonly Diagram[], given: LegendWords = {}):
   return [...entries, ...faults];
 }
 
+/** A counterexample's own labels, or none for any other diagram. */
 function violationText(diagram: Diagram | undefined): LegendWords {
   if (diagram?.violation === undefined) return {};
   const { path, decisions } = diagram.violation;
@@ -145,6 +146,16 @@ function hasChangedLine({ arrows, rows }: Diagram): boolean {
   return arrows.some(isChangedMessage) || rows.some((it) => it.notices);
 }
 
+/**
+ * The keys of `SYMBOLS` that a diagram uses. The same style can have several meanings:
+ * - With a viewer (a process whose view is highlighted), `lit` parts are those that it has seen,
+ *   and `muted` parts are outside its view.
+ * - In a rollback, `lit` parts are kept and `muted` parts are undone. A `changed` message is an
+ *   orphan if all the steps (`rollbacks`) are drawn, and otherwise the cause of the current step.
+ * - Elsewhere, `changed` parts differ from the other execution, and `muted` parts do not.
+ *
+ * `cut` is the recovery line. A spot's side is `middle` only in a run without rounds.
+ */
 function symbolsIn(diagram: Diagram): ReadonlySet<string> {
   const { rows, arrows, rollbacks } = diagram;
   // A box explains itself, unless it stands for a message.

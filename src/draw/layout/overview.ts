@@ -69,7 +69,10 @@ export function overview(
   };
 }
 
-/** Each row shows the parts of the entry that is opened in the row above. */
+/**
+ * Each row shows the parts of the entry that is opened in the row above. `opened` is that entry's
+ * index, or −1 if no entry has parts.
+ */
 function rowsBelow(outline: ChainOutline, depth: number): readonly OutlineLevel[] {
   const row = outlineLevel(outline);
   if (depth === 0 || row.entries.length === 0) return [];
@@ -100,7 +103,10 @@ function rowBlock(row: OutlineLevel, width: number, hasNext: boolean): Block {
   return { width, height, items: [...zoom, ...bars.flatMap((it) => barItems(it, height))] };
 }
 
-/** At most two lines, balanced if possible, so that no round number is left next to the count. */
+/**
+ * Wraps a title into at most two lines, balanced if possible. A round number alone on the second
+ * line would look like part of the link count below it.
+ */
 function titleLines(title: string, width: number): readonly string[] {
   const full = lines(title, width, FONT);
   const balanced = lines(title, Math.min(width, 0.7 * measure(title, FONT)), FONT);

@@ -8,10 +8,10 @@ import type { Spot } from './grid.js';
 export type ColumnRange = readonly [from: number, to: number];
 
 /**
- * Splits the columns into as few panels as possible, each fitting within `room` or consisting of a
- * single column. Given a choice, panels end where the fewest messages are in transit. `edges` holds
- * the start of each column and the end of the last one. `inTransit` counts the messages in transit
- * at the start of each column.
+ * Splits the columns into as few panels as possible, each fitting within `maxWidth` or consisting
+ * of a single column. Given a choice, panels end where the fewest messages are in transit. `edges`
+ * holds the start of each column and the end of the last one. `inTransit` counts the messages in
+ * transit at the start of each column.
  */
 export function panels(
   edges: readonly number[],
@@ -26,6 +26,7 @@ export function panels(
   const found: ColumnRange[] = [];
   for (let from = 0, to: number; from < count; from = to) {
     const latest = ends[from]!;
+    // Starts from the widest panel, and tries each earlier end that needs no extra panel.
     to = latest;
     for (
       let end = latest - 1;
@@ -103,6 +104,10 @@ function letterOf(index: number): string {
   return before + String.fromCharCode(97 + (index % 26));
 }
 
+/**
+ * A process's line within a panel. `crash` and `notices` (a difference) apply from their spot
+ * onwards, whereas `lit` highlights the line up to its spot.
+ */
 function sliceRow(row: Row, from: number, to: number): Row {
   const { crash, lit, value, changed, notices } = row;
   const isFirst = from === 0;
@@ -118,12 +123,16 @@ function sliceRow(row: Row, from: number, to: number): Row {
   };
 }
 
+/** The spot relative to the panel, or `before` or `after` if it is outside on that side. */
 function sliceSpot<B, A>(spot: Spot, from: number, to: number, before: B, after: A): Spot | B | A {
   if (spot.column < from) return before;
   return spot.column < to ? moved(spot, from) : after;
 }
 
-/** `entry` and `exit` are the rows in which the message crosses an edge, if it does. */
+/**
+ * `entry` and `exit` are the rows in which the message crosses an edge, if it does. The result's
+ * `cut` names the end that was clipped.
+ */
 function sliceArrow(
   arrow: Arrow,
   from: number,

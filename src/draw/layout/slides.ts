@@ -43,7 +43,14 @@ export function pictureSlides(
   return stepSlides(frames(picture), room, legend, picture.cells.length === 1).flat();
 }
 
-/** The figures for each step. `isSingle` says that the steps show parts of the same diagram. */
+/**
+ * The figures for each step. A step has one or two cells, each drawn as a heading, a diagram and
+ * the forced decision. Two cells are side by side if every diagram fits in half the width;
+ * otherwise each panel gets its own figure. The caption goes below, or in a separate figure if the
+ * rows would get too little height.
+ * @param isSingle whether the steps show one growing diagram, of which only the latest panel is
+ *   drawn
+ */
 export function stepSlides(
   steps: readonly Picture[],
   room: Room,
@@ -137,6 +144,7 @@ function maxHeight(blocks: readonly Block[]): number {
 /** A diagram's panels. For a growing run, they stop at the panel with the latest visible event. */
 function panels(diagram: Diagram, room: Room): readonly Geometry[] {
   const maxLabelLength = Math.max(0, ...diagram.arrows.map(({ label = '' }) => label.length));
+  // An event column grows with the longest label, whereas a round has a fixed minimum width.
   const minColumnWidth =
     diagram.columns[0]?.kind === 'event' ? Math.min(40, 8 + 3 * maxLabelLength) : 60;
   const metrics = stretched(diagram, SLIDE, room, {
@@ -194,6 +202,7 @@ export function outlineSlides(outline: ChainOutline, { width, height }: Room): r
  */
 export function frames(picture: Picture): readonly Picture[] {
   const { cells } = picture;
+  // A part of a chain may supply its own captioned picture for each link.
   if (picture.links && cells.length > 1) return picture.links();
   const [first] = cells;
   if (first !== undefined && cells.length === 1)
@@ -202,6 +211,7 @@ export function frames(picture: Picture): readonly Picture[] {
       return { ...picture, cells: [{ ...first, name, diagram }] };
     });
   const isRelated = cells.some((cell) => cell.relation !== undefined);
+  // Cells without a relation such as ~ between them, as in a recovery, are shown one by one.
   if (!isRelated) return cells.map((cell) => ({ ...picture, cells: [cell] }));
   if (cells.length === 2) return [picture];
   return cells.slice(1).flatMap((cell, i) => {

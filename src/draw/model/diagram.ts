@@ -53,6 +53,7 @@ export interface Arrow {
   /** Whether the sender or the receiver omits the message. Undefined if a crash loses it. */
   readonly omitted?: OmissionKind | undefined;
   readonly tampered?: Message['tampered'] | undefined;
+  /** Whether this is a protocol's control message, as opposed to an application message. */
   readonly control: boolean;
   readonly emphasis: Emphasis;
   readonly changed: boolean;
@@ -182,13 +183,15 @@ export function diagram(run: Run, options: DiagramOptions = {}): Diagram {
   return { columns, rows, arrows: drawn, marks, labels, cut, notes, ...(isTimed && { isTimed }) };
 }
 
+/** Read `fullTexts` last, because `arrows`, `row` and `marks` add to it. */
 class DiagramBuilder {
   readonly grid: Grid;
   /** The full text of each truncated label. */
   readonly fullTexts: string[] = [];
-  /** The highlighted events, or undefined if nothing is highlighted. */
+  /** How many of each process's first events are highlighted. Undefined without a highlight. */
   readonly #litCounts: Prefix | undefined;
   readonly #fates: readonly Fate[];
+  /** The messages whose receive events are highlighted. */
   readonly #litMessages: ReadonlySet<number>;
   readonly #crashRounds: readonly number[];
 
@@ -309,6 +312,10 @@ class DiagramBuilder {
     );
   }
 
+  /**
+   * An event's mark, if any. Inputs and receives have none. A send has one only in a timed diagram,
+   * where a `compute` mark shows the message's label.
+   */
   #mark(event: Event, process: number, index: number): readonly Mark[] {
     const at = this.grid.spotOf(process, index);
     const { kind } = event;
@@ -331,6 +338,7 @@ class DiagramBuilder {
     return [{ kind: 'compute', text: this.#wrapped(label), ...look }];
   }
 
+  /** Truncates a text that will be wrapped in a box: first each word, and then the whole text. */
   #wrapped(text: string): string {
     return this.#truncate(
       text.replace(/\S+/g, (word) => this.#truncate(word)),

@@ -21,10 +21,15 @@ export type DecisionMarks = readonly ({
 export interface ExecutionDrawing {
   readonly model: Model;
   readonly shown: ComparedExecution;
-  /** What to mark, if anything. */
+  /**
+   * What to mark in a link: the `inputs`, `messages` and `faults` that differ, the messages that
+   * pass the change on (`news`), and the processes that notice it but fail before anyone hears of
+   * it (`silent`).
+   */
   readonly marks?: LinkMarks | undefined;
   /** The causal past to highlight, while the rest is muted. */
   readonly past?: CausalPast | undefined;
+  /** The processes to draw, and the rounds `from` to `to` (inclusive). */
   readonly viewport: Viewport;
   readonly decisions?: DecisionMarks | undefined;
 }
@@ -84,6 +89,7 @@ class DiagramBuilder {
     const kinds = shown.omitsOf(process);
     const changed = marks?.faults.has(process) ?? false;
     const hides = marks?.silent.has(process) ?? false;
+    // A process that no longer fails has no other symbol to mark.
     const isRestored = changed && shown.crashOf(process) === undefined;
     return kinds.length > 0 || isRestored ? { kinds, changed, hides } : undefined;
   }
@@ -205,6 +211,7 @@ function rowsOf(n: number, processes: readonly number[]): readonly (number | Omi
   return rows;
 }
 
+/** The shared line of omitted processes. It is drawn like that of a process that has crashed. */
 function omittedRow({ first, count: omitted }: OmittedProcesses): Row {
   return {
     process: first,

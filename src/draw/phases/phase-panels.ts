@@ -11,7 +11,7 @@ import { BOX_FONT, BOX_LINE, hasBox, type PhaseGrid } from './phase-grid.js';
  * wide diagram is split into panels, each of which shows a range of columns.
  */
 
-/** The columns from `first` until `end`. */
+/** The columns from `first` up to, but not including, `end`. */
 export interface PanelColumns {
   readonly first: number;
   readonly end: number;
@@ -26,12 +26,15 @@ const [NAME_FONT, HEADER] = [17, 28];
 export function splitColumns(grid: PhaseGrid, width: number): readonly PanelColumns[] {
   const cuts = cutCosts(grid);
   const maxWidth = Math.max(1, width - namesWidth(grid.diagram));
+  // Dynamic programming: `best[end]` is the cheapest split of the columns before `end`, and `first`
+  // is where its last panel starts.
   const best = [{ cost: 0, first: 0 }];
   for (let end = 1; end <= grid.columns.length; end++) {
     best[end] = { cost: Number.POSITIVE_INFINITY, first: 0 };
     for (let first = end - 1; first >= 0; first--) {
       const [left, right] = edgesOf(grid, { first, end });
       if (right - left > maxWidth && first < end - 1) break;
+      // The large constant favours few panels, and the square favours panels of equal width.
       const panelCost = 100 + 4 * ((right - left) / maxWidth) ** 2 + cuts[end - 1]!;
       if (best[first]!.cost + panelCost < best[end]!.cost)
         best[end] = { cost: best[first]!.cost + panelCost, first };
@@ -56,6 +59,7 @@ export function phasePanel(grid: PhaseGrid, columns: PanelColumns, until = colum
   const top = headings.length > 0 ? HEADER : 0;
   const arrows = diagram.messages.flatMap((it, i) => {
     const last = diagram.steps[it.fate === 'received' ? it.to : it.from]!.column;
+    // A complete panel also shows the messages that continue into the next one.
     const isShown = last < until || until === columns.end;
     const path = grid.paths[i]!;
     const start = { x: left, y: grid.y(diagram.steps[it.from]!.lane) };
@@ -159,6 +163,11 @@ function stepItems(grid: PhaseGrid, step: PhaseStep): readonly Item[] {
   ];
 }
 
+/**
+ * The part of a message that is in the panel. A lost message ends at a bar, and one in transit is
+ * faint. A received message has its ballot's colour, unless it causes no step or tells the leader
+ * of an accepted value (`isMarked`).
+ */
 function messageItems(
   { steps }: PhaseDiagram,
   message: PhaseMessage,
@@ -190,6 +199,8 @@ function clipped(path: readonly Point[], [left, right]: Edges): readonly Point[]
     if (to.x <= left || from.x >= right) return [];
     const at = (x: number): Point => along(from, to, (x - from.x) / (to.x - from.x));
     const end = to.x > right ? at(right) : to;
+    // Only the first visible segment adds its start, since the others start where the last one
+    // ended.
     return i === 0 || from.x <= left ? [from.x < left ? at(left) : from, end] : [end];
   });
 }

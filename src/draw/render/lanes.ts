@@ -36,6 +36,8 @@ export function roundLanes(
   for (const [i, column] of diagram.columns.entries()) {
     const start = edges[i]!;
     const senders = column.kind === 'gap' ? [] : sendersIn(diagram, i);
+    // The width of the lanes so far. A round has 2 characters of padding on each side, and a panel
+    // may break just before any lane but the first.
     let used = 0;
     breaks.push(start);
     for (const row of senders) {
@@ -56,6 +58,7 @@ export function roundLanes(
   };
 }
 
+/** Like `labelWidths`, but counts each message's label only at its sender. */
 function senderLabelWidths(diagram: Diagram, toGlyphs: (text: string) => string) {
   const arrows = diagram.arrows.map((it) => ({
     ...it,
@@ -155,6 +158,7 @@ function labelWidths({ arrows, marks }: Diagram): ReadonlyMap<string, number> {
 class LaneOrder {
   /** For each row, the spots that have no lane yet, in order. */
   readonly #unplaced: Spot[][];
+  /** The delivered messages, by the spot at which they are sent, and at which they are received. */
   readonly #sent: ReadonlyMap<string, Arrow>;
   readonly #received: ReadonlyMap<string, Arrow>;
   readonly #placed = new Set<string>();
@@ -272,7 +276,10 @@ export class Tracks {
   }
 }
 
-/** Whether a message ends in a lane of its own. Otherwise it stays in the lane of its sender. */
+/**
+ * Whether a message ends in a lane of its own. Otherwise it stays in the lane of its sender. That
+ * is always the case in a round, because only events without rounds have the side `middle`.
+ */
 export function isRouted({ isTimed }: Diagram, { to, fate }: Arrow): boolean {
   return to.side === 'middle' && (fate === 'received' || (isTimed === true && fate === 'lost'));
 }

@@ -167,6 +167,7 @@ export function accessible(key: 'accTitle' | 'accDescr', text: string): string {
 /** Renders a chain's lemmas as a Mermaid flowchart. */
 export function mermaidOutline(outline: ChainOutline): string {
   const lines = outlineLines(outline, 5);
+  // The latest node at each depth. The lines are in preorder, so a node's parent is one level up.
   const parents: number[] = [];
   const edges = lines.flatMap(({ path }, i) => {
     parents[path.length] = i;
@@ -185,7 +186,10 @@ export function mermaidOutline(outline: ChainOutline): string {
   ].join('\n');
 }
 
-/** A ring as a Mermaid flowchart, once for each window. */
+/**
+ * The ring of a Byzantine impossibility proof as a Mermaid flowchart. It is repeated for each
+ * window, which is a set of nodes that act as the correct processes of one execution.
+ */
 export function mermaidRing(ring: Ring): string {
   const windows = ring.windows.flatMap(({ title, members }, w) => [
     `  subgraph w${w}["${escapeMermaid(title)}"]`,

@@ -92,6 +92,10 @@ interface SharedGroup {
   uses: number;
 }
 
+/**
+ * Renders items and finds the groups that repeat. Call `bodies` once, before using `samples` or
+ * `definitions`, because it collects the styles and counts each group's uses.
+ */
 class Writer implements Pen {
   /** One sample item for each style written so far. */
   readonly samples = new Map<string, SimpleItem>();
@@ -224,10 +228,12 @@ function textElement(
 const KERN = 0.12;
 
 /**
- * Renders a label's parts in sequence. Raising or lowering text shifts everything after it, so each
+ * Renders a label's parts in sequence: plain text, or a base with a subscript (`below`) and a
+ * superscript (`above`), as in α_1^2. Raising or lowering text shifts everything after it, so each
  * part first undoes the previous shift.
  */
 function spans(label: string, size: number): string {
+  // The current downward shift, and how far right the next span must move, both at font size 1.
   let [baseline, pendingAdvance] = [0, 0];
   const span = (
     content: string,

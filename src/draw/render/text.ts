@@ -90,6 +90,7 @@ function cellBlock(
     y += panel.height + 1;
   }
   centre(decisionLines, y - 1);
+  // The arrow shows that the link carries the decision over from the previous execution.
   if (relation && decision?.reason === 'link') canvas.put(0, y - 1, glyphs.text('→'));
   const middle = heading.length + panels[0]!.middle;
   canvas.put(0, middle, sign);
@@ -166,13 +167,18 @@ export function textOutline(
   return `${text.map(glyphs.line).join('\n')}\n`;
 }
 
+/** The tree lines before an entry. `path` says, for each level, whether it takes the last child. */
 function branch(path: OutlineLine['path']): string {
   if (path.length === 0) return '';
   const above = path.slice(0, -1).map((isLast) => (isLast ? '   ' : '│  '));
   return `${above.join('')}${path.at(-1) ? '└─ ' : '├─ '}`;
 }
 
-/** Renders the ring as two lines per window. Edges that do not follow the ring are listed below. */
+/**
+ * Renders the ring of a Byzantine impossibility proof, as two lines per window. A window is a set
+ * of nodes that act as the correct processes of one execution. Edges that do not follow the ring
+ * are listed below.
+ */
 export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): string {
   const glyphs = ascii ? ASCII : UNICODE;
   const names = ring.nodes.map((it) => glyphs.text(nodeName(it)));
@@ -200,23 +206,28 @@ export function textRing(ring: Ring, { ascii = false }: TextOptions = {}): strin
   return `${all.map(glyphs.line).join('\n')}\n`;
 }
 
+/**
+ * Draws the nodes clockwise: the first half from left to right on the top line, and the rest from
+ * right to left below it. With an odd number of nodes, the bottom line is padded.
+ */
 function ringLines({ nodes }: Ring, cells: readonly string[]): readonly string[] {
   const size = nodes.length;
   const half = Math.ceil(size / 2);
   const width = Math.max(...cells.map((it) => stringWidth(it)));
   /** The connector between node i and the next, or spaces unless they hear from each other. */
-  const connectorAfter = (i: number, signs: string): string => {
+  const edgeAfter = (i: number, signs: string): string => {
     const next = (i + 1) % size;
     const isJoined = nodes[i]!.hears.includes(next) && nodes[next]!.hears.includes(i);
     return isJoined ? signs : ' '.repeat(signs.length);
   };
+  // Node i and the connector to its right, which joins the nodes `edge` and `edge + 1`.
   const cell = (i: number, edge: number): string =>
-    cells[i] + connectorAfter(edge, '─'.repeat(width + 2 - stringWidth(cells[i]!)));
+    cells[i] + edgeAfter(edge, '─'.repeat(width + 2 - stringWidth(cells[i]!)));
   const top = Array.from({ length: half }, (_, i) => cell(i, i));
   const bottom = Array.from({ length: size - half }, (_, i) => cell(size - 1 - i, size - 2 - i));
-  const oddFiller = '─'.repeat((size % 2) * (width + 2));
+  const pad = '─'.repeat((size % 2) * (width + 2));
   return [
-    `  ${connectorAfter(size - 1, '┌──')}${top.join('')}${connectorAfter(half - 1, '┐')}`.trimEnd(),
-    `  ${connectorAfter(size - 1, '└──')}${bottom.join('')}${connectorAfter(half - 1, `${oddFiller}┘`)}`.trimEnd(),
+    `  ${edgeAfter(size - 1, '┌──')}${top.join('')}${edgeAfter(half - 1, '┐')}`.trimEnd(),
+    `  ${edgeAfter(size - 1, '└──')}${bottom.join('')}${edgeAfter(half - 1, `${pad}┘`)}`.trimEnd(),
   ];
 }

@@ -76,6 +76,7 @@ const POSTAMBLE = [
 /** Maximum number of lines in one path, because TikZ slows down on long paths. */
 const MAX_LINES = 32;
 
+/** Call `statements` before `options`, which defines the styles that the statements have used. */
 class Writer {
   /** A TikZ style for each look used so far. */
   readonly #styles = new Map<string, string>();

@@ -40,6 +40,8 @@ export function slotFrames(
   // The tables have similar widths, so it is enough to measure the last one.
   const sample = { ...tables, tables: tables.tables.slice(-1) };
   let best = { width, scale: 0 };
+  // A wider layout wraps less, but one that fills its width is scaled by at most 1 / widthFactor.
+  // The search stops when that can no longer beat the best scale.
   for (let widthFactor = 1; best.scale < 1 / widthFactor; widthFactor *= 1.15) {
     const figure = slotFigure(sample, widthFactor * width);
     const scale = Math.min(1, width / figure.width, height / figure.height);
@@ -84,7 +86,10 @@ interface SizedColumn {
   readonly width: number;
 }
 
-/** Equally sized blocks. Columns that do not fit side by side continue below. */
+/**
+ * One block per table, all of the same size and wrapped to the width `room`. Columns that do not
+ * fit side by side continue in another panel below.
+ */
 function tableBlocks(all: SlotTables, room: number): readonly Block[] {
   const rows = all.tables.flatMap((table) => table.rows);
   const namesWidth = Math.max(
@@ -115,6 +120,7 @@ function maxWidth(labels: readonly string[], size: number): number {
   return [...new Set(labels)].reduce((most, it) => Math.max(most, measure(it, size)), 0);
 }
 
+/** The server names and some columns. A band marks the slots that a new leader asks about. */
 function panel(
   all: SlotTables,
   table: SlotTable,
@@ -139,6 +145,7 @@ function yOf(server: number): number {
   return LINE + (server + 0.5) * (CELL.height + GAP);
 }
 
+/** Each server's name, with its status (`standing`) below, and a cross if it violates a rule. */
 function nameItems({ servers, words }: SlotTables, { rows }: SlotTable): readonly Item[] {
   const names = rows.flatMap(({ standing, isBroken }, i) => {
     const y = yOf(i) - (standing ? 9 : 0);
@@ -172,7 +179,9 @@ const TINTS = ['tint0', 'tint1', 'tint2', 'tint3', 'tint4', 'tint5'] as const;
 
 /**
  * A chosen cell has a frame, so that no state is shown by colour alone. An executed cell is solid,
- * or has a solid bottom edge if its ballot's colour must stay visible.
+ * or has a solid bottom edge if its ballot's colour must stay visible. An `unknown` cell is empty,
+ * and an `omitted` one stands for slots that are not shown. `mark` outlines a cell that has changed
+ * or violates a rule (`broken`), and `tint` numbers its ballot's colour.
  */
 function shapes(cell: SlotCell, at: Point, width: number, height: number): readonly Item[] {
   const { kind, tint, mark } = cell;
@@ -181,6 +190,7 @@ function shapes(cell: SlotCell, at: Point, width: number, height: number): reado
   if (kind === 'unknown') items.push(box(at, width, height, 4, 'more'));
   else if (kind === 'accepted') items.push(box(at, width, height, 4, fill));
   else if (kind !== 'omitted') {
+    // The frame is what remains visible of a solid box after a smaller one is drawn over it.
     const bottomEdge = kind === 'executed' ? 4 : 0;
     const inner = box(
       { x: at.x, y: at.y - bottomEdge / 2 },
