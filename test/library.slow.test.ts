@@ -22,7 +22,7 @@ test('"sameview" exports at most 45 non-deprecated names, and each is used in an
   expect(names.filter((name) => !imported.has(name))).toEqual([]);
 });
 
-test('the deprecated names are exactly the remaining names of the first release', () => {
+test('every export of the first release still exists, and only those can be deprecated', () => {
   const firstRelease = moduleExports('test/compat/names.ts').current;
   expect(root.deprecated).toEqual(firstRelease.filter((name) => !root.current.includes(name)));
 });

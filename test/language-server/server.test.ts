@@ -43,7 +43,7 @@ function packedServer(): RunningServer {
 slowTest.each([
   ['the command lsp', () => startServer(PROGRAM, 'lsp', '--stdio')],
   ['the extension for VS Code', packedServer],
-])('%s gives the recorded responses in an editor session', async (_, start) => {
+])('%s answers a scripted editor session as in the saved transcript', async (_, start) => {
   const editor = await Editor.open('answer.chain', start());
   await editor.write(`${HEAD}~p2 000 p0@1-p2\n`);
   await editor.askAt('hover', 4, 1);

@@ -199,7 +199,7 @@ test('the errors of one tab are not listed in the next', async () => {
   expect(listed).toBe(0);
 });
 
-test('the menus change the problem, and with it the bound and its chain', async () => {
+test('choosing a problem in the menus updates the command, verdict and diagram', async () => {
   const visit = await open({ line: 'solve -n 3 -f 1', files: {} });
   const { page } = visit;
   const line = () => page.getByLabel('Command line').inputValue();

@@ -72,7 +72,7 @@ const HOMEWORK = [
 ];
 
 describe('Python on the site', { timeout: 2 * TIMEOUT }, () => {
-  test('the example has the README’s bug, and is explored, fixed and proven', async () => {
+  test('a user can refute the README’s early.py, explore the bug, and prove the fix', async () => {
     const visit = await open();
     const { page } = visit;
     await output(visit);
@@ -213,7 +213,7 @@ print("loaded")`);
     expect(await visit.text('.printed')).toMatch(/^loaded\n/);
   });
 
-  test('run gives each process its own copy of a library’s data', async () => {
+  test('"sameview run" gives each process its own os.environ', async () => {
     const code = `
     def __init__(self, p, n, f, value): self.seen, os.environ["V"] = set(), str(value)
     def decide(self): return int(os.environ["V"])

@@ -92,7 +92,7 @@ test.each([
   expect(tabFor({ line, files: file ? { [file]: '' } : {} }).id).toBe(id);
 });
 
-test('an example’s hint survives an edit, but not a switch to another algorithm', () => {
+test('an example’s hint stays after an edit, but goes if another algorithm is pasted in', () => {
   const { hint, text } = tab('Algorithm', 'votes.ts');
   const algorithm = TABS.find(({ id }) => id === 'algorithm')!;
   const session = (code: string) => ({ line: '', files: { 'votes.ts': code } });

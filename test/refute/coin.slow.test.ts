@@ -57,7 +57,7 @@ test('repeated runs with random coins fail at the expected rate, within and acro
   );
 });
 
-test('the random-threshold algorithm fails as often along the chain as there are trials', () => {
+test('each coin toss makes random-threshold fail in one execution of the chain on average', () => {
   const method = { kind: 'proof', trials: 200 } as const;
   const request = { n: 2, f: 1, failures: 'message-loss', validity: 'weak', method } as const;
   const { along, worst } = (refute(randomThreshold, request) as Refuted).trials!;

@@ -43,7 +43,7 @@ law([fc.record({ draw: aDraw, run: aRun })], { numRuns: 300 })(
 );
 
 law([fc.record({ draw: aDraw, model: aVariant })], { numRuns: 200 })(
-  'in every failure model, the chain refutes every algorithm with a valid execution',
+  'in every failure model, an algorithm with too few rounds gets a valid counterexample',
   ({ draw, model }) => {
     const { n, f, failures } = model;
     const algorithm = drawn(draw);
@@ -104,7 +104,7 @@ test('an execution that is too large to record is rejected', () => {
   expect(() => recorder.begin(x('00 p0!1 p1!1 p0?1 p1?1'))).toThrow('too many omissions to record');
 });
 
-test('only uniform agreement counts the decision of an omitting process', () => {
+test('an omitting process that disagrees violates uniform agreement, but not agreement', () => {
   const replayed = replay(ownValue, x('011 p0?1-'), {
     f: 1,
     rounds: 1,

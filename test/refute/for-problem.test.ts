@@ -17,14 +17,14 @@ test('a rounds function that overrides FloodMin’s is used, and is given only n
   expect(replay(copy, x('012'), { f: 1, agreement: 2 })).toMatchObject({ model: { rounds: 5 } });
 });
 
-test('an execution that mentions a later round adds rounds, unless their number is set', () => {
+test('a replay adds rounds to include a late crash, but fails if "rounds" is set lower', () => {
   const run = (rounds?: number) =>
     replay(floodmin, x('01222 p0@3'), { f: 3, agreement: 2, rounds });
   expect(run()).toMatchObject({ kind: 'replayed', model: { rounds: 3 }, ownRounds: 2 });
   expect(run(2)).toMatchObject({ fault: { code: 'execution.round-range' } });
 });
 
-test('init can depend on the number of values', () => {
+test('the forProblem hook can supply an init that depends on the number of input values', () => {
   const highest: Algorithm<number, number> = {
     ...floodmin,
     forProblem: ({ values }) => ({ init: () => values - 1 }),

@@ -76,7 +76,7 @@ slowTest('a getter in a message that throws in a rare state is blamed on the alg
   });
 });
 
-test('a state that only inherits from a built-in class is run one execution at a time', () => {
+test('executions are not merged if a state has a fake Map, Object.create(Map.prototype)', () => {
   const pretending: Algorithm<{ seen: number; fake: object }, number> = {
     ...floodset,
     init: (_p, _n, _f, input) => ({ seen: 1 << input, fake: Object.create(Map.prototype) }),

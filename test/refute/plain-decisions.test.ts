@@ -22,7 +22,7 @@ const VALUES = [0, '0', 2, 0.5, null, 'null', Number.NaN, false, '', [], {}, [nu
 const anIndex = fc.nat(VALUES.length - 1);
 
 law([anIndex, anIndex, fc.constantFrom(1, 2)], { numRuns: 100 })(
-  'deciding other values in place of 0 and 1 changes the verdict only if they are equal',
+  'replacing the decisions 0 and 1 with any two distinct values leaves the verdict unchanged',
   (i, j, rounds) => {
     const [zero, one] = [VALUES[i], VALUES[j]];
     const algorithm = renamed(
@@ -43,7 +43,7 @@ test('the order of fields and the sign of zero do not distinguish decisions', ()
   expect(refute(algorithm, { n: 3, f: 1, rounds: 1, properties }).kind).toBe('proven');
 });
 
-test('a decision that is not an input violates validity, and is escaped and reproducible', () => {
+test('deciding a non-input string is reported with escapes and a command to reproduce it', () => {
   const algorithm = renamed(
     () => 'sender\u001b faulty',
     () => 1,

@@ -71,12 +71,12 @@ test('with only two values, any algorithm with validity solves 2-set agreement',
   });
 });
 
-test('a proof that is too large to build is reported', () => {
+test('refute says so if the k-set agreement lower-bound proof is too large to build', () => {
   const request = { n: 32, f: 2, rounds: 1, agreement: 2, method: { kind: 'proof' } } as const;
   expect(refute(floodset, request)).toHaveProperty('because', expect.stringContaining('too large'));
 });
 
-test('a counterexample from the initial samples counts even if the search hits its limit', () => {
+test('a bug found in trial runs is reported even if the full search then hits its limit', () => {
   const method = { kind: 'exhaustive', limit: 1 } as const;
   expect(refute(ownValue, { n: 3, f: 1, method }).kind).toBe('refuted');
 });

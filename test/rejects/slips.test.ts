@@ -54,7 +54,7 @@ test.each(['p2 000 p0@1-p1', 'P2 000 p0@1-p1', '2 000 p0@1-p1', '000 p0@1-p1'])(
   },
 );
 
-test('a syntax error quotes the line as typed, not in plain notation', async () => {
+test('a syntax error quotes the text as typed, without normalising dashes or case', async () => {
   expect((await check(`${START}~p1 000 p0@x–P2`)).stdout).toContain('found "x–P2"');
 });
 
@@ -66,7 +66,7 @@ test.each([1, 2])(
   },
 );
 
-test('the error for a faulty witness says its view is the same, unless it crashes', async () => {
+test('the error for a faulty witness notes its unchanged view, unless it has crashed', async () => {
   const model = 'sameview/chain 2\nn=2 f=1 failures=general-omission\n';
   const hint = 'p0 has the same view in both';
   expect((await check(`${model}00 p0?1\n~p0 01 p1@1`)).stdout).toContain(hint);

@@ -10,20 +10,20 @@ function excerpt(lines: readonly string[], column: number): string[] {
   return renderExcerpt(at, (line) => lines[line - 1], PLAIN)!.split('\n');
 }
 
-test('underlines the token, and aligns line numbers of different lengths', () => {
+test('a source excerpt underlines the offending token and right-aligns its line numbers', () => {
   const lines = [...Array<string>(9).fill('000'), '~p1 100'];
   expect(excerpt(lines, 2)).toEqual(['   9 │ 000', '  10 │ ~p1 100', '     │  ^^']);
 });
 
-test('underlines a whole JSON string', () => {
+test('a source excerpt underlines the whole JSON string that an error points at', () => {
   expect(excerpt(['{"a b":1}'], 2)).toEqual(['  1 │ {"a b":1}', '    │  ^^^^^']);
 });
 
-test('points just past the end of a line that stops early', () => {
+test('a source excerpt points just past the end of an incomplete line', () => {
   expect(excerpt(['p0@'], 4)).toEqual(['  1 │ p0@', '    │    ^']);
 });
 
-test('makes control characters visible', () => {
+test('a source excerpt makes control characters visible', () => {
   expect(excerpt(['\x1b[2J x'], 6)).toEqual(['  1 │ ␛[2J x', '    │      ^']);
 });
 
@@ -31,7 +31,7 @@ const filler = fc
   .array(fc.constantFrom('a', ' ', '\t', '漢', '😀', 'e\u0301', '\x07'), { size: 'large' })
   .map((characters) => characters.join(''));
 
-law([filler, filler])('the caret is under its character, within 100 columns', (before, after) => {
+law([filler, filler])('an excerpt’s caret is aligned and within 100 columns', (before, after) => {
   const [line = '', carets = ''] = excerpt([`${before}X${after}`], before.length + 1);
   expect(stringWidth(line.slice(0, line.indexOf('X')))).toBe(carets.indexOf('^'));
   expect(Math.max(stringWidth(line), carets.length)).toBeLessThanOrEqual(100);

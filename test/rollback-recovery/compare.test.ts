@@ -59,7 +59,7 @@ test.each([
     'p0: a? [] c! d! x\np1: [] a! [] c?\np2: []\np3: . [] d?\n',
     { process: 0, domino: false, steps: 3, others: 2, past: 0, lost: 4, of: 7 },
   ],
-])('the cost of a crash with %s is the work that is undone', async (_, text, cost) => {
+])('a crash’s cost counts undone events and rolled-back processes: %s', async (_, text, cost) => {
   expect(costOf(recover(await runIn(text)), cost.process)).toEqual(cost);
 });
 

@@ -103,7 +103,7 @@ law([aCase], { numRuns: 1000 })(
   ({ run }) => expectReached(run),
 );
 
-test('a crash also undoes exactly the reachable intervals with 70 processes', () => {
+test('with 70 processes, a crash undoes exactly the intervals that depend on the lost one', () => {
   const load = workload({ processes: 70, messages: 150, interval: 2, seed: 1 });
   expectReached(simulate(load, 'uncoordinated').run);
 });

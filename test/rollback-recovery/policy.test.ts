@@ -32,7 +32,7 @@ const STORIES: Partial<Record<PolicyName, Record<string, string>>> = {
 const EVENTS = { t: 'timer', '!': 'send', '?': 'receive', '*': 'control' } as const;
 
 for (const [name, stories] of Object.entries(STORIES))
-  test.each(Object.entries(stories))(`with ${name} checkpointing, %s`, (_, story) => {
+  test.each(Object.entries(stories))(`${name} checkpointing rule: %s`, (_, story) => {
     const orders: string[] = [];
     const policy = POLICIES[name as PolicyName]({
       processes: 3,

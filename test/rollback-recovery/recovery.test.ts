@@ -78,7 +78,7 @@ test.each([
   ['domino', 'p0: [] a? [] b!\np1: [] a! b? x\n'],
   ['domino', 'p0: =1 [] *m? [] a? [] b!\np1: *m! [] a! b? x\n'],
   ['domino', 'p0: a? [] b!\np1: . [] a! b? x\n'],
-])('the extent of the rollback is classified as %s', async (extent, text) => {
+])('a recovery is classified by how far the rollback spreads: %s', async (extent, text) => {
   expect(recover(await runIn(text)).extent).toBe(extent);
 });
 
@@ -91,7 +91,7 @@ ofEveryRecovery('initial checkpoints change neither the verdict nor the work los
   expect(losses.map((loss) => loss.events)).toEqual(it.losses.map((loss) => loss.events));
 });
 
-test('a checkpoint that follows missing events is not an initial checkpoint', async () => {
+test('rolling back to a checkpoint after unlogged events is not a domino effect', async () => {
   const extentFrom = async (count: number) => {
     const log = [
       'a {"a":1} sends',

@@ -72,7 +72,7 @@ describe.each(NAMES)('the %s checkpointing policy', (name) => {
   });
 });
 
-test('a marker takes one time unit unless FIFO order forces it earlier or later', () => {
+test('a snapshot marker arrives after one time unit, unless FIFO order requires otherwise', () => {
   for (const seed of seeds(100)) {
     const simulation = simulate(small(seed), 'coordinated');
     const { messages } = simulation.run;

@@ -28,14 +28,17 @@ law([aSmallRun], { numRuns: 500 })(
   },
 );
 
-law([aSmallRun], { numRuns: 200 })('a limit drops the longest paths and reports that', (run) => {
-  const [from, to] = [checkpointsOf(run)[0]!, checkpointsOf(run).at(-1)!];
-  const all = [...zigzagPaths(patternOf(run), from, to)];
-  for (const limit of [0, 1, all.length, all.length + 1]) {
-    const { paths, complete } = runToEnd(findZigzagPaths(patternOf(run), { from, to }, limit));
-    expect([paths, complete]).toEqual([all.slice(0, limit), all.length <= limit]);
-  }
-});
+law([aSmallRun], { numRuns: 200 })(
+  'a search with a limit keeps the shortest zigzag paths, and says if it left any out',
+  (run) => {
+    const [from, to] = [checkpointsOf(run)[0]!, checkpointsOf(run).at(-1)!];
+    const all = [...zigzagPaths(patternOf(run), from, to)];
+    for (const limit of [0, 1, all.length, all.length + 1]) {
+      const { paths, complete } = runToEnd(findZigzagPaths(patternOf(run), { from, to }, limit));
+      expect([paths, complete]).toEqual([all.slice(0, limit), all.length <= limit]);
+    }
+  },
+);
 
 law([aCase], { numRuns: 400 })(
   'two checkpoints are in a consistent cut together exactly if no zigzag path leads ' +

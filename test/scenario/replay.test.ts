@@ -8,7 +8,7 @@ const found = (result: Partial<Parameters<typeof differences>[0]>) => ({
   ...result,
 });
 
-test('a result that is as expected has no differences', () => {
+test('a scenario passes if the exit code, JSON fields and output match its expectations', () => {
   const stdout = '{"links":15,"diagnostics":[],"more":1}';
   const expected = { exit: 0, json: { links: 15, diagnostics: [] }, stdout: ['"links"'] };
   expect(differences(found({ stdout }), expected)).toEqual([]);
@@ -29,7 +29,7 @@ test.each([
   expect(all.map((it) => it.message)).toEqual([difference]);
 });
 
-test('a scenario’s output is shown only for differences in standard output', () => {
+test('a failed scenario shows its standard output only if that output is what differs', () => {
   const expected = { exit: 1, stdout: ['a'], stderr: ['b'], json: 1 };
   const all = differences(found({}), expected);
   expect(all.filter((it) => it.needsOutput).map((it) => it.message)).toEqual([

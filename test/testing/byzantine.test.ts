@@ -50,7 +50,7 @@ test.each([
   [{ ...BYZANTINE, execution: '00000 p0*1' }, 'such as "0111 p0*1:p1=0"'],
   [{ ...BYZANTINE, execution: '00000 p0* p1*' }, /Byzantine|faulty/],
   [{ ...CLEAN, execution: '0111 p0@1:p1' }, /clean/],
-])('expectCorrect rejects the execution in %j', async (expectation, reason) => {
+])('expectCorrect rejects a malformed or disallowed execution: %j', async (expectation, reason) => {
   await expect(expectCorrect('floodset', expectation)).rejects.toThrow(reason);
 });
 

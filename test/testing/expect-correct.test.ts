@@ -66,7 +66,7 @@ test('custom checks also apply to a bundled algorithm given by name', async () =
   await expect(expectCorrect('floodset', { n: 3, f: 1, checks })).rejects.toThrow('after round 2');
 });
 
-test.each([eig, 'eig'])('a timer can end an endless search (%#)', async (algorithm) => {
+test.each([eig, 'eig'])('an AbortSignal stops a long search (%#)', async (algorithm) => {
   const signal = AbortSignal.timeout(50);
   await expect(
     expectCorrect(algorithm, { n: 4, f: 2, method: 'random', limit: 1e12, signal }),

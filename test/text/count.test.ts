@@ -37,6 +37,6 @@ test.each([
   expect(range('process', first, last)).toBe(words);
 });
 
-test('a range of rounds is written with plain numbers', () => {
+test('a range of rounds is written as "the rounds are 2 to 5", with no prefix as in "p2"', () => {
   expect(range('round', 2, 5)).toBe('the rounds are 2 to 5');
 });

@@ -47,7 +47,7 @@ test('on Windows, printed commands and the examples in the help have double quot
   expect(help.stdout).toContain('sameview view "0100 p0@1-p3 p1@2"\n');
 });
 
-test('a scenario prints the same commands on every system', async () => {
+test('when a scenario is replayed, printed commands use Unix quoting even on Windows', async () => {
   const env = { ...WINDOWS, SAMEVIEW_SCENARIO: 'stranger:.' };
   expect((await sameview('help view', { env })).stdout).toContain("sameview view '0100");
 });

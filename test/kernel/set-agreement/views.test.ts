@@ -67,7 +67,7 @@ test('a repeated execution adds no new views, and no two processes share a view'
   expect(views.count).toBe(3 + 3 + 2);
 });
 
-test('views are distinguished by their entire content, however their parts are numbered', () => {
+test('views stay distinct when their digits coincide, as for p1 with p12 and p11 with p2', () => {
   const alone = (a: number, b: number): Execution => ({
     inputs: new Array(13).fill(0),
     crashes: allProcesses(model).flatMap((process) =>

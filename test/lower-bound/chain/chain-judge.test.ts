@@ -61,7 +61,7 @@ async function faultsOf(text: string) {
   return { faults, links: judgement.links };
 }
 
-test('reading continues after a bad line, which counts as an execution', async () => {
+test('checking continues after a bad line, and later executions keep their numbers', async () => {
   const lines = ['x', '~ 000 p0@1-p7', '~p1 000', '~p1 111', '000', '~ 000 p0@1-p8', '~ 000'];
   expect(await faultsOf(`sameview/chain 1\nn=3 f=1 rounds=1\n${lines.join('\n')}\n`)).toEqual({
     faults: [
@@ -75,7 +75,7 @@ test('reading continues after a bad line, which counts as an execution', async (
   });
 });
 
-test('JSON is read past an invalid execution, but not past a malformed one', async () => {
+test('checking JSON continues after an invalid link, but stops at a schema error', async () => {
   const head = '{"format":"sameview/chain","version":1,"model":{"n":3,"f":1,"rounds":1}';
   const executions = ['"000"', '"111","witness":1', ' "111","witness":7', '0'];
   const lines = executions.map((inputs) => `{"inputs":${inputs}}`);

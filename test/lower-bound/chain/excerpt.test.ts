@@ -28,7 +28,7 @@ law([range])('an excerpt equals the same slice of the whole chain', ([from, to])
 
 const FILE = written('chain', WHOLE);
 
-law([range])('an excerpt read from a file matches the generated one', async ([from, to]) => {
+law([range])('a range of a chain is identical whether read or generated', async ([from, to]) => {
   const read = await readExcerpt([FILE], BigInt(from), BigInt(to), 1000);
   if (read.kind !== 'excerpt') throw new Error(read.kind);
   expect(stepsOf(read.excerpt)).toEqual(stepsOf(excerpt(CHAIN, BigInt(from), BigInt(to))));

@@ -62,7 +62,7 @@ describe.each(provable(5))('with $n processes and $rounds rounds', ({ n, rounds 
   });
 });
 
-test('with more than one round, an execution’s name is its path through the lemmas', () => {
+test('with several rounds, an execution’s name lists the nested lemmas that lead to it', () => {
   const names = named({ n: 4, rounds: 2 }).map(({ name }) => name);
   expect(names.slice(0, 5)).toEqual([
     'α^0',

@@ -38,7 +38,7 @@ test.each([
   [3, 1, 4, [6n, 6n, 6n, 7n]],
   [4, 1, 5, [6n, 6n]],
   [2, 2, 5, [63n, 99n]],
-])('the chain for f=%i and %i rounds is optimal from n=%i on', (f, rounds, n, lengths) => {
+])('the chain for f=%i and %i rounds has minimum length from n=%i', (f, rounds, n, lengths) => {
   expect(lengths.map((_, i) => lengthOf(n + i, f, rounds))).toEqual(lengths);
 });
 
@@ -104,7 +104,7 @@ describe('for n = 100 and f = 98', () => {
   );
 });
 
-test('an execution’s name is its path through the lemmas', () => {
+test('an execution’s name lists the nested lemmas that lead to it', () => {
   const names = Array.from(
     { length: 64 },
     (_, i) => new Walk(short({ n: 5, f: 2, rounds: 2 }), BigInt(i)).name,

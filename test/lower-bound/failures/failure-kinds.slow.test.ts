@@ -32,7 +32,7 @@ const CASES = PROCESS_FAILURES.flatMap((failures) =>
   SIZES.map((size) => ({ failures, size })),
 ).filter(({ failures, size }) => failures !== 'general-omission' || String(size) !== '2,2,2');
 
-describe.each(CASES)('kernel and failure table for $failures, (n, f, rounds) = $size', (its) => {
+describe.each(CASES)('the checker and the search, for $failures, (n, f, rounds) = $size', (its) => {
   const { failures, size } = its;
   const [n, f, rounds] = size;
   const model: Model = { n, f, rounds, failures };

@@ -55,7 +55,7 @@ describe('the explanation of a link agrees with the views', () => {
   );
 });
 
-test('a process that omits to send and then crashes has no single reason for its silence', () => {
+test('no cause is given for a process’s silence if it both omits to send and crashes', () => {
   const model = { n: 2, f: 1, rounds: 2, failures: 'send-omission' } as const;
   const a: Execution = {
     inputs: [0, 0],

@@ -131,7 +131,7 @@ test(
   },
 );
 
-test('an execution’s name is its path through the lemmas', () => {
+test('an execution’s name lists the nested lemmas that lead to it', () => {
   const { read } = proofs.find(({ name }) => name === 'textbook')!;
   const walk = new Walk(chainOf(read.proof, { n: 4, f: 2, rounds: 2 }));
   const names = Array.from({ length: 8 }, () => {

@@ -40,7 +40,7 @@ describe('the kernel accepts the generated simplices', () => {
   });
 });
 
-test('brute force confirms that the generated simplices admit no valid decisions', () => {
+test('by brute force, no decisions on the generated simplices solve k-set agreement', () => {
   for (const model of [
     { n: 3, f: 0, rounds: 0, agreement: 2 },
     { n: 3, f: 1, rounds: 1, agreement: 1 },

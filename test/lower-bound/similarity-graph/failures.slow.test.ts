@@ -178,8 +178,8 @@ describe('the decision rule derived from the graph’s components', () => {
 });
 
 test(
-  'a process with a receive omission is also given a crash only if another process misses ' +
-    'its message',
+  'an execution rebuilt from the graph crashes a receive-omitting process only if ' +
+    'another process misses its message',
   () => {
     const { execution } = failuresOf({ n: 3, f: 1, rounds: 2, failures: 'receive-omission' });
     const deaf = { faulty: 0b001, heard: [0b001, 0b111, 0b111] };

@@ -113,7 +113,7 @@ describe.each(CASES)('$failures with n=$n, f=$f and $rounds rounds', ({ failures
   const { all, canonical } = adversary;
   if (all === undefined) return;
 
-  test('the enumeration, the search and the validation describe the same executions', () => {
+  test('the search, the enumeration and the validator allow the same set of outcomes', () => {
     const listed = [...all.list()];
     expect(listed.filter((it) => adversary.validate(it))).toEqual([]);
     expect(all.count()).toBe(BigInt(new Set(listed.map((it) => JSON.stringify(it))).size));

@@ -29,7 +29,7 @@ test.each([...bundled])('%s’s trace shows no raw objects or bit masks', (name,
   }
 });
 
-test('the data of a trace keeps the actual values next to the readable ones', () => {
+test('a trace records both the raw value (5) and its readable form ({0, 2})', () => {
   expect(replayed(floodset, x('02'), { f: 0, values: 3 }).trace[1]?.steps[0]).toMatchObject({
     sends: [{ message: '1', shown: '{0}' }],
     state: '5',
@@ -51,7 +51,7 @@ test('a showState added to a copy of FloodSet is used, and its output is shown u
   expect(shownFor({ ...floodset, showState: () => 'p0' }, 1)).toEqual(['{0}', 'p0']);
 });
 
-test('the processes in a bundled state are numbered like those in the report', () => {
+test('EIG’s displayed state numbers the processes from 1 if the report does', () => {
   expect(shownFor(bundled.get('eig')!, 1)).toEqual(['{own: 0}', '{own: 0, p2: 1}']);
 });
 

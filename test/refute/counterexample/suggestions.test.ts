@@ -43,7 +43,7 @@ test.each([
   },
 );
 
-test('a counterexample gets a suggestion if a signature holds only its signer', () => {
+test('a counterexample gets a hint if its signatures name a signer but sign no data', () => {
   const withProof = (more: object) => following((signer) => ({ proof: { signer, ...more } }));
   expect(suggestionsOn(withProof({}), { signatures: true })).toEqual(['empty-signatures']);
   expect(suggestionsOn(withProof({ round: 2 }), { signatures: true })).toEqual([]);

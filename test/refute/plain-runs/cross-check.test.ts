@@ -46,7 +46,7 @@ test('a proof is cross-checked on all executions if they are few, or else on a s
   expect(refute(floodset, exhaustive(6, 3))).toMatchObject({ plainRuns: { isAll: false } });
 });
 
-test('a search is discarded if running the algorithm directly sends a different message', () => {
+test('a search result is discarded if a direct run of the code sends a different message', () => {
   const louder = {
     ...floodset,
     send: (seen: number) => seen | 4,
@@ -114,7 +114,7 @@ slowTest.each([
   ['a bound generator', 'next', 'a bound function'],
   ['WebAssembly', 'read', 'a native function'],
   ['a proxy', 'box', 'a proxy'],
-])('a proof for code that can reach %s is conditional', async (store, subject, detail) => {
+])('"proven" has a caveat if the code could hide state in %s', async (store, subject, detail) => {
   const algorithm = await loadedFrom(folder, {
     store,
     place: 'inline',
@@ -127,7 +127,7 @@ slowTest.each([
 });
 
 slowTest(
-  'a package’s variable makes a proof conditional, and is not shared in a replay',
+  'an imported package’s variable adds a caveat to "proven", and is per process in a replay',
   async () => {
     const parts = { store: 'kept', place: 'package', decision: 'get(s) ? 1 : least' } as const;
     const unused = await loadedFrom(folder, { ...parts, init: 'if (v > 1) set(s, 1)' });
@@ -142,7 +142,7 @@ slowTest(
 );
 
 slowTest(
-  'a closure as state makes a proof conditional, and a bug in it is still found',
+  'a state that is a closure adds a caveat to "proven", and a bug in it is still found',
   async () => {
     const source = (isWrong: string) => `
     const start = (input) => {
@@ -257,7 +257,7 @@ slowTest(
   },
 );
 
-test('a slow clock changes no result', () => {
+test('the result of refute does not depend on how much time the search takes', () => {
   const usual = refute(floodset, exhaustive(3, 1));
   let now = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 60_000));

@@ -63,7 +63,7 @@ test('the k-set agreement bound does not apply if a decision need not be an inpu
   expect(refute(sure, { ...byProof(5, 2), ...problem }).kind).toBe('too-slow');
 });
 
-test('the lower-bound proof checks consensus, whichever properties were requested', () => {
+test('the lower-bound method checks consensus, even if other properties were requested', () => {
   expect(refute(ownValue, { ...byProof(3, 1), properties: ['uniform'] })).toMatchObject({
     kind: 'refuted',
     problem: { properties: ['agreement', 'validity', 'termination'] },

@@ -182,7 +182,7 @@ describe('with crashes', () => {
       },
       'random separate shared chain each summary: not-found',
     ],
-  ])('%s', (_, script, expected) => {
+  ])('refute’s search strategy: %s', (_, script, expected) => {
     expect(planned(script).line).toBe(`watched chain ${expected}`);
   });
 
@@ -284,7 +284,7 @@ describe('with Byzantine failures', () => {
       'whole replaced replaced-skipping mixed-skipping edited',
       ['exception'],
     ],
-  ])('%s', (_, script, stages, kinds) => {
+  ])('refute’s strategy for reaching "proven": %s', (_, script, stages, kinds) => {
     const { line, verdict } = planned(script, BYZANTINE);
     expect(line).toBe(`watched chain random ${stages} plain-runs summary: proven`);
     expect(verdict).toMatchObject({ assumptions: kinds.map((kind) => ({ kind })) });
@@ -315,7 +315,7 @@ describe('with Byzantine failures', () => {
       { signatures: true },
       'whole whole mixed plain-runs summary: proven',
     ],
-  ])('%s', (_, script, request, expected) => {
+  ])('refute’s search strategy: %s', (_, script, request, expected) => {
     expect(planned(script, { ...BYZANTINE, ...request }).line).toBe(
       `watched chain random ${expected}`,
     );

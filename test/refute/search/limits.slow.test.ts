@@ -20,7 +20,7 @@ function searchedWith(work: number, algorithm: Algorithm, n: number, f: number) 
   return runToEnd(exhausting(simulator, CONSENSUS, { states: Number.POSITIVE_INFINITY, work }));
 }
 
-test('a search stops at the same point every time, and says how far it got', () => {
+test('a search that hits its limit always stops at the same point, and says how far it got', () => {
   const [first, second] = [0, 1].map(() => searchedWith(100_000, eig, 5, 2));
   expect(first).toEqual(second);
   expect(first).toMatchObject({
@@ -95,7 +95,7 @@ test.each([
   [12_345, false, 'about 10,000 times as long, so this size is out of reach'],
   [undefined, false, 'probably out of reach'],
 ])(
-  'a stopped search says whether it could finish, if the estimated work factor is %s',
+  'a stopped search says whether finishing is feasible if that would take %s times as long',
   (factor, isFeasible, words) => {
     const stop = { round: 2, statesByRound: [3, 1200], seconds: 20, factor };
     const notFound = {

@@ -66,7 +66,7 @@ function valencesOf(algorithm: Algorithm, request: ValenceRequest): Valences {
   return found;
 }
 
-test.each(seeds(150))('generated algorithm %i has the valences of the naive oracle', (seed) => {
+test.each(seeds(150))('valences match brute force for generated algorithm %i', (seed) => {
   const model = modelFor(seed);
   const algorithm = generated(seed, model.values);
   const oracle = new NaiveValences(algorithm, model);

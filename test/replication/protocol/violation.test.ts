@@ -33,7 +33,7 @@ test('it is no violation if servers know or have executed different slots', () =
   ).toBeUndefined();
 });
 
-test('two chosen values for a slot violate agreement, also after a gap', () => {
+test('two chosen values for a slot violate agreement, even if an earlier slot is empty', () => {
   const found = judge(
     server(0, [undefined, A1], 0),
     server(1, [undefined], 0),
@@ -56,7 +56,7 @@ test('a chosen command that is not a request violates validity, a no-op does not
   });
 });
 
-test('executing a slot after an unknown one violates the execution order', () => {
+test('executing a slot before an earlier slot’s value is known is a violation', () => {
   expect(judge(server(0, [A1, undefined, A2], 3))).toEqual({
     kind: 'order',
     server: 0,

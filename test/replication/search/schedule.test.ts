@@ -15,7 +15,7 @@ import { outcome } from '../trace/log.js';
 
 describe('a random schedule', () => {
   law([anyCluster, fc.integer()], { numRuns: 200 })(
-    'is safe under all faults, is recorded as a run, and is accepted as a trace',
+    'violates no safety rule under any faults, and its log is accepted by the log checker',
     async (cluster, seed) => {
       const { violation, run, events } = randomSchedule({ ...EVERY_FAULT, cluster, seed });
       expect([violation, runFault(run)]).toEqual([undefined, undefined]);

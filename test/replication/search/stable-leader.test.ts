@@ -18,7 +18,7 @@ describe('with a stable leader', () => {
     ...largest({ ballots: 3 }),
     { crashes: 1 },
     { cluster: { ...CLUSTER, leaders: 1, slots: 3 }, commands: 2, ballots: 1 },
-  ])('every fair schedule decides: %j', (change) => {
+  ])('every fair schedule leads to a decision: %j', (change) => {
     const { outcome, states, stable, ends } = judge({ ...INSTANCE, ...change });
     expect(outcome).toEqual({ kind: 'decides' });
     expect(states).toBeGreaterThan(stable);
@@ -44,7 +44,7 @@ const anyGraph = fc.integer({ min: 1, max: 7 }).chain((size) =>
 
 type Graph = typeof anyGraph extends fc.Arbitrary<infer T> ? T : never;
 
-describe('a cycle', () => {
+describe('a cycle in the state graph', () => {
   law([anyGraph])(
     'is found if and only if some node is reachable from itself',
     ({ arrows, inside }) => {

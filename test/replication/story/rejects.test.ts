@@ -216,7 +216,7 @@ describe('a script for the Multi-Paxos simulator is rejected', () => {
     });
   });
 
-  test('with every story.* code by at least one test case', () => {
+  test('in at least one test case for each story.* error code', () => {
     const codes = REJECTS.map(([, , code]) => code);
     expect(codesWithoutRow(/^story\./, codes)).toEqual([]);
   });

@@ -12,7 +12,7 @@ const choosesTwo = (run: Recorded): boolean =>
   [1, 2, 3].some((slot) => chosenValues(run, slot).length > 1);
 const seed = fc.noBias(fc.nat());
 
-law([seed], { numRuns: 1000 })('a correct run with one instance per slot is accepted', (seed) => {
+law([seed], { numRuns: 1000 })('a correct run of per-slot Paxos instances is accepted', (seed) => {
   expect(faultIn(runInstances(seed))).toBeUndefined();
 });
 
@@ -44,7 +44,7 @@ test.each([
   ['ballot-reused', `a prepare 1 slots=[?]; ${RESTART}; a prepare 1 slots=[2]`],
   ['ballot-reused', `a prepare 1 slots=[?]; ${RESTART}; ${PROMISED}; a propose 1 2 x`],
   ['ballot-reused', `c promise 1 slots=[?]; ${RESTART}; ${PROMISED}; a propose 1 2 x`],
-])('the error %s is reported within one slot, but not across slots: %s', async (code, log) => {
+])('%s is reported only if the conflicting events share a slot: %s', async (code, log) => {
   const inSlot = (slot: string) =>
     outcome(paxos(log.replace('?', slot)), { servers: ['a', 'b', 'c'] });
   expect(await inSlot('1')).toBe('accepted');

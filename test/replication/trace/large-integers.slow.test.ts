@@ -19,7 +19,7 @@ const large = fc
 const fraction = fc.double({ min: -1e15, max: 1e15, noNaN: true });
 
 law([digitsInText, large, fraction, fc.maxSafeInteger()])(
-  'only large integers outside strings become strings',
+  'parsing JSON keeps large integers exact as strings, and leaves other values unchanged',
   (text, integer, ...numbers) => {
     const [key, others] = [JSON.stringify(text), JSON.stringify([...numbers, 1.2345678912345e300])];
     const json = `[{${key}:${integer}},${others},${LOW}.5]`;

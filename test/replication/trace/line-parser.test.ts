@@ -12,7 +12,7 @@ afterEach(() => vi.restoreAllMocks());
 slowTest.each([
   ['a: promise 3', '3 log.expression'],
   ['a: promise 1', '2 trace.promise-not-higher'],
-])('a parser that backtracks is stopped, after the line "%s" is checked', async (line, result) => {
+])('a slow regex times out, but the earlier line "%s" is still checked', async (line, result) => {
   const run = Script.prototype.runInContext;
   vi.spyOn(Script.prototype, 'runInContext').mockImplementation(function (this: Script, on) {
     return run.call(this, on, { timeout: 500 });

@@ -52,7 +52,7 @@ law([mutated, fc.constantFrom('servers', 'received')], { numRuns: 200 })(
 
 const RECEIVED = { servers: ['a'], order: 'received' } as const;
 
-test('reordered promises need "order":"received", and skipped rules are listed', async () => {
+test('reordered promises pass only with "order":"received", which skips some rules', async () => {
   const log = ndjson(paxos('a promise 2; a promise 1'));
   expect(await checkTrace(log, { servers: ['a'] })).toMatchObject({
     diagnostic: { hint: expect.stringContaining('"order":"received"') },
@@ -74,7 +74,7 @@ test.each([
   ['a lost acceptance', `${REPORTED}; a accept 2 1 x`, 'accepted'],
   ['a report that is ignored', `${REPORTED}; a accept 2 1 y`, '3 trace.propose-not-highest'],
   ['a repeated promise', 'a promise 1 accepted=[1:1:x]; a accept 1 1 x; a promise 1', 'accepted'],
-])('a log of received messages with %s gets the right verdict', async (_, log, expected) => {
+])('with "order":"received", only real violations are rejected: %s', async (_, log, expected) => {
   expect(await outcome(paxos(log), RECEIVED)).toBe(expected);
 });
 

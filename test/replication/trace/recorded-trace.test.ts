@@ -12,7 +12,7 @@ const cluster = { ...CLUSTER, servers: 4, slots: 4 };
 const HEADER = { servers: ['a', 'b', 'c'] };
 
 law([fc.nat()], { numRuns: 100 })(
-  'a trace converts to a valid run whose steps only advance and end at the last event',
+  'a log converts to a valid execution whose playback only moves forward and shows every event',
   async (seed) => {
     const { events } = randomSchedule({ ...EVERY_FAULT, cluster, seed });
     const log = traceOf(cluster, events);

@@ -49,7 +49,7 @@ test('an error points at its capture group, after colour codes and a Docker pref
   });
 });
 
-test('a parser that matches no line, or is not a valid regex, accepts nothing', async () => {
+test('a log is not accepted if its parser regex is invalid or matches no line', async () => {
   const header = { format: 'sameview/replication-trace', version: 1, servers: ['a'] };
   expect(await outcome('hello', { ...header, mapping })).toBe('1 trace.unchecked');
   expect(await outcome([{ ...header, mapping: { parser: '(' } }])).toBe('1 trace.mapping');

@@ -69,7 +69,7 @@ test('a live log gets a hint about missing servers only if it has start events',
   expect(await hintOf(ELECT)).not.toContain('cluster');
 });
 
-test('reading on after the first violation changes nothing but the hint', async () => {
+test('reading past the first violation to improve the hint does not change the error', async () => {
   const log = `${ELECT}; some output; c vote t=1 for=a; c vote t=broken`;
   expect(await rejection(log, FIVE)).toEqual(await rejection(log, FIVE, false));
 });

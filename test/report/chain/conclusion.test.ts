@@ -47,7 +47,8 @@ test.each<Model>([
   { n: 4, f: 2, rounds: 2 },
   { n: 2, f: 1, rounds: 2, failures: 'message-loss' },
 ])(
-  'deciding by graph distance meets the randomised and approximate agreement bounds in %o',
+  'deciding by distance in the similarity graph attains the reported bounds for ' +
+    'randomised and approximate agreement in %o',
   (model) => {
     const graph = runToEnd(similarityGraph(model));
     const distances = distancesFrom(graph, graph.zero);

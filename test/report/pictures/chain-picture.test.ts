@@ -139,14 +139,14 @@ describe('the rows of a chain’s diagram', () => {
   );
 });
 
-test('the "silenced" style draws all messages of the silenced process, and no others', () => {
+test('the "silenced" style draws only the messages of the process whose input is changing', () => {
   for (const [i, stage] of stagesOf(whole(4, { messages: 'silenced' }).cells).entries())
     for (const { diagram } of stage)
       expect(diagram.arrows.map(({ from }) => from.row)).toEqual([i, i, i]);
 });
 
 describe('an animation', () => {
-  test('is small, has no script, and uses the names that it is given', async () => {
+  test('is under 100 KB, has no script, and uses custom process names', async () => {
     const names = '--process-names Ann,<b>,Cy --value-names no,yes';
     const { stdout } = await sameview(`draw -n 3 -f 1 --animate --format svg ${names}`);
     expect(stdout.length).toBeLessThan(100_000);

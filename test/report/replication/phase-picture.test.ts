@@ -81,7 +81,7 @@ test('consecutively chosen commands are drawn in one box per server and phase', 
   expect(rows).toContain('p0 accept @1 (slots 1–20)');
 });
 
-test('steps are not merged across a crash', async () => {
+test('two proposals are drawn in separate boxes if a server crashes between them', async () => {
   const request = (name: string) => [{ request: `${name} x=1`, to: 0 }, { deliver: 'all' }];
   const rows = await rowsOf({
     steps: [{ campaign: 0 }, ...request('a1'), { crash: 2 }, ...request('a2')],
@@ -93,7 +93,7 @@ test('steps are not merged across a crash', async () => {
   ]);
 });
 
-test('a promise that arrives after the quorum does not lead to a later proposal', async () => {
+test('a promise that arrives after the quorum is not drawn as causing a proposal', async () => {
   const state = [
     { server: 2, accepted: [{ slot: 1, ballot: 3, value: 'c1 x=3' }] },
     { server: 1, promised: 3 },

@@ -34,7 +34,7 @@ const files = fc.oneof(
 );
 
 law([files], { numRuns: 4000 })(
-  'arbitrary bytes give a result whose position is in the file and whose JSON pointer resolves',
+  'reading arbitrary bytes reports only positions and JSON pointers that exist in the file',
   async (bytes) => {
     for (const result of [(await read([bytes])).result, await readStrictly([bytes])]) {
       const at = result.kind === 'invalid' ? result.diagnostic.at : result.at;

@@ -48,7 +48,7 @@ test('the file is not read past the end of the excerpt', async () => {
   expect((await read(`${FILE}nonsense\n`, 1n, undefined, 2)).kind).toBe('too-long');
 });
 
-test('an excerpt with more than the maximum number of executions is too long', async () => {
+test('reading an excerpt returns "too-long" if it exceeds the limit on executions', async () => {
   expect((await read(FILE, 1n, 3n, 3)).kind).toBe('excerpt');
   expect((await read(FILE, 1n, undefined, 3)).kind).toBe('excerpt');
   expect((await read(FILE, 1n, 3n, 2)).kind).toBe('too-long');

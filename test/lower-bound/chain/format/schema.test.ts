@@ -20,7 +20,7 @@ function documentOf(it: Case): unknown {
   }
 }
 
-test('the JSON schema rejects exactly the documents that the reader rejects for a field', () => {
+test('the JSON schema and the chain reader agree on which documents have an invalid field', () => {
   const isChain = new Ajv2020({ strict: true }).compile(chainSchema);
   const documents = CASES.flatMap((it) => {
     const document = documentOf(it);

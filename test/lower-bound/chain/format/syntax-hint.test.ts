@@ -103,7 +103,7 @@ test.each([
   },
 );
 
-test('too few inputs are reported as such, not as a reference to an unknown process', async () => {
+test('too few inputs give an error about the input count, not an unknown process', async () => {
   const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p1 00 p0@1-p2\n';
   const { stdout } = await sameview('check - --strict', { stdin });
   expect(stdout).toContain(

@@ -88,7 +88,7 @@ law([fc.oneof(odd, odd, usual, damaged(usual)), fc.constantFrom(70, 150, 9999), 
   },
 );
 
-test('a reused buffer does not make the scanner repeat an earlier crash', async () => {
+test('the fast scanner reads the new crash, not a cached one, from a reused buffer', async () => {
   const head = 'sameview/chain 1\nn=4 f=2 rounds=2\n0000\n'.padEnd(59, ' ');
   const chunk = (round: number) => `~p1 0000 p0@${round}\n`.padEnd(59, ' ');
   const bytes = Buffer.from(`${[head, chunk(1), chunk(2), chunk(1)].join('\n')}\n`);

@@ -38,7 +38,7 @@ async function advanceTwice(change: object) {
   return (await split.advance()) ?? split.advance();
 }
 
-test('a rejected link is numbered from the start of the whole range, not its task', async () => {
+test('a parallel check numbers a rejected link within the whole range, not its task', async () => {
   expect(await advanceTwice({ kind: 'rejected', index: 3 })).toMatchObject({ index: 13 });
 });
 

@@ -163,7 +163,7 @@ test('every shard.* and merge.* error code has a test case here or in the CLI te
   expect(codesWithoutRow(/^(shard|merge)\./, codes)).toEqual(['shard.version', 'shard.other']);
 });
 
-test('without an explicit claim, the merged claim follows from the chain’s ends', async () => {
+test('by default, merged shards prove the bound only if they lead from 0…0 to 1…1', async () => {
   expect(merge(await filed([one, two, fromFiles(THIRD, { end: '0111' })]))).toMatchObject({
     kind: 'accepted',
     claim: 'similar',

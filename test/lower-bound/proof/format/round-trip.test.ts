@@ -146,7 +146,7 @@ describe('the proof reader never throws', () => {
     },
   );
 
-  law([fc.uint8Array({ maxLength: 50 })])('random bytes give a result', async (bytes) => {
+  law([fc.uint8Array({ maxLength: 50 })])('on arbitrary random bytes', async (bytes) => {
     expect(['proof', 'invalid']).toContain((await readProof([bytes])).kind);
   });
 });

@@ -43,7 +43,7 @@ describe('a forged list that is longer than any correct one', () => {
     expect(verdict(fragile((_, value) => new Array(value).fill(7), isLong))).toBe('refuted');
   });
 
-  test('makes the proof conditional, with an example, if all correct lists have one length', () => {
+  test('only adds a caveat to "proven" if correct processes always send one length', () => {
     expect(refute(fragile(vector, isLong), BYZANTINE)).toMatchObject({
       kind: 'proven',
       assumptions: [
@@ -94,7 +94,7 @@ test('a forged sparse array keeps its holes', () => {
   expect(verdict(fragile(sparse, (it, from) => !(from in it)))).toBe('refuted');
 });
 
-test('a proof is conditional if a forgery that combines real messages has no text form', () => {
+test('"proven" has a caveat if messageText cannot express a combination of real messages', () => {
   const messageText = {
     write: ([value]: Json) => String(value),
     read: (text: string) => [Number(text), Number(text)],
@@ -133,7 +133,7 @@ describe('with signatures', () => {
     expect(verdict(dolevStrong, SIGNED)).toEqual([]);
   });
 
-  test('Dolev–Strong is proven unconditionally for two Byzantine processes', () => {
+  test('Dolev–Strong is proven without caveats for two Byzantine processes', () => {
     expect(verdict(dolevStrong, { ...SIGNED, f: 2 })).toEqual([]);
   });
 
@@ -141,7 +141,7 @@ describe('with signatures', () => {
     ['a tag for each signer', (p: number) => `key ${p}`, ['opaque-signature']],
     ['a role', (p: number) => (p === 0 ? 'order' : 'relay'), []],
     ["the signer's number", (p: number) => p, []],
-  ])('a signature field that holds %s gives the assumptions %j', (_, tagOf, kinds) => {
+  ])('if a signature includes %s, "proven" lists the assumptions %j', (_, tagOf, kinds) => {
     const algorithm = fragile(
       (p, value) => ({ signer: p, value, tag: tagOf(p) }),
       () => false,

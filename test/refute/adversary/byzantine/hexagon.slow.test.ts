@@ -94,7 +94,7 @@ test('a counterexample lists only the messages that deviate from the algorithm',
   expect(formatExecution(counterexample.execution)).toBe('100 p0*');
 });
 
-test('a Byzantine process follows the n ≤ 3f proof even if its own code throws', () => {
+test('the n ≤ 3f proof gives a counterexample even if the Byzantine process’s code throws', () => {
   // The copy of p0 hears p1 with input 1, but the real p0 hears p1 with input 0.
   const base = following(0, 3);
   const algorithm: typeof base = {

@@ -96,7 +96,7 @@ test.each(tried(Array.from({ length: 20 }, (_, i) => 25 * i)))(
 );
 
 describe('the exhaustive search', () => {
-  test('proves phase king for n > 4f, and claims no count of executions', () => {
+  test('proves phase king for n > 4f, without reporting a number of executions', () => {
     expect(judged(king, 5, 1)).toMatchObject({ kind: 'proven', executions: undefined });
     expect(judged(king, 4, 1).kind).toBe('refuted');
   });
@@ -133,7 +133,7 @@ describe('the exhaustive search', () => {
     expect(formatExecution(found.fault.execution)).toBe('111 p0*1:p2=17 p1*1:p2=3');
   });
 
-  test('never proves an algorithm whose executions cannot be merged', () => {
+  test('can refute, but never proves, an algorithm whose states cannot be compared', () => {
     const hiding = {
       ...king,
       init: (...given: Parameters<typeof king.init>) => new Proxy(king.init(...given), {}),
@@ -168,7 +168,7 @@ describe('the exhaustive search', () => {
     expect(counterexample(outcome, problem)?.violation).toMatchObject({ round: 0 });
   });
 
-  test('finds the latest decision for each number of Byzantine processes', () => {
+  test('finds the latest decision round for each number of Byzantine processes', () => {
     const eager: Algorithm<number, number> = {
       name: 'eager',
       early: true,

@@ -33,7 +33,7 @@ const someParts: fc.Arbitrary<Parts> = fc.record({
 
 const processes = ownProcesses(process.execPath, 'process.mjs');
 
-test('module state gives the same verdict as if each process ran separately', async () => {
+test('code with module variables is tested as if each process had its own copy', async () => {
   const verdicts: string[] = [];
   const agrees = async (parts: Parts) => {
     const result = refute(await loadedFrom(folder, parts), exhaustive(3, 1));

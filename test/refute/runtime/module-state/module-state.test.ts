@@ -113,7 +113,7 @@ test('an algorithm whose processes share a variable is not proven, even on a sec
     });
 });
 
-test('a check sees the state of each process, even if that is an object of the module', () => {
+test('a custom check sees each process’s own state, even if that is a module-level object', () => {
   const load = (): Algorithm<{ seen: number }, number> => {
     const own = { seen: 0 };
     return {
@@ -179,14 +179,14 @@ test.each<[string, (seen: number) => number]>([
   ['Date.now', (seen) => (Date.now() < 0 ? 0 : seen)],
   ['performance', (seen) => (performance.now() < 0 ? 0 : seen)],
   ['readFileSync', (seen) => (seen < 0 ? readFileSync('').length : seen)],
-])('a proof for code that can reach %s states that assumption', (name, send) => {
+])('"proven" notes that the code uses %s, whose result can vary', (name, send) => {
   expect(refute({ ...floodset, send }, exhaustive(3, 1))).toMatchObject({
     kind: 'proven',
     sideEffects: { unrepeatable: expect.stringContaining(name) },
   });
 });
 
-test('an arrow function’s `this` makes a proof conditional, unless it is seen to change', () => {
+test('using `this` in an arrow function is a caveat, or a side effect if a change is seen', () => {
   class Counting {
     readonly calls = [0];
     readonly send = (seen: number) => this.calls.push(0) && seen;

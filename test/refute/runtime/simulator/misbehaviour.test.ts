@@ -88,7 +88,7 @@ describe('a changed inbox is noticed', () => {
     ['when a list in a message changes', (inbox) => inbox[0]!.message.list.push(7)],
     ['when a message gets a new field', (inbox) => Object.assign(inbox[0]!.message, { q: 1 })],
     ['even if an exception follows', (inbox) => boom(inbox.pop() !== undefined)],
-  ])('%s', (_, change) => {
+  ])('and reported as an error %s', (_, change) => {
     const receive: Algorithm<number>['receive'] = (p, _round, inbox) => {
       change(inbox as Inbox);
       return p;

@@ -108,7 +108,7 @@ test('a search that rebuilds states by replay still merges those that later beco
   expect([end.extent, tables instanceof HistoryTables]).toEqual([extent, true]);
 });
 
-test('equal messages of different senders or rounds are different objects', () => {
+test('equal messages from different senders or rounds are delivered as distinct objects', () => {
   const counting: Algorithm<readonly object[], object> = {
     name: 'counts objects',
     rounds: () => 2,

@@ -146,6 +146,6 @@ test.each([
   },
 );
 
-slowTest('phase king that keeps all votes in its state is proven by default', () => {
+slowTest('phase king that keeps old votes is proven for n=9, f=2 within the default limit', () => {
   expect(refute(king, { n: 9, f: 2, failures: 'byzantine' }).kind).toBe('proven');
 });

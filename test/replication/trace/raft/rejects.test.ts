@@ -188,7 +188,7 @@ test.each([
   ['a shorter snapshot', '; c install 0'],
   ['a later fault', '; a crash; a crash'],
   ['a long silence', `${'; a commit 1'.repeat(1001)}; c install 1`],
-])('a commit past the log is rejected at its line if %s follows', async (_, rest) => {
+])('a commit index beyond the last entry is rejected if %s follows', async (_, rest) => {
   expect(await judged(`${STORED}; c commit 1${rest}`)).toBe('5 trace.commit-past-log');
 });
 
@@ -212,7 +212,7 @@ test.each<[string, string, Partial<TraceHeader>, boolean]>([
   ['without "restore"', STORED, {}, false],
   ['in 1 vote', 'b vote 1 a 0@0; a vote 1 a', NO_ENTRIES, true],
   ['in 1 vote', 'b vote 1 a 0@0 own 0@0', NO_ENTRIES, false],
-])('the verdict says "Not checked %s" only where it applies (%#)', async (words, log, more, is) => {
+])('the verdict says "Not checked %s" only if that is true (%#)', async (words, log, more, is) => {
   const verdict = await checkTrace(...input(log, more));
   expect(verdict.kind === 'accepted' && (verdict.remarks ?? []).join().includes(words)).toBe(is);
 });
