@@ -154,7 +154,7 @@ describe('the architecture checks detect', () => {
     expect(exportedTypes(parse('a.ts', text))).toEqual(['A', 'B', 'C', 'D']);
   });
 
-  test('default exports and lines of code', () => {
+  test('default exports in any form, and which lines are code rather than comments', () => {
     expect(
       [
         'export default 1;',

@@ -61,7 +61,7 @@ test('the Slurm script gives up if the jobs write no results, or if merge fails'
   );
 });
 
-test('the scripts print their usage', () => {
+test('without arguments, each cluster script prints its usage and exits with 2', () => {
   for (const script of ['slurm.sh', 'parallel.sh', 'slurm-on-one-machine.sh'])
     expect(bash(`'${EXAMPLES}/${script}'`)).toMatch(/^usage: .*\nexit 2\n$/);
 });

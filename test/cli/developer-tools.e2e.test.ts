@@ -69,7 +69,7 @@ test('--watch rejects a command that names no file', async () => {
   expect([exit, stderr]).toEqual([2, expect.stringContaining('--watch found no file')]);
 });
 
-test('--inspect listens on loopback, and stops once, in init', async () => {
+test('--inspect opens a local debugger that pauses once, in the algorithm’s init', async () => {
   writeFileSync(`${folder}/mine.mjs`, MODULE);
   write('2');
   let said = '';

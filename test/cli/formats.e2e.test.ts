@@ -107,7 +107,7 @@ describe.each(files)('given the input file $name', ({ format, path }) => {
   });
 });
 
-test('the error for a wrong format prefers a variant of the command that was typed', async () => {
+test('"explore" on a log suggests "explore --log" rather than a different command', async () => {
   const log = join(folder, 'a.log');
   expect(named(await answer('explore', log), log)).toBe('explore --log');
   expect(named(await answer('recover', log), log)).toBe('recover --log');

@@ -32,7 +32,7 @@ test.each([
   expect(readdirSync(folder)).toEqual(['result.json']);
 });
 
-slowTest('a forced write is not lost to a simultaneous save', async () => {
+slowTest('a result written with --force survives another command’s simultaneous save', async () => {
   for (let attempt = 0; attempt < 20; attempt++) {
     const path = join(folder, `${attempt}.json`);
     const running = await resultFile(path);
@@ -43,7 +43,7 @@ slowTest('a forced write is not lost to a simultaneous save', async () => {
   }
 });
 
-test('modification times do not decide whether a result is replaced', async () => {
+test('a second writer of a result file is rejected, whatever the modification time', async () => {
   const path = join(folder, 'result.json');
   writeFileSync(path, 'old');
   utimesSync(path, 2 ** 31 - 1, 2 ** 31 - 1);

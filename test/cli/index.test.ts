@@ -47,7 +47,7 @@ test('shard results are saved, resumed and merged with in-memory files', async (
   });
 });
 
-test('findings and notes have locations', async () => {
+test('the library returns the line and column of each error and note', async () => {
   const stdin = 'sameview/chain 1\nn=3 f=1 rounds=1\n000\n~p2 000 p0@1–p2\n';
   expect(await sameview(['check', '-'], { stdin })).toMatchObject({
     exit: 1,
@@ -56,7 +56,7 @@ test('findings and notes have locations', async () => {
   });
 });
 
-slowTest('an output that does not fit into memory ends the pipeline', async () => {
+slowTest('a pipeline run by the library fails if an output exceeds 256 MiB', async () => {
   const { exit, stderr } = await sameview('generate -n 9 -f 7 --format ndjson | check -');
   expect([exit, stderr]).toEqual([2, expect.stringContaining('limited to 256 MiB')]);
 });

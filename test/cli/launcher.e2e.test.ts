@@ -51,7 +51,7 @@ test('a stale cache is ignored, even if the script has kept its length', () => {
   expect(check().stdout).toMatch(/^ACCEPTED: a valid chain of 15 links/);
 });
 
-test('a copy that was not built says how to build it', () => {
+test('if dist/ is missing, the launcher says how to build sameview', () => {
   rmSync(join(folder, 'dist'), { recursive: true });
   expect(check()).toMatchObject({
     status: 2,

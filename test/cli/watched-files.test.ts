@@ -30,7 +30,7 @@ test.each([
   expect(existingImports(write('mine.py', code))).toEqual(expected);
 });
 
-test('a file in a package can import from its parent and from the root', () => {
+test('Python imports from the parent package and from the root folder are watched', () => {
   for (const name of ['top/__init__.py', 'top/sub/__init__.py', 'top/a.py', 'b.py'])
     write(name, '');
   const file = write('top/sub/mine.py', 'from ..a import x\nimport b');

@@ -5,7 +5,7 @@ import { law } from '../law.js';
 
 const members = fc.uniqueArray(fc.nat(30), { maxLength: 8 });
 
-law([members])('a bit set has the size, members and subsets of a plain set', (plain) => {
+law([members])('a bit set built from a list has that list’s size, members and subsets', (plain) => {
   const set = plain.reduce((bits, p) => bits | (1 << p), 0);
   expect(sizeOf(set)).toBe(plain.length);
   expect(membersOf(set)).toEqual([...plain].sort((a, b) => a - b));

@@ -22,7 +22,7 @@ test('refute explains that -r does not make an algorithm decide earlier', async 
   expect(disagreeing.stdout).not.toContain('ends the execution');
 });
 
-test('run says when it adds rounds because the execution names a later one', async () => {
+test('run says that it added rounds if a crash is after the algorithm’s last round', async () => {
   const { stdout } = await sameview(['run', 'floodmin', '0111 p0@3', '-f2', '--agreement', '2']);
   expect(stdout).toContain('takes 2 rounds here, but ran for 3');
 });

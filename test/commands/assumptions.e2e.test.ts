@@ -23,7 +23,7 @@ const ASSUMPTION = 'same (a bound function) keeps no data between calls';
 const refuting = (algorithm: string, options: string) =>
   sameview(['refute', algorithm, ...options.split(' ')]);
 
-test('a conditional proof exits with 0, and lists its assumption after its scope', async () => {
+test('a "proven" verdict that rests on an assumption states it, and exits with 0', async () => {
   const { exit, stdout } = await refuting(conditional, '-n 3 -f 1');
   expect(stdout.split('\n').slice(0, 4)).toEqual([
     'proven: min satisfies agreement, validity and termination under 1 assumption',
@@ -53,7 +53,7 @@ test('an ordinary algorithm’s proof has no assumptions, even with forged messa
   }
 });
 
-test('expectCorrect warns about a conditional proof, or fails on request', async () => {
+test('expectCorrect warns if a proof needs an assumption, or fails on request', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   await expectCorrect(floodset, { n: 3, f: 1, unconditional: true });
   await expectCorrect(conditional, { n: 3, f: 1 });

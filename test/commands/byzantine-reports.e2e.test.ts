@@ -15,7 +15,7 @@ const run = (execution: string, flags = '', algorithm = 'floodmin') =>
 
 const MIXED = '1111 p0*2:p1=0,p2=nothing';
 
-test('a report says who told what to whom, including the ordinary messages', async () => {
+test('a report lists what a Byzantine process sent to each receiver, forged or not', async () => {
   const { stdout } = await run(MIXED, '--why');
   expect(stdout).toContain("In round 2, p0 tells p1 '0', tells p2 nothing and tells p3 '1'.");
   expect(stdout).toContain('p1 decides 0, although every correct process has input 1.');

@@ -71,7 +71,7 @@ describe('check', () => {
     ['~p0 000 p0@1-p2', 'the witness p0 is faulty'],
     ['~ 000 p0@1', 'add executions in between'],
     ['~p9 000 p0@1', 'there is no p9'],
-  ])('with few hints, the link "%s" is rejected with the words "%s"', async (link, words) => {
+  ])('with --hints few, the error for the link "%s" only says "%s"', async (link, words) => {
     const { stdout } = await sameview('check - --hints few', {
       stdin: `sameview/chain 1\nn=3 f=1 rounds=1\n000\n${link}\n`,
     });
@@ -79,7 +79,7 @@ describe('check', () => {
     expect(stdout).not.toMatch(/round.1|as the witness|hears p0/);
   });
 
-  test('the verdict mentions a third input value, whichever claim is checked', async () => {
+  test('the verdict on a three-value chain says "on 3 values", with either --claim', async () => {
     const { stdout: stdin } = await sameview('generate -n 3 -f 1 --values 3');
     for (const claim of ['bound', 'similar'])
       expect((await sameview(`check - --claim ${claim}`, { stdin })).stdout).toContain(
@@ -119,7 +119,7 @@ describe('check with requirements and several files', () => {
   });
 });
 
-test('several files are checked at once, and the worst result counts', async () => {
+test('check reports on each of several files, and exits with 1 if any is rejected', async () => {
   const [good, bad] = ['cut-short', 'wrong'].map((it) => join(folder, `${it}.chain`));
   writeFileSync(good!, `${head(3, 1)}000\n~p1 000 p0@1-p2\n`);
   writeFileSync(bad!, `${head(3, 1)}000\n~p2 000 p0@1-p2\n`);

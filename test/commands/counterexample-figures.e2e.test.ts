@@ -76,7 +76,7 @@ test('a figure shows how an input reaches one disagreeing process but not the ot
   expect(linesWith(lines, '(conflicting decisions)')).toEqual(['Note over p1', 'Note over p2']);
 });
 
-test('a forged value is followed through the correct processes that pass it on', async () => {
+test('a figure marks a forged message, and the later messages that it affects', async () => {
   const run = ['run', 'floodmin', '111 p0*1:p2=0', '-f1', '--failures', 'byzantine'];
   const lines = await mermaid(run);
   expect(linesWith(lines, ', forged')).toEqual(['p0-->>p2']);

@@ -5,7 +5,7 @@ import { namedExecution, parseTextbookName } from '../../src/lower-bound/chain/n
 import { sameview } from '../cli/sameview.js';
 
 test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).slice(2))(
-  'every name such as α^1 in the chain for %o resolves to the right execution',
+  'every execution name, such as α^1, in the chain for %o resolves to that execution',
   (model) => {
     const chain = crashChain(model);
     const walk = new Walk(chain, 0n);

@@ -22,7 +22,7 @@ test.each('usage proof.end algorithm.shape run.cycle story.step merge.gap window
   },
 );
 
-test('gives the reason for a trace rule', async () => {
+test('an error code for a Raft or Paxos trace is explained with the protocol’s rule', async () => {
   expect(await explain('trace.voted-twice')).toContain(`Raft: ${RAFT_RULES['trace.voted-twice']}`);
   expect(await explain('trace.truncated')).toContain(`Paxos: ${TRACE_RULES['trace.truncated']}`);
 });
@@ -32,7 +32,7 @@ test('accepts a code’s former name, unless a current code has that name', asyn
   expect(await explain('model.failures')).toMatch(/^model\.failures: /);
 });
 
-test.each(['link.veiw-differs', 'view-differs'])('suggests a code for %s', async (typed) => {
+test.each(['link.veiw-differs', 'view-differs'])('suggests the code meant by %s', async (typed) => {
   expect(await sameview(['explain', typed])).toMatchObject({
     exit: 2,
     stderr: expect.stringContaining('did you mean link.view-differs?'),

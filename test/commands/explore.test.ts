@@ -13,7 +13,7 @@ describe('explore', () => {
     expect(stderr).toContain('add -o FILE.html');
   });
 
-  test('the page opens on the proof, unless there are no arguments', async () => {
+  test('the page opens on the proof if given -n and -f, and otherwise on the lesson', async () => {
     expect((await subject('explore -n 4 -f 2')).opensOn).toBe('proof');
     expect((await subject('explore -o -')).opensOn).toBe('lesson');
   });

@@ -53,7 +53,7 @@ async function data(...given: Parameters<typeof refute>) {
 const TAGGED = '({ sender: s.p, value: s.value })';
 
 describe('--forge', () => {
-  test('out-of-turn messages are forged, even with --random, unless --forge is "own"', async () => {
+  test('the adversary sends out of turn, even with --random, unless --forge is "own"', async () => {
     const file = king('anyone', { order: 'inbox[0]' });
     const exits = ['', '--random --seed 1', '--forge own'].map(
       async (it) => (await refute(file, it)).exit,
@@ -82,7 +82,7 @@ describe('--forge', () => {
     expect((await refute(file)).stdout).toMatch(/one of 2 messages such as \[1, .*unmixed/);
   });
 
-  test('a proof is conditional if only a sample of the edited messages was tried', async () => {
+  test('--unconditional fails if the search tried only a sample of the forgeries', async () => {
     const { exit, stdout } = await refute(
       'dolev-strong',
       '--signatures --validity sender --exhaustive --limit 3000 --unconditional',
@@ -91,7 +91,7 @@ describe('--forge', () => {
     expect([exit, stdout]).toEqual([3, expect.stringMatching(/covered a random [\d,]+ of 4,\d+/)]);
   });
 
-  test('executions that throw on an impersonated message are excluded from the proof', async () => {
+  test('a proof excludes executions where a false sender field causes an exception', async () => {
     const vote = "m.sender === from ? m.value : (() => { throw new Error('impostor'); })()";
     const file = king('strict', { pack: TAGGED, vote });
     expect((await refute(file)).stdout).toMatch(/^proven.*were left out.*For example.*impostor/s);
@@ -101,13 +101,13 @@ describe('--forge', () => {
     expect((await refute(file, '--forge malformed')).stderr).toContain('algorithm.threw');
   });
 
-  test('an exception that occurs without any impersonation is reported as an error', async () => {
+  test('an algorithm that throws on a withheld message gets an error, not a proof', async () => {
     const order =
       'inbox.filter((it) => it.from === king)[0] ?? (s.p === king ? null : null.message)';
     expect((await refute(king('needy', { order }))).stderr).toContain('algorithm.threw');
   });
 
-  test('a failure on malformed messages is only a note, unless --forge malformed', async () => {
+  test('a bug that needs malformed messages is only a note, unless --forge malformed', async () => {
     const file = king('sums', { vote: 'm' });
     const { verdict, malformed } = await data(file);
     expect([verdict, malformed.again]).toEqual([
@@ -135,7 +135,7 @@ test.each([
   ['1100 p2*1=[0] p2*2=[1,0,1]', '', false],
   ['1100 p2*1=1', '--forge malformed', false],
 ])(
-  'run warns only of unexpected malformed messages (execution "%s", options "%s", warning: %s)',
+  'run warns of a malformed forgery unless --forge allows it ("%s", options "%s", warning: %s)',
   async (execution, flags, warns) => {
     const { exit, stdout } = await run('eig-majority', execution, flags);
     expect([exit, stdout.includes('does not look well-formed')]).toEqual([0, warns]);

@@ -27,7 +27,7 @@ describe('graph', () => {
     expect(JSON.parse(await output(' --json')).chance.failsOneIn).toBe(9);
   });
 
-  test('gives the approximate-agreement bound under standard validity', async () => {
+  test('reports how close the decisions can get in approximate agreement', async () => {
     const line = 'graph -n 2 -f 1 -r 3 --failures message-loss';
     expect((await sameview(line)).stdout).toMatch(/ε-agreement +1\/27 /);
     expect(
@@ -38,7 +38,7 @@ describe('graph', () => {
     });
   });
 
-  test('supports clean crashes, although generate rejects them', async () => {
+  test('accepts --failures clean-crash, although generate rejects it', async () => {
     const model = '-n 3 -f 1 --failures clean-crash';
     expect(JSON.parse((await sameview(`graph ${model} --json`)).stdout)).toMatchObject({
       verdict: 'disconnected',
@@ -210,7 +210,7 @@ describe('the figure of a graph', () => {
     expect(stdout).toContain('Of the 410 facets, only the 44 connected to');
   });
 
-  test('follows the diagram options', async () => {
+  test('respects diagram options such as --no-caption and --value-names', async () => {
     const options = '--no-caption --no-legend --first-process 1 --value-names no,yes';
     const texts = textsOf((await sameview(`graph -n 3 -f 1 --format svg ${options}`)).stdout);
     expect(texts).toEqual(expect.arrayContaining(['no', 'yes', '∼p3']));

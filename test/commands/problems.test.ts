@@ -21,14 +21,14 @@ n=3 f=2 rounds=3 uniform=1 deadline=1
 
 const run = (line: string, chain = UNANIMOUS) => sameview(line, { files: { 'a.chain': chain } });
 
-test('check names the validity condition that a chain needs, and accepts it with it', async () => {
+test('check suggests the --validity under which a chain proves the lower bound', async () => {
   expect((await run('check a.chain')).stdout).toContain('with --validity unanimous');
   expect((await run('check a.chain --claim bound --validity unanimous')).exit).toBe(0);
   const { exit, stdout } = await run('check a.chain --claim bound --validity sender');
   expect([exit, stdout]).toEqual([1, expect.stringContaining('no decision because p0 is faulty')]);
 });
 
-test.each(['chain', 'json', 'ndjson'])('%s files record the problem variant', async (format) => {
+test.each(['chain', 'json', 'ndjson'])('%s files store the problem options', async (format) => {
   const problem = '--validity sender --uniform --deadline 1,2';
   const { stdout } = await sameview(`generate -n 4 -f 2 -r 3 ${problem} --format ${format}`);
   expect((await run('check a.chain --claim bound', stdout)).data).toMatchObject({
@@ -114,7 +114,7 @@ test.each([
     { verdict: 'incomplete', rounds: null, atMost: null },
   ],
 ])(
-  'solve with the options %s gives the expected verdict and exits with %d',
+  'solve %s exits with %d and reports what it found about the rounds needed',
   async (options, exit, data) => {
     expect(await sameview(`solve ${options}`)).toMatchObject({ exit, data });
   },

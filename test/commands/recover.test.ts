@@ -33,7 +33,7 @@ describe('process and checkpoint names in textbook style', () => {
     expect([exit, stderr]).toEqual([2, expect.stringContaining('write one of Pi.3 and Pj.3')]);
   });
 
-  test('a label does not change the meaning of a checkpoint number', async () => {
+  test('p0.1 means p0’s checkpoint 1, even if another checkpoint is labelled p0.1', async () => {
     const { stdout } = await recover('cut - p0.1', 'p0: [p0.0] . [p0.1]');
     expect(stdout).toContain('p0 at checkpoint 1 (p0.0)');
   });
@@ -47,7 +47,7 @@ describe('process and checkpoint names in textbook style', () => {
     expect(stdout).toContain('a,b rolls back');
   });
 
-  test('other commands recognise the file as a run', async () => {
+  test('check recognises such a file as a rollback-recovery run, not a chain', async () => {
     expect((await sameview('check -', { stdin: BOOK })).stdout).toContain('this is a run');
   });
 });
@@ -178,7 +178,7 @@ describe('recovery diagrams', () => {
     }
   });
 
-  test('a note says which host is which if the figure has other names', async () => {
+  test('if a figure renames a log’s host, it adds a note such as "q is bank"', async () => {
     expect(await textsIn('- --log --process-names q,shop', LOG)).toContain('q is bank');
     const long = 'b'.repeat(25);
     expect(await textsIn('- --log', LOG.replaceAll('bank', long))).toContain(`p0 is ${long}`);
@@ -254,7 +254,7 @@ refuses('recover cut', DOMINO, [
 
 const listed = (line: string) => sameview(`recover zigzag ${line}`, { stdin: DOMINO });
 
-test('a checkpoint on a zigzag cycle is useless', async () => {
+test('a checkpoint on a zigzag cycle is reported as being in no consistent cut', async () => {
   expect(await listed('- p0.1 --limit 2')).toEqual({
     exit: 1,
     stdout:
@@ -298,7 +298,7 @@ test('recover simulate writes the run of one policy, including marker messages',
   expect(stdout).toMatch(/\[\] \*m\d+! \*m\d+!/);
 });
 
-test('--seed chooses the workload', async () => {
+test('a different --seed gives a different simulated run', async () => {
   const line = '--messages 20 --policy uncoordinated --format run';
   expect(await simulate(`${line} --seed 2`)).not.toEqual(await simulate(line));
 });

@@ -68,7 +68,7 @@ test('these tests notice a field that the schema does not declare', async () => 
   expect(() => CHECKERS.refute({ ...answer, model: { ...answer.model, extra: 1 } })).toThrow();
 });
 
-test.each(['github', 'junit', 'sarif'])('the %s reporter covers all verdicts', async (reporter) => {
+test.each(['github', 'junit', 'sarif'])('%s output states each verdict', async (reporter) => {
   const say = async (line: string) =>
     (await sameview(`${line.replace('FOLDER', folder)} --reporter ${reporter}`)).stdout;
   expect(await say('refute floodset -n 4 -f 2 -r 2')).toContain('algorithm.refuted');

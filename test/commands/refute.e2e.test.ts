@@ -19,7 +19,7 @@ test('--why shows both executions of the link at which the decision changes', as
   expect(stdout).toMatch(/no crash or lost message can be removed/);
 });
 
-test('--json reports the same refutation as data', async () => {
+test('--json reports the violated property, the counterexample and how it was found', async () => {
   const { exit, stdout } = await sameview('refute floodset -n 4 -f 2 -r 2 --json');
   expect(exit).toBe(1);
   expect(JSON.parse(stdout)).toMatchObject({
@@ -133,7 +133,7 @@ test.each([
   ['-n 3 -f 1 --coin 0.9', 2, 'parameter named coin'],
   ['-n 5 -f 2 -r 1 --agreement 2', 1, 'violates 2-set agreement'],
   ['-n 4 -f 2 -r 2 --agreement 2', 0, 'satisfies 2-set agreement'],
-])('with %s, the verdict claims no more than was checked', async (options, code, words) => {
+])('refute floodset %s exits with %i and prints "%s"', async (options, code, words) => {
   const { exit, stdout, stderr } = await sameview(`refute floodset ${options}`);
   expect([exit, stdout + stderr]).toEqual([code, expect.stringContaining(words)]);
 });
@@ -194,7 +194,7 @@ test('a terminal shows progress, and Ctrl-C prints how far the search got', asyn
   );
 });
 
-test('the report names a mutated global variable, and --assume-stateless waives it', async () => {
+test('a mutated global variable is reported, unless --assume-stateless is set', async () => {
   const file = join(folder, 'counting.mjs');
   writeFileSync(
     file,

@@ -137,7 +137,7 @@ describe('an untrusted scenario', () => {
     ['runs no program through refute', 'refute ./x.mjs -n 3 -f 1', 'runs the program'],
     ['writes no file', `${WRITES} a.chain`, 'this scenario writes the file a.chain'],
     ['replays no scenarios', 'scenarios .', 'a scenario cannot replay scenarios'],
-  ])('%s', async (_title, run, reason) => {
+  ])('%s, and fails with the reason if it tries', async (_title, run, reason) => {
     manifest('stranger', { run, expect: { exit: 0 } });
     writeFileSync(join(folder, 'stranger', 'x.mjs'), PROGRAM);
     const { exit, stdout } = await replay(folder);

@@ -71,7 +71,7 @@ describe.each(PAGES)('the diagnostics page %s', (page) => {
     expect(outputs.filter(({ code, text }) => !text.includes(code))).toEqual([]);
   });
 
-  test('no fixed example triggers any code', async (context) => {
+  test('no example triggers a diagnostic once its documented fix is applied', async (context) => {
     if (needsPython) tool('Python', context);
     const outputs = await outputsOf(sections, '+', (text) => {
       const [example, fixed] = commandsOf(text);

@@ -135,7 +135,7 @@ function optionsSuggestedIn(folder: string): string[] {
     .filter((line) => /\\?-\\?-[a-z]/.test(line) && !line.includes('Reproduce'));
 }
 
-test('a wrong answer needs manual review if another file or export does better', async () => {
+test('a wrong algorithm needs review if the student also submitted a better one', async () => {
   const [right, wrong] = [module(), module('rounds: () => 1')];
   const named = (name: string, text: string) => text.replace('default', `const ${name} =`);
   const { marks, data } = await grade({
@@ -248,7 +248,7 @@ test('nothing is graded with an older Python than the assignment requires', asyn
   expect(stderr).toContain('flood requires Python 3.99 or later');
 });
 
-test("a student's backup adds no points on Gradescope, with or without --single", async () => {
+test('a backup such as old_flood.mjs adds no Gradescope points, even with --single', async () => {
   const files = {
     'hw.json': assignment({ tests: [SMALL] }),
     'in/flood.mjs': module('rounds: () => 1'),
@@ -264,7 +264,7 @@ test("a student's backup adds no points on Gradescope, with or without --single"
   });
 });
 
-test('test weights give partial credit, and a test may accept a conditional proof', async () => {
+test('test weights give partial credit, and a test may allow a proof’s assumptions', async () => {
   const tests = [
     { ...SMALL, weight: 1, accept: ['opaque'] },
     { ...SMALL, weight: 2, failures: 'byzantine' },

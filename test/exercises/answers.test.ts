@@ -139,7 +139,7 @@ function isLostIn({ crashes }: Execution, from: number, to: number, round: numbe
 }
 
 law([anySeed], { numRuns: IN_CI ? 60 : 16 })(
-  'an exercise that asks for the next execution accepts exactly the similar ones that fit its task',
+  'the "next" exercise accepts exactly the executions that fit its task and form a valid link',
   async (seed) => {
     const { task, solution, isRightChain, model } = exerciseOf('next', seed)!;
     const before = solution[0]!;

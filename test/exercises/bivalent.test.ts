@@ -125,7 +125,7 @@ test('a fixed seed always produces the same exercise', async () => {
   `);
 });
 
-test('each correct line earns credit, and feedback follows --hints', async () => {
+test('each correct line earns credit, and only --hints all reveals the right answer', async () => {
   const { stdout } = await graded({}, `worksheet --seed 7 ${SHEET} --solution --format form`);
   const files = { 'in/ada/answer1.txt': stdout.replace(': bivalent', ': 1') };
   const feedback = async (hints: string) => {

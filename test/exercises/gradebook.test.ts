@@ -137,7 +137,7 @@ const CANVAS = {
 };
 const CANVAS_LINE = `${LINE} --gradebook c.csv --title Chains`;
 
-test('a Canvas gradebook keeps the student columns and one assignment', async () => {
+test('a filled Canvas gradebook drops the columns of all other assignments', async () => {
   expect((await graded(CANVAS, CANVAS_LINE)).text('c-filled.csv').split('\r\n')).toEqual([
     'Student,ID,SIS Login ID,Section,Chains (7)',
     '    Points Possible,,,,10.00',

@@ -61,7 +61,7 @@ test.each([
   ['an answer on the next line', FORM.replace(/: no.*/, ':\nno'), null],
   ['a line twice', `${FORM}1a: yes\n1b: yes\n`, null],
   ['the code of another sheet', FORM.replace('code: ', 'code: 1'), null],
-])('an answer form with %s gets the expected points', async (_, text, total) => {
+])('a form with %s is scored, or left for review if it is ambiguous', async (_, text, total) => {
   const line = `grade 7 in ${CHOSEN} --points 2 --partial`;
   expect((await graded({ 'in/ada/answers.txt': text }, line)).totals).toEqual([total]);
 });
@@ -133,7 +133,7 @@ test('fractional points add up without floating-point noise', async () => {
   expect(stdout.split('\n')[1]).toBe(',ada,0.3,0.3,,,0.1,0.2');
 });
 
-test('a file is matched to the part with the longest matching name, in any order', async () => {
+test('long-a.chain counts for the part "long-a", not "a", whichever is listed first', async () => {
   const files = { 'in/ada/long-a.chain': ONE, 'in/bob-long-a.chain': ONE, 'in/bob-a.chain': ONE };
   const long = { name: 'long-a' };
   expect((await assigned(files, {}, long)).points).toEqual({ ada: [0, 1], bob: [1, 1] });

@@ -162,7 +162,7 @@ test.each([
   expect(points).toEqual({ 'Ng, Al': [1, 1], 'Wu, Jo': [0, 0] });
 });
 
-test('a Gradescope group shares its submission', async () => {
+test('every member of a Gradescope group gets the points for the group’s submission', async () => {
   const { points } = await graded({
     'in/submission_1/answer1.chain': ONE,
     'in/submission_metadata.yml':

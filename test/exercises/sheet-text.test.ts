@@ -20,7 +20,7 @@ test('a worksheet uses custom names, and explains how to write them in answer fi
   expect(page).not.toContain('Sheet 1');
 });
 
-test('the comments of a solved form stay aligned when p9 becomes p10', () => {
+test('comments in a solved answer form stay aligned when p9 is renumbered to p10', () => {
   const sheet = worksheet(chain, 1, { names: ['view'] });
   const questions = ['p0', 'p9'].map((it) => ({ text: 'Who?', choices: [it], answers: [it] }));
   const exercises = [{ ...sheet.exercises[0]!, questions }];

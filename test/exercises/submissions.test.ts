@@ -59,7 +59,7 @@ test.each<[string, FileTree, (number | null)[]]>([
     { 'answer1.chain': Buffer.from(`#\x81\n${ONE}`, 'latin1') },
     [1, 0],
   ],
-])('a submission with %s is graded or left for manual review', async (_, files, ada) => {
+])('a submission with %s is graded, or left for review if ambiguous', async (_, files, ada) => {
   const { points, stdout } = await graded(inFolder('in/ada', files));
   expect(points).toEqual({ ada });
   expect(stdout.includes('Needs review:')).toBe(ada.includes(null));

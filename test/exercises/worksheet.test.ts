@@ -95,7 +95,7 @@ test('a worksheet from an earlier release is graded without its short answers', 
   });
 });
 
-test('--edition 1 reprints a first-edition solution, and a note suggests it', async () => {
+test('--edition 1 reprints an earlier release’s solution, and a note suggests it', async () => {
   const line = `worksheet --seed 11 ${OPTIONS} --count 5 --solution`;
   expect((await graded({}, line)).stderr).toContain('add --edition 1');
   expect((await graded({}, `${line} --edition 1`)).stdout).toContain(

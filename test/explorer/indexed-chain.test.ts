@@ -15,7 +15,7 @@ test('a generated chain’s executions can be accessed in any order', () => {
   expect(milestones).toEqual(MILESTONES);
 });
 
-test('a user’s executions keep their indices, and each α^i is recognised by name', () => {
+test('an excerpt of a chain keeps its execution numbers, and names such as α^1', () => {
   const steps = [...stepsFrom(chain)];
   const { at, first, last, milestones } = indexSteps(chain.model, 1000n, steps);
   expect([first, last]).toEqual([1000n, 1148n]);

@@ -17,7 +17,7 @@ test.each([
   expect(purposeOf(lemmas, link)).toBe(words);
 });
 
-test('if a link is said to prepare for a change at a later link, that change occurs there', () => {
+test('if the page announces a change at a later link ("p1 misses p0"), that link makes it', () => {
   const chain = textbook({ n: 5, f: 3, rounds: 3 });
   const events = { misses: 'misses', regains: 'now receives', 'gets input': 'now has input' };
   const announced = Array.from({ length: 361 }, (_, i) =>
@@ -34,7 +34,7 @@ test('if a link is said to prepare for a change at a later link, that change occ
   }
 });
 
-test('the lemmas around a link are listed outermost first, with each process named once', () => {
+test('the lemmas that contain a link are listed outermost first, naming each process once', () => {
   expect(recursionAt(lemmas, 1n)).toEqual(['silence p0']);
   expect(recursionAt(lemmas, 4n)).toEqual(['silence p0', 'silence p3']);
   expect(recursionAt(lemmas, 7n)).toEqual(['silence p0', 'restore p3']);

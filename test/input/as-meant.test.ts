@@ -93,7 +93,7 @@ test('a chain may omit its model if -n, -f and -r are given', async () => {
   expect((await check(stdin)).exit).toBe(2);
 });
 
-test('each kind of correction is noted once, in JSON too', async () => {
+test('each auto-corrected character, such as – for -, gets one note, in JSON too', async () => {
   const stdin = CHAIN.replaceAll('-p', '–p').replaceAll('~', '∼');
   const { stdout, stderr } = await sameview('check - --reporter json', { stdin });
   const notes = [
@@ -129,7 +129,7 @@ test.each([
   ['with full-width symbols', RUN.replaceAll(':', '：').replaceAll('!', '！')],
   ['with × for x', RUN.replace('x', '×')],
   ['in a quoted email', RUN.replaceAll(/^(?=.)/gm, '> ')],
-])('a run %s is parsed leniently, with a note', async (_, stdin) => {
+])('recover reads a file %s like the clean file, and notes the correction', async (_, stdin) => {
   const meant = await sameview('recover -', { stdin: RUN });
   const { exit, stdout, stderr } = await sameview('recover -', { stdin });
   expect([exit, stdout]).toEqual([meant.exit, meant.stdout]);
@@ -167,7 +167,7 @@ test.each([
   ['in a code fence', `\`\`\`\n${LOG}\`\`\`\n`],
   ['that is indented', LOG.replaceAll(/^(?=.)/gm, '    ')],
   ['with typographic quotation marks', LOG.replaceAll(/"(\w+)"/g, '“$1”')],
-])('a log %s is parsed leniently', async (_, stdin) => {
+])('a log %s gives the same recovery line as the clean log', async (_, stdin) => {
   const command = 'recover - --log --crash bank --format json';
   const { exit, stdout } = await sameview(command, { stdin });
   const meant = await sameview(command, { stdin: LOG });
@@ -190,7 +190,7 @@ test('a JSON document may be inside a code fence', async () => {
   expect(strict.exit).toBe(2);
 });
 
-test('an execution on the command line is also parsed leniently', async () => {
+test('the argument “000 P0@1–p2” is read as the execution 000 p0@1-p2', async () => {
   const [meant, written] = await Promise.all(
     ['000 p0@1-p2', '“000 P0@1–p2”'].map((it) => sameview(['view', it, '-f', '1'])),
   );

@@ -57,7 +57,7 @@ test('the hint does not suggest p0 when processes are numbered from 1', async ()
   expect(await printed('check -', `${HEAD} first=1\n000 p1@1-p0`)).not.toMatch(/hint:.*p0/);
 });
 
-test('grading uses the numbering of the worksheet, and can be strict', async () => {
+test('grade --first 1 accepts numbering from p1, and --strict rejects an en dash', async () => {
   const parts = [{ name: 'a', model: { n: 3, f: 1, rounds: 1 } }];
   const files = {
     'sheet.json': JSON.stringify({ format: 'sameview/assignment', version: 1, title: 't', parts }),
@@ -96,7 +96,7 @@ test.each([
   expect(columnsOf(await printed(line, stdin), cell)).toHaveLength(1);
 });
 
-test('a diagnostic quotes the input as typed, even if it looks like a process', async () => {
+test('--first 1 does not renumber input that an error quotes, such as failures=p3', async () => {
   const text = 'sameview/chain 2\nn=3 f=1 rounds=1 failures=p3\n000\n';
   expect(await printed('check - --first 1', text)).toContain('failures=p3:');
 });
@@ -108,7 +108,7 @@ test('a long execution is renumbered before it is truncated', async () => {
   expect(output).toContain(`${execution.slice(0, 160)}…`);
 });
 
-test('a hover table stays aligned when p9 becomes p10', async () => {
+test('an editor’s hover table stays aligned when p9 is renumbered to p10', async () => {
   const text = TextDocument.create('a.chain', '', 1, `${TEN_FROM_ONE}~p1 ${TEN} p9@1-p2\n`);
   const shown = await hover(text, { line: 3, character: 1 }, new AbortController().signal);
   const { value } = shown!.contents as MarkupContent;

@@ -34,7 +34,7 @@ law([chunks, fc.nat(9)])(
 );
 
 law([chunks, fc.infiniteStream(fc.boolean())])(
-  'the lines are the same when the caller supplies some line ends in advance',
+  'input is split into the same lines whether or not the caller locates some line ends itself',
   (all, knows) => {
     const [lines, known]: [[number, string][], boolean[]] = [[], []];
     let isKnown = false;

@@ -90,7 +90,7 @@ posixTest.for(['DolevStrong', 'Keyed'])(
   },
 );
 
-posixTest('a signature cannot be forged by sending a constant of the module', (context) => {
+posixTest('the adversary cannot forge a signature that is a constant in the code', (context) => {
   const output = forgeries('ConstantOrders', context, '-n 3 --signatures --property termination');
   expect(output).toMatch(/^proven: /);
 });

@@ -187,7 +187,7 @@ test.each([
   ['mapForgets', /^algorithm.built-in-changed: the module modifies Map\.prototype\.get, /],
   ['toJson', /^algorithm.built-in-changed: the module modifies Object\.prototype, /],
   ['exits', /^algorithm.exited: init for p0 in execution 000 terminated its host process/],
-])('an algorithm that damages its thread is diagnosed correctly: %s', async (name, answer) => {
+])('an algorithm that modifies a built-in or exits gets an error: %s', async (name, answer) => {
   expect(await answerTo(`./hostile.mjs#${name}`)).toMatch(answer);
 });
 
@@ -204,7 +204,7 @@ test.each([
   ['sendsProxy', /^algorithm.threw: send for p0 in round 1 threw Error: do not look in /],
   ['forgesLine', /^refuted: mine proven: ␛\[32mall$/],
   ['changesItself', /^refuted: hostile$/],
-])('an algorithm that returns hostile values is diagnosed correctly: %s', async (name, answer) => {
+])('hostile return values and exceptions are reported as safe text: %s', async (name, answer) => {
   const loaded = await loadAlgorithm(`./hostile.mjs#${name}`, MODULES);
   const result = loaded.kind === 'faulty' ? loaded : refute(loaded.algorithm, byProof(3, 1));
   // An answer must be able to leave its thread.

@@ -72,7 +72,7 @@ test.each([
     ['messages told apart by identity', 'mjs'],
     ['private fields', 'cts'],
   ] as const),
-] as const)('a misbehaving file gets the expected verdict: %s, as .%s', async (name, ending) => {
+] as const)('the misbehaviour "%s" causes no wrong verdict in a .%s file', async (name, ending) => {
   const it = MISBEHAVING.find((other) => other.name === name) as Misbehaving;
   const reference = `./${name.replaceAll(/\W/g, '-')}.${ending}`;
   await writeFile(join(directory, reference), sourceOf(it, ending));

@@ -119,7 +119,7 @@ law([models])('the kernel and refute agree on which decision validity forces', (
     expect(forcedValue(oneRound, execution)).toBe(spelledOut(oneRound, execution).forced);
 });
 
-test('a process that crashes in the round of its decision deadline cannot justify a link', () => {
+test('a process that crashes in the round by which it must decide cannot be a witness', () => {
   const problem = { validity: 'proposed', uniform: true, deadline: [1] } as const;
   const faultOf = (second: string) => {
     const checker = new Checker({ n: 3, f: 2, rounds: 3, problem });
@@ -152,7 +152,7 @@ test('a lower-bound chain is rejected at once if validity forces no decision at 
   expect(checker.push(x('010'))?.fault.code).toBe('claim.start');
 });
 
-test('a chain from all-1 to all-0 inputs proves the bound only if it states a problem', () => {
+test('a chain from all-1 to all-0 proves the bound only if it names a validity condition', () => {
   const verdictIn = (model: Model) => {
     const checker = new Checker(model);
     for (const inputs of ['11', '01', '00']) checker.push(x(inputs));

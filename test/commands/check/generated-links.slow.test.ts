@@ -4,7 +4,7 @@ import { length } from '../../../src/lower-bound/chain/derivation.js';
 import { type CheckPool, TaskRunner } from '../../../src/lower-bound/chain/parallel/task.js';
 import { textbook } from '../../../src/lower-bound/chain/textbook.js';
 
-test('a check yields while its threads are busy, and uses their results afterwards', async () => {
+test('a check does not block on busy worker threads, and uses their results later', async () => {
   const model = { n: 9, f: 7, rounds: 7 };
   const chain = textbook(model);
   const to = length(chain.derivation);

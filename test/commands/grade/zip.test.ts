@@ -68,7 +68,7 @@ test('the Unicode Path extra field overrides an entry’s file name', () => {
   expect(unpacked(zipSync({ _: [new Uint8Array(), { extra }] }))[0]![0]).toBe('王');
 });
 
-slowTest('the directory is read once, however many files there are', () => {
+slowTest('an archive of 10,000 files unpacks in under 10 seconds', () => {
   const files = Array.from({ length: 10_000 }, (_, i) => [`s${i}/a.chain`, new Uint8Array(9)]);
   const archive = zipSync(Object.fromEntries(files), { level: 0 });
   const before = performance.now();

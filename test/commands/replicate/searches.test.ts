@@ -116,7 +116,7 @@ slowTest('a counterexample shows a proposal even if no other server receives it'
   expect(all.stdout.match(/>accept a1</g)).toHaveLength(2);
 });
 
-test('a search that finds a broken rule harmless warns that larger instances may fail', async () => {
+test('if disabling a Paxos rule breaks nothing, a warning says it may still matter', async () => {
   const warning = 'This does not show that the rule is unnecessary';
   const line = 'replicate explore --slots 1 --ballots 1';
   expect((await sameview(`${line} --break promise-not-raised`)).stdout).toContain(warning);

@@ -56,7 +56,7 @@ function expectLossesAtReceivers(geometry: Geometry): void {
 }
 
 law([anyDiagram, fc.constantFrom(METRICS.full, METRICS.compact), room, fc.boolean()])(
-  'a lost message ends in an uncovered bar on its receiver’s line',
+  'a lost message’s arrow ends in a bar on its receiver’s line, and nothing hides the bar',
   (any, base, space, isStretched) => {
     const column = [any.columns[0]?.kind === 'event' ? 12 : 60, 220] as const;
     const metrics = isStretched ? stretched(any, base, space, { row: [16, 72], column }) : base;
@@ -100,7 +100,7 @@ test('in each execution of a chain, only the change is emphasised, also across p
   }
 });
 
-test('a lost message is labelled if either end could have omitted it', () => {
+test('a lost message is labelled as a send or receive omission only if it could be either', () => {
   const labels = (execution: string) =>
     flattened(layOut(diagram(run(execution, 1)), METRICS.full, 900)[0]!.items).flatMap((it) =>
       it.kind === 'text' && it.role === 'label' ? it.text : [],

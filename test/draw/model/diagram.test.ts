@@ -47,7 +47,7 @@ law([anyRun])(
   },
 );
 
-law([anyRun])('a message split across panels has the same letter and row in both', (any) => {
+law([anyRun])('both parts of an arrow split across panels share a letter and a row', (any) => {
   const whole = diagram(any);
   const middle = Math.ceil(whole.columns.length / 2);
   const ranges = [[0, middle] as const, [middle, whole.columns.length] as const];
@@ -104,7 +104,7 @@ test(
   },
 );
 
-test('a message to a process that has crashed looks the same if its sender crashes, too', () => {
+test('a message to a crashed process is not drawn as lost, even if its sender crashes too', () => {
   const fates = (execution: string) =>
     diagram(run(execution, 2))
       .arrows.filter(({ to }) => to.row === 0)

@@ -4,7 +4,7 @@ import { renderPicture } from '../../../src/report/pictures/render.js';
 import { x } from '../../notation.js';
 import { PICTURES } from '../examples.js';
 
-test('participants have their custom names and numbers, and the title has no entity codes', () => {
+test('custom process names are escaped and numbering applies, but the title is not escaped', () => {
   const naming = { processes: ['Ann; end'], first: 1 };
   const lines = renderPicture(PICTURES.link, { format: 'mermaid', naming }).split('\n');
   expect(lines[1]).toBe('  accTitle: α_1^0 ~p2 α_2^0: p2 has the same view; p3 does not');

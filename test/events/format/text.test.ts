@@ -137,7 +137,7 @@ law([aCase, fc.integer({ min: 7, max: 500 })], { numRuns: 500 })(
   },
 );
 
-law([aCase])('a run is the same with names instead of process numbers', async ({ run }) => {
+law([aCase])('renaming p0, p1, … to Pi, Pj, … changes no parsed event', async ({ run }) => {
   const text = formatRun(run);
   const named = await readIn(text.replaceAll(/\bp(\d)/g, (_, p) => `P${'ijkl'[p]}`));
   expect(formatRun(named.run)).toBe(text);

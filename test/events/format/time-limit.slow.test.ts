@@ -43,7 +43,7 @@ test.each<[string, string, LogOptions, string]>([
   expect(await told(log, options)).toContain(`${at} log.expression: a regular expression timed`);
 });
 
-test('the regex time limit restarts between events, and each event is searched once', () => {
+test('a slow regex search of a log renews its time limit, and skips or repeats no event', () => {
   vi.restoreAllMocks();
   const searched: number[] = [];
   vi.spyOn(Date, 'now').mockImplementation(() => 60 * searched.length);

@@ -23,12 +23,12 @@ const run = (text: string) => readRun(text, MODEL) as Execution;
 test.each([
   ['0', ['1', 'nothing', undefined]],
   [undefined, ['0', '1', undefined]],
-])('clicking the honest message %s cycles through all alternatives', (honest, expected) => {
+])('clicks cycle the message %s through every forgery and back to itself', (honest, expected) => {
   let choice: string | undefined;
   expect(expected.map(() => (choice = nextChoice(choice, honest, ['0', '1'])))).toEqual(expected);
 });
 
-test('a click changes a forgery that equals the honest message, and undoes a typed forgery', () => {
+test('a click changes a forgery that equals the real message, and removes a typed-in one', () => {
   expect(['0', 'typed'].map((it) => nextChoice(it, '0', ['0', '1']))).toEqual(['1', undefined]);
 });
 

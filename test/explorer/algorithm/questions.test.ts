@@ -115,7 +115,7 @@ slowTest.each([
   expect([stderr, exit]).toEqual([expect.stringContaining(reason), 2]);
 });
 
-test('Byzantine messages keep their notation, and are labelled as reports show them', () => {
+test('the page keeps a message’s raw value (5), but labels it in readable form ({0, 2})', () => {
   const model = { n: 3, f: 1, rounds: 2, ...failureFields('byzantine') };
   const request = asking('floodset', model, '111 p0*1:p1=5', 1);
   const { honest, labels } = runToEnd(QUESTIONS.run(...request));

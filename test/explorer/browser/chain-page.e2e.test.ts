@@ -251,7 +251,7 @@ describe('the page of a generated chain', () => {
 });
 
 describe('the graph of all executions', () => {
-  test('shows the current link, and a click leads to another one', async () => {
+  test('marks the chain’s current link, and jumps to another link when clicked', async () => {
     const visit = await chromium.explore('-n 3 -f 1 #tab=graph&link=7');
     const { page } = visit;
     const here = page.locator('.graph > svg .here');

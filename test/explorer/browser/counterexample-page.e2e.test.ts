@@ -50,7 +50,7 @@ test('a page opens on an early wrong decision, and draws it before the next roun
   expect(await visit.page.locator('h2').isVisible()).toBe(true);
 });
 
-test('a URL keeps its round, also if that is the initial state', async () => {
+test('a URL with round=0 opens on the initial state instead of the violation', async () => {
   const visit = await open(
     '--algorithm floodset -n 4 -f 2 -r 2',
     '#run=1110+p0@2:p1+p3@1:p0&round=0',

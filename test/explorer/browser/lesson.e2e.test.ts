@@ -92,7 +92,7 @@ test('nested sub-proofs open with the keyboard, and stay open after a reload', a
   expect(await visit.text('.sentence')).toMatch(/^p4 would report this change/);
 });
 
-test('a standalone lesson ends with links within the file, and suggests no command', async () => {
+test('a standalone lesson’s last screen has no external hyperlinks or shell commands', async () => {
   const visit = await chromium.visit(await lesson('#lesson=end'));
   await visit.sees('Next steps');
   expect(await visit.count('.lesson a:not([href^="#"])')).toBe(0);

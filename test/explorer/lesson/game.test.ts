@@ -188,7 +188,7 @@ test.each([
   expect(first?.lead?.join()).toContain(definition);
 });
 
-test('a decision is unknown only if the inputs are mixed, so validity cannot force it', () => {
+test('the lesson shows a decision as "?" only in executions with mixed inputs', () => {
   const progress = new LessonProgress();
   const unknown = PUZZLES.filter((it) => it !== opening).flatMap((puzzle) =>
     stumble(progress, puzzle, [])
@@ -279,7 +279,7 @@ test('a scene starts with the message that the reader dropped in the previous sc
   );
 });
 
-test('the two-round puzzle ends only when the reader tries to stop the relaying process', () => {
+test('the two-round puzzle ends only when the reader tries to drop the relayed message', () => {
   expect(played(secondRound, '021-122').isDone).toBe(false);
   expect(played(secondRound, '021-212').isDone).toBe(true);
 });

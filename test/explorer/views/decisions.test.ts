@@ -9,7 +9,7 @@ import { x } from '../../notation.js';
 
 const ZEROS = { inputs: [0, 0, 0], crashes: [] };
 
-describe('a decision that is forced along the chain', () => {
+describe('a constant decision', () => {
   test.each([
     ['0', 'first', undefined],
     ['0', undefined, undefined],
@@ -18,7 +18,7 @@ describe('a decision that is forced along the chain', () => {
     ['1', undefined, undefined],
     ['1', 'last', undefined],
   ] as const)(
-    'violates validity only at the opposite end (decision %s, end %s, required value %s)',
+    'of %s, at the chain’s end "%s", violates validity only if another value is required (%s)',
     (choice, end, demanded) => {
       const { decisions, wrong } = forcedDecisions(choice, ZEROS, end);
       expect(decisions).toEqual([choice, choice, choice]);

@@ -18,7 +18,7 @@ describe('the glossary of the documentation', () => {
     expect(terms.every(({ names, meaning }) => names[0] !== '' && meaning.length > 5)).toBe(true);
   });
 
-  test('explains each term at its first occurrence in a text, including plurals', () => {
+  test('is used to mark each term’s first occurrence in a page’s text, even in the plural', () => {
     const text = 'Witnesses have the same view; a witness of a zigzag path has a viewer.';
     const found = new Explainer(terms).parts(text);
     expect(found.map((part) => part.text).join('')).toBe(text);

@@ -78,7 +78,7 @@ describe('the way a link’s change propagates from process to process', () => {
   });
 });
 
-describe('the what-if example that exposes a link’s change', () => {
+describe('the page’s example of how a link could lose its witnesses', () => {
   test.each([
     { n: 3, f: 1, rounds: 1 },
     { n: 4, f: 2, rounds: 2 },

@@ -43,7 +43,7 @@ describe('the starter files', () => {
   });
 
   test.for(['FloodSet.java', 'floodset.c'])(
-    'the search merges views for %s once its "state" line is uncommented',
+    'with its "state" line uncommented, %s is proven, assuming that it prints its whole state',
     async (name, context) => {
       const text = readFileSync(`${ROOT}examples/floodset/${name}`, 'utf8');
       const source = writerIn(folder)(name, text.replace(/\/\/ (.*"state )/, '$1'));

@@ -57,7 +57,7 @@ test.each(['random', 'no-clear'])('a program with the bug %s gets no verdict', a
   expect(exit).toBe(2);
 });
 
-test('data that survives a reset is not mistaken for a violation in one execution', async () => {
+test('"run" reports no false violation for a program that never clears its state', async () => {
   // Every process would decide the 0 that is left over from asking for the number of rounds.
   const { stdout } = await sameview(['run', '--exec', floodset('no-clear'), '111', '-f1']);
   expect(stdout).toMatch(/^holds/);

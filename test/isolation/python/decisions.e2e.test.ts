@@ -44,7 +44,7 @@ test('without a custom property, a decision must be an input value', async () =>
   expect(await verdict(deciding('("a", v)', 'True'))).toMatch(/^algorithm\.decision.*\('a', 1\)/);
 });
 
-test('parameters named k and values get the problem’s settings, or keep a default', async () => {
+test('parameters k and values receive --agreement and --values, or keep a default', async () => {
   const code = `
 class Process(FloodSet):
     def __init__(self, p, n, f, value, values, k=7):

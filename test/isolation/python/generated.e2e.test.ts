@@ -123,7 +123,7 @@ class Process:
   );
 }
 
-test('data outside the state gives an error, an assumption or the correct verdict', async () => {
+test('data kept outside a process’s state never silently causes a wrong verdict', async () => {
   const verdicts: string[] = [];
   const agrees = async (parts: Parts) => {
     const file = written(parts);

@@ -34,7 +34,7 @@ class Skipping(Process):
   expect(await verdict(code)).toBe('refuted');
 });
 
-test('__init__ gets the common coin, and passing on sampled coins is not a proof', async () => {
+test('__init__ gets the common coin, and sampling coin values never yields "proven"', async () => {
   const code = (limit: number) => `
 class Process(FloodSet):
     def __init__(self, p, n, f, value, coin):

@@ -138,7 +138,7 @@ test.each([
   },
 );
 
-test('a module that only the __main__ block uses adds no assumption', async () => {
+test('using os only in the __main__ block adds no assumption to a "proven" verdict', async () => {
   const code = `${holding('import os, sys', 'sys.maxsize')}\nif __name__ == "__main__": os.abort()`;
   expect(await refuting(code)).toMatch(UNCONDITIONAL);
 });

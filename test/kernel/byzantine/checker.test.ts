@@ -48,7 +48,7 @@ test.each([
   },
 );
 
-test('a window (a scenario’s correct processes) is rejected if it is empty, even if f = n', () => {
+test('a proof is rejected if one of its scenarios has no correct process, even if f = n', () => {
   const proof = { n: 1, f: 1, doubles: [], windows: [[]] };
   expect(windowProofFault(proof)?.code).toBe('window.too-small');
 });

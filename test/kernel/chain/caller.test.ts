@@ -119,7 +119,7 @@ describe('misusing the kernel’s API never produces a false verdict', () => {
     expect(checker.push(x('000'), 0)).toBeUndefined();
   });
 
-  test('an unknown claim throws a RangeError', () => {
+  test('asking to prove something other than "bound" or "similar" throws a RangeError', () => {
     expect(() => new Checker({ n: 3, f: 1, rounds: 1 }, 'bonud' as Claim)).toThrow(
       new RangeError('not a claim: bonud'),
     );

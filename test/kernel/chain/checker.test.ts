@@ -25,7 +25,7 @@ const VALID: readonly (readonly [Model, readonly Step[]])[] = [
   { n: 4, f: 2, rounds: 2 },
 ].map((model) => [model, [...stepsFrom(textbook(model))]] as const);
 
-describe.each(CLAIMS)('the checker, with the claim %s,', (claim) => {
+describe.each(CLAIMS)('the chain checker, in the mode --claim %s,', (claim) => {
   law([fc.constantFrom(...VALID), fc.array(aMutation, { minLength: 1, maxLength: 2 })], {
     numRuns: 1500,
   })(
@@ -99,7 +99,7 @@ test.each(VALID)(
 
 const model = { n: 3, f: 1, rounds: 1 };
 
-test('by default, a chain that does not go from α^0 to α^n claims only similarity', () => {
+test('by default, a chain that stops short of all-1 inputs is accepted but proves no bound', () => {
   const [start, end] = [x('000'), x('000 p0@1-p2')];
   expect(check(model, [link('000'), link('000 p0@1-p2')])).toEqual({
     kind: 'accepted',
@@ -111,7 +111,7 @@ test('by default, a chain that does not go from α^0 to α^n claims only similar
   });
 });
 
-test('a one-execution chain that claims the bound is rejected with claim.end', () => {
+test('a one-execution chain is rejected as a lower-bound proof because of where it ends', () => {
   expect(check(model, [link('000')], 'bound')).toEqual({
     kind: 'rejected',
     fault: { code: 'claim.end', path: [] },

@@ -74,7 +74,7 @@ law([pairs(smallVariant)], { numRuns: 1000 })(
 );
 
 slowTest(
-  'for all pairs of executions of (3,1,1) and (2,2,2), the witnesses match the definition ' +
+  'for all pairs of executions of two small models, the witnesses match the definition ' +
     'of similarity',
   () => {
     for (const model of [
@@ -147,7 +147,7 @@ law([pairs(anyVariant)], { numRuns: 1000 })(
 );
 
 law([pairs(anyVariant)], { numRuns: 1000 })(
-  'the reported cause of a view difference is real, and a missing message takes priority',
+  'the reported cause of a view difference is true, and is a missing message if there is one',
   (pair) => {
     const all = standings(pair.model, pair.a, pair.b);
     const views = viewsOfBoth(pair.model, pair.a, pair.b);

@@ -68,7 +68,7 @@ test('the one-per-round model rejects a second crash in the same round', () => {
   });
 });
 
-test('an execution is α^0 only if its list of omissions is empty or absent', () => {
+test('an execution with an omission does not count as the failure-free all-0 execution', () => {
   const start = x('000');
   expect(isUnanimous(start, 0)).toBe(true);
   expect(isUnanimous({ ...start, omissions: [] }, 0)).toBe(true);

@@ -38,7 +38,7 @@ describe(
       );
     });
 
-    test('an unknown claim throws a RangeError', () => {
+    test('asking to prove something other than "bound" or "similar" throws a RangeError', () => {
       expect(() => new ProofChecker(proof, MODEL, 'Bound' as Claim)).toThrow(RangeError);
     });
 
@@ -79,7 +79,7 @@ describe(
       expect(() => Object.assign(proof.theorem[0]!, { kind: 'undo' })).toThrow(TypeError);
     });
 
-    test('a lemma case that made the checker throw is not recorded as proven', () => {
+    test('a lemma whose check threw an exception is not recorded as proven', () => {
       const [lemma] = proof.lemmas;
       const broken = {
         lemmas: [

@@ -55,7 +55,7 @@ function packed(model: Model, execution: Execution): Execution {
 
 const verdictOf = (kind: string): string => (kind === 'accepted' ? 'chain' : 'broken');
 
-test('an accepted proof reports the number of links in each lemma case', async () => {
+test('the verdict counts a lemma’s links for each round and number of live processes', async () => {
   const model = { n: 4, f: 2, rounds: 2 };
   const verdict = check((await proofOf(textbookProof(model))).proof, model);
   if (verdict.kind !== 'accepted') throw new Error(verdict.kind);
@@ -429,7 +429,7 @@ test.each([
   },
 );
 
-test('a sum evaluates to its constant plus and minus the referenced variables', () => {
+test('a sum such as 1 + a + c − b is evaluated with the values of its variables', () => {
   expect(evaluate({ constant: 1, plus: [0, 2], minus: [1] }, [10, 4, 3])).toBe(10);
 });
 

@@ -68,7 +68,7 @@ theorem:
   },
 );
 
-test('an error in the theorem reports the processes bound to names at that point', async () => {
+test('an error in a proof’s theorem says which process each variable stood for', async () => {
   const { proof } = await proofOf(
     'sameview/proof 1\ntheorem:\n  let a be the highest other\n' +
       '  for each other b, lowest first:\n    a proposes 0\n',

@@ -349,7 +349,7 @@ test.each([
   ]);
 });
 
-slowTest('the checker stops with proof.too-large if a case takes five million steps', async () => {
+slowTest('checking stops with proof.too-large at the limit of five million steps', async () => {
   const page =
     'sameview/proof 1\ntheorem:\n  for each other a, lowest first:\n    for each other ' +
     `b, lowest first:\n${'      if 1 = 1:\n        do nothing\n'.repeat(5)}`;

@@ -47,7 +47,7 @@ function fromChain(model: SetAgreementModel): readonly Simplex[] {
 
 const GENERATED = simplicesOf(TWO);
 
-test('simplices count modulo 2, so a duplicate cancels out and a third copy restores it', () => {
+test('listing a simplex twice in a proof is like omitting it, and a third copy restores it', () => {
   const verdicts = GENERATED.map((it, i) => [
     verdictOn(TWO, GENERATED.toSpliced(i, 1)).kind,
     verdictOn(TWO, [...GENERATED, it]).kind,
@@ -89,7 +89,7 @@ test('a model with more than a million messages per execution is rejected', () =
   });
 });
 
-test('faces are not confused when their view numbers concatenate to the same digits', () => {
+test('simplex faces with the view numbers (1, 112) and (11, 12) are not confused', () => {
   const model: SetAgreementModel = { n: 113, f: 0, rounds: 0, agreement: 2 };
   const inputs = Array.from({ length: 113 }, (_, p) => (p === 112 ? 1 : p === 12 ? 2 : 0));
   const execution = { inputs, crashes: [] };

@@ -39,19 +39,19 @@ const SMALL: readonly SetAgreementModel[] = [
 ];
 
 test.for(SMALL.map((model) => [nameOf(model), model] as const))(
-  'a SAT solver confirms that the generated simplices admit no valid decisions: %s',
+  'a SAT solver confirms that no algorithm solves k-set agreement on the proof’s executions: %s',
   ([, model], context) => {
     expect(solved(tool('CaDiCaL', context), simplicesOf(model), model)).toBe(UNSATISFIABLE);
   },
 );
 
-test('removing any one simplex from the proof makes valid decisions possible', (context) => {
+test('a 2-set agreement lower-bound proof fails if any one simplex is removed', (context) => {
   const cadical = tool('CaDiCaL', context);
   const ways = tried([...PROOF.keys()]).map((i) => solved(cadical, PROOF.toSpliced(i, 1), TWO));
   expect(new Set(ways)).toEqual(new Set([SATISFIABLE]));
 });
 
-test('the SAT solver agrees with brute force on whether valid decisions exist', (context) => {
+test('SAT and brute force agree on whether given executions rule out consensus', (context) => {
   const cadical = tool('CaDiCaL', context);
   const model: SetAgreementModel = { n: 3, f: 1, rounds: 1, agreement: 1 };
   const check = (changed: readonly Simplex[]) => {
@@ -65,7 +65,7 @@ test('the SAT solver agrees with brute force on whether valid decisions exist', 
   fc.assert(fc.property(tampered(simplicesOf(model), model), check), { numRuns: IN_CI ? 60 : 15 });
 });
 
-test('a SAT solver finds no valid decisions for any mutated proof that is accepted', (context) => {
+test('a SAT solver confirms every mutated impossibility proof that is accepted', (context) => {
   const cadical = tool('CaDiCaL', context);
   const check = (simplices: readonly Simplex[]) => {
     if (verdictOn(TWO, simplices).kind === 'accepted')
@@ -103,7 +103,7 @@ function tornApart(
 }
 
 law([fc.constantFrom(...PROOFS), fc.infiniteStream(fc.nat(9))], { numRuns: 100 })(
-  'Sperner’s lemma holds: an odd number of simplices always decide all k+1 values',
+  'whatever each view decides, an odd number of simplices decide k+1 values (Sperner’s lemma)',
   ({ model, simplices }, draws) => {
     expect(tornApart(simplices, model, draws) % 2).toBe(1);
   },
@@ -111,7 +111,7 @@ law([fc.constantFrom(...PROOFS), fc.infiniteStream(fc.nat(9))], { numRuns: 100 }
 
 for (const model of largest({ n: 7, f: 4, rounds: 2, agreement: 2 }))
   law([fc.infiniteStream(fc.nat(9))], { numRuns: 3 })(
-    'with two rounds too, an odd number of simplices decide all k+1 values',
+    'in a two-round proof, an odd number of simplices decide k+1 values (Sperner’s lemma)',
     (draws) => {
       expect(tornApart(simplicesOf(model), model, draws) % 2).toBe(1);
     },

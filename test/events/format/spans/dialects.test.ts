@@ -28,19 +28,19 @@ describe.each([
   'rpc.response.status_code',
   'rpc.grpc.status_code',
   'rpc.connect_rpc.error_code',
-])('a failed call with %s', (key) => {
+])('a failed RPC span with its status in the attribute %s', (key) => {
   const failing = (stringValue: string) =>
     otlp(client({ status: { code: 2 }, attributes: [{ key, value: { stringValue } }] }), server());
 
   test.each(['NOT_FOUND', 'not_found', '5', '-32602'])(
-    'the status %s means that the server responded',
+    'is read as a request and a response if the status is %s',
     async (status) => {
       expect(await read(failing(status))).toBe(ANSWERED);
     },
   );
 
   test.each(['DEADLINE_EXCEEDED', 'canceled', 'UNAVAILABLE', '4'])(
-    'the status %s means that no response arrived',
+    'is read as a request without a response if the status is %s',
     async (status) => {
       expect(await read(failing(status))).toBe('p0 web: m1!\np1 db: m1?\n');
     },
@@ -64,7 +64,7 @@ describe('a trace id truncated to 64 bits', () => {
     expect(await read(ambiguous)).not.toContain('m1');
   });
 
-  test('matches where a Zipkin client and server share a span id', async () => {
+  test('matches the full id if a Zipkin client and server share a span id', async () => {
     const span = (serviceName: string, kind: string, traceId: string) => ({
       ...{ traceId, id: 'a1', kind, timestamp: 1, duration: 5 },
       localEndpoint: { serviceName },
