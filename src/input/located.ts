@@ -95,7 +95,7 @@ function precheck(text: string): ParseError | undefined {
     const char = text.charCodeAt(i);
     if (char === QUOTE) {
       i = endOfString(text, i);
-      if (text.charCodeAt(i) < SPACE) return inString(text, i);
+      if (text.charCodeAt(i) < SPACE) return controlCharacterError(text, i);
     }
     depth += depthChange(char);
     if (depth > MAX_DEPTH)
@@ -132,7 +132,7 @@ function endOfString(text: string, start: number): number {
   return text.length;
 }
 
-function inString(text: string, offset: number): ParseError {
+function controlCharacterError(text: string, offset: number): ParseError {
   const code = 'format.syntax';
   if (/[\r\n]/.test(text.charAt(offset)))
     return {
@@ -162,16 +162,16 @@ function syntaxError(error: unknown, text: string): ParseError {
   if (!(error instanceof Error && 'offset' in error)) throw error;
   const start = Number(error.offset);
   const char = /Unexpected character '(.)' found/s.exec(error.message)?.[1];
-  const isNext =
+  const isOneEarly =
     char !== undefined && text[start + 1] === char && (text[start] !== char || /[-\d]/.test(char));
-  const offset = isNext ? start + 1 : start;
+  const offset = isOneEarly ? start + 1 : start;
   const token = /"(?:[^"\\]|\\.){0,40}"?|[\w.+-]{1,40}|.?/su.exec(text.slice(offset))![0];
-  const isLast = text.slice(offset + token.length).trim() === '';
-  const isEnd =
+  const isLastToken = text.slice(offset + token.length).trim() === '';
+  const isTruncated =
     char === undefined
-      ? error.message.startsWith('Unexpected end') || (isLast && isOpen(text))
+      ? error.message.startsWith('Unexpected end') || (isLastToken && isOpen(text))
       : char === '\uffff';
-  if (isEnd)
+  if (isTruncated)
     return {
       code: 'format.syntax',
       offset: text.trimEnd().length,

@@ -76,7 +76,7 @@ export class TextReader<Result> implements Reader<Result> {
   );
   #hasStarted = false;
   /** The grammar of the model line, while that line is expected next. */
-  #model: ModelGrammar | undefined;
+  #expectedModel: ModelGrammar | undefined;
   /** The last line that is not blank. */
   #last = { text: '', number: 1 };
   /** The lines above the first line of the format, such as a title or the author's name. */
@@ -116,12 +116,12 @@ export class TextReader<Result> implements Reader<Result> {
     const end = { line: number, column: text.trimEnd().length + 1 };
     if (!this.#hasStarted && !grammar.isFirstLineOptional)
       return invalid('format.syntax', end, 'the input is empty', firstLineHint(grammar.format));
-    if (this.#model && !this.#model.mayBeMissing)
+    if (this.#expectedModel && !this.#expectedModel.mayBeMissing)
       return invalid(
         'format.syntax',
         end,
         'the input ends before the model',
-        `add a line such as "${this.#model.example}"`,
+        `add a line such as "${this.#expectedModel.example}"`,
       );
     return grammar.end(end);
   }
@@ -134,16 +134,16 @@ export class TextReader<Result> implements Reader<Result> {
     isScanned: boolean,
   ): Result | Invalid | undefined {
     const { fastPath } = this.grammar;
-    const isComplete = this.reading.isStrict || fastPath?.beginsLine(bytes[end + 1]);
-    if (isScanned && isComplete) {
+    const isNotContinued = this.reading.isStrict || fastPath?.beginsLine(bytes[end + 1]);
+    if (isScanned && isNotContinued) {
       const result = this.#held && this.flush();
       if (result || fastPath?.take(bytes, end, line)) return result;
     }
-    const result = this.#decode(bytes.subarray(start, end), line);
-    return result ?? (isComplete ? this.flush() : undefined);
+    const result = this.#takeAsText(bytes.subarray(start, end), line);
+    return result ?? (isNotContinued ? this.flush() : undefined);
   }
 
-  #decode(bytes: Uint8Array, number: number): Result | Invalid | undefined {
+  #takeAsText(bytes: Uint8Array, number: number): Result | Invalid | undefined {
     const at = { line: number, column: 1 };
     const decoded = decodeLine(bytes, at, this.reading);
     if (decoded.kind === 'invalid') return this.flush() ?? decoded;
@@ -162,8 +162,8 @@ export class TextReader<Result> implements Reader<Result> {
     if (!grammar.join || this.reading.isStrict) return grammar.line(line, this.#normalize);
     const held = this.#held;
     const wraps = held?.wraps?.length ?? 0;
-    const isNext = held?.comment === undefined && held?.number === line.number - wraps - 1;
-    const joined = isNext && wraps < MAX_WRAPS ? grammar.join(held, line) : undefined;
+    const mayContinue = held?.comment === undefined && held?.number === line.number - wraps - 1;
+    const joined = mayContinue && wraps < MAX_WRAPS ? grammar.join(held, line) : undefined;
     const result = joined ? undefined : this.flush();
     this.#held = result ? undefined : (joined ?? line);
     return result;
@@ -171,19 +171,19 @@ export class TextReader<Result> implements Reader<Result> {
 
   #take(line: TextLine): Result | Invalid | undefined {
     if (line.text[line.indent] === '`' && this.#isFence(line)) return undefined;
-    if (this.#model) return this.#takeModel(line, this.#model);
+    if (this.#expectedModel) return this.#takeModel(line, this.#expectedModel);
     if (this.#hasStarted) return this.#hold(line);
-    const hasFirstLine = this.#isFirstLine(line);
-    if (!hasFirstLine && this.#isTitle(line)) return undefined;
+    const isHeader = this.#isHeader(line);
+    if (!isHeader && this.#collectTitle(line)) return undefined;
     this.#hasStarted = true;
-    if (hasFirstLine) return this.#takeFirstLine(this.#normalize(line) ?? line);
+    if (isHeader) return this.#takeHeader(this.#normalize(line) ?? line);
     if (this.grammar.isFirstLineOptional) return this.grammar.line(line, this.#normalize);
     this.#titles.push(line);
     return this.#retryWithoutHeader();
   }
 
   /** Records no notes, because the line may be a title or contain names that must stay intact. */
-  #isFirstLine({ text }: TextLine): boolean {
+  #isHeader({ text }: TextLine): boolean {
     return /^\s*sameview\//i.test(
       this.reading.isStrict ? text : normalizeLine(text, () => undefined),
     );
@@ -196,13 +196,12 @@ export class TextReader<Result> implements Reader<Result> {
     const lines = this.#titles.splice(0);
     const [{ text, number, indent }] = lines as [TextLine];
     const hasModel = /^\s*n *=/i.test(text) && modelLine !== undefined;
-    if (this.reading.isStrict || (!hasModel && !isModelKnown))
-      return this.#takeFirstLine(lines[0]!);
+    if (this.reading.isStrict || (!hasModel && !isModelKnown)) return this.#takeHeader(lines[0]!);
     this.reading.note(
       { line: number, column: indent + 1 },
       `assumed the missing header "${firstLine(format)}"`,
     );
-    if (hasModel) this.#model = this.grammar.modelLine!(FORMATS[format].latest ?? 1);
+    if (hasModel) this.#expectedModel = this.grammar.modelLine!(FORMATS[format].latest ?? 1);
     for (const line of lines) {
       const result = this.#take(line);
       if (result) return result;
@@ -230,10 +229,10 @@ export class TextReader<Result> implements Reader<Result> {
   }
 
   /** Collects a line that precedes the header. */
-  #isTitle(line: TextLine): boolean {
+  #collectTitle(line: TextLine): boolean {
     const { text, indent } = line;
-    const isText = !this.reading.isStrict && !this.grammar.isFirstLineOptional;
-    if (!isText || text[indent] === '{' || this.#titles.length === MAX_TITLES) return false;
+    const allowsTitles = !this.reading.isStrict && !this.grammar.isFirstLineOptional;
+    if (!allowsTitles || text[indent] === '{' || this.#titles.length === MAX_TITLES) return false;
     this.#titles.push(line);
     return true;
   }
@@ -246,11 +245,11 @@ export class TextReader<Result> implements Reader<Result> {
     return plain === text ? undefined : textLine(plain, number);
   };
 
-  #takeFirstLine(line: TextLine): Result | Invalid | undefined {
+  #takeHeader(line: TextLine): Result | Invalid | undefined {
     const { format, modelLine } = this.grammar;
     const first = readFirstLine(line, format, this.reading.isStrict);
     if (first.kind === 'invalid') return first;
-    this.#model = modelLine?.(first.version);
+    this.#expectedModel = modelLine?.(first.version);
     this.#noteTitles();
     return first.rest && this.#take(first.rest);
   }
@@ -263,7 +262,7 @@ export class TextReader<Result> implements Reader<Result> {
   }
 
   #takeModel(line: TextLine, grammar: ModelGrammar): Result | Invalid | undefined {
-    this.#model = undefined;
+    this.#expectedModel = undefined;
     if (grammar.mayBeMissing && !/^\s*\w+\s*=/.test(line.text))
       return this.grammar.line(line, this.#normalize);
     const model = this.#readModel(line, grammar);

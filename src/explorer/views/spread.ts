@@ -57,15 +57,15 @@ export function spreadDiagram(comparison: Comparison, round: number, viewport: V
  */
 export function spreadText(comparison: Comparison, round: number): string {
   const { processes, standings } = comparison;
-  const known = processes.filter((p) => isInformed(comparison, p, round));
+  const informed = processes.filter((p) => isInformed(comparison, p, round));
   const when = round === 0 ? 'At the start' : `After round ${round}`;
-  if (known.length === 0) return `${when}, no process can distinguish the executions.`;
-  const who = known.length === processes.length ? 'every process' : processNames(known);
-  const fresh = known.filter((p) => standings[p]?.difference?.round === round);
+  if (informed.length === 0) return `${when}, no process can distinguish the executions.`;
+  const who = informed.length === processes.length ? 'every process' : processNames(informed);
+  const newlyInformed = informed.filter((p) => standings[p]?.difference?.round === round);
   return [
     `${when}, ${who} can distinguish the executions.`,
-    ...reasons(comparison, fresh),
-    ...silenceText(comparison, known, round),
+    ...reasons(comparison, newlyInformed),
+    ...silenceText(comparison, informed, round),
   ].join(' ');
 }
 
@@ -91,16 +91,21 @@ function reasons({ standings }: Comparison, processes: readonly number[]): reado
 /** The proof's idea: processes that know the difference are silent, so that it does not spread. */
 function silenceText(
   comparison: Comparison,
-  known: readonly number[],
+  informed: readonly number[],
   round: number,
 ): readonly string[] {
-  const silent = known.filter((p) => {
+  const silent = informed.filter((p) => {
     const silence = silenceAfter(comparison.standings[p]!.difference!.round, p, comparison);
     return silence === 'crash' || silence === 'omission' || silence === 'lost';
   });
   if (silent.length === 0) return [];
-  const isOver = comparison.standings.every(({ difference }) => (difference?.round ?? 0) <= round);
-  const end = isOver && silent.length === known.length ? ', so no other process finds out' : '';
+  const hasStoppedSpreading = comparison.standings.every(
+    ({ difference }) => (difference?.round ?? 0) <= round,
+  );
+  const end =
+    hasStoppedSpreading && silent.length === informed.length
+      ? ', so no other process finds out'
+      : '';
   return [`${processNames(silent)} ${plural(silent.length, 'is', 'are')} silent afterwards${end}.`];
 }
 
@@ -114,8 +119,8 @@ export function hidingText({ witnesses }: Comparison): string {
 /** Describes the outcome after the last round. */
 export function endText(comparison: Comparison): string {
   const { witnesses } = comparison;
-  const early = whyWitnessIn(comparison, witnesses[0]);
-  if (early !== undefined) return early;
+  const earlyDecisionText = whyWitnessIn(comparison, witnesses[0]);
+  if (earlyDecisionText !== undefined) return earlyDecisionText;
   return witnesses.length === 0
     ? 'This is not a link, because no process is correct in both and has the same view.'
     : `After the last round, p${witnesses[0]} still has the same view in both.`;
@@ -137,7 +142,7 @@ export interface Leak {
 export function leakOf({ model, first, second, witnesses }: Comparison): Leak | undefined {
   if (witnesses.length === 0) return undefined;
   const [a, b] = [first.execution, second.execution];
-  const shared = a.crashes.filter((crash) => b.crashes.some((other) => isSame(crash, other)));
+  const shared = a.crashes.filter((crash) => b.crashes.some((other) => isSameCrash(crash, other)));
   const leaks: readonly Leak[] = [
     { kind: 'unhidden', comparison: compare(model, without(a, shared), without(b, shared)) },
     { kind: 'longer', comparison: compare(withAnotherRound(model), a, b) },
@@ -151,11 +156,11 @@ export function withAnotherRound(model: Model): Model {
 }
 
 function without(execution: Execution, crashes: readonly Crash[]): Execution {
-  const rest = execution.crashes.filter((it) => !crashes.some((crash) => isSame(it, crash)));
+  const rest = execution.crashes.filter((it) => !crashes.some((crash) => isSameCrash(it, crash)));
   return { ...execution, crashes: rest };
 }
 
-function isSame(a: Crash, b: Crash): boolean {
+function isSameCrash(a: Crash, b: Crash): boolean {
   return (
     a.process === b.process &&
     a.round === b.round &&

@@ -75,18 +75,18 @@ export class ViewCache {
     const session = this.sessionOf(process);
     const played = this.#canContinue(session, round, origin)
       ? this.#continue(session, process, origin)
-      : this.#play(session, round, process, origin);
+      : this.#playFromReset(session, round, process, origin);
     this.#latest.set(session, { view: played, writes: session.writes });
     // The very first reset comes before the greeting, so it cannot be repeated after a `problem`.
     if (process.problem || !session.declares('problem')) this.#earliest[round] ??= played;
     const [{ p, n, f, problem }, { state, text }] = [process, played.turn];
     const place = [p, n, f, problem?.agreement, problem?.values, round];
-    const merged = this.merges && state !== undefined && `${place} ${text}`;
-    let view = merged ? this.#byState.get(merged) : undefined;
+    const stateKey = this.merges && state !== undefined && `${place} ${text}`;
+    let view = stateKey ? this.#byState.get(stateKey) : undefined;
     if (view === undefined) view = this.#views.push(played) - 1;
     else this.at(view).origins.push(origin);
-    if (merged) {
-      this.#byState.set(merged, view);
+    if (stateKey) {
+      this.#byState.set(stateKey, view);
       this.effects.program = 'states';
     }
     this.#byCommand.set(key, view);
@@ -112,7 +112,7 @@ export class ViewCache {
    * Plays a new view twice. Two spot checks share the round trip: an old view must not have
    * changed, and a merged view must behave like the one that stands for it.
    */
-  #play(
+  #playFromReset(
     session: ExecSession,
     round: number,
     process: PlayedProcess,
@@ -121,20 +121,20 @@ export class ViewCache {
     const { before, command } = origin;
     const past = pathTo(before);
     const earliest = this.#earliest[round];
-    const isChecked =
+    const checksReset =
       this.#byCommand.size < MAX_RESET_CHECKS &&
       earliest &&
       this.sessionOf(earliest.process) === session;
-    const old = isChecked ? pathTo(earliest) : [];
+    const earliestPath = checksReset ? pathTo(earliest) : [];
     const detour = pathTo(before, (count) => this.#random(count));
     const hasDetour = detour.some((it, i) => it.command !== past[i]!.command);
-    const commands = [...past, origin, ...old, ...past, origin];
+    const commands = [...past, origin, ...earliestPath, ...past, origin];
     if (hasDetour) commands.push(...detour, origin);
     session.write(commands.map((it) => it.command).join(''));
 
     this.#expectRepeated(session, past);
     const view = { process, origins: [origin], turn: session.readTurn(command, process.n) };
-    this.#expectRepeated(session, [...old, ...past, { command, view }]);
+    this.#expectRepeated(session, [...earliestPath, ...past, { command, view }]);
     if (hasDetour) this.#expectMerged(session, [...detour, { command, view }]);
     return view;
   }

@@ -163,12 +163,14 @@ export class PythonSession {
 
   /** A search interleaves calls from many executions, so its output would only bury the verdict. */
   #print(text: string): void {
-    const room = this.options.isSearch ? MAX_LINES - this.#printedLines : Number.POSITIVE_INFINITY;
-    if (room < 0 || this.isQuiet) return;
+    const linesLeft = this.options.isSearch
+      ? MAX_LINES - this.#printedLines
+      : Number.POSITIVE_INFINITY;
+    if (linesLeft < 0 || this.isQuiet) return;
     const lines = text.split(/(?<=\n)/);
     this.#printedLines += lines.length;
     this.#host.print(
-      lines.slice(0, room).join('') + (lines.length > room ? OUTPUT_HIDDEN_NOTE : ''),
+      lines.slice(0, linesLeft).join('') + (lines.length > linesLeft ? OUTPUT_HIDDEN_NOTE : ''),
     );
   }
 

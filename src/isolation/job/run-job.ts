@@ -135,21 +135,21 @@ export function watchBuiltIns(): () => string | undefined {
   const { getOwnPropertyDescriptor, ownKeys } = Reflect;
   const fields = [...owners()].flatMap(([name, owner]) => fieldsOf(owner, name));
   const root = Object.prototype;
-  const inherited = ownKeys(root).length;
+  const rootKeyCount = ownKeys(root).length;
   return () => {
     for (let i = 0; i < fields.length; i++) {
       const { owner, key, value, name } = fields[i]!;
       const now = getOwnPropertyDescriptor(owner, key);
       if (now === undefined || (now.get ?? now.value) !== value) return name;
     }
-    return ownKeys(root).length === inherited ? undefined : 'Object.prototype';
+    return ownKeys(root).length === rootKeyCount ? undefined : 'Object.prototype';
   };
 }
 
 function* owners(): Generator<readonly [string, object]> {
-  const known: Readonly<Record<string, unknown>> = globalThis;
+  const globals: Readonly<Record<string, unknown>> = globalThis;
   for (const name of BUILT_IN_NAMES) {
-    const owner = known[name] as (object & { readonly prototype?: object }) | undefined;
+    const owner = globals[name] as (object & { readonly prototype?: object }) | undefined;
     // A web page has no SharedArrayBuffer.
     if (owner === undefined) continue;
     yield [name, owner];
@@ -169,13 +169,18 @@ function* prototypesOf(iterator: object): Generator<readonly [string, object]> {
 
 /** Lists only functions. Skips `prepareStackTrace`, since any module may reformat stack traces. */
 function fieldsOf(owner: object, name: string): readonly Field[] {
-  const own = Reflect.ownKeys(owner).map((key) => {
+  const members = Reflect.ownKeys(owner).map((key) => {
     const { get, value } = Reflect.getOwnPropertyDescriptor(owner, key)!;
     return { owner, key, value: get ?? value, name: `${name}.${String(key)}` };
   });
-  const whole = { owner: globalThis, key: name, value: Reflect.get(globalThis, name), name };
-  const isGlobal = whole.value === owner;
-  return [...own, ...(isGlobal ? [whole] : [])].filter(
+  const globalBinding = {
+    owner: globalThis,
+    key: name,
+    value: Reflect.get(globalThis, name),
+    name,
+  };
+  const isGlobal = globalBinding.value === owner;
+  return [...members, ...(isGlobal ? [globalBinding] : [])].filter(
     ({ key, value }) => typeof value === 'function' && key !== 'prepareStackTrace',
   );
 }

@@ -161,11 +161,11 @@ interface Compiler {
 export async function inStrictMode<T>(file: string, load: () => Promise<T>): Promise<T> {
   const compiler = Module.prototype as unknown as Compiler;
   const compile = compiler._compile;
-  const own = packageOf(file);
+  const algorithmPackage = packageOf(file);
   compiler._compile = function (code, from, ...rest) {
     const name = packageOf(from);
-    const isOwn = name === undefined || name === own;
-    const strict = isOwn ? `'use strict';${code.replace(/^#!/, '//')}` : code;
+    const isUserCode = name === undefined || name === algorithmPackage;
+    const strict = isUserCode ? `'use strict';${code.replace(/^#!/, '//')}` : code;
     return compile.call(this, strict, from, ...rest);
   };
   try {

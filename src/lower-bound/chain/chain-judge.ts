@@ -182,8 +182,8 @@ export class ChainJudge implements ChainSink {
   /** `at` is the position of the last execution. */
   #end(at: Position): void {
     if (this.isOver) return;
-    const rejected = this.#claimFault();
-    const fault = this.#endFault();
+    const rejected = this.#endRejection();
+    const fault = this.#endDemandFault();
     if (rejected) this.#add({ kind: 'rejected', at, rejected });
     else if (fault) this.#add({ kind: 'demand', at, fault });
   }
@@ -262,7 +262,7 @@ export class ChainJudge implements ChainSink {
   }
 
   /** A checker that started after a fault makes no claim, so the end is checked here. */
-  #claimFault(): Rejected | undefined {
+  #endRejection(): Rejected | undefined {
     if (this.#faults.length === 0) {
       const verdict = this.#verdict();
       return verdict.kind === 'rejected' ? verdict : undefined;
@@ -270,12 +270,12 @@ export class ChainJudge implements ChainSink {
     const execution = this.#last;
     if (this.demands.claim !== 'bound' || !execution) return undefined;
     const { model } = this.checker;
-    const first = (this.#start && forcedValue(model, this.#start)) ?? 0;
-    const isForced = forcedValue(model, execution) === 1 - first;
-    return isForced ? undefined : wrongEnd(this.#count - 1, execution);
+    const startValue = (this.#start && forcedValue(model, this.#start)) ?? 0;
+    const forcesOpposite = forcedValue(model, execution) === 1 - startValue;
+    return forcesOpposite ? undefined : wrongEnd(this.#count - 1, execution);
   }
 
-  #endFault(): DemandFault | undefined {
+  #endDemandFault(): DemandFault | undefined {
     const { to, lastMessages, links, mostLinks } = this.demands;
     const found = this.#last;
     if (to && found && !this.#isSame(found, to))

@@ -201,13 +201,14 @@ export class Walk {
 function skipParts(frame: WalkLevel, links: bigint): bigint {
   const { parts } = frame;
   for (let left = links; frame.next < parts.length; ) {
-    const part = linksOf(parts, frame.next);
-    if (part > left) return left;
+    const partLength = linksOf(parts, frame.next);
+    if (partLength > left) return left;
     // Most parts are as long as their neighbours, so one division saves many subtractions.
-    const maxParts = part === 0n ? 1 : Math.min(Number(left / part), parts.length - frame.next);
+    const maxParts =
+      partLength === 0n ? 1 : Math.min(Number(left / partLength), parts.length - frame.next);
     let count = 1;
-    while (count < maxParts && linksOf(parts, frame.next + count) === part) count++;
-    left -= BigInt(count) * part;
+    while (count < maxParts && linksOf(parts, frame.next + count) === partLength) count++;
+    left -= BigInt(count) * partLength;
     frame.next += count;
   }
   throw new Error('a derivation is longer than its parts');
@@ -216,14 +217,14 @@ function skipParts(frame: WalkLevel, links: bigint): bigint {
 /** The net change from the start of a derivation up to its next part. */
 function changesSoFar({ derivation, parts, next }: WalkLevel): readonly Change[] {
   if (next === 0) return [];
-  const isBack = derivation.kind === 'reversal';
-  const { until } = isBack ? derivation.of : (derivation as Lemma);
+  const isReversal = derivation.kind === 'reversal';
+  const { until } = isReversal ? derivation.of : (derivation as Lemma);
   if (until === undefined) {
     const changes: Change[] = [];
     for (let i = 0; i < next; i++) for (const it of effect(parts.at(i)!)) changes.push(it);
     return changes;
   }
-  return isBack ? [...effect(derivation), ...until(parts.length - next)] : until(next);
+  return isReversal ? [...effect(derivation), ...until(parts.length - next)] : until(next);
 }
 
 /** Returns execution `i` (0 ≤ i ≤ length), with the witness of the link that leads to it. */

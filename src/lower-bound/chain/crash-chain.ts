@@ -104,13 +104,13 @@ class Recursion {
     const others = alive.filter((q) => q !== p);
     const removal = (i: number): Removal => ({ p, round, others, left: others.length - i });
     if (round === this.rounds) return others.map((_, i) => linkOf(removal(i), this.rounds));
-    const inner = this.silenceLength(round + 1, alive.length);
-    const outer = 2n * this.silenceLength(round + 1, others.length) + 1n;
+    const firstPartLength = this.silenceLength(round + 1, alive.length);
+    const removalLength = 2n * this.silenceLength(round + 1, others.length) + 1n;
     return {
       length: alive.length,
       at: (i) =>
         i === 0 ? this.silence(p, round + 1, alive) : this.#removeMessage(removal(i - 1)),
-      links: (i) => (i === 0 ? inner : outer),
+      links: (i) => (i === 0 ? firstPartLength : removalLength),
     };
   }
 
@@ -138,8 +138,8 @@ class Recursion {
     const key = round * (this.n + 1) + alive;
     const known = this.#lengths.get(key);
     if (known !== undefined) return known;
-    const one = 2n * this.silenceLength(round + 1, alive - 1) + 1n;
-    const answer = this.silenceLength(round + 1, alive) + BigInt(alive - 1) * one;
+    const removalLength = 2n * this.silenceLength(round + 1, alive - 1) + 1n;
+    const answer = this.silenceLength(round + 1, alive) + BigInt(alive - 1) * removalLength;
     this.#lengths.set(key, answer);
     return answer;
   }

@@ -53,9 +53,9 @@ export function explainClaimFault(
         hint: 'add at least one execution after the model line',
       };
     case 'claim.start':
-      return { message: `the chain starts at ${name}, not at α^0 = ${all('0', n)}` };
+      return { message: `the chain starts at ${name}, not at α^0 = ${unanimousText('0', n)}` };
     case 'claim.end':
-      return { message: `the chain ends at ${name}, not at α^${n} = ${all('1', n)}` };
+      return { message: `the chain ends at ${name}, not at α^${n} = ${unanimousText('1', n)}` };
   }
 }
 
@@ -68,7 +68,7 @@ export function describeWrongEnd(model: Model, end: Execution, first: number): s
     : `where validity forces the same decision as at the start because ${why}`;
 }
 
-function all(digit: string, n: number): string {
+function unanimousText(digit: string, n: number): string {
   return `${digit.repeat(Math.min(n, 40))} without failures`;
 }
 
@@ -178,8 +178,10 @@ function witnessHint(standings: readonly ProcessComparison[], first: number): st
   if (witnesses.length === 0) return undefined;
   const advice = `use ${list(witnesses.slice(0, MAX_SHOWN), 'or')} as the witness`;
   const changed = standings.find((it) => it.difference?.cause.kind === 'input');
-  const isUnaware = standings.every((it) => !it.witness || !(it.faulty ?? it.difference));
-  return changed && isUnaware && witnesses.length === 1
+  const hasOnlyOrdinaryWitnesses = standings.every(
+    (it) => !it.witness || !(it.faulty ?? it.difference),
+  );
+  return changed && hasOnlyOrdinaryWitnesses && witnesses.length === 1
     ? `${advice}; it does not hear from p${changed.process + first}`
     : advice;
 }

@@ -82,17 +82,19 @@ def choose_class(module: types.ModuleType, name: str | None) -> str:
     A class that only declares the methods is skipped if another one implements them.
     """
     classes = {key: it for key, it in vars(module).items() if isinstance(it, type)}
-    own = [key for key, it in classes.items() if it.__module__ == module.__name__]
-    complete = [key for key in own if all(hasattr(classes[key], it) for it in METHODS)]
+    defined_here = [key for key, it in classes.items() if it.__module__ == module.__name__]
+    complete = [key for key in defined_here if all(hasattr(classes[key], it) for it in METHODS)]
     if name is not None:
         if name in classes:
             return name
         hint = f"use {' or '.join(complete)}" if complete else STARTER
         raise Failure("shape", f'the file has no class named "{name}"', hint)
     concrete = [key for key in complete if len(complete) > 1 and not is_interface(classes[key])]
-    if "Process" in own and not (concrete and is_interface(classes["Process"])):
+    if "Process" in defined_here and not (concrete and is_interface(classes["Process"])):
         return "Process"
-    partial = [key for key in own if any(hasattr(classes[key], it) for it in list(METHODS)[1:])]
+    partial = [
+        key for key in defined_here if any(hasattr(classes[key], it) for it in list(METHODS)[1:])
+    ]
     imported = ["Process"] if hasattr(classes.get("Process"), "decide") else []
     candidates = concrete or complete or partial or imported
     if len(candidates) == 1:
@@ -140,9 +142,9 @@ def check_method(kind: type, name: str, parameters: str) -> None:
     if inspect.iscoroutinefunction(method) or inspect.isgeneratorfunction(method):
         reason = f"{kind.__name__}.{name} is async or a generator"
         raise Failure("shape", reason, "remove async, await and yield")
-    is_ordinary = isinstance(inspect.getattr_static(kind, name), types.FunctionType)
-    if not accepts(method, parameters.count(",") + is_ordinary, name == "__init__") and (
-        is_ordinary or not callable(method)
+    takes_self = isinstance(inspect.getattr_static(kind, name), types.FunctionType)
+    if not accepts(method, parameters.count(",") + takes_self, name == "__init__") and (
+        takes_self or not callable(method)
     ):
         raise Failure("shape", f"{kind.__name__}.{name} has the wrong parameters", hint)
 
@@ -181,9 +183,9 @@ def problem_parameters(function: Any, given: int) -> list[str]:
     return [it.name for it in named if it.default is it.empty]
 
 
-def accepts(function: Any, count: int, may_learn: bool = True) -> bool:
-    """Whether it takes `count` arguments. With `may_learn`, it may also need `k` and `values`."""
-    wanted = dict.fromkeys(problem_parameters(function, count) if may_learn else ())
+def accepts(function: Any, count: int, allows_problem: bool = True) -> bool:
+    """Whether it takes `count` arguments. `allows_problem` lets it need `k` and `values` too."""
+    wanted = dict.fromkeys(problem_parameters(function, count) if allows_problem else ())
     try:
         signature(function, follow_wrapped=False).bind(*range(count), **wanted)
     except (TypeError, ValueError):

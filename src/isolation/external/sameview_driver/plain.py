@@ -60,7 +60,7 @@ class PlainSteps:
         self._host = host
         self._calls: list[Call] = []
         self._live: dict[int, Process] = {}
-        self._reused: Instance | None = None
+        self._batch_instance: Instance | None = None
         self._sizes: dict[int, int] = {}
         self._varying: list[Place] = []
         self.shares_varying = False
@@ -81,7 +81,7 @@ class PlainSteps:
 
     def init(self, problem: Problem, p: int, n: int, f: int, *rest: float) -> int:
         def perform(_: None) -> tuple[Process, object]:
-            instance, algorithm = self._reused or self._new_instance(), self._host.algorithm
+            instance, algorithm = self._batch_instance or self._new_instance(), self._host.algorithm
             with instance.active():
                 # These have been called on the original, and may store n and f.
                 for name in ("supports_size", "rounds"):
@@ -114,13 +114,13 @@ class PlainSteps:
         """
         results: list[object] = []
         # Running the file can take far longer than a history, so a batch shares one instance.
-        self._reused = self._new_instance()
+        self._batch_instance = self._new_instance()
         try:
             for i, (state, inboxes) in enumerate(histories):
                 self._host.begin_call(i)
                 results.append(self._play_unless_failing(state, rounds, inboxes))
         finally:
-            self._reused = None
+            self._batch_instance = None
         self._host.check_shared("a method")
         return results
 
@@ -228,11 +228,11 @@ class PlainSteps:
     def _take(self, state: int) -> Process:
         """The process in this state, which replays the calls since its latest live state."""
         missed: list[Call] = []
-        known: int | None = state
-        while known is not None and known not in self._live:
-            missed.append(self._calls[-1 - known])
-            known = missed[-1].before
-        process: Any = known and self._live.pop(known)
+        ancestor: int | None = state
+        while ancestor is not None and ancestor not in self._live:
+            missed.append(self._calls[-1 - ancestor])
+            ancestor = missed[-1].before
+        process: Any = ancestor and self._live.pop(ancestor)
         for step in reversed(missed):
             with unprinted():
                 process, result = step.perform(process)

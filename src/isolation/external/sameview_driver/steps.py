@@ -34,7 +34,7 @@ from .varying import ImportedValues
 
 WAIVER = "If it never affects a result, use --assume-stateless"
 # Watched code that imports no clock and no random numbers is only spot-checked after a while.
-ALWAYS_REPEATED, SAMPLE = 2000, 17
+ALWAYS_REPEATED, REPEAT_EVERY = 2000, 17
 
 
 class Steps:
@@ -49,8 +49,8 @@ class Steps:
         warnings.filterwarnings("ignore", "Pickle, copy, and deepcopy", DeprecationWarning)
         self._shared = SharedData(self._algorithm.module, self._constants)
         self._is_watching = True
-        self._is_trusted = False
-        self._is_quick = False
+        self._seems_repeatable = False
+        self._defers_random_check = False
         self._calls: Counter[str] = Counter()
         self._decisions = Decisions()
         self._text: MessageText | None = None
@@ -94,10 +94,10 @@ class Steps:
         self._is_watching = is_watching
         self.plain.shares_varying = not is_watching
         self._shared.record()
-        self._is_trusted = is_watching and not self._reach.unrepeatable
+        self._seems_repeatable = is_watching and not self._reach.unrepeatable
 
     def rounds(self, problem: Problem, n: int, f: int) -> object:
-        return self._plain(call(with_problem(self._algorithm.rounds, problem), n, f))
+        return self._as_json(call(with_problem(self._algorithm.rounds, problem), n, f))
 
     def supports_size(self, problem: Problem, n: int, f: int) -> object:
         function = self._algorithm.supports_size
@@ -139,11 +139,11 @@ class Steps:
         The result of a step that raises an exception is None.
         """
 
-        def take(i: int, state: int, is_asked: bool, *inbox: list[int]) -> object:
+        def take(i: int, state: int, calls_decide: bool, *inbox: list[int]) -> object:
             def run(process: Any) -> object:
                 self._begin_call(2 * i)
                 call(process.receive, round, self._inbox(*inbox))
-                if not is_asked:
+                if not calls_decide:
                     return None
                 self._check_shared("receive")
                 self._begin_call(2 * i + 1)
@@ -152,7 +152,7 @@ class Steps:
             def attempt() -> tuple[Tree, object]:
                 return self._run(state, run) if keeps_states else (None, run(self._copy(state)))
 
-            names = ("receive", "decide") if is_asked else ("receive",)
+            names = ("receive", "decide") if calls_decide else ("receive",)
             try:
                 tree, decision = self._repeat(" or ".join(names), attempt, names[-1])
             except Failure as failure:
@@ -171,10 +171,10 @@ class Steps:
         """Evaluates a custom property or a check."""
         if "states" in fields:
             fields["states"] = [None if it is None else self._state(it) for it in fields["states"]]
-        fields["decisions"] = [self._decided(it) for it in fields["decisions"]]
+        fields["decisions"] = [self._read_decision(it) for it in fields["decisions"]]
         answer = call(self._algorithm.predicates[table][name], types.SimpleNamespace(**fields))
         self._check_shared(f'"{name}"')
-        return answer if isinstance(answer, bool) else self._plain(answer)
+        return answer if isinstance(answer, bool) else self._as_json(answer)
 
     def show(self, kind: str, number: int) -> str:
         if number < 0:
@@ -247,15 +247,13 @@ class Steps:
         constant = self._opened_constants.get((type(value), *numbers))
         if constant is not None and dropped is None:
             return constant
-        return self._invented(lambda: parts.rebuilt(value, list(map(self._copy, numbers)), dropped))
+        return self._forged(lambda: parts.rebuilt(value, list(map(self._copy, numbers)), dropped))
 
     def extend_message(self, template: int, donor: int, index: int) -> int | None:
         """A record like the template with an entry of the donor, or None if there can be none."""
-        return self._invented(
-            lambda: parts.extended(self._copy(template), self._copy(donor), index)
-        )
+        return self._forged(lambda: parts.extended(self._copy(template), self._copy(donor), index))
 
-    def _invented(self, make: Callable[[], object]) -> int | None:
+    def _forged(self, make: Callable[[], object]) -> int | None:
         """The number of a forged message, or None if it cannot be built or written as text."""
         # The parts may be unhashable, and a class of the user's may reject them.
         with unprinted(), contextlib.suppress(Exception):
@@ -281,11 +279,11 @@ class Steps:
     @contextlib.contextmanager
     def _batch(self, name: str) -> Iterator[None]:
         """If the code seems repeatable, checks the random module's state only after the batch."""
-        self._is_quick = self._is_trusted
+        self._defers_random_check = self._seems_repeatable
         try:
             yield
         finally:
-            self._is_quick = False
+            self._defers_random_check = False
         self._check_shared(name)
 
     def _inbox(self, senders: list[int], messages: list[int]) -> dict[int, object]:
@@ -312,7 +310,11 @@ class Steps:
         result = attempt()
         self._check_shared(last or name)
         self._calls[name] += 1
-        if self._is_trusted and self._calls[name] > ALWAYS_REPEATED and self._calls[name] % SAMPLE:
+        if (
+            self._seems_repeatable
+            and self._calls[name] > ALWAYS_REPEATED
+            and self._calls[name] % REPEAT_EVERY
+        ):
             return result
         with unprinted():
             again = attempt()
@@ -332,7 +334,7 @@ class Steps:
         )
 
     def _check_shared(self, name: str) -> None:
-        place = self._shared.changed(self._is_quick) if self._is_watching else None
+        place = self._shared.changed(self._defers_random_check) if self._is_watching else None
         if place is not None:
             reason = f"{name} changes {place.name}, which all processes share"
             raise Failure("side-effect", reason, f"{place.hint}. {WAIVER}")
@@ -340,7 +342,7 @@ class Steps:
     def _freeze(self, value: object, is_message: bool = False) -> Tree:
         return frozen(value, self._constants, is_message)
 
-    def _plain(self, value: Any) -> object:
+    def _as_json(self, value: Any) -> object:
         """A result as JSON data. Anything that JSON cannot hold becomes {"repr": text}."""
         if value is None or type(value) is str:
             return value
@@ -351,11 +353,11 @@ class Steps:
         return {"repr": self._repr(value)}
 
     def _decision(self, value: object) -> object:
-        """Like `_plain`, but adds a "text" from which a property can get the value back."""
+        """Like `_as_json`, but adds a "text" from which a property can get the value back."""
         if value is None or type(value) is str:
             return value
         value = normalised(value)
-        plain = self._plain(value)
+        plain = self._as_json(value)
         if not isinstance(plain, dict):
             self._decisions.add(plain, repr(plain))
             return plain
@@ -368,7 +370,7 @@ class Steps:
         self._decisions.add(Thawer(self._constants).thaw(tree), text)
         return {**plain, "text": text}
 
-    def _decided(self, data: Any) -> object:
+    def _read_decision(self, data: Any) -> object:
         if not isinstance(data, dict):
             return data
         with unprinted():

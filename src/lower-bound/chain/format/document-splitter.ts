@@ -56,11 +56,11 @@ export class DocumentSplitter {
   #column = 1;
   #string = '';
   #key = '';
-  #elements = 0;
+  #elementCount = 0;
   #inElement = false;
-  #start: Position = { line: 1, column: 1 };
-  #end: Position = { line: 1, column: 1 };
-  readonly #piece = new GrowingBuffer();
+  #elementStart: Position = { line: 1, column: 1 };
+  #contentEnd: Position = { line: 1, column: 1 };
+  readonly #element = new GrowingBuffer();
   readonly #header = new GrowingBuffer();
   readonly #gaps: { readonly header: Position; readonly file: Position }[] = [];
 
@@ -70,7 +70,7 @@ export class DocumentSplitter {
     const length = lengthWithoutSpaces(chunk);
     const result = this.#write(chunk, 0, length);
     if (result || this.#state === 'rest') return result;
-    if (length > 0) this.#end = this.position;
+    if (length > 0) this.#contentEnd = this.position;
     return this.#write(chunk, length, chunk.length);
   }
 
@@ -92,24 +92,24 @@ export class DocumentSplitter {
   /** Buffers the part that continues past this chunk. */
   #keep(open: Uint8Array): ReadResult | undefined {
     const isHeader = this.#state === 'header';
-    const piece = isHeader ? this.#header : this.#piece;
+    const piece = isHeader ? this.#header : this.#element;
     piece.add(open);
     return piece.length > MAX_LINE_BYTES ? this.#tooLong(isHeader) : undefined;
   }
 
   /** Rejects an overlong part at its start, however the input is split into chunks. */
   #tooLong(isHeader: boolean): ReadResult {
-    return toInvalid(tooLong(isHeader ? { line: 1, column: 1 } : this.#start));
+    return toInvalid(tooLong(isHeader ? { line: 1, column: 1 } : this.#elementStart));
   }
 
   /** Returns what is still open at the end of the input, or undefined if the object was closed. */
   end(): Unclosed | undefined {
     if (this.#state === 'closed' || this.#state === 'rest') return undefined;
-    const [header, end] = [this.#headerText(), this.#end];
+    const [header, end] = [this.#headerText(), this.#contentEnd];
     if (this.#state === 'header') return { header, element: undefined, end };
     return {
       header: closed(header),
-      element: this.#inElement ? { bytes: this.#piece.bytes, at: this.#start } : undefined,
+      element: this.#inElement ? { bytes: this.#element.bytes, at: this.#elementStart } : undefined,
       end,
     };
   }
@@ -126,7 +126,7 @@ export class DocumentSplitter {
     if (this.#state === 'elements' && !this.#inElement) {
       if (isSpace(byte)) return i + 1;
       this.#inElement = true;
-      this.#start = this.position;
+      this.#elementStart = this.position;
     }
     if (this.#inString) this.#readString(byte);
     else if (byte === QUOTE) {
@@ -167,7 +167,7 @@ export class DocumentSplitter {
     this.#header.add(text);
     if (this.#header.length > MAX_LINE_BYTES) return this.#tooLong(true);
     this.#state = 'elements';
-    this.#elements = 0;
+    this.#elementCount = 0;
     return this.parts.begin(this.#headerText());
   }
 
@@ -193,12 +193,12 @@ export class DocumentSplitter {
 
   /** Ends an element at a comma or closing bracket. The bracket belongs to the header. */
   #endElement(byte: number, tail: Uint8Array, i: number): ReadResult | number {
-    const text = this.#piece.take(tail);
+    const text = this.#element.take(tail);
     if (text.length > MAX_LINE_BYTES) return this.#tooLong(false);
-    const isEmptyList = byte === CLOSE_ARRAY && this.#elements === 0 && text.length === 0;
-    const stop = isEmptyList ? undefined : this.parts.element(text, this.#start);
+    const isEmptyList = byte === CLOSE_ARRAY && this.#elementCount === 0 && text.length === 0;
+    const stop = isEmptyList ? undefined : this.parts.element(text, this.#elementStart);
     if (stop) return stop;
-    this.#elements++;
+    this.#elementCount++;
     this.#inElement = false;
     if (byte === COMMA) return i + 1;
     this.#depth--;

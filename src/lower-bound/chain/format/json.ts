@@ -28,7 +28,7 @@ import {
 import { ExecutionScanner } from './scan.js';
 import { executionSchema, headerSchemas } from './schema.js';
 
-const headerFaults = headerSchemas.map((schema) => formatValidator('chain', schema));
+const headerValidators = headerSchemas.map((schema) => formatValidator('chain', schema));
 const executionFault = validator(executionSchema, 'run "sameview schema chain" to see the schema');
 
 /** Maximum number of bytes of executions to buffer until the model is known. */
@@ -60,9 +60,9 @@ export class JsonReader implements ChainReader {
   #lines: LineSplitter<ReadResult> | undefined;
   #model: Model | undefined;
   #isDocument = false;
-  #closed: Position = { line: 1, column: 1 };
+  #objectEnd: Position = { line: 1, column: 1 };
   #count = 0;
-  #last: Position | undefined;
+  #lastExecutionAt: Position | undefined;
   #pending: { readonly bytes: Uint8Array; readonly at: Position }[] = [];
   #pendingSize = 0;
 
@@ -95,8 +95,8 @@ export class JsonReader implements ChainReader {
     if (open) return this.#truncated(open);
     return {
       kind: 'complete',
-      at: this.#last
-        ? { ...this.#last, pointer: this.#pointer(this.#count - 1) }
+      at: this.#lastExecutionAt
+        ? { ...this.#lastExecutionAt, pointer: this.#pointer(this.#count - 1) }
         : this.#document.position,
     };
   }
@@ -137,7 +137,7 @@ export class JsonReader implements ChainReader {
     if (parsed.kind === 'invalid') return parsed;
     const fault = headerFault(parsed);
     if (fault) return toInvalid(fault);
-    return this.#model ? undefined : (this.#setModel(parsed) ?? this.#replay());
+    return this.#model ? undefined : (this.#setModel(parsed) ?? this.#readPending());
   }
 
   #parseHeader({ bytes, shift }: HeaderText): Located | Invalid {
@@ -165,7 +165,7 @@ export class JsonReader implements ChainReader {
     return undefined;
   }
 
-  #replay(): ReadResult | undefined {
+  #readPending(): ReadResult | undefined {
     for (const { bytes, at } of this.#pending) {
       const stop = this.#execution(bytes, 0, bytes.length, at);
       if (stop) return stop;
@@ -176,7 +176,7 @@ export class JsonReader implements ChainReader {
 
   /** Rejects text after a document, and reads the lines after a header. */
   #rest(bytes: Uint8Array, at: Position): ReadResult | undefined {
-    this.#closed = at;
+    this.#objectEnd = at;
     this.#lines = new LineSplitter(
       (buffer, start, end, line, isScanned) => this.#line(buffer, start, end, line, isScanned),
       at.line,
@@ -204,10 +204,10 @@ export class JsonReader implements ChainReader {
     let first = start;
     while (first < end && isSpace(bytes[first]!)) first++;
     if (first === end) return undefined;
-    if (this.#isDocument || line === this.#closed.line) {
+    if (this.#isDocument || line === this.#objectEnd.line) {
       const at = {
         line,
-        column: (line === this.#closed.line ? this.#closed.column : 1) + first - start,
+        column: (line === this.#objectEnd.line ? this.#objectEnd.column : 1) + first - start,
       };
       return invalid(
         'format.syntax',
@@ -279,7 +279,7 @@ export class JsonReader implements ChainReader {
     at: Position,
     name?: string,
   ): Path | undefined {
-    this.#last = at;
+    this.#lastExecutionAt = at;
     const path = this.sink.execution(execution, witness, name);
     if (path === undefined) this.#count++;
     return path;
@@ -301,7 +301,7 @@ export class JsonReader implements ChainReader {
 /** Checks the header. Earlier versions allow fewer model fields. */
 function headerFault(header: Located): Diagnostic | undefined {
   const { version } = (header.value ?? {}) as { version?: unknown };
-  return (headerFaults[Number(version) - 1] ?? headerFaults.at(-1)!)(header);
+  return (headerValidators[Number(version) - 1] ?? headerValidators.at(-1)!)(header);
 }
 
 /** The value of a digit. The model rejects anything else. */

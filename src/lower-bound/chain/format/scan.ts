@@ -12,10 +12,12 @@ import {
 } from './literals.js';
 
 const NONE: Uint8Array = new Uint8Array(0);
-const [SPACE, BACKSLASH, QUOTE, COMMA, CLOSE, BRACE] = [0x20, 0x5c, 0x22, 0x2c, 0x5d, 0x7d];
+const [SPACE, BACKSLASH, QUOTE, COMMA, CLOSE_ARRAY, CLOSE_OBJECT] = [
+  0x20, 0x5c, 0x22, 0x2c, 0x5d, 0x7d,
+];
 
 /** The location of a previously read part, which is at least eight bytes long. */
-interface Known<T> {
+interface CachedPart<T> {
   readonly from: number;
   /** The end of the prefix shared with other parts. For a crash, the receiver list starts here. */
   readonly list: number;
@@ -35,8 +37,8 @@ export class ExecutionScanner {
   #bytes: Uint8Array = NONE;
   #view: DataView = viewOf(NONE);
   #length = 0;
-  #inputs: Known<readonly Value[]> | undefined;
-  #crashes: (Known<Crash> | undefined)[] = [];
+  #inputs: CachedPart<readonly Value[]> | undefined;
+  #crashes: (CachedPart<Crash> | undefined)[] = [];
 
   /** Forgets the bytes seen so far, because the buffer may have been reused. */
   forget(): void {
@@ -61,7 +63,7 @@ export class ExecutionScanner {
     }
     const name = this.#after(at, NAME);
     if (name > 0) at = this.#skipName(name);
-    if (at < 0 || this.#byte(at) !== BRACE) return -1;
+    if (at < 0 || this.#byte(at) !== CLOSE_OBJECT) return -1;
     this.execution = { inputs: this.#inputs!.part, crashes };
     return at + 1;
   }
@@ -75,9 +77,9 @@ export class ExecutionScanner {
   }
 
   #readInputs(start: number): number {
-    const known = this.#inputs;
-    if (known && this.#common(known, start) === known.to - known.from)
-      return start + known.to - known.from;
+    const cached = this.#inputs;
+    if (cached && this.#commonLength(cached, start) === cached.to - cached.from)
+      return start + cached.to - cached.from;
     let at = this.#after(start, INPUTS);
     if (at < 0) return -1;
     const part: Value[] = [];
@@ -91,33 +93,33 @@ export class ExecutionScanner {
   /** Reads the crashes and the closing bracket. */
   #readCrashes(start: number, crashes: Crash[]): number {
     let at = start;
-    if (this.#byte(at) === CLOSE) return at + 1;
+    if (this.#byte(at) === CLOSE_ARRAY) return at + 1;
     for (;;) {
       at = this.#readCrash(at, crashes);
       if (at < 0) return -1;
-      if (this.#byte(at) === CLOSE) return at + 1;
+      if (this.#byte(at) === CLOSE_ARRAY) return at + 1;
       if (this.#byte(at) !== COMMA) return -1;
       at++;
     }
   }
 
   #readCrash(start: number, crashes: Crash[]): number {
-    const rest = this.#readNumber(start + PROCESS.length);
-    if (rest < 0) return -1;
+    const afterProcess = this.#readNumber(start + PROCESS.length);
+    if (afterProcess < 0) return -1;
     const process = this.#number;
-    const known = this.#crashes[process];
-    if (known !== undefined) {
-      const same = this.#common(known, start);
-      if (same === known.to - known.from) {
-        crashes.push(known.part);
-        return start + same;
+    const cached = this.#crashes[process];
+    if (cached !== undefined) {
+      const matched = this.#commonLength(cached, start);
+      if (matched === cached.to - cached.from) {
+        crashes.push(cached.part);
+        return start + matched;
       }
-      const list = known.list - known.from;
-      if (same >= list)
-        return this.#readReaches(start, start + list, process, known.part.round, crashes);
+      const prefixLength = cached.list - cached.from;
+      if (matched >= prefixLength)
+        return this.#readReaches(start, start + prefixLength, process, cached.part.round, crashes);
     }
     if (this.#after(start, PROCESS) < 0) return -1;
-    const at = this.#readNumber(this.#after(rest, ROUND));
+    const at = this.#readNumber(this.#after(afterProcess, ROUND));
     return this.#readReaches(start, this.#after(at, REACHES), process, this.#number, crashes);
   }
 
@@ -131,8 +133,8 @@ export class ExecutionScanner {
   ): number {
     if (list < 0) return -1;
     const reaches: number[] = [];
-    const at = this.#byte(list) === CLOSE ? list + 1 : this.#readList(list, reaches);
-    if (at < 0 || this.#byte(at) !== BRACE) return -1;
+    const at = this.#byte(list) === CLOSE_ARRAY ? list + 1 : this.#readList(list, reaches);
+    if (at < 0 || this.#byte(at) !== CLOSE_OBJECT) return -1;
     const part = { process, round, reaches };
     crashes.push(part);
     this.#crashes[process] = { from: start, list, to: at + 1, part };
@@ -145,7 +147,7 @@ export class ExecutionScanner {
       into.push(this.#number);
       at = this.#readNumber(at + 1);
     }
-    if (at < 0 || this.#byte(at) !== CLOSE) return -1;
+    if (at < 0 || this.#byte(at) !== CLOSE_ARRAY) return -1;
     into.push(this.#number);
     return at + 1;
   }
@@ -185,7 +187,7 @@ export class ExecutionScanner {
 
   /**
    * The end of the literal if it occurs at `start`, or −1. Literals have 8 to 16 bytes; see
-   * `#common`.
+   * `#commonLength`.
    */
   #after(start: number, { view, length }: Literal): number {
     const end = start + length;
@@ -201,7 +203,7 @@ export class ExecutionScanner {
    * It compares eight at a time, as floating-point numbers. Printable ASCII is neither zero nor
    * NaN, so equal numbers are equal bytes.
    */
-  #common({ from, to }: Known<unknown>, start: number): number {
+  #commonLength({ from, to }: CachedPart<unknown>, start: number): number {
     const view = this.#view;
     const last = to - from - 8;
     if (start + last + 8 > this.#length) return 0;

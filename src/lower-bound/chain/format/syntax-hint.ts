@@ -197,13 +197,13 @@ const MAX_PASSES = 4;
  * Returns the line with common slips fixed, or undefined if it still does not parse. The witness is
  * dropped if the line cannot have one.
  */
-function corrected(line: string, hasWitness: boolean): string | undefined {
+function corrected(line: string, mayBeLink: boolean): string | undefined {
   if (line.length > MAX_CORRECTION_LENGTH) return undefined;
   let text = withoutLookalikes(line);
   for (let pass = 0; pass < MAX_PASSES; pass++) text = rewritten(text);
   const [, link = '', execution = ''] = /^(~(?:p\d+)?\s+)?(.*)/.exec(text) ?? [];
   if (parseExecution(execution).kind === 'invalid') return undefined;
-  return `${hasWitness ? link : ''}${execution}`.replace(/\s+/g, ' ');
+  return `${mayBeLink ? link : ''}${execution}`.replace(/\s+/g, ' ');
 }
 
 function rewritten(line: string): string {

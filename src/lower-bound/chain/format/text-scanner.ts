@@ -38,7 +38,7 @@ export class TextScanner {
   #bytes = NO_BYTES;
   #view = viewOf(NO_BYTES);
   /** The offset of the last line feed. No scan passes it, since no token contains one. */
-  #limit = -1;
+  #lastLineFeed = -1;
   #number = 0;
   #peers: readonly number[] = [];
   #inputs: readonly Value[];
@@ -48,7 +48,7 @@ export class TextScanner {
   readonly #lengths: Int32Array;
   /** Scratch space for the processes of a list, and for the crashes of a line. */
   readonly #named: Int32Array;
-  readonly #found: Crash[];
+  readonly #lineCrashes: Crash[];
 
   /** @param first the number of the first process in the text */
   constructor(
@@ -60,7 +60,7 @@ export class TextScanner {
     this.#offsets = new Int32Array(n);
     this.#lengths = new Int32Array(n);
     this.#named = new Int32Array(n);
-    this.#found = [...this.#crashes, this.#crashes[0]!];
+    this.#lineCrashes = [...this.#crashes, this.#crashes[0]!];
   }
 
   /** Call this when the scanned buffer may have been reused. */
@@ -74,7 +74,7 @@ export class TextScanner {
    */
   scan(bytes: Uint8Array, start: number): number {
     if (bytes !== this.#bytes) this.#open(bytes);
-    if (start > this.#limit) return -1;
+    if (start > this.#lastLineFeed) return -1;
     this.execution = undefined;
     let at = bytes[start] === TILDE ? this.#link(bytes, start) : start;
     if (at < 0) return -1;
@@ -87,7 +87,7 @@ export class TextScanner {
   #open(bytes: Uint8Array): void {
     this.#bytes = bytes;
     this.#view = viewOf(bytes);
-    this.#limit = bytes.lastIndexOf(LINE_FEED);
+    this.#lastLineFeed = bytes.lastIndexOf(LINE_FEED);
     this.#lengths.fill(0);
   }
 
@@ -105,7 +105,7 @@ export class TextScanner {
   #readInputs(bytes: Uint8Array, start: number): number {
     const inputs = this.#inputs;
     const end = start + inputs.length;
-    if (end > this.#limit) return -1;
+    if (end > this.#lastLineFeed) return -1;
     let p = 0;
     while (p < inputs.length && bytes[start + p]! - ZERO === inputs[p]) p++;
     if (p === inputs.length) return end;
@@ -116,17 +116,17 @@ export class TextScanner {
   }
 
   #failures(bytes: Uint8Array, start: number): number {
-    const found = this.#found;
+    const lineCrashes = this.#lineCrashes;
     let omissions: Omission[] | undefined;
     let count = 0;
     let at = start;
     while (bytes[at] === SPACE && bytes[at + 1] === P) {
       const markerAt = this.#process(bytes, at + 1);
-      if (markerAt < 0 || count === found.length) return -1;
+      if (markerAt < 0 || count === lineCrashes.length) return -1;
       const process = this.#number;
       if (bytes[markerAt] === AT) {
         at = this.#crash(bytes, at, markerAt, process);
-        found[count++] = this.#crashes[process]!;
+        lineCrashes[count++] = this.#crashes[process]!;
       } else {
         omissions ??= [];
         at = this.#omission(bytes, markerAt, process, omissions);
@@ -135,7 +135,7 @@ export class TextScanner {
     }
     // An array that grows by `push` would take several times the memory.
     const crashes = new Array<Crash>(count);
-    for (let i = 0; i < count; i++) crashes[i] = found[i]!;
+    for (let i = 0; i < count; i++) crashes[i] = lineCrashes[i]!;
     const inputs = this.#inputs;
     this.execution = omissions ? { inputs, crashes, omissions } : { inputs, crashes };
     return at;
@@ -146,9 +146,9 @@ export class TextScanner {
     const length = this.#lengths[process]!;
     if (length > 0 && this.#repeats(bytes, this.#offsets[process]!, start, length))
       return start + length;
-    const list = this.#readNumber(bytes, markerAt + 1);
+    const listAt = this.#readNumber(bytes, markerAt + 1);
     const round = this.#number;
-    const end = list < 0 ? -1 : this.#readPeers(bytes, list, process, true);
+    const end = listAt < 0 ? -1 : this.#readPeers(bytes, listAt, process, true);
     if (end < 0) return -1;
     this.#crashes[process] = { process, round, reaches: this.#peers };
     this.#offsets[process] = start;
@@ -156,28 +156,29 @@ export class TextScanner {
     return end;
   }
 
-  /** Whether the token at `start` is the one at `known`, whose `length` is at least 4. */
-  #repeats(bytes: Uint8Array, known: number, start: number, length: number): boolean {
+  /** Whether the token at `start` is the one at `earlier`, whose `length` is at least 4. */
+  #repeats(bytes: Uint8Array, earlier: number, start: number, length: number): boolean {
     const end = start + length;
-    if (end > this.#limit || (bytes[end] !== SPACE && bytes[end] !== LINE_FEED)) return false;
+    if (end > this.#lastLineFeed || (bytes[end] !== SPACE && bytes[end] !== LINE_FEED))
+      return false;
     const view = this.#view;
     if (length < 8)
       return (
-        view.getInt32(known, true) === view.getInt32(start, true) &&
-        view.getInt32(known + length - 4, true) === view.getInt32(end - 4, true)
+        view.getInt32(earlier, true) === view.getInt32(start, true) &&
+        view.getInt32(earlier + length - 4, true) === view.getInt32(end - 4, true)
       );
     // Eight bytes of ASCII text are neither zero nor NaN, so equal numbers mean equal bytes.
     for (let i = 0; i < length - 8; i += 8)
-      if (view.getFloat64(known + i, true) !== view.getFloat64(start + i, true)) return false;
-    return view.getFloat64(known + length - 8, true) === view.getFloat64(end - 8, true);
+      if (view.getFloat64(earlier + i, true) !== view.getFloat64(start + i, true)) return false;
+    return view.getFloat64(earlier + length - 8, true) === view.getFloat64(end - 8, true);
   }
 
-  #omission(bytes: Uint8Array, sign: number, process: number, omissions: Omission[]): number {
-    const kind = KINDS[bytes[sign]!];
+  #omission(bytes: Uint8Array, markerAt: number, process: number, omissions: Omission[]): number {
+    const kind = KINDS[bytes[markerAt]!];
     if (kind === undefined) return -1;
-    const list = this.#readNumber(bytes, sign + 1);
+    const listAt = this.#readNumber(bytes, markerAt + 1);
     const round = this.#number;
-    const end = list < 0 ? -1 : this.#readPeers(bytes, list, process, false);
+    const end = listAt < 0 ? -1 : this.#readPeers(bytes, listAt, process, false);
     omissions.push({ process, round, kind, peers: this.#peers });
     return end;
   }
@@ -196,8 +197,8 @@ export class TextScanner {
         named[count++] = q;
       } while (bytes[at] === COMMA);
     } else if (separator === MINUS) at++;
-    const isListed = (separator !== MINUS) === wantsReached;
-    this.#peers = isListed ? this.#listed(count) : this.#unlisted(count, process);
+    const wantsListed = (separator !== MINUS) === wantsReached;
+    this.#peers = wantsListed ? this.#listed(count) : this.#unlisted(count, process);
     return at;
   }
 
@@ -246,7 +247,7 @@ export class TextScanner {
   #endOfLine(bytes: Uint8Array, start: number): number {
     const view = this.#view;
     let at = start;
-    for (const last = this.#limit - 8; at <= last; at += 8) {
+    for (const last = this.#lastLineFeed - 8; at <= last; at += 8) {
       const low = lineFeedsIn(view.getInt32(at, true));
       const high = lineFeedsIn(view.getInt32(at + 4, true));
       if ((low | high) !== 0) return low !== 0 ? at + firstOf(low) : at + 4 + firstOf(high);
