@@ -80,6 +80,7 @@ export const CODES = {
   'proof.no-model': 'neither the proof nor the command line specifies a model',
   'view.too-large': 'the views of an execution are too large to print',
   'proof.too-large': 'checking the proof exceeds the work limit',
+  // A run lists each process's sends, receives and checkpoints, for computing recovery lines.
   'run.empty': 'the run has no processes',
   'run.processes': 'the run has more than 10000 processes',
   'run.process-range': 'a process number is out of range',
@@ -113,6 +114,7 @@ export const CODES = {
   'recovery.zigzag': 'no consistent cut contains these checkpoints',
   'spans.empty': 'an OpenTelemetry or Jaeger export has no spans',
   'spans.too-large': 'an export has too many spans, or a document in it is too large',
+  // A shard is a part of a long chain. Shards are checked separately, and the results are merged.
   'shard.index': 'the shard number is out of range',
   'shard.version':
     'this code is no longer reported, because results from any version can be merged',
@@ -130,6 +132,7 @@ export const CODES = {
   'merge.gap': 'a shard does not start with the last execution of the previous shard',
   'merge.missing': 'some shard results are missing',
   'merge.partial': 'a shard is only partly checked',
+  // A trace is the event log of a Paxos or Raft implementation.
   'trace.servers': 'a trace lists a server twice, or lists more than 1000 servers',
   'trace.quorum-size': 'a quorum size is not between 1 and the number of servers',
   'trace.unknown-server': 'an event or ballot refers to a server that is not in the header',
@@ -209,6 +212,8 @@ export const CODES = {
   'bound.not-provable':
     'the bound does not hold in this model: rounds > min(f, n−2), or for k-set agreement rounds' +
     ' > ⌊min(f, n−k−1)/k⌋',
+  // The Byzantine proof for n ≤ 3f connects copies of the processes, called doubles. A window is a
+  // set of doubles that act as the correct processes of one execution.
   'double.range': "a double's process is out of range, or its input is not 0 or 1",
   'double.unknown': 'a double hears an undeclared double',
   'double.hears-twice': 'a double hears from the same process twice, or from its own process',
@@ -221,6 +226,7 @@ export const CODES = {
   'window.not-shared': 'two adjacent windows have no double in common',
   'window.end': 'the inputs are not all 0 in the first window, or not all 1 in the last',
   'window.missing': 'the proof has no windows',
+  // A proof for k-set agreement consists of simplices: k+1 correct processes in one execution.
   'simplices.agreement': 'k is not between 1 and 9',
   'simplices.model-size': 'the model has too many messages per execution',
   'simplices.empty': 'the file has no simplices',
@@ -235,6 +241,7 @@ export const CODES = {
   'graph.connected':
     'no algorithm exists, because executions that must decide 0 are connected to executions ' +
     'that must decide 1',
+  // A story is a script for the Multi-Paxos simulator.
   'story.server-range': 'a server number is out of range',
   'story.server-twice': "a server's state is given twice",
   'story.value': 'a value is neither a command nor no-op',

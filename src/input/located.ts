@@ -165,8 +165,10 @@ function syntaxError(error: unknown, text: string): ParseError {
   const isOneEarly =
     char !== undefined && text[start + 1] === char && (text[start] !== char || /[-\d]/.test(char));
   const offset = isOneEarly ? start + 1 : start;
+  // The text to quote: the start of a string, a word or a number, or else a single character.
   const token = /"(?:[^"\\]|\\.){0,40}"?|[\w.+-]{1,40}|.?/su.exec(text.slice(offset))![0];
   const isLastToken = text.slice(offset + token.length).trim() === '';
+  // momoa may report the end of the text as the character U+FFFF.
   const isTruncated =
     char === undefined
       ? error.message.startsWith('Unexpected end') || (isLastToken && isOpen(text))

@@ -17,6 +17,8 @@ const MAX_BYTES = 1 << 16;
 /**
  * Detects the format from the start of an input. Returns undefined if the format is unknown, and
  * `unclear` if more input is needed. Expects every line to end with a line feed.
+ * @param isWhole whether `head` is the entire input
+ * @param isStrict disables the search for a header below a title
  */
 export function recognize(
   head: Uint8Array,
@@ -32,8 +34,9 @@ export function recognize(
   if (!isDeclared && TRACE.test(text))
     return { name: 'replication-trace', at: START, isDeclared: false };
   if (found !== 'unclear' || (!isWhole && head.length < MAX_BYTES)) return found;
+  // The format is unclear, but no more input will be inspected, so settle for weaker evidence.
   if (isJson) return undeclaredJson(text);
-  // The first line may be longer than this, as that of a run can be.
+  // Include the unfinished line, because a run's first line can be longer than MAX_BYTES.
   const partial = recognizeText(`${text}\n`, isStrict);
   return partial === 'unclear' ? namedRun(text) : partial;
 }
@@ -65,6 +68,7 @@ const DEPTH_CHANGES: ReadonlyMap<string, number> = new Map([
 
 /** Looks for the field "format" of the outermost object. */
 function recognizeJson(text: string): Recognized | undefined | 'unclear' {
+  // `before` is the previous token at depth 1. A key and its colon count as one token.
   let [depth, before] = [0, ''];
   for (const { 0: token, index } of text.matchAll(TOKEN)) {
     depth += DEPTH_CHANGES.get(token) ?? 0;
@@ -147,15 +151,19 @@ function recognizeText(text: string, isStrict: boolean): Recognized | undefined 
   const at = { line: index + 1, column: line.search(/\S/) + 1 };
   const name = /^\s*(sameview\/\S*)/.exec(line)?.[1];
   if (name !== undefined) return declared(name, at);
+  // A run lists each process's events, as in `p0: [] a!`.
   if (/^\s*p\d+\s*:/.test(line)) return { name: 'run', at, isDeclared: false };
+  // A Byzantine impossibility proof has lines that start like `p0=1 hears`.
   if (!text.includes('sameview/') && /^[ \t]*p\d+=\d[a-z]? hears /m.test(text))
     return { name: 'windows', at, isDeclared: false };
+  // Tracing spans among other output, or a JSON array of objects.
   if (!text.includes('sameview/') && (SPANS.test(text) || /^\s*\[[\s[]*\{\s*"/.test(text)))
     return undeclaredJson(text) ?? 'unclear';
   // A damaged sameview document contains a model, which looks like a clock.
   const isLog = CLOCK.test(text) && !text.includes('"sameview/');
   if (isLog) return { name: 'log', at: START, isDeclared: false };
   if (isTextExport(text)) return { name: 'spans', at: START, isDeclared: false };
+  // A looser match for a run, which allows `P0:` and words before the colon.
   if (/^\s*p\d+(?:[ \t].*)?:(?!\S)/i.test(line)) return { name: 'run', at, isDeclared: false };
   return (isStrict ? undefined : belowTitle(lines)) ?? 'unclear';
 }

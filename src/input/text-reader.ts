@@ -67,13 +67,21 @@ export interface FastPath {
   beginsLine(byte: number | undefined): boolean;
 }
 
-/** Reads a text format line by line, by its grammar. */
+/**
+ * Reads a text format line by line: any title lines, the header (`sameview/NAME VERSION`), the
+ * model line (such as `n=3 f=1`), and then the body. Call `write` for each chunk until it returns a
+ * result. If it never does, call `end`.
+ *
+ * Unless `reading.isStrict` is set, it tolerates titles, wrapped lines and other traces of copying
+ * and pasting. `reading` collects notes about what was ignored or assumed.
+ */
 export class TextReader<Result> implements Reader<Result> {
   readonly #lines = new LineSplitter<Result | Invalid>(
     (bytes, start, end, line, isScanned) => this.#onLine(bytes, start, end, line, isScanned),
     1,
     (bytes, start) => this.grammar.fastPath?.scan(bytes, start) ?? -1,
   );
+  /** Whether the header has been read, or is known to be missing. */
   #hasStarted = false;
   /** The grammar of the model line, while that line is expected next. */
   #expectedModel: ModelGrammar | undefined;
@@ -126,6 +134,7 @@ export class TextReader<Result> implements Reader<Result> {
     return grammar.end(end);
   }
 
+  /** `isScanned` means that the fast path has scanned the line, which may then need no decoding. */
   #onLine(
     bytes: Uint8Array,
     start: number,
@@ -162,6 +171,7 @@ export class TextReader<Result> implements Reader<Result> {
     if (!grammar.join || this.reading.isStrict) return grammar.line(line, this.#normalize);
     const held = this.#held;
     const wraps = held?.wraps?.length ?? 0;
+    // Only the line directly below can continue the held line, and never after a comment.
     const mayContinue = held?.comment === undefined && held?.number === line.number - wraps - 1;
     const joined = mayContinue && wraps < MAX_WRAPS ? grammar.join(held, line) : undefined;
     const result = joined ? undefined : this.flush();
@@ -169,6 +179,7 @@ export class TextReader<Result> implements Reader<Result> {
     return result;
   }
 
+  /** Handles a line with content as a title, the header, the model line or a body line. */
   #take(line: TextLine): Result | Invalid | undefined {
     if (line.text[line.indent] === '`' && this.#isFence(line)) return undefined;
     if (this.#expectedModel) return this.#takeModel(line, this.#expectedModel);
@@ -196,6 +207,7 @@ export class TextReader<Result> implements Reader<Result> {
     const lines = this.#titles.splice(0);
     const [{ text, number, indent }] = lines as [TextLine];
     const hasModel = /^\s*n *=/i.test(text) && modelLine !== undefined;
+    // If the header is required after all, parsing the first line as one produces the error.
     if (this.reading.isStrict || (!hasModel && !isModelKnown)) return this.#takeHeader(lines[0]!);
     this.reading.note(
       { line: number, column: indent + 1 },
@@ -228,7 +240,7 @@ export class TextReader<Result> implements Reader<Result> {
     return true;
   }
 
-  /** Collects a line that precedes the header. */
+  /** Collects a line that precedes the header. Returns false if it cannot be a title. */
   #collectTitle(line: TextLine): boolean {
     const { text, indent } = line;
     const allowsTitles = !this.reading.isStrict && !this.grammar.isFirstLineOptional;

@@ -125,6 +125,7 @@ class EditorSession {
     const isRequest = Message.isRequest(message);
     if (!isRequest && !Message.isNotification(message)) return next(message);
     const { method } = message;
+    // `initialize` must come first, and only once.
     const isFitting = (this.#state === 'new') === (method === 'initialize');
     if ((this.#state !== 'over' && isFitting) || method === 'exit') {
       if (method === 'initialize') this.#state = 'open';

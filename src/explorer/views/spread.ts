@@ -15,6 +15,9 @@ import { processNames } from '../../text/list.js';
 /*
  * Diagrams and sentences that show how the difference between two executions spreads: which
  * processes can distinguish them after each round, and from whom they learn it.
+ *
+ * In a `Comparison`, `standings[p].difference` gives the first round after which p's views differ,
+ * and the cause. The cause `told` means that p hears from a process whose views already differ.
  */
 
 /** The maximum number of reasons given for one round. */
@@ -38,6 +41,7 @@ export function spreadDiagram(comparison: Comparison, round: number, viewport: V
   const roundAt = ({ column }: Spot): number => lastRoundOf(diagram.columns[column]!);
   return {
     ...diagram,
+    // After the last round, highlight the correct processes whose two views are the same.
     rows: comparedRows(diagram, comparison, round).map((row) =>
       row.sign === '=' ? { ...row, emphasis: 'lit' } : row,
     ),
@@ -46,6 +50,7 @@ export function spreadDiagram(comparison: Comparison, round: number, viewport: V
       .map((arrow) => {
         const { from, fate } = arrow;
         const knows = isInformed(comparison, diagram.rows[from.row]!.process, roundAt(from) - 1);
+        // `tells` marks a message that passes the difference on.
         return { ...arrow, tells: fate === 'received' && knows };
       }),
     marks: diagram.marks.filter(({ at }) => roundAt(at) <= round),
@@ -96,6 +101,7 @@ function silenceText(
 ): readonly string[] {
   const silent = informed.filter((p) => {
     const silence = silenceAfter(comparison.standings[p]!.difference!.round, p, comparison);
+    // It does not count as silence if no round or no receiver is left.
     return silence === 'crash' || silence === 'omission' || silence === 'lost';
   });
   if (silent.length === 0) return [];
@@ -119,6 +125,7 @@ export function hidingText({ witnesses }: Comparison): string {
 /** Describes the outcome after the last round. */
 export function endText(comparison: Comparison): string {
   const { witnesses } = comparison;
+  // With a deadline or uniform agreement, a witness may decide before it fails or its views differ.
   const earlyDecisionText = whyWitnessIn(comparison, witnesses[0]);
   if (earlyDecisionText !== undefined) return earlyDecisionText;
   return witnesses.length === 0

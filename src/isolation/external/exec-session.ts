@@ -28,6 +28,9 @@ const MAX_BLANK = 10_000;
 /**
  * A running `--exec` program that speaks the line protocol of `protocol.ts`. It prints a greeting,
  * and then answers each command with a turn: the lines up to "end". Any error stops it for good.
+ *
+ * Call `write` with one or more commands, and then `readTurn` for each of them in order. A command
+ * either resets the program to play a new process, or delivers the messages of a round.
  */
 export class ExecSession {
   readonly #program: Program;
@@ -127,6 +130,10 @@ export class ExecSession {
     );
   }
 
+  /**
+   * Finds the most likely reason why no line arrived: unreadable output, an exit or a timeout.
+   * After a timeout it waits a little longer, to tell a slow program from one that does not flush.
+   */
   #noOutputError(why: NoLineReason): ProtocolError {
     const { exit, unfinished } = this.#program;
     if (why === 'not-utf-8')

@@ -40,10 +40,10 @@ export class ViewCache {
   readonly #byState = new Map<string, number>();
   /** The first view of each round, which had the least chance to see leftover data. */
   readonly #earliest: CachedView[] = [];
-  /** The view that each instance has played last. */
+  /** The view that each instance has played last. It is out of date once `writes` has changed. */
   readonly #latest = new Map<ExecSession, { readonly view: CachedView; readonly writes: number }>();
   #seed = 1;
-  /** Updated as soon as the program prints a state. */
+  /** Says what the search compares: whole views, or printed states once they are used to merge. */
   readonly effects: { program: 'views' | 'states' } = { program: 'views' };
 
   /**
@@ -59,6 +59,7 @@ export class ViewCache {
     return this.#views[view]!;
   }
 
+  /** The number of a process's initial view. */
   reset(process: PlayedProcess): number {
     const command = resetCommand(process);
     return (
@@ -66,18 +67,21 @@ export class ViewCache {
     );
   }
 
+  /** The number of the view that a round command leads to from `view`. */
   after(view: number, round: number, command: string): number {
     const [key, before] = [`${view} ${command}`, this.at(view)];
     return this.#byCommand.get(key) ?? this.#add(key, round, before.process, { before, command });
   }
 
+  /** Plays an uncached command. Its view gets a new number unless it merges with an earlier one. */
   #add(key: string, round: number, process: PlayedProcess, origin: ViewOrigin): number {
     const session = this.sessionOf(process);
     const played = this.#canContinue(session, round, origin)
       ? this.#continue(session, process, origin)
       : this.#playFromReset(session, round, process, origin);
     this.#latest.set(session, { view: played, writes: session.writes });
-    // The very first reset comes before the greeting, so it cannot be repeated after a `problem`.
+    // Only the greeting says whether resets need a `problem` line, so the very first reset has
+    // none. It cannot be repeated later, because the program remembers the last problem.
     if (process.problem || !session.declares('problem')) this.#earliest[round] ??= played;
     const [{ p, n, f, problem }, { state, text }] = [process, played.turn];
     const place = [p, n, f, problem?.agreement, problem?.values, round];
@@ -126,6 +130,7 @@ export class ViewCache {
       earliest &&
       this.sessionOf(earliest.process) === session;
     const earliestPath = checksReset ? pathTo(earliest) : [];
+    // A random path to `before`, which differs from `past` only if views were merged.
     const detour = pathTo(before, (count) => this.#random(count));
     const hasDetour = detour.some((it, i) => it.command !== past[i]!.command);
     const commands = [...past, origin, ...earliestPath, ...past, origin];

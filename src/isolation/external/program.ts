@@ -103,6 +103,7 @@ export class Program {
     this.#port.postMessage(text);
   }
 
+  /** `input` only closes the program's standard input, and `process` kills the program. */
   stop(stop: 'input' | 'process'): void {
     // Node may exit before the relay gets the order.
     if (stop === 'process') killProgram(this.#pid);
@@ -125,6 +126,7 @@ export class Program {
   }
 
   #receive(): void {
+    // Read the counter first, so that the wait ends at once if a message is posted in between.
     const seen = Atomics.load(this.#posted, 0);
     const message: RelayMessage | undefined = receiveMessageOnPort(this.#port)?.message;
     if (message === undefined) {

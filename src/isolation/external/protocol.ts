@@ -54,7 +54,12 @@ export const LINE_TEXT = {
   },
 };
 
-/** A word that a program can list after the protocol version. */
+/**
+ * A word that a program can list after the protocol version.
+ * - `early`: processes may decide before the last round.
+ * - `problem`: before a reset, it wants the k of k-set agreement and the number of input values.
+ * - `byzantine`: it lists additional messages that a Byzantine process may send.
+ */
 export type GreetingOption = 'early' | 'problem' | 'byzantine';
 
 /** @throws ProtocolError */

@@ -43,6 +43,7 @@ export function plainProgramOf(
     const other = start(hashSeed);
     // `false` turns off watching for changes to shared data, such as global variables.
     other.session.request(['prepare', false]);
+    // This also makes the driver find the variables that get a new value on each import.
     other.session.request(['plain.is_available']);
     return other;
   };
@@ -169,6 +170,7 @@ function plainStepsOf(
       const { id } = state;
       if (sending?.id !== id) sending = { id, sent: ask('plain.send', id, round) };
       const [after, messages] = sending.sent;
+      // The state advances only after the last receiver, so the earlier calls share one reply.
       if (to === messages.findLastIndex((it) => it !== false))
         [state.id, sending] = [after, undefined];
       return (messages[to] as number | null) ?? undefined;

@@ -158,6 +158,7 @@ function* owners(): Generator<readonly [string, object]> {
   const typed = Object.getPrototypeOf(Int32Array) as { readonly prototype: object };
   yield ['TypedArray', typed];
   yield ['TypedArray.prototype', typed.prototype];
+  // Loops and spreads depend on the iterators' prototypes, which have no global names.
   for (const iterated of [[], new Map(), new Set(), '', (function* () {})()])
     yield* prototypesOf(iterated[Symbol.iterator]());
 }

@@ -26,6 +26,9 @@ import { killGroup, killMarked, MARKER_VARIABLE } from './kill-processes.js';
 /*
  * The watchdog: the main thread of the child process that run-in-process.ts starts. The algorithm
  * runs in another thread, so it cannot block the watchdog.
+ *
+ * It reads one task from standard input, and writes reports to the parent on REPORT_FD. The thread
+ * notes its progress in a `Recorder`, whose shared memory the watchdog polls.
  */
 
 const WORKER = createRequire(import.meta.url).resolve('#refute-worker');
@@ -50,6 +53,7 @@ const translations: Translations = new Map();
 /** The most recent call to the algorithm that the watchdog has seen. */
 let current: CurrentCall | undefined;
 
+/** Identifies the processes that the algorithm starts, which inherit this environment variable. */
 const mark = process.env[MARKER_VARIABLE];
 
 let input = '';
@@ -83,6 +87,7 @@ async function serve({ task, timeout, memory }: HostInput): Promise<void> {
     log: (text) => sendReport({ kind: 'printed', text }),
     progress: (searched) => sendReport({ kind: 'progress', searched, current }),
   };
+  // This may start further threads, to check that a counterexample can be reproduced.
   const answer = await performConfirmed(task, limits, performInThread).catch(
     (error: Error): TaskResult => ({ kind: 'bug', error: String(error.stack) }),
   );
@@ -128,6 +133,7 @@ function awaitResult(worker: Worker, port: MessagePort, recorder: Recorder): Pro
     if (message.kind === 'answer') answer ??= message.answer;
     else if (message.kind === 'translated')
       for (const [source, code] of message.translations) translations.set(source, code);
+    // The only other message says that the thread has flushed its output.
     else void worker.terminate();
   };
   port.on('message', onMessage);

@@ -15,7 +15,10 @@ import { selfContainedFile } from './self-contained.js';
 
 const require = createRequire(import.meta.url);
 
-/** See `Platform`. */
+/**
+ * Runs a user's file or package with the fastest loader that can handle it. The last resort is the
+ * transpiler jiti, whose output is cached in `translations`.
+ */
 export async function importModule(
   path: string,
   directory: string,
@@ -127,7 +130,7 @@ function entryPointAliases(file: string): Record<string, string> {
   return Object.fromEntries(names.map((name) => [name, require.resolve(name)]));
 }
 
-/** See `Platform`. */
+/** Resolves and transpiles modules as `importModule` does for `id`, without running them. */
 export function moduleReader(id: string, directory: string): ModuleReader {
   const jiti = jitiFor(id, directory);
   return {
@@ -142,7 +145,9 @@ export function moduleReader(id: string, directory: string): ModuleReader {
         interopDefault: true,
         ts: /\.[cm]?tsx?$/.test(filename),
       });
+      // This code is compiled separately from the import, so its stack frames carry a suffix.
       sourceLines.set(filename + INSTANCE_SUFFIX, (line, column) => sourceLine(code, line, column));
+      // As in `inStrictMode`, other installed packages keep their own mode.
       const isStrict = [undefined, packageOf(id)].includes(packageOf(filename));
       return (isStrict ? "'use strict';" : '') + code.replace(SOURCE_MAP, '');
     },

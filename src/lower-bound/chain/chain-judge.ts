@@ -68,7 +68,15 @@ export async function judgeChain(
   return judge.conclude(await readChain(input, judge, judge.knownModel), input.reading.first);
 }
 
-/** Passes the executions that a reader finds to the kernel, and checks the other demands. */
+/**
+ * Passes the executions that a reader finds to the kernel's `Checker`, and checks the demands: the
+ * caller's other requirements. The claim `bound` demands a proof of the lower bound, so validity
+ * must force opposite decisions at the two ends.
+ *
+ * The reader calls `model` once, and then `execution` for each execution. If that returns the path
+ * of a faulty field, or if the text cannot be parsed, the reader calls `continueAfterError` with
+ * the position in the file. Call `conclude` last. With `all`, a fault does not end the check.
+ */
 export class ChainJudge implements ChainSink {
   readonly ignoresNames = true;
   readonly #faults: ChainFault[] = [];
@@ -118,6 +126,7 @@ export class ChainJudge implements ChainSink {
     const before = this.#last;
     const index = this.#count++;
     this.#last = execution;
+    // The checker is empty at the start, and after an invalid or unreadable execution.
     const isLinked = this.checker.count > 0;
     // A link that follows an invalid execution cannot be checked.
     const named = isLinked || index === 0 ? witness : undefined;
@@ -212,6 +221,7 @@ export class ChainJudge implements ChainSink {
     const verdict = this.checker.verdict();
     const start = this.#isAppended ? this.#start : undefined;
     if (start === undefined || verdict.kind === 'rejected') return verdict;
+    // After `append`, the checker knows only the tail, so recompute the claim from the real start.
     const [links, proven] = [this.#count - 1, claimOf(verdict.model, start, verdict.end)];
     const { claim = proven } = this.demands;
     return claim === 'bound' && proven !== 'bound'

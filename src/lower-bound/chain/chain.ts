@@ -96,6 +96,7 @@ export interface Step {
  * much as it changes.
  */
 export class Walk {
+  /** The path from the root of the derivation to the current link. */
   readonly #frames: WalkLevel[] = [];
   readonly #chain: Chain;
   readonly #crashes: (Crash | undefined)[];
@@ -142,6 +143,7 @@ export class Walk {
   /** Advances by one link. At the end of the chain, it stays there and returns undefined. */
   next(): Step | undefined {
     const frames = this.#frames;
+    // Climb to the deepest lemma that has a part left, then descend to that part's first link.
     let level = frames.length - 1;
     while (level >= 0 && frames[level]!.next === frames[level]!.parts.length) level--;
     if (level < 0) return undefined;
@@ -218,12 +220,14 @@ function skipParts(frame: WalkLevel, links: bigint): bigint {
 function changesSoFar({ derivation, parts, next }: WalkLevel): readonly Change[] {
   if (next === 0) return [];
   const isReversal = derivation.kind === 'reversal';
+  // `until(i)` is a lemma's optional shortcut for the net change of its first i parts.
   const { until } = isReversal ? derivation.of : (derivation as Lemma);
   if (until === undefined) {
     const changes: Change[] = [];
     for (let i = 0; i < next; i++) for (const it of effect(parts.at(i)!)) changes.push(it);
     return changes;
   }
+  // To undo a lemma's last `next` parts, undo all of it and then redo the parts before them.
   return isReversal ? [...effect(derivation), ...until(parts.length - next)] : until(next);
 }
 

@@ -50,6 +50,9 @@ export function chainOfTurns(
 /**
  * The lemmas of the recursion. `alive` lists, in increasing order, the processes that have not
  * crashed before the lemma's round.
+ *
+ * A lemma is a sub-chain with `length` links and the net change `effect`. Its `parts` are links or
+ * smaller lemmas, and `until(i)` is the net change of the first i parts.
  */
 class Recursion {
   readonly #lengths = new Map<number, bigint>();
@@ -92,7 +95,7 @@ class Recursion {
     };
   }
 
-  /** The first part silences p from the next round on. Each later part removes one message. */
+  /** The net change of the first `i` parts of `#silenceParts`. */
   #silenceUntil(p: number, round: number, alive: readonly number[], i: number): readonly Change[] {
     const others = alive.filter((q) => q !== p);
     const left = others.length - (round === this.rounds ? i : i - 1);
@@ -100,6 +103,10 @@ class Recursion {
     return i === 0 ? [] : [crashChange(p, undefined, to)];
   }
 
+  /**
+   * The first part silences p from the next round on, and each later part removes one message. The
+   * last round needs only the removals, each a single link, as no receiver can pass anything on.
+   */
   #silenceParts(p: number, round: number, alive: readonly number[]): Parts {
     const others = alive.filter((q) => q !== p);
     const removal = (i: number): Removal => ({ p, round, others, left: others.length - i });
@@ -163,6 +170,7 @@ function linkOf(removal: Removal, rounds: number): Link {
   return {
     kind: 'link',
     changes: [crashChange(p, crashOf(removal, rounds), to, q)],
+    // Only q notices, so any other live process is a witness. One exists because rounds ≤ n−2.
     witness: others[0] === q ? (others[1] ?? q) : (others[0] ?? q),
   };
 }

@@ -143,6 +143,7 @@ function omissionsTitle(from: readonly Omission[], to: readonly Omission[]): str
   const lost = [...after].filter((loss) => !before.has(loss)).map((loss) => `lose ${loss}`);
   const regained = [...before].filter((loss) => !after.has(loss)).map((loss) => `restore ${loss}`);
   const titles = [...lost, ...regained];
+  // If the same messages are lost, only the processes that are blamed for them have changed.
   return titles.length === 0 ? 'others omit' : titles.join(', ');
 }
 

@@ -10,6 +10,14 @@ import { describePropagation, sideName, standingText } from './explain-differenc
 import { type Explanation, explainExecution } from './explain-execution.js';
 import { briefExecution } from './notation.js';
 
+/*
+ * A link fault's `standings` compare each process across the two executions: where it is `faulty`,
+ * whether it is a `witness`, and the first `difference` between its views. The cause of that is:
+ * - `input`: its inputs differ.
+ * - `only`: it receives a message in only one of the executions.
+ * - `told`: it hears from a process whose views already differ.
+ */
+
 /** Maximum number of processes to list in a message. */
 const MAX_SHOWN = 6;
 
@@ -40,6 +48,7 @@ export function explainClaimFault(
 ): Explanation {
   const { n, problem } = model;
   const name = nameOf(execution, first);
+  // `problem` is set for anything but textbook consensus, so the ends need not be α^0 and α^n.
   if (problem && execution) {
     const verb = code === 'claim.start' ? 'starts' : 'ends';
     return {
@@ -91,6 +100,8 @@ export function explainLinkFault(
   first = 0,
   executions?: readonly [Execution, Execution],
 ): Explanation {
+  // With a deadline or uniform agreement, a witness may decide before it fails or its views differ,
+  // so the usual explanations do not apply.
   if (executions && 'standings' in fault && hasMoreWitnesses(model)) {
     const { standings } = fault;
     const shown = 'witness' in fault ? [standings[fault.witness]!] : standings.slice(0, MAX_SHOWN);

@@ -5,11 +5,19 @@ import { ownChain } from '../own-chain.js';
 import type { Puzzle, PuzzleState, Walkthrough } from '../scene.js';
 import { describeSpread, stillZero } from '../step-sentences.js';
 
-/* Scenes showing that one round cannot tolerate one crash. */
+/*
+ * Scenes showing that one round cannot tolerate one crash. In a puzzle, the reader changes an
+ * execution (`run`) by tapping its `handles`: inputs, messages or decisions. `reply` answers each
+ * move, and ends the scene by returning `done`. `hint` suggests the next move.
+ *
+ * Each move needs a witness unless the puzzle `isFree`. A move without one sets `isBroken`, and
+ * counts in `mistakes` instead of `moves`. See `../scene.ts` for the other fields.
+ */
 
 const model = { n: 3, f: 1, rounds: 1 };
 /** The inputs stay mixed when p0's input changes, so validity never forces the decision. */
 const start = { inputs: [0, 1, 0], crashes: [] };
+/** p0's round-1 messages. */
 const MESSAGES = messagesOf(start, 0, 1);
 
 export const validity: Puzzle = {
@@ -85,6 +93,7 @@ export const witness: Puzzle = {
         'Compare the views before and after. Which correct process cannot distinguish the two ' +
         'executions? Tap its question mark.'
       );
+    // The reader has tapped the decision of p1 or p2, so `3 - process` is the other of the two.
     return comparison.witnesses.includes(process)
       ? {
           done:
@@ -143,6 +152,7 @@ export const firstValue: Puzzle = {
             'So 010 ≈ 110, and the decision is still 0.',
         };
   },
+  // Drop p0's messages while its input is 0, then change the input, then restore the messages.
   hint: ({ run }) => MESSAGES.find((it) => isSent(run, it) === (run.inputs[0] === 0)) ?? input(0),
 };
 

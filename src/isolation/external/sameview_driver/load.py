@@ -54,6 +54,7 @@ class Definition:
         self.predicates = {it: self.table(it) for it in ("properties", "always", "sometimes")}
 
     def setting(self, name: str, default: object = None) -> Any:
+        """Looks in the user's class, `self.kind`, and then in its module."""
         return getattr(self.kind, name, getattr(self.module, name, default))
 
     def function(self, name: str, parameters: str = "n, f") -> Any:
@@ -96,6 +97,8 @@ def choose_class(module: types.ModuleType, name: str | None) -> str:
         key for key in defined_here if any(hasattr(classes[key], it) for it in list(METHODS)[1:])
     ]
     imported = ["Process"] if hasattr(classes.get("Process"), "decide") else []
+    # In order of preference: classes that implement all methods, that declare all of them, that
+    # have some of them, and finally a `Process` from another module.
     candidates = concrete or complete or partial or imported
     if len(candidates) == 1:
         return candidates[0]
@@ -143,6 +146,8 @@ def check_method(kind: type, name: str, parameters: str) -> None:
         reason = f"{kind.__name__}.{name} is async or a generator"
         raise Failure("shape", reason, "remove async, await and yield")
     takes_self = isinstance(inspect.getattr_static(kind, name), types.FunctionType)
+    # The commas count the parameters after `self`. Only `__init__` may need `k` and `values`.
+    # Anything but an ordinary method, such as a static method, only has to be callable.
     if not accepts(method, parameters.count(",") + takes_self, name == "__init__") and (
         takes_self or not callable(method)
     ):
@@ -160,6 +165,7 @@ def signature(function: Any, follow_wrapped: bool = True) -> inspect.Signature:
 
 
 def takes_coin(kind: Any) -> bool:
+    """Whether the constructor has a `coin` parameter after p, n, f and value."""
     try:
         return list(signature(kind).parameters)[4:5] == ["coin"]
     except (TypeError, ValueError):

@@ -32,10 +32,13 @@ class NoText(Exception):
 
 
 class MessageText:
+    """Converts between text and trees: the tagged tuples whose layouts `values.Tree` lists."""
+
     def __init__(self, names: Names, constants: Constants) -> None:
         self.names, self.constants = names, constants
 
     def write(self, tree: Tree) -> str:
+        """The short form if it reads back as the same tree, and otherwise the raw form."""
         # Reading calls the user's constructors, which may raise anything.
         with contextlib.suppress(Exception):
             text = self.expression(tree)
@@ -56,11 +59,13 @@ class MessageText:
                 tree = self.tree(node.args[0])
                 Thawer(self.constants).thaw(tree)
                 return tree
+            # It is not a valid tree, but the user's module may have its own class named `raw`.
             if RAW not in self.names.objects:
                 raise NoText(f"{RAW}(…) must be copied from a counterexample of this algorithm")
         return Freezer(self.constants, is_message=True).freeze(self.value(node))
 
     def expression(self, tree: Tree) -> str:
+        """The short form of a tree. It may lose details, which `write` checks."""
         if type(tree) is not tuple:
             return tree if self.is_bare(tree) else literal(tree)
         tag, *parts = tree
@@ -88,6 +93,7 @@ class MessageText:
         return f"frozenset({members})" if tag == values.FROZENSET else members or "set()"
 
     def is_bare(self, atom: object) -> bool:
+        """Whether the atom is a string that can be written without quotes."""
         if not (isinstance(atom, str) and atom.isascii() and atom.isidentifier()):
             return False
         return not (keyword.iskeyword(atom) or atom == NO_MESSAGE or atom in self.names.objects)
@@ -100,14 +106,17 @@ class MessageText:
         if tag == values.NAMED_TUPLE:
             fields = list(zip(Thawer(self.constants).thaw(kind)._fields, parts))
         else:
+            # The parts are the `__dict__` or None, followed by each slot's name and value.
             fields = [*pairs_of(parts[0] or (values.DICT,)), *zip(parts[1::2], parts[2::2])]
         arguments = ",".join(f"{name}={self.expression(it)}" for name, it in fields)
         return f"{self.expression(kind)}({arguments})"
 
     def reduced(self, tree: Tree) -> str:
+        """Writes an object from the copy protocol as a call, such as `deque([0,1])`."""
         _, make, arguments, _, items, pairs, _ = tree
         parts = [self.expression(it) for it in items_of(arguments)]
         if Thawer(self.constants).thaw(make) is values.container_of:
+            # For a subclass of a container, these are the class and the content.
             return f"{parts[0]}({parts[1]})"
         if items_of(items):
             parts.append(self.expression((values.LIST, *items_of(items))))
@@ -116,6 +125,7 @@ class MessageText:
         return f"{self.expression(make)}({','.join(parts)})"
 
     def raw(self, tree: Tree) -> str:
+        """The tree itself as nested tuples, with names in place of constants."""
         if type(tree) is not tuple or tree[0] in LITERAL_TAGS:
             return literal(tree)
         if tree[0] == values.CONSTANT:
@@ -130,12 +140,14 @@ class MessageText:
         return self.names.names[id(constant)]
 
     def tree(self, node: ast.expr) -> Tree:
+        """The inverse of `raw`."""
         if isinstance(node, ast.Tuple):
             return tuple(self.tree(it) for it in node.elts)
         is_literal = isinstance(node, (ast.Constant, ast.UnaryOp))
         return self.value(node) if is_literal else self.constants.add(self.value(node))
 
     def value(self, node: ast.expr | None) -> Any:
+        """Evaluates the short form. The parser gives None as the key of `**x` in a dict."""
         if isinstance(node, ast.Constant):
             return node.value
         if isinstance(node, ast.UnaryOp) and isinstance(node.op, ast.USub):
@@ -193,6 +205,7 @@ def pairs_of(tree: Tree) -> Iterable[tuple[Tree, Tree]]:
 
 
 def pure(value: object) -> Tree:
+    """The tree of an item of PURE or PURE_DICT, which store nested tuples without tags."""
     return (values.PURE, value) if type(value) is tuple else value
 
 

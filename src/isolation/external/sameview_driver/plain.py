@@ -26,6 +26,8 @@ SPARE_PROCESSES = 64
 
 
 class Process(NamedTuple):
+    """An object of the user's class, and the instance of the modules that it belongs to."""
+
     object: Any
     instance: Instance
     p: int
@@ -59,10 +61,13 @@ class PlainSteps:
     def __init__(self, host: Host) -> None:
         self._host = host
         self._calls: list[Call] = []
+        """Call i leads to state -1 - i."""
         self._live: dict[int, Process] = {}
+        """The objects that currently exist, by state, least recently used first."""
         self._batch_instance: Instance | None = None
         self._sizes: dict[int, int] = {}
         self._varying: list[Place] = []
+        """The variables that get a different value on each import, such as a random seed."""
         self.shares_varying = False
         """Whether each instance gets the original's value of a variable that varies."""
 
@@ -136,6 +141,7 @@ class PlainSteps:
         sent: list[Any] = []
         decision = None
         with process.instance.active(), unprinted():
+            # Round 0 is the start, where an early-stopping process may already decide.
             for round in range(len(inboxes) + 1):
                 if round > 0:
                     sent.append(self._send(process, round))
@@ -221,12 +227,16 @@ class PlainSteps:
         return -len(self._calls), result
 
     def _keep(self, state: int, process: Process) -> None:
+        """Stores the object for the next call in this state, and drops the oldest if necessary."""
         self._live[state] = process
         if len(self._live) > 2 * process.n + SPARE_PROCESSES:
             del self._live[next(iter(self._live))]
 
     def _take(self, state: int) -> Process:
-        """The process in this state, which replays the calls since its latest live state."""
+        """Removes and returns the object in this state. Use `_keep` to put it back.
+
+        If there is none, it replays the calls since the nearest live ancestor, or from the start.
+        """
         missed: list[Call] = []
         ancestor: int | None = state
         while ancestor is not None and ancestor not in self._live:

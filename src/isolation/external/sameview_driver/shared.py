@@ -23,6 +23,7 @@ from .values import ATOMS, Constants, Freezer, Uncopyable, cell_contents, slots_
 IMMUTABLE = ATOMS | {bool}
 COLLECTIONS = (dict, list, set, deque, tuple, frozenset)
 LINKS = ("__wrapped__", "__func__", "__self__", "fget", "fset", "func", "args", "keywords")
+"""The attributes through which a wrapper, method, property or `partial` refers to other objects."""
 HARMLESS_LIBRARIES = ("logging", "re", "typing", "dataclasses", "pathlib", "_abc")
 
 
@@ -44,7 +45,11 @@ RANDOM = Place(
 
 
 class SharedData:
-    """Watches the user's modules, and registers their objects as constants."""
+    """Watches the user's modules, and registers their objects as constants.
+
+    `record` walks the object graph. Each `visit` method queues an object's neighbours in `pending`,
+    and each `watch` method takes a snapshot and adds a probe. `changed` then runs the probes.
+    """
 
     def __init__(self, main: types.ModuleType, constants: Constants) -> None:
         self.main, self.constants = main, constants
@@ -64,7 +69,10 @@ class SharedData:
         self.probes: list[Probe] = []
         self.namespaces: list[Mapping[str, object]] = []
         self.name_probes: list[Probe] = []
+        """One probe per namespace. They run only if the flattened namespaces have changed."""
         self.visited: set[int] = set()
+        # The user's modules, classes and functions name their own places. RANDOM is only a
+        # placeholder for them, here and in the `visit` methods.
         self.pending: deque[tuple[object, Place]] = deque((it, RANDOM) for it in self.modules)
         while self.pending:
             self.visit(*self.pending.popleft())
@@ -78,7 +86,10 @@ class SharedData:
         self.contents = list(itertools.chain.from_iterable(self.views))
 
     def changed(self, is_quick: bool = False) -> Place | None:
-        """A quick check skips the random module, which is slower to read than most calls are."""
+        """Returns a place that has changed since `record`, if any.
+
+        A quick check skips the random module, which is slower to read than most calls are.
+        """
         place = None
         now = itertools.chain.from_iterable(self.views)
         if list(map(len, self.namespaces)) != self.sizes or not all(map(is_, now, self.contents)):
@@ -89,6 +100,7 @@ class SharedData:
             place = place or probe()
         if not is_quick and self.random_state and random_state() != self.random_state:
             place = place or RANDOM
+        # If the call has imported a module, that module may need watching too.
         if place is None and len(sys.modules) != self.module_count:
             self.record()
         return place
@@ -157,6 +169,7 @@ class SharedData:
             ):
                 self.assume(value.__qualname__, "a function with a cache")
         elif is_random(value) and value is sys.modules["random"].random.__self__:
+            # This is the random module's global generator, which `changed` checks separately.
             return
         elif type(value).__module__.split(".")[0] not in HARMLESS_LIBRARIES:
             is_watched = self.watch_value(lambda: content_of(value), place)
@@ -168,6 +181,7 @@ class SharedData:
             self.pending.extend((it, place) for it in fields if type(it) in COLLECTIONS)
 
     def assume(self, subject: str, detail: str) -> None:
+        """Notes an object that cannot be watched, so the verdict assumes that it is harmless."""
         assumption = {"kind": "opaque", "subject": subject, "detail": detail}
         self.opaque += [assumption] * (assumption not in self.opaque)
 
@@ -175,6 +189,7 @@ class SharedData:
         self.watch_parts(lambda: cell_contents(cell), place)
 
     def watch_names(self, names: Mapping[str, object], place_of: Callable[[str], Place]) -> None:
+        """Watches a namespace for variables that are added, removed or reassigned."""
         before = dict(names)
         for name, value in before.items():
             if not is_internal(name) or isinstance(value, (types.FunctionType, staticmethod)):
@@ -184,8 +199,10 @@ class SharedData:
             if len(names) == len(before) and all(map(is_, names.values(), before.values())):
                 return None
             for name in {**before, **names}:
+                # `probe` serves as a sentinel for a missing name.
                 if not is_internal(name) and names.get(name, probe) is not before.get(name, probe):
                     return place_of(name)
+            # None of the user's variables has changed, so accept the new content.
             before.clear()
             before.update(names)
             return None
@@ -194,6 +211,7 @@ class SharedData:
         self.name_probes.append(probe)
 
     def watch_parts(self, read: Callable[[], list[object]], place: Place) -> None:
+        """Watches the objects that `read` lists, comparing them by identity."""
         before = read()
         self.pending.extend((part, place) for part in before)
 
@@ -204,7 +222,7 @@ class SharedData:
         self.probes.append(probe)
 
     def watch_value(self, read: Callable[[], object], place: Place) -> bool:
-        """Returns False if the value cannot be read."""
+        """Watches the result of `read`, comparing with `==`. Returns False if it cannot be read."""
         try:
             before = read()
         except (Uncopyable, RecursionError):

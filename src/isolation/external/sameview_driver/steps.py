@@ -33,7 +33,8 @@ from .values import Freezer, Thawer, Tree, Uncopyable, leaves_of
 from .varying import ImportedValues
 
 WAIVER = "If it never affects a result, use --assume-stateless"
-# Watched code that imports no clock and no random numbers is only spot-checked after a while.
+# Calls run twice to test determinism. If watched code imports no clock and no random numbers, only
+# one call in REPEAT_EVERY does so after a method's first ALWAYS_REPEATED calls.
 ALWAYS_REPEATED, REPEAT_EVERY = 2000, 17
 
 
@@ -55,7 +56,9 @@ class Steps:
         self._decisions = Decisions()
         self._text: MessageText | None = None
         self._opened_constants: dict[tuple[object, ...], int] = {}
+        """The numbers of the module-level containers that `open_message` saw, by type and parts."""
         self._reach = Reach(self._shared.modules)
+        """The libraries and built-ins that the code uses and that cannot be watched."""
         others = [
             it for module in self._shared.modules for it in untested(module, self._algorithm.kind)
         ]
@@ -136,7 +139,9 @@ class Steps:
     def receive_all(self, round: int, keeps_states: bool, steps: list[Any]) -> object:
         """Runs `receive`, and then `decide` if it is asked, as calls 2i and 2i+1 for step i.
 
-        The result of a step that raises an exception is None.
+        A step is [state, calls_decide, senders, messages]. Its result is the next state and the
+        decision, or None if it raises an exception. Without `keeps_states`, the next state is not
+        stored, and its number is meaningless.
         """
 
         def take(i: int, state: int, calls_decide: bool, *inbox: list[int]) -> object:
@@ -168,7 +173,7 @@ class Steps:
         return self._step("decide", state, lambda process: self._decision(call(process.decide)))
 
     def holds(self, table: str, name: str, fields: dict[str, Any]) -> object:
-        """Evaluates a custom property or a check."""
+        """Evaluates a predicate from the user's "properties", "always" or "sometimes" table."""
         if "states" in fields:
             fields["states"] = [None if it is None else self._state(it) for it in fields["states"]]
         fields["decisions"] = [self._read_decision(it) for it in fields["decisions"]]
@@ -177,6 +182,7 @@ class Steps:
         return answer if isinstance(answer, bool) else self._as_json(answer)
 
     def show(self, kind: str, number: int) -> str:
+        """The text for a trace. `kind` is "state" or "message"."""
         if number < 0:
             return self.plain.show(number)
         return shown(self._copy(number), self._algorithm.show[kind], self._shared.classes)
@@ -297,6 +303,7 @@ class Steps:
     def _run(self, state: int, run: Callable[[Any], object]) -> tuple[Tree, object]:
         tree, thawer = self._store.trees[state], Thawer(self._constants)
         process = self._copy(state, thawer)
+        # Copying may reorder a set. That alone must not count as a change of state.
         before = self._freeze(process) if thawer.is_reordered else tree
         result = run(process)
         after = self._freeze(process)
@@ -371,6 +378,7 @@ class Steps:
         return {**plain, "text": text}
 
     def _read_decision(self, data: Any) -> object:
+        """Turns a decision from sameview back into the value that `_decision` was given."""
         if not isinstance(data, dict):
             return data
         with unprinted():

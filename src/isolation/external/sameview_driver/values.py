@@ -19,8 +19,22 @@ from typing import Any
 Tree = Any
 """An int, str, bytes or None, or a tuple that starts with one of the tags below.
 
-PURE and PURE_DICT hold atoms and nested tuples of atoms unconverted. ALIAS refers to an object that
-occurs earlier in the same value. REDUCED holds an object in the form of `__reduce_ex__`.
+The first four are called atoms. Freezing makes a tree, and thawing makes a value from it.
+
+    (TUPLE, *items)                  likewise LIST, SET and FROZENSET
+    (DICT, key, value, key, …)
+    (PURE, tuple)                    holds atoms and nested tuples of atoms, unconverted
+    (PURE_DICT, keys, values)        two such tuples
+    (BOOL, value), (FLOAT, hex)
+    (NAMED_TUPLE, class, *items)
+    (CONSTANT, number)               an object in `Constants`
+    (ALIAS, number)                  an object that occurs earlier in the same value
+    (INSTANCE, class, __dict__ or None, slot name, slot value, …)
+    (FUNCTION, code, globals, name, defaults, closure, keyword defaults, __dict__)
+    (CELL, content)                  a closure's variable, or just (CELL,) if it is unset
+    (REDUCED, make, arguments, state, items, pairs, __dict__ or None)
+
+REDUCED holds any other object, in the form of `__reduce_ex__`.
 """
 
 TUPLE, LIST, DICT, SET, FROZENSET, BOOL, FLOAT, NAMED_TUPLE = range(8)
@@ -42,6 +56,7 @@ class Constants:
     def __init__(self) -> None:
         self.objects: list[object] = []
         self.numbers: dict[int, int] = {}
+        """Each object's index in `objects`, by id."""
         self.simple_classes: dict[int, Tree] = {}
         """By id, the classes whose instances were found to consist of just a `__dict__`."""
         self.tuple_classes: dict[str, type] = {}
@@ -121,6 +136,7 @@ class Freezer:
         return type(value).__hash__ is object.__hash__ and id(value) not in self.constants.numbers
 
     def remember(self, value: object) -> None:
+        """Numbers an object for ALIAS. `Thawer` must add it to `made` at the same point."""
         self.seen[id(value)] = len(self.alive)
         self.alive.append(value)
 
@@ -159,6 +175,7 @@ class Freezer:
         if isinstance(value, types.MethodType):
             # The protocol looks a method up by name, which fails if it is private or overridden.
             reduced = (types.MethodType, (value.__func__, value.__self__))
+        # In the copy protocol, a string means that the object is a global and is never copied.
         if isinstance(reduced, str):
             return self.constants.add(value)
         make, arguments, state, items, pairs = (*reduced, None, None, None)[:5]
@@ -190,6 +207,7 @@ class Thawer:
         return [THAW[it[0]](self, it) if type(it) is tuple else it for it in trees]
 
     def new(self, value: Any) -> Any:
+        """Registers an object for ALIAS before its parts are thawed, as they may refer to it."""
         self.made.append(value)
         return value
 
@@ -239,6 +257,7 @@ class Thawer:
         return value
 
     def thaw_reduced(self, tree: Tree) -> object:
+        # `Freezer` numbered the object before its arguments, so reserve its number.
         place = len(self.made)
         self.made.append(None)
         make, arguments = self.each(tree[1:3])
@@ -296,6 +315,7 @@ def reduction_of(value: Any) -> Any:
 def container_of(kind: Any, content: Any, setting: object) -> object:
     """Builds an instance of a container's subclass without calling any of its own methods."""
     base = next(it for it in BASES if issubclass(kind, it))
+    # `setting` is a defaultdict's factory or a deque's maximum length. Other types take none.
     value = base.__new__(kind)
     if issubclass(base, dict):
         base.__init__(value, *[setting] * (base is defaultdict))

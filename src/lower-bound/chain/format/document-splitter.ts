@@ -45,28 +45,37 @@ export interface Unclosed {
 /**
  * Splits a JSON object into its header and the elements of its "executions" array, in any key
  * order, so that the document need not fit in memory. It only finds the boundaries of the parts,
- * and leaves validation to a JSON parser.
+ * and leaves validation to a JSON parser. Call `write` for each chunk, and then `end`.
  */
 export class DocumentSplitter {
+  /**
+   * The state is `elements` inside the executions array, and `header` before and after it. It is
+   * `closed` after the object's last brace, and `rest` once the bytes after that are handed over.
+   */
   #state: 'header' | 'elements' | 'closed' | 'rest' = 'header';
+  /** The nesting depth: 1 in the object itself, and 2 directly in the executions array. */
   #depth = 0;
   #inString = false;
   #escaped = false;
   #line = 1;
   #column = 1;
+  /** The start of the last string at depth 1. It becomes `#key` if a colon follows. */
   #string = '';
   #key = '';
   #elementCount = 0;
   #inElement = false;
   #elementStart: Position = { line: 1, column: 1 };
   #contentEnd: Position = { line: 1, column: 1 };
+  /** The current element's bytes from earlier chunks. */
   readonly #element = new GrowingBuffer();
   readonly #header = new GrowingBuffer();
+  /** Where elements were cut out: the closing bracket's position in the header and in the file. */
   readonly #gaps: { readonly header: Position; readonly file: Position }[] = [];
 
   constructor(readonly parts: DocumentParts) {}
 
   write(chunk: Uint8Array): ReadResult | undefined {
+    // Trailing whitespace is read separately, so that `#contentEnd` is the position before it.
     const length = lengthWithoutSpaces(chunk);
     const result = this.#write(chunk, 0, length);
     if (result || this.#state === 'rest') return result;
@@ -120,7 +129,7 @@ export class DocumentSplitter {
 
   /**
    * Consumes byte `i` of the chunk. The bytes starting at `from` are not buffered yet. Returns the
-   * new `from` when a part ends.
+   * new `from` when a part ends or whitespace is skipped, or a result if reading must stop.
    */
   #read(byte: number, chunk: Uint8Array, from: number, i: number): ReadResult | number | undefined {
     if (this.#state === 'elements' && !this.#inElement) {
@@ -235,6 +244,7 @@ export function closed(header: HeaderText): HeaderText {
   return { ...header, bytes: whole.take(bytesOf(']}')) };
 }
 
+/** Maps a position in the header to the file, relative to the last gap before it. */
 function shift(
   gaps: readonly { header: Position; file: Position }[],
   line: number,

@@ -52,6 +52,10 @@ interface ExecutionData {
 /**
  * Reads a chain in JSON, either as one document or as NDJSON (a header line, then one execution per
  * line). The first object determines the format, because an NDJSON header has no executions.
+ *
+ * `#document` splits that object, and calls `#begin` and `#element` if it has executions, then
+ * `#close`, and `#rest` if more bytes follow. From then on, `#lines` splits the input. Either way,
+ * executions reach `#execution`, which tries the fast `#scanner` before a JSON parser.
  */
 export class JsonReader implements ChainReader {
   readonly limit = Number.POSITIVE_INFINITY;
@@ -61,6 +65,7 @@ export class JsonReader implements ChainReader {
   #model: Model | undefined;
   #isDocument = false;
   #objectEnd: Position = { line: 1, column: 1 };
+  /** The index of the current execution. After a fault, it advances only if reading continues. */
   #count = 0;
   #lastExecutionAt: Position | undefined;
   #pending: { readonly bytes: Uint8Array; readonly at: Position }[] = [];
@@ -80,11 +85,13 @@ export class JsonReader implements ChainReader {
     return this.#lines ? this.#lines.write(chunk) : this.#document.write(chunk);
   }
 
+  /** What another reader needs to parse later lines on their own. Only NDJSON allows that. */
   get linkSyntax(): LinkSyntax | undefined {
     const hasLines = this.#lines !== undefined && !this.#isDocument && this.#count > 0;
     return hasLines ? { model: this.#model!, isJson: true, first: 0 } : undefined;
   }
 
+  /** Counts lines and links that were checked elsewhere, and are not passed to `write`. */
   skip(lines: number, links: number): void {
     this.#lines?.skip(lines);
     this.#count += links;
@@ -128,6 +135,7 @@ export class JsonReader implements ChainReader {
     const soFar = this.#parseHeader(closed(header));
     if (soFar.kind === 'invalid') return soFar;
     const fault = headerFault(soFar);
+    // Missing fields may still follow the executions, so schema errors are left to `#close`.
     if (fault?.code === 'format.schema') return undefined;
     return fault ? toInvalid(fault) : this.#setModel(soFar);
   }
@@ -218,6 +226,7 @@ export class JsonReader implements ChainReader {
     return this.#execution(bytes, start, end, { line, column: 1 }, isScanned);
   }
 
+  /** `isScanned` means that `#scanner` already holds this execution. The scanner drops names. */
   #execution(
     bytes: Uint8Array,
     start: number,

@@ -16,10 +16,10 @@ const [SPACE, BACKSLASH, QUOTE, COMMA, CLOSE_ARRAY, CLOSE_OBJECT] = [
   0x20, 0x5c, 0x22, 0x2c, 0x5d, 0x7d,
 ];
 
-/** The location of a previously read part, which is at least eight bytes long. */
+/** Inputs or a crash that was read earlier, from the offsets `from` to `to` (at least 8 bytes). */
 interface CachedPart<T> {
   readonly from: number;
-  /** The end of the prefix shared with other parts. For a crash, the receiver list starts here. */
+  /** Where a crash's receiver list starts. It is unused for inputs. */
   readonly list: number;
   readonly to: number;
   readonly part: T;
@@ -29,6 +29,11 @@ interface CachedPart<T> {
  * A fast path for JSON executions formatted exactly as the writer formats them, with the same key
  * order and no spaces. The JSON parser handles everything else. If a part has the same text as its
  * predecessor in the same buffer, the same object is reused.
+ *
+ *     {"inputs":"011","crashes":[{"process":0,"round":1,"reaches":[2]}],"witness":2}
+ *
+ * Each `#read` method returns the offset after what it has read, or −1 on a mismatch. `#after` and
+ * `#readNumber` pass a −1 on, so they can be chained without checks in between.
  */
 export class ExecutionScanner {
   execution: Execution = { inputs: [], crashes: [] };
@@ -38,6 +43,7 @@ export class ExecutionScanner {
   #view: DataView = viewOf(NONE);
   #length = 0;
   #inputs: CachedPart<readonly Value[]> | undefined;
+  /** Each process's most recent crash. */
   #crashes: (CachedPart<Crash> | undefined)[] = [];
 
   /** Forgets the bytes seen so far, because the buffer may have been reused. */
@@ -104,6 +110,7 @@ export class ExecutionScanner {
   }
 
   #readCrash(start: number, crashes: Crash[]): number {
+    // Read the process number first, to find its cached crash. The key before it is checked below.
     const afterProcess = this.#readNumber(start + PROCESS.length);
     if (afterProcess < 0) return -1;
     const process = this.#number;
@@ -114,6 +121,7 @@ export class ExecutionScanner {
         crashes.push(cached.part);
         return start + matched;
       }
+      // If the text matches up to the receiver list, the round is the same too.
       const prefixLength = cached.list - cached.from;
       if (matched >= prefixLength)
         return this.#readReaches(start, start + prefixLength, process, cached.part.round, crashes);
@@ -160,6 +168,7 @@ export class ExecutionScanner {
     for (let digit = this.#byte(at) - 48; digit >= 0 && digit <= 9; digit = this.#byte(++at) - 48)
       value = value * 10 + digit;
     const length = at - start;
+    // 48 is the digit 0, and JSON forbids leading zeros.
     if (length < 1 || length > 4 || (length > 1 && this.#byte(start) === 48)) return -1;
     this.#number = value;
     return at;

@@ -4,6 +4,12 @@ import { lookalikeIn, withoutLookalikes } from '../../../text/lookalike.js';
 import { FAILURE_SIGN as SIGN } from '../../failures/omissions.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
 
+/*
+ * Hints for mistyped lines of a chain. A valid link is `~p1 0000 p0@1-p2,p3`: the witness, the
+ * inputs, and a round-1 crash of p0 that misses p2 and p3 (with `:`, it would reach only them).
+ * SIGN matches the `@` of a crash, or the `!`, `?` or `/` of an omission.
+ */
+
 /**
  * Describes a syntax error, naming the slip if it is a common one. The hint is the corrected line
  * where that is unambiguous, and `format` otherwise.
@@ -16,7 +22,7 @@ export function unexpected(
   format: string,
   typed = text,
 ): Diagnostic {
-  // The notation itself is valid here, so a corrected line would only repeat the p0.
+  // The line uses p0 in a file that counts from p1. A corrected line would only repeat the p0.
   if (expected === FROM_ONE) return diagnosticOf('format.syntax', at, `expected ${FROM_ONE}`);
   const mistake = syntaxHintAt(text, column - 1);
   const instead = corrected(text, column > 1);
@@ -50,6 +56,7 @@ export function notALink(text: string, at: Position, typed = text): Diagnostic {
   const [line, found] = [text.trim(), quote(typed.trim())];
   const mistake = syntaxHintAt(text, at.column - 1)?.message;
   const fixed = corrected(line, true) ?? corrected(`~${line}`, true);
+  // A line is probably prose if it has a word before its first digit.
   if (fixed === undefined && /^(?!p\d)\P{N}*\p{L}{2}/iu.test(line)) {
     const hint = 'delete this line, or start it with # to make it a comment';
     return diagnosticOf('format.syntax', at, mistake ?? `expected a link, found ${found}`, hint);
@@ -69,7 +76,7 @@ interface SyntaxHint {
 
 interface KnownMistake {
   readonly pattern: RegExp;
-  /** Omitted if showing the corrected line is enough. */
+  /** The error message. Omitted if showing the corrected line is enough. */
   readonly say?: (match: RegExpMatchArray) => string;
   /** The replacement. Omitted if only the author can know it. */
   readonly write?: string | ((found: string) => string);
@@ -89,7 +96,10 @@ const FAILS = String.raw`(?!/(?!\d))${SIGN}`;
 
 const AND = String.raw`(?:\s*(?:[+&/;]|and)\s*)`;
 
-/** Common habits from textbooks and other notations. The first match wins. */
+/**
+ * Common habits from textbooks and other notations. The first one that matches at the error and has
+ * a `say` gives the message. A correction applies every `write` in order.
+ */
 const MISTAKES: readonly KnownMistake[] = [
   { pattern: /\/\//g, say: () => 'comments start with #, not //', write: '#' },
   {
@@ -97,7 +107,9 @@ const MISTAKES: readonly KnownMistake[] = [
     say: ([, name]) => `${name} is a name, not an execution; names belong in a # comment`,
     write: '',
   },
+  // `start: 000` → `000`
   { pattern: /^\s*[a-z][^~=:@]*[=:]\s*/gi, write: '' },
+  // `1. 000` → `000`
   { pattern: /^\s*\d+[.)]\s+(?=[~\d])/g, write: '' },
   {
     pattern: /~p\?/g,
@@ -128,11 +140,14 @@ const MISTAKES: readonly KnownMistake[] = [
     say: ([link]) => `each execution needs its own line; start a new line at ${link}`,
   },
   { pattern: /[()[\]{}"'`]/g, write: '' },
+  // `p0@round 1` → `p0@1`
   { pattern: new RegExp(failurePattern`(?<=${SIGN})\s*(?:round|r)\s*(?=\d)`, 'gi'), write: '' },
   {
+    // `p0 @ 1 - p2` → `p0@1-p2`
     pattern: failurePattern`p?\d+\s*${SIGN}\s*\d+(?:\s*[:-]\s*(?=p?\d+(?!\d|\s*${SIGN})))?`,
     write: without(/\s/g),
   },
+  // `p0@1; p1@2` → `p0@1 p1@2`
   { pattern: failurePattern`\s*[,;:|]\s*(?=p?\d+${SIGN})`, write: ' ' },
   {
     pattern: /([:-])(p\d+(?:,p\d+)*)[:-](p\d+)/g,
@@ -155,17 +170,23 @@ const MISTAKES: readonly KnownMistake[] = [
     say: ([, p]) => `unexpected space between ~ and ${p}`,
     write: '~$1',
   },
+  // `~1 000` → `~p1 000`
   { pattern: /~(?=\d+\s+\d+(?:\s|$))/g, write: '~p' },
+  // `~p1: 000` → `~p1 000`
   { pattern: /(?<=~p\d+)\s*[,;:]\s*(?=\d)/g, write: ' ' },
   {
     pattern: /(?<=^\s*|\s)[\doO]*[oO][\doO]*/g,
     say: ([found]) => `${found} contains the letter O instead of the digit 0`,
     write: (found) => found.replace(/o/gi, '0'),
   },
+  // `000p0@1` → `000 p0@1`
   { pattern: failurePattern`(?<=^\s*|~\S*\s+)(\d+)(?=p\d+${SIGN})`, write: '$1 ' },
+  // `0@1` → `p0@1`
   { pattern: failurePattern`(?<![^\s:,-])\d+(?=${SIGN}\d)`, write: 'p$&' },
+  // `p0@1-2` → `p0@1-p2`
   { pattern: failurePattern`(?<=${SIGN}\d+[:-](?:p?\d+,)*)\d+`, write: 'p$&' },
   {
+    // `p0@1-p1 and p2` → `p0@1-p1,p2`
     pattern: failurePattern`(?<=${SIGN}\d+[:-]\S*\d)${AND}?(?=p\d+(?!\d|${FAILS}))`,
     write: ',',
   },
@@ -181,6 +202,7 @@ function syntaxHintAt(line: string, offset: number): SyntaxHint | undefined {
   for (const { pattern, say } of MISTAKES)
     for (const match of say === undefined ? [] : line.matchAll(pattern))
       if (touches(match, offset)) return { offset, message: say!(match) };
+  // Otherwise, look for a non-ASCII character that resembles a valid one, such as − for -.
   for (const match of line.matchAll(/[!-~]*[^\0-\x7f]/gu))
     if (touches(match, offset)) return lookalikeIn(line, match.index);
   return undefined;

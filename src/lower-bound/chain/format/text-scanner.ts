@@ -26,6 +26,10 @@ const KINDS: readonly (OmissionKind | undefined)[] = Array.from({ length: 256 },
  * reads the spellings that `TextWriter` produces and leaves every other line to `parseExecution`,
  * so it only saves time. A part that is spelled like its predecessor becomes the same object,
  * which the kernel does not check again.
+ *
+ * In that example, p1 is the witness, 0000 are the inputs, and p0 crashes in round 1 without
+ * reaching p3. An omission has `!`, `?` or `/` as its marker instead of `@`. After a successful
+ * `scan`, the public fields describe the line until the next call.
  */
 export class TextScanner {
   /** The execution of the last scanned line, or undefined if it has only a comment or nothing. */
@@ -39,6 +43,7 @@ export class TextScanner {
   #view = viewOf(NO_BYTES);
   /** The offset of the last line feed. No scan passes it, since no token contains one. */
   #lastLineFeed = -1;
+  /** The last number and process list that were read, since the methods return only offsets. */
   #number = 0;
   #peers: readonly number[] = [];
   #inputs: readonly Value[];
@@ -97,6 +102,7 @@ export class TextScanner {
     let at = isNamed ? this.#process(bytes, start + 1) : start + 1;
     if (at < 0 || bytes[at] !== SPACE) return -1;
     this.witness = isNamed ? this.#number : undefined;
+    // Add 1 to skip the space, and 1 because columns count from 1.
     this.column = at - start + 2;
     at = this.#readInputs(bytes, at + 1);
     return at < 0 ? -1 : this.#failures(bytes, at);
@@ -162,6 +168,7 @@ export class TextScanner {
     if (end > this.#lastLineFeed || (bytes[end] !== SPACE && bytes[end] !== LINE_FEED))
       return false;
     const view = this.#view;
+    // Compare four or eight bytes at a time. The last block may overlap the one before it.
     if (length < 8)
       return (
         view.getInt32(earlier, true) === view.getInt32(start, true) &&
@@ -183,7 +190,11 @@ export class TextScanner {
     return end;
   }
 
-  /** Reads `:p1,p2`, `-p3`, `-` or nothing. Sets `#peers` to the reached processes or the rest. */
+  /**
+   * Reads whom a process reaches: `:p1,p2` (only these), `-p3` (all but these), `-` (all) or
+   * nothing (none). Lists must be in increasing order. Sets `#peers` to the reached processes if
+   * `wantsReached`, as for a crash, and otherwise to the missed ones, as for an omission.
+   */
   #readPeers(bytes: Uint8Array, start: number, process: number, wantsReached: boolean): number {
     const separator = bytes[start];
     const named = this.#named;
@@ -229,6 +240,7 @@ export class TextScanner {
   /** Reads up to four digits into `#number`. Most numbers have one, so that case has no loop. */
   #readNumber(bytes: Uint8Array, start: number): number {
     const digit = bytes[start]! - ZERO;
+    // `>>> 0` makes a negative number large, so one comparison checks both bounds.
     if (digit >>> 0 > 9) return -1;
     this.#number = digit;
     return (bytes[start + 1]! - ZERO) >>> 0 > 9 ? start + 1 : this.#moreDigits(bytes, start + 1);
@@ -262,6 +274,7 @@ export class TextScanner {
  * feed.
  */
 function lineFeedsIn(word: number): number {
+  // XOR turns line feeds into zero bytes, whose top bit changes to 1 when 1 is subtracted.
   const zeros = word ^ 0x0a0a0a0a;
   return (zeros - 0x01010101) & ~zeros & 0x80808080;
 }
