@@ -70,7 +70,7 @@ export async function judgeChain(
 
 /**
  * Passes the executions that a reader finds to the kernel's `Checker`, and checks the demands: the
- * caller's other requirements. The claim `bound` demands a proof of the lower bound, so validity
+ * caller's other requirements. The claim `bound` requires a proof of the lower bound, so validity
  * must force opposite decisions at the two ends.
  *
  * The reader calls `model` once, and then `execution` for each execution. If that returns the path
