@@ -21,6 +21,7 @@ import { implies } from './symbols.js';
  * stage.
  */
 
+/** Font sizes, the minimum width of a relation symbol's slot, and the gap between panels. */
 const SIZES = {
   full: { name: 17, relation: 24, witness: 14, decision: 14, slot: 44, gap: 18 },
   compact: { name: 12, relation: 16, witness: 10, decision: 10, slot: 26, gap: 12 },
@@ -69,7 +70,7 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
 interface Shape {
   readonly size: Size;
   readonly limit: number;
-  /** In a proof, the relation symbols are between the names, so that a row reads as a formula. */
+  /** If so, the relation symbols are between the names, so that a row reads as a formula. */
   readonly isCompactChain: boolean;
   /** The space for a relation symbol between two diagrams. */
   readonly slot: number;
@@ -110,6 +111,7 @@ class RowLayout {
     const { limit, slot, isCompactChain } = this.shape;
     const indent = stage.some((cell) => cell.relation) ? slot : 0;
     const blocks = stage.map((cell, i) => ({ cell, ...this.#cell(cell, false, i ? 0 : indent) }));
+    // The first cell of a row may be wider, because only it shows the process names.
     const labelsWidth = this.#cell(stage[0]!, true, indent).width - blocks[0]!.width;
     const rows = (isCompactChain ? evenFlow : flow)(blocks, limit - labelsWidth, this.#gap);
     return rows.map(([first, ...others], i) =>
@@ -125,6 +127,10 @@ class RowLayout {
     return row(blocks, this.#gap);
   }
 
+  /**
+   * The body is the relation symbol, followed by the diagram under its name. The foot is the ⇒
+   * under the symbol, followed by the decision, which is centred under the diagram.
+   */
   #cell(cell: PictureCell, startsRow: boolean, indent = 0): CellBlock {
     const { size, limit, slot, isCompactChain } = this.shape;
     const { name, relation, diagram } = cell;
@@ -140,6 +146,7 @@ class RowLayout {
     const headingLimit = Math.max(panels.width, 8 * sizes.name);
     const heading = name === undefined ? [] : [textBlock(name, headingLimit, sizes.name, 'name')];
     const foot = decisionBlock(diagram.decision, panels.width, sizes.decision);
+    // A wide name or decision widens the cell, but the decision may first stick out on both sides.
     const overhang = Math.min(symbolWidth, OVERHANG, (foot.width - panels.width) / 2);
     const widest = Math.max(
       foot.width - 2 * overhang,

@@ -113,7 +113,7 @@ export function preferExact<S extends Student>(students: readonly S[], name: str
   return exact.length > 0 ? exact : students;
 }
 
-/** An identifier within a label. */
+/** A login or student number within a label, with the label's words before and after it. */
 interface Mention<S> {
   readonly student: S;
   readonly before: readonly string[];
@@ -136,6 +136,7 @@ function partialMatch<S extends Student>(
   const byLogin = suffixes.filter((it) => {
     // A login that is part of a name does not tell namesakes apart.
     if (named.length > 1 && named.some((student) => isPartOfName({ ...it, student }))) return false;
+    // Student numbers have their own rules below.
     if (/^\d{4,}$/.test(it.id.join())) return false;
     const isShared = usage.isSharedPrefix(it.before);
     const words = it.before.filter((word) => !isShared || !usage.isCommonWord(word));
@@ -155,7 +156,8 @@ function partialMatch<S extends Student>(
       words.some((word) => studentsMatching(word, index).size === 1)
     );
   });
-  // A longer login competes with its own suffix, even if something else contradicts it.
+  // If `dev` and `pl-dev` are both logins, `hw-pl-dev` is never credited to `dev`, even if the
+  // filter above has ruled out `pl-dev`.
   const longest = byLogin.length > 0 && byNumber.length === 0 ? suffixes.slice(0, 1) : [];
   const fits = [...byLogin, ...byNumber, ...longest];
   const students = new Set(fits.map((it) => it.student));
@@ -188,15 +190,19 @@ function studentsMatching<S extends Student>(word: string, index: StudentIndex<S
 function hasPlausiblePrefix(mention: Mention<Student>, usage: LabelUsage): boolean {
   const { student, before } = mention;
   const nameWords = spellingsOf(student.name).flat();
+  // The student's own name may appear anywhere before the login.
   const prefix = before.filter((it) => !nameWords.includes(it));
   if (usage.isSharedPrefix(prefix)) return true;
   if (prefix.length > 0 && prefix.join() === usage.title.join()) return true;
+  // Extra words after a shared prefix, or after the usual start, may belong to a longer login.
   if (prefix.some((_, i) => i > 0 && usage.isSharedPrefix(prefix.slice(0, i)))) return false;
   const { usualStart, isAlone } = usage;
   const hasUsualStart = usualStart.length > 0 && usualStart.every((word, i) => word === before[i]);
   if (hasUsualStart && before.slice(usualStart.length).some((word) => !nameWords.includes(word)))
     return false;
   if (ASSIGNMENT.test(prefix.at(-1) ?? '')) return true;
+  // Nothing marks the end of the assignment's name. So accept only a login that is not just part of
+  // a name, after familiar words, or after a single word if there is no other label to compare.
   const hasNoOtherWords = before.every(
     (word, i) => word === usualStart[i] || nameWords.includes(word),
   );

@@ -33,6 +33,9 @@ import { States } from './quotient/states.js';
  * that suits the model: `quotient/` for crashes with binary inputs, `enumerated.ts` for message
  * loss, and `pseudospheres/` otherwise. Only the first can use symmetry, which merges executions
  * that differ by a renaming (permutation) of the processes.
+ *
+ * A facet is a vertex of the graph: the views of an execution's correct processes. A state holds
+ * the views after an earlier round, and its size is the number of processes that have not crashed.
  */
 
 /** With more processes, there are too many renamings to list or too many sets to number. */
@@ -54,6 +57,7 @@ export interface Survey extends Omit<Sizes, 'executions'> {
   /** Only computed for crash failures. */
   readonly executions: bigint | undefined;
   readonly model: Model;
+  /** Whether the search used symmetry. */
   readonly isRenamed: boolean;
   readonly components: bigint;
   /** The component of α^0. */
@@ -109,10 +113,11 @@ export function estimate(
   const links = total((size) => size);
   const small = Math.min(counts[minSize]!, (minSize + 1) * counts[minSize + 1]!);
   const views = links + small * minSize;
+  const linkBytes = isRenamed ? 17 : 9;
   const states = total(() => 1) + small;
   return {
     states: Math.ceil(states),
-    bytes: Math.ceil(STATE_BYTES * states + (isRenamed ? 17 : 9) * links + VIEW_BYTES * views),
+    bytes: Math.ceil(STATE_BYTES * states + linkBytes * links + VIEW_BYTES * views),
   };
 }
 

@@ -10,7 +10,7 @@ import { AlgorithmFaultError } from '../../refute/algorithm/fault.js';
 import type { QuestionSetup } from './runners.js';
 import { servePythonQuestion } from './serve-question.js';
 
-/* The script for the workers that run Python. Each handles one task, or one question of a page. */
+/* The script of a worker that runs Python, for one task or one request from an explorer page. */
 
 self.onmessage = async ({ data }: MessageEvent<AlgorithmInput | QuestionSetup>) => {
   if ('task' in data) return post({ kind: 'answer', answer: await resultOf(data) });

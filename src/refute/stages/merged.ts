@@ -9,6 +9,12 @@
  *
  * The last two are called shortcuts (`shortcuts.ts`). The result is `unfit` if the tables do not
  * suit the algorithm, and the policy then picks another stage.
+ *
+ * With Byzantine failures there are several searches. Each has a repertoire, which says how forged
+ * messages are made, and builds menus from it: the messages that can be forged in each round. A
+ * `required` search with `whole` sources forges from the messages of correct processes. Once it has
+ * passed, their one-edit variants are listed, and `edits` searches try them in batches. An `attack`
+ * search can refute the algorithm, but adds nothing to a proof.
  */
 
 import { allPropose } from '../../lower-bound/failures/omissions.js';
@@ -63,6 +69,7 @@ export class MergedSearches {
   edits: EditList | undefined;
   readonly #context: TableContext;
   readonly #states: StateTables;
+  /** The messages sent in a real execution, which is a lower bound on the worst case. */
   readonly #knownMessages: number;
   #paused: PausedSearch | undefined;
   #histories: HistoryTables | undefined;
@@ -129,16 +136,22 @@ export class MergedSearches {
     // The next search with other forgeries needs many of the same histories.
     this.#histories = end === undefined ? tables : undefined;
     const { spent, limit } = tables.meter;
+    // Histories ran out of space, but some lead to equal states, and there is work left to spend.
     const statesMayFit = end === 'limit' && tables.sample.repeats > 0 && spent < limit;
     if (end === 'abandoned' || statesMayFit)
       return { kind: 'unfit', reason: 'many histories lead to the same state' };
     return yield* this.#resultOf(stage, search, end, { recorded: tables });
   }
 
+  /**
+   * Searches without the fields that seem dead. Proxies detect a read of such a field (a miss),
+   * which invalidates the search. So does `structuredClone`, which exposes the proxies.
+   */
   *#pruned(stage: MergedStage): Work<StageResult> {
     // What has been learnt about the fields stays with the paused search.
     this.#paused ??= this.#startByStates(stage);
     const { deadFields } = this.#paused.advisor;
+    // To save restarts, a field that any process reads now counts as live in all of them.
     deadFields.isCautious = true;
     const [{ misses }, { passed }] = [deadFields, this];
     const isInvalidated = (): boolean => deadFields.misses > misses || deadFields.isExposed;
@@ -169,6 +182,7 @@ export class MergedSearches {
       maxStates: limits.states,
       ...(forgeries && { repertoire: { ...forgeries, ...damaged, ...edits } }),
     });
+    // The edits refer to messages that an earlier search saw, so this one must know them too.
     for (const { space, round } of edits ? this.edits!.searched : [])
       search.main.options.space.copySent(space, round);
     return search;
@@ -188,6 +202,7 @@ export class MergedSearches {
     if (end) {
       const found = end.misbehaviour ? end : yield* search.withFewestFailures(end);
       const result = confirmInRealRun(this.subject, stage, found, extent);
+      // A conditional proof quotes a failure on a longer message to justify its assumption.
       const illustratesAssumption = stage.forgeries?.batch?.kind === 'longer';
       return { ...result, ...(illustratesAssumption && exampleOf(this.subject, result)) };
     }

@@ -34,7 +34,9 @@ export interface ModuleChange {
 }
 
 interface ModuleParts {
+  /** Whether all processes share one module instance (`watched`), or each loads its own. */
   readonly mode: 'watched' | 'separate';
+  /** Loads a new instance of the module, if that is possible. */
   readonly fresh: (() => Algorithm) | undefined;
   readonly snapshot: ModuleSnapshot | undefined;
   readonly effects: SideEffects;
@@ -43,6 +45,10 @@ interface ModuleParts {
 /**
  * A JavaScript module whose variables and objects (its cells, see `cells.ts`) are watched. Once a
  * cell has changed, it is swapped if possible: each process's own content is put in for its calls.
+ * Only a cell with `access` can be written from outside, and so be swapped or restored.
+ *
+ * Check `staleVariable` first. Then run work with a `simulator`, and call `takeChange`. If the
+ * change can be swapped, repeat with a new simulator; if not, call `abandon`. Finish with `close`.
  */
 export class WatchedModule {
   readonly snapshot: ModuleSnapshot | undefined;
@@ -57,7 +63,8 @@ export class WatchedModule {
   ) {
     this.snapshot = parts.snapshot;
     const cells = parts.snapshot?.cells ?? [];
-    // Reading a closure after every step is slow, and separate instances rarely share one.
+    // Reading a closure after every step is slow, and separate instances rarely share one. So
+    // such cells lose their `quick` comparison, and are only checked by the complete one.
     this.#cells =
       parts.mode === 'watched'
         ? cells
@@ -82,6 +89,8 @@ export class WatchedModule {
     const isWaived = mode === 'watched' && setting.assumeStateless;
     const inspector = isWaived ? undefined : threadInspector();
     const snapshot = inspector && snapshotOf(inspector, algorithm, given);
+    // If there is no snapshot, this says why: the user waived it, the module could not be read, or
+    // the host has no inspector.
     const unchecked = isWaived ? 'waived' : inspector || mode === 'separate' ? 'module' : 'host';
     const effects: SideEffects = snapshot ? effectsOf(snapshot) : { unchecked };
     return new WatchedModule(given, { mode, fresh, snapshot, effects });
@@ -103,6 +112,7 @@ export class WatchedModule {
     const { given } = this;
     const { mode, fresh } = this.parts;
     const [cells, swapped] = [this.#cells, [...this.#swapped]];
+    // The first change shows that the module has state. The test need not be repeated after that.
     if (mode === 'watched' && this.#changes === 1) requireRepeatable(given, given.algorithm, cells);
     const plain = fresh && plainProgram(given, fresh, { cells, swapped });
     const perProcess =
@@ -182,7 +192,9 @@ function withSwappedCells(
 ): { readonly algorithm: Algorithm; readonly cells: readonly StateCell[] } {
   if (swapped.length === 0) return { algorithm, cells: [] };
   const accesses = swapped.map((cell) => cell.access!);
-  // Without checks only traces are affected, and without a module there is no alternative.
+  // A state that holds a swapped object looks wrong to custom checks and in traces, so that case
+  // should fall back to separate instances. If there are no checks and the module cannot be loaded
+  // again, an inexact trace is accepted instead.
   if (algorithm.checks === undefined && moduleCodeOf(algorithm)!.instantiate === undefined)
     return { algorithm: withOwnCells(algorithm, accesses, recorder), cells: [] };
   const held = detectHeldCells(algorithm, swapped);
