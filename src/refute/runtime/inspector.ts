@@ -70,6 +70,20 @@ export class Inspector {
     return { scopes, slots, script: location && this.#urlOf(location.scriptId) };
   }
 
+  /** Lists an array's own string keys other than its indices, without visiting the elements. */
+  namedKeys(array: object): readonly string[] {
+    this.#bridge.value = array;
+    const { objectId } = this.#callOnBridge('function () { return this.value; }', []);
+    const { result } = this.#post('Runtime.getProperties', {
+      objectId,
+      ownProperties: true,
+      nonIndexedPropertiesOnly: true,
+    }) as Runtime.GetPropertiesReturnType;
+    this.#bridge.value = undefined;
+    this.#post('Runtime.releaseObjectGroup', { objectGroup: GROUP });
+    return result.map(({ name }) => name).filter((name) => Object.hasOwn(array, name));
+  }
+
   /** Enabling the debugger lists all scripts but slows code down, so it is disabled right away. */
   #urlOf(scriptId: string): string {
     if (!this.#scripts.has(scriptId)) {

@@ -1,4 +1,6 @@
 import { types } from 'node:util';
+import type { Inspector } from '../inspector.js';
+import { fieldKeys, isIndex, isIndexed, isLongArray } from './field-keys.js';
 
 /**
  * One place outside the processes' states that an algorithm could write to: a variable, or the
@@ -29,15 +31,11 @@ export interface CellAccess {
 type Content = readonly unknown[];
 
 /** The cells of an object itself, without those of the objects that it refers to. */
-export function cellsOf(object: object, name: string): readonly StateCell[] {
+export function cellsOf(object: object, name: string, inspector: Inspector): readonly StateCell[] {
   const access = collectionAccess(object);
   const content = access ? [comparedCell(object, name, access)] : [];
-  if (ArrayBuffer.isView(object) || Array.isArray(object) || Object.isFrozen(object)) {
-    // Listing the keys of a long array would take far longer than comparing its elements.
-    const isShortArray = Array.isArray(object) && object.length <= 100;
-    return isShortArray ? [...content, { ...fieldsCell(object, name), quick: undefined }] : content;
-  }
-  return [...content, fieldsCell(object, name)];
+  if (!isIndexed(object) && Object.isFrozen(object)) return content;
+  return [...content, fieldsCell(object, name, () => fieldKeys(object, inspector))];
 }
 
 /** A cell whose quick comparison is also its complete comparison. */
@@ -122,11 +120,11 @@ function mapAccess(map: Map<unknown, unknown>): Omit<CellAccess, 'initial'> {
 
 type Fields = ReadonlyMap<PropertyKey, PropertyDescriptor>;
 
-/** The own properties of an object, or those that `keys` lists. No getter is called. */
+/** The own properties of an object that `keys` lists. No getter is called. */
 export function fieldsCell(
   owner: object,
   name: string,
-  keys: () => readonly PropertyKey[] = () => Reflect.ownKeys(owner),
+  keys: () => readonly PropertyKey[],
 ): StateCell {
   const read = (): Fields =>
     new Map(keys().map((key) => [key, Reflect.getOwnPropertyDescriptor(owner, key)!]));
@@ -151,8 +149,11 @@ export function fieldsCell(
     },
     owner,
     hasChanged,
-    quick: quickFields(owner, hasChanged),
-    access: { initial: [initial], read: () => [read()], write },
+    quick: isIndexed(owner)
+      ? quickNamedFields(owner, initial, hasChanged)
+      : quickFields(owner, hasChanged),
+    // Swapping lists the keys at every call, which for a long array is slower than a new instance.
+    access: isLongArray(owner) ? undefined : { initial: [initial], read: () => [read()], write },
   };
 }
 
@@ -187,6 +188,22 @@ function quickFields(owner: object, confirm: () => boolean): StateCell['quick'] 
   };
   // V8 keeps an object with many properties as a hash table, which is far slower to enumerate.
   return { cost: (keys.length > 50 ? 20 : 2) * (keys.length + 1), hasChanged };
+}
+
+/**
+ * Like `quickFields`, but for an array, whose keys are slow to enumerate. It only compares the
+ * named properties that the array had at first, and leaves new ones to the complete comparison.
+ */
+function quickNamedFields(
+  owner: object,
+  initial: Fields,
+  confirm: () => boolean,
+): StateCell['quick'] {
+  const named = [...initial].filter(([key, field]) => field.enumerable && !isIndex(key));
+  if (named.length === 0) return undefined;
+  const isSame = (): boolean =>
+    named.every(([key, field]) => isSameField(Reflect.getOwnPropertyDescriptor(owner, key), field));
+  return { cost: 2 * named.length, hasChanged: () => !isSame() && confirm() };
 }
 
 /** `object.key`, or just `object` if the key is an index or the name is long enough already. */

@@ -14,6 +14,7 @@ import {
   memberName,
   type StateCell,
 } from './cells.js';
+import { fieldKeys } from './field-keys.js';
 import { freeVariablesOf } from './free-variables.js';
 import { isHarmlessNodeScript, isNative, isStandard, whyOpaque } from './inspectable.js';
 import { constantsSetBy } from './set-by-init.js';
@@ -142,11 +143,11 @@ export class ModuleSnapshot {
     if (typeof object === 'object' && hasPrivateFields(object))
       this.#visitSlots(inspector, object, name);
     this.#visitContent(object, name);
-    this.#visitFields(object, name, isAlgorithm);
+    this.#visitFields(inspector, object, name, isAlgorithm);
     this.#intercept(object, name);
     // The bindings of an ES module change only through its own functions, which are visited.
     if (types.isModuleNamespaceObject(object)) return;
-    for (const cell of cellsOf(object, name)) {
+    for (const cell of cellsOf(object, name, inspector)) {
       const { access } = cell;
       // Our own code uses the built-in objects too, so their content is never swapped.
       const resetOnly = { access: undefined, reset: () => access?.write(access.initial) };
@@ -162,10 +163,11 @@ export class ModuleSnapshot {
       for (const part of collectionAccess(object)?.read() ?? []) this.#enqueueStored(part, name);
   }
 
-  #visitFields(object: object, name: string, isAlgorithm: boolean): void {
+  #visitFields(inspector: Inspector, object: object, name: string, isAlgorithm: boolean): void {
     const prototype: object | null = Object.getPrototypeOf(object);
     this.#enqueue(prototype, name);
-    for (const key of keysToFollow(object)) {
+    for (const key of fieldKeys(object, inspector)) {
+      if (SKIPPED_KEYS.includes(key)) continue;
       const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
       // Checks and properties only observe the processes, so they may keep their own state.
       const isObserver = key === 'checks' || key === 'properties';
@@ -332,11 +334,6 @@ function isTestTool(object: object): boolean {
   return (
     has('getState', 'assertions') || has('_isMockFunction') || has('expect', 'describe', 'test')
   );
-}
-
-function keysToFollow(object: object): readonly PropertyKey[] {
-  if (ArrayBuffer.isView(object) || (Array.isArray(object) && object.length > 100)) return [];
-  return Reflect.ownKeys(object).filter((key) => !SKIPPED_KEYS.includes(key));
 }
 
 function hasPrivateFields(object: object): boolean {

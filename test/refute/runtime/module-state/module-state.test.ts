@@ -72,6 +72,47 @@ slowTest('private data in a WeakMap does not hide a bug that needs three crashes
   expect(Object.getOwnPropertyNames(late)).toEqual([]);
 });
 
+describe.each([
+  ['a short array', () => [0]],
+  ['a long array', () => new Array(2000).fill(0)],
+  ['a short typed array', () => new Uint8Array(4)],
+  ['a long typed array', () => new Uint8Array(2000)],
+  ['a DataView', () => new DataView(new ArrayBuffer(4))],
+])('a named property of %s outside the state', (_, create) => {
+  const sideEffectsWith = (onReceive: () => void, onDecide = () => {}) => {
+    const algorithm: Algorithm<number, number> = {
+      ...floodset,
+      receive(state, round, inbox) {
+        onReceive();
+        return floodset.receive(state, round, inbox);
+      },
+      decide(state) {
+        onDecide();
+        return floodset.decide(state);
+      },
+    };
+    const result = refute(algorithm, exhaustive(2, 0));
+    return 'sideEffects' in result && result.sideEffects;
+  };
+
+  test('is noticed when it is added', () => {
+    const table = create();
+    const add = () => Object.assign(table, { note: 1 });
+    expect(sideEffectsWith(add)).toMatchObject({ changes: 'table.note' });
+  });
+
+  slowTest('is noticed when it changes, even if a later step resets it', () => {
+    const table = Object.assign(create(), { note: 0 });
+    const setTo = (note: number) => () => void Object.assign(table, { note });
+    expect(sideEffectsWith(setTo(1), setTo(0))).toMatchObject({ changes: 'table.note' });
+  });
+
+  slowTest('is noticed when the object that it holds changes', () => {
+    const table = Object.assign(create(), { note: new Set() });
+    expect(sideEffectsWith(() => table.note.add(1))).toMatchObject({ changes: 'table.note' });
+  });
+});
+
 describe('an algorithm with a harmless cache', () => {
   test('is proven at a small size, and its cache is left unchanged', () => {
     const cache = new Map();
