@@ -30,6 +30,13 @@ law([fc.nat(), fc.constantFrom(...DIFFICULTIES), fc.constantFrom('en -f 1', 'de 
   },
 );
 
+test('a blank form earns 0 without a review, also if processes are numbered from 1', async () => {
+  const sheet = '-n 4 -f 1 --exercises view --first-process 1';
+  const { stdout: form } = await graded({}, `worksheet --seed 7 ${sheet} --format form`);
+  const { points } = await graded({ 'in/ada/answer1.txt': form }, `grade 7 in ${sheet}`);
+  expect(points).toEqual({ ada: [0] });
+});
+
 test.each([
   ['p1, p2', true],
   ['p2,p1', true],

@@ -109,7 +109,8 @@ function lineOf(
 ): Line {
   const filled = entries.filter((it) => it.written !== '');
   if (filled.length === 0) {
-    const hasRemark = entries.some((it) => !isPrintedQuestion(it.comment.trim(), question));
+    const printed = renameProcesses(question.text, { first });
+    const hasRemark = entries.some((it) => !isPrintedQuestion(it.comment.trim(), printed));
     return { entry: entries[0], named: mayBeElsewhere() || hasRemark ? undefined : [] };
   }
   const [named, ...others] = filled.map((it) => choicesIn(it.written, question, first));
@@ -119,7 +120,7 @@ function lineOf(
 }
 
 /** True if a comment is the form's own question, in its current or an earlier wording. */
-function isPrintedQuestion(comment: string, { text }: Question): boolean {
+function isPrintedQuestion(comment: string, text: string): boolean {
   const earlier = text
     .replace(/^Who (does \S+ hear) from/, 'Whom $1')
     .replace('restarts from', 'goes on from');
