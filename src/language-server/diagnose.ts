@@ -98,7 +98,7 @@ export function toLspDiagnostic(
 /** Returns the format that the header declares, falling back to the file extension. */
 export function formatOf(document: TextDocument): EditedFormat {
   const start = document.getText({ start: START, end: { line: MAX_HEADER_LINES, character: 0 } });
-  const [, named] = /^(?:\s*#.*\n)*\s*sameview\/(\w+)/.exec(start) ?? [];
+  const [, named] = /^(?:\s*#.*[\r\n])*\s*sameview\/(\w+)/.exec(start) ?? [];
   const [extension] = /[^.]*$/.exec(document.uri)!;
   return FORMATS.find((it) => it === named) ?? FORMATS.find((it) => it === extension) ?? 'chain';
 }

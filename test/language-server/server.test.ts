@@ -136,6 +136,7 @@ test.each([
   ['answer.proof', `${PROOF}    q proposes 1\n`, 'proof.unknown-name'],
   ['answer.proof', `${PROOF}    p proposes 1\n`, 'link.no-witness'],
   ['answer.txt', WINDOWS.replace('f=1', 'f=0'), 'window.too-small'],
+  ['answer.txt', `# A comment\r\n${PROOF}    q proposes 1\n`, 'proof.unknown-name'],
   ['answer.windows', `${WINDOWS}p0`, 'format.syntax'],
   ['answer.run', 'p0: a!\np1: a? b?\n', 'run.received-unsent'],
 ])('the file %s with the text %j gets the diagnostic code %s', async (name, text, code) => {
