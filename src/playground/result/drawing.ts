@@ -5,6 +5,9 @@ type Words = readonly string[];
 /** Draws only the first executions of a long chain, so that they stay legible. */
 const BEGINNING = ['--count', '24'] as const;
 
+/** Both names of the failure model whose proofs are not chains, and so cannot be cut short. */
+const BYZANTINE = /^(?:--failures=)?(?:byzantine|lying)$/;
+
 /**
  * The commands that draw a command line's subject at most `width` pixels wide, or undefined if it
  * has no diagram. `reproduceCommand` reproduces its counterexample.
@@ -34,7 +37,7 @@ function plainDrawing(
     case 'generate':
       return [
         ...before,
-        [name, ...rest, ...(rest.includes('lying') ? [] : BEGINNING)],
+        [name, ...rest, ...(rest.some((it) => BYZANTINE.test(it)) ? [] : BEGINNING)],
         ['draw', '-'],
       ];
     case 'recover':

@@ -19,6 +19,7 @@ test.each([
   'check -n 3 -f 1 a.proof',
   'check a.proof -n 3 -f 1 --reporter=json',
   'check -n 3 -f 1',
+  'generate -n 3 -f 1 --failures byzantine',
 ])('the playground can draw and explore the chain of "%s"', async (line) => {
   expect(await outputOf(drawCommands(commandsOf(line), undefined, 800))).toMatch(/^<svg/);
   expect(await outputOf(exploreCommands(commandsOf(line)))).toMatch(/^<!doctype html/i);
