@@ -152,7 +152,7 @@ describe('a command', () => {
     });
   });
 
-  test('is not a request if its client and sequence fields have the wrong types', async () => {
+  test('may repeat if its client and sequence fields cannot identify a request', async () => {
     const command = { client: null, sequence: 'first' };
     expect(await told(command, command)).toMatchObject({ kind: 'accepted' });
   });
