@@ -163,7 +163,7 @@ test('a chain from all-1 to all-0 proves the bound only if it names a validity c
   expect(verdictIn({ ...model, problem: { validity: 'weak' } })).toMatchObject({ claim: 'bound' });
 });
 
-test('changing a problem after creating the checker does not change what the verdict claims', () => {
+test('changing a problem after creating the checker does not change the verdict', () => {
   const problem = { validity: 'weak' as const, uniform: true, deadline: [1] };
   const model = { n: 3, f: 1, rounds: 2, problem };
   const original = structuredClone(model);

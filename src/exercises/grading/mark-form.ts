@@ -48,7 +48,8 @@ export function markForm(text: string, part: FormTask, reading: Reading): Markin
   const wrong = lines.filter(({ question, named }) => !named || !isCorrectAnswer(question, named));
   const tally = { unit: 'lines', right: lines.length - wrong.length, of: lines.length } as const;
   if (wrongCode) {
-    const message = `the form has the code ${quote(wrongCode.written)}, but this worksheet has ${code}`;
+    const written = quote(wrongCode.written);
+    const message = `the form has the code ${written}, but this worksheet has ${code}`;
     return { ...simpleMarking('open', 'submission.other-sheet', message), tally };
   }
   return {

@@ -236,7 +236,7 @@ slowTest(
 slowTest(
   'a proof is discarded if even one rare transition differs when the code runs directly',
   () => {
-    // Only p4 can hear p0 and p2 alone in round 1, and only if two others crash without reaching it.
+    // Only p4 can hear p0 and p2 alone in round 1, and only if two crashing processes miss it.
     const rare = (wrong: number): Algorithm<{ p: number; least: number }, number> => ({
       name: 'rare',
       rounds: (_n, f) => f + 1,

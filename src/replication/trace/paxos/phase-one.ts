@@ -176,7 +176,8 @@ function checkReport(
 function belowPromiseFault(context: PromiseContext, range: SlotSet): TraceFault | undefined {
   const before = context.server.promised.over(range);
   if (before === undefined || !context.ballot.isBelow(before.ballot)) return undefined;
-  const how = `promises ballot ${context.ballot.name}, but it promised ballot ${before.ballot.name}`;
+  const how =
+    `promises ballot ${context.ballot.name}, ` + `but it promised ballot ${before.ballot.name}`;
   return context.server.contradicts(before.line, 'trace.promise-not-higher', 'ballot', how);
 }
 

@@ -73,7 +73,8 @@ function termOrGapFault(
   term: RaftTerm,
 ): TraceFault | undefined {
   if (term.isBelow(entryTerm)) {
-    const message = `${name} stores an entry of term ${entryTerm.name}, but is only in term ${term.name}`;
+    const message =
+      `${name} stores an entry of term ${entryTerm.name}, ` + `but is only in term ${term.name}`;
     return fault('trace.term-decreased', ['currentTerm'], message);
   }
   if (index <= log.index + 1) return undefined;
