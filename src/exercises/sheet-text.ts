@@ -21,7 +21,7 @@ export interface SheetStyle {
   /** True to print the solutions, and false for the students' copy. */
   readonly isSolved: boolean;
   readonly paper: 'a4' | 'letter';
-  /** The seed, with the salt if there is one, is enough to print the solution. */
+  /** Omits the seed, which (with the salt, if there is one) is enough to print the solution. */
   readonly hidesSeed?: boolean | undefined;
   readonly naming?: Naming | undefined;
   readonly course?: string | undefined;

@@ -2,7 +2,7 @@ import { Random } from '../random.js';
 
 /**
  * An application's messages and checkpoint timers, independent of any policy. One message is sent
- * per time unit.
+ * per time unit on average.
  */
 export interface Workload {
   readonly processes: number;

@@ -181,7 +181,7 @@ fs.writeFileSync(${marker}, '');`;
 test.each([
   ['throws', 'decisions.every((it) => it.toString())', 'null algorithm.property'],
   ['hangs', '{ while (decisions.includes(undefined)); return true; }', 'null algorithm.time'],
-])('an instructor’s property that %s costs the student no points', async (_, body, mark) => {
+])('if the instructor’s own check %s, the student loses no points', async (_, body, mark) => {
   const tests = [{ ...SMALL, timeout: 2, properties: ['mine'] }];
   const { marks } = await grade({
     'hw.json': assignment({ rules: 'rules.mjs', tests }),

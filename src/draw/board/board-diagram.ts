@@ -22,6 +22,9 @@ import type { BoardLayout } from './board-layout.js';
 /**
  * Converts a board, which is an execution that the reader can edit by tapping, to an ordinary
  * diagram. A lost message still passes through its bead, the square button on its arrow.
+ *
+ * `board.run` is the diagram of an algorithm's run, if the board has an algorithm. An arrow's
+ * `reach` is the fraction of its way at which the bead sits, and the `cut` marks the current round.
  */
 export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
   const { run, handles = [], round: now } = board;
@@ -40,7 +43,11 @@ export function boardDiagram(board: Board, layout: BoardLayout): Diagram {
   return { ...diagram, arrows, cut };
 }
 
-/** The diagram of a board without an algorithm, built from its comparison of two executions. */
+/**
+ * The diagram of a board without an algorithm, which shows the second of two compared executions.
+ * `board.marks` selects what is coloured: nothing, who notices the last edit (`step`), or who has
+ * learnt the only input 0 (`zero`). `step` also highlights the witnesses, or just the `viewer`.
+ */
 function comparedDiagram(board: Board, layout: BoardLayout): Diagram {
   const { comparison, viewer } = board;
   const { second, witnesses } = comparison;
@@ -54,6 +61,7 @@ function comparedDiagram(board: Board, layout: BoardLayout): Diagram {
     (row, p): Row => ({
       ...row,
       value: String(second.execution.inputs[p]),
+      // A process that notices a difference before round 1 has another input.
       changed: row.notices === 'before',
       emphasis:
         board.marks === 'step' && witnesses.includes(p) && (viewer ?? p) === p ? 'lit' : 'plain',
@@ -95,6 +103,8 @@ export function boardLegend(board: Board, diagram: Diagram): readonly LegendEntr
   const { arrows, marks, violation } = diagram;
   const faded = !violation && arrows.some((it) => it.emphasis === 'muted') ? 'not sent yet' : '';
   const crashes = marks.filter(({ kind }) => kind === 'crash').length;
+  // These words replace the defaults, and '' hides an entry. `unchanged` and `outside` both label
+  // faded arrows, which on a board without a violation are the messages of later rounds.
   const signs = legendOf([run ? { ...diagram, marks: run.marks } : diagram], {
     input: '',
     message: violation || arrows.some(({ fate }) => fate === 'lost') ? '' : 'message',

@@ -34,7 +34,7 @@ export interface Picture {
   readonly notes: readonly string[];
   /** Whether the title is shown above the diagrams. Otherwise it only names the file or slide. */
   readonly showsTitle?: boolean | undefined;
-  /** Whether to set the cells as a proof: in even rows, which name the processes only once. */
+  /** Whether to lay out the cells as a chain, in rows of equal length that name processes once. */
   readonly isChain?: boolean | undefined;
   /** For part of a chain: one briefly captioned picture per link, for slides. */
   readonly links?: (() => readonly Picture[]) | undefined;

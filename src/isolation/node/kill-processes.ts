@@ -25,8 +25,8 @@ export function killGroup(leader: number): void {
 }
 
 /**
- * Kills every other process whose environment has this value of `MARKER_VARIABLE`, including those
- * that left the process group. This relies on /proc, so it only works on Linux.
+ * Kills every other process whose environment contains `mark`, the unique value of
+ * `MARKER_VARIABLE`, even if it left the process group. This needs /proc, which only Linux has.
  */
 export function killMarked(mark: string): void {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {

@@ -6,6 +6,14 @@ import { type ChainHeading, fullName, heading } from './heading.js';
  * Names for the executions of a generated chain. α^i is the failure-free execution in which the
  * first i inputs are 1, and turn i is the part of the chain from α^i to α^(i+1). A name is computed
  * from the path to the execution's link in the chain's tree of lemmas (`derivation.ts`).
+ *
+ * Each level of a path is a node of that tree and the `index` of the part that the path takes. It
+ * is −1 before the first part, and `next` is one more. With crashes, the levels are:
+ *
+ * 0. the chain, whose parts are the turns;
+ * 1. a turn, with three phases: a lemma that silences p_i (α), a single link that flips its input,
+ *    and the reversed lemma, which restores its messages (β);
+ * 2. the first or the last phase. The path to the flip has no such level.
  */
 
 /** How a chain names its executions. */
@@ -50,8 +58,9 @@ export const LEMMA_NAMES: ChainNaming = namedBy((path, link) =>
 );
 
 /**
- * Like `PATH_NAMES` without the lemmas in between: `α^0 · lose p1→p0 in round 2`. It is for turns
- * that flip the input in the middle one of three parts, at every depth.
+ * Like `PATH_NAMES` without the lemmas in between: `α^0 · lose p1→p0 in round 2`. Under message
+ * loss, the path to the flip takes part 1 at every depth. So the first level at which a path takes
+ * another part tells whether its link comes before the flip (α) or after it (β).
  */
 export const CHANGE_NAMES: ChainNaming = namedBy((path, link) => {
   const i = path[0]!.index;

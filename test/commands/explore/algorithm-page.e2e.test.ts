@@ -29,7 +29,7 @@ test('the page for an external program includes every round of its counterexampl
   expect(recording?.trace.map(({ steps }) => steps.length)).toEqual([3, 3]);
 });
 
-test('--run chooses the execution that is recorded', async () => {
+test('the page for an --exec program replays the execution that --run names', async () => {
   const { subject, stderr } = await explore('--exec', program(2), '--run', '011 p0@1');
   expect([subject.recording?.decisions, stderr]).toEqual([['–', '1', '1'], '']);
 });

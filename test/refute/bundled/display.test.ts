@@ -55,7 +55,7 @@ test('EIG’s displayed state numbers the processes from 1 if the report does', 
   expect(shownFor(bundled.get('eig')!, 1)).toEqual(['{own: 0}', '{own: 0, p2: 1}']);
 });
 
-test('a forged message is shown as a set only if it is a bit mask', () => {
+test('FloodSet shows the forged bit mask 3 as {0, 1}, and the forged number 0.5 unchanged', () => {
   const forged = parseByzantineExecution('011 p0*1:p1=0.5,p2=3');
   if (forged.kind !== 'parsed') throw new Error(forged.kind);
   const { sent } = replayed(floodset, forged.execution, { f: 1, failures: 'byzantine' });

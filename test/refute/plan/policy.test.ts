@@ -284,7 +284,7 @@ describe('with Byzantine failures', () => {
       'whole replaced replaced-skipping mixed-skipping edited',
       ['exception'],
     ],
-  ])('refute’s strategy for reaching "proven": %s', (_, script, stages, kinds) => {
+  ])('the verdict is "proven": %s', (_, script, stages, kinds) => {
     const { line, verdict } = planned(script, BYZANTINE);
     expect(line).toBe(`watched chain random ${stages} plain-runs summary: proven`);
     expect(verdict).toMatchObject({ assumptions: kinds.map((kind) => ({ kind })) });

@@ -36,7 +36,7 @@ test('without "accepted" fields, a proposal is still checked against logged vote
   expect(await outcome(log, MAPPED)).toBe('7 trace.propose-not-highest');
 });
 
-test('in sameview’s own log format, a promise without "accepted" reports no votes', async () => {
+test('in sameview’s format, a promise without "accepted" claims to have no votes', async () => {
   const { servers } = MAPPED;
   expect(await outcome(paxos(CHANGE), { servers })).toBe('5 trace.promise-hides-accepted');
 });

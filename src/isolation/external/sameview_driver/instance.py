@@ -66,25 +66,31 @@ class OwnConstants(Constants):
     """Gives an instance's classes and constants the numbers of the original's with the same name.
 
     So a message refers to them by name, as a pickle does, and its receiver gets its own.
+    `shared` numbers the original's objects, and `original` and `own` list each import's objects
+    by name.
     """
 
     def __init__(self, shared: Constants, original: Names, own: Names) -> None:
         super().__init__()
         self.shared = shared
         self.numbers = dict(shared.numbers)
-        self.own: dict[int, object] = {}
+        self.by_number: dict[int, object] = {}
+        """This instance's version of each shared constant that has one."""
         self.contents: list[tuple[object, object]] = []
+        """The mutable constants, each with its initial content."""
         namespaces = {id(vars(it)) for it in original.modules}
         for name, value in own.objects.items():
-            other = original.objects.get(name, value)
-            is_constant = id(other) in shared.numbers or id(other) in namespaces
-            is_alike = type(other).__qualname__ == type(value).__qualname__
-            if other is not value and is_constant and is_alike and type(value) not in IMMUTABLE:
-                self.pair(value, shared.add(other)[1])
+            twin = original.objects.get(name, value)
+            is_constant = id(twin) in shared.numbers or id(twin) in namespaces
+            is_alike = type(twin).__qualname__ == type(value).__qualname__
+            if twin is not value and is_constant and is_alike and type(value) not in IMMUTABLE:
+                # The tree of a constant is a tag followed by its number.
+                self.pair(value, shared.add(twin)[1])
 
     def pair(self, value: object, number: int) -> None:
+        """Makes `value` this instance's version of the shared constant `number`."""
         self.numbers.setdefault(id(value), number)
-        self.own.setdefault(number, value)
+        self.by_number.setdefault(number, value)
         is_code = callable(value) or isinstance(value, (enum.Enum, types.ModuleType))
         if not is_code and (hasattr(value, "__dict__") or isinstance(value, deque)):
             with contextlib.suppress(Uncopyable, RecursionError):
@@ -97,18 +103,22 @@ class OwnConstants(Constants):
                 self.numbers.pop(id(value), None)
 
     def add(self, value: object) -> Tree:
+        """Encodes one of this instance's constants as its twin in the original."""
         if id(value) in self.numbers:
             return self.shared.add(self.shared.at(self.numbers[id(value)]))
-        # A combination of flags has no name.
+        # Combined flags, such as A | B, have no name, so the original's class builds their twin.
         if isinstance(value, enum.Enum) and id(type(value)) in self.numbers:
-            return self.shared.add(self.shared.at(self.numbers[id(type(value))])(value.value))
+            original_class = self.shared.at(self.numbers[id(type(value))])
+            return self.shared.add(original_class(value.value))
         return self.shared.add(value)
 
     def add_tuple_class(self, kind: Any) -> Tree:
         return self.add(kind) if id(kind) in self.numbers else self.shared.add_tuple_class(kind)
 
     def at(self, number: int) -> Any:
-        value = self.own.get(number, self.shared.at(number))
-        if number in self.own or not isinstance(value, enum.Enum):
+        """The inverse of `add`, which rebuilds combined flags with this instance's class."""
+        value = self.by_number.get(number, self.shared.at(number))
+        if number in self.by_number or not isinstance(value, enum.Enum):
             return value
-        return self.at(self.shared.add(type(value))[1])(value.value)
+        own_class = self.at(self.shared.add(type(value))[1])
+        return own_class(value.value)

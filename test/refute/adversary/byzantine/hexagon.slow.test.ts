@@ -162,7 +162,7 @@ test.each([
   ['algorithm.decision', { decide: () => 7 }],
   ['algorithm.inbox-changed', { receive: (it: number[], _: number, m: []) => m.splice(0) && it }],
 ])(
-  'an error in a process copy of the n ≤ 3f proof is reported as %s in a real execution',
+  'the error %s during the hexagon argument is reported with an execution of only n processes',
   (code, change) => {
     const algorithm = { ...following(1, 3), ...change } as Algorithm;
     expect(refute(algorithm, { n: 3, f: 1, failures })).toMatchObject({
