@@ -16,7 +16,7 @@ beforeEach(() => {
   };
 });
 
-test('explore alone writes the lesson and names the file, even if no browser starts', async () => {
+test('explore without arguments writes the lesson’s file, even if no browser starts', async () => {
   const path = resolve('sameview.html');
   const result = await sameview('explore', {
     stdoutIsTerminal: true,

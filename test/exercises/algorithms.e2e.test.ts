@@ -291,7 +291,7 @@ test("the instructor's properties replace a submission's, also in the Reproduce 
   expect((await sameview([...run, '--rules', join(folder, 'rules.mjs')])).exit).toBe(1);
 });
 
-test('with --rules, a submission’s own message parser cannot filter out a forgery', async () => {
+test('run --rules ignores a submission’s messageText, which could alter a forgery', async () => {
   const write = writerIn(root);
   const file = write('narrow.mjs', module('messageText: { write: String, read: () => 1 }'));
   const rules = write('rules.mjs', 'export const properties = {};');

@@ -12,7 +12,7 @@ import type { AgreementProblem } from '../../kernel/model/model.js';
  * (abort) only if an input is 0, a process fails or a message is lost. `weak`: like `unanimous`,
  * but only in failure-free executions, which is enough for a chain. `sender`, for broadcast: if p0
  * is correct, every correct process decides p0's input. With Byzantine failures, only the inputs of
- * correct processes count, and the default is `unanimous` instead of `proposed`.
+ * correct processes count, and an algorithm's default is `unanimous` instead of `proposed`.
  */
 export type Validity = AgreementProblem['validity'];
 

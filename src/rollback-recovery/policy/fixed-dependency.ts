@@ -3,8 +3,8 @@ import type { Host, Policy } from './policy.js';
 /**
  * Fixed dependency after send (Wang 1997). Each message carries its sender's checkpoint dependency
  * vector. A process that has sent a message since its last checkpoint takes another checkpoint
- * before it receives a new dependency. This makes every zigzag path trackable, so no checkpoint is
- * useless.
+ * before it receives a new dependency. This makes zigzag paths trackable, so no checkpoint is
+ * useless. Paths from initial checkpoints are not tracked, since those are never useless.
  */
 export function fixedDependency(host: Host): Policy {
   const depends = Array.from({ length: host.processes }, () => new Uint32Array(host.processes));

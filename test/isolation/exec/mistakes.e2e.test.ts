@@ -51,7 +51,10 @@ test('CRLF, blank lines, a byte order mark and debugging output are allowed', as
   expect(exit).toBe(0);
 });
 
-test.each(['random', 'no-clear'])('a program with the bug %s gets no verdict', async (mistake) => {
+test.each([
+  ['uses random numbers', 'random'],
+  ['keeps its state after a reset', 'no-clear'],
+])('a program that %s gets no verdict', async (_, mistake) => {
   const { exit, output } = await refuteProgram(floodset(mistake));
   expect(output).toContain('algorithm.side-effect: the program gave two answers');
   expect(exit).toBe(2);

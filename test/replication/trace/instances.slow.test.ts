@@ -44,7 +44,7 @@ test.each([
   ['ballot-reused', `a prepare 1 slots=[?]; ${RESTART}; a prepare 1 slots=[2]`],
   ['ballot-reused', `a prepare 1 slots=[?]; ${RESTART}; ${PROMISED}; a propose 1 2 x`],
   ['ballot-reused', `c promise 1 slots=[?]; ${RESTART}; ${PROMISED}; a propose 1 2 x`],
-])('%s is reported only if the conflicting events share a slot: %s', async (code, log) => {
+])('%s is reported for "%s" if ? is slot 2, but not if it is slot 1', async (code, log) => {
   const inSlot = (slot: string) =>
     outcome(paxos(log.replace('?', slot)), { servers: ['a', 'b', 'c'] });
   expect(await inSlot('1')).toBe('accepted');

@@ -74,7 +74,7 @@ test.each([
   ['a lost acceptance', `${REPORTED}; a accept 2 1 x`, 'accepted'],
   ['a report that is ignored', `${REPORTED}; a accept 2 1 y`, '3 trace.propose-not-highest'],
   ['a repeated promise', 'a promise 1 accepted=[1:1:x]; a accept 1 1 x; a promise 1', 'accepted'],
-])('with "order":"received", only real violations are rejected: %s', async (_, log, expected) => {
+])('with "order":"received", %s (%s) has the result: %s', async (_, log, expected) => {
   expect(await outcome(paxos(log), RECEIVED)).toBe(expected);
 });
 

@@ -233,8 +233,8 @@ function without(set: number, x: number): number {
 /**
  * Adds a round: every state of `before` with more than the minimum number of processes continues in
  * every possible way. The constructor lists the larger states. `run` then links each to the results
- * of forgetting one process, which also discovers the minimal states. Throughout, t is a state of
- * `before`, and u is a new state.
+ * of forgetting one process, which also discovers the minimal states. These links are edges between
+ * states, not links of a chain. Throughout, t is a state of `before`, and u is a new state.
  */
 class NextLevel {
   /** The larger successors of state t are numbered consecutively from `#firstSuccessor[t]`. */
@@ -276,7 +276,7 @@ class NextLevel {
     this.#counts = states.isRenamed ? new Float64Array(this.#largerCount) : undefined;
     this.#addLargerStates();
     this.#start = new Int32Array(this.#largerCount + 1);
-    // Only the last level stores minimal states, so the earlier ones have no links to them.
+    // Only larger states are continued, so minimal ones are needed only in the last level.
     const minTargetSize = isLast ? states.minSize : states.minSize + 1;
     for (let u = 0; u < this.#largerCount; u++)
       this.#start[u + 1] =
@@ -334,6 +334,7 @@ class NextLevel {
     const t = this.#parents[u]!;
     const codes = states.codes(before.sizes[t]!);
     const forgetting = this.#forgetting;
+    // To avoid allocations, `without` and `run` leave further results in their objects' fields.
     const changed = codes.without(this.#codes[u]!, x, (size) => states.codes(size));
     const { forgotten } = codes;
     forgetting.run(before, t, forgotten);
@@ -363,7 +364,11 @@ class NextLevel {
     }
   }
 
-  /** How the other positions of u are permuted when position x is forgotten. */
+  /**
+   * How the other positions of u are permuted when position x is forgotten. `members` are their
+   * positions in u's parent. `imageAt` takes one to the new parent, using the `#forgetting` that
+   * `#link` has just run, and then applies `renaming`. `images` has one row per renaming.
+   */
   #renamingOf(u: number, x: number, size: number, renaming: number): number {
     const { states, before } = this;
     const { survivors } = states.codes(before.sizes[this.#parents[u]!]!).decode(this.#codes[u]!);

@@ -5,18 +5,19 @@ import type { TraceSummary } from '../verifier.js';
 import type { TraceChecker } from './checker.js';
 
 /**
- * Handles promises without `accepted` in a mapped log. If no promise has that field, the log does
- * not show what promises report. If one has it, the others report nothing, and that may be found
- * out only later. The first promise that omits a vote is therefore held back until then.
+ * Handles promises without `accepted` in a log that is read through a field mapping. The missing
+ * field can mean that the log never records it, or that the server reported no votes. It means the
+ * latter as soon as any promise has the field, which may be much later. So if a promise leaves out
+ * a vote, that violation is saved, and is reported only when a promise with the field appears.
  *
  * Safety does not depend on the reports, because proposals are checked against the logged votes.
  */
 export class UnknownReports {
-  #isKnown = false;
+  #logShowsAccepted = false;
   #hasPromises = false;
   /** The records of the promises that may still be waiting to be checked. */
   readonly #records = new WeakMap<TraceEvent, Logged<TraceEvent>['record']>();
-  #held: { readonly halt: Halt; readonly summary: TraceSummary } | undefined;
+  #savedViolation: { readonly halt: Halt; readonly summary: TraceSummary } | undefined;
 
   constructor(readonly checker: TraceChecker) {}
 
@@ -27,31 +28,34 @@ export class UnknownReports {
 
   push(event: TraceEvent, line: number): TraceFault | undefined {
     const { checker } = this;
-    const record = this.#isKnown ? undefined : this.#records.get(event);
+    const record = this.#logShowsAccepted ? undefined : this.#records.get(event);
     if (record === undefined) return checker.push(event, line);
-    if (this.#held === undefined) {
+    if (this.#savedViolation === undefined) {
       const fault = checker.push(event, line);
       if (fault === undefined || !REPORT_RULES.includes(fault.code)) return fault;
-      this.#held = { halt: { event, record, fault }, summary: checker.summary };
+      this.#savedViolation = { halt: { event, record, fault }, summary: checker.summary };
     }
+    // Accept the promise for now, without the rules about the votes that it leaves out.
     return checker.push(event, line, { ignoreOmissions: true });
   }
 
   /** Covers the events before the first violation, even if later ones have been checked. */
   get summary(): TraceSummary {
-    return (this.#isKnown ? this.#held : undefined)?.summary ?? this.checker.summary;
+    return (
+      (this.#logShowsAccepted ? this.#savedViolation : undefined)?.summary ?? this.checker.summary
+    );
   }
 
   get unchecked(): readonly string[] {
-    return this.#hasPromises && !this.#isKnown ? [UNCHECKED] : [];
+    return this.#hasPromises && !this.#logShowsAccepted ? [UNCHECKED] : [];
   }
 
   #observe({ event, record }: Logged<TraceEvent>): Halt | undefined {
-    if (event.event !== 'promise' || this.#isKnown) return undefined;
+    if (event.event !== 'promise' || this.#logShowsAccepted) return undefined;
     this.#hasPromises = true;
-    this.#isKnown = event.accepted !== undefined;
+    this.#logShowsAccepted = event.accepted !== undefined;
     this.#records.set(event, record);
-    return this.#isKnown ? this.#held?.halt : undefined;
+    return this.#logShowsAccepted ? this.#savedViolation?.halt : undefined;
   }
 }
 
