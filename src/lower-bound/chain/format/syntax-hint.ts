@@ -156,7 +156,7 @@ const MISTAKES: readonly KnownMistake[] = [
     write: '$1$2,$3',
   },
   {
-    pattern: failurePattern`,\s+(p\d+)(?!${FAILS})`,
+    pattern: failurePattern`,\s+(p\d+)(?!\d)(?!${FAILS})`,
     say: ([, p]) => `unexpected space between the comma and ${p}`,
     write: ',$1',
   },

@@ -46,6 +46,7 @@ const SLIPS: readonly (readonly [line: string, column: number, message: string])
   ],
   ['~p1 000 p0@1-p1-p2', 16, 'separate the processes in -p1-p2 with commas: -p1,p2'],
   ['~p1 000 p0@1-p1,  p12', 17, 'unexpected space between the comma and p12'],
+  ['~p1 000 p0@1, p10@1', 13, 'expected a space and a crash, as in "p0@1-p3", found ", p10@1"'],
   ['~p1 0 0 0', 7, 'the inputs "0 0 0" must be written without separators'],
   ['~p1  0, 0, 0', 7, 'the inputs "0, 0, 0" must be written without separators'],
   ['~p1 0 00', 7, 'expected a crash, as in "p0@1-p3", found "00"'],
