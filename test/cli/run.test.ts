@@ -25,7 +25,7 @@ test('prints its version, the Node version and the source commit', async () => {
   const { version } = JSON.parse(
     readFileSync(new URL('../../package.json', import.meta.url), 'utf8'),
   );
-  const origin = 'built from (commit [0-9a-f]{10,}(, with changes)?|sources without git)';
+  const origin = 'built from (commit [0-9a-f]{10,}(, with changes)?|source without git)';
   const text = new RegExp(`^sameview ${version}\\nNode ${process.versions.node}\\n${origin}\\n$`);
   for (const line of ['--version', '-v', 'version'])
     expect(await sameview(line)).toEqual({

@@ -56,7 +56,8 @@ const WAYS = [
 async function algorithmAt(reference: string | undefined) {
   if (reference === undefined) return adapted({ ...floodset }, {});
   const options = { ...DEFAULT_OPTIONS, size: SIZE, isSearch: true };
-  const loaded = await loadWith(reference, folder, new Map(), options);
+  // Windows cannot remove a folder in which a program is still running.
+  const loaded = await loadWith(reference, ROOT, new Map(), options);
   return loaded.kind === 'loaded'
     ? adapted(loaded.algorithm, {})
     : expect.fail(JSON.stringify(loaded));
