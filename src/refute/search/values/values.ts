@@ -104,7 +104,7 @@ export class Values {
       return this.numberOfAnswer(answer, repeated);
     }
     if (number === other) return number;
-    // The results differ. A function or symbol that each call creates anew is the likely reason.
+    // The results differ. Most likely, each call creates a new function or symbol.
     const last = typeof this.#items.at(-1);
     throw new Opaque(last === 'function' || last === 'symbol' ? `a ${last}` : 'something random');
   }
