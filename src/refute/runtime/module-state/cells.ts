@@ -1,6 +1,6 @@
 import { types } from 'node:util';
 import type { Inspector } from '../inspector.js';
-import { fieldKeys, isIndex, isIndexed, isLongArray } from './field-keys.js';
+import { isIndex, isIndexed, isLongArray, keyLister } from './field-keys.js';
 
 /**
  * One place outside the processes' states that an algorithm could write to: a variable, or the
@@ -35,7 +35,7 @@ export function cellsOf(object: object, name: string, inspector: Inspector): rea
   const access = collectionAccess(object);
   const content = access ? [comparedCell(object, name, access)] : [];
   if (!isIndexed(object) && Object.isFrozen(object)) return content;
-  return [...content, fieldsCell(object, name, () => fieldKeys(object, inspector))];
+  return [...content, fieldsCell(object, name, keyLister(object, inspector))];
 }
 
 /** A cell whose quick comparison is also its complete comparison. */

@@ -7,12 +7,16 @@ const MAX_SHORT_LENGTH = 100;
 const MAX_LISTED_LENGTH = 1000;
 
 /**
- * The own keys of an object to watch and follow. For a long array or a typed array, these are only
- * the named properties, as in `table.count`, because the elements are compared separately.
+ * Returns a function that lists the own keys of an object to watch and follow. For a long array or
+ * a typed array, these are only the named properties, as in `table.count`, because the elements are
+ * compared separately. The choice is made once, so resizing an array does not change it.
  */
-export function fieldKeys(object: object, inspector: Inspector): readonly PropertyKey[] {
-  if (!isIndexed(object) || (Array.isArray(object) && !isLongArray(object)))
-    return Reflect.ownKeys(object);
+export function keyLister(object: object, inspector: Inspector): () => readonly PropertyKey[] {
+  const skipsElements = ArrayBuffer.isView(object) || isLongArray(object);
+  return () => (skipsElements ? namedKeys(object, inspector) : Reflect.ownKeys(object));
+}
+
+function namedKeys(object: object, inspector: Inspector): readonly PropertyKey[] {
   const keys =
     lengthOf(object) > MAX_LISTED_LENGTH
       ? [...inspector.namedKeys(object), ...Object.getOwnPropertySymbols(object)]

@@ -14,7 +14,7 @@ import {
   memberName,
   type StateCell,
 } from './cells.js';
-import { fieldKeys } from './field-keys.js';
+import { keyLister } from './field-keys.js';
 import { freeVariablesOf } from './free-variables.js';
 import { isHarmlessNodeScript, isNative, isStandard, whyOpaque } from './inspectable.js';
 import { constantsSetBy } from './set-by-init.js';
@@ -166,7 +166,7 @@ export class ModuleSnapshot {
   #visitFields(inspector: Inspector, object: object, name: string, isAlgorithm: boolean): void {
     const prototype: object | null = Object.getPrototypeOf(object);
     this.#enqueue(prototype, name);
-    for (const key of fieldKeys(object, inspector)) {
+    for (const key of keyLister(object, inspector)()) {
       if (SKIPPED_KEYS.includes(key)) continue;
       const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
       // Checks and properties only observe the processes, so they may keep their own state.

@@ -251,3 +251,15 @@ test.each([
 ])('the free variables of %s are found, and the assigned ones are marked', (source, expected) => {
   expect(Object.fromEntries(freeVariablesOf(source).variables)).toEqual(expected);
 });
+
+test('a correct algorithm that empties a long array outside its state is proven', () => {
+  const pool = new Array(200).fill(0);
+  const algorithm: Algorithm<number, number> = {
+    ...floodset,
+    decide(seen) {
+      pool.length = 0;
+      return floodset.decide(seen);
+    },
+  };
+  expect(refute(algorithm, exhaustive(2, 0)).kind).toBe('proven');
+});
