@@ -17,6 +17,13 @@ const NO_TERMS: readonly MessageTerm[] = [];
 /** In place of a message that its language cannot build. */
 const UNBUILDABLE = Symbol('unbuildable');
 
+/** The sources of a record that consists of `base` and the entry that `donor` has at `index`. */
+interface RecordSources {
+  readonly base: MessageTerm;
+  readonly donor: MessageTerm;
+  readonly index: number;
+}
+
 /**
  * A message, or a part of one, as a tree that looks the same in every language. An invented message
  * is only built when it is needed, because most of them are duplicates or cannot be signed.
@@ -26,6 +33,8 @@ export class MessageTerm {
   #signatures: readonly MessageTerm[] | undefined;
   #message: unknown;
   #build: (() => unknown) | undefined;
+  /** Set if this term was made by `withEntryOf`. */
+  #sources: RecordSources | undefined;
 
   constructor(
     readonly structure: MessageStructure,
@@ -99,6 +108,7 @@ export class MessageTerm {
    * @param dropped the index of a key that a record loses
    */
   withParts(parts: readonly MessageTerm[], dropped?: number): MessageTerm {
+    if (this.#sources) return withPartsInSources(this.#sources, parts, dropped);
     const keys = this.keys.filter((_, i) => i !== dropped);
     return this.#derived({ keys, parts }, parts, (builder, template, values) =>
       builder.rebuilt(template, values, dropped),
@@ -109,9 +119,11 @@ export class MessageTerm {
   withEntryOf(other: MessageTerm, index: number): MessageTerm {
     const keys = [...this.keys, other.keys[index]!];
     const parts = [...this.parts, other.parts[index]!];
-    return this.#derived({ keys, parts }, [other], (builder, template, [donor]) =>
+    const record = this.#derived({ keys, parts }, [other], (builder, template, [donor]) =>
       builder.extended(template, donor, index),
     );
+    record.#sources = { base: this, donor: other, index };
+    return record;
   }
 
   #derived(
@@ -133,6 +145,21 @@ export class MessageTerm {
     const { structure } = this;
     return structure.builder && MessageTerm.of(structure, structure.builder.literal(value));
   }
+}
+
+/**
+ * An added entry is the last part of its term, but it may be anywhere in the built message: for
+ * example, JavaScript lists integer keys first. A builder matches parts to keys by position, so the
+ * new parts go into the two source records instead, and the entry is added again.
+ */
+function withPartsInSources(
+  { base, donor, index }: RecordSources,
+  parts: readonly MessageTerm[],
+  dropped: number | undefined,
+): MessageTerm {
+  if (dropped === base.parts.length) return base.withParts(parts);
+  const changedDonor = donor.withParts(donor.parts.with(index, parts.at(-1)!));
+  return base.withParts(parts.slice(0, -1), dropped).withEntryOf(changedDonor, index);
 }
 
 function keyOf(top: MessageTerm['top']): string {
