@@ -71,9 +71,17 @@ posixTest.for([
   ['Sets', '-n 5'],
   ['Lenient', '-n 3 --signatures --validity sender'],
   ['Keyed', '-n 3 --validity sender'],
-  ...['Mixing', 'MixingAttributes', 'MixingConstants', 'KeepingConstants', 'AddingEntries'].map(
-    (name) => [name, '-n 4 --property termination'],
-  ),
+  ...[
+    'Mixing',
+    'MixingAttributes',
+    'MixingSlots',
+    'MixingConstants',
+    'KeepingConstants',
+    'MixingSimilarConstants',
+    'AddingEntries',
+    'AddingAttributes',
+    'AddingListAttributes',
+  ].map((name) => [name, '-n 4 --property termination']),
 ])(
   'the Python class %s is refuted with the options %s, and the printed command reproduces it',
   ([name, more], context) => {

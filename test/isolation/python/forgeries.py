@@ -1,6 +1,7 @@
 """Algorithms whose messages a Byzantine process must take apart, or whose signatures it needs."""
 
 from dataclasses import dataclass
+from types import SimpleNamespace
 from typing import NamedTuple
 
 
@@ -171,6 +172,39 @@ class MixingAttributes(Mixing):
         return message.tag != message["value"]
 
 
+class Slotted(dict):
+    __slots__ = ("tag",)
+
+
+class MixingSlots(MixingAttributes):
+    def send(self, round, to):
+        message = Slotted(value=self.value)
+        message.tag = self.value
+        return message
+
+
+class AddingAttributes(Mixing):
+    """Never decides after a message that is marked for two receivers."""
+
+    def send(self, round, to):
+        message = self.pack()
+        setattr(message, f"for_{to}", True)
+        return message
+
+    def pack(self):
+        message = Tagged(1)
+        message["round"] = 1
+        return message
+
+    def is_mixed(self, message):
+        return sum(name.startswith("for_") for name in vars(message)) > 1
+
+
+class AddingListAttributes(AddingAttributes):
+    def pack(self):
+        return Pair(1)
+
+
 VOTES = [Vote(0, 0), Vote(1, 1)]
 
 
@@ -190,6 +224,21 @@ class KeepingConstants(Mixing):
 
     def is_mixed(self, message):
         return message[0] is VOTES[1] and message[1] == 0
+
+
+OFFER = SimpleNamespace(offer=0, round=1)
+
+
+class MixingSimilarConstants(Mixing):
+    """A mixture of replies has the same values as the constant offer, but other fields."""
+
+    def send(self, round, to):
+        if to == 0:
+            return OFFER
+        return SimpleNamespace(reply=self.value, round=self.value)
+
+    def is_mixed(self, message):
+        return message == SimpleNamespace(reply=0, round=1)
 
 
 class AddingEntries(Mixing):

@@ -35,8 +35,8 @@ def top_of(value: Any) -> Container | None:
         return None
     attributes = attributes_of_container(value)
     if attributes:
-        items = dict(value) if isinstance(value, dict) else list(value)
-        return Container("record", name, [*attributes, "items"], [*attributes.values(), items])
+        parts = [*attributes.values(), content_of(value)]
+        return Container("record", name, [*attributes, "items"], parts)
     if isinstance(value, dict) and not has_plain_keys(value):
         return Container("list", name or "dict", [], list(value.items()))
     if isinstance(value, dict):
@@ -52,6 +52,12 @@ def top_of(value: Any) -> Container | None:
     return Container("record", name, list(fields), list(fields.values())) if fields else None
 
 
+def content_key(template: object, part_numbers: list[int]) -> tuple[object, ...]:
+    """Equal for containers that have the same class, the same keys and these parts."""
+    container = top_of(template)
+    return (type(template), container and tuple(container.keys), *part_numbers)
+
+
 def rebuilt(template: Any, parts: list[Any], dropped: int | None) -> object:
     """A value like `template` with other parts. A record loses the key with index `dropped`."""
     kind = type(template)
@@ -59,8 +65,7 @@ def rebuilt(template: Any, parts: list[Any], dropped: int | None) -> object:
     if attributes:
         container = container_like(template, parts[-1] if dropped != len(attributes) else [])
         names = [it for i, it in enumerate(attributes) if i != dropped]
-        vars(container).update(zip(names, parts))
-        return container
+        return with_attributes(container, zip(names, parts))
     if isinstance(template, dict):
         keys = [it for i, it in enumerate(template) if i != dropped]
         return container_like(template, zip(keys, parts) if has_plain_keys(template) else parts)
@@ -74,18 +79,30 @@ def rebuilt(template: Any, parts: list[Any], dropped: int | None) -> object:
 
 def extended(template: Any, donor: Any, index: int) -> object:
     """A record like `template` that also has the entry of `donor` at `index`."""
-    if isinstance(template, dict):
-        return container_like(template, [*template.items(), list(donor.items())[index]])
-    return instance_with(
-        type(template),
-        [*fields_of(template).items(), list(fields_of(donor).items())[index]],
-    )
+    if not isinstance(template, COLLECTIONS):
+        field = list(fields_of(donor).items())[index]
+        return instance_with(type(template), [*fields_of(template).items(), field])
+    content = content_of(template)
+    attributes = list(attributes_of_container(template).items())
+    donor_attributes = list(attributes_of_container(donor).items())
+    if index < len(donor_attributes):
+        attributes.append(donor_attributes[index])
+    elif donor_attributes:
+        raise TypeError("a container cannot have the items of another one as a single entry")
+    else:
+        content.update([list(donor.items())[index]])
+    return with_attributes(container_like(template, content), attributes)
 
 
 def instance_with(kind: type, fields: Iterable[tuple[str, object]]) -> object:
     """A Byzantine process need not call the constructor."""
     value = kind() if kind is types.SimpleNamespace else object.__new__(kind)
-    for name, part in fields:
+    return with_attributes(value, fields)
+
+
+def with_attributes(value: object, attributes: Iterable[tuple[str, object]]) -> object:
+    """Sets the attributes of a new object, even if its class is frozen or has slots."""
+    for name, part in attributes:
         object.__setattr__(value, name, part)
     return value
 
@@ -101,14 +118,23 @@ def container_like(template: Any, items: Any) -> Any:
     return container_of(kind, content, template.maxlen if isinstance(template, deque) else setting)
 
 
+def content_of(container: Any) -> Any:
+    """A container's items in a new dict or list."""
+    return dict(container) if isinstance(container, dict) else list(container)
+
+
 def attributes_of_container(value: object) -> dict[str, object]:
     """The attributes that an instance of a container's subclass has besides its items."""
-    return getattr(value, "__dict__", {}) if isinstance(value, COLLECTIONS) else {}
+    is_subclass = isinstance(value, COLLECTIONS) and type(value) not in COLLECTIONS
+    return attributes_of(value) if is_subclass else {}
 
 
 def fields_of(value: object) -> dict[str, object]:
-    if not (is_plain_class(type(value)) or type(value) is types.SimpleNamespace):
-        return {}
+    is_record = is_plain_class(type(value)) or type(value) is types.SimpleNamespace
+    return attributes_of(value) if is_record else {}
+
+
+def attributes_of(value: object) -> dict[str, object]:
     return {**getattr(value, "__dict__", {}), **slots_of(value)}
 
 

@@ -56,7 +56,7 @@ class Steps:
         self._decisions = Decisions()
         self._text: MessageText | None = None
         self._opened_constants: dict[tuple[object, ...], int] = {}
-        """The numbers of the module-level containers that `open_message` saw, by type and parts."""
+        """The numbers of the module-level containers that `open_message` saw, by `content_key`."""
         self._reach = Reach(self._shared.modules)
         """The libraries and built-ins that the code uses and that cannot be watched."""
         others = [
@@ -238,7 +238,7 @@ class Steps:
                     self._number(self._freeze(it, is_message=True)) for it in container.parts
                 ]
                 if id(value) in self._constants.numbers:
-                    self._opened_constants.setdefault((type(value), *numbers), number)
+                    self._opened_constants.setdefault(parts.content_key(value, numbers), number)
                 return {**container._asdict(), "parts": numbers}
         leaf = {"kind": "leaf", "identity": str(number), "text": self._repr(value)}
         if type(value) is str:
@@ -250,7 +250,7 @@ class Steps:
         """A container like the template with other parts, or None if there can be none."""
         value = self._copy(template)
         # Code may recognise a module's own object by its identity, which a copy would lose.
-        constant = self._opened_constants.get((type(value), *numbers))
+        constant = self._opened_constants.get(parts.content_key(value, numbers))
         if constant is not None and dropped is None:
             return constant
         return self._forged(lambda: parts.rebuilt(value, list(map(self._copy, numbers)), dropped))
