@@ -131,7 +131,8 @@ export interface DraftedEvent {
 
 /**
  * Converts one host's log entries to run events. Each entry receives, checkpoints, sends and
- * crashes, in that order.
+ * crashes, in that order. An entry that crashes takes no checkpoint, because the crash may have
+ * interrupted it.
  */
 export function eventsOfRun(
   entries: readonly Entry[],

@@ -53,6 +53,19 @@ export function recoveryNotes(hosts: Hosts, { isCrash }: EventKinds): readonly s
     : [`${list(recovered.map(([host]) => host))} logged events after a crash: assuming recovery`];
 }
 
+/** Notes on the crash events that also match as checkpoints. */
+export function interruptedCheckpointNotes(
+  hosts: Hosts,
+  { isCheckpoint, isCrash }: EventKinds,
+): readonly string[] {
+  return [...hosts].flatMap(([host, entries]) => {
+    const { text } = withRepeatedClocks(entries).at(-1)!;
+    return isCrash?.(text) && isCheckpoint(text)
+      ? `${host} crashed at ${quote(text.trim())}: assuming that this checkpoint was not saved`
+      : [];
+  });
+}
+
 /** Notes on the events that the clocks show to be missing. */
 export function missingNotes(hosts: Hosts, { fromOutside }: LogMessages): readonly string[] {
   const missing = [...missingOf(hosts)].map(([host, events]) => `${events} from ${host}`);

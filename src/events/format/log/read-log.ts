@@ -27,6 +27,7 @@ import {
 import {
   checkpointNotes,
   ignoredNotes,
+  interruptedCheckpointNotes,
   layoutNotes,
   missingNotes,
   recoveryNotes,
@@ -123,6 +124,7 @@ function runOf(entries: Entries, text: LogText, layout: Layout, options: LogOpti
   const notes = [
     ...layoutNotes(entries.hosts, layout),
     ...checkpointNotes(checkpoints, found, options),
+    ...interruptedCheckpointNotes(hosts, kinds),
     ...recoveryNotes(hosts, kinds),
     ...missingNotes(entries.hosts, found),
     ...ignoredNotes(entries.ignored, text),

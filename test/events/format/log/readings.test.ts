@@ -167,6 +167,11 @@ const LOGS: readonly (readonly [what: string, log: string, options?: LogOptions]
   ['a checkpoint that sends comes before its message', 'checkpoint\na {"a":1}\nx\nb {"b":1,"a":1}'],
   ['a crash comes after its message', 'crash\na {"a":1}\nx\nb {"b":1,"a":1}', { crash: /crash/ }],
   [
+    'a crash that mentions a checkpoint saves nothing, and a note says so',
+    'x\na {"a":1}\ncrash during checkpoint\na {"a":2}',
+    { crash: /crash/ },
+  ],
+  [
     'a crash that events follow is over',
     'crash\na {"a":1}\nup\na {"a":2}\ncrash\nb {"b":1}',
     { crash: /crash/ },
