@@ -36,12 +36,13 @@ export interface Answer {
 export type Content = string | Pieces;
 
 /**
- * Streamed text. A byte chunk is written before the next chunk but one is produced. `done` reports
- * progress in the task's unit, and defaults to the number of chunks.
+ * Streamed text, either all in strings or all in bytes, because only strings are batched. A byte
+ * chunk is written before the next chunk but one is produced. `done` reports progress in the task's
+ * unit, and defaults to the number of chunks.
  */
 export interface Pieces {
   readonly task: TaskDescription;
-  readonly pieces: Iterable<string | Uint8Array>;
+  readonly pieces: Iterable<string> | Iterable<Uint8Array>;
   readonly done?: () => number;
 }
 
