@@ -109,7 +109,7 @@ export const CODES = {
   'log.clock-gap': "a host's clock skips a value or goes backwards",
   'log.unknown-event': 'a vector clock refers to an event that is not in the log',
   'recovery.domino':
-    'cascading rollbacks force a process back to its initial state (the domino effect)',
+    'rollbacks pass a useless checkpoint and undo all work of a process (the domino effect)',
   'recovery.orphan': "a cut contains a message's receive event but not its send event",
   'recovery.zigzag': 'no consistent cut contains these checkpoints',
   'spans.empty': 'an OpenTelemetry or Jaeger export has no spans',
@@ -209,9 +209,7 @@ export const CODES = {
   'trace.commit-old-term': 'an entry from an earlier term is committed by counting replicas',
   'trace.commit-without-quorum': 'an entry is committed before a majority has stored it',
   'trace.snapshot-older': 'a server installs a snapshot that is older than its state',
-  'bound.not-provable':
-    'the bound does not hold in this model: rounds > min(f, n−2), or for k-set agreement rounds' +
-    ' > ⌊min(f, n−k−1)/k⌋',
+  'bound.not-provable': 'the bound does not hold in this model, so it has no proof',
   // The Byzantine proof for n ≤ 3f connects copies of the processes, called doubles. A window is a
   // set of doubles that act as the correct processes of one execution.
   'double.range': "a double's process is out of range, or its input is not 0 or 1",
@@ -299,7 +297,7 @@ export const CODES = {
   'algorithm.unsigned': 'signatures were requested, but no message contains one',
   'algorithm.decision': 'the algorithm decides an invalid value',
   'algorithm.not-deterministic': 'a process makes different decisions from the same view',
-  'algorithm.side-effect': 'a Python class or a program depends on more than its view',
+  'algorithm.side-effect': "a process's behaviour depends on more than its view",
   'algorithm.protocol': 'a program does not follow the line protocol of --exec',
   'algorithm.refuted': 'the algorithm violates a property in some execution',
   'algorithm.not-reached': 'no execution satisfies one of the algorithm\'s "sometimes" checks',
