@@ -47,6 +47,7 @@ export function* failureAfter(
   const fails = (future: Execution) => {
     if (!simulator.allows(joined(future))) return false;
     const trial = simulator.run(joined(future));
+    // A forgery that the adversary cannot sign is an invalid execution, not the algorithm's fault.
     if (trial.kind === 'faulty') return trial.fault.code !== 'execution.signature';
     return counterexample(trial, problem) !== undefined;
   };
@@ -96,10 +97,15 @@ function* searchMerged(
   if ((yield* searchAllMerged(searches, DEFAULT_LIMITS)).kind !== 'passed')
     throw new LimitReached();
   const { passed, edits } = searches;
+  // A repertoire says which kinds of message are forged, and `menus` lists them for each round. All
+  // menus of a search share its repertoire, and the last search that passed had the widest one.
   const widest = passed!.menus[0]!.space.repertoire;
   const { forge } = adversaryOf(simulator.model).forging!;
+  // If the search only managed each process's own messages, it covers less than was requested.
   if (widest.sources === 'own' && forge !== 'own' && simulator.model.f > 0)
     throw new LimitReached();
+  // Unless malformed messages were requested, a list that is too long or a message that makes the
+  // algorithm throw counts as ill-formed, and is left out.
   const kinds = EDIT_KINDS.filter((kind) => kind !== 'longer' || forge === 'malformed');
   const batches = kinds.map((kind) => ({ kind, from: 0, to: Number.POSITIVE_INFINITY }));
   const edited = edits && { edits: edits.byRound(batches), skipsExceptions: forge !== 'malformed' };
@@ -108,6 +114,7 @@ function* searchMerged(
     maxStates,
     repertoire: { ...widest, ...edited },
   });
+  // The continuation does not visit all executions, so it takes over the messages that they send.
   for (const menus of passed!.menus) options.space.copySent(menus.space, menus.round);
   return yield* continued(options);
 }

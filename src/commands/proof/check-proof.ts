@@ -48,7 +48,7 @@ export function proofModel(
     const hint = 'pass -n and -f, for example -n 7 -f 5';
     throw new CommandError({ code: 'proof.no-model', at: undefined, message, hint }, source);
   }
-  // The declared rounds apply only to the declared n and f.
+  // Giving n or f replaces the whole declared model, so the rounds then get their default.
   const isAsWritten = processes === undefined && faulty === undefined;
   const own = isAsWritten ? written?.rounds : undefined;
   return modelOf({ processes: n, faulty: f, rounds: rounds ?? own });

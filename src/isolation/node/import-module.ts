@@ -54,7 +54,10 @@ function importWithoutTypes(file: string | undefined): Exports | undefined {
   return runModules([{ file: file!, code, imports: {} }], [run as ModuleFactory], () => undefined);
 }
 
-/** Whether Node rejected the module before running it. */
+/**
+ * Whether Node may have rejected the module's format. If the module itself threw such an error, the
+ * next loader runs it again and reports the error.
+ */
 function isModuleFormatError(error: unknown): boolean {
   // With loader hooks, errors are reconstructed from another thread, so they are not native.
   if (!(types.isNativeError(error) || error instanceof Error)) return false;

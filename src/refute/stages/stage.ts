@@ -3,8 +3,12 @@
  * runs once, tries one method, and never decides what to try next.
  *
  * Results are confirmed by plain runs, in which each process has its own instance of the program
- * and states are never copied (`../runtime/instances.ts`). The terms for forged messages (whole,
- * edited, damaged) are defined in `../search/forgeries/repertoire.ts`.
+ * and states are never copied (`../runtime/instances.ts`).
+ *
+ * A Byzantine process forges messages from those that correct processes send. Such a message is
+ * whole if it is unchanged, edited if it is changed in one place, and damaged if it has a defect
+ * such as a wrong type. A search's repertoire says which of these it tries, and a menu lists them
+ * for one round (`../search/forgeries/repertoire.ts`).
  */
 
 import type { SentMessage } from '../../lower-bound/failures/delivery.js';
@@ -51,8 +55,9 @@ export type Stage =
 
 /**
  * What a search contributes to a proof. A `required` search must pass. An `optional` one widens the
- * scope if it passes, and is ignored if it reaches its limit. An `attack` can only refute. The
- * proof is conditional unless the `edits` that pass cover every edited message.
+ * scope if it passes, and is ignored if it reaches its limit. An `attack` can only refute. An
+ * `edits` search tries one batch of edited messages, and the proof is conditional unless all
+ * batches pass.
  */
 export type SearchRole = 'required' | 'optional' | 'edits' | 'attack';
 
@@ -99,7 +104,7 @@ export interface MergedStage {
   readonly leftOut?: ThrownFault | undefined;
 }
 
-/** The repertoire of a search. Damage and edits refer to the whole messages of an earlier one. */
+/** The repertoire of a search. It damages or edits the messages that an earlier search has seen. */
 export interface StageForgeries extends Omit<Repertoire, 'damaged' | 'edits'> {
   readonly isDamaged?: boolean;
   readonly batch?: EditBatch;
@@ -174,8 +179,9 @@ export interface StageFindings {
   readonly forgeries?: ForgeryScope;
   readonly menus?: { readonly exceedOwn: boolean; readonly leastGrowth: number };
   readonly edits?: EditCounts;
-  /** `merged`: a well-formed message that could not be built, and a simple form of a finding */
+  /** `merged`: a well-formed message that could not be built */
   readonly unbuildable?: string;
+  /** `merged`: a violation that needs an overlong list, in words that a conditional proof quotes */
   readonly example?: string;
   /** `plain-runs` */
   readonly plainRuns?: PlainRuns | undefined;
@@ -209,8 +215,11 @@ export interface LoadedAlgorithm {
 export interface AlgorithmSummary {
   readonly problem: NamedProblem;
   readonly effects: SideEffects;
+  /** A result of `decide` that did not count as a decision. */
   readonly uncounted: UncountedAnswer | undefined;
+  /** Whether the adversary also sends the algorithm's `byzantineMessages`. */
   readonly addsMessages: boolean;
+  /** The algorithm's custom properties that the request did not select. */
   readonly unchecked?: readonly string[];
 }
 
