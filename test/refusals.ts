@@ -52,10 +52,11 @@ export function testMessages(
   title: string,
   rows: Iterable<readonly [what: string, words: () => Promise<string | undefined>]>,
 ): void {
-  slowTest(`the messages have not changed (${title})`, async () => {
+  const snapshot = `words/${title.replaceAll(' ', '-')}.txt`;
+  slowTest(`the diagnostics and notes match their snapshot, ${snapshot}`, async () => {
     let text = '';
     for (const [what, words] of rows) text += `${what}:\n  ${await words()}\n`;
-    await expect(text).toMatchFileSnapshot(`words/${title.replaceAll(' ', '-')}.txt`);
+    await expect(text).toMatchFileSnapshot(snapshot);
   });
 }
 

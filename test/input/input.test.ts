@@ -13,10 +13,10 @@ async function formatOf(text: string): Promise<string | undefined> {
 
 test.each([
   ['the first line', 'sameview/proof 1\n', 'proof 1:1'],
-  ['the first line behind comments', '# mine\n\n  # too\n  sameview/run 1', 'run 4:3'],
+  ['the first line after comments', '# mine\n\n  # too\n  sameview/run 1', 'run 4:3'],
   ['the field "format"', '{"format":"sameview/shard"}', 'shard 1:11 #/format'],
   [
-    'the field "format" behind others',
+    'the field "format" after other fields',
     '{"a":{"b":[1]},\n"c":"d", "format" : "sameview/run"',
     'run 2:21 #/format',
   ],
@@ -28,26 +28,31 @@ test.each([
   ['a vector clock at its beginning', 'host {"host":1}\n', 'log 1:1, it seems'],
   ['a vector clock in JSON', '{"event":"a",\n"clock":{"host":1}}\n', 'log 1:1, it seems'],
   ['a vector clock under another name', '{"vector_clock":{"host":1}}\n', 'log 1:1, it seems'],
-  ['a vector clock that counts on', '{"vectorClock":{"host":12}}\n', 'log 1:1, it seems'],
+  ['a vector clock with a two-digit count', '{"vectorClock":{"host":12}}\n', 'log 1:1, it seems'],
   ['a list of spans in JSON', '{"resourceSpans":[]}\n', 'spans 1:1, it seems'],
   ['a span in JSON', '{"data":[\n{"spanID" : "1"}]}\n', 'spans 1:1, it seems'],
-  ['a process in the middle of a line', 'my p0: a!\n', undefined],
-  ['a process with a name in the middle of a line', 'see p1 below: a\n', undefined],
   ['a name without a number, and an event', 'top0: a!\n', 'run 1:1, it seems'],
-  ['a word that only ends like a process', 'top0: a\n', undefined],
-  ['a word that only begins like a process', 'p0a: a\n', undefined],
-  ['a process and a time', 'p0 at 12:30\n', undefined],
-  ['a format in the middle of a line', 'see sameview/run 1\n', undefined],
-  ['an unknown name', 'sameview/novel 1\n', undefined],
-  ['a name that every object has', 'sameview/constructor 1\n', undefined],
-  ['a field "format" further in', '{"a":{"format":"sameview/run"}}', undefined],
-  ['a field "format" in a string', '{"a":"\\"format\\":\\"sameview/run\\""}', undefined],
-  ['a field "format" of a second object', '{}{"format":"sameview/run"}', undefined],
-  ['a value that is not the format', '{"format":1,"b":"sameview/run"}', undefined],
-  ['other text', 'buy milk\n', undefined],
-  ['nothing', '', undefined],
-])('the format is detected, or left unknown, from %s', async (_, text, format) => {
+])('the format is detected from %s', async (_, text, format) => {
   expect(await formatOf(text)).toBe(format);
+});
+
+test.each([
+  ['a process in the middle of a line', 'my p0: a!\n'],
+  ['a process with a name in the middle of a line', 'see p1 below: a\n'],
+  ['a word that only ends like a process', 'top0: a\n'],
+  ['a word that only begins like a process', 'p0a: a\n'],
+  ['a process and a time', 'p0 at 12:30\n'],
+  ['a format in the middle of a line', 'see sameview/run 1\n'],
+  ['an unknown name', 'sameview/novel 1\n'],
+  ['a name that every object has', 'sameview/constructor 1\n'],
+  ['a field "format" in a nested object', '{"a":{"format":"sameview/run"}}'],
+  ['a field "format" in a string', '{"a":"\\"format\\":\\"sameview/run\\""}'],
+  ['a field "format" of a second object', '{}{"format":"sameview/run"}'],
+  ['a value that is not the format', '{"format":1,"b":"sameview/run"}'],
+  ['other text', 'buy milk\n'],
+  ['an empty file', ''],
+])('no format is detected from %s', async (_, text) => {
+  expect(await formatOf(text)).toBeUndefined();
 });
 
 test('format detection reads only the first 64 kB', async () => {

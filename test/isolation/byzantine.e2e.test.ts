@@ -58,7 +58,7 @@ posixTest.for([
   ['Dicts', '{sender: 0–4, value: 0 or 1}'],
   ['Asserting', 'For example, receive for p'],
 ])(
-  'the Python class %s is proven with Byzantine failures, and the verdict says "%s"',
+  'the Python class %s is proven, and the verdict describes the forgeries with "%s"',
   ([name, words], context) => {
     const output = forgeries(name!, context);
     expect(output).toMatch(/^proven: /);

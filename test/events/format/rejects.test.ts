@@ -259,7 +259,7 @@ const [separator, parser] = [/^===(?: (?<trace>\w+))?$/, /^(?:(?<host>\w+) )?(?<
 const WITH_OPTIONS: readonly RejectionCase<readonly [log: string, options: LogOptions]>[] = [
   ['no execution is chosen', [TWO, { separator }], 'log.execution', '1:1'],
   [
-    'something stands before the first execution',
+    'the selected execution does not exist, and the log has text before its first separator',
     [`a\n${TWO}`, { separator, execution: '4' }],
     'log.execution',
     '1:1',
@@ -276,7 +276,9 @@ const WITH_OPTIONS: readonly RejectionCase<readonly [log: string, options: LogOp
   ],
 ];
 
-testRejections('with options', WITH_OPTIONS, ([log, options]) => reading(options)(log));
+testRejections('a log that is read with explicit options', WITH_OPTIONS, ([log, options]) =>
+  reading(options)(log),
+);
 
 test('every run.* and log.* error code has a test case', () => {
   const codes = [...AS_TEXT, ...AS_JSON, ...LOGGED, ...WITH_OPTIONS].map(([, , code]) => code);

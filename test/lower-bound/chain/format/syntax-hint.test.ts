@@ -131,7 +131,7 @@ test('a comment may be in any encoding, but the rest of a line may not', async (
 
 /** Ways in which people write an execution that the notation does not know. */
 const HABITS: Readonly<Record<string, (text: string) => string>> = {
-  'processes without p': (text) => text.replaceAll('p', ''),
+  'process numbers without their p': (text) => text.replaceAll('p', ''),
   'capital letters': (text) => text.toUpperCase(),
   'an index': (text) => text.replace(/p(\d)/g, 'p_$1'),
   'a comma before each crash': (text) => text.replaceAll(' ', ', '),
@@ -164,10 +164,13 @@ describe('the correction hint for an execution with a syntax error', () => {
     return { n, f: n, rounds: 3, failures: 'general-omission' } as const;
   });
   for (const [habit, write] of Object.entries(HABITS))
-    law([models.chain(anExecution)])(`is right or absent if written with ${habit}`, (meant) => {
-      const right = formatExecution(meant);
-      expect([undefined, `write "${right}"`]).toContain(hintFor(write(right)));
-    });
+    law([models.chain(anExecution)])(
+      `never suggests a wrong execution if the user writes ${habit}`,
+      (meant) => {
+        const right = formatExecution(meant);
+        expect([undefined, `write "${right}"`]).toContain(hintFor(write(right)));
+      },
+    );
 
   test.each([
     ['~1 000 0@1-2', '000 p0@1-p2'],
