@@ -58,12 +58,13 @@ export function interruptedCheckpointNotes(
   hosts: Hosts,
   { isCheckpoint, isCrash }: EventKinds,
 ): readonly string[] {
-  return [...hosts].flatMap(([host, entries]) => {
+  const crashed = [...hosts].flatMap(([host, entries]) => {
     const { text } = withRepeatedClocks(entries).at(-1)!;
-    return isCrash?.(text) && isCheckpoint(text)
-      ? `${host} crashed at ${quote(text.trim())}: assuming that this checkpoint was not saved`
-      : [];
+    return isCrash?.(text) && isCheckpoint(text) ? [host] : [];
   });
+  return crashed.length === 0
+    ? []
+    : [`${listFirst(crashed)} crashed during a checkpoint: assuming that it was not saved`];
 }
 
 /** Notes on the events that the clocks show to be missing. */

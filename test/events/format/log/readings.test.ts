@@ -172,6 +172,11 @@ const LOGS: readonly (readonly [what: string, log: string, options?: LogOptions]
     { crash: /crash/ },
   ],
   [
+    'several crashes that mention a checkpoint share one note',
+    [...'abcde'].map((host) => event('crash during checkpoint', host, `{"${host}":1}`)).join(''),
+    { crash: /crash/ },
+  ],
+  [
     'a crash that events follow is over',
     'crash\na {"a":1}\nup\na {"a":2}\ncrash\nb {"b":1}',
     { crash: /crash/ },
