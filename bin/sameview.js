@@ -1,21 +1,19 @@
 #!/usr/bin/env node
-// This file is CommonJS because Node 20 can cache the bytecode of a script, but not of ES modules.
-const { existsSync } = require('node:fs');
-const { join } = require('node:path');
-const { runScript } = require('./run-script.js');
+import { existsSync } from 'node:fs';
+import module from 'node:module';
+import { fileURLToPath } from 'node:url';
 
-const root = join(__dirname, '..');
-const command = process.argv[2];
+const main = new URL('../dist/cli/main.js', import.meta.url);
 
-if (!existsSync(join(root, 'dist', 'cli', 'program.js'))) {
-  console.error(`sameview: this copy has not been built: ${root}
+if (existsSync(main)) {
+  // Node 22.8 and later can cache compiled code, and keep a separate cache for each release.
+  module.enableCompileCache?.();
+  await import(main.href);
+} else {
+  const root = fileURLToPath(new URL('..', import.meta.url));
+  console.error(`sameview: this copy has not been built, or its build is out of date: ${root}
   hint: in a clone of the repository, run "npm ci"
   hint: if your package manager skipped the build, run "npm ci" and "npm pack" in a clone, and
     install the .tgz file instead`);
   process.exitCode = 2;
-} else if (['generate', 'check', 'refute'].includes(command)) {
-  // The build saves the bytecode of this script after running it.
-  exports.script = runScript(join(root, 'dist', 'cli', `${command}.cjs`)).script;
-} else {
-  import('../dist/cli/program.js');
 }

@@ -21,6 +21,7 @@ test('every module is in one layer', () => {
 
 test('a module imports only from lower layers', () => {
   const wrong = imports.filter((it) => !isAllowed(it));
+  expect(imports.length).toBeGreaterThan(sources.size);
   expect(wrong.map(({ file, target }) => `${file} imports ${target}`)).toEqual([]);
 });
 

@@ -23,6 +23,7 @@ const FORBIDDEN = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)|[<>:"\\|?*]|[. ]$/i;
 
 test('every file name and path is valid on Windows', () => {
   const names = paths.map((path) => path.replace(/.*\//, ''));
+  expect(paths).toContain('src/kernel/index.ts');
   expect(names.filter((name) => FORBIDDEN.test(name))).toEqual([]);
   expect(paths.filter((path) => path.length > 150)).toEqual([]);
 });

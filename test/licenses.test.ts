@@ -11,7 +11,6 @@ test('the package includes the license of every bundled dependency', () => {
   // esbuild names the file above its code.
   const held = [...code.join('\n').matchAll(/^\/\/ node_modules\/((?:@[^/]+\/)?[^/]+)/gm)];
   expect(held.length).toBeGreaterThan(0);
-  const inScripts = ['@commander-js/extra-typings', 'chalk', 'commander'];
   const inTypeStripper = [
     'sucrase',
     'lines-and-columns',
@@ -20,7 +19,7 @@ test('the package includes the license of every bundled dependency', () => {
       (name) => `@jridgewell/${name}`,
     ),
   ];
-  const names = new Set([...held.map(([, name]) => name), ...inScripts, ...inTypeStripper]);
+  const names = new Set([...held.map(([, name]) => name), ...inTypeStripper]);
   expect(titlesIn('licenses.txt')).toEqual([...names].sort());
   expect(titlesIn('licenses-of-pages.txt')).toContain('@codemirror/view');
 });

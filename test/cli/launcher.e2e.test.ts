@@ -1,26 +1,30 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import module from 'node:module';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { emptyFolder, ROOT } from '../folder.js';
+import { emptyFolder, ROOT, writerIn } from '../folder.js';
 
-const folder = emptyFolder();
-const [SCRIPT, CACHE] = [
-  join(folder, 'dist/cli/check.cjs'),
-  join(folder, 'dist/cli/check.cjs.cache'),
-];
+const [folder, temporary] = [emptyFolder(), emptyFolder()];
+const HAS_COMPILE_CACHE = 'enableCompileCache' in module;
+
+const filesIn = (path: string) =>
+  readdirSync(path, { recursive: true, withFileTypes: true })
+    .filter((it) => it.isFile())
+    .map((it) => join(it.parentPath, it.name));
 
 beforeEach(() => {
-  for (const path of ['bin', 'package.json', 'dist/cli', 'dist/build.json'])
+  for (const path of ['bin', 'package.json', 'dist/cli', 'dist/shared', 'dist/build.json'])
     cpSync(join(ROOT, path), join(folder, path), { recursive: true });
   // The copies keep their modes, and the project may be read-only.
   for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
     chmodSync(join(folder, path), 0o755);
 });
 
-function check() {
+function check(cacheParent: string = temporary) {
   const words = [join(folder, 'bin/sameview.js'), 'check', '-n', '3', '-f', '1'];
-  return spawnSync(process.execPath, words, { encoding: 'utf8' });
+  const env = { TMPDIR: cacheParent, TEMP: cacheParent };
+  return spawnSync(process.execPath, words, { encoding: 'utf8', env });
 }
 
 const ACCEPTED = {
@@ -29,32 +33,38 @@ const ACCEPTED = {
   stderr: '',
 };
 
-test('the launcher passes the cached bytecode to V8', () => {
-  const code = `process.argv = ['node', 'sameview', 'check', '--help'];
-    console.error(require('./bin/sameview.js').script.cachedDataRejected !== undefined)`;
-  const { stderr } = spawnSync(process.execPath, ['-e', code], { cwd: folder, encoding: 'utf8' });
-  expect(stderr).toBe('true\n');
+const NOT_BUILT = {
+  status: 2,
+  stderr: expect.stringMatching(/^sameview: this copy has not been built.*\n.*"npm ci"/),
+};
+
+test('the launcher uses Node’s compile cache if there is one', () => {
+  expect(check()).toMatchObject(ACCEPTED);
+  expect(existsSync(join(temporary, 'node-compile-cache'))).toBe(HAS_COMPILE_CACHE);
 });
 
-test.each<[string, () => void]>([
-  ['missing', () => rmSync(CACHE)],
-  ['empty', () => writeFileSync(CACHE, '')],
-  ['damaged', () => writeFileSync(CACHE, readFileSync(CACHE).fill(0xff, 1000, 200_000))],
-  ['for another command', () => cpSync(join(folder, 'dist/cli/generate.cjs.cache'), CACHE)],
-])('a bytecode cache that is %s does not change the result', (_, spoil) => {
-  spoil();
+test('a damaged compile cache does not change the result', () => {
+  check();
+  for (const file of filesIn(temporary)) writerIn('/')(file, 'x'.repeat(10_000));
   expect(check()).toMatchObject(ACCEPTED);
 });
 
-test('a stale cache is ignored, even if the script has kept its length', () => {
-  writeFileSync(SCRIPT, readFileSync(SCRIPT, 'utf8').replaceAll('"accepted"', '"ACCEPTED"'));
-  expect(check().stdout).toMatch(/^ACCEPTED: a valid chain of 15 links/);
+test('a compile cache that cannot be created does not change the result', () => {
+  expect(check(join(folder, 'package.json'))).toMatchObject(ACCEPTED);
+});
+
+test('the script and bytecode that version 1.2.0 left in dist/ are ignored', () => {
+  for (const file of ['check.cjs', 'check.cjs.cache'])
+    writerIn(folder)(`dist/cli/${file}`, 'process.abort()');
+  expect(check()).toMatchObject(ACCEPTED);
 });
 
 test('if dist/ is missing, the launcher says how to build sameview', () => {
   rmSync(join(folder, 'dist'), { recursive: true });
-  expect(check()).toMatchObject({
-    status: 2,
-    stderr: expect.stringMatching(/^sameview: this copy has not been built.*\n.*"npm ci"/),
-  });
+  expect(check()).toMatchObject(NOT_BUILT);
+});
+
+test('if dist/ was built by version 1.2.0, the launcher says how to build it again', () => {
+  renameSync(join(folder, 'dist/cli/main.js'), join(folder, 'dist/cli/program.js'));
+  expect(check()).toMatchObject(NOT_BUILT);
 });

@@ -3,7 +3,6 @@ import { type BuildOptions, build } from 'esbuild';
 import { commonChunk } from './common-chunk.js';
 import { licensesIn } from './licenses.js';
 import { origin } from './origin.js';
-import { buildHelper, buildScript, cacheBytecode, HELPERS, SCRIPTED } from './scripts.js';
 
 /*
  * Writes the code of dist/, without types. Node takes about a millisecond for each file that it
@@ -39,7 +38,7 @@ const OPTIONS = {
   metafile: true,
 } satisfies BuildOptions;
 
-const PROGRAM = ['src/cli/program.ts', 'src/cli/index.ts'];
+const PROGRAM = ['src/cli/main.ts', 'src/cli/index.ts'];
 /** Most commands need most of what `check` needs: inputs, models, executions, diagnostics. */
 const COMMON = ['src/cli/run.ts', 'src/commands/check.ts'];
 const ENTRIES = Object.values(exports).flatMap(
@@ -49,16 +48,40 @@ const ENTRIES = Object.values(exports).flatMap(
 /** What package.json names in `exports`, and in `imports` for the threads of `check`. */
 const LIBRARY = [...ENTRIES.filter((it) => !PROGRAM.includes(it)), 'src/cli/check-worker.ts'];
 
+/** The process and the threads that run a user's algorithm. Each is a single file. */
+const HELPERS = [
+  'src/isolation/node/host.ts',
+  'src/isolation/node/worker.ts',
+  'src/isolation/external/relay.ts',
+];
+
+/** Commander is CommonJS, and needs `require` for Node's built-in modules. */
+const DEFINE_REQUIRE =
+  "import { createRequire as requireFrom } from 'node:module';" +
+  'const require = requireFrom(import.meta.url);';
+
 export async function buildCode(): Promise<void> {
   // The names of shared files depend on their content, so those of an older build would stay.
   rmSync('dist/shared', { recursive: true, force: true });
-  const [library, program, ...scripts] = await Promise.all([
+  const builds = await Promise.all([
     build({ ...OPTIONS, entryPoints: LIBRARY }),
-    build({ ...OPTIONS, entryPoints: PROGRAM, plugins: [commonChunk(COMMON)] }),
-    ...HELPERS.map((source) => buildHelper(source, OPTIONS.external)),
-    ...SCRIPTED.map((command) => buildScript(command, OPTIONS.external)),
+    build({
+      ...OPTIONS,
+      entryPoints: PROGRAM,
+      external: OPTIONS.external.filter((name) => !name.includes('commander')),
+      banner: { js: DEFINE_REQUIRE },
+      plugins: [commonChunk(COMMON)],
+    }),
+    build({ ...OPTIONS, entryPoints: HELPERS, splitting: false }),
+    // This file is loaded synchronously, which not every supported Node can do with an ES module.
+    build({
+      ...OPTIONS,
+      entryPoints: ['src/isolation/node/type-stripper.ts'],
+      splitting: false,
+      format: 'cjs',
+      outExtension: { '.js': '.cjs' },
+    }),
   ]);
-  writeFileSync('dist/licenses.txt', licensesIn([library.metafile, program.metafile, ...scripts]));
+  writeFileSync('dist/licenses.txt', licensesIn(builds.map(({ metafile }) => metafile)));
   writeFileSync('dist/build.json', JSON.stringify(origin()));
-  cacheBytecode();
 }

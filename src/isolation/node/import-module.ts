@@ -10,7 +10,6 @@ import type { ModuleFactory } from '../load/link.js';
 import { runModules } from '../load/link.js';
 import { type Exports, isFile, type Translations } from '../load/modules.js';
 import type { ModuleReader } from '../platform.js';
-import { nativeImport } from './native-import.js';
 import { selfContainedFile } from './self-contained.js';
 
 const require = createRequire(import.meta.url);
@@ -38,7 +37,7 @@ export async function importModule(
 async function importNatively(file: string | undefined): Promise<Exports | undefined> {
   if (file === undefined || !/\.[cm]?js$/.test(file)) return undefined;
   try {
-    return (await nativeImport(pathToFileURL(file).href)) as Exports;
+    return (await import(pathToFileURL(file).href)) as Exports;
   } catch (error) {
     if (isModuleFormatError(error)) return undefined;
     throw error;

@@ -1,3 +1,3 @@
-/* This file is built as a script of its own, which is only loaded for TypeScript. */
+/* This file is built separately, so that it is only loaded for TypeScript. */
 
 export { transform } from 'sucrase';

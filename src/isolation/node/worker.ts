@@ -17,7 +17,8 @@ for (const key of Object.keys(workerData)) Reflect.deleteProperty(workerData, ke
 const post: (message: ThreadMessage) => void = port.postMessage.bind(port);
 const changedBuiltIn = watchBuiltIns();
 
-// The build makes a script of this file, and a script cannot use top-level await.
+// With top-level await, Node would warn about this file if the user's module never finished
+// loading.
 void serve();
 
 async function serve(): Promise<void> {
