@@ -38,8 +38,9 @@ test.each([...Object.values(OMISSION_SIGNS), '%'])(
 test('the editor grammars highlight every token of each file format', async () => {
   const { stdout: chain } = await sameview('generate -n 5 -f 2 --count 200');
   const { stdout: proof } = await sameview('generate -n 5 -f 2 --format proof');
-  const { stdout: run } = await sameview('recover simulate --format run');
+  const { stdout: run } = await sameview('recover simulate --policy coordinated --format run');
   const { stdout: windows } = await sameview('generate -n 4 -f 2 --failures lying');
+  for (const text of [chain, proof, run, windows]) expect(text).toMatch(/^sameview\//m);
   expect(uncoloured('windows', windows).trim()).toBe('');
   expect(uncoloured('chain', chain).trim()).toBe('');
   expect(uncoloured('proof', proof + files('proofs', '.proof')).trim()).toBe('');

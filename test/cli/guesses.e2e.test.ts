@@ -85,12 +85,14 @@ test.each([
 });
 
 test.each([
-  'draw 011 --title x --no-legend --width 60',
-  'draw -n 3 -f 1 --animate --theme dark',
-  'refute floodset -n 3 -f 1 -r 1 -o b.svg --theme dark --json',
-  'refute floodset -n 3 -f 1 -r 1 -o b.html --title Lecture',
-])('an option that has an effect gets no "no effect" note: %s', async (line) => {
-  expect((await run(line)).stderr).not.toContain('no effect');
+  ['draw 011 --title Lecture --no-legend --width 60', 'Lecture'],
+  ['draw -n 3 -f 1 --animate --format svg --theme dark', '<svg'],
+  ['refute floodset -n 3 -f 1 -r 1 -o b.svg --theme dark --json', '"refuted"'],
+  ['refute floodset -n 3 -f 1 -r 1 -o b.html --title Lecture', 'refuted:'],
+])('an option that has an effect gets no "no effect" note: %s', async (line, output) => {
+  const { stdout, stderr } = await run(line);
+  expect(stdout).toContain(output);
+  expect(stderr).not.toContain('no effect');
 });
 
 test.each(['refute floodset -n 3 -f 1', 'run floodset 011 -f 1', 'valence floodset -n 3 -f 1'])(

@@ -185,9 +185,13 @@ test('an empty title and --no-caption leave only the diagram and its legend', as
 
 test('markup in a figure’s title is escaped in SVG, TikZ and Mermaid', async () => {
   const title = '<b>&"```\\input{x}';
-  const drawn = async (format: string) =>
-    (await sameview(['draw', '000', '--format', format, '--title', title])).stdout;
-  expect(await drawn('svg')).not.toContain('<b>');
-  expect(await drawn('tikz')).not.toContain('\\input');
-  expect(await drawn('mermaid')).not.toContain('`');
+  for (const [format, escaped, raw] of [
+    ['svg', '&#60;b&#62;', '<b>'],
+    ['tikz', '\\textbackslash{}input', '\\input'],
+    ['mermaid', '\\u0060', '`'],
+  ] as const) {
+    const { stdout } = await sameview(['draw', '000', '--format', format, '--title', title]);
+    expect(stdout).toContain(escaped);
+    expect(stdout).not.toContain(raw);
+  }
 });

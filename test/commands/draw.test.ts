@@ -118,7 +118,9 @@ describe('formats and options', () => {
 
   test('a diagram fits the width of the terminal', async () => {
     const { stdout } = await sameview('draw -n 3 -f 1 --strip 0..3', { stdoutIsTerminal: true });
-    expect(stripVTControlCharacters(stdout)).not.toMatch(/^.{81}/m);
+    const text = stripVTControlCharacters(stdout);
+    expect(text).toMatch(/α\^0 +α_1\^0\n.*α_2\^0 +β_2\^0\n/s);
+    expect(text).not.toMatch(/^.{81}/m);
   });
 });
 

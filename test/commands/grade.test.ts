@@ -182,8 +182,11 @@ test('if a student’s folder is unreadable, the grades are left for manual revi
 
 posixTest('escape sequences in folder and file names never reach the terminal', async () => {
   handIn({ '\u001b[2Jada/\u001b[31m.chain': RIGHT, 'bob/answer1.chain': RIGHT });
-  for (const options of [['--format', 'csv'], ['--format', 'json'], [], ['--reporter', 'github']])
-    expect((await sameview(['grade', SHEET, folder, ...options])).stdout).not.toContain('\u001b');
+  for (const options of [['--format', 'csv'], ['--format', 'json'], [], ['--reporter', 'github']]) {
+    const { stdout } = await sameview(['grade', SHEET, folder, ...options]);
+    expect(stdout).toContain('[2Jada');
+    expect(stdout).not.toContain('\u001b');
+  }
 });
 
 test('a file without a student’s name does not affect other students’ grades', async () => {

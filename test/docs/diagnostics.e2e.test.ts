@@ -78,6 +78,7 @@ describe.each(PAGES)('the diagnostics page %s', (page) => {
       return fixed ?? (text.includes('```diff') ? example : undefined);
     });
     const hasCode = ({ text }: Section) => Object.keys(CODES).some((it) => text.includes(`${it}:`));
+    expect(outputs.map(({ text }) => text).join('')).toMatch(/\w/);
     expect(outputs.filter(hasCode)).toEqual([]);
   });
 });

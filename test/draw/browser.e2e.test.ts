@@ -121,7 +121,7 @@ test('no text leaves the frame in the pictures of worksheets, for 3 to 8 process
       for (const picture of draw ? [draw(false), draw(true)] : []) {
         const faulty = await measured(page, layOutPicture(picture, { width: 640 }));
         expect(
-          faulty.filter((fault) => fault.includes('leaves')),
+          faulty.filter((fault) => !fault.includes('overlaps')),
           `${title}, n=${n}`,
         ).toEqual([]);
       }

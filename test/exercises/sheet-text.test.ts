@@ -55,8 +55,11 @@ test.each(['html', 'latex', 'markdown'])(
 
 test('a German worksheet and its solution contain no English', () => {
   const sheet = worksheet(chain, 1, { names: EXERCISE_NAMES, texts: de });
-  for (const isSolved of [false, true])
-    expect(markdown(sheet, { ...PAPER, isSolved }, () => '')).not.toMatch(/\b(?:the|is|of|and)\b/);
+  for (const isSolved of [false, true]) {
+    const text = markdown(sheet, { ...PAPER, isSolved }, () => '');
+    expect(text).toContain('Ausführung');
+    expect(text).not.toMatch(/\b(?:the|is|of|and)\b/);
+  }
 });
 
 slowTest('an HTML file with several worksheets includes the figure styles only once', () => {

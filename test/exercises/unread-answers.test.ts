@@ -38,7 +38,9 @@ law([anySpellings, anySpellings, anyPacking], { numRuns: 200 })(
   'a correct answer never gets 0, even in an unsupported notation',
   async (first, second, pack) => {
     const files = pack(spelled(ONE, ...first), spelled(TWO, ...second));
-    expect((await graded(files)).points['ada'], JSON.stringify(files)).not.toContain(0);
+    const points = (await graded(files)).points['ada'];
+    expect(points, JSON.stringify(files)).toHaveLength(2);
+    expect(points, JSON.stringify(files)).not.toContain(0);
   },
 );
 

@@ -37,7 +37,10 @@ test('Coq rejects a chain with a wrong witness', async (context) => {
   const proofs = dirname(formal('Checker.vo', context));
   const { stdout } = await sameview('generate -n 3 -f 1 --format coq');
   const wrong = stdout.replace('(Some 1,', '(Some 0,');
-  expect(coqc(wrong, proofs).status).not.toBe(0);
+  expect(coqc(wrong, proofs)).toMatchObject({
+    status: 1,
+    said: expect.stringContaining('Unable to unify'),
+  });
 });
 
 test.each(['--from 3', '--count 3', '--shard 1/2', '--values 3', '--failures one-per-round'])(

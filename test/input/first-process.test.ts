@@ -54,7 +54,9 @@ test.each([
 });
 
 test('the hint does not suggest p0 when processes are numbered from 1', async () => {
-  expect(await printed('check -', `${HEAD} first=1\n000 p1@1-p0`)).not.toMatch(/hint:.*p0/);
+  const text = await printed('check -', `${HEAD} first=1\n000 p1@1-p0`);
+  expect(text).toContain('expected p1 or higher');
+  expect(text).not.toMatch(/hint:.*p0/);
 });
 
 test('grade --first 1 accepts numbering from p1, and --strict rejects an en dash', async () => {

@@ -60,7 +60,7 @@ law([data], { numRuns: 2000 })('a message round-trips through its text form', (m
 });
 
 law([data], { numRuns: 500 })('message text has no characters special to Windows shells', (it) => {
-  expect(writeData(it)).not.toMatch(/["%“”„\p{C}]/u);
+  expect(writeData(it)).toMatch(/^[^"%“”„\p{C}]+$/u);
 });
 
 law([anExecution, fc.nat(1)], { numRuns: 400 })(

@@ -45,6 +45,7 @@ describe('verbs and nouns agree with their number', () => {
         spreadText(comparison, asked % (model.rounds + 1)),
         executionSummary(a),
       ];
+      expect(sentences.join(' ')).toMatch(/\b(p\d|process)/);
       expect(sentences.flatMap(disagreements)).toEqual([]);
     },
   );
@@ -59,6 +60,7 @@ describe('verbs and nouns agree with their number', () => {
         explainExecutionFault(fault, model).message,
       ];
     });
+    expect(sentences.join(' ')).toMatch(/\b(p\d|process)/);
     expect(sentences.flatMap(disagreements)).toEqual([]);
   });
 

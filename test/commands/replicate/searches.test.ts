@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { Interrupted } from '../../../src/commands/framework/context.js';
 import { sameview } from '../../cli/sameview.js';
 import { slowTest } from '../../law.js';
 import { refuses } from '../refuses.js';
@@ -68,8 +69,8 @@ test('--reporter json writes the same as --format json', async () => {
 
 test('a search is interrupted by Ctrl-C', async () => {
   const abort = new AbortController();
-  abort.abort();
-  expect((await sameview('replicate explore', { signal: abort.signal })).exit).not.toBe(0);
+  abort.abort(new Interrupted('SIGINT'));
+  expect((await sameview('replicate explore', { signal: abort.signal })).exit).toBe(130);
 });
 
 refuses('replicate explore', '', [

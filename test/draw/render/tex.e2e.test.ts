@@ -112,9 +112,10 @@ test('TeX compiles all exercises for 3 to 8 processes, and solutions, without ov
     const f = Math.min(3, n - 2);
     const chain = textbook({ n, f, rounds: f });
     const sheet = worksheet(chain, n, { names: ALL, difficulty: 'hard' });
-    for (const style of n === 3 || n === 8 ? [ASKED, SOLVED] : [ASKED])
-      expect(logOf(pdflatex, [latex(sheet, style)]), `n=${n}`).not.toMatch(
-        /Overfull|Missing character|Undefined/,
-      );
+    for (const style of n === 3 || n === 8 ? [ASKED, SOLVED] : [ASKED]) {
+      const log = logOf(pdflatex, [latex(sheet, style)]);
+      expect(log, `n=${n}`).toMatch(/Output written on a\.pdf \(\d+ pages/);
+      expect(log, `n=${n}`).not.toMatch(/Overfull|Missing character|Undefined/);
+    }
   }
 });

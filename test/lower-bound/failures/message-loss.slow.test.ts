@@ -125,6 +125,7 @@ test.each([
 ])('the output of %s calls no process faulty', async (line) => {
   const { stdout, stderr } = await sameview(`${line} --failures message-loss`);
   expect(stderr).toBe('');
+  expect(stdout).toMatch(/round/i);
   expect(stdout).not.toMatch(/faulty|omits|p\d (fails|crashes)|undefined/);
 });
 

@@ -58,9 +58,9 @@ test.each<[string, string, Partial<TraceHeader>?]>([
   ['no leader is logged at all', 'c append i=1 t=1 cmd=x'],
   ['two commands differ', `${RUN}; c append i=1 t=1 cmd=y 5`],
 ])('the hint suggests no logging mistake if %s', async (_, log, header) => {
-  expect((await rejection(log, header)).diagnostic.hint).not.toMatch(
-    /appear|start|cluster|recover|quote/,
-  );
+  const { code, hint } = (await rejection(log, header)).diagnostic;
+  expect(code).toMatch(/^trace\./);
+  expect(hint).not.toMatch(/appear|start|cluster|recover|quote/);
 });
 
 test('a live log gets a hint about missing servers only if it has start events', async () => {

@@ -107,12 +107,17 @@ describe('the decisions that a chain’s diagram shows as forced', () => {
   );
 
   test.each(['--no-decisions', '--no-values', '--blank'])('are omitted with %s', async (option) => {
-    for (const part of ['', '--ends'])
-      expect(await drawn(`-n 3 -f 1 ${part} ${option}`)).not.toMatch(/decides|algorithm/);
+    for (const part of ['', '--ends']) {
+      const text = await drawn(`-n 3 -f 1 ${part} ${option}`);
+      expect(text).toMatch(/α\^0.*α\^3/s);
+      expect(text).not.toMatch(/decides|algorithm/);
+    }
   });
 
   test('are left out of a plain sequence of executions unless requested', () => {
-    expect(strip(stretch(3, 1, 16)).cells.filter((it) => it.diagram.decision)).toEqual([]);
+    const { cells } = strip(stretch(3, 1, 16));
+    expect(cells).toHaveLength(16);
+    expect(cells.filter((it) => it.diagram.decision)).toEqual([]);
   });
 
   test.each(['svg', 'tikz', 'beamer'])('appear in %s', async (format) => {

@@ -225,6 +225,9 @@ law([anyStory, fc.integer({ min: 200, max: 1500 })], { numRuns: 40 })(
 
 test('a Multi-Paxos execution without steps is drawn without invalid coordinates', async () => {
   const picture = pictureOf((await played({})).story);
-  for (const format of ['text', 'svg', 'beamer'] as const)
-    expect(render(picture, { format })).not.toMatch(/NaN|Infinity|undefined/);
+  for (const format of ['text', 'svg', 'beamer'] as const) {
+    const drawn = render(picture, { format });
+    expect(drawn).toContain('no value is chosen');
+    expect(drawn).not.toMatch(/NaN|Infinity|undefined/);
+  }
 });

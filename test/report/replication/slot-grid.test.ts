@@ -81,7 +81,11 @@ describe('the slot tables', () => {
   test.each(['text', 'svg', 'tikz', 'beamer'] as const)('escape commands in %s', (format) => {
     const value = { text: '\u001b[2J', svg: '<b>', tikz: '\\bye', beamer: '\\bye' }[format];
     const step = { words: value, standings: [value], learned: [held(1, value, value)] };
-    expect(render(slotTables(historyOf(step), [1]), { format })).not.toContain(value);
+    const drawn = render(slotTables(historyOf(step), [1]), { format });
+    expect(drawn).toMatch(
+      { text: '[2J', svg: '&#60;b&#62;', tikz: '{}bye', beamer: '{}bye' }[format],
+    );
+    expect(drawn).not.toContain(value);
   });
 });
 

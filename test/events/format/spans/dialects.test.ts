@@ -59,9 +59,9 @@ describe('a trace id truncated to 64 bits', () => {
 
   test('is not confused with a full id that differs in the high bits', async () => {
     const traceId = `9${TRACE.slice(1)}`;
-    expect(await read(otlp(client(), server({ traceId })))).not.toContain('m1');
+    expect(await read(otlp(client(), server({ traceId })))).toBe('p0 web: .\np1 db: .\n');
     const ambiguous = otlp(client(), client({ traceId }), server({ traceId: spellings[0] }));
-    expect(await read(ambiguous)).not.toContain('m1');
+    expect(await read(ambiguous)).toBe('p0 web: . .\np1 db: .\n');
   });
 
   test('matches the full id if a Zipkin client and server share a span id', async () => {

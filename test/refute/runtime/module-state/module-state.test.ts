@@ -208,7 +208,9 @@ slowTest.each<[string, Partial<Algorithm<number, number>>]>([
 });
 
 test.each(tried([...bundled]))('the bundled %s has no side effects', (_, algorithm) => {
-  expect(refute({ ...algorithm }, exhaustive(3, 1))).not.toHaveProperty('sideEffects');
+  const result = refute({ ...algorithm }, exhaustive(3, 1));
+  expect(result.kind).toMatch(/^(proven|refuted)$/);
+  expect(result).not.toHaveProperty('sideEffects');
 });
 
 const { random: draw } = Math;
