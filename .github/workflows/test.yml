@@ -1,26 +1,45 @@
-# Runs the README's two commands on every supported system, and the full checks on Linux.
+# Runs the README's two commands on every supported system, and the sections of .ci/run on Linux.
+# The weekly run tries all generated test cases instead of a sample.
 name: Test
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 0"
+  workflow_dispatch:
 permissions:
   contents: read
 jobs:
-  full:
+  ci:
+    name: ${{ matrix.sections }} ${{ matrix.shard }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - sections: lint python types
+          - sections: quick coverage shards
+          - sections: package
+          - sections: versions
+          - { sections: tools site full, shard: 1/3 }
+          - { sections: tools site full, shard: 2/3 }
+          - { sections: tools site full, shard: 3/3 }
     runs-on: ubuntu-latest
     # `.ci/run` installs its tools from Debian's packages and from conda-forge.
     container:
       image: node:20-bookworm
       options: --init
     timeout-minutes: 90
+    env:
+      SHARD: ${{ matrix.shard }}
+      THOROUGH: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
     steps:
       - uses: actions/checkout@v6
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$PWD"
-      - run: .ci/run
+      - run: .ci/run install ${{ matrix.sections }}
   readme:
     strategy:
       fail-fast: false
@@ -30,7 +49,7 @@ jobs:
         include:
           # The oldest version that package.json allows.
           - os: ubuntu-latest
-            node: "20.19"
+            node: "20.19.0"
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
