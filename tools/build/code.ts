@@ -48,10 +48,14 @@ const ENTRIES = Object.values(exports).flatMap(
 /** What package.json names in `exports`, and in `imports` for the threads of `check`. */
 const LIBRARY = [...ENTRIES.filter((it) => !PROGRAM.includes(it)), 'src/cli/check-worker.ts'];
 
-/** The process and the threads that run a user's algorithm. Each is a single file. */
+/**
+ * The process and the threads that run a user's algorithm, and the code that they load on demand.
+ * Each is a single CommonJS file, which a new thread loads faster than an ES module.
+ */
 const HELPERS = [
   'src/isolation/node/host.ts',
   'src/isolation/node/worker.ts',
+  'src/isolation/node/type-stripper.ts',
   'src/isolation/external/relay.ts',
 ];
 
@@ -72,14 +76,15 @@ export async function buildCode(): Promise<void> {
       banner: { js: DEFINE_REQUIRE },
       plugins: [commonChunk(COMMON)],
     }),
-    build({ ...OPTIONS, entryPoints: HELPERS, splitting: false }),
-    // This file is loaded synchronously, which not every supported Node can do with an ES module.
     build({
       ...OPTIONS,
-      entryPoints: ['src/isolation/node/type-stripper.ts'],
+      entryPoints: HELPERS,
       splitting: false,
       format: 'cjs',
       outExtension: { '.js': '.cjs' },
+      define: { 'import.meta.url': '__filename' },
+      minifyWhitespace: true,
+      lineLimit: 200,
     }),
   ]);
   writeFileSync('dist/licenses.txt', licensesIn(builds.map(({ metafile }) => metafile)));
