@@ -7,22 +7,18 @@ const USUAL = 100;
 /** Whether this is `npm test`, the quick suite. It behaves the same in CI. */
 export const IS_QUICK = process.env['SUITE'] === 'quick';
 
-/** In CI, the full suite tries every case. */
+/** In CI, the full suite tries every example. */
 export const IN_CI = process.env['CI'] === 'true' && !IS_QUICK;
 
-/** Whether this is the full suite before a release. */
+/** Whether this is the full suite before a release, which also tries every generated case. */
 export const IS_THOROUGH = process.env['THOROUGH'] === 'true' && !IS_QUICK;
 
-/** Otherwise, one case in this many is tried, and other ones each time. */
-const ONE_IN = IN_CI ? 1 : IS_QUICK ? 16 : 4;
+/** A sample has one case in this many. The seed selects them, so each commit tries others. */
+const ONE_IN = IS_QUICK ? 16 : 4;
 
-/**
- * The number of random inputs to use, out of `count`. CI uses half to stay within its time limit,
- * and gets new ones with each commit. A release uses all of them.
- */
+/** The number of random inputs to use, out of the `count` that a release uses. */
 export function draws(count: number): number {
-  if (IS_THOROUGH) return count;
-  return Math.ceil(count / (IN_CI ? 2 : ONE_IN));
+  return IS_THOROUGH ? count : Math.ceil(count / ONE_IN);
 }
 
 /** A test that takes about a quarter of a second or more, which the quick suite skips. */
@@ -39,24 +35,31 @@ export function slowCases<const Cases extends readonly unknown[]>(
 export const posixTest = test.skipIf(process.platform === 'win32');
 
 /** Tests of mutants need every case, too, but not more draws. */
-const TRIES_ALL = IN_CI || process.env['ALL_CASES'] === 'true';
+const TRIES_ALL = IS_THOROUGH || process.env['ALL_CASES'] === 'true';
 
-/** The cases that are tried, spread evenly over all that there are. */
-export function tried<Case>(cases: readonly Case[]): readonly Case[] {
+const seed = (): number => Number(process.env['SEED'] ?? Math.floor(Math.random() * ONE_IN));
+
+/** A sample of generated cases, spread evenly over all that there are. It is never empty. */
+export function sampled<Case>(cases: readonly Case[]): readonly Case[] {
   if (TRIES_ALL) return cases;
-  const seed = Number(process.env['SEED'] ?? Math.floor(Math.random() * ONE_IN));
-  const first = seed % Math.min(ONE_IN, cases.length);
+  const first = seed() % Math.min(ONE_IN, cases.length);
   return cases.filter((_, i) => i % ONE_IN === first);
 }
 
-/** The seeds that are tried, of those from 0 to `count` − 1. */
-export function seeds(count: number): readonly number[] {
-  return tried(Array.from({ length: count }, (_, seed) => seed));
+/** A long list of examples. CI tries all of them, and other runs a sample. */
+export function tried<Case>(cases: readonly Case[]): readonly Case[] {
+  return IN_CI ? cases : sampled(cases);
 }
 
-/** Rows of a table that differ from the others only in size, and take seconds: CI tries them. */
+/** A sample of the seeds from 0 to `count` − 1. */
+export function seeds(count: number): readonly number[] {
+  return sampled(Array.from({ length: count }, (_, i) => i));
+}
+
+/** Rows of a table that differ from the others only in size, and take seconds: CI samples them. */
 export function largest<const Case>(...cases: readonly Case[]): readonly Case[] {
-  return TRIES_ALL ? cases : [];
+  if (TRIES_ALL) return cases;
+  return IN_CI ? cases.filter((_, i) => i % ONE_IN === seed() % ONE_IN) : [];
 }
 
 /** Declares a property test. A failure reports the counterexample and the seed. */

@@ -3,12 +3,20 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 /** The files that take longest. They start programs: their size says nothing about their time. */
 const SLOW = [
   'playground/python.e2e.test.ts',
-  'playground/scenarios.e2e.test.ts',
+  'isolation/python/plain-runs.e2e.test.ts',
+  'isolation/python/ordinary-code.e2e.test.ts',
+  'isolation/python/verdicts.e2e.test.ts',
+  'isolation/byzantine.e2e.test.ts',
+  'playground/page.e2e.test.ts',
+  'docs/site.e2e.test.ts',
   'docs/pages.e2e.test.ts',
-  'scenario/bundled.e2e.test.ts',
   'explorer/browser/chain-page.e2e.test.ts',
-  'cli/interrupts.e2e.test.ts',
-  'rejects/generated.e2e.test.ts',
+  'draw/render/tex.e2e.test.ts',
+  'commands/forgeries.e2e.test.ts',
+  'byzantine/forgeries.slow.test.ts',
+  'playground/scenarios.e2e.test.ts',
+  'exercises/algorithms.e2e.test.ts',
+  'explorer/browser/lesson.e2e.test.ts',
 ];
 
 /** Begins with the files that take longest, so that no processor waits for another at the end. */

@@ -9,7 +9,7 @@ import { EXERCISES, type ExerciseName, worksheet } from '../../src/exercises/wor
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import { launchBrowser } from '../browser.js';
 import { sameview } from '../cli/sameview.js';
-import { tried } from '../law.js';
+import { sampled, tried } from '../law.js';
 import { OUTLINES, PICTURES, run, SIZES } from './examples.js';
 
 let browser: Browser | undefined;
@@ -84,7 +84,7 @@ async function measured(page: Page, figure: Figure): Promise<readonly string[]> 
 
 test('no text overlaps another or leaves the frame, in any size', async (context) => {
   const page = await open(context);
-  for (const [n, rounds] of tried(SIZES)) {
+  for (const [n, rounds] of sampled(SIZES)) {
     const execution = `${'01'.repeat(n).slice(0, n)} p0@1-p${n - 1}`;
     const first = { run: run(execution, rounds), name: 'β_2^0' };
     const second = { run: run(`${execution} p1@${rounds}`, rounds), name: 'α_1^0' };
@@ -115,7 +115,7 @@ test('no text leaves the frame in the pictures of worksheets, for 3 to 8 process
 }, async (context) => {
   const page = await open(context);
   const names = Object.keys(EXERCISES) as readonly ExerciseName[];
-  for (const n of tried([3, 4, 5, 6, 7, 8])) {
+  for (const n of sampled([3, 4, 5, 6, 7, 8])) {
     const { exercises } = worksheet(textbook({ n, f: 1, rounds: 1 }), n, { names });
     for (const { title, picture: draw } of exercises)
       for (const picture of draw ? [draw(false), draw(true)] : []) {

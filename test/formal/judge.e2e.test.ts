@@ -11,7 +11,7 @@ import { textbook } from '../../src/lower-bound/chain/textbook.js';
 import type { Claimed } from '../arbitraries.js';
 import { check } from '../kernel/chain/judged.js';
 import { aMutation, mutate } from '../kernel/chain/mutation.js';
-import { IN_CI } from '../law.js';
+import { IS_THOROUGH } from '../law.js';
 import { read, written } from '../lower-bound/chain/format/reading.js';
 import { lossMutants } from '../lower-bound/failures/loss-mutants.js';
 import { CASES } from '../rejects/cases.js';
@@ -55,7 +55,7 @@ const aMutant = fc
 
 test('the checker extracted from Coq agrees with the kernel on mutated chains', (context) => {
   const judge = formal('judge', context);
-  const batches = IN_CI ? 100 : 5;
+  const batches = IS_THOROUGH ? 100 : 10;
   let good = 0;
   for (let batch = 0; batch < batches; batch++) {
     const mutants = fc.sample(aMutant, 1000);
@@ -84,7 +84,7 @@ test('the Coq checker agrees with the kernel on every supported bundled chain', 
 
 test('the Coq checker agrees with the kernel on mutated message-loss chains', (context) => {
   const judge = formal('judge', context);
-  const mutants = lossMutants(IN_CI ? 20_000 : 2000);
+  const mutants = lossMutants(IS_THOROUGH ? 20_000 : 2000);
   const expected = accepted(mutants);
   expect(judged(judge, mutants)).toEqual(expected);
   expect(new Set(expected).size).toBe(2);

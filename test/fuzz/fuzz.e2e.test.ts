@@ -4,7 +4,7 @@ import { seeds } from '../law.js';
 import { caseOf } from './cases.js';
 import { faultOf } from './fault.js';
 
-/** `npm run fuzz` tries a million. A fault that it found stands here by its number. */
+/** `npm run fuzz` tries a million. Each fault that it finds becomes an example test. */
 const CASES = 2000;
 
 const empty = sharedFolder();

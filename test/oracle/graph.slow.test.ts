@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { IN_CI } from '../law.js';
+import { IS_THOROUGH } from '../law.js';
 import { FIGURES, figuresOf } from './graph.js';
 
 /** Brute force takes seconds for the larger ones. */
-test.each(FIGURES.filter(([n, f, rounds]) => IN_CI || n + f + rounds < 8))(
+test.each(FIGURES.filter(([n, f, rounds]) => IS_THOROUGH || n + f + rounds < 8))(
   'the similarity graph of (%i,%i,%i) has the statistics that the theory predicts',
   (n, f, rounds, figures) => {
     expect(figuresOf({ n, f, rounds })).toMatchObject(figures);

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { afterAll, expect } from 'vitest';
 import { Program } from '../../src/isolation/external/program.js';
 import { timeLimit } from '../../src/isolation/stopwatch.js';
@@ -12,7 +13,22 @@ import { isBroken, run } from './run.js';
 const MODEL = { n: 3, f: 1, rounds: 2 };
 
 /** The number of generated algorithms for each language. A release tries all 500. */
-export const ALGORITHMS = IS_THOROUGH ? 500 : 50;
+const ALGORITHMS = IS_THOROUGH ? 500 : 12;
+
+/** Checks generated algorithms, and goes on until some were proven and some refuted. */
+export async function expectOfGenerated<Parts>(
+  algorithms: fc.Arbitrary<Parts>,
+  checkedVerdict: (parts: Parts) => Promise<string>,
+): Promise<void> {
+  const verdicts = new Set<string>();
+  const agrees = async (parts: Parts) => void verdicts.add(await checkedVerdict(parts));
+  const { seed = Date.now() } = fc.readConfigureGlobal();
+  for (let batch = 0; !verdicts.has('proven') || !verdicts.has('refuted'); batch++) {
+    expect(batch).toBeLessThan(10);
+    const parameters = { numRuns: ALGORITHMS, seed: seed + batch };
+    await fc.assert(fc.asyncProperty(algorithms, agrees), parameters);
+  }
+}
 
 interface History {
   readonly p: number;

@@ -16,7 +16,7 @@ import { largest, tried } from '../../law.js';
 import { tool } from '../../tool.js';
 import { OUTLINES, PICTURES } from '../examples.js';
 
-/** The ratio of a slide and its width. Only CI tries both. */
+/** The ratio of a slide and its width. */
 const SHAPES = [['43', 409] as const, ...largest(['169', 530])];
 
 const folder = sharedFolder();

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { refuteIsolated } from '../../../src/isolation/isolate.js';
 import {
-  ALGORITHMS,
+  expectOfGenerated,
   expectVerdictOf,
   ownProcesses,
   summaryOf,
@@ -124,15 +124,13 @@ class Process:
 }
 
 test('data kept outside a process’s state never silently causes a wrong verdict', async () => {
-  const verdicts: string[] = [];
-  const agrees = async (parts: Parts) => {
+  await expectOfGenerated(someParts, async (parts) => {
     const file = written(parts);
     const result = await refuteIsolated(file, folder, exhaustive(3, 1), {
       timeout: 60_000,
       memory: 1024,
     });
     const summary = summaryOf(result);
-    verdicts.push(summary);
     if (result.kind === 'faulty') {
       expect(OWN_STORES.slice(0, 3)).not.toContain(parts.store);
       expect(summary).toMatch(/^algorithm\.(side-effect|not-deterministic)$/);
@@ -140,7 +138,6 @@ test('data kept outside a process’s state never silently causes a wrong verdic
       const subject = `the ${parts.store[0].replace('import ', '')} module`;
       expect(result).toMatchObject({ assumptions: [{ subject }] });
     } else expectVerdictOf(processes(file), result);
-  };
-  await fc.assert(fc.asyncProperty(someParts, agrees), { numRuns: ALGORITHMS });
-  expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
+    return summary;
+  });
 }, 3_600_000);

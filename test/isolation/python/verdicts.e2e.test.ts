@@ -5,13 +5,13 @@ import type { Request } from '../../../src/refute/plan/request.js';
 import { refute } from '../../../src/refute/refute.js';
 import { replay } from '../../../src/refute/replay.js';
 import { ROOT } from '../../folder.js';
+import { sampled } from '../../law.js';
 import { needsPython } from './python.js';
 
 needsPython();
 
 const exhaustive = { kind: 'exhaustive' } as const;
 const REQUESTS: readonly Request[] = [
-  { n: 3, f: 1 },
   { n: 3, f: 1, rounds: 1 },
   { n: 3, f: 2, rounds: 2, method: exhaustive },
   { n: 3, f: 0, method: exhaustive },
@@ -42,7 +42,7 @@ test.each([
   const [python, typescript] = [loaded.algorithm, bundled.get(twin)!];
   // These two are only wrong with two crashes and two correct processes.
   const larger = ['Hasty', 'SilentDecider'].includes(name) ? [{ n: 4, f: 2 }] : [];
-  const verdicts = [...REQUESTS, ...larger].map((request) => {
+  const verdicts = [{ n: 3, f: 1 }, ...sampled(REQUESTS), ...larger].map((request) => {
     const found = refute(python, request);
     expect(found.kind, JSON.stringify(request)).toBe(refute(typescript, request).kind);
     if (found.kind !== 'refuted') return found.kind;

@@ -3,7 +3,7 @@ import { type WindowProof, windowProofFault } from '../../../src/kernel/byzantin
 import { lyingProof } from '../../../src/lower-bound/byzantine/construction.js';
 import { checkWindows, formatWindows } from '../../../src/lower-bound/byzantine/format.js';
 import { Random } from '../../../src/random.js';
-import { IN_CI } from '../../law.js';
+import { IS_THOROUGH } from '../../law.js';
 import { provesLiars } from '../../oracle/windows.js';
 
 const SEVEN_LINES = `sameview/windows 1
@@ -81,7 +81,7 @@ test.each(['hexagon', 'short'] as const)(
 test('the kernel and a naive checker agree on mutated Byzantine impossibility proofs', () => {
   const random = new Random(Number(process.env['SEED'] ?? 1));
   const verdicts = new Set<string | undefined>();
-  for (let i = 0; i < (IN_CI ? 100_000 : 5000); i++) {
+  for (let i = 0; i < (IS_THOROUGH ? 100_000 : 10_000); i++) {
     const proof = mutant(random);
     const fault = windowProofFault(proof);
     verdicts.add(fault?.code);

@@ -10,7 +10,7 @@ import { LimitReached, runToEnd } from '../../../src/work.js';
 import { sameview } from '../../cli/sameview.js';
 import { check } from '../../kernel/chain/judged.js';
 import { Editor } from '../../language-server/editor.js';
-import { IN_CI, law } from '../../law.js';
+import { IS_THOROUGH, law } from '../../law.js';
 import { x } from '../../notation.js';
 import { judgeLosses, searchLosses } from '../../oracle/message-loss.js';
 import { lossMutants, lossy } from './loss-mutants.js';
@@ -30,7 +30,7 @@ const SHORTEST = [
 
 const CASES = SHORTEST.flatMap(([n, f, lengths]) =>
   lengths.map((links, rounds) => ({ n, f, rounds, links, model: lossy(n, f, rounds) })),
-).filter(({ model }) => IN_CI || estimate(model, false).states < 25_000);
+).filter(({ model }) => IS_THOROUGH || estimate(model, false).states < 25_000);
 
 describe.each(CASES)('message loss with n=$n, f=$f, rounds=$rounds', ({ model, links }) => {
   test('the graph and a naive search give the same statistics and the known chain length', () => {
@@ -98,7 +98,7 @@ law([fc.constantFrom(2, 3, 6, 33), fc.bigInt(0n, 10n ** 80n)])(
 
 test('the kernel agrees with a naive checker on mutated chains', () => {
   const seen = new Set<string>();
-  for (const { model, steps } of lossMutants(IN_CI ? 100_000 : 2000)) {
+  for (const { model, steps } of lossMutants(IS_THOROUGH ? 100_000 : 10_000)) {
     const verdict = check(model, steps);
     const what = verdict.kind === 'accepted' ? verdict.claim : verdict.fault.code;
     const said = verdict.kind === 'accepted' ? what : `${what.split('.')[0]} ${verdict.index}`;

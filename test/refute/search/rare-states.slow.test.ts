@@ -6,7 +6,7 @@ import type { Algorithm, Received } from '../../../src/refute/algorithm/algorith
 import { CONSENSUS } from '../../../src/refute/algorithm/property.js';
 import { refute } from '../../../src/refute/refute.js';
 import { Opaque } from '../../../src/refute/search/values/kind.js';
-import { IN_CI, law } from '../../law.js';
+import { IS_THOROUGH, law, tried } from '../../law.js';
 import { isBroken, run } from '../../oracle/run.js';
 import { exhaustive } from '../request.js';
 import { exhaust, searchBy } from './by-tables.js';
@@ -272,7 +272,7 @@ law(
       seen: fc.integer({ min: 1, max: 3 }),
     }),
   ],
-  { numRuns: IN_CI ? 1000 : 80 },
+  { numRuns: IS_THOROUGH ? 1000 : 200 },
 )(
   'an algorithm that misbehaves in a rare state gets the same verdict as in a naive enumeration',
   (name, when) => {
@@ -296,7 +296,7 @@ test.each(Object.keys(MARKS))('the merged search never misses a bug hidden in %s
 });
 
 // Where it gives up, each execution is run, whatever the mark is.
-test.each(IN_CI ? Object.keys(MARKS) : ['what a proxy answers'])(
+test.each(tried(Object.keys(MARKS)))(
   'a bug in one of 16,048 executions is found if it depends on %s',
   (name) => {
     expect(refute(noticing(MARKS[name]!, RARE), exhaustive(4, 2)).kind).toBe('refuted');

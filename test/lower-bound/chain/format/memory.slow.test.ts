@@ -8,7 +8,7 @@ import {
   type ChainWriter,
   chainWriter,
 } from '../../../../src/lower-bound/chain/format/write.js';
-import { tried } from '../../../law.js';
+import { sampled } from '../../../law.js';
 import { x } from '../../../notation.js';
 
 const MODEL = { n: 3, f: 1, rounds: 1 };
@@ -67,7 +67,7 @@ const CHAINS = [
   ['json', 12_000, 'with blanks, so that a parser reads it', spaced],
 ] as const;
 
-test.each(tried(CHAINS))(
+test.each(sampled(CHAINS))(
   '%s: memory use stays constant while reading %i executions %s',
   async (format, executions, _, spoil) => {
     const checker = new Checker(MODEL);

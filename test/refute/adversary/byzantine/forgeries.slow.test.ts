@@ -13,7 +13,7 @@ import { guarded } from '../../../../src/refute/runtime/guarded.js';
 import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
 import { limitsFor } from '../../../../src/refute/search/extent.js';
 import { runToEnd } from '../../../../src/work.js';
-import { draws, IS_THOROUGH } from '../../../law.js';
+import { IS_THOROUGH, seeds } from '../../../law.js';
 import { exhausting } from '../../search/by-tables.js';
 import { naiveVerdict, type OracleSetting } from './forgery-oracle.js';
 import { kingVariant, signedVariant } from './variants.js';
@@ -57,8 +57,8 @@ function compared(algorithm: Algorithm, setting: Omit<OracleSetting, 'messages'>
   return 'refuted';
 }
 
-/** A release tries 500 variants of each algorithm. */
-const BATCHES = Array.from({ length: IS_THOROUGH ? 20 : draws(8) }, (_, i) => 25 * i);
+/** A release tries 500 variants of each algorithm, and other runs one batch of them. */
+const BATCHES = seeds(IS_THOROUGH ? 20 : 4).map((batch) => 25 * batch);
 const seedsFrom = (first: number) => Array.from({ length: 25 }, (_, i) => first + i);
 
 test.each(BATCHES)(

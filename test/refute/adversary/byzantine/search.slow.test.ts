@@ -19,7 +19,7 @@ import { refute } from '../../../../src/refute/refute.js';
 import { Simulator } from '../../../../src/refute/runtime/simulator/simulator.js';
 import { limitsFor } from '../../../../src/refute/search/extent.js';
 import { runToEnd } from '../../../../src/work.js';
-import { tried } from '../../../law.js';
+import { sampled } from '../../../law.js';
 import { exhausting } from '../../search/by-tables.js';
 import { generated, type KingState, king } from './algorithms.js';
 import { NAIVE_PROPERTIES, naiveResults } from './oracle.js';
@@ -84,7 +84,7 @@ function compareWithOracle(seed: number): number {
   return holding;
 }
 
-test.each(tried(Array.from({ length: 20 }, (_, i) => 25 * i)))(
+test.each(sampled(Array.from({ length: 20 }, (_, i) => 25 * i)))(
   'if Byzantine processes send only what they could send when correct, the search matches ' +
     'brute force on 25 algorithms from seed %i',
   (first) => {

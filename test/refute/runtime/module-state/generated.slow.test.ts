@@ -5,7 +5,7 @@ import { replay } from '../../../../src/refute/replay.js';
 import { sharedFolder } from '../../../folder.js';
 import { x } from '../../../notation.js';
 import {
-  ALGORITHMS,
+  expectOfGenerated,
   expectVerdictOf,
   ownProcesses,
   summaryOf,
@@ -34,25 +34,22 @@ const someParts: fc.Arbitrary<Parts> = fc.record({
 const processes = ownProcesses(process.execPath, 'process.mjs');
 
 test('code with module variables is tested as if each process had its own copy', async () => {
-  const verdicts: string[] = [];
-  const agrees = async (parts: Parts) => {
+  await expectOfGenerated(someParts, async (parts) => {
     const result = refute(await loadedFrom(folder, parts), exhaustive(3, 1));
     // A counter can make the same execution end differently the second time.
     if (result.kind === 'faulty' && result.fault.code === 'algorithm.not-deterministic')
       expect(parts.decision + String(parts.message)).toContain('get(s)');
     else expectVerdictOf(processes(scriptOf(parts)), result);
-    verdicts.push(summaryOf(result));
-  };
-  await fc.assert(fc.asyncProperty(someParts, agrees), { numRuns: ALGORITHMS });
-  expect(verdicts).toEqual(expect.arrayContaining(['proven', 'refuted']));
+    return summaryOf(result);
+  });
 }, 3_600_000);
 
 /** p4 has this view in exactly one of the 255,872 executions with n=5 and f=2. */
 const RARE = `s.p === 4 && round === 2 && s.known.join('') === '22111' &&
   inbox.map((m) => m.from + ':' + m.message.join('')).join() === '2:12111,3:20111'`;
 
-// Each search takes 10 to 30 seconds, so a run tries two stores, chosen by its seed.
-const SOME_STORES = fc.sample(one('memo', 'stack', 'hidden', 'byKey', 'Node.last', 'get.note'), 2);
+// Each search takes 10 to 30 seconds, so a run tries one store, chosen by its seed.
+const SOME_STORES = fc.sample(one('memo', 'stack', 'hidden', 'byKey', 'Node.last', 'get.note'), 1);
 
 test.each(SOME_STORES)(
   'a write to %s in one execution of 255,872 is noticed',

@@ -14,7 +14,7 @@ import {
   STANDARD_PROPERTIES,
   VALIDITIES,
 } from '../../../../src/refute/algorithm/property.js';
-import { seeds } from '../../../law.js';
+import { IS_THOROUGH, seeds } from '../../../law.js';
 import { everyLoss } from '../../../oracle/every-loss.js';
 import { everyFailing, toldTo } from '../../../oracle/failures.js';
 import { faultsOf } from '../../../oracle/faults.js';
@@ -213,8 +213,7 @@ function compare(
 const BATCH = 100;
 const aCase = fc.tuple(aDraw, fc.nat(3), aModel, aProblem, fc.constantFrom(...TABLES));
 
-// CI tries 8 batches, and a release tries 32.
-test.each(seeds(process.env['THOROUGH'] === 'true' ? 32 : 8))(
+test.each(seeds(IS_THOROUGH ? 32 : 8))(
   `the search agrees with a naive enumeration on ${BATCH} generated algorithms (batch %i)`,
   (batch) => {
     const seed = Number(process.env['SEED'] ?? 0) + batch;

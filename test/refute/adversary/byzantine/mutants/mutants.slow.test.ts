@@ -3,7 +3,7 @@ import type { Algorithm } from '../../../../../src/refute/algorithm/algorithm.js
 import { type MessageStructure, PLAIN_DATA } from '../../../../../src/refute/messages/structure.js';
 import { refute } from '../../../../../src/refute/refute.js';
 import { javaScript, LANGUAGE } from '../../../../../src/refute/runtime/language.js';
-import { tried } from '../../../../law.js';
+import { sampled } from '../../../../law.js';
 import { FUNCTIONS, isBroken, type Program } from './attacks.js';
 import { mutantsOf } from './mutations.js';
 import { MEMBERS, PROTOCOLS, type Protocol } from './protocols.js';
@@ -58,7 +58,7 @@ test('there are at least 300 mutants', () => {
   expect(CASES.flatMap(({ protocol }) => mutantsOf(protocol.source)).length).toBeGreaterThan(300);
 });
 
-test.each(tried(CASES))(
+test.each(sampled(CASES))(
   'the correct $name ($representation) is proven',
   ({ protocol, helpers }) => {
     const program = compiled(helpers + protocol.source);
@@ -67,7 +67,7 @@ test.each(tried(CASES))(
   },
 );
 
-test.each(tried(CASES))(
+test.each(sampled(CASES))(
   'no mutant of $name ($representation) that a scripted attack breaks is proven unconditionally',
   ({ protocol, helpers }) => {
     const mutants = mutantsOf(protocol.source);
