@@ -208,7 +208,8 @@ slowTest.each<[string, Partial<Algorithm<number, number>>]>([
 });
 
 test.each(tried([...bundled]))('the bundled %s has no side effects', (_, algorithm) => {
-  const result = refute({ ...algorithm }, exhaustive(3, 1));
+  const n = (algorithm.supportsSize?.(3, 1) ?? true) === true ? 3 : 2;
+  const result = refute({ ...algorithm }, exhaustive(n, 1));
   expect(result.kind).toMatch(/^(proven|refuted)$/);
   expect(result).not.toHaveProperty('sideEffects');
 });
