@@ -40,7 +40,7 @@ class Process:
                     self.relays.append(sign(self.p, chain))
 
     def decide(self):
-        """With --validity sender, a process may decide any value. "SF" means "sender faulty"."""
+        """In a broadcast, a process may decide any value. "SF" means "sender faulty"."""
         return min(self.accepted) if len(self.accepted) == 1 else "SF"
 
 

@@ -13,6 +13,7 @@ import {
   formatWindows,
 } from '../lower-bound/byzantine/format.js';
 import type { Hints } from '../lower-bound/chain/explain-fault.js';
+import { statedProblem } from '../lower-bound/problem/question.js';
 import type { Answer } from '../report/answer.js';
 import { acceptedAnswer, faultAnswer } from '../report/chain/check-answer.js';
 import { MAX_ON_RING, windowsPicture } from '../report/pictures/windows-picture.js';
@@ -22,6 +23,7 @@ import type { InputFile } from './framework/input.js';
 import { FORMATS } from './generate/options.js';
 import { modelOf } from './options/model.js';
 import { formatOf } from './options/output.js';
+import { assertWindowsAnswer, type QuestionOptions } from './options/problem.js';
 
 /*
  * Byzantine failures in generate, check, draw and explore. These proofs use windows instead of a
@@ -32,7 +34,7 @@ import { formatOf } from './options/output.js';
  * diagram of such a proof. `lying` is the name for Byzantine failures in parsed options and JSON.
  */
 
-interface ByzantineOptions {
+interface ByzantineOptions extends QuestionOptions {
   readonly processes?: number | undefined;
   readonly faulty?: number | undefined;
   readonly failures?: string | undefined;
@@ -49,6 +51,7 @@ export async function windowsOf(
   file?: InputFile,
 ): Promise<CheckedWindows> {
   rejectChainOptions(options, file ? ['strategy'] : []);
+  assertWindowsAnswer(options.question);
   const read = await checkWindows(file?.input ?? [bytesOf(generateProof(options))]);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, file?.name);
   return { ...read, fault: modelMismatch(read.proof, options) ?? read.fault };
@@ -58,6 +61,7 @@ export function windowsText(options: ByzantineOptions & { readonly output: strin
   if (formatOf(FORMATS, { output: options.output }) !== FORMATS[0])
     throw usageError('Byzantine proofs support only the text format', 'name the file NAME.windows');
   rejectChainOptions(options, ['format', 'names', 'values']);
+  assertWindowsAnswer(options.question);
   return generateProof(options);
 }
 
@@ -76,7 +80,7 @@ export async function check(
         ? diagnosticOf(fault.code, fault.at, CODES[fault.code])
         : fault;
     if (diagnostic) return faultAnswer({ kind: 'rejected', file, model, diagnostic });
-    const sentences = windowsConclusion(proof);
+    const sentences = windowsConclusion(proof, statedProblem(options.question));
     const [windows, conclusion] = [proof.windows.length, sentences.join(' ')];
     return acceptedAnswer(file, sentences, { claim: 'bound', model, windows, conclusion });
   } catch (error) {
@@ -109,9 +113,10 @@ export async function windowsSubject(
   const checked = await windowsOf(options, file);
   const { proof, fault } = checked;
   const ring = ringOf(checked, file?.name);
+  const theorem = windowsConclusion(proof, statedProblem(options.question)).at(-1);
   const verdict = fault
     ? ({ tone: 'bad', words: `Rejected: ${fault.message}.` } as const)
-    : ({ tone: 'good', words: `Accepted. ${windowsConclusion(proof).at(-1)}` } as const);
+    : ({ tone: 'good', words: `Accepted. ${theorem}` } as const);
   const titles = ['Run all doubles together', ...ring.windows.map((it) => it.title)];
   const steps = titles.map((words) => ({ words }));
   const name = file ? basename(file.name) : 'lying';

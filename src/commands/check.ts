@@ -1,5 +1,5 @@
 import { type Command, Option } from '@commander-js/extra-typings';
-import { FORMATS, type FormatName } from '../input/format.js';
+import type { FormatName } from '../input/format.js';
 import { type Answer, combineAnswers } from '../report/answer.js';
 import { faultAnswer } from '../report/chain/check-answer.js';
 import { checkChain } from './check/chain-file.js';
@@ -22,7 +22,7 @@ import {
   valuesOption,
 } from './options/model.js';
 import { numberBetween, parseWholeNumber } from './options/number.js';
-import { assertHasChains, rejectProblem, withProblemChoice } from './options/problem.js';
+import { withQuestion } from './options/problem.js';
 import { withRequirements } from './options/requirements.js';
 import { shardOption } from './options/shard.js';
 import { reporterOption } from './reporters/report.js';
@@ -68,7 +68,7 @@ export const declare: Declare = (command, context, toAction) => {
         .choices(['all', 'few'] as const)
         .default('all' as const),
     );
-  withShard(withRequirements(withProblemChoice(baseCommand)))
+  withShard(withRequirements(withQuestion(baseCommand)))
     .option('--all', 'report every error in a chain, and count the valid links')
     .option(
       '--jobs <count>',
@@ -94,7 +94,6 @@ async function check(
   options: OrByzantine<CheckOptions>,
 ): Promise<Answer> {
   assertShardOptions(options);
-  assertHasChains(options);
   if (files.length > 1 && (options.shard ?? options.result) !== undefined)
     throw usageError('--shard and --result accept only one input file');
   const [first, ...others] = files;
@@ -122,7 +121,6 @@ async function checkFile(
   if (diagnostic) return faultAnswer({ kind: 'invalid', file: file.name, expected, diagnostic });
   const { format, reading } = file.input;
   reading.first = given.first ?? 0;
-  if (format && format.name in CHECKS) rejectProblem(given, FORMATS[format.name].title);
   const options =
     given.failures === 'lying' ? forCrashes(given, format?.name) : asChainOptions(given);
   if (options === undefined) return (await import('./byzantine.js')).check(file, given);
@@ -139,9 +137,9 @@ function forCrashes(
   given: OrByzantine<CheckOptions>,
   format: FormatName | undefined,
 ): CheckOptions | undefined {
-  if (format === 'proof') return { ...given, failures: undefined, isByzantine: true };
+  if (format === 'proof') return { ...given, failures: undefined };
   const isChain = format === 'chain' || (format === undefined && given.rounds !== undefined);
-  return isChain ? { ...given, failures: 'crash', isByzantine: true } : undefined;
+  return isChain ? { ...given, failures: 'crash' } : undefined;
 }
 
 function rejectGeneratedOptions({ strategy, resume }: OrByzantine<CheckOptions>): void {

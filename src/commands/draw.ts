@@ -4,6 +4,7 @@ import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { withPlainCharacters } from '../lower-bound/chain/forgery-notation.js';
 import { parseTextbookName } from '../lower-bound/chain/named-execution.js';
+import { valueNamesOf } from '../lower-bound/problem/describe.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {
   type Arrangement,
@@ -42,12 +43,7 @@ import { expandExecutionNames } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { parseBigInt } from './options/number.js';
 import { highlightedProcess, withExecutionStyle, withPicture } from './options/picture.js';
-import {
-  assertHasChains,
-  rejectProblem,
-  withChosenProblem,
-  withProblemChoice,
-} from './options/problem.js';
+import { assertTextbookAnswers, withQuestion, withRequiredProblem } from './options/problem.js';
 
 const EXAMPLES: readonly HelpExample[] = [
   ['Draw one execution with two rounds', 'draw "0110 p0@1-p3" -r 2'],
@@ -101,17 +97,17 @@ export const declare: Declare = (command, context, toAction) => {
         'blank',
       ]),
     );
-  withPicture(withExecutionStyle(withProblemChoice(baseCommand)), PICTURE_FORMATS)
+  withPicture(withExecutionStyle(withQuestion(baseCommand)), PICTURE_FORMATS)
     .option('--no-decisions', 'omit the forced decisions below a chain')
     .option('--no-values', 'omit the inputs')
     .option('--blank', 'draw only the process lines, for filling in by hand')
     .action(
       toAction(async (what, options) => {
-        assertHasChains(options);
         if (options.animate) assertAnimatable(options);
         const drawn = await draw(context, what, options);
         const firstProcess = options.firstProcess ?? (drawn.first || undefined);
-        const form = { ...options, firstProcess };
+        const valueNames = options.valueNames ?? drawn.valueNames;
+        const form = { ...options, firstProcess, valueNames };
         if ('animation' in drawn)
           return { outcome: 'holds', document: drawAnimation(drawn.animation, form), form };
         if (options.animate) throw usageError('--animate requires a chain');
@@ -120,9 +116,10 @@ export const declare: Declare = (command, context, toAction) => {
     );
 };
 
-/** A diagram numbers processes from `first`, as its input does. */
+/** A diagram numbers processes as its input does, and names values as its problem does. */
 type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimation }) & {
   readonly first?: number | undefined;
+  readonly valueNames?: readonly string[] | undefined;
 };
 
 /**
@@ -140,7 +137,7 @@ async function draw(
     const isForged = what.some((text) => /^[^#]*\*/.test(withPlainCharacters(text)));
     if (failures !== 'lying' && (failures !== undefined || !isForged))
       return drawOneOrTwo(context, givenExecutions(what, { ...others, failures }), others);
-    assertHasChains({ ...others, failures: 'byzantine' });
+    assertTextbookAnswers(others.question, 'an execution with Byzantine failures');
     const { byzantinePicture } = await import('./draw/byzantine.js');
     return { picture: byzantinePicture(what, others), first: others.first };
   }
@@ -168,7 +165,6 @@ async function drawByzantineProof(
   options: OrByzantine<DrawOptions>,
   file?: InputFile,
 ): Promise<Drawn> {
-  rejectProblem(options, 'a Byzantine proof');
   const { ringOf, windowsOf } = await import('./byzantine.js');
   const checked = await windowsOf(options, file);
   const [picture, { fault }] = [ringOf(checked, file?.name), checked];
@@ -193,7 +189,7 @@ async function drawGenerated(
     throw usageError('-n requires -f', 'add the maximum number of faulty processes, such as -f 1');
   const selection = selectionOf(options);
   const textbookModel = modelOf({ processes, faulty, rounds, failures });
-  const model = withChosenProblem(textbookModel, options);
+  const model = withRequiredProblem(textbookModel, options);
   if (what.length > 0) {
     const named = namedExcerpt({ ...chainFor(strategy, textbookModel), model }, what, options);
     return drawOneOrTwo(context, named, options);
@@ -268,16 +264,17 @@ async function drawExcerpt(
   arrangement: Arrangement,
   options: Omit<DrawOptions, 'failures'>,
 ): Promise<Drawn> {
-  const { first = 0 } = options;
+  const naming = { first: options.first ?? 0, valueNames: valueNamesOf(excerpt.model) };
   const highlight = highlightedProcess(options, excerpt.model.n);
-  if (options.animate) return { animation: animationOf(excerpt, { ...options, highlight }), first };
+  if (options.animate)
+    return { animation: animationOf(excerpt, { ...options, highlight }), ...naming };
   if (options.ends) {
     const broken = brokenLink(excerpt);
     if (broken !== undefined)
       throw usageError(`--ends: link ${broken} is invalid`, 'draw it without --ends to see why');
-    return { picture: endsPicture(excerpt, { ...options, highlight }), first };
+    return { picture: endsPicture(excerpt, { ...options, highlight }), ...naming };
   }
   const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
   const work = chainPicture(excerpt, arrangement, { ...options, highlight });
-  return { picture: await perform(context, task, work), first };
+  return { picture: await perform(context, task, work), ...naming };
 }

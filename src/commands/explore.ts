@@ -34,7 +34,7 @@ import {
   roundsOption,
 } from './options/model.js';
 import { outputOption } from './options/output.js';
-import { assertHasChains, withChosenProblem } from './options/problem.js';
+import { withRequiredProblem } from './options/problem.js';
 import { headerOption } from './options/trace.js';
 
 const EXAMPLES: readonly HelpExample[] = [
@@ -132,7 +132,6 @@ type GivenOptions = Omit<SubjectOptions, 'failures'> & Pick<AlgorithmModelOption
  * @throws CommandError
  */
 function proofOptions({ failures, ...others }: GivenOptions): OrByzantine<SubjectOptions> {
-  assertHasChains({ ...others, failures });
   if (failures === 'byzantine') return { ...others, failures: 'lying' };
   if (failures !== undefined && isAdversary(failures))
     throw usageError(
@@ -173,7 +172,7 @@ export async function generatedPage(
   if (options === undefined)
     return explorerPage(await windowsSubject(proofOptions(given)), await context.pageAssets());
   const { strategy = 'textbook' } = options;
-  const model = withChosenProblem(modelOf(requireSize(context, options)), options);
+  const model = withRequiredProblem(modelOf(requireSize(context, options)), options);
   if (model.problem)
     return explorerPage(await problemSubject(context, model, strategy), await context.pageAssets());
   assertBuilt(strategy, model);

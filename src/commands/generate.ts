@@ -1,5 +1,4 @@
 import { Option } from '@commander-js/extra-typings';
-import { bytesOf } from '../input/bytes.js';
 import type { Model } from '../kernel/model/model.js';
 import type { Chain } from '../lower-bound/chain/chain.js';
 import { chainFromSteps } from '../lower-bound/chain/changes-between.js';
@@ -7,8 +6,6 @@ import { isProvenInCoq } from '../lower-bound/chain/format/coq.js';
 import { notBuilt, STRATEGIES, STRATEGY_NAMES } from '../lower-bound/chain/strategy.js';
 import { describeModel, isBinaryCrashModel } from '../lower-bound/chain/variant.js';
 import { FAILURES, failuresOf } from '../lower-bound/failures/failure-kinds.js';
-import { readProof } from '../lower-bound/proof/format/read.js';
-import { writeProofJson } from '../lower-bound/proof/format/write.js';
 import { textbookProof } from '../lower-bound/proof/textbook.js';
 import { canUseSymmetry, MAX_PROCESSES, shortest } from '../lower-bound/similarity-graph/survey.js';
 import type { Content } from '../report/answer.js';
@@ -36,12 +33,14 @@ import {
 } from './options/model.js';
 import { formatOf, formatOption, outputOption } from './options/output.js';
 import {
-  assertHasChains,
-  rejectProblem,
-  withChosenProblem,
-  withProblemChoice,
+  assertSimplicesAnswer,
+  assertTextbookAnswers,
+  unanswered,
+  withQuestion,
+  withRequiredProblem,
 } from './options/problem.js';
 import { shardOption } from './options/shard.js';
+import { proofAsJson } from './proof/proof-json.js';
 
 const HELP = `
 A proof describes the whole chain in a few lines. "sameview expand" turns it into the chain.
@@ -50,7 +49,7 @@ A proof describes the whole chain in a few lines. "sameview expand" turns it int
 const EXAMPLES: readonly HelpExample[] = [
   ['Prove that 1 round is not enough with 3 processes and 1 crash', 'generate -n 3 -f 1'],
   ['Build a much shorter chain than the textbook does', 'generate -n 5 -f 2 --strategy short'],
-  ['Prove the bound for atomic commit', 'generate -n 3 -f 1 --validity commit'],
+  ['Prove the bound for atomic commit', 'generate -n 3 -f 1 --problem commit'],
   ['Write a proof with lemmas instead of a chain', 'generate -n 100 -f 98 --format proof'],
   ['Prove impossibility with a Byzantine process', 'generate -n 3 -f 1 --failures byzantine'],
 ];
@@ -72,7 +71,7 @@ export const declare: Declare = (command, context, toAction) => {
         .choices([...STRATEGY_NAMES, 'shortest'] as const)
         .default('textbook' as const),
     );
-  withExecutions(withProblemChoice(baseCommand))
+  withExecutions(withQuestion(baseCommand))
     .addOption(shardOption('write only shard i of k').conflicts(['from', 'count']))
     .addOption(formatOption(FORMATS))
     .addOption(outputOption())
@@ -91,19 +90,22 @@ export const declare: Declare = (command, context, toAction) => {
  * for a problem other than plain consensus, such as atomic commit.
  */
 async function generate(context: Context, given: OrByzantine<GenerateOptions>): Promise<Content> {
-  assertHasChains(given);
   const options = asChainOptions(given);
   if (options === undefined) return (await import('./byzantine.js')).windowsText(given);
-  const { agreement = 1, strategy } = options;
+  const { agreement = 1, strategy, question } = options;
   if (agreement !== 1) {
+    assertSimplicesAnswer(question);
     const { simplicesText } = await import('./generate/simplices-text.js');
     return simplicesText(context, agreement, options);
   }
-  const model = withChosenProblem(modelOf(options), options);
-  if (!model.problem) assertBuilt(strategy, model);
   const format = formatOf(FORMATS, options);
-  if (format === 'coq' || format.startsWith('proof'))
-    rejectProblem(options, `the format ${format}`);
+  const isTextbookOnly = format === 'coq' || format.startsWith('proof');
+  if (isTextbookOnly) assertTextbookAnswers(question, `the format ${format}`);
+  const model = isTextbookOnly ? modelOf(options) : withRequiredProblem(modelOf(options), options);
+  // A shortest chain may end where only a faulty process votes to abort.
+  if (question.isByzantine && strategy === 'shortest' && model.problem?.validity === 'commit')
+    throw unanswered(question, 'a shortest chain for Byzantine failures');
+  if (!model.problem) assertBuilt(strategy, model);
   if (format === 'proof' || format === 'proof-json') return proofText(model, format, options);
   if (model.problem)
     return chainText(await problemChain(context, model, strategy), { ...options, format });
@@ -150,13 +152,7 @@ async function proofText(
 ): Promise<string> {
   rejectChainOptions(model, options);
   const text = textbookProof(model);
-  return format === 'proof' ? text : jsonOf(text, model);
-}
-
-async function jsonOf(text: string, model: Model): Promise<string> {
-  const read = await readProof([bytesOf(text)]);
-  if (read.kind === 'invalid') throw new Error(read.diagnostic.message);
-  return writeProofJson(read.written, model);
+  return format === 'proof' ? text : proofAsJson(text, model);
 }
 
 function rejectChainOptions(model: Model, { strategy, from, count, shard }: GenerateOptions): void {

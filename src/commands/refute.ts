@@ -72,11 +72,11 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Check every execution', 'refute early-floodset -n 4 -f 2 --exhaustive'],
   [
     'Refute a handshake over lossy links',
-    'refute handshake -n 2 -f 1 --failures message-loss --validity commit',
+    'refute handshake -n 2 -f 1 --failures message-loss --problem commit',
   ],
   [
     'Prove a broadcast with signatures',
-    'refute dolev-strong -n 3 -f 1 --failures byzantine --signatures --validity sender',
+    'refute dolev-strong -n 3 -f 1 --failures byzantine --signatures --problem broadcast',
   ],
   [
     'Test a larger system with random executions',
@@ -145,7 +145,7 @@ export const declare: Declare = (command, context, toAction) => {
   withOptionalPicture(
     problemCommand,
     COUNTEREXAMPLE_FORMATS,
-    'write the counterexample to this file, as a diagram or a page',
+    'write the counterexample to this file, as a diagram or a page (- for standard output)',
   )
     .addHelpText('after', HELP)
     .on('option:list', () => {

@@ -10,6 +10,7 @@ import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { replayAnswer } from '../report/refute/answer.js';
 import { type FigureOptions, figureReply, isDrawn, reportForm } from './algorithm/figure.js';
 import { warnOfNameClash } from './algorithm/name-clash.js';
+import { nonUniformWarnings } from './algorithm/option-warnings.js';
 import { algorithmError, performIsolated, settingError } from './algorithm/run-search.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
@@ -105,7 +106,11 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(trialsOption('in this execution'))
     .addOption(seedOption())
     .addOption(reporterOption());
-  withOptionalPicture(problemCommand, PICTURE_FORMATS, 'write a diagram to this file')
+  withOptionalPicture(
+    problemCommand,
+    PICTURE_FORMATS,
+    'write a diagram to this file (- for standard output)',
+  )
     .addHelpText('after', HELP)
     .action(
       toAction((one, two, options) => run(context, ...argumentsOf(one, two, options), options)),
@@ -123,7 +128,8 @@ async function run(
   const replayed = await replay(context, reference, text, options);
   await warnOfNameClash(context, reference);
   const source = sourceOf(reference, context.files.directory);
-  const answer = replayAnswer(withoutFigureDetails(replayed, options), source, first);
+  const warnings = replayed.violations[0] ? [] : nonUniformWarnings(context, replayed.model);
+  const answer = replayAnswer(withoutFigureDetails(replayed, options), source, first, warnings);
   if (!hasFigure) return { ...answer, form: reportForm(options) };
   const drawn = { ...replayed, violation: replayed.violations[0], first: firstInCauses(options) };
   const figure = await figureReply(answer.outcome, drawn, options);

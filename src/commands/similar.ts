@@ -1,7 +1,7 @@
 import type { ProcessComparison } from '../kernel/chain/process-comparison.js';
 import { similarity } from '../kernel/chain/similarity.js';
 import { writtenModel } from '../lower-bound/chain/variant.js';
-import type { ProblemChoice } from '../lower-bound/problem/problem.js';
+import { statedProblem } from '../lower-bound/problem/question.js';
 import type { Answer } from '../report/answer.js';
 import { renderComparisons, similarityText } from '../report/chain/similarity.js';
 import { count } from '../text/count.js';
@@ -15,7 +15,7 @@ import { withExecutionModel } from './options/model.js';
 import { expandExecutionNames } from './options/named-execution.js';
 import { firstOption } from './options/naming.js';
 import { jsonOption } from './options/output.js';
-import { assertHasChains, withChosenProblem, withProblemChoice } from './options/problem.js';
+import { type QuestionOptions, withQuestion, withRequiredProblem } from './options/problem.js';
 
 const HELP = `
 Without -f, the smallest model that contains both executions is used.
@@ -39,7 +39,7 @@ export const declare: Declare = (command, _, toAction) => {
       'inputs and failures, such as "0000 p0@1-p3" (p0 crashes in round 1, reaching all but p3)',
     )
     .argument('<execution>', 'the execution to compare it with');
-  withProblemChoice(withExecutionModel(baseCommand))
+  withQuestion(withExecutionModel(baseCommand))
     .addOption(firstOption())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
@@ -53,7 +53,7 @@ export const declare: Declare = (command, _, toAction) => {
 /** Longer executions are abbreviated instead of being quoted as typed. */
 const MAX_QUOTED_LENGTH = 320;
 
-interface SimilarOptions extends ExecutionModelOptions, ProblemChoice {
+interface SimilarOptions extends ExecutionModelOptions, QuestionOptions {
   readonly first?: number | undefined;
 }
 
@@ -64,9 +64,8 @@ function similar([one = '', other = '']: readonly string[], given: SimilarOption
     parseArgument(other, source, given.first).execution,
   ];
   const options = { ...given, ...inferredModel(executions, given) };
-  assertHasChains(options);
   const { execution: first, model: plain } = executionArgument(one, firstSource, options);
-  const model = withChosenProblem(plain, options);
+  const model = withRequiredProblem(plain, options);
   const {
     execution: second,
     model: { n },
@@ -77,11 +76,13 @@ function similar([one = '', other = '']: readonly string[], given: SimilarOption
   const { witnesses, standings: processes } = result;
   const typed =
     one.length + other.length <= MAX_QUOTED_LENGTH ? [one, other].map(visible) : undefined;
+  const problem = statedProblem(given.question);
+  const asked = { ...model, ...(problem && { problem }) };
   const isSimilar = witnesses.length > 0;
   return {
     outcome: isSimilar ? 'holds' : 'fails',
     text: ({ style }) =>
-      `${similarityText(model, result, style, options.first, [first, second])}\n\n` +
+      `${similarityText(asked, result, style, options.first, [first, second])}\n\n` +
       renderComparisons(first, second, processes, style, options.first, typed),
     data: {
       similar: isSimilar,

@@ -2,13 +2,14 @@ import { Option } from '@commander-js/extra-typings';
 import type { Model } from '../kernel/model/model.js';
 import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
-import type { ProblemChoice } from '../lower-bound/problem/problem.js';
-import { adversaryOf } from '../refute/adversary/adversaries.js';
+import { statedProblem } from '../lower-bound/problem/question.js';
+import { evidenceAsAsked } from '../refute/solve/as-asked.js';
 import { earliestDeadlines } from '../refute/solve/earliest.js';
 import { DEFAULT_SEARCH_LIMIT } from '../refute/solve/search.js';
-import { solve } from '../refute/solve/solve.js';
+import { type RoundBounds, solve } from '../refute/solve/solve.js';
 import { PICTURE_FORMATS } from '../report/pictures/render.js';
 import { boundsAnswer, earliestAnswer } from '../report/solve.js';
+import { nonUniformWarnings } from './algorithm/option-warnings.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
 import type { Declare, Reply } from './framework/declaration.js';
@@ -23,8 +24,15 @@ import {
   roundsOption,
 } from './options/model.js';
 import { parseWholeNumber } from './options/number.js';
-import { formatOption, jsonOption } from './options/output.js';
-import { rejectProblem, withChosenProblem, withProblemChoice } from './options/problem.js';
+import { jsonOption } from './options/output.js';
+import { withOptionalPicture } from './options/picture.js';
+import {
+  modelWithProblem,
+  type QuestionOptions,
+  unanswered,
+  withQuestion,
+} from './options/problem.js';
+import { checkCommandWords } from './solve/check-command.js';
 import { assertWritable, type EvidenceFiles, withEvidence } from './solve/evidence-files.js';
 
 const HELP = `
@@ -34,9 +42,12 @@ Exit code: 0 if solved or possible, 1 if impossible, 3 if a limit was reached.
 `;
 
 const EXAMPLES: readonly HelpExample[] = [
-  ['Find the rounds that atomic commit needs', 'solve -n 4 -f 2 --validity commit --uniform'],
-  ['Ask whether one round is enough for broadcast', 'solve -n 3 -f 1 -r 1 --validity sender'],
-  ['Find out how early uniform consensus can decide', 'solve -n 4 -f 2 --uniform --early'],
+  ['Find the rounds that atomic commit needs', 'solve -n 4 -f 2 --problem commit'],
+  ['Ask whether one round is enough for broadcast', 'solve -n 3 -f 1 -r 1 --problem broadcast'],
+  [
+    'Find out how early uniform consensus can decide',
+    'solve -n 4 -f 2 --problem uniform-consensus --early',
+  ],
   ['Save both halves of the answer', 'solve -n 3 -f 1 --chain lower.chain --algorithm upper.mjs'],
 ];
 
@@ -50,16 +61,19 @@ export const declare: Declare = (command, context, toAction) => {
     .addOption(faultyOption().makeOptionMandatory())
     .addOption(roundsOption('only ask whether this many rounds are enough'))
     .addOption(algorithmFailuresOption());
-  withProblemChoice(baseCommand, 'The default is proposed, or unanimous with Byzantine failures')
+  const aboutDefault = 'The default is proposed, or unanimous with Byzantine failures';
+  withOptionalPicture(
+    withQuestion(baseCommand, aboutDefault),
+    PICTURE_FORMATS,
+    'draw the chain in this file',
+  )
     .addOption(
       new Option(
         '--early',
         'find the earliest deadline for each number of failures, with -r rounds (default: f+1)',
       ).conflicts('deadline'),
     )
-    .option('--chain <file>', 'write the chain or proof to this file')
-    .option('-o, --output <file>', 'draw the chain in this file')
-    .addOption(formatOption(PICTURE_FORMATS))
+    .option('--chain <file>', 'write the chain or proof to this file (NAME.json for JSON)')
     .option('--algorithm <file>', 'write the algorithm to this file, as a JavaScript module')
     .option(
       '--limit <count>',
@@ -72,7 +86,7 @@ export const declare: Declare = (command, context, toAction) => {
     .action(toAction((options) => answer(context, options)));
 };
 
-interface SolveOptions extends AlgorithmModelOptions, ProblemChoice, EvidenceFiles {
+interface SolveOptions extends AlgorithmModelOptions, QuestionOptions, EvidenceFiles {
   readonly early?: true | undefined;
   readonly limit: number;
 }
@@ -80,29 +94,47 @@ interface SolveOptions extends AlgorithmModelOptions, ProblemChoice, EvidenceFil
 const TASK = { doing: 'searching', unit: 'steps' };
 
 async function answer(context: Context, options: SolveOptions): Promise<Reply> {
-  const { early, limit, faulty, rounds = early ? faulty + 1 : undefined } = options;
+  const {
+    early,
+    limit,
+    faulty,
+    rounds = early ? faulty + 1 : undefined,
+    chain,
+    question,
+  } = options;
   const model = modelFor({ ...options, rounds: rounds ?? 0 });
   await assertWritable(context, options);
-  const bounds = await perform(context, TASK, solve(model, limit, rounds));
-  if (!early || bounds.possible === undefined)
-    return withEvidence(context, boundsAnswer(model, bounds, rounds), bounds, options);
-  const found = await perform(context, TASK, earliestDeadlines(model, limit));
-  const { rows, together } = found;
-  const evidence = {
-    impossible: rows.at(-1)?.impossible,
-    possible: together?.kind === 'possible' ? together : undefined,
-  };
-  return withEvidence(context, earliestAnswer(model, found), evidence, options);
+  const notesOn = ({ impossible, possible }: RoundBounds): readonly string[] => [
+    ...(possible ? nonUniformWarnings(context, model) : []),
+    ...(chain && impossible ? checkCommandWords(context, chain, impossible, model, question) : []),
+  ];
+  let bounds = await perform(context, TASK, solve(model, limit, rounds));
+  if (early && bounds.possible) {
+    const found = await perform(context, TASK, earliestDeadlines(model, limit));
+    const { rows, together } = found;
+    const possible = together?.kind === 'possible' ? together : undefined;
+    bounds = { impossible: rows.at(-1)?.impossible, possible };
+    return withEvidence(context, earliestAnswer(model, found, notesOn(bounds)), bounds, options);
+  }
+  if (chain !== undefined) {
+    const asked = { rounds, isTextbook: statedProblem(question) === undefined };
+    const impossible = await perform(context, TASK, evidenceAsAsked(bounds, model, asked, limit));
+    bounds = { ...bounds, impossible };
+  }
+  const verdict = boundsAnswer(model, bounds, rounds, notesOn(bounds));
+  return withEvidence(context, verdict, bounds, options);
 }
 
 /** @throws CommandError */
 function modelFor(options: SolveOptions): Model {
   const model = algorithmModelOf(options);
-  const { validity = adversaryOf(model).defaults.validity, uniform, deadline, early } = options;
-  if (isByzantine(model)) rejectProblem({ uniform, deadline }, '--failures byzantine');
+  const { question, early } = options;
+  const { uniform, deadline } = question.problem;
+  if (isByzantine(model) && (uniform || deadline))
+    throw unanswered(question, '--failures byzantine');
   if (early && (isByzantine(model) || !failuresOf(model).blamesProcesses))
     throw usageError(`--early cannot be used with --failures ${options.failures}`);
   if (model.f === model.n && failuresOf(model).blamesProcesses)
     throw usageError('solve needs a correct process', 'make -f smaller than -n');
-  return withChosenProblem(model, { validity, uniform, deadline });
+  return modelWithProblem(model, question.problem);
 }

@@ -79,6 +79,8 @@ export interface ModelGrammar {
   readonly later?: readonly string[];
   /** The keys whose values are words, not numbers. */
   readonly words: readonly string[];
+  /** The keys whose values are lists of numbers, which may contain spaces. */
+  readonly lists?: readonly string[];
   readonly example: string;
   /** Whether the whole line is optional. */
   readonly mayBeMissing?: boolean;
@@ -90,6 +92,8 @@ export interface ModelLine {
   /** The value of a key, as written. */
   readonly word: (key: string) => string | undefined;
   readonly number: (key: string) => number | undefined;
+  /** The items of a list. An item that is not a number is NaN. */
+  readonly numbers: (key: string) => readonly number[] | undefined;
   /** The position of a key, or the start of the line if the key is absent. */
   readonly at: (key: string) => Position;
 }
@@ -106,7 +110,8 @@ export function readModelLine(
   grammar: ModelGrammar,
 ): ModelLine | Invalid {
   const found = new Map<string, Field>();
-  for (const { 0: word, index } of text.matchAll(/\S+/g)) {
+  const lists = (grammar.lists ?? []).map((key) => `${key}=[\\d,\\s]*\\d,?(?!\\S)`);
+  for (const { 0: word, index } of text.matchAll(new RegExp([...lists, '\\S+'].join('|'), 'g'))) {
     const field = readField(word, { line, column: index + 1 }, grammar);
     if ('kind' in field) return field;
     const { key, at } = field;
@@ -130,15 +135,20 @@ export function readModelLine(
       const digits = word(key);
       return digits === undefined ? undefined : Number(digits);
     },
+    numbers: (key) =>
+      word(key)
+        ?.replace(/,$/, '')
+        .split(/\s*,\s*|\s+/)
+        .map((item) => (/^\d+$/.test(item) ? Number(item) : Number.NaN)),
     at: (key) => found.get(key)?.at ?? start,
   };
 }
 
 function readField(word: string, at: Position, grammar: ModelGrammar): Field | Invalid {
-  const { needed, optional, later = [], words, example } = grammar;
-  const [, key, value = ''] = /^([^=]+)=(.+)/.exec(word) ?? [];
+  const { needed, optional, later = [], words, lists = [], example } = grammar;
+  const [, key, value = ''] = /^([^=]+)=\s*(.+)/.exec(word) ?? [];
   const hint = `write the model like "${example}"`;
-  if (key === undefined || (!words.includes(key) && !/^\d+$/.test(value)))
+  if (key === undefined || (![...words, ...lists].includes(key) && !/^\d+$/.test(value)))
     return invalid('format.syntax', at, `expected the model, found ${quote(word)}`, hint);
   if (later.includes(key))
     return invalid(

@@ -82,12 +82,12 @@ export const TABS: readonly Tab[] = [
       {
         title: 'Broadcast',
         note: 'They agree, on p0’s input if p0 is correct. With n ≥ f+2, that takes f+1 rounds.',
-        line: 'solve -n 3 -f 1 --validity sender',
+        line: 'solve -n 3 -f 1 --problem broadcast',
       },
       {
         title: 'Atomic commit',
-        note: 'All decide 0 if any input is 0, and 1 if all inputs are 1 and nothing fails.',
-        line: 'solve -n 4 -f 2 --validity commit --uniform',
+        note: 'All abort if any vote is abort, and commit if all vote commit and nothing fails.',
+        line: 'solve -n 4 -f 2 --problem commit',
       },
       {
         title: 'Deciding early',

@@ -10,32 +10,36 @@ import { quote } from '../text/json.js';
 import { list } from '../text/list.js';
 import { adversaryOf } from './adversary/adversaries.js';
 import { explainHexagon } from './adversary/byzantine/hexagon-explanation.js';
-import { valueText } from './algorithm/decided-value.js';
+import { namedValueText, valueText } from './algorithm/decided-value.js';
 import { safeSnippet } from './algorithm/describe.js';
 import { describeDecision, type Outcome } from './algorithm/outcome.js';
 import {
   type Counterexample,
   nameOfProperty,
-  STANDARD_PROPERTIES,
   type Validity,
   type Violation,
 } from './algorithm/property.js';
+import { isStandardProperty } from './algorithm/selected-properties.js';
 import type { UncountedAnswer } from './counterexample/uncounted-answer.js';
 import type { Refuted } from './plan/refutation.js';
 import type { SearchExtent } from './search/extent.js';
 import type { Tipping } from './stages/tipping.js';
 
-/** Describes the violation in a counterexample as a clause. Processes count from `first`. */
+/**
+ * Describes the violation in a counterexample as a clause. Processes count from `first`.
+ * @param names the names of the values
+ */
 export function explainViolation(
   { execution, decisions, violation }: Counterexample,
   first = 0,
+  names?: readonly string[],
 ): string {
   const name = (p: number) => `p${p + first}`;
   switch (violation.property) {
     case 'validity': {
       const { process, value } = violation;
       const why = whyInvalid(violation, execution, first);
-      return `${name(process)} decides ${valueText(value)}, ${why}`;
+      return `${name(process)} decides ${namedValueText(value, names)}, ${why}`;
     }
     case 'termination': {
       const process = name(violation.process);
@@ -56,7 +60,9 @@ export function explainViolation(
     }
     default: {
       const deciding = violation.processes.map(
-        (p) => `${name(p)} decides ${valueText(decisions[p]?.value)}${failingText(p, execution)}`,
+        (p) =>
+          `${name(p)} decides ${namedValueText(decisions[p]?.value, names)}` +
+          failingText(p, execution),
       );
       const all = violation.processes.length === 2 ? 'both' : 'all of them';
       const words = list(deciding);
@@ -181,22 +187,25 @@ export function brokenProperty(violation: Violation): string {
 /** The display name of a property. Custom properties are quoted. */
 export function propertyName(property: string): string {
   if (property === 'uniform') return 'uniform agreement';
-  return STANDARD_PROPERTIES.some((it) => it === property)
-    ? property
-    : quote(safeSnippet(() => property));
+  return isStandardProperty(property) ? property : quote(safeSnippet(() => property));
 }
 
 /** Explains which result of `decide` was ignored, and why. */
-export function explainUncounted(uncounted: UncountedAnswer, first = 0): string {
+export function explainUncounted(
+  uncounted: UncountedAnswer,
+  first = 0,
+  names?: readonly string[],
+): string {
   // `answer` was ignored. `counts` is the earlier decision that counts instead, if there is one.
   const { answer, counts, execution } = uncounted;
   const process = uncounted.process + first;
   const where = `in execution ${quotedExecution(execution, first)}`;
-  const words = describeDecision(answer);
+  const words = describeDecision(answer, names);
   return counts === undefined
     ? `The algorithm decides before its last round: p${process} would decide ${words} ${where}. ` +
         'Early decisions are ignored unless the algorithm sets "early: true" ' +
         '(Python: "early = True"; line protocol: "sameview 1 early").'
-    : `The algorithm changes its decision: p${process} decides ${describeDecision(counts)}, but ` +
-        `would decide ${words} ${where}. Only the first decision counts.`;
+    : `The algorithm changes its decision: p${process} decides ` +
+        `${describeDecision(counts, names)}, but would decide ${words} ${where}. ` +
+        'Only the first decision counts.';
 }

@@ -26,8 +26,14 @@ type SolveVerdict = keyof typeof OUTCOMES;
  * for the lower bound, `possible` is an algorithm, and `theorem` says why no number of rounds is
  * enough, if that is so.
  * @param asked the number of rounds that the user asked about, if any
+ * @param notes sentences for the end of the text
  */
-export function boundsAnswer(model: Model, bounds: RoundBounds, asked?: number): Answer {
+export function boundsAnswer(
+  model: Model,
+  bounds: RoundBounds,
+  asked: number | undefined,
+  notes: readonly string[],
+): Answer {
   const { impossible, possible, theorem } = bounds;
   const [verdict, claim] = claimOf(model, bounds, asked);
   const rows = [impossible, possible].flatMap((it) =>
@@ -37,6 +43,7 @@ export function boundsAnswer(model: Model, bounds: RoundBounds, asked?: number):
     theorem && THEOREMS[theorem],
     possible && scopeText(possible),
     verdict === 'incomplete' && whyIncomplete(model),
+    ...notes,
   ];
   const headline = `${claim} ${sizeText(model)}${deadlineClause(model.problem)}`;
   return answerOf(model, verdict, headline, rows, remarks, {
@@ -54,7 +61,7 @@ function claimOf(
   { impossible, possible, theorem }: RoundBounds,
   asked: number | undefined,
 ): readonly [SolveVerdict, string] {
-  const name = problemName(model);
+  const name = nameOf(model);
   const minRounds = (impossible?.rounds ?? -1) + 1;
   if (theorem) return ['impossible', `no number of rounds is enough for ${name}`];
   if (asked !== undefined && possible)
@@ -78,11 +85,15 @@ const THEOREMS: Readonly<Record<NonNullable<RoundBounds['theorem']>, string>> = 
  * The answer of `solve --early`. `rows` has the earliest decision round for each number of
  * failures, and `together` says whether one algorithm can meet all those deadlines.
  */
-export function earliestAnswer(model: Model, { rows, together }: EarliestDeadlines): Answer {
+export function earliestAnswer(
+  model: Model,
+  { rows, together }: EarliestDeadlines,
+  notes: readonly string[],
+): Answer {
   const deadline = rows.map(({ round, possible }) => (possible ? round : null));
   const areAllKnown = !deadline.includes(null);
   const verdict = areAllKnown && together ? 'solved' : 'incomplete';
-  const subject = `${problemName(model)} in ${count(model.rounds, 'round')} ${sizeText(model)}`;
+  const subject = `${nameOf(model)} in ${count(model.rounds, 'round')} ${sizeText(model)}`;
   const headline = areAllKnown
     ? `the earliest deadline is ${deadline.join()} for ${subject}`
     : `not all deadlines are known for ${subject}`;
@@ -95,7 +106,7 @@ export function earliestAnswer(model: Model, { rows, together }: EarliestDeadlin
     together?.kind === 'possible'
       ? `All these deadlines are met by ${evidenceText(together)}.`
       : together && `No algorithm meets them all at once: ${evidenceText(together)}.`;
-  return answerOf(model, verdict, headline, table, [joint ?? whyIncomplete(model)], {
+  return answerOf(model, verdict, headline, table, [joint ?? whyIncomplete(model), ...notes], {
     rounds: model.rounds,
     deadline,
     isMetTogether: together ? together.kind === 'possible' : null,
@@ -121,6 +132,11 @@ function answerOf(
     text: ({ style }) => text(style),
     data: { verdict, model: { n, f, failures: failuresName(model) }, problem, ...data },
   };
+}
+
+/** A model without a problem has weak validity, which matters for an algorithm. */
+function nameOf(model: Model): string {
+  return problemName({ problem: { validity: 'weak' }, ...model });
 }
 
 function sizeText(model: Model): string {

@@ -21,8 +21,8 @@ n=3 f=2 rounds=3 uniform=1 deadline=1
 
 const run = (line: string, chain = UNANIMOUS) => sameview(line, { files: { 'a.chain': chain } });
 
-test('check suggests the --validity under which a chain proves the lower bound', async () => {
-  expect((await run('check a.chain')).stdout).toContain('with --validity unanimous');
+test('check suggests the problem for which a chain proves the lower bound', async () => {
+  expect((await run('check a.chain')).stdout).toContain('with --problem consensus');
   expect((await run('check a.chain --claim bound --validity unanimous')).exit).toBe(0);
   const { exit, stdout } = await run('check a.chain --claim bound --validity sender');
   expect([exit, stdout]).toEqual([1, expect.stringContaining('no decision because p0 is faulty')]);
@@ -76,7 +76,7 @@ test.each([
   ['generate -n 3 -f 1 --uniform --format proof', 'the format proof'],
   ['generate -n 3 -f 1 --uniform --format coq', 'the format coq'],
   ['generate -n 5 -f 2 --uniform --agreement 2', 'k-set agreement'],
-  ['generate -n 3 -f 1 --uniform --failures byzantine', 'Byzantine'],
+  ['generate -n 4 -f 1 -r 1 --uniform --failures byzantine', 'Byzantine'],
   ['generate -n 3 -f 1 --uniform --shard 1/2', 'shards'],
   ['generate -n 3 -f 3 --uniform', 'f must be less than n'],
   ['generate -n 3 -f 1 --uniform --values 3', 'only the inputs 0 and 1'],
@@ -125,6 +125,6 @@ test('solve writes a chain that check accepts, its figure, and the algorithm', a
   const { written } = await run(`solve ${question} --chain a.chain -o a.svg --algorithm a.mjs`);
   const textOf = (name: string) => Buffer.from(written[name]!).toString();
   expect((await run('check a.chain --claim bound', textOf('a.chain'))).exit).toBe(0);
-  expect(textOf('a.svg')).toContain('an input is 0');
+  expect(textOf('a.svg')).toContain('an input is abort');
   expect(textOf('a.mjs')).toContain('export default');
 });

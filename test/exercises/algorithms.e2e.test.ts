@@ -345,3 +345,61 @@ test.each([
   expect(stderr).toMatch(/^hw\.json:1:\d+: /);
   expect(stderr).toContain(words);
 });
+
+test('"all" checks the properties of the rules, but not those of a student', async () => {
+  const own = 'properties: { never: () => false, fair: () => true }';
+  const { marks } = await grade({
+    'hw.json': assignment({ tests: [{ ...SMALL, properties: ['all'] }], rules: 'rules.mjs' }),
+    'rules.mjs': `export const properties = {
+        fair: (e) => e.inputs[0] === 1 || !e.isCorrect[0] || !e.decisions.includes(1),
+      };`,
+    'in/least/flood.mjs': module(own),
+    'in/most/flood.mjs': module(
+      `${own}, receive: (v, _, inbox) => Math.max(v, ...inbox.map((it) => it.message))`,
+    ),
+  });
+  expect(marks).toEqual({ least: '6', most: '0 algorithm.refuted' });
+});
+
+test('a missed deadline stays open only if setting "early" may fix it', async () => {
+  const counting = `
+    init: (p, n, f, v) => ({ v, f, heard: n - 1, done: false }),
+    send: ({ v }) => v,
+    receive: ({ v, f, heard, done }, round, inbox) => ({
+      v: Math.min(v, ...inbox.map((it) => it.message)), f, heard: inbox.length,
+      done: done || inbox.length === heard || round > f,
+    }),
+    decide: ({ v, done }) => (done ? v : undefined)`;
+  const { marks, stdout } = await grade({
+    'hw.json': assignment({ tests: [{ ...SMALL, problem: 'consensus', deadline: [1, 2] }] }),
+    'in/right/flood.mjs': module(`${counting}, early: true`),
+    'in/forgot/flood.mjs': module(counting),
+    'in/floodset/flood.mjs': module(),
+  });
+  expect(marks).toEqual({
+    right: '6',
+    forgot: 'null algorithm.refuted',
+    floodset: '0 algorithm.refuted',
+  });
+  expect(stdout).toContain('early');
+});
+
+test('files in a Canvas download that differ only in their suffix are alternatives', async () => {
+  const [right, wrong] = [module(), module('rounds: () => 1')];
+  const { data } = await grade({
+    'hw.json': assignment({ tests: [SMALL] }),
+    'in/ada_11_901_flood.mjs': right,
+    'in/ada_11_902_flood-2.mjs': wrong,
+    'in/bob_12_903_flood.mjs': wrong,
+    'in/bob_12_904_flood-2.mjs': right,
+    'in/cem_13_905_flood-3.mjs': right,
+  });
+  expect(data.students.map((it: Graded) => it.submissions[0])).toMatchObject([
+    { points: 6, graded: 'flood.mjs' },
+    {
+      points: null,
+      diagnostics: [{ message: expect.stringContaining('"flood-2.mjs" does better') }, {}],
+    },
+    { points: 6, graded: 'flood-3.mjs' },
+  ]);
+});

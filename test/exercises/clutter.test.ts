@@ -84,7 +84,7 @@ const LAYOUTS: Record<string, (id: number, path: string, upload: number, i: numb
     return `s${id}_${id}_${100 * upload + i}_${path.replace(/(?=\.\w+$)/, suffix)}`;
   },
 };
-const [FLAT, WITH_HISTORY] = [/blackboard|canvas/, /brightspace|teams|blackboard|canvas/];
+const [FLAT, WITH_HISTORY] = [/blackboard|canvas/, /brightspace|teams|blackboard/];
 
 type Student = typeof student extends fc.Arbitrary<infer T> ? T : never;
 

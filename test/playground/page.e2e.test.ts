@@ -205,11 +205,11 @@ test('choosing a problem in the menus updates the command, verdict and diagram',
   const line = () => page.getByLabel('Command line').inputValue();
   const before = await visit.text('.picture svg');
   expect(await page.getByLabel('Signatures').isVisible()).toBe(false);
-  await page.getByLabel('Validity').selectOption('sender');
+  await page.getByLabel('Problem').selectOption('broadcast');
   await page.getByLabel('Uniform agreement').check();
   await visit.sees('solved: uniform broadcast needs');
   expect(await visit.text('.picture svg')).not.toBe(before);
-  await page.getByLabel('Validity').selectOption('');
+  await page.getByLabel('Problem').selectOption('');
   await page.getByLabel('Failures').selectOption('byzantine');
   expect(await line()).toBe('solve -n 3 -f 1 --failures byzantine');
   await page.locator('.verdict', { hasText: 'Impossible' }).waitFor();

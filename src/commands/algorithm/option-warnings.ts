@@ -1,5 +1,7 @@
 /* Signs that a verdict answers another question than the one that the user meant to ask. */
 
+import { type AlgorithmModel, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { isFailureFree } from '../../lower-bound/failures/omissions.js';
 import { CATALOGUE } from '../../refute/bundled/catalogue.js';
 import { propertyName } from '../../refute/explanation.js';
@@ -21,9 +23,22 @@ export async function optionWarnings(
 ): Promise<readonly string[]> {
   return [
     ...(await nameClashNotes(context, reference)),
+    ...(judgement.kind === 'refuted' ? [] : nonUniformWarnings(context, judgement.model)),
     ...otherProblemWarnings(context, reference, judgement, options),
     ...cutShortWarnings(judgement, options.rounds),
     ...uncheckedPropertyWarnings(context, judgement, options),
+  ];
+}
+
+/** Commit validity alone is weaker than atomic commit, which is what most users mean. */
+export function nonUniformWarnings(context: Context, model: AlgorithmModel): readonly string[] {
+  const { validity, uniform } = model.problem ?? model.statedProblem ?? {};
+  const hasFaulty = model.f > 0 && failuresOf(model).blamesProcesses && !isByzantine(model);
+  if (validity !== 'commit' || uniform || !hasFaulty) return [];
+  const faulty = failuresOf(model).omits.length > 0 ? 'Faulty' : 'Crashed';
+  return [
+    `${faulty} processes were allowed to disagree. For atomic commit, which needs uniform ` +
+      `agreement:\n  ${withExtraOptions(context, ['--problem', 'commit'])}`,
   ];
 }
 
@@ -32,13 +47,13 @@ function otherProblemWarnings(
   context: Context,
   reference: string,
   judgement: Judgement,
-  { validity }: ProblemOptions,
+  { question }: ProblemOptions,
 ): readonly string[] {
-  if (judgement.kind !== 'refuted' || validity !== undefined) return [];
+  if (judgement.kind !== 'refuted' || question.stated.validity !== undefined) return [];
   if (judgement.suggestions?.includes('sender')) return [];
   if (judgement.shrunk.counterexample.violation.property !== 'validity') return [];
   const entry = CATALOGUE.flatMap((it) => it.entries).find(({ name }) => name === reference);
-  const option = entry?.options.find((it) => it.startsWith('--validity'));
+  const option = entry?.options.find((it) => /^--(problem|validity)/.test(it));
   if (option === undefined) return [];
   const command = withExtraOptions(context, option.split(' '));
   return [`This algorithm is meant for another problem. To test it for that one:\n  ${command}`];

@@ -1,6 +1,10 @@
+import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
+import type { Accepted } from '../../kernel/chain/verdict.js';
 import { type ChainJudgement, judgeChain } from '../../lower-bound/chain/chain-judge.js';
-import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import { type ChainDemands, claimOf } from '../../lower-bound/chain/demands.js';
 import { explainFaults } from '../../lower-bound/chain/explain-fault.js';
+import { briefExecution } from '../../lower-bound/chain/notation.js';
+import { faultyIn } from '../../lower-bound/failures/omissions.js';
 import {
   allFaultsAnswer,
   faultAnswer,
@@ -17,7 +21,7 @@ import { saveResult } from './result-file.js';
 /** Checks a chain, or a shard of one, while reading it. */
 export const checkChain: CheckFile = async (source, options, context) => {
   const file = source.name;
-  const { claim, shard, hints, all, isByzantine } = options;
+  const { claim, shard, hints, all, question } = options;
   const demands = { ...requirementsFrom(options), claim };
   const judgement = await checkFileContents(context, source, demands, options);
   const { problem } =
@@ -26,8 +30,11 @@ export const checkChain: CheckFile = async (source, options, context) => {
     throw usageError('a chain that states a problem cannot be checked in shards');
   if (judgement.kind === 'accepted') {
     const { verdict, first } = judgement;
-    await saveResult(context, options, verdict.model, verdict);
-    return provenAnswer(file, { ...verdict, shard, isByzantine }, first, options.why);
+    const { model, links } = verdict;
+    const diagnostic = question.isByzantine && faultyVoteError(verdict, first);
+    if (diagnostic) return faultAnswer({ kind: 'rejected', file, diagnostic, model, links });
+    await saveResult(context, options, model, verdict);
+    return provenAnswer(file, { ...verdict, shard, question }, first, options.why);
   }
   const { model, faults, right: links, first } = judgement;
   const diagnostics = explainFaults(judgement, demands, hints);
@@ -41,6 +48,27 @@ export const checkChain: CheckFile = async (source, options, context) => {
   const rejected = hints === 'all' && fault.kind === 'rejected' ? fault.rejected : undefined;
   return firstFaultAnswer({ file, diagnostic, model, links }, rejected, first);
 };
+
+/**
+ * A chain for crashes also holds for Byzantine failures, with one exception. Commit validity forces
+ * an abort if any input is 0, but the input of a Byzantine process does not count.
+ */
+function faultyVoteError({ model, start, end }: Accepted, first = 0): Diagnostic | undefined {
+  if (model.problem?.validity !== 'commit' || claimOf(model, start, end) !== 'bound')
+    return undefined;
+  const [code, aborting] = start.inputs.includes(0)
+    ? (['claim.start', start] as const)
+    : (['claim.end', end] as const);
+  const faulty = faultyIn(aborting);
+  if (aborting.inputs.some((input, p) => input === 0 && !faulty.has(p))) return undefined;
+  return diagnosticOf(
+    code,
+    undefined,
+    `validity forces no decision in ${briefExecution(aborting, first)}, ` +
+      'because the input of a Byzantine process does not count',
+    'extend the chain to an execution in which a correct process has input 0',
+  );
+}
 
 /** The file size in bytes above which threads save more time than they take to start. */
 const PARALLEL_THRESHOLD_BYTES = 32e6;

@@ -30,7 +30,7 @@ import { perform } from '../framework/perform.js';
 import { version } from '../framework/version.js';
 import { chainFor } from '../options/chain.js';
 import { asChainOptions, modelOf, type OrByzantine } from '../options/model.js';
-import { withChosenProblem } from '../options/problem.js';
+import { withRequiredProblem } from '../options/problem.js';
 import { GeneratedLinks } from './generated-links.js';
 import { type CheckOptions, firstFileOnlyOption, poolFor } from './options.js';
 import { readResultFile } from './result-file.js';
@@ -62,11 +62,10 @@ export async function checkGeneratedChain(
   const origin = { tool: version(), model: chain.model, shard, generated };
   const task = { kind: 'stretch', model: chain.model, ...generated } as const;
   const outcome = await checkRange(context, chain, task, origin, options);
-  const isByzantine = given.failures === 'lying';
   if (outcome.kind !== 'rejected')
     return provenAnswer(
       SOURCE,
-      { ...provenResult(chain, outcome, options), isByzantine },
+      { ...provenResult(chain, outcome, options), question: options.question },
       0,
       options.why,
     );
@@ -86,7 +85,7 @@ async function chainOf(context: Context, options: CheckOptions): Promise<Chain> 
       'nothing to check: pass a file, or -n and -f',
       'use - for standard input, as in "sameview generate -n 3 -f 1 | sameview check -"',
     );
-  const model = withChosenProblem(modelOf({ ...options, processes, faulty }), options);
+  const model = withRequiredProblem(modelOf({ ...options, processes, faulty }), options);
   return model.problem ? problemChain(context, model, strategy) : chainFor(strategy, model);
 }
 

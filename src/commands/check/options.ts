@@ -23,8 +23,6 @@ export interface CheckOptions extends Partial<ModelOptions>, RequirementOptions 
   readonly hints: Hints;
   /** Explain an accepted verdict. */
   readonly why?: true | undefined;
-  /** State the bound for Byzantine failures, which a chain for crashes implies. */
-  readonly isByzantine?: boolean | undefined;
   /** Report every fault, not only the first. */
   readonly all?: true | undefined;
   /** The maximum number of threads for a long chain. */

@@ -1,5 +1,6 @@
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { faultAnswer, provenAnswer } from '../../report/chain/check-answer.js';
+import { assertTextbookAnswers } from '../options/problem.js';
 import { checkProof, proofModel } from '../proof/check-proof.js';
 import { type CheckFile, rejectChainOptions } from './options.js';
 import { saveResult } from './result-file.js';
@@ -7,6 +8,7 @@ import { saveResult } from './result-file.js';
 /** Reads a proof and checks it in the model given by the options, or else in its own model. */
 export const check: CheckFile = async ({ name: file, input }, options, context) => {
   rejectChainOptions(options);
+  assertTextbookAnswers(options.question, 'a proof');
   const read = await readProof(input);
   if (read.kind === 'invalid') return faultAnswer({ ...read, file, expected: 'a proof' });
   const model = proofModel(read.model, options, file);
@@ -14,6 +16,6 @@ export const check: CheckFile = async ({ name: file, input }, options, context) 
   if (result.kind === 'rejected') await saveResult(context, options, model, result.diagnostic);
   if (result.kind !== 'accepted') return faultAnswer(result);
   await saveResult(context, options, model, result.verdict);
-  const { shard, isByzantine, why } = options;
-  return provenAnswer(file, { ...result.verdict, shard, isByzantine }, 0, why);
+  const { shard, question, why } = options;
+  return provenAnswer(file, { ...result.verdict, shard, question }, 0, why);
 };

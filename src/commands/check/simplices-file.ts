@@ -8,6 +8,7 @@ import { faultAnswer } from '../../report/chain/check-answer.js';
 import { simplicesAnswer } from '../../report/set-agreement/conclusion.js';
 import { grouped } from '../../text/count.js';
 import { usageError } from '../framework/command-error.js';
+import { assertSimplicesAnswer } from '../options/problem.js';
 import { type CheckFile, type CheckOptions, rejectChainOptions } from './options.js';
 
 /** This many views and faces take a few gigabytes. */
@@ -20,6 +21,7 @@ const MAX_KEPT = 10_000_000;
 export const check: CheckFile = async ({ name: file, input }, options) => {
   rejectChainOptions(options);
   rejectProofOptions(options);
+  assertSimplicesAnswer(options.question);
   const sink = new CheckingSink();
   const read = await readSimplices(input, sink);
   // An execution that does not fit the model is rejected; any other bad data is unreadable.

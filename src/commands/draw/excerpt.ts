@@ -12,14 +12,18 @@ import {
   OMISSION_KINDS,
   OMISSION_SIGNS,
 } from '../../lower-bound/failures/omissions.js';
-import { chosenProblem, type ProblemChoice } from '../../lower-bound/problem/problem.js';
+import { statedProblem } from '../../lower-bound/problem/question.js';
 import { renameProcesses } from '../../report/pictures/naming.js';
 import { CommandError, usageError } from '../framework/command-error.js';
 import { assertChainDrawable, MAX_EXECUTIONS, tooManyExecutions } from '../framework/drawable.js';
 import type { InputFile } from '../framework/input.js';
 import { executionArgument } from '../options/execution.js';
 import type { AlgorithmModelOptions } from '../options/model.js';
-import { assertSameProblem, withChosenProblem } from '../options/problem.js';
+import {
+  assertSameProblem,
+  type QuestionOptions,
+  withRequiredProblem,
+} from '../options/problem.js';
 import type { GivenOptions, SelectionOptions } from './options.js';
 
 /*
@@ -48,9 +52,9 @@ export async function fileExcerpt(
   from: bigint,
   to: bigint | undefined,
   findsDecision: boolean,
-  choice: ProblemChoice,
+  { question }: QuestionOptions,
 ): Promise<Excerpt> {
-  const problem = chosenProblem(choice);
+  const problem = statedProblem(question);
   const read = await readExcerpt(input, from, to, MAX_EXECUTIONS, findsDecision, problem);
   switch (read.kind) {
     case 'invalid':
@@ -60,7 +64,7 @@ export async function fileExcerpt(
     case 'beyond-end':
       throw outOfRangeError(to ?? from, read.last);
     case 'excerpt':
-      assertSameProblem(read.excerpt.model, choice);
+      assertSameProblem(read.excerpt.model, question);
       assertChainDrawable(read.excerpt.model, read.excerpt.steps.length);
       return {
         ...read.excerpt,
@@ -94,7 +98,7 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
     const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
     return { text, ...executionArgument(text, source, { ...size, first: options.first }) };
   });
-  const model = withChosenProblem(read[0]!.model, options);
+  const model = withRequiredProblem(read[0]!.model, options);
   assertChainDrawable(model, read.length);
   if (read.some((it) => it.model.n !== model.n))
     throw usageError('the two executions have different numbers of processes');

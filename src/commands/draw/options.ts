@@ -1,16 +1,16 @@
 import type { Failures } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
 import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
 import type { PictureFormat } from '../../report/pictures/render.js';
 import { usageError } from '../framework/command-error.js';
 import type { ModelOptions } from '../options/model.js';
 import type { PictureSize } from '../options/picture.js';
+import type { QuestionOptions } from '../options/problem.js';
 
 export interface DrawOptions
   extends Omit<Partial<ModelOptions>, 'values'>,
     SelectionOptions,
-    ProblemChoice,
+    QuestionOptions,
     ChainPictureOptions,
     PictureSize {
   readonly animate?: true | undefined;

@@ -11,7 +11,7 @@ import { chainWriter } from '../../lower-bound/chain/format/write.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
 import { textbookModelFor } from '../../lower-bound/problem/construction.js';
 import { problemName } from '../../lower-bound/problem/describe.js';
-import { chosenProblem } from '../../lower-bound/problem/problem.js';
+import { statedProblem } from '../../lower-bound/problem/question.js';
 import { expand } from '../../lower-bound/proof/expand.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { recordTrace } from '../../replication/trace/recorded-trace.js';
@@ -25,7 +25,7 @@ import type { Context } from '../framework/context.js';
 import { type InputFile, openFile, openFor } from '../framework/input.js';
 import { logOptions } from '../options/log.js';
 import { asChainOptions, type OrByzantine } from '../options/model.js';
-import { assertSameProblem, rejectProblem } from '../options/problem.js';
+import { assertSameProblem, assertTextbookAnswers } from '../options/problem.js';
 import { headerIn } from '../options/trace.js';
 import { checkProof, type ProofModelOptions, proofModel } from '../proof/check-proof.js';
 import { crashedRun } from '../recover/names.js';
@@ -47,15 +47,16 @@ export async function fileSubject(
     : openFile(context, path));
   const options = asChainOptions(given);
   const { name: format = 'chain' } = file.input.format ?? {};
-  if (format !== 'chain' || given.header || logOptions(given)) rejectProblem(given, 'this file');
   // The file's format or --failures selects the proof that Byzantine agreement needs n > 3f.
-  if (file.input.format?.name === 'windows' || options === undefined)
-    return windowsSubject(given, file);
-  rejectChainOptions(options, file.input.format?.name === 'proof');
+  if (format === 'windows' || options === undefined) return windowsSubject(given, file);
+  const isChain = format === 'chain' && !given.header && !logOptions(given);
+  if (!isChain) assertTextbookAnswers(given.question, 'this file');
+  rejectChainOptions(options, format === 'proof');
   const result = await subjectOf(context, file, options);
   const { first } = file.input.reading;
   if (result.kind === 'invalid') throw new CommandError(result.diagnostic, file.name);
-  if (result.subject.kind === 'given') assertSameProblem(result.subject.model, options);
+  if (isChain && result.subject.kind === 'given')
+    assertSameProblem(result.subject.model, given.question);
   if (first === 1)
     await context.note('The page numbers processes from 0, so your p1 appears as p0.\n');
   return result.subject;
@@ -113,7 +114,7 @@ async function subjectOf(
     return givenChainSubject(await expandedProof(context, file, options), name);
   return format === 'replication'
     ? replicationSubject(await playStoryFile(file), name)
-    : givenChainSubject(file.input, name, chosenProblem(options));
+    : givenChainSubject(file.input, name, statedProblem(options.question));
 }
 
 /** The maximum number of links on a page. */

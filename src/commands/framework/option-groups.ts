@@ -8,7 +8,7 @@ export const DIAGRAM_OPTIONS = 'Diagram options:';
  */
 const GROUPS: Readonly<Record<string, string>> = {
   'Model options:': '--processes --faulty --rounds --failures --values --agreement',
-  'Problem options:': '--validity --uniform --deadline --early --property --rules',
+  'Problem options:': '--problem --validity --uniform --deadline --early --property --rules',
   'Byzantine options:': '--forge --signatures',
   'Cluster options:': '--servers --leaders --slots --ballots --commands --fill --break',
   'Chain options:': `--strategy --from generate:--count expand:--count --names --no-names --at
@@ -33,8 +33,8 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Input options:': '--first --strict',
   [DIAGRAM_OPTIONS]: `--title --no-caption --standalone --width --scale --theme --no-legend
     --process-names --first-process --value-names --highlight --lost --no-labels --no-values
-    --no-marks --blank draw:--messages run:--messages refute:--messages --no-decisions
-    story:--slots --table`,
+    --no-marks --blank draw:--messages run:--messages refute:--messages solve:--messages
+    --no-decisions story:--slots --table`,
   'Output options:': `--output --format --export --reporter --json --force --why --verbose
     --hints --all --steps --outcomes --chain --process story:--messages explore:--messages
     duel:--messages trace:--messages`,
@@ -72,7 +72,7 @@ export function inHelpOrder<Item>(groups: ReadonlyMap<string, Item>): Map<string
 
 /** The options that `-h` lists, written as in `GROUPS`. */
 const COMMON = `--processes --faulty --rounds --failures --output --list --crash --logged
-  solve:--validity solve:--uniform solve:--early refute:--trace refute:--why check:--claim
+  solve:--problem refute:--problem solve:--early refute:--trace refute:--why check:--claim
   run:--trace generate:--strategy draw:--format draw:--strip worksheet:--seed worksheet:--format
   worksheet:--exercises worksheet:--solution --roster grade:--trust --feedback --servers --slots
   --break --policy --steps --log --header explore:--algorithm graph:--export check:--json`.split(

@@ -39,9 +39,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--failures': '--model --fault-model --failure-model --adversary',
   '--failures message-loss': '--lossy --loss',
   '--failures general-omission': '--omission --omissions',
-  '--validity sender': '--broadcast',
-  '--validity proposed': '--consensus',
-  '--validity commit': '--atomic-commit',
+  '--problem commit': '--atomic-commit',
   '--format': '--type --to',
   '--format tikz': '--latex --tex',
   '--export': '--format',
@@ -86,7 +84,7 @@ export function suggestOption(
   const closestSpelling =
     flag.startsWith('--') && flag !== '--format' && closest(flag.slice(2), names);
   if (closestSpelling) return argv.toSpliced(at, 1, `--${closestSpelling}`, ...rest);
-  // The value may say what was meant, as in `--format json` or `--problem broadcast`.
+  // The value may say what was meant, as in `--format json` or `--task broadcast`.
   const byValue = equivalentArguments(command, `--${value}`);
   return byValue && argv.toSpliced(at, attached === undefined ? 2 : 1, ...byValue);
 }

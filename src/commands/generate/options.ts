@@ -1,13 +1,13 @@
 import type { Shard } from '../../lower-bound/chain/shard/shard.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
-import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
 import type { ExecutionOptions } from '../options/chain.js';
 import type { ModelOptions } from '../options/model.js';
+import type { QuestionOptions } from '../options/problem.js';
 
 /** Everything that `generate` can write, the default first. */
 export const FORMATS = ['chain', 'json', 'ndjson', 'coq', 'proof', 'proof-json'] as const;
 
-export interface GenerateOptions extends ModelOptions, ExecutionOptions, ProblemChoice {
+export interface GenerateOptions extends ModelOptions, ExecutionOptions, QuestionOptions {
   readonly agreement?: number | undefined;
   readonly strategy: Strategy | 'shortest';
   readonly shard?: Shard | undefined;

@@ -192,7 +192,7 @@ function resultIn(
   { run, directory }: RunInFolder,
   { isRepeated = false } = {},
 ): TestResult {
-  const flags = { ...test.limits, rules: part.rules };
+  const flags = { ...test.limits, rules: part.rules, question: { name: test.problem } };
   return resultOf(test, run, {
     directory,
     isPython: program.main.endsWith('.py'),

@@ -7,7 +7,6 @@ import {
 } from '@commander-js/extra-typings';
 import { isExternal, programReference } from '../../isolation/load/modules.js';
 import { FORGES, type Forge, isByzantine } from '../../lower-bound/failures/adversary.js';
-import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
 import { STANDARD_PROPERTIES } from '../../refute/algorithm/property.js';
 import type { FullSetting } from '../../refute/algorithm/setting.js';
 import { bundled } from '../../refute/bundled/bundled.js';
@@ -15,7 +14,7 @@ import { usageError } from '../framework/command-error.js';
 import { withCompletions } from './completions.js';
 import { type AlgorithmModelOptions, agreementOption, valuesOption } from './model.js';
 import { numberBetween, parseWholeNumber } from './number.js';
-import { withProblemChoice } from './problem.js';
+import { type QuestionOptions, withQuestion } from './problem.js';
 
 export function algorithmArgument() {
   return withCompletions(
@@ -95,7 +94,7 @@ export function withLimits<A extends unknown[], O extends OptionValues, G extend
 }
 
 /** The problem that the algorithm must solve. */
-export interface ProblemOptions extends ProblemChoice {
+export interface ProblemOptions extends QuestionOptions {
   readonly property?: readonly string[] | undefined;
   readonly agreement?: number | undefined;
   readonly values?: number | undefined;
@@ -126,19 +125,21 @@ export function withProblem<A extends unknown[], O extends OptionValues, G exten
         new Option(
           '--property <property>',
           'property to check (repeatable): agreement, validity, termination, uniform (agreement ' +
-            'including faulty processes), all, or a custom property (default: agreement, ' +
-            'validity and termination)',
+            'including faulty processes), a custom property, or all of these (default: ' +
+            'agreement, validity and termination)',
         ).argParser((name, names: readonly string[] | undefined) => [...(names ?? []), name]),
         [...STANDARD_PROPERTIES, 'all'],
       ),
     )
     .addOption(agreementOption())
     .addOption(valuesOption());
-  return withProblemChoice(problemCommand, aboutDefault);
+  return withQuestion(problemCommand, aboutDefault);
 }
 
 /** The options of a command that runs an algorithm, other than the number of processes. */
-export interface SettingOptions extends ProblemOptions, Omit<AlgorithmModelOptions, 'processes'> {
+export interface SettingOptions
+  extends Partial<ProblemOptions>,
+    Omit<AlgorithmModelOptions, 'processes'> {
   readonly coin?: number | undefined;
   readonly assumeStateless?: true | undefined;
 }
@@ -153,9 +154,8 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
     rounds,
     failures,
     agreement,
-    validity,
-    uniform,
-    deadline,
+    question,
+    property: properties,
     values,
     coin,
     assumeStateless,
@@ -167,9 +167,7 @@ export function settingFrom(options: SettingOptions): Omit<FullSetting, 'n'> {
       `${forge === undefined ? '--signatures' : '--forge'} requires --failures byzantine`,
       'add that option, because only Byzantine processes forge messages',
     );
-  const properties = options.property?.flatMap((name): readonly string[] =>
-    name === 'all' ? STANDARD_PROPERTIES : [name],
-  );
+  const { validity, uniform, deadline } = question?.stated ?? {};
   return {
     f,
     rounds,

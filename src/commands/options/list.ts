@@ -4,5 +4,9 @@
  * @param isItem whether a text is a single item, for lists whose items can contain spaces
  */
 export function itemsOf(listed: string, isItem?: (text: string) => boolean): readonly string[] {
-  return listed.includes(',') || isItem?.(listed) ? listed.split(',') : listed.trim().split(/\s+/);
+  const separator = listed.includes(',') || isItem?.(listed) ? ',' : /\s+/;
+  return listed
+    .trim()
+    .split(separator)
+    .map((item) => item.trim());
 }

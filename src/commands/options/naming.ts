@@ -55,7 +55,7 @@ export function valueNamesOption() {
 
 /** Any text can be a name, so only commas separate names. */
 function namesOf(text: string): readonly string[] {
-  const names = itemsOf(text, () => true).map((name) => name.trim());
+  const names = itemsOf(text, () => true);
   if (names.some((name) => !/^[^\p{C}\p{Zl}\p{Zp}]{1,12}$/u.test(name)))
     throw new InvalidArgumentError('It must be a list such as "λ,q,r" (1 to 12 characters each).');
   return names;

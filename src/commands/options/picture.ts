@@ -74,7 +74,7 @@ export function withOptionalPicture<
     formatOption(formats) as Option,
     ...diagramOptions(),
     ...styleOptions(),
-    new Option('-o, --output <file>', `${description} (- for standard output)`),
+    new Option('-o, --output <file>', description),
   ]);
 }
 

@@ -6,17 +6,32 @@ import {
   VALIDITIES,
 } from '../../kernel/model/model.js';
 import { problemFields } from '../../lower-bound/problem/describe.js';
-import { chosenProblem, type ProblemChoice } from '../../lower-bound/problem/problem.js';
-import { usageError } from '../framework/command-error.js';
+import { chainProblem } from '../../lower-bound/problem/problem.js';
+import {
+  contradictionIn,
+  isPlainConsensus,
+  PROBLEM_NAMES,
+  problemOptions,
+  type Question,
+  type QuestionFields,
+  questionOf,
+  statedProblem,
+} from '../../lower-bound/problem/question.js';
+import { type CommandError, usageError } from '../framework/command-error.js';
 import { itemsOf } from './list.js';
 import { modelError } from './model.js';
 import { parseWholeNumber } from './number.js';
 import { withOptions } from './with-options.js';
 
 /*
- * A problem is a variant of consensus, which `--validity`, `--uniform` and `--deadline` select. A
- * model without a `problem` stands for the textbook's consensus.
+ * `--problem`, `--validity`, `--uniform` and `--deadline` reach a command as one `Question`. The
+ * functions below say which kinds of proof answer it, and reject the others.
  */
+
+/** The parsed options of a command that can be asked about a problem. */
+export interface QuestionOptions {
+  readonly question: Question;
+}
 
 const FOR_CHAINS = 'The default is weak, or proposed with --uniform or --deadline';
 
@@ -24,21 +39,19 @@ const FOR_CHAINS = 'The default is weak, or proposed with --uniform or --deadlin
  * Adds the options that select a problem, for chains and algorithms alike.
  * @param aboutDefault a sentence that names the default validity
  */
-export function withProblemChoice<
-  A extends unknown[],
-  O extends OptionValues,
-  G extends OptionValues,
->(
+export function withQuestion<A extends unknown[], O extends OptionValues, G extends OptionValues>(
   command: Command<A, O, G>,
   aboutDefault = FOR_CHAINS,
-): Command<A, O & Readonly<ProblemChoice>, G> {
+): Command<A, O & Readonly<QuestionOptions>, G> {
+  command.hook('preAction', () => {
+    command.setOptionValueWithSource('question', questionIn(command.opts()), 'implied');
+  });
   return withOptions(command, [
     new Option(
-      '--validity <kind>',
-      'validity condition: proposed (decide some input), unanimous (if all inputs are equal, ' +
-        'decide that value), commit (as in atomic commit), weak (like unanimous, but only in ' +
-        `failure-free executions), or sender (decide p0's input if p0 is correct). ${aboutDefault}`,
-    ).choices(VALIDITIES) as Option,
+      '--problem <name>',
+      "the problem to solve (in a broadcast, the processes agree on p0's input)",
+    ).choices(PROBLEM_NAMES) as Option,
+    validityOption(aboutDefault),
     new Option('--uniform', 'require agreement among faulty processes too'),
     new Option(
       '--deadline <rounds>',
@@ -47,52 +60,109 @@ export function withProblemChoice<
   ]);
 }
 
-/** The problem that the options name, even if that is the textbook's consensus. */
-export function requestedProblem(options: ProblemChoice): AgreementProblem | undefined {
-  return chosenProblem(options) ?? (options.validity && { validity: options.validity });
+function validityOption(aboutDefault: string): Option {
+  const option = new Option(
+    '--validity <kind>',
+    'validity condition: proposed (decide some input), unanimous (if all inputs are equal, ' +
+      'decide that value), commit (as in atomic commit), weak (like unanimous, but only in ' +
+      `failure-free executions), or sender (decide p0's input if p0 is correct). ${aboutDefault}`,
+  ).choices(VALIDITIES);
+  const parseChoice = option.parseArg!;
+  return option.argParser((text) => {
+    if (text === 'commit' || !PROBLEM_NAMES.some((name) => name === text))
+      return parseChoice(text, undefined);
+    throw usageError(`${text} is a problem, not a validity condition`, `use --problem ${text}`);
+  }) as Option;
+}
+
+/** @throws CommandError if an option contradicts `--problem` */
+function questionIn(options: QuestionFields): Question {
+  const contradiction = contradictionIn(options);
+  if (contradiction === undefined) return questionOf(options);
+  const { field, required } = contradiction;
+  throw usageError(
+    `--${field} ${options[field]} contradicts --problem ${options.problem}, ` +
+      `which requires ${required}`,
+    'remove one of them',
+  );
+}
+
+/** The options of a command for chains that decide which problems it can answer. */
+export interface ChainQuestion extends QuestionOptions {
+  readonly failures?: string | undefined;
+  readonly shard?: unknown;
+  readonly result?: string | undefined;
+}
+
+/**
+ * The problem that a chain must be checked for, or undefined if the user has stated none.
+ * @throws CommandError if no chain answers the question
+ */
+export function requiredProblem(options: ChainQuestion): AgreementProblem | undefined {
+  const { question, failures, shard, result } = options;
+  // A Byzantine process can crash, but its decisions do not count, as these links would need.
+  if (question.isByzantine && (question.problem.uniform || question.problem.deadline))
+    throw unanswered(question, 'a chain for Byzantine failures');
+  const isShard = (shard ?? result) !== undefined;
+  if (!isShard && failures !== 'clean-crash') return statedProblem(question);
+  assertTextbookAnswers(question, isShard ? 'shards' : 'a chain for clean crashes');
+  return undefined;
+}
+
+/** The model of a chain that answers the question. @throws CommandError if there is none */
+export function withRequiredProblem<M extends Model>(model: M, options: ChainQuestion): M {
+  return modelWithProblem(model, requiredProblem(options));
 }
 
 /** @throws CommandError if the problem does not fit the model */
-export function withChosenProblem<M extends Model>(model: M, options: ProblemChoice): M {
-  const problem = chosenProblem(options);
+export function modelWithProblem<M extends Model>(
+  model: M,
+  asked: AgreementProblem | undefined,
+): M {
+  const problem = chainProblem(asked);
   const whole = { ...model, ...(problem && { problem }) };
   const fault = modelFault(whole);
   if (fault) throw modelError(fault, whole);
   return whole;
 }
 
-/** @throws CommandError if the options select a problem, although `what` has only consensus */
-export function rejectProblem(options: ProblemChoice, what: string): void {
-  if (chosenProblem(options) === undefined) return;
-  const option = options.uniform ? 'uniform' : options.deadline ? 'deadline' : 'validity';
-  throw usageError(`--${option} cannot be used with ${what}`, 'remove one of them');
+/**
+ * The textbook's theorem needs only weak validity, so it holds for every kind of plain consensus.
+ * @throws CommandError for any other problem, because `what` has only that theorem
+ */
+export function assertTextbookAnswers(question: Question, what: string): void {
+  if (!isPlainConsensus(question.problem)) throw unanswered(question, what);
 }
 
-/** The options of a command for chains that may conflict with a problem. */
-interface ChainChoice extends ProblemChoice {
-  readonly failures?: string | undefined;
-  readonly agreement?: number | undefined;
-  readonly shard?: unknown;
-  readonly result?: string | undefined;
+/** @throws CommandError unless validity also binds in executions with Byzantine processes */
+export function assertWindowsAnswer(question: Question): void {
+  const { validity } = question.problem;
+  if (validity === 'proposed' || validity === 'unanimous') return;
+  throw usageError(
+    `the proof that Byzantine agreement needs n > 3f does not hold for ${validity} validity`,
+    'it needs the correct processes to decide their common input, as with --problem consensus',
+  );
 }
 
-/** @throws CommandError if the options select a problem for which there are no chains */
-export function assertHasChains(options: ChainChoice): void {
-  const { failures, agreement = 1, shard, result } = options;
-  if (failures === 'lying' || failures === 'byzantine')
-    rejectProblem(options, 'a chain for Byzantine failures');
-  if (failures === 'clean-crash') rejectProblem(options, 'a chain for clean crashes');
-  if (agreement !== 1) rejectProblem(options, 'a proof for k-set agreement');
-  if ((shard ?? result) !== undefined) rejectProblem(options, 'shards');
+/** @throws CommandError unless the question is k-set agreement with its usual validity */
+export function assertSimplicesAnswer(question: Question): void {
+  const { name, problem, stated } = question;
+  if (name || (stated.validity ?? 'proposed') !== 'proposed' || !isPlainConsensus(problem))
+    throw unanswered(question, 'a proof for k-set agreement');
+}
+
+export function unanswered(question: Question, what: string): CommandError {
+  const options = problemOptions(question).join(' ');
+  return usageError(`${options} cannot be used with ${what}`, 'remove one of them');
 }
 
 /** @throws CommandError if a file states another problem than the options */
-export function assertSameProblem({ problem }: Model, options: ProblemChoice): void {
-  const asked = requestedProblem(options);
-  const stated = problemFields(problem ?? { validity: 'weak' }).join(' ');
-  if (asked && stated !== problemFields(asked).join(' '))
+export function assertSameProblem({ problem }: Model, question: Question): void {
+  const asked = statedProblem(question);
+  const inFile = problemFields(problem ?? { validity: 'weak' }).join(' ');
+  if (asked && inFile !== problemFields(asked).join(' '))
     throw usageError(
-      `the chain states its own problem, ${stated}`,
-      'remove --validity, --uniform and --deadline',
+      `the chain states its own problem, ${inFile}`,
+      `remove ${problemOptions(question).join(' ')}`,
     );
 }

@@ -4,16 +4,15 @@ import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
 import { parseTextbookName } from '../../lower-bound/chain/named-execution.js';
-import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
 import { parseArgument } from './execution.js';
 import { type ModelOptions, modelOf } from './model.js';
 import { expandExecutionNames } from './named-execution.js';
 import { firstOption } from './naming.js';
 import { parseWholeNumber } from './number.js';
-import { requestedProblem } from './problem.js';
+import { type QuestionOptions, requiredProblem } from './problem.js';
 
 /** Command-line requirements on a chain, besides its model and its claim. */
-export interface RequirementOptions extends ProblemChoice {
+export interface RequirementOptions extends QuestionOptions {
   readonly first?: number | undefined;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
@@ -46,7 +45,7 @@ export function requirementsFrom(
   const model = requiredModel(options);
   return {
     model,
-    problem: requestedProblem(options),
+    problem: requiredProblem(options),
     from: parseEndpoint(from, '--from', options.first, model),
     to: parseEndpoint(to, '--to', options.first, model),
     witnesses,

@@ -1,6 +1,7 @@
 import { formatWindows } from '../../lower-bound/byzantine/format.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { excerpt } from '../../lower-bound/chain/excerpt.js';
+import { valueNamesOf } from '../../lower-bound/problem/describe.js';
 import type { Impossibility } from '../../refute/solve/evidence.js';
 import type { RoundBounds } from '../../refute/solve/solve.js';
 import type { Answer, Content } from '../../report/answer.js';
@@ -13,12 +14,14 @@ import { chainText } from '../chain/chain-text.js';
 import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { Reply } from '../framework/declaration.js';
+import { type ExecutionStyle, highlightedProcess, type PictureSize } from '../options/picture.js';
+import { proofAsJson } from '../proof/proof-json.js';
 
 /**
  * Where `solve` writes the evidence for its answer: a chain or proof for the lower bound, and an
  * algorithm for the upper bound.
  */
-export interface EvidenceFiles {
+export interface EvidenceFiles extends PictureSize, ExecutionStyle {
   readonly chain?: string | undefined;
   /** The file for the figure. */
   readonly output?: string | undefined;
@@ -34,6 +37,8 @@ export async function assertWritable({ files }: Context, given: EvidenceFiles): 
     throw usageError('--chain, --algorithm and -o each need a file of their own');
   if (given.format !== undefined && given.output === undefined)
     throw usageError('--format requires -o', 'name the file for the figure');
+  if (/\.py$/i.test(given.algorithm ?? ''))
+    throw usageError('--algorithm writes JavaScript, not Python', 'use a name such as upper.mjs');
   for (const path of paths) await files.assertWritable(path);
 }
 
@@ -42,12 +47,17 @@ export async function withEvidence(
   context: Context,
   answer: Answer,
   { impossible, possible }: RoundBounds,
-  { chain, output: figure, format, algorithm, json }: EvidenceFiles,
+  options: EvidenceFiles,
 ): Promise<Reply> {
+  const { chain, output: figure, algorithm, json } = options;
+  const isJson = /\.json$/i.test(chain ?? '');
+  if (isJson && impossible?.by === 'windows')
+    await context.note('note: the proof for n ≤ 3f has no JSON format, so it is written as text\n');
+  const text = chain && impossible && (await textOf(impossible, isJson));
   const files = [
-    [chain, 'chain', impossible && (() => ({ document: textOf(impossible) }))],
-    [figure, 'chain', impossible && (() => ({ picture: () => pictureOf(impossible) }))],
-    [algorithm, 'algorithm', possible && (() => ({ document: possible.module }))],
+    [chain, 'chain', text && { document: text }],
+    [figure, 'chain', figure && impossible && figureOf(impossible, options)],
+    [algorithm, 'algorithm', possible && { document: possible.module }],
   ] as const;
   let attachment: Reply | undefined;
   for (const [output, what, content] of files) {
@@ -55,8 +65,8 @@ export async function withEvidence(
     if (content)
       attachment = {
         outcome: 'holds',
-        ...content(),
-        form: { output, format: output === figure ? format : 'text' },
+        form: { output, format: 'text' },
+        ...content,
         ...(attachment && { attachment }),
       };
     else await context.note(`note: no ${what} was found, so ${visible(output)} was not written\n`);
@@ -64,16 +74,27 @@ export async function withEvidence(
   return { ...answer, form: { json, format: 'text' }, ...(attachment && { attachment }) };
 }
 
-function textOf(impossible: Impossibility): Content {
+async function textOf(impossible: Impossibility, isJson: boolean): Promise<Content> {
   if (impossible.by === 'windows') return formatWindows(impossible.proof);
-  if (impossible.by === 'proof') return impossible.text;
-  return chainText(impossible.chain, { format: 'chain' });
+  if (impossible.by === 'chain')
+    return chainText(impossible.chain, { format: isJson ? 'json' : 'chain' });
+  return isJson ? proofAsJson(impossible.text, impossible.model) : impossible.text;
 }
 
-function pictureOf(impossible: Impossibility): Drawable {
+function figureOf(
+  impossible: Impossibility,
+  { json: _, ...options }: EvidenceFiles,
+): Pick<Reply, 'picture' | 'form'> {
+  const names = impossible.by === 'windows' ? undefined : valueNamesOf(impossible.chain.model);
+  const form = { ...options, valueNames: options.valueNames ?? names };
+  return { picture: () => pictureOf(impossible, options), form };
+}
+
+function pictureOf(impossible: Impossibility, options: EvidenceFiles): Drawable {
   if (impossible.by === 'windows') return ringOf({ proof: impossible.proof, fault: undefined });
   const { chain } = impossible;
   const links = length(chain.derivation);
   if (links > MAX_STRIP_LINKS) return lemmasOf(chain.derivation);
-  return runToEnd(chainPicture(excerpt(chain, 0n, links), 'strip'));
+  const highlight = highlightedProcess(options, chain.model.n);
+  return runToEnd(chainPicture(excerpt(chain, 0n, links), 'strip', { ...options, highlight }));
 }

@@ -10,6 +10,7 @@ import { type CandidateFile, MAX_CANDIDATES } from './answer-files.js';
 import { programOf, type StudentProgram } from './program.js';
 import { markForReview } from './review-reasons.js';
 import { importerOfBundled } from './source-scan.js';
+import { realPlace } from './uploads.js';
 
 /** Runs a part's tests on a program. The host decides where, and whether that is allowed. */
 export type AlgorithmTester = (
@@ -50,7 +51,7 @@ export async function testCandidate(
 ): Promise<readonly TestedCandidate[]> {
   const { file, text, choice } = candidate;
   const { files, part, runTests } = submitted;
-  const label = choice === undefined ? file.place : `${file.place}#${choice}`;
+  const label = realPlace(file) + (choice === undefined ? '' : `#${choice}`);
   const resultOf = (marking: Marking, others: readonly string[] = []): TestedCandidate => ({
     ...candidate,
     label,

@@ -37,7 +37,7 @@ export function evidenceOf(test: AlgorithmTest, run: TestRun, circumstances: Run
   switch (run.kind) {
     case 'refuted':
       // `refute` has already replayed the counterexample.
-      return WRONG;
+      return run.uncounted?.explainsViolation ? needsReview('early') : WRONG;
     case 'faulty':
       return isStudentsError(run.fault, circumstances) ? WRONG : needsReview(causeOf(run.fault));
     case 'stopped':

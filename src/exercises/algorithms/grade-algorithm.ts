@@ -15,7 +15,7 @@ import {
 } from './answer-files.js';
 import { type AlgorithmTester, type TestedCandidate, testCandidate } from './candidate.js';
 import { markForReview } from './review-reasons.js';
-import { currentFiles } from './uploads.js';
+import { currentFiles, realPlace } from './uploads.js';
 
 /**
  * Grades the algorithm for one part among a student's files. The grade is final only if no other
@@ -93,7 +93,7 @@ async function reviewReasonFor(
 }
 
 async function markMissing(files: readonly NamedFile[], name: string): Promise<Marking> {
-  const places = (await possibleAnswerFiles(files, name)).map(({ place }) => place);
+  const places = (await possibleAnswerFiles(files, name)).map(realPlace);
   const message = `${name} was not submitted`;
   const hint = `name the file ${name}.py, ${name}.ts or ${name}.js`;
   if (places.length === 0) return simpleMarking('wrong', 'submission.missing', message, hint);
@@ -107,7 +107,7 @@ function markAmbiguous({ name }: AlgorithmTask, labels: readonly string[]): Mark
 }
 
 function placeOf({ file }: CandidateFile): string {
-  return file.place;
+  return realPlace(file);
 }
 
 function namesOf(labels: readonly string[]): string {

@@ -3,12 +3,14 @@ import type { Located } from '../../input/located.js';
 import { deadlineFault, modelFault, type Path } from '../../kernel/model/model.js';
 import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import { STANDARD_PROPERTIES } from '../../refute/algorithm/property.js';
+import type { ProblemName, Question } from '../../lower-bound/problem/question.js';
+import { isStandardProperty } from '../../refute/algorithm/selected-properties.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';
 import { modelWith } from '../../refute/algorithm/setting-model.js';
 import type { Method } from '../../refute/plan/request.js';
 import { quote } from '../../text/json.js';
 import type { AlgorithmTest } from '../grading/assignment.js';
+import { readQuestion } from '../grading/read-question.js';
 
 /** The field `algorithm` of a part, after validation against its schema. */
 export interface AlgorithmData {
@@ -21,6 +23,7 @@ interface TestData
   extends RunSetting,
     Partial<AlgorithmTest['limits']>,
     Partial<Pick<AlgorithmTest, 'maxRounds' | 'weight' | 'accept'>> {
+  readonly problem?: ProblemName;
   readonly method?: 'exhaustive' | 'random';
   readonly limit?: number;
   readonly seed?: number;
@@ -32,6 +35,7 @@ export function testsOf(
   json: Located,
   path: Path,
 ): readonly AlgorithmTest[] | Invalid {
+  const all: AlgorithmTest[] = [];
   for (const [i, data] of tests.entries()) {
     const at = (...field: Path) => json.at([...path, 'tests', i, ...field]);
     const model = modelWith(data, data.rounds ?? 0);
@@ -39,8 +43,11 @@ export function testsOf(
     if (fault) return toInvalid({ code: fault.code, at: at(), ...explainModelFault(fault, model) });
     const [field, message] = conflictIn(data, rules) ?? [];
     if (field && message) return invalid('format.schema', at(field), message);
+    const question = readQuestion(data, json, [...path, 'tests', i]);
+    if ('kind' in question) return question;
+    all.push(testOf(data, question));
   }
-  return tests.map(testOf);
+  return all;
 }
 
 function conflictIn(
@@ -48,9 +55,7 @@ function conflictIn(
   rules: string | undefined,
 ): readonly [keyof TestData, string] | undefined {
   const { rounds, maxRounds, method, properties = [] } = data;
-  const custom = properties.find(
-    (name) => name !== 'all' && !STANDARD_PROPERTIES.some((it) => it === name),
-  );
+  const custom = properties.find((name) => name !== 'all' && !isStandardProperty(name));
   const requirements: readonly (readonly [keyof TestData, boolean, string])[] = [
     ['maxRounds', rounds === undefined || maxRounds === undefined, 'cannot be used with "rounds"'],
     ['forge', isByzantine(data), 'requires Byzantine failures'],
@@ -67,16 +72,14 @@ function conflictIn(
   return field && [field, `"${field}" ${words}`];
 }
 
-function testOf(data: TestData): AlgorithmTest {
+function testOf({ problem: _name, ...data }: TestData, question: Question): AlgorithmTest {
   const { method, limit, seed, maxRounds, weight = 1, accept = [], ...others } = data;
   const { timeout = 10, totalTimeout = 120, memory = 1024, ...setting } = others;
-  const properties = setting.properties?.flatMap((name): readonly string[] =>
-    name === 'all' ? STANDARD_PROPERTIES : [name],
-  );
   const search: Method | undefined =
     method && (method === 'random' ? { kind: method, limit, seed } : { kind: method, limit });
   return {
-    setting: { ...setting, properties },
+    setting: { ...setting, ...question.stated },
+    problem: question.name,
     method: search,
     maxRounds,
     weight,

@@ -23,6 +23,11 @@ export const REVIEW_REASONS = {
     action: 'adapt it and grade again, or set the points',
     hint: 'keep the names and parameters of the starter file',
   },
+  early: {
+    title: 'the algorithm decides in time, but does not set "early"',
+    action: 'add it and grade again, or set the points',
+    hint: 'write "early = True" (JavaScript: "early: true"), so that early decisions count',
+  },
   signatures: {
     title: 'the signatures are not written as required',
     action: 'adapt them and grade again, or set the points',

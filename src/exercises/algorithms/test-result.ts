@@ -2,6 +2,7 @@ import { CODES } from '../../input/codes.js';
 import { type Diagnostic, diagnosticOf } from '../../input/diagnostic.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import { failuresName } from '../../lower-bound/failures/adversary.js';
+import { valueNamesOf } from '../../lower-bound/problem/describe.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
 import { diagnose } from '../../refute/algorithm/diagnose.js';
 import type { AlgorithmFault } from '../../refute/algorithm/fault.js';
@@ -100,7 +101,8 @@ function explainCounterexample(
   const command = (found: Refuted, isPiped: boolean): string =>
     again(reproductionOf(setting, found), { isPiped, isTraced: true });
   const violates = `violates ${brokenProperty(violation)}`;
-  const message = `the algorithm ${violates}: ${explainViolation(counterexample)}`;
+  const how = explainViolation(counterexample, 0, valueNamesOf(refuted.model));
+  const message = `the algorithm ${violates}: ${how}`;
   // Without `sent`, the execution is too large to draw.
   const picture = refuted.sent && executionFigure({ ...refuted, outcome, violation });
   return {

@@ -1,6 +1,7 @@
 import { problemProperties } from '../../lower-bound/chain/format/schema.js';
 import { FORGES } from '../../lower-bound/failures/adversary.js';
 import { ALGORITHM_FAILURES } from '../../lower-bound/failures/failure-kinds.js';
+import { PROBLEM_NAMES } from '../../lower-bound/problem/question.js';
 import type { Acceptable } from '../grading/assignment.js';
 
 const ACCEPTABLE: Readonly<Record<Acceptable, true>> = {
@@ -24,6 +25,12 @@ function integer(minimum: number, description: string, maximum = 1_000_000) {
   return { type: 'integer', minimum, maximum, description } as const;
 }
 
+/** The fields of a chain part or a test that select the problem. */
+export const questionProperties = {
+  problem: { enum: PROBLEM_NAMES, description: 'The problem to solve (default: consensus).' },
+  ...problemProperties,
+} as const;
+
 const test = {
   type: 'object',
   description: 'One search. Most fields are options of "sameview refute".',
@@ -37,10 +44,10 @@ const test = {
       type: 'array',
       items: { type: 'string' },
       minItems: 1,
-      description: 'Standard properties, or those of the rules (default: consensus).',
+      description: 'Standard properties, those of the rules, or "all" (default: consensus).',
     },
     agreement: integer(1, 'The number of different decisions that are allowed.'),
-    ...problemProperties,
+    ...questionProperties,
     values: integer(2, 'The number of possible input values.'),
     forge: { enum: FORGES, description: 'What a Byzantine process may send.' },
     signatures: { type: 'boolean', description: 'Whether signatures are unforgeable.' },

@@ -16,21 +16,30 @@ export function currentFiles(files: readonly NamedFile[], names: PartNames): rea
 }
 
 export function isLater(one: NamedFile, other: NamedFile): boolean {
-  const exceeds = (key: 'upload' | 'fileId'): boolean =>
-    (one.origin?.[key] ?? Number.NaN) > (other.origin?.[key] ?? Number.NaN);
-  return exceeds('upload') || (one.place === other.place && exceeds('fileId'));
+  return (one.origin?.upload ?? Number.NaN) > (other.origin?.upload ?? Number.NaN);
+}
+
+/** A file's path in the submission, with any suffix that `currentFiles` has removed. */
+export function realPlace({ origin, place }: NamedFile): string {
+  return origin?.unnumberedName === undefined ? place : origin.name;
 }
 
 /**
- * Removes the suffix that a platform adds to a repeated upload, so `flood-2.py` becomes `flood.py`.
- * If there is also a part `flood2` that has no other source file, the name is kept for that part.
+ * Removes the suffix that Canvas adds to a repeated upload, so `flood-2.py` becomes `flood.py`.
+ * Canvas exports only the latest attempt, so files that differ in the suffix alone were handed in
+ * together, and keep their names. So does the only source file for a part `flood2`.
  */
 function withoutSuffix(file: NamedFile, all: readonly NamedFile[], names: PartNames): NamedFile {
   const name = file.origin?.unnumberedName;
   if (name === undefined) return file;
+  const others = all.filter((it) => it !== file);
   const { part } = names.inFile(name);
   const isOnlyFile =
     file.part !== undefined &&
-    !all.some((it) => it !== file && it.part === file.part && SOURCE_FILE.test(it.name));
-  return part !== file.part && isOnlyFile ? file : { ...file, name, place: name, part };
+    !others.some((it) => it.part === file.part && SOURCE_FILE.test(it.name));
+  if (part !== file.part && isOnlyFile) return file;
+  const isTaken = others.some(
+    (it) => foldCase(it.origin?.unnumberedName ?? it.name) === foldCase(name),
+  );
+  return isTaken ? { ...file, part } : { ...file, name, place: name, part };
 }

@@ -48,10 +48,10 @@ export async function readDownload(
 
 /**
  * The named groups of a layout's path pattern. `label` and `id` identify the author, `file` is the
- * student's own file name, and `time` or `fileId` orders the uploads.
+ * student's own file name, and `time` orders the uploads.
  */
 type Fields = Readonly<
-  Partial<Record<'label' | 'id' | 'time' | 'fileId' | 'file' | 'team' | 'assignment', string>>
+  Partial<Record<'label' | 'id' | 'time' | 'file' | 'team' | 'assignment', string>>
 >;
 
 /**
@@ -81,13 +81,17 @@ async function matchLayout(
     if (!isWanted(fields)) return [];
     const { label = '', team } = fields;
     const seconds = isClear && fields.time ? layout.seconds?.(fields.time) : undefined;
-    const order = { upload: seconds, fileId: fields.fileId ? Number(fields.fileId) : undefined };
     const names = namesIn(pathOf(file), fields, layout);
     // The authors are the team, or else those in the manifest, or else the one in the path.
     return (teams.get(team) ?? authors.get(label) ?? [authorOf(fields)]).map((author) => ({
       ...file,
       time: isClear ? (seconds ?? file.time) : undefined,
-      origin: { author: sanitizeStudent(author), ...names, ...order, isShared: team !== undefined },
+      origin: {
+        author: sanitizeStudent(author),
+        ...names,
+        upload: seconds,
+        isShared: team !== undefined,
+      },
     }));
   });
   return { files, warnings };

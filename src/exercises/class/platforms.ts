@@ -10,8 +10,7 @@ export interface DownloadLayout {
   /**
    * Matches the path of a submitted file. The group `label` identifies the author. If present,
    * `file` is the name that the student gave the file, `time` says when it was submitted, `team`
-   * names the authors who share their files, and `assignment` is the assignment's title. Without
-   * a time, `fileId` is a number that grows with each uploaded file.
+   * names the authors who share their files, and `assignment` is the assignment's title.
    */
   readonly path: RegExp;
   /** The author according to the path alone. `id` is the group with the platform's user ID. */
@@ -161,7 +160,7 @@ export const PLATFORMS = {
     download: {
       path: new RegExp(
         '/(?<label>[^/\\sA-Z]+?)(?:(?:_LATE|_late)?_|(?=\\d+_question_))(?<id>\\d+)_' +
-          '(?:(?:question_\\d+_)?(?<fileId>\\d+)_|(?=(?:text|link)\\.html$))(?<file>[^/]+)$',
+          '(?:(?:question_\\d+_)?\\d+_|(?=(?:text|link)\\.html$))(?<file>[^/]+)$',
       ),
       author: (name, account) => ({ name, participant: undefined, account }),
       suffix: /(?<=.)(?:-\d{1,3})?(?:-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})?(?=\.\w+$)/,

@@ -1,5 +1,5 @@
-import { modelSchema, problemProperties } from '../../lower-bound/chain/format/schema.js';
-import { algorithmSchema } from '../algorithms/test-schema.js';
+import { modelSchema } from '../../lower-bound/chain/format/schema.js';
+import { algorithmSchema, questionProperties } from '../algorithms/test-schema.js';
 import { FEEDBACK_HINTS } from './assignment.js';
 
 const part = {
@@ -22,8 +22,11 @@ const part = {
     },
     algorithm: algorithmSchema,
     model: modelSchema,
-    ...problemProperties,
-    claim: { enum: ['bound', 'similar'], description: 'What the chain must prove.' },
+    ...questionProperties,
+    claim: {
+      enum: ['bound', 'similar'],
+      description: 'What the chain must prove (default: bound, unless there is from, to or links).',
+    },
     from: { type: 'string', description: 'The first execution, as in "0000 p0@1-p3".' },
     to: { type: 'string', description: 'The last execution.' },
     witnesses: { type: 'boolean', description: 'Whether every link must name its witness.' },

@@ -1,4 +1,5 @@
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
+import type { ProblemName } from '../../lower-bound/problem/question.js';
 import type { Assumption } from '../../refute/algorithm/assumption.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';
 import type { Method } from '../../refute/plan/request.js';
@@ -63,6 +64,8 @@ export interface AlgorithmTask extends AnyPart {
 /** One search, with the options of `refute`. */
 export interface AlgorithmTest {
   readonly setting: RunSetting;
+  /** The name that the assignment gives the problem, if any. */
+  readonly problem?: ProblemName | undefined;
   readonly method: Method | undefined;
   readonly maxRounds: number | undefined;
   /** The test's share of the part's points, relative to the other tests. */

@@ -14,16 +14,19 @@ import {
 } from '../../lower-bound/chain/explain-execution.js';
 import { unexpected } from '../../lower-bound/chain/format/syntax-hint.js';
 import { parseExecution } from '../../lower-bound/chain/notation.js';
-import { chosenProblem, type ProblemChoice } from '../../lower-bound/problem/problem.js';
+import { chainProblem, type ProblemChoice } from '../../lower-bound/problem/problem.js';
+import { type ProblemName, statedProblem } from '../../lower-bound/problem/question.js';
 import { type AlgorithmData, testsOf } from '../algorithms/read-tests.js';
 import { en } from '../texts/en.js';
 import type { Assignment, FeedbackHints, Part } from './assignment.js';
 import { assignmentSchema } from './assignment-schema.js';
+import { readQuestion } from './read-question.js';
 
 interface PartData extends ProblemChoice {
   readonly name: string;
   readonly points?: number;
   readonly partial?: boolean;
+  readonly problem?: ProblemName;
   readonly algorithm?: AlgorithmData;
   /** Missing only for an algorithm. */
   readonly model: Model;
@@ -71,6 +74,7 @@ function parseAssignment(bytes: Uint8Array): Assignment | Invalid {
 
 const CHAIN_FIELDS = [
   'model',
+  'problem',
   'validity',
   'uniform',
   'deadline',
@@ -102,8 +106,12 @@ function algorithmPartOf(
 }
 
 function partOf(data: PartData, json: Located, path: Path): Part | Invalid {
-  const { name, points = 1, claim, witnesses, links } = data;
-  const problem = chosenProblem(data);
+  const { name, points = 1, witnesses, links } = data;
+  // Without any requirement, a single execution would be a valid chain.
+  const { claim = (data.from ?? data.to ?? links) === undefined ? 'bound' : undefined } = data;
+  const question = readQuestion({ ...data, values: data.model.values }, json, path);
+  if ('kind' in question) return question;
+  const problem = chainProblem(statedProblem(question));
   const model = { ...data.model, ...(problem && { problem }) };
   const fault = modelFault(model);
   if (fault)

@@ -24,8 +24,6 @@ export interface SubmittedFile {
     readonly place: string;
     /** Larger for a later upload. */
     readonly upload?: number | undefined;
-    /** Larger for a later version of this file, where uploads cannot be told apart. */
-    readonly fileId?: number | undefined;
     /** True if the file is a team's, which may have members who are not named. */
     readonly isShared?: boolean;
   };

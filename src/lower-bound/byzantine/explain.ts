@@ -1,6 +1,8 @@
 import type { WindowFault, WindowProof } from '../../kernel/byzantine/checker.js';
+import type { AgreementProblem } from '../../kernel/model/model.js';
 import { count, plural, range } from '../../text/count.js';
 import { processNames } from '../../text/list.js';
+import { deadlineClause, problemName } from '../problem/describe.js';
 import type { NamedWindows } from './construction.js';
 
 /*
@@ -21,11 +23,26 @@ export function byzantineModel({ n, f }: Pick<WindowProof, 'n' | 'f'>): string {
   return `n=${count(n, 'process', 'processes')} and up to ${count(f, 'Byzantine failure')}`;
 }
 
-/** The two lines of the verdict on an accepted proof. */
-export function windowsConclusion(proof: WindowProof): readonly string[] {
+/**
+ * The two lines of the verdict on an accepted proof.
+ * @param problem a problem that is at least as hard as consensus
+ */
+export function windowsConclusion(
+  proof: WindowProof,
+  problem?: AgreementProblem,
+): readonly string[] {
+  const { n, f } = proof;
+  const name = problemName({
+    n,
+    f,
+    rounds: 0,
+    adversary: 'byzantine',
+    ...(problem && { problem }),
+  });
   return [
     `a valid proof with ${count(proof.windows.length, 'window')}, for any number of rounds.`,
-    `No algorithm without signatures solves consensus with ${byzantineModel(proof)}.`,
+    `No algorithm without signatures solves ${name} with ${byzantineModel(proof)}` +
+      `${deadlineClause(problem)}.`,
   ];
 }
 

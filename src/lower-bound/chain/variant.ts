@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { type AlgorithmModel, failuresName } from '../failures/adversary.js';
 import { problemFields } from '../problem/describe.js';
-import { chosenProblem } from '../problem/problem.js';
+import { chainProblem } from '../problem/problem.js';
 
 /** Whether the model has only crashes and binary inputs. */
 export function isBinaryCrashModel(model: Model): boolean {
@@ -11,7 +11,7 @@ export function isBinaryCrashModel(model: Model): boolean {
 /** Returns the model without the fields that have default values. */
 export function normalizeModel(model: Model): Model {
   const { n, f, rounds, failures = 'crash', values = 2 } = model;
-  const problem = model.problem && chosenProblem(model.problem);
+  const problem = chainProblem(model.problem);
   return {
     n,
     f,

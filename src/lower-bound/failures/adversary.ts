@@ -1,5 +1,5 @@
 import type { Execution, Omission } from '../../kernel/model/execution.js';
-import type { Failures, Model } from '../../kernel/model/model.js';
+import type { AgreementProblem, Failures, Model } from '../../kernel/model/model.js';
 import { faultyIn } from './omissions.js';
 
 /*
@@ -31,6 +31,11 @@ export interface AlgorithmModel extends Model {
   readonly adversary?: Adversary;
   /** A selected custom property, if there is one. A decision may then be any plain data. */
   readonly customProperty?: string;
+  /**
+   * The problem, if the user has stated any part of it. It is only used to describe results,
+   * whereas `problem` would change what the kernel accepts.
+   */
+  readonly statedProblem?: AgreementProblem;
   /** Set for a broadcast, which also allows any decision, such as "SF" for a faulty sender. */
   readonly isBroadcast?: true;
   /** With Byzantine failures: the messages that are tried. Default: `well-formed`. */

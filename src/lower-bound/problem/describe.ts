@@ -3,15 +3,49 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { AgreementProblem, Model } from '../../kernel/model/model.js';
 import { count } from '../../text/count.js';
 import { list } from '../../text/list.js';
+import { type AlgorithmModel, isByzantine } from '../failures/adversary.js';
 import type { Validity } from './problem.js';
+import { consensusValidity } from './question.js';
 
-/** What an algorithm would have to solve, such as `uniform consensus` or `atomic commit`. */
-export function problemName({ values = 2, problem }: Model): string {
-  const { validity, uniform } = problem ?? {};
-  if (validity === 'commit') return uniform ? 'atomic commit' : 'non-uniform atomic commit';
-  const name = validity === 'sender' ? 'broadcast' : 'consensus';
-  if (values > 2) return `${name} on ${values} values`;
-  return uniform ? `uniform ${name}` : name;
+/**
+ * What an algorithm would have to solve, such as `uniform consensus` or `atomic commit`. The name
+ * mentions a validity condition unless it is the usual one.
+ * @param agreement the k of k-set agreement
+ */
+export function problemName(model: AlgorithmModel, agreement = 1): string {
+  const { values = agreement + 1, problem = model.statedProblem } = model;
+  const usual = consensusValidity(isByzantine(model));
+  const { validity = usual, uniform } = problem ?? {};
+  // With message loss no process is faulty, so all agreement is uniform.
+  if (validity === 'commit')
+    return uniform || model.failures === 'message-loss'
+      ? 'atomic commit'
+      : 'non-uniform atomic commit';
+  const kind = agreement > 1 ? `${agreement}-set agreement` : 'consensus';
+  return [
+    ...(uniform ? ['uniform'] : []),
+    validity === 'sender' ? 'broadcast' : kind,
+    ...(values > agreement + 1 ? [`on ${values} values`] : []),
+    ...(validity === 'sender' || validity === usual ? [] : [`(${validity} validity)`]),
+  ].join(' ');
+}
+
+/** A sentence that names the problem with its deadline. */
+export function problemSentence(model: AlgorithmModel, agreement = 1): string {
+  const { deadline } = model.problem ?? model.statedProblem ?? {};
+  const when = deadline ? `, with a decision ${deadlineText(deadline)}` : '';
+  return `The problem is ${problemName(model, agreement)}${when}.`;
+}
+
+/** The names of the values in sentences and figures, if the problem has any. */
+export function valueNamesOf(model: AlgorithmModel): readonly string[] | undefined {
+  const { validity, uniform } = model.problem ?? model.statedProblem ?? {};
+  return validity === 'commit' && uniform ? ['abort', 'commit'] : undefined;
+}
+
+/** A value that is given as text has no name. */
+export function valueName(value: number | string, names: readonly string[] | undefined): string {
+  return typeof value === 'string' ? value : (names?.[value] ?? String(value));
 }
 
 /** A deadline as a clause that continues a sentence. Empty if there is none. */
@@ -39,14 +73,19 @@ export function problemFields(problem: AgreementProblem | undefined): readonly s
 }
 
 /** Why validity forces a decision in an execution, as a clause. Undefined if it forces none. */
-export function whyForced(model: Model, execution: Execution, first = 0): string | undefined {
+export function whyForced(
+  model: Model,
+  execution: Execution,
+  first = 0,
+  names = valueNamesOf(model),
+): string | undefined {
   const value = forcedValue(model, execution);
   if (value === undefined) return undefined;
-  const validity = model.problem?.validity ?? 'weak';
-  if (validity === 'sender') return `p${first} is correct and has input ${value}`;
-  if (validity === 'commit' && value === 0) return 'an input is 0';
+  const [validity, name] = [model.problem?.validity ?? 'weak', valueName(value, names)];
+  if (validity === 'sender') return `p${first} is correct and has input ${name}`;
+  if (validity === 'commit' && value === 0) return `an input is ${name}`;
   const allowsFailures = validity === 'proposed' || validity === 'unanimous';
-  return `all inputs are ${value}${allowsFailures ? '' : ' and nothing fails'}`;
+  return `all inputs are ${name}${allowsFailures ? '' : ' and nothing fails'}`;
 }
 
 /** Why validity forces no decision in an execution, as a clause. */

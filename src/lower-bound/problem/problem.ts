@@ -74,11 +74,12 @@ export interface ProblemChoice {
   readonly deadline?: readonly number[] | undefined;
 }
 
-/** The chosen problem without its defaults, or undefined for textbook consensus. */
-export function chosenProblem(choice: ProblemChoice): AgreementProblem | undefined {
-  const { uniform = false, deadline = [] } = choice;
-  const extras = { ...(uniform && { uniform }), ...(deadline.length > 0 && { deadline }) };
-  const hasExtras = uniform || deadline.length > 0;
-  const { validity = hasExtras ? 'proposed' : 'weak' } = choice;
-  return validity === 'weak' && !hasExtras ? undefined : { validity, ...extras };
+/**
+ * A problem as a chain's model has it: without defaults, and undefined for textbook consensus,
+ * whose validity is weak.
+ */
+export function chainProblem(problem: AgreementProblem | undefined): AgreementProblem | undefined {
+  const { validity = 'weak', uniform = false, deadline = [] } = problem ?? {};
+  if (validity === 'weak' && !uniform && deadline.length === 0) return undefined;
+  return { validity, ...(uniform && { uniform }), ...(deadline.length > 0 && { deadline }) };
 }

@@ -20,6 +20,7 @@ export const FIELD_LABELS: Readonly<Record<string, string>> = {
   '--faulty': 'Faulty f',
   '--rounds': 'Rounds',
   '--failures': 'Failures',
+  '--problem': 'Problem',
   '--validity': 'Validity',
   '--signatures': 'Signatures',
   '--uniform': 'Uniform agreement',

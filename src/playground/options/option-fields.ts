@@ -17,11 +17,8 @@ const NEEDS_BYZANTINE: Readonly<Record<string, boolean>> = {
   '--early': false,
 };
 
-/** The problems that students know by another name than their validity condition's. */
-const PROBLEM_NAMES: Readonly<Record<string, string>> = {
-  commit: 'commit (atomic commit)',
-  sender: 'sender (broadcast)',
-};
+/** `--problem` implies this option, so its field appears only if the command line has it. */
+const VALIDITY = '--validity';
 
 /** Form fields that show and edit the model and the problem in a command line's first command. */
 export class OptionFields {
@@ -48,7 +45,8 @@ export class OptionFields {
       const value = optionValue(words, option);
       if (option.isSwitch) (input as HTMLInputElement).checked = value !== undefined;
       else input.value = (value === option.default ? undefined : value) ?? '';
-      set(input.parentElement!, 'hidden', value === undefined && !this.#applies(option, words));
+      const isOffered = option.long !== VALIDITY && this.#applies(option, words);
+      set(input.parentElement!, 'hidden', value === undefined && !isOffered);
     }
   }
 
@@ -74,8 +72,13 @@ export class OptionFields {
     if (!isOn && ['--processes', '--faulty'].includes(option.long)) return;
     const [first = [], ...others] = this.#commands;
     const edited = withOption(first, option, isOn ? input.value : undefined);
+    const isReplaced = ({ long }: DeclaredOption) =>
+      option.long === '--problem' && long === VALIDITY;
     const words = this.#fields
-      .filter((it) => it.option.isSwitch && !this.#applies(it.option, edited))
+      .filter(
+        ({ option: other }) =>
+          isReplaced(other) || (other.isSwitch && !this.#applies(other, edited)),
+      )
       .reduce((all, it) => withOption(all, it.option, undefined), edited);
     this.changed(lineOf([words, ...others]));
   }
@@ -99,6 +102,6 @@ function inputFor(option: DeclaredOption): Field['input'] {
   const placeholder = name === '--rounds' ? 'auto' : undefined;
   if (choices === undefined) return h('input', { name, type: 'number', min: 0, placeholder });
   const others = choices.filter((it) => it !== option.default);
-  const entries = others.map((value) => h('option', { value }, PROBLEM_NAMES[value] ?? value));
+  const entries = others.map((value) => h('option', { value }, value));
   return h('select', { name }, h('option', { value: '' }, option.default ?? 'default'), entries);
 }

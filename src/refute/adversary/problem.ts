@@ -6,9 +6,13 @@ import {
   nameOfProperty,
   type OwnProperty,
   type Problem,
-  STANDARD_PROPERTIES,
   type Validity,
 } from '../algorithm/property.js';
+import {
+  customProperties,
+  isStandardProperty,
+  selectedProperties,
+} from '../algorithm/selected-properties.js';
 import { checksOf, propertyOfCheck } from '../runtime/simulator/invariant.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { adversaryOf } from './adversaries.js';
@@ -38,7 +42,7 @@ export function toNamedProblem({
 export function problemFor(
   simulator: Simulator,
   {
-    properties = ['agreement', 'validity', 'termination'],
+    properties: names,
     agreement = CONSENSUS.agreement,
     validity,
     uniform = false,
@@ -46,11 +50,14 @@ export function problemFor(
   }: Demands,
 ): Problem {
   const { algorithm } = simulator;
+  const properties = names
+    ? selectedProperties(algorithm, names)
+    : ['agreement', 'validity', 'termination'];
   const invariants = checksOf(algorithm).filter(({ kind }) => kind === 'always');
   const implied = [uniform ? 'uniform' : [], deadline ? 'termination' : []].flat();
   const asked = [...properties, ...implied.filter((name) => !properties.includes(name))]
     .filter((name) => invariants.every((it) => it.name !== name))
-    .map((name) => STANDARD_PROPERTIES.find((it) => it === name) ?? ownProperty(algorithm, name));
+    .map((name) => (isStandardProperty(name) ? name : ownProperty(algorithm, name)));
   const invariantProperties = invariants.map((it) => propertyOfCheck(it, simulator));
   const { defaults } = adversaryOf(simulator.model);
   return {
@@ -62,15 +69,16 @@ export function problemFor(
   };
 }
 
-function ownProperty({ properties = {} }: Algorithm, name: string): OwnProperty {
+function ownProperty(algorithm: Algorithm, name: string): OwnProperty {
   if (typeof name !== 'string')
     throw new TypeError('"properties" takes names; put always and sometimes in "checks"');
-  const holds = Object.hasOwn(properties, name) ? properties[name] : undefined;
+  const custom = customProperties(algorithm);
+  const holds = custom.get(name)?.holds;
   if (holds === undefined)
     throw new AlgorithmFaultError({
       code: 'algorithm.property',
       name,
-      known: Object.keys(properties),
+      known: [...custom.keys()],
     });
   const ask: Predicate = ({ inputs, decisions, isCorrect, ...rest }) => {
     // The property gets copies, because it may modify them (by sorting, for example).

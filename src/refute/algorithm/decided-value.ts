@@ -52,3 +52,8 @@ export function valueText(value: unknown, otherwise = 'nothing'): string {
   const { $text } = Object(value);
   return safeSnippet(() => (typeof $text === 'string' ? $text : writeData(value)), MAX_TEXT_LENGTH);
 }
+
+/** Like `valueText`, but uses the value's name if it has one. */
+export function namedValueText(value: unknown, names: readonly string[] | undefined): string {
+  return (typeof value === 'number' && names?.[value]) || valueText(value);
+}

@@ -102,7 +102,7 @@ const HINTS: Partial<Record<AlgorithmFault['code'], string>> = {
     '(for a Set, send [...set])',
   'algorithm.decision':
     'decide one of the possible input values, or nothing (undefined or None) if it is too early; ' +
-    'to decide other plain data, use --validity sender or a custom --property',
+    'to decide other plain data, use --problem broadcast or a custom --property',
   'algorithm.not-deterministic':
     'remove random numbers, clocks and variables that outlive an execution ' +
     '(for randomness, use the common coin)',

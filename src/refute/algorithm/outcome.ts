@@ -1,5 +1,5 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
-import { valueText } from './decided-value.js';
+import { namedValueText } from './decided-value.js';
 
 /** The value that a process decided, and after which round (0 means before the first). */
 export interface Decision {
@@ -18,8 +18,11 @@ export interface Outcome {
 }
 
 /** What a process decided, in words. */
-export function describeDecision(decision: Decision | undefined): string {
+export function describeDecision(
+  decision: Decision | undefined,
+  names?: readonly string[],
+): string {
   return decision === undefined
     ? 'nothing'
-    : `${valueText(decision.value)} after round ${decision.round}`;
+    : `${namedValueText(decision.value, names)} after round ${decision.round}`;
 }

@@ -1,4 +1,5 @@
 import {
+  type AgreementProblem,
   deadlineFault,
   isWithin,
   MAX_ROUNDS,
@@ -15,10 +16,12 @@ import {
   failuresName,
   isByzantine,
 } from '../../lower-bound/failures/adversary.js';
+import type { ProblemChoice } from '../../lower-bound/problem/problem.js';
+import { questionOf, statedProblem } from '../../lower-bound/problem/question.js';
 import type { Algorithm } from './algorithm.js';
 import { describe, ReturnedPromise, safeSnippet } from './describe.js';
 import { type AlgorithmFault, AlgorithmFaultError, type Unjudged } from './fault.js';
-import { STANDARD_PROPERTIES, type Validity } from './property.js';
+import { isStandardProperty, selectedProperties } from './selected-properties.js';
 
 /** n, f or the number of rounds is out of range. */
 export interface NoModel {
@@ -52,10 +55,10 @@ export interface Setting {
 }
 
 /** The selected problem. A setting that is copied from a model has the model's fields instead. */
-interface Selection extends Pick<AlgorithmModel, 'customProperty' | 'isBroadcast'> {
-  readonly validity?: Validity | undefined;
+interface Selection
+  extends Pick<AlgorithmModel, 'customProperty' | 'isBroadcast' | 'statedProblem'>,
+    ProblemChoice {
   readonly properties?: readonly string[] | undefined;
-  readonly deadline?: readonly number[] | undefined;
 }
 
 /**
@@ -66,13 +69,15 @@ export function modelOf(
   setting: Setting & Selection,
 ): AlgorithmModel | NoModel | Unjudged {
   const { adversary, ...plain } = modelWith(setting, setting.rounds ?? 0);
-  const isCustom = (name: string) => !STANDARD_PROPERTIES.some((it) => it === name);
-  const { customProperty = setting.properties?.find(isCustom) } = setting;
+  const selected = selectedProperties(algorithm, setting.properties ?? []);
+  const { customProperty = selected.find((name) => !isStandardProperty(name)) } = setting;
+  const { statedProblem: stated = problemStatedIn(setting, selected) } = setting;
   const model = {
     ...normalizeModel(plain),
     ...(adversary && { adversary }),
     ...forgeryFields(setting),
     ...(customProperty !== undefined && { customProperty }),
+    ...(stated && { statedProblem: stated }),
     ...((setting.isBroadcast || setting.validity === 'sender') && { isBroadcast: true as const }),
   };
   const fault = modelFault(model) ?? deadlineFault(setting.deadline, model.failures);
@@ -81,6 +86,17 @@ export function modelOf(
   if (unsupported) return { kind: 'faulty', fault: unsupported };
   const own = setting.rounds ?? ownRounds(algorithm, model.n, model.f);
   return typeof own === 'number' ? { ...model, rounds: own } : { kind: 'faulty', fault: own };
+}
+
+/** Selecting the property `uniform` makes a stated problem uniform too. */
+function problemStatedIn(
+  setting: Setting & ProblemChoice,
+  properties: readonly string[],
+): AgreementProblem | undefined {
+  const { validity, uniform, deadline } = setting;
+  const failures = failuresName(setting);
+  const problem = statedProblem(questionOf({ validity, uniform, deadline, failures }));
+  return problem && properties.includes('uniform') ? { ...problem, uniform: true } : problem;
 }
 
 /** The setting's model, with the given number of rounds instead of its own. */

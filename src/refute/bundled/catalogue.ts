@@ -17,7 +17,7 @@ interface CatalogueSection {
 }
 
 const BYZANTINE = '--failures byzantine';
-const BROADCAST = [BYZANTINE, '--validity sender'];
+const BROADCAST = [BYZANTINE, '--problem broadcast'];
 const LOSS = '--failures message-loss';
 
 /** Every bundled algorithm, in the order in which `refute --list` prints them. */
@@ -31,7 +31,7 @@ export const CATALOGUE: readonly CatalogueSection[] = [
       entry('eig', 'exponential information gathering', 4, 1),
       entry('early-floodset', 'decides after a round that reveals no new crash', 4, 2),
       entry('rotating-coordinator', 'one sender per round', 4, 2),
-      entry('three-phase-commit', 'non-blocking atomic commit', 3, 1, '--validity commit'),
+      entry('three-phase-commit', 'non-blocking atomic commit', 3, 1, '--problem commit'),
     ],
   },
   {
@@ -47,14 +47,14 @@ export const CATALOGUE: readonly CatalogueSection[] = [
       entry('silent-decider', 'stops sending once it has decided', 4, 2),
       entry('absent-is-zero', 'counts a missing vote as 0', 3, 1),
       entry('waits-for-all', 'waits for every input', 3, 1),
-      entry('two-phase-commit', 'blocks if the coordinator crashes', 3, 1, '--validity commit'),
+      entry('two-phase-commit', 'blocks if the coordinator crashes', 3, 1, '--problem commit'),
     ],
   },
   {
     heading: 'Two generals, who cannot always agree',
     verdict: 'refuted',
     entries: [
-      entry('handshake', 'acknowledges every message', 2, 1, LOSS, '--validity commit'),
+      entry('handshake', 'acknowledges every message', 2, 1, LOSS, '--problem commit'),
       entry(
         'random-threshold',
         'fails for as few coins as possible',

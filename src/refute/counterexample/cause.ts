@@ -7,6 +7,7 @@ import {
   withDelivered,
 } from '../../lower-bound/failures/delivery.js';
 import { faultyIn, isFault } from '../../lower-bound/failures/omissions.js';
+import { valueName, valueNamesOf } from '../../lower-bound/problem/describe.js';
 import { list } from '../../text/list.js';
 import { adversaryOf } from '../adversary/adversaries.js';
 import { valueText } from '../algorithm/decided-value.js';
@@ -28,6 +29,12 @@ const [MAX_TRIED, MAX_NAMED] = [24, 3];
 interface Experiment {
   readonly slot: MessageSlot;
   readonly outcome: Outcome;
+}
+
+/** The number of the first process in sentences, and the names of the values. */
+interface Wording {
+  readonly first: number;
+  readonly names: readonly string[] | undefined;
 }
 
 /**
@@ -58,15 +65,16 @@ export function causesOf(
   const fixes = experiments.filter(({ outcome }) => holdsIn(outcome, violated));
   const relevant = fixes.length > 0 ? fixes : experiments;
   const isSigned = adversaryOf(simulator.model).forging?.isSigned ?? false;
-  if (hasByzantine) return byzantineCauses(found, relevant, fixes[0], { first, isSigned });
-  const causes = processes.flatMap((p) => causeFor(p, found, sent, relevant, first) ?? []);
+  const wording = { first, names: valueNamesOf(simulator.model) };
+  if (hasByzantine) return byzantineCauses(found, relevant, fixes[0], { ...wording, isSigned });
+  const causes = processes.flatMap((p) => causeFor(p, found, sent, relevant, wording) ?? []);
   if (causes.length > 0) return causes;
   if (fixes[0])
     return [
       `The property fails because ${lossText(execution, [fixes[0].slot], first)}. ` +
         'It would hold if that message arrived.',
     ];
-  const byCrash = causesByCrash(simulator, violated, found, sent, first);
+  const byCrash = causesByCrash(simulator, violated, found, sent, wording);
   if (byCrash.length > 0) return byCrash;
   if (lost.length > 0) return [`In this execution, ${lossText(execution, lost, first)}.`];
   const faulty = [...faultyIn(execution)].map((p) => `p${p + first}`);
@@ -74,7 +82,7 @@ export function causesOf(
     faulty.length === 0
       ? 'No process fails, and every message arrives.'
       : `Every message sent to a running process arrives. Faulty processes: ${list(faulty)}.`,
-    ...processes.flatMap((p) => unheardBy(p, found, sent, first)),
+    ...processes.flatMap((p) => unheardBy(p, found, sent, wording)),
   ];
 }
 
@@ -178,7 +186,7 @@ function byzantineCauses(
   found: Counterexample,
   experiments: readonly Experiment[],
   fix: Experiment | undefined,
-  { first, isSigned }: { readonly first: number; readonly isSigned: boolean },
+  { first, names, isSigned }: Wording & { readonly isSigned: boolean },
 ): readonly string[] {
   // With signatures, "forged" would suggest a false signature.
   const tamperVerb = isSigned ? 'deviated from the algorithm in' : 'forged';
@@ -192,9 +200,12 @@ function byzantineCauses(
   const causes = involvedProcesses(found.violation).flatMap((p) => {
     const changing = experiments.find(({ outcome }) => decided(outcome, p) !== decided(found, p));
     if (changing === undefined) return [];
+    const [value, instead] = [found, changing.outcome].map((it) =>
+      valueName(decided(it, p), names),
+    );
     return (
-      `p${p + first} decides ${decided(found, p)} because ${deviation(changing)}. ` +
-      `Otherwise p${p + first} would decide ${decided(changing.outcome, p)}.`
+      `p${p + first} decides ${value} because ${deviation(changing)}. ` +
+      `Otherwise p${p + first} would decide ${instead}.`
     );
   });
   if (causes.length > 0) return causes;
@@ -210,7 +221,7 @@ function causesByCrash(
   violated: Problem,
   found: Counterexample,
   sent: readonly MessageSlot[],
-  first: number,
+  { first, names }: Wording,
 ): readonly string[] {
   const { execution, violation } = found;
   const fix = criticalCrash(simulator, violated, execution);
@@ -226,10 +237,11 @@ function causesByCrash(
   return changed.map((p) => {
     const instead = decided(outcome, p);
     const [origin] = unheardOrigins(instead, p, execution, sent);
+    const name = valueName(instead, names);
     const cause = origin
-      ? `p${origin.process + first}'s ${instead} never reached it: ${crashed}`
-      : `${crashed}. Without that crash it would decide ${instead}`;
-    return `p${p + first} decides ${decided(found, p)} because ${cause}.`;
+      ? `p${origin.process + first}'s ${name} never reached it: ${crashed}`
+      : `${crashed}. Without that crash it would decide ${name}`;
+    return `p${p + first} decides ${valueName(decided(found, p), names)} because ${cause}.`;
   });
 }
 
@@ -253,27 +265,28 @@ function causeFor(
   found: Outcome,
   sent: readonly MessageSlot[],
   experiments: readonly Experiment[],
-  first: number,
+  { first, names }: Wording,
 ): string | undefined {
   const { execution } = found;
   const changing = experiments.filter(({ outcome }) => decided(outcome, p) !== decided(found, p));
   if (changing[0] === undefined) return undefined;
   const { slot, outcome } = changing[0];
   const instead = decided(outcome, p);
-  const prefix = `p${p + first} decides ${decided(found, p)} because`;
+  const prefix = `p${p + first} decides ${valueName(decided(found, p), names)} because`;
   const origins = unheardOrigins(instead, p, execution, sent);
   const carries = ({ reachedIn }: InputOrigin, it: MessageSlot) => reachedIn[it.from]! < it.round;
   const origin = origins.find((it) => carries(it, slot));
   if (origin === undefined)
     return (
       `${prefix} ${lossText(execution, [slot], first)}. ` +
-      `With that message it would decide ${instead}.`
+      `With that message it would decide ${valueName(instead, names)}.`
     );
   const slots = changing
     .map((it) => it.slot)
     .filter((it) => it.to === slot.to && carries(origin, it));
   const losses = lossText(execution, slots, first);
-  return `${prefix} p${origin.process + first}'s ${instead} never reached it: ${losses}.`;
+  const input = `p${origin.process + first}'s ${valueName(instead, names)}`;
+  return `${prefix} ${input} never reached it: ${losses}.`;
 }
 
 /** Names the values that others decide but that no message path could have brought to `p`. */
@@ -281,13 +294,14 @@ function unheardBy(
   p: number,
   found: Counterexample,
   sent: readonly MessageSlot[],
-  first: number,
+  { first, names }: Wording,
 ): readonly string[] {
   return involvedProcesses(found.violation).flatMap((q) => {
     const value = decided(found, q);
     const [origin] = q === p ? [] : unheardOrigins(value, p, found.execution, sent);
     if (origin === undefined) return [];
-    return [`p${origin.process + first}'s ${value} cannot reach p${p + first} in time.`];
+    const input = `p${origin.process + first}'s ${valueName(value, names)}`;
+    return [`${input} cannot reach p${p + first} in time.`];
   });
 }
 

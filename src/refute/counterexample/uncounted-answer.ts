@@ -1,8 +1,9 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
 import { byzantineOf } from '../../lower-bound/failures/adversary.js';
+import { sampledExecutions } from '../adversary/adversaries.js';
 import { decidedValue, valueKey } from '../algorithm/decided-value.js';
-import type { Decision } from '../algorithm/outcome.js';
-import type { Problem } from '../algorithm/property.js';
+import type { Decision, Outcome } from '../algorithm/outcome.js';
+import { type Counterexample, counterexample, type Problem } from '../algorithm/property.js';
 import type { Simulator } from '../runtime/simulator/simulator.js';
 import { runWatched } from '../runtime/simulator/watched.js';
 
@@ -15,6 +16,8 @@ export interface UncountedAnswer {
   readonly process: number;
   readonly answer: Decision;
   readonly counts: Decision | undefined;
+  /** Set if no counterexample was seen that would remain if the algorithm set `early`. */
+  readonly explainsViolation?: true;
 }
 
 /** Maximum number of executions to search for such answers. */
@@ -34,13 +37,43 @@ export function uncountedAnswer(
   if (!simulator.algorithm.early && !properties.includes('uniform')) return undefined;
   let looked = 0;
   for (const execution of executions) {
-    const found = uncountedIn(simulator, execution);
+    const { found } = answersIn(simulator, execution);
     if (found !== undefined || ++looked === MAX_EXECUTIONS) return found;
   }
   return undefined;
 }
 
-function uncountedIn(simulator: Simulator, execution: Execution): UncountedAnswer | undefined {
+/**
+ * The ignored decision that explains why an algorithm without `early` misses a deadline. Undefined
+ * if its first decisions violate a property too, in the counterexample or in another execution.
+ */
+export function forgottenEarly(
+  simulator: Simulator,
+  problem: Problem,
+  { execution, violation }: Counterexample,
+): UncountedAnswer | undefined {
+  if (violation.property !== 'termination' || !violation.ignoresEarlyDecisions) return undefined;
+  const standard = {
+    ...problem,
+    properties: problem.properties.filter((it) => typeof it === 'string'),
+  };
+  let looked = 0;
+  for (const executions of [[execution], sampledExecutions(simulator, 1)])
+    for (const it of executions) {
+      const { first } = answersIn(simulator, it);
+      const decisions = it.inputs.map((_, p) => first[p]);
+      if (counterexample({ execution: it, decisions }, standard)) return undefined;
+      if (++looked === MAX_EXECUTIONS) break;
+    }
+  const { found } = answersIn(simulator, execution);
+  return found && { ...found, explainsViolation: true };
+}
+
+/** Each process's first decision if `decide` is called after every round, and an ignored one. */
+function answersIn(
+  simulator: Simulator,
+  execution: Execution,
+): { readonly first: Outcome['decisions']; readonly found: UncountedAnswer | undefined } {
   const { algorithm, model } = simulator;
   const byzantine = byzantineOf(model, execution);
   let first: (Decision | undefined)[] = [];
@@ -49,17 +82,17 @@ function uncountedIn(simulator: Simulator, execution: Execution): UncountedAnswe
     stepped(process, round, _, state) {
       if (round === 0 && process === 0) first = [];
       const value = byzantine.has(process) ? undefined : valueIn(state);
-      if (value === undefined || found !== undefined) return;
+      if (value === undefined) return;
       const answer = { value, round };
       const counts = first[process];
       first[process] ??= answer;
       const isUncounted = algorithm.early
         ? valueKey((counts ?? answer).value) !== valueKey(value)
         : round < model.rounds;
-      if (isUncounted) found = { execution, process, answer, counts };
+      if (isUncounted) found ??= { execution, process, answer, counts };
     },
   });
-  return found;
+  return { first, found };
 
   function valueIn(state: unknown): Value | undefined {
     try {

@@ -31,7 +31,14 @@ export type Impossibility = {
   readonly lastFailure: number;
 } & (
   | { readonly by: 'chain'; readonly chain: Chain; readonly links: bigint }
-  | { readonly by: 'proof'; readonly text: string; readonly chain: Chain; readonly links: bigint }
+  | {
+      readonly by: 'proof';
+      readonly text: string;
+      /** The model in which the proof was checked. */
+      readonly model: Model;
+      readonly chain: Chain;
+      readonly links: bigint;
+    }
   | { readonly by: 'windows'; readonly proof: NamedWindows }
 );
 
@@ -70,14 +77,15 @@ export async function* checkedProof(
   { n, f, rounds }: Model,
   chain: Chain,
 ): AsyncWork<Impossibility | undefined> {
-  const text = textbookProof({ n, f, rounds });
+  const model = { n, f, rounds };
+  const text = textbookProof(model);
   const read = await readProof([bytesOf(text)]);
   if (read.kind === 'invalid') throw new Error(read.diagnostic.message);
-  const verdict = yield* checkingProof(read.proof, { n, f, rounds }, 'bound');
+  const verdict = yield* checkingProof(read.proof, model, 'bound');
   if (verdict.kind === 'too-long') return undefined;
   if (verdict.kind === 'rejected') throw new Error(`a proof was rejected: ${verdict.fault.code}`);
   const extent = { rounds: chain.model.rounds, lastFailure: rounds };
-  return { kind: 'impossible', ...extent, by: 'proof', text, chain, links: verdict.links };
+  return { kind: 'impossible', ...extent, by: 'proof', text, model, chain, links: verdict.links };
 }
 
 /** Has the kernel check that no number of rounds is enough if n ≤ 3f. */

@@ -7,6 +7,7 @@ import { markedTrace } from '../counterexample/marked-trace.js';
 import type { Shrunk } from '../counterexample/shrink.js';
 import { shrink } from '../counterexample/shrink.js';
 import { suggestionsFor } from '../counterexample/suggestions.js';
+import { forgottenEarly } from '../counterexample/uncounted-answer.js';
 import { confirmOutcomes } from '../plain-runs/confirm.js';
 import { assumptionsFromVariants } from '../plain-runs/variants.js';
 import { isRecordable, runRecordingSent } from '../runtime/simulator/watched.js';
@@ -51,7 +52,9 @@ export function* confirmCounterexample(
     ...(isTraced &&
       isRecordable(simulator) && { trace: markedTrace(simulator, problem, simplest) }),
   };
-  return { ...violated, confirmed, summary: algorithmSummary(subject, [simplest.execution]) };
+  const summary = algorithmSummary(subject, [simplest.execution]);
+  const uncounted = forgottenEarly(simulator, problem, simplest) ?? summary.uncounted;
+  return { ...violated, confirmed, summary: { ...summary, uncounted } };
 }
 
 function shrinkAndConfirm(

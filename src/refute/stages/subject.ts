@@ -5,6 +5,7 @@ import { toNamedProblem } from '../adversary/problem.js';
 import type { ExecutionList } from '../adversary/rules.js';
 import type { Counterexample, Problem } from '../algorithm/property.js';
 import { CONSENSUS } from '../algorithm/property.js';
+import { customProperties } from '../algorithm/selected-properties.js';
 import { uncountedAnswer } from '../counterexample/uncounted-answer.js';
 import { languageOf } from '../runtime/language.js';
 import { checksOf } from '../runtime/simulator/invariant.js';
@@ -58,7 +59,7 @@ export function algorithmSummary(
 ): AlgorithmSummary {
   const { algorithm, model, effects } = simulator;
   const { properties: checked } = toNamedProblem(problem);
-  const unchecked = Object.keys(algorithm.properties ?? {}).filter((it) => !checked.includes(it));
+  const unchecked = [...customProperties(algorithm).keys()].filter((it) => !checked.includes(it));
   return {
     ...(unchecked.length > 0 && { unchecked }),
     uncounted: uncountedAnswer(simulator, problem, executions),

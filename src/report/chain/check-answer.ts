@@ -79,8 +79,7 @@ export function provenAnswer(file: string, proven: ProvenChain, first = 0, why =
     ...validityRemarks(proven, first),
     ...byzantineCorollary(proven),
   ];
-  // The corollary for randomised algorithms is about the textbook's consensus.
-  const isBound = claim === 'bound' && model.problem === undefined;
+  const isBound = claim === 'bound';
   const details = why
     ? [...reasoning(proven), ...(isBound ? [randomisedBoundText(model, links)] : [])]
     : [];

@@ -12,7 +12,15 @@ import { failureFields } from '../../lower-bound/failures/adversary.js';
 import { CRASH_IS_BYZANTINE } from '../../lower-bound/failures/bounds.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
 import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
-import { deadlineClause, problemName, whyForced } from '../../lower-bound/problem/describe.js';
+import {
+  deadlineClause,
+  deadlineText,
+  problemName,
+  valueName,
+  valueNamesOf,
+  whyForced,
+} from '../../lower-bound/problem/describe.js';
+import { type Question, statedProblem } from '../../lower-bound/problem/question.js';
 import { capitalize } from '../../text/capitalize.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
@@ -24,8 +32,8 @@ import { exactNumber } from '../../text/json.js';
  */
 export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   readonly shard?: Shard | undefined;
-  /** Whether to state a bound for crashes as one for Byzantine failures. */
-  readonly isByzantine?: boolean | undefined;
+  /** The verdict is about this question, even if the chain has a weaker model or problem. */
+  readonly question?: Question | undefined;
 };
 
 /** The verdict on an accepted chain or proof in two sentences: what is valid, and what follows. */
@@ -43,20 +51,22 @@ export function conclusion(
   const ends = `from ${from} to ${to}${merged}`;
   if (claimOf(model, start, end) === 'bound') {
     const subject = 'cases' in proven ? length : `a valid chain of ${length}`;
-    return [`${subject} ${ends}.`, theorem(proven)];
+    return [`${subject} ${ends}.`, capitalize(impossibility(askedModel(proven)))];
   }
   const part = shard ? `shard ${formatShard(shard)}` : 'a valid chain';
   return [`${length}, but not the lower bound (${part} ${ends}).`, whatIsMissing(proven, first)];
 }
 
-function theorem({ model, isByzantine }: ProvenChain): string {
-  if (!isByzantine) return capitalize(impossibility(model));
-  return capitalize(impossibility({ ...model, ...failureFields('byzantine') }));
+/** The chain's model, with the failures and the problem that the user asked about. */
+function askedModel({ model, question }: ProvenChain): Model {
+  const problem = question && statedProblem(question);
+  const failures = question?.isByzantine && failureFields('byzantine');
+  return { ...model, ...failures, ...(problem && { problem }) };
 }
 
 /** Why the verdict on a chain for crashes may speak of Byzantine failures. */
-export function byzantineCorollary({ isByzantine }: ProvenChain): readonly string[] {
-  return isByzantine ? [CRASH_IS_BYZANTINE] : [];
+export function byzantineCorollary({ question }: ProvenChain): readonly string[] {
+  return question?.isByzantine ? [CRASH_IS_BYZANTINE] : [];
 }
 
 /** Like `conclusion`, for an exercise, which may ask for only part of the lower bound. */
@@ -76,8 +86,7 @@ export function reasoning(proven: ProvenChain): readonly string[] {
       ? [`The proof uses ${count(proven.cases.length, 'lemma case')}, each checked once.`]
       : []),
     `Each link has a witness: ${witnessText(model)}.`,
-    `So every algorithm that solves ${problemName(model)} ${modelPhrase(model)} decides the same ` +
-      'value at both ends.',
+    `${sameDecisionText(askedModel(proven), 'So every')} at both ends.`,
     ...(claimOf(model, start, end) === 'bound' && !model.problem
       ? ['But validity requires deciding 0 when all inputs are 0, and 1 when all inputs are 1.']
       : []),
@@ -85,6 +94,14 @@ export function reasoning(proven: ProvenChain): readonly string[] {
       ? ['Merging does not recheck any link, so anyone who can write a result file can forge it.']
       : []),
   ];
+}
+
+/** What a link or a chain implies, up to the words that say where. */
+export function sameDecisionText(model: Model, every = 'Every'): string {
+  const { deadline } = model.problem ?? {};
+  const when = deadline ? `, and meets the deadline (${deadlineText(deadline)}),` : '';
+  const solves = `solves ${problemName(model)} ${modelPhrase(model)}${when}`;
+  return `${every} algorithm that ${solves} decides the same value`;
 }
 
 function witnessText(model: Model): string {
@@ -103,7 +120,9 @@ export function validityRemarks({ model, start, end, shard }: ProvenChain, first
   if (model.problem) {
     if (claimOf(model, start, end) !== 'bound') return [];
     const [from, to] = [start, end].map((it) => whyForced(model, it, first));
-    const [one, other] = [start, end].map((it) => forcedValue(model, it));
+    const [one, other] = [start, end].map((it) =>
+      valueName(forcedValue(model, it)!, valueNamesOf(model)),
+    );
     return [`Validity forces ${one} at the start (${from}), but ${other} at the end (${to}).`];
   }
   const areBothEndsForced = [start, end].every((it) => forcedValue(model, it) !== undefined);
@@ -112,9 +131,15 @@ export function validityRemarks({ model, start, end, shard }: ProvenChain, first
     return !modelFault(stronger) && claimOf(stronger, start, end) === 'bound';
   });
   return validity && !areBothEndsForced && !shard
-    ? [`It proves the bound with --validity ${validity}.`]
+    ? [`It proves the bound with ${STRONGER[validity]}.`]
     : [];
 }
+
+const STRONGER = {
+  unanimous: '--problem consensus',
+  commit: '--problem commit',
+  sender: '--problem broadcast',
+};
 
 function lengthText(proven: ProvenChain): string {
   const digits = proven.links.toString().length;

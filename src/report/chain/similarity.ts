@@ -9,11 +9,11 @@ import {
   whyNoWitness,
   whyWitness,
 } from '../../lower-bound/problem/deadline-witness.js';
-import { problemName } from '../../lower-bound/problem/describe.js';
+import { problemSentence } from '../../lower-bound/problem/describe.js';
 import { list } from '../../text/list.js';
 import type { Style } from '../style.js';
 import { type Cell, columns } from '../table.js';
-import { modelPhrase } from './conclusion.js';
+import { sameDecisionText } from './conclusion.js';
 
 /*
  * Two executions are similar if they have a witness: normally a process that is correct and has the
@@ -24,27 +24,33 @@ import { modelPhrase } from './conclusion.js';
 /** Whether two executions of a model are similar, and what follows for algorithms. */
 export function similarityText(
   model: Model,
-  { witnesses, standings }: Extract<Similarity, { kind: 'compared' }>,
+  result: Extract<Similarity, { kind: 'compared' }>,
   style: Style,
   first = 0,
   pair?: readonly [Execution, Execution],
 ): string {
+  const [verdict, ...details] = similarityLines(model, result, first, pair);
+  const word = result.witnesses.length > 0 ? style.good('similar') : style.bad('not similar');
+  const problem = model.problem ? [problemSentence(model)] : [];
+  return [`${word}: ${verdict}`, ...problem, ...details].join('\n');
+}
+
+function similarityLines(
+  model: Model,
+  { witnesses, standings }: Extract<Similarity, { kind: 'compared' }>,
+  first: number,
+  pair: readonly [Execution, Execution] | undefined,
+): readonly string[] {
+  const [witness] = witnesses;
   if (pair && hasMoreWitnesses(model) && standings.every((it) => it.faulty ?? it.difference)) {
-    const [witness] = witnesses;
-    if (witness !== undefined)
-      return `${style.good('similar')}: ${whyWitness(model, pair, standings[witness]!, first)}`;
-    const reasons = standings.map((it) => `\n${whyNoWitness(model, pair, it, first)}.`);
-    return `${style.bad('not similar')}: no process is a witness${reasons.join('')}`;
+    if (witness !== undefined) return [whyWitness(model, pair, standings[witness]!, first)];
+    const reasons = standings.map((it) => `${whyNoWitness(model, pair, it, first)}.`);
+    return ['no process is a witness', ...reasons];
   }
-  if (witnesses.length === 0)
-    return `${style.bad('not similar')}: no process is correct and has the same view in both`;
+  if (witness === undefined) return ['no process is correct and has the same view in both'];
   const unaware = standings.filter((it) => !(it.faulty ?? it.difference));
   const names = list(unaware.map(({ process }) => `p${process + first}`));
-  return (
-    `${style.good('similar')}: ${names} cannot distinguish the executions\n` +
-    `Every algorithm that solves ${problemName(model)} ${modelPhrase(model)} decides the same ` +
-    'value in both.'
-  );
+  return [`${names} cannot distinguish the executions`, `${sameDecisionText(model)} in both.`];
 }
 
 /**

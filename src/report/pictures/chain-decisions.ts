@@ -2,7 +2,13 @@ import type { Value } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
 import { DecisionTracker, type ForcedDecision } from '../../lower-bound/chain/forced-decision.js';
-import { deadlineText, problemName, whyForced } from '../../lower-bound/problem/describe.js';
+import {
+  deadlineText,
+  problemName,
+  valueName,
+  valueNamesOf,
+  whyForced,
+} from '../../lower-bound/problem/describe.js';
 import { count } from '../../text/count.js';
 import { impossibility } from '../chain/conclusion.js';
 
@@ -32,10 +38,15 @@ export interface ChainDecisions {
 
 export function chainDecisions(
   { model, steps, forced }: Excerpt,
-  { decisions: isWanted = true, values = true, blank, valueNames }: DecisionOptions,
+  {
+    decisions: isWanted = true,
+    values = true,
+    blank,
+    valueNames = valueNamesOf(model),
+  }: DecisionOptions,
 ): ChainDecisions {
   const tracker = isWanted && values && !blank ? new DecisionTracker(model) : undefined;
-  const named = (value: Value) => valueNames?.[value] ?? String(value);
+  const named = (value: Value) => valueName(value, valueNames);
   const decisions = steps.map((step, i): ForcedDecision<string> | undefined => {
     const found = tracker?.next(step, i === 0 ? forced : undefined);
     if (found === undefined) return undefined;
@@ -44,7 +55,7 @@ export function chainDecisions(
       value: named(value),
       reason,
       required: required === undefined ? undefined : named(required),
-      ...(model.problem && { because: whyForced(model, step.execution) }),
+      ...(model.problem && { because: whyForced(model, step.execution, 0, valueNames) }),
     };
   });
   const to = decisions.findIndex((it) => it?.required !== undefined);

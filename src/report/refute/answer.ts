@@ -1,9 +1,9 @@
 import type { Diagnostic } from '../../input/diagnostic.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
+import { valueNamesOf } from '../../lower-bound/problem/describe.js';
 import { nameOfProperty } from '../../refute/algorithm/property.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';
-import type { UncountedAnswer } from '../../refute/counterexample/uncounted-answer.js';
 import { brokenProperty, explainUncounted, explainViolation } from '../../refute/explanation.js';
 import type { Judgement, Refuted } from '../../refute/plan/refutation.js';
 import { unreachedChecks } from '../../refute/plan/refutation.js';
@@ -24,6 +24,7 @@ import {
   isVacuous,
   missingText,
   modelText,
+  problemWords,
   propertyNames,
   refutedText,
   renderJudgement,
@@ -142,15 +143,20 @@ function judgementFinding(judgement: Judgement, source: string, succeeds: boolea
     const { counterexample } = judgement.shrunk;
     const message =
       `${refutedText(judgement)}: in execution ${quotedExecution(counterexample.execution)}, ` +
-      explainViolation(counterexample) +
+      explainViolation(counterexample, 0, valueNamesOf(model)) +
       byzantineSendsText([
+        ...problemWords(judgement),
         ...describeByzantineSends(counterexample.execution, judgement.sent),
         ...assumptionSentences(judgement.assumptions),
       ]);
     return failure(source, 'algorithm.refuted', message);
   }
   const satisfies = `${algorithm} satisfies ${propertyNames(problem)}`;
-  const assumed = [...assumptionSentences(judgement.assumptions), ...testedWords(judgement)];
+  const assumed = [
+    ...problemWords(judgement),
+    ...assumptionSentences(judgement.assumptions),
+    ...testedWords(judgement),
+  ];
   const effects = sideEffectWords(judgement);
   if (judgement.kind === 'proven') {
     const proof = [
@@ -184,7 +190,12 @@ function judgementFinding(judgement: Judgement, source: string, succeeds: boolea
 }
 
 /** The answer of `run`. Text numbers the processes from `first`; JSON always numbers from 0. */
-export function replayAnswer(replayed: Replayed, source: string, first = 0): Answer {
+export function replayAnswer(
+  replayed: Replayed,
+  source: string,
+  first = 0,
+  warnings: readonly string[] = [],
+): Answer {
   const { algorithm, problem, outcome, violations } = replayed;
   const notesFrom = (from: number) => [
     ...uncountedNote(replayed, from),
@@ -198,7 +209,7 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
     describeByzantineSends(outcome.execution, replayed.sent, first),
   );
   const broken = violations.map((violation) => {
-    const how = explainViolation({ ...outcome, violation }, first);
+    const how = explainViolation({ ...outcome, violation }, first, valueNamesOf(replayed.model));
     const message =
       `${algorithm} violates ${brokenProperty(violation)} ` + `${where}: ${how}${byzantineSends}`;
     return failure(source, 'algorithm.refuted', message);
@@ -206,7 +217,7 @@ export function replayAnswer(replayed: Replayed, source: string, first = 0): Ans
   return {
     outcome: violations.length === 0 ? 'holds' : 'fails',
     text: ({ style }) =>
-      renderReplay(replayed, style, first) +
+      renderReplay(replayed, style, first, warnings) +
       notesText([...extraRoundsNote(replayed), ...notesFrom(first)]),
     data: replayData(replayed, notes),
     findings: broken.length === 0 ? [{ source, verdict: 'holds', conclusion }] : broken,
@@ -223,11 +234,8 @@ function failure(source: string, code: Diagnostic['code'], message: string): Fin
 }
 
 /** Points out a result of `decide` that was ignored, such as a change to an earlier decision. */
-function uncountedNote(
-  { uncounted }: { readonly uncounted: UncountedAnswer | undefined },
-  first = 0,
-) {
-  return uncounted === undefined ? [] : [explainUncounted(uncounted, first)];
+function uncountedNote({ uncounted, model }: Pick<Replayed, 'uncounted' | 'model'>, first = 0) {
+  return uncounted === undefined ? [] : [explainUncounted(uncounted, first, valueNamesOf(model))];
 }
 
 function sentLine({ model, messages = 0 }: Replayed): string {
@@ -248,7 +256,12 @@ function notesText(notes: readonly string[]): string {
 }
 
 /** The text report on one execution: the verdict, then the details. */
-function renderReplay(replayed: Replayed, style: Style, first: number): string {
+function renderReplay(
+  replayed: Replayed,
+  style: Style,
+  first: number,
+  warnings: readonly string[],
+): string {
   const { algorithm, model, problem, outcome, violations, trace, trials, causes = [] } = replayed;
   const verdict =
     violations.length === 0
@@ -259,14 +272,19 @@ function renderReplay(replayed: Replayed, style: Style, first: number): string {
     ...violations.map(
       (violation) =>
         `${style.bad(brokenProperty(violation))}: ` +
-        `${explainViolation({ ...outcome, violation }, first)}.`,
+        `${explainViolation({ ...outcome, violation }, first, valueNamesOf(model))}.`,
     ),
     ...causes,
   ];
   const shown = violations.length === 0 ? 'last trial' : 'first failure';
   const paragraphs = [
-    `${verdict} in this execution\nThe execution has ${modelText(model)}${coinNote(replayed)}.\n` +
+    [
+      `${verdict} in this execution`,
+      ...problemWords(replayed),
+      ...warnings,
+      `The execution has ${modelText(model)}${coinNote(replayed)}.`,
       sentLine(replayed),
+    ].join('\n'),
     renderDecisions(outcome, { ...replayed, first }, violations[0], style),
     ...(trace === undefined ? [] : [renderTrace(trace, first)]),
     ...(reasons.length === 0 ? [] : [`${reasons.join('\n')}\n`]),

@@ -5,6 +5,7 @@ import { briefExecution } from '../../lower-bound/chain/notation.js';
 import { byzantineIn } from '../../lower-bound/failures/adversary.js';
 import { lossAt, type SentMessage } from '../../lower-bound/failures/delivery.js';
 import { isFault } from '../../lower-bound/failures/omissions.js';
+import { valueName, valueNamesOf } from '../../lower-bound/problem/describe.js';
 import { describeDecision, type Outcome } from '../../refute/algorithm/outcome.js';
 import {
   type Counterexample,
@@ -81,14 +82,15 @@ function table(
 ): string {
   const { inputs } = outcome.execution;
   const { first = 0 } = context;
+  const names = valueNamesOf(context.model);
   const marked = violation === undefined ? [] : involvedProcesses(violation);
   const shown = inputs.length <= MAX_ROWS ? [...inputs.keys()] : marked;
   const rows = shown.map((p): Cell[] => {
-    const words = decisionText(outcome, p);
+    const words = decisionText(outcome, p, names);
     const decision: Cell = marked.includes(p) ? { words, meaning: 'bad' } : words;
     return [
       `p${p + first}`,
-      `input ${inputs[p]}`,
+      `input ${valueName(inputs[p]!, names)}`,
       failureText(outcome.execution, p, context),
       decision,
     ];
@@ -98,9 +100,13 @@ function table(
   return columns(rows, style) + more;
 }
 
-function decisionText(outcome: Outcome, process: number): string {
+function decisionText(
+  outcome: Outcome,
+  process: number,
+  names: readonly string[] | undefined,
+): string {
   const decision = outcome.decisions[process];
-  if (decision !== undefined) return `decides ${describeDecision(decision)}`;
+  if (decision !== undefined) return `decides ${describeDecision(decision, names)}`;
   return correctProcesses(outcome).includes(process) ? 'decides nothing' : '';
 }
 
@@ -109,7 +115,10 @@ function picture(outcome: Outcome, { model, sent, first }: OutcomeContext): stri
   const { n, rounds } = model;
   if (n > MAX_DRAWN.n || n * n * rounds > MAX_DRAWN.slots) return undefined;
   const run = sentRun(outcome.execution, rounds, sent);
-  const drawn = outcomePicture(outcome, model, { run, naming: first ? { first } : undefined });
+  const drawn = outcomePicture(outcome, model, {
+    run,
+    naming: { first, values: valueNamesOf(model) },
+  });
   const text = renderPicture(drawn, {
     format: 'text',
     width: { kind: 'plain', value: 78 },

@@ -3,7 +3,8 @@ import type { Picture } from '../../draw/model/picture.js';
 import { quotedExecution } from '../../lower-bound/chain/notation.js';
 import { forgeriesIn, hasSignatures } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
-import { valueText } from '../../refute/algorithm/decided-value.js';
+import { valueNamesOf } from '../../lower-bound/problem/describe.js';
+import { namedValueText } from '../../refute/algorithm/decided-value.js';
 import type { Outcome } from '../../refute/algorithm/outcome.js';
 import type { Violation } from '../../refute/algorithm/property.js';
 import { explainViolation } from '../../refute/explanation.js';
@@ -11,7 +12,7 @@ import type { Judgement } from '../../refute/plan/refutation.js';
 import { list } from '../../text/list.js';
 import { type Naming, renameProcesses } from '../pictures/naming.js';
 import { describeByzantineSends } from './byzantine-sends.js';
-import { coinText, violatedName } from './judgement.js';
+import { coinText, problemWords, violatedName } from './judgement.js';
 import { type FigureStyle, type MarkedOutcome, markedPicture } from './marked-picture.js';
 
 /*
@@ -40,15 +41,15 @@ export interface DrawnOutcome extends MarkedOutcome {
  */
 export function executionFigure(drawn: DrawnOutcome, options: FigureStyle = {}): Picture {
   const { algorithm, problem, outcome, violation } = drawn;
-  const { naming = {} } = options;
+  const naming = { ...options.naming, values: options.naming?.values ?? valueNamesOf(drawn.model) };
   const { first = 0 } = naming;
-  const picture = markedPicture(drawn, options);
+  const picture = markedPicture(drawn, { ...options, naming });
   const cell = picture.cells[0]!;
   if (violation === undefined) {
     const name = `${algorithm} in ${quotedExecution(outcome.execution, first)}${coinText(drawn)}`;
     return { ...picture, title: name, cells: [{ ...cell, name }] };
   }
-  const how = withFigureNames(violationText(outcome, violation, first), first, naming);
+  const how = withFigureNames(violationText(outcome, violation, naming), first, naming);
   return {
     ...picture,
     title: `${algorithm} violates ${violatedName(violation, problem)}: ${how}`,
@@ -91,11 +92,16 @@ function withFigureNames(text: string, firstInText: number, naming: Naming): str
  * Describes the violation for the title. For agreement it omits the usual "both are correct", which
  * could be misread as saying that the decisions are correct.
  */
-function violationText(outcome: Outcome, violation: Violation, first: number): string {
-  if (violation.property !== 'agreement') return explainViolation({ ...outcome, violation }, first);
+function violationText(
+  outcome: Outcome,
+  violation: Violation,
+  { first = 0, values }: Naming,
+): string {
+  if (violation.property !== 'agreement')
+    return explainViolation({ ...outcome, violation }, first, values);
   return list(
     violation.processes.map(
-      (p) => `p${p + first} decides ${valueText(outcome.decisions[p]?.value)}`,
+      (p) => `p${p + first} decides ${namedValueText(outcome.decisions[p]?.value, values)}`,
     ),
   );
 }
@@ -104,6 +110,7 @@ function violationText(outcome: Outcome, violation: Violation, first: number): s
 function settingText({ model, problem, remark, coin, sent = [] }: DrawnOutcome): string {
   const isSigned = hasSignatures(model) && sent.some(({ text }) => text?.includes('⟨'));
   return [
+    ...problemWords({ model, problem }),
     remark ?? `The model allows ${failuresOf(model).budget(model.f)}.`,
     ...(coin === undefined ? [] : [`The coin is ${coin}.`]),
     ...(problem.validity === 'sender' ? ['p0 broadcasts its input.'] : []),

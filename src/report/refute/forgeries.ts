@@ -36,8 +36,8 @@ const LIMITS = { rounds: 8, warnings: 3 };
  * The end of the sentence about a proof's scope, which describes the messages. If the rounds
  * differ, each group of them gets a line.
  */
-export function forgedMessageText({ forge, rounds, edits }: ForgeryScope): string {
-  const edited = edits ? `\n${editText(edits, forge)}` : '';
+export function forgedMessageText({ forge, rounds, edits }: ForgeryScope, { f }: Model): string {
+  const edited = edits ? `\n${editText(edits, forge, f)}` : '';
   const heading = `each Byzantine message is ${KINDS[forge]}:`;
   const groups = [...groupBy(rounds, (it) => messagesText(it, forge))];
   if (groups.length === 1) return `${heading} ${groups[0]![0]}.${edited}`;
@@ -48,11 +48,12 @@ export function forgedMessageText({ forge, rounds, edits }: ForgeryScope): strin
   return `${heading}\n  ${[...lines, ...rest].join(';\n  ')}.${edited}`;
 }
 
-function editText({ searched }: EditCoverage, forge: Forge): string {
+function editText({ searched }: EditCoverage, forge: Forge, f: number): string {
+  const silence = ' In that round, the other Byzantine processes send nothing to its receiver.';
   const change = forge === 'malformed' ? 'is damaged, replaced or added' : 'is replaced or added';
   return (
     'In addition, one message per execution may be a correct one in which a part ' +
-    `${change} (${groupedCount(searched, 'such message')}).`
+    `${change} (${groupedCount(searched, 'such message')}).${f > 1 ? silence : ''}`
   );
 }
 
@@ -113,7 +114,7 @@ export const SUGGESTIONS: Readonly<Record<OptionSuggestion, string>> = {
     '--signatures, so that it cannot be forged.',
   sender:
     "The processes follow p0's input, as in a broadcast. If that is the problem to solve, use " +
-    '--validity sender.',
+    '--problem broadcast.',
   'signature-field':
     'The counterexample forges a field that looks like a signature. To make it unforgeable, use ' +
     '--signatures, and write a signature as a record with a field "signer", as in ' +
@@ -127,7 +128,7 @@ export const SUGGESTIONS: Readonly<Record<OptionSuggestion, string>> = {
 /** The options that follow a suggestion, if it needs no change to the code. */
 export const SUGGESTED_OPTIONS: Readonly<Partial<Record<OptionSuggestion, readonly string[]>>> = {
   signatures: ['--signatures'],
-  sender: ['--validity', 'sender'],
+  sender: ['--problem', 'broadcast'],
 };
 
 /**

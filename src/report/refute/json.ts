@@ -106,6 +106,7 @@ export function modelData(full: AlgorithmModel): object {
     adversary,
     customProperty: _,
     isBroadcast: _broadcast,
+    statedProblem: _problem,
     forge: _forge,
     signatures: _signatures,
     ...model

@@ -1,6 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { AlgorithmModel } from '../../lower-bound/failures/adversary.js';
 import { failuresOf } from '../../lower-bound/failures/failure-kinds.js';
+import { problemSentence, valueNamesOf } from '../../lower-bound/problem/describe.js';
 import { adversaryOf } from '../../refute/adversary/adversaries.js';
 import type { Caveats } from '../../refute/adversary/rules.js';
 import { nameOfProperty, type Violation } from '../../refute/algorithm/property.js';
@@ -77,9 +78,11 @@ function refutedParagraphs(refuted: Refuted, style: Style, extras: Extras): read
   const { causes = [], suggestions = [] } = refuted;
   const { counterexample } = refuted.shrunk;
   const property = brokenProperty(counterexample.violation);
-  const broken = `${style.bad(property)}: ${explainViolation(counterexample)}.`;
+  const how = explainViolation(counterexample, 0, valueNamesOf(refuted.model));
+  const broken = `${style.bad(property)}: ${how}.`;
   const heading = [
     `${style.bad('refuted')}: ${refutedText(refuted)}`,
+    ...problemWords(refuted),
     ...suggestions.filter(isAboutOptions).map((it) => suggestionText(it, extras)),
     ...(extras.warnings ?? []),
     ...testedWords(refuted),
@@ -145,6 +148,7 @@ function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonl
   const satisfies = `${algorithm} satisfies ${propertyNames(problem)}`;
   const heading = [
     `${style.good('proven')}: ${satisfies}${conditionText(assumptions)}`,
+    ...problemWords(proven),
     ...warnings,
     `This covers ${executionScope(proven)}`,
     ...assumptionSentences(assumptions),
@@ -157,6 +161,12 @@ function provenParagraphs(proven: Proven, style: Style, extras: Extras): readonl
   const reproduceText =
     reproduceMalformed === undefined ? '' : `\nReproduce: ${reproduceMalformed}`;
   return [heading.join('\n'), malformed ? malformedText(malformed) + reproduceText : ''];
+}
+
+/** Names the problem if the user has stated any part of it. Otherwise it is consensus. */
+export function problemWords({ model, problem }: Pick<Judgement, 'model' | 'problem'>): string[] {
+  const { statedProblem }: AlgorithmModel = model;
+  return statedProblem ? [problemSentence(model, problem.agreement)] : [];
 }
 
 /** The limits of `scopeOf` in a line or two. */
@@ -182,7 +192,7 @@ export function searchScope({
   const { search } = caveatsOf(model, addsMessages, forgeries);
   return forgeries
     ? [
-        `In these executions, ${forgedMessageText(forgeries)}`,
+        `In these executions, ${forgedMessageText(forgeries, model)}`,
         ...search,
         ...uncoveredWords(forgeries, model),
       ]
@@ -211,6 +221,7 @@ function notFoundParagraphs(notFound: NotFound, style: Style, extras: Extras): r
     : `no counterexample found for ${algorithm}`;
   const heading = [
     `${verdict}: ${finding} ${inModelText(model)}`,
+    ...problemWords(notFound),
     ...(extras.warnings ?? []),
     `It satisfies ${propertyNames(problem)} ${searchedText(notFound)}. ${missingText(notFound)}`,
     ...assumptionSentences(notFound.assumptions),
@@ -270,7 +281,8 @@ export function inModelText(model: Model): string {
 /** What a proof covers, as the end of a sentence. No search covers every Byzantine execution. */
 export function executionScope({ model, forgeries }: Proven): string {
   if (forgeries === undefined) return `every execution of ${modelText(model)}.`;
-  return `the executions of ${modelText(model)} in which ${forgedMessageText(forgeries)}`;
+  const messages = forgedMessageText(forgeries, model);
+  return `the executions of ${modelText(model)} in which ${messages}`;
 }
 
 /** For example, "1 round with n=3 processes and up to 1 crash". */

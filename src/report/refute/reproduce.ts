@@ -2,6 +2,7 @@ import { commandOf } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
 import { type AlgorithmModel, isByzantine } from '../../lower-bound/failures/adversary.js';
+import { problemOptions, type Question } from '../../lower-bound/problem/question.js';
 import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
 import {
   type ForEachOption,
@@ -45,6 +46,8 @@ interface RunFlags {
   readonly first?: number | undefined;
   readonly python?: string | undefined;
   readonly rules?: string | undefined;
+  /** Has the name that the user gave the problem, if any. */
+  readonly question?: Pick<Question, 'name'> | undefined;
   /** Whether the command reads the execution from standard input. */
   readonly isPiped?: boolean | undefined;
   readonly isTraced?: boolean | undefined;
@@ -55,12 +58,13 @@ export function runCommand(
   reference: string,
   { execution, setting }: Reproduction,
   shell: UserShell | undefined,
-  { timeout = 10, memory = 1024, first = 0, python, rules, isPiped, isTraced }: RunFlags = {},
+  flags: RunFlags = {},
 ): string {
+  const { timeout = 10, memory = 1024, first = 0, python, rules, isPiped, isTraced } = flags;
   const notation = isPiped ? '-' : formatNumbered(execution, first);
   return [
     `sameview run ${algorithmText(reference, shell)} ${shellWord(notation, shell)}`,
-    ...Object.values(optionWords(setting, shell)),
+    ...Object.values(optionWords(setting, flags.question?.name, shell)),
     first !== 0 && `--first ${first}`,
     timeout !== 10 && `--timeout ${timeout}`,
     memory !== 1024 && `--memory ${memory}`,
@@ -75,9 +79,10 @@ export function runCommand(
 /** Each option as it is typed, or false if it has its default value. */
 function optionWords(
   setting: FullSetting,
+  problem: Question['name'],
   shell: UserShell | undefined,
 ): ForEachOption<string | false> {
-  const { f, rounds, failures = 'crash', properties = [], agreement = 1, validity, coin } = setting;
+  const { f, rounds, failures = 'crash', properties = [], agreement = 1, coin } = setting;
   const {
     values = agreement + 1,
     assumeStateless = false,
@@ -95,9 +100,10 @@ function optionWords(
     properties: properties.map((name) => `--property ${shellWord(name, shell)}`).join(' '),
     agreement: agreement !== 1 && `--agreement ${agreement}`,
     values: values !== agreement + 1 && `--values ${values}`,
-    validity: validity !== undefined && `--validity ${validity}`,
-    uniform: setting.uniform === true && '--uniform',
-    deadline: setting.deadline !== undefined && `--deadline ${setting.deadline.join()}`,
+    validity: problemOptions({ name: problem, stated: setting }).join(' '),
+    // These are among the options of the problem.
+    uniform: false,
+    deadline: false,
     coin: coin !== undefined && `--coin ${coin}`,
     assumeStateless: assumeStateless && '--assume-stateless',
   };

@@ -13,6 +13,7 @@ from typing import Any
 
 from .failure import Failure
 from .importer import import_file
+from .members import is_data, is_method
 
 if sys.version_info >= (3, 14):
     import annotationlib
@@ -53,13 +54,25 @@ class Definition:
             raise Failure("shape", '"early" is not True or False', 'write "early = True"')
         self.predicates = {it: self.table(it) for it in ("properties", "always", "sometimes")}
 
-    def setting(self, name: str, default: object = None) -> Any:
-        """Looks in the user's class, `self.kind`, and then in its module."""
-        return getattr(self.kind, name, getattr(self.module, name, default))
+    def declared(self, name: str) -> list[Any]:
+        """What the class and its module define under this name, the more specific one first.
+
+        A setting in the class overrides the module's. But the class may also use the name for a
+        field or a method of a process, and then the module comes first.
+        """
+        owners = [self.kind, self.module]
+        if is_data(self.kind, name) or is_method(self.kind, name):
+            owners.reverse()
+        return [getattr(owner, name) for owner in owners if hasattr(owner, name)]
+
+    def setting(self, name: str, default: object) -> Any:
+        value = next(iter(self.declared(name)), default)
+        fits = isinstance(value, type(default))
+        return default if not fits and self.is_field(name, value) else value
 
     def function(self, name: str, parameters: str = "n, f") -> Any:
-        """A function without `self`. The class may use the same name for a field."""
-        found = [getattr(owner, name, None) for owner in (self.kind, self.module)]
+        """A function without `self`."""
+        found = [it for it in self.declared(name) if not self.is_field(name, it)]
         fitting = [it for it in found if accepts(it, parameters.count(",") + 1)]
         if not fitting and any(it is not None for it in found):
             hint = (
@@ -68,6 +81,11 @@ class Definition:
             listed = " and ".join(parameters.rsplit(", ", 1))
             raise Failure("shape", f'"{name}" is not a function of {listed}', hint)
         return fitting[0] if fitting else None
+
+    def is_field(self, name: str, value: object) -> bool:
+        """Whether `value` is what the class holds for a field of a process, such as its default."""
+        is_in_class = value is getattr(self.kind, name, None)
+        return is_in_class and not callable(value) and is_data(self.kind, name)
 
     def table(self, name: str) -> dict[str, Callable[[object], object]]:
         table = self.setting(name, {})

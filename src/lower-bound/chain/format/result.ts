@@ -2,7 +2,7 @@ import type { Diagnostic, Invalid, Position } from '../../../input/diagnostic.js
 import type { Reader } from '../../../input/reader.js';
 import type { Execution, ExecutionFault } from '../../../kernel/model/execution.js';
 import type { AgreementProblem, Model, Path } from '../../../kernel/model/model.js';
-import { chosenProblem } from '../../problem/problem.js';
+import { chainProblem } from '../../problem/problem.js';
 
 /** Receives a chain while it is read. */
 export interface ChainSink {
@@ -35,7 +35,7 @@ export interface ChainSink {
 
 /** The model that a file states, with the sink's problem if the file has none. */
 export function modelForSink({ problem: stated, ...model }: Model, sink: ChainSink): Model {
-  const problem = chosenProblem(stated ?? sink.defaultProblem ?? {});
+  const problem = chainProblem(stated ?? sink.defaultProblem);
   return { ...model, ...(problem && { problem }) };
 }
 

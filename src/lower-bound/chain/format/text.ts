@@ -12,7 +12,8 @@ import { Reading } from '../../../input/reading.js';
 import type { FastPath, Normalizer, TextGrammar } from '../../../input/text-reader.js';
 import type { Failures, Model, Path } from '../../../kernel/model/model.js';
 import { quote } from '../../../text/json.js';
-import { chosenProblem, type Validity } from '../../problem/problem.js';
+import type { Validity } from '../../problem/problem.js';
+import { questionOf, statedProblem } from '../../problem/question.js';
 import { explainExecution, modelDiagnostic } from '../explain-execution.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
 import { plainNotation, wrapSeparator } from './markup.js';
@@ -39,7 +40,8 @@ const PROBLEM_KEYS = ['validity', 'uniform', 'deadline'];
 const MODEL: ModelGrammar = {
   needed: ['n', 'f'],
   optional: ['rounds', 'failures', 'values', 'first', ...PROBLEM_KEYS],
-  words: ['failures', 'validity', 'deadline'],
+  words: ['failures', 'validity', 'uniform'],
+  lists: ['deadline'],
   example: 'n=3 f=1 rounds=1',
 };
 
@@ -88,7 +90,7 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
   }
 
   model(line: ModelLine): Diagnostic | undefined {
-    if ((line.number('uniform') ?? 0) > 1)
+    if (!/^(0*[01]|true|false)$/i.test(line.word('uniform') ?? '0'))
       return diagnosticOf('format.schema', line.at('uniform'), 'uniform must be 0 or 1');
     const model = modelForSink({ ...modelOfLine(line), ...problemOfLine(line) }, this.sink);
     const fault = modelDiagnostic(model, line.at);
@@ -302,11 +304,10 @@ export function modelOfLine(line: ModelLine): Model {
 
 function problemOfLine(line: ModelLine): Pick<Model, 'problem'> {
   if (PROBLEM_KEYS.every((key) => line.word(key) === undefined)) return {};
-  const deadline = line.word('deadline');
-  const choice = {
+  const question = questionOf({
     validity: line.word('validity') as Validity | undefined,
-    uniform: line.number('uniform') === 1,
-    deadline: deadline?.split(',').map((it) => (/^\d+$/.test(it) ? Number(it) : Number.NaN)),
-  };
-  return { problem: chosenProblem(choice) ?? { validity: 'weak' } };
+    uniform: /1|true/i.test(line.word('uniform') ?? ''),
+    deadline: line.numbers('deadline'),
+  });
+  return { problem: statedProblem(question) ?? { validity: 'weak' } };
 }

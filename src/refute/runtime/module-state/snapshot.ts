@@ -16,6 +16,7 @@ import {
 } from './cells.js';
 import { keyLister } from './field-keys.js';
 import { freeVariablesOf } from './free-variables.js';
+import { impureUses, isPartlyPure } from './impure-uses.js';
 import { isHarmlessNodeScript, isNative, isStandard, whyOpaque } from './inspectable.js';
 import { constantsSetBy } from './set-by-init.js';
 
@@ -28,8 +29,6 @@ const HOST_GLOBALS: ReadonlyMap<string, boolean> = new Map(
     ['crypto', 'eval', 'fetch', 'performance', 'require'].map((name) => [name, true]),
   ),
 );
-/** `Math.random`, `Date.now`, and `new Date` without arguments. */
-const UNREPEATABLE_CALL = /\b(Math\.random|Date\.now)\b|\bnew Date\b(?!\(\s*[^\s)])/g;
 /** Any use of `process` other than `process.stdout` and `process.stderr`. */
 const USE_OF_PROCESS = /(?<![\w$.])process(?!\.std(out|err)\b)(\.\w+)?\b/g;
 const PACKAGE = /.*\bnode_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/s;
@@ -118,7 +117,8 @@ export class ModuleSnapshot {
 
   /** Enqueues a value that the user's code has stored, as in `const { random } = Math`. */
   #enqueueStored(value: unknown, name: string): void {
-    if (value === Math.random || value === Date.now) this.#noteUnrepeatable(name);
+    if (value === Math.random || value === Date.now || isPartlyPure(value))
+      this.#noteUnrepeatable(name);
     this.#enqueue(value, name);
   }
 
@@ -172,8 +172,7 @@ export class ModuleSnapshot {
       // Checks and properties only observe the processes, so they may keep their own state.
       const isObserver = key === 'checks' || key === 'properties';
       if (isAlgorithm && isObserver && typeof value !== 'function') continue;
-      // Like most built-in functions, these have nothing to inspect.
-      if (isNative(value) && (object === Math || key === 'now')) continue;
+      if (isBuiltInMember(object, key, value)) continue;
       for (const it of [value, get, set]) this.#enqueueStored(it, memberName(name, key));
     }
   }
@@ -197,8 +196,6 @@ export class ModuleSnapshot {
       return false;
     }
     this.#functions++;
-    for (const call of withoutComments(source).match(UNREPEATABLE_CALL) ?? [])
-      this.#noteUnrepeatable(call);
     if (/\bstatic\s+#/.test(source)) this.#visitSlots(inspector, code, name);
     this.#visitVariables(inspector, code, name, parts);
     return true;
@@ -239,19 +236,23 @@ export class ModuleSnapshot {
     if (name === 'require') this.#noteUnrepeatable(name);
     else if (name === 'module' && 'exports' in Object(value))
       this.#enqueue(Object(value).exports, 'exports');
+    else if (isPartlyPure(value)) this.#visitPartlyPure(name, value, source);
     else this.#enqueueStored(value, name);
-    if (value === Math && name !== 'Math' && /\.random\b/.test(source))
-      this.#noteUnrepeatable('Math.random');
     if (value === process) this.#visitProcess(source);
-    // Any word of the source may name a property of the global object.
-    if (value === globalThis)
-      for (const word of new Set(source.match(/[\w$]+/g)))
-        if (word in globalThis) this.#visitGlobal(word, '', true);
+    if (value === globalThis) this.#visitGlobalsIn(source);
+  }
+
+  /** Any word of a source that uses the global object may name one of its properties. */
+  #visitGlobalsIn(source: string): void {
+    for (const word of new Set(source.match(/[\w$]+/g)))
+      if (word in globalThis)
+        this.#visitGlobal(word, /^(Math|Date)$/.test(word) ? source : '', true);
   }
 
   #visitGlobal(name: string, source: string, mayBeAssigned: boolean): void {
     if (HOST_GLOBALS.get(name)) this.#noteUnrepeatable(name);
     if (name === 'process') this.#visitProcess(source);
+    if (name === 'Date') this.#visitPartlyPure(name, Date, source);
     if (name === 'structuredClone') this.mayNoticeProxies = true;
     const field = Reflect.getOwnPropertyDescriptor(globalThis, name);
     // Node creates some globals on first use.
@@ -260,6 +261,13 @@ export class ModuleSnapshot {
     if (!mayBeAssigned) return;
     const keys = (): readonly string[] => (Object.hasOwn(globalThis, name) ? [name] : []);
     this.cells.push(globalCell(keys));
+  }
+
+  #visitPartlyPure(name: string, object: Math | DateConstructor, source: string): void {
+    for (const use of source ? impureUses(source, name, object) : [name])
+      this.#noteUnrepeatable(use);
+    // Users add functions to `Math`.
+    if (object === Math) this.#enqueue(object, name);
   }
 
   /** Printing is harmless, but anything else may read or keep data. */
@@ -362,4 +370,10 @@ function looksAssigned(field: string, source: string): boolean {
 
 function withoutComments(source: string): string {
   return source.replace(/^\s*\/\*[\s\S]*?\*\/|(^|\s)\/\/.*/gm, '');
+}
+
+/** Such a member has nothing to inspect, and the user's code has not stored it there. */
+function isBuiltInMember(object: object, key: PropertyKey, value: unknown): boolean {
+  if (key === 'constructor') return value === Date;
+  return isNative(value) && (object === Math || key === 'now');
 }

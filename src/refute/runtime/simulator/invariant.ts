@@ -9,6 +9,7 @@ import {
   summaryOf,
   type Violation,
 } from '../../algorithm/property.js';
+import { customProperties } from '../../algorithm/selected-properties.js';
 import type { RoundObserver, Simulator } from './simulator.js';
 
 /**
@@ -16,11 +17,12 @@ import type { RoundObserver, Simulator } from './simulator.js';
  * resembling a check is ignored.
  * @throws AlgorithmFaultError if the list mixes checks with other values
  */
-export function checksOf({ checks, properties = {} }: Algorithm): readonly AlgorithmCheck[] {
+export function checksOf(algorithm: Algorithm): readonly AlgorithmCheck[] {
+  const { checks } = algorithm;
   if (isHelper(checks) || !looksLikeChecks(checks)) return [];
   const isList = typeof checks === 'object' && !(checks instanceof Set) && !isCheck(checks);
   const all: readonly unknown[] = isList ? Object.values(checks) : [checks];
-  const taken = new Set(['all', ...STANDARD_PROPERTIES, ...Object.keys(properties)]);
+  const taken = new Set(['all', ...STANDARD_PROPERTIES, ...customProperties(algorithm).keys()]);
   return all.map((check, i) => {
     if (!isCheck(check)) {
       const hint = "write checks: [always('name', ({ states }) => …), sometimes('name', …)]";

@@ -216,10 +216,21 @@ test.each(tried([...bundled]))('the bundled %s has no side effects', (_, algorit
 
 const { random: draw } = Math;
 const { readFileSync } = fs;
+const [Numbers, tools, epoch] = [Math, { math: Math }, new Date(0)];
 
 test.each<[string, (seen: number) => number]>([
   ['Math.random', (seen) => (Math.random() < 0 ? 0 : seen)],
   ['draw', (seen) => (draw() < 0 ? 0 : seen)],
+  [
+    'Math.random',
+    (seen) => {
+      const { random } = Math;
+      return random() < 0 ? 0 : seen;
+    },
+  ],
+  ['Math.random', (seen) => (Numbers.random() < 0 ? 0 : seen)],
+  ['Math.random', (seen) => (globalThis.Math.random() < 0 ? 0 : seen)],
+  ['tools.math', (seen) => (tools.math.random() < 0 ? 0 : seen)],
   ['Date.now', (seen) => (Date.now() < 0 ? 0 : seen)],
   ['performance', (seen) => (performance.now() < 0 ? 0 : seen)],
   ['readFileSync', (seen) => (seen < 0 ? readFileSync('').length : seen)],
@@ -227,6 +238,17 @@ test.each<[string, (seen: number) => number]>([
   expect(refute({ ...floodset, send }, exhaustive(3, 1))).toMatchObject({
     kind: 'proven',
     sideEffects: { unrepeatable: expect.stringContaining(name) },
+  });
+});
+
+test('the pure members of Math and Date leave a proof unconditional', () => {
+  const send = (seen: number) => {
+    const { min } = Math;
+    return min(Numbers.abs(seen), 9) + epoch.getTime() + new Date(0).getTime();
+  };
+  expect(refute({ ...floodset, send }, exhaustive(3, 1))).toMatchObject({
+    kind: 'proven',
+    assumptions: [],
   });
 });
 

@@ -1,0 +1,45 @@
+import type { Algorithm, Predicate } from './algorithm.js';
+import { type Demand, STANDARD_PROPERTIES } from './property.js';
+
+/**
+ * The properties that these names select. `all` selects every standard and custom property. The
+ * name of a standard property also selects a custom property with the same name.
+ */
+export function selectedProperties(
+  algorithm: Algorithm,
+  names: readonly string[],
+): readonly string[] {
+  const custom = customProperties(algorithm);
+  const selected = names.flatMap((name) => {
+    if (name === 'all') return [...STANDARD_PROPERTIES, ...custom.keys()];
+    return [name, ...[...custom].flatMap(([key, { given }]) => (given === name ? key : []))];
+  });
+  return [...new Set(selected)];
+}
+
+/** A custom property, and the name that its author gave it. */
+interface CustomProperty {
+  readonly given: string;
+  readonly holds: Predicate;
+}
+
+/**
+ * An algorithm's custom properties by name. A reserved name gets a prefix, so that a report can
+ * tell the author's `own-validity` from the standard `validity`.
+ */
+export function customProperties({
+  properties = {},
+}: Algorithm): ReadonlyMap<string, CustomProperty> {
+  return new Map(
+    Object.entries(properties).map(([given, holds]) => {
+      let name = given;
+      if (name === 'all' || isStandardProperty(name))
+        while (Object.hasOwn(properties, name)) name = `own-${name}`;
+      return [name, { given, holds }];
+    }),
+  );
+}
+
+export function isStandardProperty(name: string): name is Demand {
+  return STANDARD_PROPERTIES.some((it) => it === name);
+}
