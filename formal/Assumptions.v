@@ -1,6 +1,7 @@
 (** What each theorem rests on. build.sh demands that the answer is "nothing" every time. *)
 
 From SameView Require Import Views Similarity Difference Checker LowerBound FloodSet Tokens.
+From SameView Require Import ProblemChecker.
 
 Print Assumptions view_determines.
 Print Assumptions link.
@@ -14,3 +15,5 @@ Print Assumptions upper_bound.
 Print Assumptions n_minus_one.
 Print Assumptions exact_bound.
 Print Assumptions checked_once.
+Print Assumptions check_problem_sound.
+Print Assumptions solvable_alone.

@@ -39,7 +39,7 @@ wrong() {
   local title=$1 file=$2 old=$3 new=$4 lemma=$5 text message line found
   rm -rf wrong
   mkdir wrong
-  cp {Model,Crashes,Views,Similarity,Difference}.vo "../$file" wrong
+  cp {Model,Crashes,Views,Similarity,Difference,Checker,Problem}.vo "../$file" wrong
   text=$(<"wrong/$file")
   [[ $text == *"$old"* ]] || { echo "$file does not contain: $old" >&2; exit 1; }
   echo "${text/"$old"/"$new"}" >"wrong/$file"
@@ -49,7 +49,7 @@ wrong() {
   fi
   line=$(sed -n "s/^File \"\.\/$file\", line \([0-9]*\),.*/\1/p" <<<"$message" | head -n 1)
   found=$(head -n "${line:-1}" "wrong/$file" |
-    sed -n 's/^\(Lemma\|Theorem\) \([a-z_]*\) .*/\2/p' | tail -n 1)
+    sed -n 's/^ *\(Lemma\|Theorem\) \([a-z_]*\) .*/\2/p' | tail -n 1)
   [ "$found" = "$lemma" ] || { echo "$title: failed in '$found': $message" >&2; exit 1; }
   echo "  $title: $lemma"
 }
@@ -63,3 +63,9 @@ wrong 'the last execution is not looked at' Checker.v \
   '[] => is_unanimous a true' '[] => true' check_links_sound
 wrong 'lost messages of the last round are not counted' Checker.v \
   '(seq 1 (rounds m))' '(seq 0 (rounds m))' check_execution_sound
+wrong 'a faulty witness binds the others without uniform agreement' ProblemChecker.v \
+  '(uniform P || is_correct b p)' '(true || is_correct b p)' carries_sound
+wrong 'the witness may crash before the deadline' ProblemChecker.v \
+  '&& computes b (due m P a) p' '&& computes a (due m P a) p' carries_sound
+wrong 'a failure does not allow an abort' ProblemChecker.v \
+  'else if is_unanimous e true' 'else if true' forced_sound

@@ -6,6 +6,7 @@ open Checker
 
 type json =
   | Number of int
+  | Flag of bool
   | Text of string
   | Array of json list
   | Object of (string * json) list
@@ -50,6 +51,10 @@ let parse line =
     | '{' -> incr at; Object (items '}' field)
     | '[' -> incr at; Array (items ']' value)
     | '"' -> Text (text ())
+    | 't' | 'f' -> (
+        match bool_of_string_opt (slice (fun c -> c >= 'a' && c <= 'z')) with
+        | Some flag -> Flag flag
+        | None -> raise (Unreadable (Printf.sprintf "column %d: not true or false" (!at + 1))))
     | _ -> (
         (* The checker's numbers are natural numbers, so a negative one must not get through. *)
         match int_of_string_opt (slice (fun c -> c >= '0' && c <= '9')) with
@@ -76,7 +81,7 @@ let only known fields =
     (fun (name, _) -> if not (List.mem name known) then raise (Unreadable ("unknown: " ^ name)))
     fields
 
-let process = function Number number -> number | _ -> raise (Unreadable "not a process")
+let natural = function Number number -> number | _ -> raise (Unreadable "not a number")
 
 let digit = function
   | '0' -> false
@@ -88,7 +93,7 @@ let crash_of_json json =
   only [ "process"; "round"; "reaches" ] fields;
   { process = number fields "process";
     round = number fields "round";
-    reaches = List.map process (array (List.assoc_opt "reaches" fields)) }
+    reaches = List.map natural (array (List.assoc_opt "reaches" fields)) }
 
 let omission_of_json json =
   let fields = fields json in
@@ -101,7 +106,7 @@ let omission_of_json json =
       | Some (Text ("send" | "network")) -> true
       | Some (Text "receive") -> false
       | _ -> raise (Unreadable "unknown kind of omission"));
-    peers = List.map process (array (List.assoc_opt "peers" fields)) }
+    peers = List.map natural (array (List.assoc_opt "peers" fields)) }
 
 (* An execution, with the witness of the link from the one before it. *)
 let execution_of_json fields =
@@ -124,36 +129,61 @@ let failures = function
   | Some (Text "message-loss") -> MessageLoss
   | _ -> raise (Unreadable "unknown failures")
 
-let model_of_json header =
+let problem_of_json json =
+  let fields = fields json in
+  only [ "validity"; "uniform"; "deadline" ] fields;
+  { condition =
+      (match List.assoc_opt "validity" fields with
+      | Some (Text "proposed") -> Proposed
+      | Some (Text "unanimous") -> Unanimous
+      | Some (Text "commit") -> Commit
+      | Some (Text "weak") -> Weak
+      | Some (Text "sender") -> Sender
+      | _ -> raise (Unreadable "unknown validity"));
+    uniform =
+      (match List.assoc_opt "uniform" fields with
+      | None -> false
+      | Some (Flag flag) -> flag
+      | _ -> raise (Unreadable "uniform is neither true nor false"));
+    deadline = List.map natural (array (List.assoc_opt "deadline" fields)) }
+
+(* The checker for the model and the problem that a header names. *)
+let checker_of_json header =
   match (List.assoc_opt "format" header, List.assoc_opt "model" header) with
-  | Some (Text "sameview/chain"), Some (Object model) ->
-      only [ "n"; "f"; "rounds"; "failures" ] model;
-      { kind = failures (List.assoc_opt "failures" model);
-        size = number model "n";
-        faults = number model "f";
-        rounds = number model "rounds" }
+  | Some (Text "sameview/chain"), Some (Object fields) ->
+      only [ "n"; "f"; "rounds"; "failures"; "problem" ] fields;
+      let model =
+        { kind = failures (List.assoc_opt "failures" fields);
+          size = number fields "n";
+          faults = number fields "f";
+          rounds = number fields "rounds" } in
+      (match Option.map problem_of_json (List.assoc_opt "problem" fields) with
+      | None | Some { condition = Weak; uniform = false; deadline = [] } -> check model
+      | Some problem -> check_problem model problem)
   | _ -> raise (Unreadable "not the header of a chain")
 
-(* A chain that is being read, its last execution first. *)
+type links = (int option * execution) list
+
+(* The checker and the chain that is being read, its last execution first. *)
 type chain =
-  | Read of model * (int option * execution) list
+  | Read of (execution -> links -> bool) * links
   | Broken
 
 let verdict = function
   | Broken -> "unreadable"
-  | Read (model, executions) -> (
+  | Read (accepts, executions) -> (
       match List.rev executions with
-      | (None, start) :: links when check model start links -> "accepted"
+      | (None, start) :: links when accepts start links -> "accepted"
       | _ -> "rejected")
 
 let is_header line = String.length line > 9 && String.sub line 0 9 = "{\"format\""
 
 let read_line line chain =
-  if is_header line then Read (model_of_json (fields (parse line)), [])
+  if is_header line then Read (checker_of_json (fields (parse line)), [])
   else
     match chain with
-    | Read (model, executions) ->
-        Read (model, execution_of_json (fields (parse line)) :: executions)
+    | Read (accepts, executions) ->
+        Read (accepts, execution_of_json (fields (parse line)) :: executions)
     | Broken -> Broken
 
 let () =
