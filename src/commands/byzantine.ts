@@ -23,7 +23,7 @@ import type { InputFile } from './framework/input.js';
 import { FORMATS } from './generate/options.js';
 import { modelOf } from './options/model.js';
 import { formatOf } from './options/output.js';
-import { assertWindowsAnswer, type QuestionOptions } from './options/problem.js';
+import { type QuestionOptions, windowsValidity } from './options/problem.js';
 
 /*
  * Byzantine failures in generate, check, draw and explore. These proofs use windows instead of a
@@ -51,8 +51,8 @@ export async function windowsOf(
   file?: InputFile,
 ): Promise<CheckedWindows> {
   rejectChainOptions(options, file ? ['strategy'] : []);
-  assertWindowsAnswer(options.question);
-  const read = await checkWindows(file?.input ?? [bytesOf(generateProof(options))]);
+  const validity = windowsValidity(options.question);
+  const read = await checkWindows(file?.input ?? [bytesOf(generateProof(options))], validity);
   if (read.kind === 'invalid') throw new CommandError(read.diagnostic, file?.name);
   return { ...read, fault: modelMismatch(read.proof, options) ?? read.fault };
 }
@@ -61,7 +61,6 @@ export function windowsText(options: ByzantineOptions & { readonly output: strin
   if (formatOf(FORMATS, { output: options.output }) !== FORMATS[0])
     throw usageError('Byzantine proofs support only the text format', 'name the file NAME.windows');
   rejectChainOptions(options, ['format', 'names', 'values']);
-  assertWindowsAnswer(options.question);
   return generateProof(options);
 }
 
@@ -74,7 +73,8 @@ export async function check(
   try {
     rejectChainOptions(options, ['values', 'all']);
     const { proof, fault } = await windowsOf(options, opened);
-    const model = { n: proof.n, f: proof.f, failures: 'lying' };
+    const { n, f, validity } = proof;
+    const model = { n, f, failures: 'lying', ...(validity && { problem: { validity } }) };
     const diagnostic =
       fault && options.hints === 'few'
         ? diagnosticOf(fault.code, fault.at, CODES[fault.code])
@@ -123,24 +123,35 @@ export async function windowsSubject(
   return { kind: 'ring', file: name, title: ring.title, verdict, ring, steps };
 }
 
-function generateProof({ processes, faulty, strategy = 'textbook' }: ByzantineOptions): string {
+function generateProof(options: ByzantineOptions): string {
+  const { processes, faulty, strategy = 'textbook', question } = options;
   if (processes === undefined || faulty === undefined)
     throw usageError('--failures byzantine requires -n and -f, or a .windows file');
   const { n, f } = modelOf({ processes, faulty, rounds: 0 });
-  const proof = lyingProof({ n, f }, strategy === 'textbook' ? 'hexagon' : 'short');
+  const validity = windowsValidity(question);
+  const proof = lyingProof({ n, f, validity }, strategy === 'textbook' ? 'hexagon' : 'short');
   if (proof) return formatWindows(proof);
-  const message = `consensus is solvable with ${byzantineModel({ n, f })}`;
+  const [name, least] = validity ? ['broadcast', 3] : ['consensus', 2];
+  const message = `${name} is solvable with ${byzantineModel({ n, f })}`;
   const fewer =
-    n > 1 && f > 0 ? `add -r ${f} to prove that it takes more than ${count(f, 'round')}, or ` : '';
-  const hint = `${fewer}choose 2 ≤ n ≤ 3f, for example -n 3 -f 1`;
+    n > 3 * f && f > 0
+      ? `add -r ${f} to prove that it takes more than ${count(f, 'round')}, or `
+      : '';
+  const hint = `${fewer}choose ${least} ≤ n ≤ 3f, for example -n 3 -f 1`;
   throw new CommandError(diagnosticOf('bound.not-provable', undefined, message, hint));
 }
 
-function modelMismatch({ n, f }: WindowProof, options: ByzantineOptions): Diagnostic | undefined {
-  const { processes = n, faulty = f, failures = 'lying' } = options;
+/** A file only chooses its own problem if the options say nothing about the model either. */
+function modelMismatch(proof: WindowProof, options: ByzantineOptions): Diagnostic | undefined {
+  const { n, f } = proof;
+  const { processes = n, faulty = f, failures = 'lying', question } = options;
+  const isAsked =
+    options.processes ?? options.faulty ?? options.failures ?? statedProblem(question);
+  const validity = isAsked === undefined ? proof.validity : windowsValidity(question);
+  const suffix = (it: string | undefined): string => (it ? ` validity=${it}` : '');
   const kind = failures === 'lying' ? 'byzantine' : failures;
-  const found = `n=${n} f=${f} failures=byzantine`;
-  const required = `n=${processes} f=${faulty} failures=${kind}`;
+  const found = `n=${n} f=${f} failures=byzantine${suffix(proof.validity)}`;
+  const required = `n=${processes} f=${faulty} failures=${kind}${suffix(validity)}`;
   if (found === required) return undefined;
   return diagnosticOf('claim.model', undefined, `the proof is for ${found}, not for ${required}`);
 }

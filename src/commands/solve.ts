@@ -4,6 +4,7 @@ import { isByzantine } from '../lower-bound/failures/adversary.js';
 import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
 import { statedProblem } from '../lower-bound/problem/question.js';
 import { evidenceAsAsked } from '../refute/solve/as-asked.js';
+import { Budget } from '../refute/solve/budget.js';
 import { earliestDeadlines } from '../refute/solve/earliest.js';
 import { DEFAULT_SEARCH_LIMIT } from '../refute/solve/search.js';
 import { type RoundBounds, solve } from '../refute/solve/solve.js';
@@ -17,6 +18,7 @@ import { type HelpExample, withExamples } from './framework/examples.js';
 import { perform } from './framework/perform.js';
 import {
   type AlgorithmModelOptions,
+  agreementOption,
   algorithmFailuresOption,
   algorithmModelOf,
   faultyOption,
@@ -77,10 +79,12 @@ export const declare: Declare = (command, context, toAction) => {
     .option('--algorithm <file>', 'write the algorithm to this file, as a JavaScript module')
     .option(
       '--limit <count>',
-      'maximum number of executions in one search',
+      'maximum number of executions in one search, which also scales the limit of a proof',
       parseWholeNumber,
       DEFAULT_SEARCH_LIMIT,
     )
+    .addOption(agreementOption().hideHelp())
+    .addOption(new Option('--signatures').hideHelp())
     .addOption(jsonOption())
     .addHelpText('after', HELP)
     .action(toAction((options) => answer(context, options)));
@@ -89,6 +93,8 @@ export const declare: Declare = (command, context, toAction) => {
 interface SolveOptions extends AlgorithmModelOptions, QuestionOptions, EvidenceFiles {
   readonly early?: true | undefined;
   readonly limit: number;
+  readonly agreement?: number | undefined;
+  readonly signatures?: true | undefined;
 }
 
 const TASK = { doing: 'searching', unit: 'steps' };
@@ -102,27 +108,59 @@ async function answer(context: Context, options: SolveOptions): Promise<Reply> {
     chain,
     question,
   } = options;
+  rejectOtherQuestions(options);
   const model = modelFor({ ...options, rounds: rounds ?? 0 });
   await assertWritable(context, options);
+  const budget = new Budget(limit);
   const notesOn = ({ impossible, possible }: RoundBounds): readonly string[] => [
     ...(possible ? nonUniformWarnings(context, model) : []),
     ...(chain && impossible ? checkCommandWords(context, chain, impossible, model, question) : []),
   ];
-  let bounds = await perform(context, TASK, solve(model, limit, rounds));
+  let bounds = await perform(context, TASK, solve(model, budget, rounds));
   if (early && bounds.possible) {
-    const found = await perform(context, TASK, earliestDeadlines(model, limit));
+    const found = await perform(context, TASK, earliestDeadlines(model, budget));
     const { rows, together } = found;
     const possible = together?.kind === 'possible' ? together : undefined;
     bounds = { impossible: rows.at(-1)?.impossible, possible };
-    return withEvidence(context, earliestAnswer(model, found, notesOn(bounds)), bounds, options);
+    return withEvidence(
+      context,
+      earliestAnswer(model, found, budget, notesOn(bounds)),
+      bounds,
+      options,
+    );
   }
   if (chain !== undefined) {
     const asked = { rounds, isTextbook: statedProblem(question) === undefined };
-    const impossible = await perform(context, TASK, evidenceAsAsked(bounds, model, asked, limit));
+    const impossible = await perform(context, TASK, evidenceAsAsked(bounds, model, asked, budget));
     bounds = { ...bounds, impossible };
   }
-  const verdict = boundsAnswer(model, bounds, rounds, notesOn(bounds));
+  const verdict = boundsAnswer(model, bounds, { asked: rounds, budget, notes: notesOn(bounds) });
   return withEvidence(context, verdict, bounds, options);
+}
+
+/** @throws CommandError for a question that other commands answer */
+function rejectOtherQuestions(options: SolveOptions): void {
+  const { processes, faulty, agreement = 1, signatures } = options;
+  const size = `-n ${processes} -f ${faulty}`;
+  if (agreement !== 1) {
+    const setting = `${size} --agreement ${agreement}`;
+    const rounds = Math.max(0, Math.floor(Math.min(faulty, processes - agreement - 1) / agreement));
+    throw usageError(
+      'solve does not cover k-set agreement',
+      `for the lower bound, run "sameview generate ${setting} -r ${rounds} | sameview check -", ` +
+        `and for the algorithm, "sameview refute floodmin ${setting} -r ${rounds + 1}"`,
+    );
+  }
+  if (signatures) {
+    const setting = `${size} --problem broadcast`;
+    const rounds = Math.max(0, Math.min(faulty, processes - 2));
+    throw usageError(
+      'solve does not cover signatures',
+      `the lower bound for crashes still holds, so run "sameview check ${setting} -r ${rounds}", ` +
+        `and for the algorithm, "sameview refute dolev-strong ${setting} --failures byzantine ` +
+        '--signatures"',
+    );
+  }
 }
 
 /** @throws CommandError */

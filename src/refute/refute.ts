@@ -42,10 +42,11 @@ export function* refuteInSteps(
   algorithm: Algorithm,
   request: Request,
   recorder?: Recorder,
+  limits: SearchLimits = DEFAULT_LIMITS,
 ): Work<Refutation> {
   const adaptedAlgorithm = adapted(algorithm, request);
   const { tested } = languageOf(adaptedAlgorithm);
-  const verdict = yield* refuteAtSize(adaptedAlgorithm, request, DEFAULT_LIMITS, recorder);
+  const verdict = yield* refuteAtSize(adaptedAlgorithm, request, limits, recorder);
   const found = tested && 'algorithm' in verdict ? { ...verdict, tested } : verdict;
   if (found.kind === 'refuted' && request.smallest) {
     const smaller = (n: number, f: number) =>

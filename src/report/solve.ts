@@ -2,8 +2,10 @@ import type { Model } from '../kernel/model/model.js';
 import { failuresName } from '../lower-bound/failures/adversary.js';
 import { failuresOf } from '../lower-bound/failures/failure-kinds.js';
 import { deadlineClause, problemName } from '../lower-bound/problem/describe.js';
+import type { Budget } from '../refute/solve/budget.js';
 import type { EarliestDeadlines } from '../refute/solve/earliest.js';
 import type { Impossibility, Possibility } from '../refute/solve/evidence.js';
+import { knownAlgorithms } from '../refute/solve/known-results.js';
 import type { RoundBounds } from '../refute/solve/solve.js';
 import { count, groupedCount } from '../text/count.js';
 import { exactNumber } from '../text/json.js';
@@ -21,19 +23,21 @@ const OUTCOMES = {
 
 type SolveVerdict = keyof typeof OUTCOMES;
 
+interface Asking {
+  /** The number of rounds that the user asked about, if any. */
+  readonly asked: number | undefined;
+  readonly budget: Budget;
+  /** Sentences for the end of the text. */
+  readonly notes: readonly string[];
+}
+
 /**
  * The answer of `solve`: how many rounds a problem needs. In `bounds`, `impossible` is the evidence
  * for the lower bound, `possible` is an algorithm, and `theorem` says why no number of rounds is
  * enough, if that is so.
- * @param asked the number of rounds that the user asked about, if any
- * @param notes sentences for the end of the text
  */
-export function boundsAnswer(
-  model: Model,
-  bounds: RoundBounds,
-  asked: number | undefined,
-  notes: readonly string[],
-): Answer {
+export function boundsAnswer(model: Model, bounds: RoundBounds, asking: Asking): Answer {
+  const { asked, budget, notes } = asking;
   const { impossible, possible, theorem } = bounds;
   const [verdict, claim] = claimOf(model, bounds, asked);
   const rows = [impossible, possible].flatMap((it) =>
@@ -42,7 +46,8 @@ export function boundsAnswer(
   const remarks = [
     theorem && THEOREMS[theorem],
     possible && scopeText(possible),
-    verdict === 'incomplete' && whyIncomplete(model),
+    model.problem?.deadline && possible && NOT_STOPPING,
+    ...(verdict === 'incomplete' ? whyIncomplete(model, budget, possible !== undefined) : []),
     ...notes,
   ];
   const headline = `${claim} ${sizeText(model)}${deadlineClause(model.problem)}`;
@@ -77,9 +82,15 @@ function claimOf(
 const THEOREMS: Readonly<Record<NonNullable<RoundBounds['theorem']>, string>> = {
   'message-loss':
     'The same construction works for any number of rounds, as in the Two Generals problem.',
-  byzantine: 'Byzantine agreement needs n > 3f.',
+  byzantine: 'Without signatures, Byzantine agreement needs n > 3f.',
+  'two-halves':
+    'The same construction works for any number of rounds, because uniform agreement with ' +
+    'general omissions needs n > 2f: two halves of the processes are like the two generals.',
   'quiet-round': 'Nothing fails in the last round, so the chain stays valid with more rounds.',
 };
+
+const NOT_STOPPING =
+  'A process that has decided keeps sending. Stopping early is harder, and has other bounds.';
 
 /**
  * The answer of `solve --early`. `rows` has the earliest decision round for each number of
@@ -88,6 +99,7 @@ const THEOREMS: Readonly<Record<NonNullable<RoundBounds['theorem']>, string>> = 
 export function earliestAnswer(
   model: Model,
   { rows, together }: EarliestDeadlines,
+  budget: Budget,
   notes: readonly string[],
 ): Answer {
   const deadline = rows.map(({ round, possible }) => (possible ? round : null));
@@ -106,11 +118,18 @@ export function earliestAnswer(
     together?.kind === 'possible'
       ? `All these deadlines are met by ${evidenceText(together)}.`
       : together && `No algorithm meets them all at once: ${evidenceText(together)}.`;
-  return answerOf(model, verdict, headline, table, [joint ?? whyIncomplete(model), ...notes], {
-    rounds: model.rounds,
-    deadline,
-    isMetTogether: together ? together.kind === 'possible' : null,
-  });
+  return answerOf(
+    model,
+    verdict,
+    headline,
+    table,
+    [...(joint ? [joint] : whyIncomplete(model, budget, true)), NOT_STOPPING, ...notes],
+    {
+      rounds: model.rounds,
+      deadline,
+      isMetTogether: together ? together.kind === 'possible' : null,
+    },
+  );
 }
 
 function answerOf(
@@ -159,10 +178,8 @@ function evidenceText(evidence: Impossibility | Possibility): string {
   return `${evidence.by === 'proof' ? 'a proof with lemmas' : 'the hexagon'}, accepted by check`;
 }
 
-function algorithmText({ bundled, proven }: Possibility): string {
-  if (bundled === undefined) return 'an algorithm';
-  if (bundled === 'absent-is-zero') return 'an algorithm that floods the votes';
-  return proven.algorithm.includes('FloodSet') ? proven.algorithm : `the algorithm ${bundled}`;
+function algorithmText({ bundled }: Possibility): string {
+  return bundled === undefined ? 'a decision table' : `the algorithm ${bundled}`;
 }
 
 /** No search covers everything that a Byzantine process can send. */
@@ -170,10 +187,24 @@ function scopeText({ proven }: Possibility): string | undefined {
   return proven.forgeries && `The algorithm's proof covers ${executionScope(proven)}`;
 }
 
-function whyIncomplete(model: Model): string {
-  return failuresName(model) === 'byzantine'
-    ? 'With Byzantine failures, only the known proofs and the bundled algorithms are tried.'
-    : 'The search reached its limit. Use a smaller n or f, or raise --limit.';
+/** @param isSolvable whether some algorithm has been proven */
+function whyIncomplete(model: Model, budget: Budget, isSolvable: boolean): readonly string[] {
+  const known = knownAlgorithms(model).find(({ name }) => budget.unproven.has(name));
+  const isByzantine = failuresName(model) === 'byzantine';
+  const { suggestedLimit } = budget;
+  const advice = suggestedLimit ? `, or try --limit ${suggestedLimit}` : '';
+  if (known)
+    return [
+      `The algorithm ${known.name} is known to take ${count(known.rounds, 'round')}, but refute ` +
+        `could not prove it at this size. Use a smaller n or f${advice}.`,
+    ];
+  const hasAlgorithm = isSolvable || knownAlgorithms(model).length > 0;
+  return [
+    ...(hasAlgorithm ? [] : ['No algorithm was found, so the problem may be unsolvable.']),
+    isByzantine
+      ? 'With Byzantine failures, only the known proofs and the bundled algorithms are tried.'
+      : `There are too many executions to search. Use a smaller n or f${advice}.`,
+  ];
 }
 
 function evidenceData(evidence: Impossibility | Possibility): object {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sameview } from '../../src/cli/index.js';
+import { sameview as captured, sameview } from '../../src/cli/index.js';
 
 const GENERATE = 'generate -n 3 -f 1 --failures lying';
 const FOUR = '-n 4 -f 1 --failures byzantine';
@@ -41,3 +41,22 @@ test.each([
     expect([exit, stdout + stderr]).toEqual([code, expect.stringContaining(words)]);
   },
 );
+
+test.each(['-n 3 -f 1', '-n 7 -f 3 --strategy short'])(
+  'the three generals prove that a broadcast is impossible with %s, but not consensus',
+  async (size) => {
+    const { stdout: file } = await captured(
+      `generate ${size} --failures byzantine --problem broadcast`,
+    );
+    const check = (options: string, text = file) =>
+      captured(`check a ${options}`, { files: { a: text } });
+    expect((await check('')).stdout).toContain('No algorithm without signatures solves broadcast');
+    expect((await check('--failures byzantine')).stdout).toContain('claim.model');
+    expect((await check('', file.replace(' validity=sender', ''))).stdout).toContain('window.end');
+  },
+);
+
+test('the proof for consensus does not prove that a broadcast is impossible', async () => {
+  const line = 'generate -n 3 -f 1 --failures byzantine | sameview check - --problem broadcast';
+  expect((await captured(line)).stdout).toContain('window.no-sender');
+});

@@ -109,10 +109,12 @@ test.each([
   ['-n 2 -f 1 --failures message-loss', 1, { theorem: 'message-loss' }],
   ['-n 3 -f 1 --failures byzantine', 1, { theorem: 'byzantine' }],
   [
-    '-n 2 -f 1 --failures general-omission --uniform --limit 2000',
+    '-n 4 -f 1 --failures general-omission --problem commit --limit 2000',
     3,
     { verdict: 'incomplete', rounds: null, atMost: null },
   ],
+  ['-n 6 -f 3 --failures general-omission --uniform', 1, { theorem: 'two-halves' }],
+  ['-n 6 -f 2 --failures byzantine --problem broadcast', 1, { theorem: 'byzantine' }],
 ])(
   'solve %s exits with %d and reports what it found about the rounds needed',
   async (options, exit, data) => {

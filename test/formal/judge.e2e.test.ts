@@ -4,14 +4,17 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { VALIDITIES } from '../../src/kernel/model/model.js';
 import { stepsFrom } from '../../src/lower-bound/chain/chain.js';
 import { isProvenInCoq } from '../../src/lower-bound/chain/format/coq.js';
 import { short } from '../../src/lower-bound/chain/short/short.js';
 import { textbook } from '../../src/lower-bound/chain/textbook.js';
+import { normalizeModel } from '../../src/lower-bound/chain/variant.js';
+import { constructedChain } from '../../src/lower-bound/problem/construction.js';
 import type { Claimed } from '../arbitraries.js';
 import { check } from '../kernel/chain/judged.js';
 import { aMutation, mutate } from '../kernel/chain/mutation.js';
-import { IS_THOROUGH } from '../law.js';
+import { draws, IS_THOROUGH } from '../law.js';
 import { read, written } from '../lower-bound/chain/format/reading.js';
 import { lossMutants } from '../lower-bound/failures/loss-mutants.js';
 import { CASES } from '../rejects/cases.js';
@@ -32,6 +35,8 @@ function judged(judge: string, chains: readonly Claimed[]): readonly boolean[] {
 function accepted(chains: readonly Claimed[]): readonly boolean[] {
   return chains.map(({ model, steps }) => check(model, steps, 'bound').kind === 'accepted');
 }
+
+const withoutProblem = ({ problem: _, ...model }: Claimed['model']) => model;
 
 const VALID: readonly Claimed[] = [
   textbook({ n: 2, f: 1, rounds: 0 }),
@@ -75,7 +80,7 @@ test('the Coq checker agrees with the kernel on every supported bundled chain', 
   const chains: Claimed[] = [];
   for (const bytes of [...CASES.map((it) => it.bytes), ...files]) {
     const { result, model, steps } = await read([bytes]);
-    if (result.kind === 'complete' && model !== undefined && isProvenInCoq(model))
+    if (result.kind === 'complete' && model !== undefined && isProvenInCoq(withoutProblem(model)))
       chains.push({ model, steps });
   }
   expect(chains.length).toBeGreaterThan(50);
@@ -85,6 +90,48 @@ test('the Coq checker agrees with the kernel on every supported bundled chain', 
 test('the Coq checker agrees with the kernel on mutated message-loss chains', (context) => {
   const judge = formal('judge', context);
   const mutants = lossMutants(IS_THOROUGH ? 20_000 : 2000);
+  const expected = accepted(mutants);
+  expect(judged(judge, mutants)).toEqual(expected);
+  expect(new Set(expected).size).toBe(2);
+}, 600_000);
+
+const FOR_PROBLEMS: readonly Claimed[] = VALIDITIES.flatMap((validity) =>
+  (
+    [
+      { n: 3, f: 1, rounds: 1, problem: { validity, uniform: true } },
+      { n: 4, f: 2, rounds: 2, problem: { validity, deadline: [1, 1] } },
+      { n: 3, f: 2, rounds: 3, problem: { validity, uniform: true, deadline: [1] } },
+      { n: 4, f: 3, rounds: 3, problem: { validity, uniform: true, deadline: [2, 2] } },
+      { n: 3, f: 2, rounds: 2, failures: 'general-omission', problem: { validity, uniform: true } },
+      { n: 2, f: 1, rounds: 1, failures: 'message-loss', problem: { validity, uniform: true } },
+    ] as const
+  ).map((model) => ({ model, steps: [...stepsFrom(constructedChain(model)!)] })),
+);
+
+/** A chain for a problem that is mutated, shortened, or checked for another problem. */
+const aProblemMutant = fc
+  .record({
+    valid: fc.constantFrom(...FOR_PROBLEMS),
+    mutations: fc.array(aMutation, { maxLength: 1 }),
+    skipped: fc.nat(1),
+    other: fc.record(
+      { validity: fc.constantFrom(...VALIDITIES), uniform: fc.boolean() },
+      { requiredKeys: [] },
+    ),
+  })
+  .map(({ valid: { model, steps }, mutations, skipped, other }): Claimed => {
+    const [first, ...rest] = steps.slice(skipped);
+    const part: Claimed['steps'] = [{ ...first!, witness: undefined }, ...rest];
+    return {
+      model: normalizeModel({ ...model, problem: { ...model.problem!, ...other } }),
+      steps: mutations.reduce((chain, mutation) => mutate(model, chain, mutation), part),
+    };
+  });
+
+test('the Coq checker agrees with the kernel on chains for other problems', (context) => {
+  const judge = formal('judge', context);
+  expect(judged(judge, FOR_PROBLEMS)).toEqual(FOR_PROBLEMS.map(() => true));
+  const mutants = fc.sample(aProblemMutant, draws(20_000));
   const expected = accepted(mutants);
   expect(judged(judge, mutants)).toEqual(expected);
   expect(new Set(expected).size).toBe(2);

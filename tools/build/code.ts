@@ -1,5 +1,6 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type BuildOptions, build } from 'esbuild';
+import { algorithmSources } from './algorithm-sources.js';
 import { commonChunk } from './common-chunk.js';
 import { licensesIn } from './licenses.js';
 import { origin } from './origin.js';
@@ -88,5 +89,6 @@ export async function buildCode(): Promise<void> {
     }),
   ]);
   writeFileSync('dist/licenses.txt', licensesIn(builds.map(({ metafile }) => metafile)));
+  writeFileSync('dist/algorithm-sources.json', JSON.stringify(algorithmSources()));
   writeFileSync('dist/build.json', JSON.stringify(origin()));
 }

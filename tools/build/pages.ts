@@ -3,6 +3,7 @@ import { dirname, resolve } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { playgroundPage } from '../../src/playground/html.js';
 import type { EmbeddedAssets } from '../../src/playground/program.js';
+import { algorithmSources } from './algorithm-sources.js';
 import { licensesIn } from './licenses.js';
 import { origin } from './origin.js';
 
@@ -133,6 +134,7 @@ async function playground(explorer: EmbeddedAssets, hasPython: boolean): Promise
         PACKAGE: JSON.stringify({
           'sameview/package.json': { version },
           '#build': origin(),
+          '#algorithm-sources': algorithmSources(),
         }),
       },
       plugins: [standIns()],

@@ -147,10 +147,16 @@ export async function problemSubject(
   strategy: Strategy,
 ): Promise<PageSubject> {
   const chain = await problemChain(context, model, strategy);
-  const textbookModel = length(chain.derivation) > MAX_LINKS && textbookModelFor(model, strategy);
+  const links = length(chain.derivation);
+  const textbookModel = links > MAX_LINKS && textbookModelFor(model, strategy);
   if (textbookModel) {
     const theorem = capitalize(impossibility(model));
     return { ...generatedChainSubject(textbookModel, strategy, undefined), theorem };
+  }
+  if (links > MAX_LINKS) {
+    const message = `this chain has ${groupedCount(links, 'link')}, too many for a page`;
+    const hint = 'use fewer processes, or pipe "sameview generate … --count 1000" to "explore -"';
+    throw new CommandError({ code: 'chain.too-large', at: undefined, message, hint });
   }
   const result = await givenChainSubject(chainBytes(chain), problemName(model));
   if (result.kind === 'invalid') throw new Error(result.diagnostic.message);

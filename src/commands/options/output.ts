@@ -154,6 +154,8 @@ function extensionHint(
   const format = String(EXTENSIONS[extension]);
   const exports = options.find(({ long }) => long === '--export')?.argChoices;
   if (exports?.includes(format)) return `add --export ${format}`;
+  if (format === 'chain' && options.some(({ flags }) => flags === '--chain <file>'))
+    return 'use --chain to save the chain, because -o draws it';
   if (format === 'json' && options.some(({ long }) => long === '--json')) return 'add --json';
   const supported = formats.flatMap((it) =>
     it === 'text' ? '.txt' : (Object.keys(EXTENSIONS).find((key) => selects(key, it)) ?? []),

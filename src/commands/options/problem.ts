@@ -134,13 +134,16 @@ export function assertTextbookAnswers(question: Question, what: string): void {
   if (!isPlainConsensus(question.problem)) throw unanswered(question, what);
 }
 
-/** @throws CommandError unless validity also binds in executions with Byzantine processes */
-export function assertWindowsAnswer(question: Question): void {
-  const { validity } = question.problem;
-  if (validity === 'proposed' || validity === 'unanimous') return;
+/**
+ * The validity of the proof for n ≤ 3f that answers the question: undefined for consensus.
+ * @throws CommandError if validity does not apply in executions with Byzantine processes
+ */
+export function windowsValidity({ problem: { validity } }: Question): 'sender' | undefined {
+  if (validity === 'sender') return validity;
+  if (validity === 'proposed' || validity === 'unanimous') return undefined;
   throw usageError(
     `the proof that Byzantine agreement needs n > 3f does not hold for ${validity} validity`,
-    'it needs the correct processes to decide their common input, as with --problem consensus',
+    'each of its executions has a Byzantine process, so use --problem consensus or broadcast',
   );
 }
 

@@ -16,6 +16,7 @@ import type { Context } from '../framework/context.js';
 import type { Reply } from '../framework/declaration.js';
 import { type ExecutionStyle, highlightedProcess, type PictureSize } from '../options/picture.js';
 import { proofAsJson } from '../proof/proof-json.js';
+import { algorithmModule } from './algorithm-source.js';
 
 /**
  * Where `solve` writes the evidence for its answer: a chain or proof for the lower bound, and an
@@ -57,7 +58,7 @@ export async function withEvidence(
   const files = [
     [chain, 'chain', text && { document: text }],
     [figure, 'chain', figure && impossible && figureOf(impossible, options)],
-    [algorithm, 'algorithm', possible && { document: possible.module }],
+    [algorithm, 'algorithm', algorithm && possible && { document: algorithmModule(possible) }],
   ] as const;
   let attachment: Reply | undefined;
   for (const [output, what, content] of files) {

@@ -6,7 +6,8 @@
  * Run all doubles together for any number of rounds. Each window is then a real execution: its
  * doubles are the correct processes, and each Byzantine process simulates the doubles that they
  * hear from. So the doubles in a window decide the same value, and a shared double carries that
- * value to the next window. But validity requires 0 in the first window and 1 in the last.
+ * value to the next window. But validity requires 0 in the first window and 1 in the last. For
+ * a broadcast, validity requires the input of p0, in a window in which p0 is correct.
  */
 
 /** A copy of a process, with an input. `hears` indexes one double of each other process. */
@@ -20,6 +21,8 @@ export interface Double {
 export interface WindowProof {
   readonly n: number;
   readonly f: number;
+  /** Set for a broadcast from p0. By default, the problem is consensus. */
+  readonly validity?: 'sender' | undefined;
   readonly doubles: readonly Double[];
   readonly windows: readonly (readonly number[])[];
 }
@@ -27,6 +30,7 @@ export interface WindowProof {
 /** `index` identifies the double or window, as `code` indicates; `item` indexes its list. */
 export type WindowFault = { readonly index: number } & (
   | { readonly code: 'double.range' | 'window.too-small' | 'window.not-shared' | 'window.missing' }
+  | { readonly code: 'window.no-sender'; readonly value: number }
   | { readonly code: 'double.hears-none'; readonly process: number }
   | {
       readonly code:
@@ -110,7 +114,10 @@ function windowFault(
 }
 
 function endFault(proof: WindowProof, index: number, value: number): WindowFault | undefined {
-  const item = proof.windows[index]?.findIndex((it) => proof.doubles[it]!.input !== value);
-  if (item === undefined) return { code: 'window.missing', index };
+  const members = proof.windows[index]?.map((it) => proof.doubles[it]!);
+  if (members === undefined) return { code: 'window.missing', index };
+  const counts = ({ process }: Double): boolean => proof.validity !== 'sender' || process === 0;
+  if (!members.some(counts)) return { code: 'window.no-sender', index, value };
+  const item = members.findIndex((it) => counts(it) && it.input !== value);
   return item < 0 ? undefined : { code: 'window.end', index, item, value };
 }

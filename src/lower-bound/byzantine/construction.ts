@@ -16,27 +16,35 @@ export interface NamedWindows extends WindowProof {
  * entry lists the other copies that a copy hears from. The short form omits the two corners of the
  * hexagon that are in no window.
  */
-const SHAPES = {
-  hexagon: { a0: 'b0 c1', b0: 'a0 c0', c0: 'a1 b0', a1: 'b1 c0', b1: 'a1 c1', c1: 'a0 b1' },
-  short: { b0: 'a1 c0', c0: 'a1 b0', a1: 'b1 c0', b1: 'a1 c0' },
+const HEXAGON = { a0: 'b0 c1', b0: 'a0 c0', c0: 'a1 b0', a1: 'b1 c0', b1: 'a1 c1', c1: 'a0 b1' };
+
+/** For each problem, its windows and its short form. The sender p0 is in group a. */
+const PROOFS = {
+  consensus: {
+    windows: ['b0 c0', 'c0 a1', 'a1 b1'],
+    short: { b0: 'a1 c0', c0: 'a1 b0', a1: 'b1 c0', b1: 'a1 c0' },
+  },
+  sender: {
+    windows: ['a0 b0', 'b0 c0', 'c0 a1'],
+    short: { a0: 'b0 c0', b0: 'a0 c0', c0: 'a1 b0', a1: 'b0 c0' },
+  },
 };
 
-const WINDOWS = ['b0 c0', 'c0 a1', 'a1 b1'];
-
 /**
- * Builds the proof that consensus is impossible with n processes and up to f Byzantine failures.
- * Three groups of at most f processes are Byzantine in turn. Returns undefined unless 2 ≤ n ≤ 3f,
- * since an algorithm exists otherwise.
+ * Builds the proof that consensus, or a broadcast, is impossible with n processes and up to f
+ * Byzantine failures. Three groups of at most f processes are Byzantine in turn. Returns undefined
+ * unless 2 ≤ n ≤ 3f (for a broadcast, 3 ≤ n ≤ 3f), since an algorithm exists otherwise.
  */
 export function lyingProof(
-  { n, f }: { readonly n: number; readonly f: number },
+  { n, f, validity }: Pick<WindowProof, 'n' | 'f' | 'validity'>,
   shape: 'hexagon' | 'short' = 'hexagon',
 ): NamedWindows | undefined {
-  if (n < 2 || n > 3 * f) return undefined;
-  // Neighbouring windows share c and a, so only b may be empty.
+  if (n < (validity ? 3 : 2) || n > 3 * f) return undefined;
+  const { windows, short } = PROOFS[validity ?? 'consensus'];
+  // For consensus, neighbouring windows share c and a, so b may be empty.
   const [a, b] = [Math.ceil(n / 3), Math.floor(n / 3)];
   const letters = Array.from({ length: n }, (_, p) => (p < a ? 'a' : p < a + b ? 'b' : 'c'));
-  const copies = Object.entries(SHAPES[shape]).flatMap(([group, heard]) =>
+  const copies = Object.entries(shape === 'short' ? short : HEXAGON).flatMap(([group, heard]) =>
     letters.flatMap((letter, process) => (letter === group[0] ? [{ group, heard, process }] : [])),
   );
   const among = (groups: string): number[] =>
@@ -49,5 +57,5 @@ export function lyingProof(
       .sort((one, other) => copies[one]!.process - copies[other]!.process),
   }));
   const names = doubles.map(({ process, input }) => `p${process}=${input}`);
-  return { n, f, doubles, windows: WINDOWS.map(among), names };
+  return { n, f, ...(validity && { validity }), doubles, windows: windows.map(among), names };
 }

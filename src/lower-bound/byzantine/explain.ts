@@ -25,13 +25,11 @@ export function byzantineModel({ n, f }: Pick<WindowProof, 'n' | 'f'>): string {
 
 /**
  * The two lines of the verdict on an accepted proof.
- * @param problem a problem that is at least as hard as consensus
+ * @param asked a problem that is at least as hard as the proof's own
  */
-export function windowsConclusion(
-  proof: WindowProof,
-  problem?: AgreementProblem,
-): readonly string[] {
-  const { n, f } = proof;
+export function windowsConclusion(proof: WindowProof, asked?: AgreementProblem): readonly string[] {
+  const { n, f, validity } = proof;
+  const problem = asked ?? (validity && { validity });
   const name = problemName({
     n,
     f,
@@ -97,7 +95,14 @@ export function explainWindowFault(
     case 'window.end':
       return [
         `the ${fault.value === 0 ? 'first' : 'last'} window contains ${names[item]}`,
-        `use only doubles with input ${fault.value} in this window, so that validity applies`,
+        proof.validity
+          ? `use a double of p0 with input ${fault.value} in this window, so that validity applies`
+          : `use only doubles with input ${fault.value} in this window, so that validity applies`,
+      ];
+    case 'window.no-sender':
+      return [
+        `the sender p0 is Byzantine in the ${fault.value === 0 ? 'first' : 'last'} window`,
+        `add a window with a double of p0 with input ${fault.value}, so that validity applies`,
       ];
     case 'window.missing':
       return ['the proof has no windows', 'add a line of doubles, such as "p1=0 p2=0"'];

@@ -11,7 +11,11 @@ import type { TextSource } from '../../input/input.js';
 import type { TextLine } from '../../input/lines.js';
 import { read } from '../../input/reader.js';
 import { type Normalizer, type TextGrammar, TextReader } from '../../input/text-reader.js';
-import { type WindowFault, windowProofFault } from '../../kernel/byzantine/checker.js';
+import {
+  type WindowFault,
+  type WindowProof,
+  windowProofFault,
+} from '../../kernel/byzantine/checker.js';
 import { quote } from '../../text/json.js';
 import { lookalikeIn } from '../../text/lookalike.js';
 import { modelDiagnostic } from '../chain/explain-execution.js';
@@ -34,17 +38,26 @@ export interface CheckedWindows {
 /** The hexagon for 1,000 processes is 14 MB, and checking one window takes n² steps. */
 const [MAX_BYTES, MAX_WINDOWS] = [32 << 20, 1000];
 
-/** Reads a file in the format `sameview/windows`, and checks the proof in it. */
-export function checkWindows(chunks: TextSource): Promise<CheckedWindows | Invalid> {
-  return read(chunks, ({ reading }) => new TextReader(new WindowsGrammar(), MAX_BYTES, reading));
+/**
+ * Reads a file in the format `sameview/windows`, and checks the proof in it.
+ * @param validity applies if the file states none
+ */
+export function checkWindows(
+  chunks: TextSource,
+  validity?: 'sender',
+): Promise<CheckedWindows | Invalid> {
+  return read(
+    chunks,
+    ({ reading }) => new TextReader(new WindowsGrammar(validity), MAX_BYTES, reading),
+  );
 }
 
 /** Serialises a proof in the `sameview/windows` format. */
 export function formatWindows(proof: NamedWindows): string {
-  const { n, f, doubles, windows, names } = proof;
+  const { n, f, validity, doubles, windows, names } = proof;
   const named = (all: readonly number[]): string => all.map((it) => names[it]).join(' ');
   return [
-    `${firstLine('windows')}\nn=${n} f=${f}\n`,
+    `${firstLine('windows')}\nn=${n} f=${f}${validity ? ` validity=${validity}` : ''}\n`,
     ...doubles.map(({ hears }, i) => `${names[i]} hears ${named(hears)}`),
     '',
     ...windows.map((it) => `${named(it)}  # ${describeByzantine(proof, it)}`),
@@ -61,17 +74,24 @@ const HINT = 'write a double as "p1=0 hears p0=1 p2=0" and a window as "p1=0 p2=
 /** Doubles and windows may appear in any order, so names are resolved at the end. */
 class WindowsGrammar implements TextGrammar<CheckedWindows> {
   readonly format = 'windows';
-  #model = { n: 0, f: 0 };
+  #model: Pick<WindowProof, 'n' | 'f' | 'validity'> = { n: 0, f: 0 };
   readonly #indexes = new Map<string, number>();
   readonly #doubles: TextLine[] = [];
   readonly #windows: TextLine[] = [];
 
+  constructor(readonly defaultValidity: 'sender' | undefined) {}
+
   modelLine(): ModelGrammar {
-    return { needed: ['n', 'f'], optional: [], words: [], example: 'n=3 f=1' };
+    return { needed: ['n', 'f'], optional: ['validity'], words: ['validity'], example: 'n=3 f=1' };
   }
 
   model(line: ModelLine): Diagnostic | undefined {
-    this.#model = { n: line.number('n')!, f: line.number('f')! };
+    const validity = line.word('validity') ?? this.defaultValidity;
+    if (validity !== undefined && validity !== 'sender') {
+      const hint = 'write validity=sender for a broadcast, or remove it for consensus';
+      return diagnosticOf('format.schema', line.at('validity'), 'validity must be sender', hint);
+    }
+    this.#model = { n: line.number('n')!, f: line.number('f')!, ...(validity && { validity }) };
     return modelDiagnostic({ ...this.#model, rounds: 0 }, line.at);
   }
 

@@ -25,6 +25,18 @@ export function crashChain(model: Model): Chain {
 }
 
 /**
+ * Keidar and Rajsbaum's chain from α^0 to α^n: with uniform agreement and f ≥ e+2, the executions
+ * with up to e crashes cannot all decide by round e+1. It is the textbook chain for e+1 rounds,
+ * except where that would silence a process in round e+1 (see `Recursion.hide`).
+ */
+export function earlyUniformChain(model: Model, e: number): Chain {
+  const recursion = new Recursion(model.n, e + 1, true);
+  const chain = chainOfTurns(model, (i) => recursion.turn(i), PATH_NAMES);
+  const title = `α^0 to α^n: uniform agreement needs e+2 rounds (e=${e})`;
+  return { ...chain, derivation: { ...(chain.derivation as Lemma), title } };
+}
+
+/**
  * Builds a chain from n parts, called turns. Turn i flips the input of p_i, and so leads from α^i
  * to α^(i+1), where α^i is the failure-free execution in which the first i inputs are 1. One-round
  * chains use the textbook names instead of `naming`.
@@ -60,6 +72,7 @@ class Recursion {
   constructor(
     readonly n: number,
     readonly rounds: number,
+    readonly isUniform = false,
   ) {}
 
   /** From α^i to α^(i+1): the input of p_i can change unnoticed only while no process hears p_i. */
@@ -68,16 +81,46 @@ class Recursion {
     const flip: Link = {
       kind: 'link',
       changes: [{ kind: 'input', process: i, from: 0, to: 1 }],
-      witness: i === 0 ? 1 : 0,
+      witness: this.#witness(i, 1, all),
     };
-    const silence = this.rounds === 0 ? [] : [this.silence(i, 1, all)];
+    const hiding = this.rounds === 0 ? [] : [this.hide(i, 1, all)];
     return {
       kind: 'lemma',
       title: `α^${i}`,
-      length: 1n + 2n * (this.rounds === 0 ? 0n : this.silenceLength(1, this.n)),
+      length: 1n + 2n * (this.rounds === 0 ? 0n : this.#hideLength(1, this.n)),
       effect: flip.changes,
-      parts: () => [...silence, flip, ...silence.map(reverse)],
+      parts: () => [...hiding, flip, ...hiding.map(reverse)],
     };
+  }
+
+  /**
+   * Leads to an execution in which no correct process learns what p knows before `round`. The
+   * textbook silences p. With uniform agreement, one link is enough if the deadline is that round:
+   * p reaches only q, which must decide and then crashes. The others must follow q's decision.
+   */
+  hide(p: number, round: number, alive: readonly number[]): Lemma {
+    if (!this.#isDeadline(round)) return this.silence(p, round, alive);
+    const q = alive.find((it) => it !== p)!;
+    const changes = [
+      crashChange(p, undefined, { process: p, round, reaches: [q] }),
+      crashChange(q, undefined, { process: q, round: round + 1, reaches: [] }),
+    ];
+    const title = `hide p${p} behind p${q}`;
+    const link: Link = { kind: 'link', changes, witness: q, title: `p${q} decides and crashes` };
+    return { kind: 'lemma', title, length: 1n, effect: changes, parts: () => [link] };
+  }
+
+  #hideLength(round: number, alive: number): bigint {
+    return this.#isDeadline(round) ? 1n : this.silenceLength(round, alive);
+  }
+
+  #isDeadline(round: number): boolean {
+    return this.isUniform && round === this.rounds;
+  }
+
+  /** A process that stays correct while p is hidden from `round` on. */
+  #witness(p: number, round: number, alive: readonly number[]): number {
+    return alive.filter((it) => it !== p)[this.#isDeadline(round) ? 1 : 0] ?? 1;
   }
 
   /**
@@ -112,7 +155,7 @@ class Recursion {
     const removal = (i: number): Removal => ({ p, round, others, left: others.length - i });
     if (round === this.rounds) return others.map((_, i) => linkOf(removal(i), this.rounds));
     const firstPartLength = this.silenceLength(round + 1, alive.length);
-    const removalLength = 2n * this.silenceLength(round + 1, others.length) + 1n;
+    const removalLength = 2n * this.#hideLength(round + 1, others.length) + 1n;
     return {
       length: alive.length,
       at: (i) =>
@@ -121,18 +164,22 @@ class Recursion {
     };
   }
 
-  /** Removes the message p→q of a round while q is silent in all later rounds. */
+  /** Removes the message p→q of a round while q is hidden in all later rounds. */
   #removeMessage(removal: Removal): Lemma {
     const { p, round, others, left } = removal;
     const q = others[left - 1]!;
-    const silence = this.silence(q, round + 1, others);
-    const link = linkOf(removal, this.rounds);
+    const hiding = this.hide(q, round + 1, others);
+    const link = linkOf(
+      removal,
+      this.rounds,
+      this.#isDeadline(round + 1) ? this.#witness(q, round + 1, others) : undefined,
+    );
     return {
       kind: 'lemma',
       title: messageTitle('lose', p, q, round),
-      length: 2n * silence.length + 1n,
+      length: 2n * hiding.length + 1n,
       effect: link.changes,
-      parts: () => [silence, link, reverse(silence)],
+      parts: () => [hiding, link, reverse(hiding)],
     };
   }
 
@@ -145,7 +192,7 @@ class Recursion {
     const key = round * (this.n + 1) + alive;
     const known = this.#lengths.get(key);
     if (known !== undefined) return known;
-    const removalLength = 2n * this.silenceLength(round + 1, alive - 1) + 1n;
+    const removalLength = 2n * this.#hideLength(round + 1, alive - 1) + 1n;
     const answer = this.silenceLength(round + 1, alive) + BigInt(alive - 1) * removalLength;
     this.#lengths.set(key, answer);
     return answer;
@@ -163,7 +210,7 @@ interface Removal {
   readonly left: number;
 }
 
-function linkOf(removal: Removal, rounds: number): Link {
+function linkOf(removal: Removal, rounds: number, witness?: number): Link {
   const { p, round, others, left } = removal;
   const q = others[left - 1]!;
   const to = { process: p, round, reaches: others.slice(0, left - 1) };
@@ -171,7 +218,7 @@ function linkOf(removal: Removal, rounds: number): Link {
     kind: 'link',
     changes: [crashChange(p, crashOf(removal, rounds), to, q)],
     // Only q notices, so any other live process is a witness. One exists because rounds ≤ n−2.
-    witness: others[0] === q ? (others[1] ?? q) : (others[0] ?? q),
+    witness: witness ?? (others[0] === q ? others[1] : others[0]) ?? q,
   };
 }
 

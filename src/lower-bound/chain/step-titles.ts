@@ -36,6 +36,10 @@ const OPPOSITES: readonly (readonly [RegExp, string])[] = [
   [/^restore (?=\S+→)/, 'lose '],
   [/^silence /, 'restore '],
   [/^restore /, 'silence '],
+  [/^hide /, 'unhide '],
+  [/^unhide /, 'hide '],
+  [/decides and crashes$/, 'decides and stays'],
+  [/decides and stays$/, 'decides and crashes'],
   [/^undo /, ''],
   [/^/, 'undo '],
 ];

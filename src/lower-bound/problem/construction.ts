@@ -1,9 +1,12 @@
 import type { Model } from '../../kernel/model/model.js';
 import { type Chain, type HeadingOf, WalkLevel } from '../chain/chain.js';
+import { earlyUniformChain } from '../chain/crash-chain.js';
 import { effect, type Lemma, length, partsOf } from '../chain/derivation.js';
 import { heading } from '../chain/heading.js';
 import { notBuilt, STRATEGIES, type Strategy } from '../chain/strategy.js';
+import { failuresName } from '../failures/adversary.js';
 import { deadlineWith } from './problem.js';
+import { twoHalvesChain } from './two-halves.js';
 
 /**
  * The smallest model for textbook consensus (one without a `problem`) whose chain also proves the
@@ -22,13 +25,47 @@ export function textbookModelFor(
   return [...early, model].find((it) => notBuilt(strategy, it) === undefined);
 }
 
-/** The part of a strategy's chain that a problem needs, or undefined if it does not apply. */
+/** A chain for a problem that needs no search, or undefined if none is known. */
 export function constructedChain(model: Model, strategy: Strategy = 'textbook'): Chain | undefined {
   const textbookModel = textbookModelFor(model, strategy);
-  const whole = textbookModel && { ...STRATEGIES[strategy](textbookModel), model };
-  if (whole === undefined || strategy !== 'textbook') return whole;
-  if (model.problem?.validity === 'sender') return turnOf(whole, 0);
-  return model.problem?.validity === 'commit' ? turnOf(whole, model.n - 1) : whole;
+  if (textbookModel === undefined) return uniformChain(model);
+  const whole = { ...STRATEGIES[strategy](textbookModel), model };
+  return strategy === 'textbook' ? partNeeded(whole) : whole;
+}
+
+/** The chains that only uniform agreement allows. */
+function uniformChain(model: Model): Chain | undefined {
+  if (hasTwoHalves(model)) return twoHalvesChain(model);
+  const e = earlyUniformCrashes(model);
+  return e === undefined ? undefined : partNeeded(earlyUniformChain(model, e));
+}
+
+/** Whether either half of the processes can be blamed for the messages between the halves. */
+export function hasTwoHalves({ n, f, failures, problem }: Model): boolean {
+  return problem?.uniform === true && failures === 'general-omission' && n <= 2 * f;
+}
+
+/**
+ * The fewest crashes e with which a deadline violates the bound of e+2 rounds, if there are any.
+ */
+function earlyUniformCrashes(model: Model): number | undefined {
+  const { f, rounds, problem } = model;
+  const hasAnyCrash = isProcessFailure(failuresName(model));
+  if (!problem?.uniform || !hasAnyCrash) return undefined;
+  const e = (problem.deadline ?? []).findIndex((round, faulty) => round <= faulty + 1);
+  return e >= 0 && e + 2 <= Math.min(f, rounds) ? e : undefined;
+}
+
+/** Whether up to f processes may crash in any way, and perhaps omit messages. */
+function isProcessFailure(failures: string): boolean {
+  return failures === 'crash' || failures.endsWith('-omission');
+}
+
+/** A broadcast only needs the input of p0 to change, and commit that of the last process. */
+function partNeeded(whole: Chain): Chain {
+  const { n, problem } = whole.model;
+  if (problem?.validity === 'sender') return turnOf(whole, 0);
+  return problem?.validity === 'commit' ? turnOf(whole, n - 1) : whole;
 }
 
 /** The textbook chain from α^i to α^(i+1). Its executions keep their names. */

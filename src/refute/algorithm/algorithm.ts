@@ -1,4 +1,5 @@
 import type { Execution, Value } from '../../kernel/model/execution.js';
+import type { Validity } from '../../lower-bound/problem/problem.js';
 
 /** A delivered message. It is frozen, so the receiver can read it but not modify it. */
 export interface Received<Message> {
@@ -26,6 +27,8 @@ export interface ProblemParameters {
   readonly agreement: number;
   /** The number of possible inputs, which range from 0 to `values` − 1. */
   readonly values: number;
+  /** The validity condition, such as `sender` for a broadcast. Undefined for the default. */
+  readonly validity?: Validity | undefined;
 }
 
 export type ForProblem<State = unknown, Message = unknown, Decided = Value> = (

@@ -1,11 +1,14 @@
 import type { Algorithm } from '../algorithm/algorithm.js';
 import { absentIsZero } from './absent-is-zero.js';
+import { commitBit } from './commit-bit.js';
 import { dolevStrong, lenientDolevStrong } from './dolev-strong.js';
+import { earlyCount } from './early-count.js';
 import { earlyFloodset } from './early-floodset.js';
 import { eig } from './eig.js';
 import { eigMajority } from './eig-majority.js';
 import { floodmin } from './floodmin.js';
 import { floodset } from './floodset.js';
+import { followP0 } from './follow-p0.js';
 import { forgetfulFloodset } from './forgetful-floodset.js';
 import { handshake } from './handshake.js';
 import { hastyFloodset } from './hasty-floodset.js';
@@ -16,11 +19,14 @@ import { ownValue } from './own-value.js';
 import { phaseKing, shortPhaseKing, stubbornPhaseKing } from './phase-king.js';
 import { phaseKing3 } from './phase-king-3.js';
 import { randomThreshold } from './random-threshold.js';
+import { relayOnce } from './relay-once.js';
 import { rotatingCoordinator } from './rotating-coordinator.js';
 import { silentDecider } from './silent-decider.js';
 import { staleFloodset } from './stale-floodset.js';
 import { threePhaseCommit } from './three-phase-commit.js';
+import { trustedFlooding } from './trusted-flooding.js';
 import { twoPhaseCommit } from './two-phase-commit.js';
+import { uniformEarly } from './uniform-early.js';
 import { waitsForAll } from './waits-for-all.js';
 
 /** The bundled algorithms, keyed by their command-line names. */
@@ -51,4 +57,10 @@ export const bundled: ReadonlyMap<string, Algorithm> = new Map<string, Algorithm
   ['oral-messages', oralMessages],
   ['dolev-strong', dolevStrong],
   ['lenient-dolev-strong', lenientDolevStrong],
+  ['commit-bit', commitBit],
+  ['relay-once', relayOnce],
+  ['early-count', earlyCount],
+  ['uniform-early', uniformEarly],
+  ['trusted-flooding', trustedFlooding],
+  ['follow-p0', followP0],
 ]);

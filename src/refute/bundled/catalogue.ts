@@ -18,6 +18,8 @@ interface CatalogueSection {
 
 const BYZANTINE = '--failures byzantine';
 const BROADCAST = [BYZANTINE, '--problem broadcast'];
+const OMISSIONS = '--failures general-omission';
+const UNIFORM = '--problem uniform-consensus';
 const LOSS = '--failures message-loss';
 
 /** Every bundled algorithm, in the order in which `refute --list` prints them. */
@@ -32,6 +34,18 @@ export const CATALOGUE: readonly CatalogueSection[] = [
       entry('early-floodset', 'decides after a round that reveals no new crash', 4, 2),
       entry('rotating-coordinator', 'one sender per round', 4, 2),
       entry('three-phase-commit', 'non-blocking atomic commit', 3, 1, '--problem commit'),
+      entry('commit-bit', 'atomic commit in f+1 rounds', 4, 2, '--problem commit'),
+      entry('early-count', 'decides by round e+1 with e crashes', 4, 2, '--deadline 1,2'),
+      entry('uniform-early', 'uniform, and decides by round e+2', 5, 3, UNIFORM, '--deadline 2,3'),
+    ],
+  },
+  {
+    heading: 'Correct with omissions or lost messages',
+    verdict: 'proven',
+    entries: [
+      entry('relay-once', 'relays a 0 exactly once', 4, 2, OMISSIONS),
+      entry('trusted-flooding', 'uniform consensus for n > 2f', 3, 1, OMISSIONS, UNIFORM),
+      entry('follow-p0', "floods p0's input, for f ≤ n−2", 4, 2, LOSS),
     ],
   },
   {

@@ -4,6 +4,7 @@ import {
   type AlgorithmCheck,
   type ForProblem,
   FUNCTIONS,
+  type ProblemParameters,
 } from '../algorithm/algorithm.js';
 import { NO_COIN } from '../algorithm/coin.js';
 import {
@@ -88,19 +89,20 @@ function guardedInit(algorithm: Algorithm, unguarded: Algorithm['init']) {
  */
 export function adapted(
   algorithm: Algorithm,
-  setting: { readonly agreement?: number | undefined; readonly values?: number | undefined },
+  setting: { readonly [Key in keyof ProblemParameters]?: ProblemParameters[Key] | undefined },
 ): Algorithm {
   const general = guarded(algorithm);
   const { forProblem, ...rest } = general;
   if (forProblem === undefined) return general;
-  const { agreement = 1, values = agreement + 1 } = setting;
+  const { agreement = 1, values = agreement + 1, validity } = setting;
+  const problem = { agreement, values, ...(validity && { validity }) };
   const language = languageOf(general);
   // Undefined for code in another language, whose adapter needs no guards.
   const code = moduleCodeOf(general);
   let replaced: Partial<Algorithm> = {};
   let adaptedAlgorithm: Algorithm;
   try {
-    replaced = functionsIn((forProblem as ForProblem).call(general, { agreement, values }));
+    replaced = functionsIn((forProblem as ForProblem).call(general, problem));
     adaptedAlgorithm = code
       ? {
           ...rest,

@@ -1,5 +1,6 @@
 import type { Model } from '../../kernel/model/model.js';
 import type { AsyncWork } from '../../work.js';
+import type { Budget } from './budget.js';
 import { checkedChain, type Impossibility } from './evidence.js';
 import { type RoundBounds, ruleOut } from './solve.js';
 
@@ -20,13 +21,13 @@ export async function* evidenceAsAsked(
   { impossible, theorem }: RoundBounds,
   model: Model,
   asked: AskedChain,
-  limit: number,
+  budget: Budget,
 ): AsyncWork<Impossibility | undefined> {
   if (impossible?.by !== 'chain') return impossible;
   const rounds = (theorem && asked.rounds) ?? impossible.rounds;
   const { problem: _, ...textbook } = model;
   if (asked.isTextbook) {
-    const found = yield* ruleOut({ ...textbook, rounds }, limit);
+    const found = yield* ruleOut({ ...textbook, rounds }, budget);
     if (found) return found;
   }
   if (rounds === impossible.rounds) return impossible;
@@ -35,5 +36,5 @@ export async function* evidenceAsAsked(
       ...impossible.chain,
       model: { ...impossible.chain.model, rounds },
     });
-  return (yield* ruleOut({ ...model, rounds }, limit)) ?? impossible;
+  return (yield* ruleOut({ ...model, rounds }, budget)) ?? impossible;
 }

@@ -5,6 +5,7 @@
 
 import type { Model } from '../../kernel/model/model.js';
 import type { AsyncWork } from '../../work.js';
+import type { Budget } from './budget.js';
 import type { Impossibility, Possibility } from './evidence.js';
 import { decideSolvability, ruleOut } from './solve.js';
 
@@ -27,7 +28,7 @@ export interface EarliestDeadlines {
 /** The earliest deadlines in a model in which the problem can be solved without a deadline. */
 export async function* earliestDeadlines(
   model: Model,
-  limit: number,
+  budget: Budget,
 ): AsyncWork<EarliestDeadlines> {
   const withDeadline = (deadline: readonly number[]): Model => ({
     ...model,
@@ -37,16 +38,16 @@ export async function* earliestDeadlines(
   const lower: Omit<EarliestRound, 'possible'>[] = [];
   let impossible: Impossibility | undefined;
   for (let round = 0; lower.length <= model.f; ) {
-    const found = round < model.rounds && (yield* ruleOut(upTo(lower.length, round), limit));
+    const found = round < model.rounds && (yield* ruleOut(upTo(lower.length, round), budget));
     if (found) [impossible, round] = [found, round + 1];
     else lower.push({ round, impossible });
   }
-  const together = yield* decideSolvability(withDeadline(lower.map(({ round }) => round)), limit);
+  const together = yield* decideSolvability(withDeadline(lower.map(({ round }) => round)), budget);
   const rows: EarliestRound[] = [];
   for (const [faulty, row] of lower.entries()) {
     const own =
       together?.kind === 'impossible'
-        ? yield* decideSolvability(upTo(faulty, row.round), limit)
+        ? yield* decideSolvability(upTo(faulty, row.round), budget)
         : together;
     rows.push({ ...row, possible: own?.kind === 'possible' ? own : undefined });
   }

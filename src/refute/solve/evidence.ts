@@ -7,17 +7,19 @@ import { bytesOf } from '../../input/bytes.js';
 import { windowProofFault } from '../../kernel/byzantine/checker.js';
 import { Checker } from '../../kernel/chain/checker.js';
 import type { Model } from '../../kernel/model/model.js';
-import { lyingProof, type NamedWindows } from '../../lower-bound/byzantine/construction.js';
+import type { NamedWindows } from '../../lower-bound/byzantine/construction.js';
 import { type Chain, stepsFrom } from '../../lower-bound/chain/chain.js';
 import { failuresName } from '../../lower-bound/failures/adversary.js';
 import { checkingProof } from '../../lower-bound/proof/check.js';
 import { readProof } from '../../lower-bound/proof/format/read.js';
 import { textbookProof } from '../../lower-bound/proof/textbook.js';
 import type { AsyncWork, Work } from '../../work.js';
+import { bundled } from '../bundled/bundled.js';
 import type { Proven } from '../plan/refutation.js';
 import type { Request } from '../plan/request.js';
 import { refuteInSteps } from '../refute.js';
-import type { WrittenAlgorithm } from './table-algorithm.js';
+import type { SearchLimits } from '../search/extent.js';
+import { type DecisionTable, tableAlgorithm } from './table-algorithm.js';
 
 /**
  * Why no algorithm has this many rounds or fewer. The evidence is a `chain` that was checked link
@@ -42,14 +44,12 @@ export type Impossibility = {
   | { readonly by: 'windows'; readonly proof: NamedWindows }
 );
 
-/** An algorithm with this many rounds. `bundled` is its name, if it is a bundled one. */
-export interface Possibility {
+/** An algorithm with this many rounds: a `bundled` one, or the `module` of a decision table. */
+export type Possibility = {
   readonly kind: 'possible';
   readonly rounds: number;
-  readonly bundled: string | undefined;
-  readonly module: string;
   readonly proven: Proven;
-}
+} & ({ readonly bundled: string } | { readonly bundled?: undefined; readonly module: string });
 
 /** Has the kernel check a chain for a problem. */
 export function* checkedChain(chain: Chain): Work<Impossibility> {
@@ -89,29 +89,38 @@ export async function* checkedProof(
 }
 
 /** Has the kernel check that no number of rounds is enough if n ≤ 3f. */
-export function checkedWindows(model: Model): Impossibility | undefined {
-  const proof = lyingProof(model);
-  if (proof === undefined) return undefined;
+export function checkedWindows(proof: NamedWindows, { rounds }: Model): Impossibility {
   if (windowProofFault(proof)) throw new Error('the proof for n ≤ 3f was rejected');
-  const { rounds } = model;
   return { kind: 'impossible', rounds, lastFailure: rounds, by: 'windows', proof };
 }
 
-/** Has `refute` test an algorithm. Returns undefined unless it is proven. */
-export function* provenAlgorithm(
+/**
+ * Has `refute` test a bundled algorithm. Returns undefined unless it is proven without assumptions.
+ */
+export function* provenBundled(
   model: Model,
-  { algorithm, module }: WrittenAlgorithm,
-  bundled?: string,
+  name: string,
+  limits: SearchLimits,
 ): Work<Possibility | undefined> {
-  const { n, f, rounds, problem = { validity: 'weak' } } = model;
-  const request: Request = { n, f, rounds, failures: failuresName(model), ...problem };
+  const proven = yield* refuteInSteps(bundled.get(name)!, requestFor(model), undefined, limits);
+  if (proven.kind !== 'proven' || proven.assumptions?.length) return undefined;
+  return { kind: 'possible', rounds: model.rounds, bundled: name, proven };
+}
+
+/** Has `refute` test a decision table. Returns undefined unless it is proven. */
+export function* provenTable(table: DecisionTable): Work<Possibility | undefined> {
+  const { algorithm, module } = tableAlgorithm(table);
   // The search has bounded a decision table's size, and its code changes no variable.
   const statelessSearch = { method: { kind: 'exhaustive' }, assumeStateless: true } as const;
   const proven = yield* refuteInSteps(algorithm, {
-    ...request,
-    ...(!bundled && statelessSearch),
-    shrinkLimit: 0,
+    ...requestFor(table.model),
+    ...statelessSearch,
   });
-  if (proven.kind !== 'proven' || (bundled && proven.assumptions?.length)) return undefined;
-  return { kind: 'possible', rounds, bundled, module, proven };
+  if (proven.kind !== 'proven') return undefined;
+  return { kind: 'possible', rounds: table.model.rounds, module, proven };
+}
+
+function requestFor(model: Model): Request {
+  const { n, f, rounds, problem = { validity: 'weak' } } = model;
+  return { n, f, rounds, failures: failuresName(model), ...problem, shrinkLimit: 0 };
 }

@@ -13,6 +13,13 @@ export const NO_VIEW = -1;
 /** The table has 2^n input vectors, and a cache of n·2^n views. */
 const MAX_PROCESSES = 12;
 
+/** The limit was reached. `estimate` is the number of executions if later rounds grow as fast. */
+export class TooManyExecutions extends LimitReached {
+  constructor(readonly estimate: number) {
+    super();
+  }
+}
+
 /** The executions after one round. Each is reached from its parent by the step with that index. */
 interface TableLevel {
   /** The view of each process, the failure state, and what validity needs of the inputs. */
@@ -81,7 +88,10 @@ export class ExecutionTable {
       const stepsOf = (row: number) => this.#steps.from(before.cell(row, this.model.n), round);
       let planned = this.#count;
       for (let row = 0; row < before.size; row++) planned += stepsOf(row).length;
-      if (planned > this.limit) throw new LimitReached();
+      if (planned > this.limit) {
+        const growth = (planned - this.#count) / before.size;
+        throw new TooManyExecutions(planned * growth ** (this.model.rounds - round));
+      }
       const level = this.#addLevel();
       for (let row = 0; row < before.size; row++) {
         this.#extend(level, before.row(row), row, stepsOf(row), known.fill(NO_VIEW));

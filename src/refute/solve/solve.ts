@@ -2,8 +2,8 @@
  * Finds how many rounds a problem needs. A chain of indistinguishable executions shows that a
  * number of rounds is too small, and a proven algorithm shows that it is enough (`evidence.ts`).
  *
- * For each number of rounds, in increasing order, this tries the chain of the textbook's lower
- * bound, then the bundled algorithms, and then a search of all executions (`search.ts`), which
+ * For each number of rounds, in increasing order, this tries the known constructions, then the
+ * known algorithms (`known-results.ts`), and then a search of all executions (`search.ts`), which
  * finds a chain or an algorithm unless it reaches its limit.
  */
 
@@ -11,51 +11,55 @@ import { MAX_ROUNDS, type Model } from '../../kernel/model/model.js';
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import { length } from '../../lower-bound/chain/derivation.js';
 import { provableRounds } from '../../lower-bound/chain/provable.js';
-import { type AlgorithmModel, failuresName } from '../../lower-bound/failures/adversary.js';
-import { constructedChain, textbookModelFor } from '../../lower-bound/problem/construction.js';
-import { type AsyncWork, LimitReached, type Work } from '../../work.js';
+import { failuresName } from '../../lower-bound/failures/adversary.js';
+import { textbookModelFor } from '../../lower-bound/problem/construction.js';
+import type { AsyncWork, Work } from '../../work.js';
 import { adversaryOf } from '../adversary/adversaries.js';
-import { bundled } from '../bundled/bundled.js';
-import { candidatesFor, provenCandidate } from './candidates.js';
+import type { Budget } from './budget.js';
 import {
   checkedChain,
   checkedProof,
   checkedWindows,
   type Impossibility,
   type Possibility,
-  provenAlgorithm,
+  provenBundled,
+  provenTable,
 } from './evidence.js';
-import { type SearchOutcome, searchProblem } from './search.js';
-import { tableAlgorithm } from './table-algorithm.js';
+import {
+  forKernel,
+  type KnownAlgorithm,
+  type KnownTheorem,
+  knownAlgorithms,
+  knownChain,
+  knownTheorem,
+  knownWindows,
+} from './known-results.js';
 
 /** The best bounds that were confirmed. */
 export interface RoundBounds {
   readonly impossible?: Impossibility | undefined;
   readonly possible?: Possibility | undefined;
   /**
-   * Set if a theorem extends `impossible` to every number of rounds.
-   * - `message-loss`: the network may lose enough messages in every round to prevent a solution.
-   * - `byzantine`: there are Byzantine failures, and n ≤ 3f.
-   * - `quiet-round`: the problem has a deadline, and nothing fails in the last round of the chain's
-   *   executions, so the chain stays valid with more rounds.
+   * Set if a theorem extends `impossible` to every number of rounds. With `quiet-round`, the
+   * problem has a deadline, and nothing fails in the last round of the chain's executions, so the
+   * chain stays valid with more rounds.
    */
-  readonly theorem?: 'message-loss' | 'byzantine' | 'quiet-round';
+  readonly theorem?: KnownTheorem | 'quiet-round';
 }
 
 /**
  * Finds the least number of rounds, or stops as soon as it is known whether `asked` rounds are
  * enough. The model's own number of rounds is ignored.
- * @param limit the maximum number of executions in one search
  */
-export async function* solve(model: Model, limit: number, asked?: number): AsyncWork<RoundBounds> {
-  const unsolvable = yield* unsolvableByTheorem(model, limit);
+export async function* solve(model: Model, budget: Budget, asked?: number): AsyncWork<RoundBounds> {
+  const unsolvable = yield* unsolvableByTheorem(model, budget, asked);
   if (unsolvable) return unsolvable;
   const last = asked ?? MAX_ROUNDS;
   let impossible: Impossibility | undefined;
   for (let rounds = firstToTry(model, last); rounds <= last; rounds++) {
-    const found = yield* decideSolvability({ ...model, rounds }, limit);
+    const found = yield* decideSolvability({ ...model, rounds }, budget);
     if (found === undefined)
-      return { impossible, possible: yield* slowerAlgorithm(model, rounds, last) };
+      return { impossible, possible: yield* provenKnown({ ...model, rounds: last }, budget) };
     if (found.kind === 'possible') return { impossible, possible: found };
     impossible = found;
     if (model.problem?.deadline && found.lastFailure < rounds)
@@ -64,56 +68,48 @@ export async function* solve(model: Model, limit: number, asked?: number): Async
   return { impossible };
 }
 
-/** The result if the `byzantine` or `message-loss` theorem rules out every number of rounds. */
+/** The result if a known theorem rules out every number of rounds. */
 async function* unsolvableByTheorem(
   model: Model,
-  limit: number,
+  budget: Budget,
+  asked: number | undefined,
 ): AsyncWork<RoundBounds | undefined> {
-  const { validity } = model.problem ?? {};
-  // The proof for n ≤ 3f needs validity in executions with Byzantine processes.
-  if (adversaryOf(model).impossibility && (validity === 'unanimous' || validity === 'proposed'))
-    return { impossible: checkedWindows(model), theorem: 'byzantine' };
-  if (provableRounds(model) < Number.POSITIVE_INFINITY) return undefined;
-  const sample = yield* decideSolvability({ ...model, rounds: 1 }, limit);
-  return sample?.kind === 'impossible'
-    ? { impossible: sample, theorem: 'message-loss' }
-    : undefined;
+  const windows = knownWindows(model);
+  if (windows) return { impossible: checkedWindows(windows, model), theorem: 'byzantine' };
+  const theorem = knownTheorem(model);
+  if (theorem === undefined) return undefined;
+  // The chain for message loss grows exponentially with the rounds, so one round stands for all.
+  const samples = theorem === 'two-halves' ? [asked ?? model.f + 1, 1] : [1];
+  const rounds = samples.find((it) => checkableChain({ ...model, rounds: it })) ?? 0;
+  const impossible = yield* ruleOut({ ...model, rounds }, budget);
+  return impossible && { impossible, theorem };
 }
 
 /** The largest number of rounds that the textbook construction rules out with a checkable proof. */
 function firstToTry(model: Model, last: number): number {
   let rounds = Math.min(last, Math.max(0, provableRounds(model)), model.n);
-  while (rounds > 0 && !hasCheckableChain({ ...model, rounds })) rounds--;
+  while (rounds > 0 && !checkableChain({ ...model, rounds })) rounds--;
   return rounds;
 }
 
-/** Longer chains are checked as a proof with lemmas. */
+/** Longer parts of the textbook chain are checked as a proof with lemmas. */
 const MAX_LINKS = 200_000n;
 
-/**
- * Whether the textbook chain applies, and can be checked link by link or as a proof with lemmas.
- */
-function hasCheckableChain(model: Model): boolean {
-  const chain = textbookModelFor(model) && constructedChain(forKernel(model));
-  return chain !== undefined && (length(chain.derivation) <= MAX_LINKS || allowsAllCrashes(model));
+/** The limit on links · n² · rounds for any other chain, which the kernel checks in about 10 s. */
+const MAX_CHECKED = 4e9;
+
+/** A known chain that can be checked link by link, or as a proof with lemmas. */
+function checkableChain(model: Model): Chain | undefined {
+  const chain = knownChain(model);
+  if (chain === undefined || hasLemmaProof(model)) return chain;
+  const size = Number(length(chain.derivation)) * model.n ** 2 * model.rounds;
+  return size <= MAX_CHECKED && length(chain.derivation) <= 10n * MAX_LINKS ? chain : undefined;
 }
 
-/** Whether the proof with lemmas applies. */
-function allowsAllCrashes(model: Model): boolean {
-  return !['one-per-round', 'message-loss'].includes(failuresName(model));
+function hasLemmaProof(model: Model): boolean {
+  const allowsAllCrashes = !['one-per-round', 'message-loss'].includes(failuresName(model));
+  return allowsAllCrashes && textbookModelFor(model) !== undefined;
 }
-
-/**
- * The model in which the kernel, the trusted checker, checks a chain. The kernel's chains have
- * neither Byzantine failures nor clean crashes, so both become ordinary crashes. That is sound
- * because a Byzantine process can crash, and a chain for clean crashes contains no crash.
- */
-function forKernel({ adversary, failures, ...model }: AlgorithmModel): Model {
-  return adversary || !failures ? model : { ...model, failures };
-}
-
-/** A search of this many executions is instant, and finds a shorter chain than the textbook's. */
-const SMALL_SEARCH = 50_000;
 
 /**
  * Decides whether the problem can be solved in the model's number of rounds, and returns the
@@ -121,24 +117,25 @@ const SMALL_SEARCH = 50_000;
  */
 export async function* decideSolvability(
   model: Model,
-  limit: number,
+  budget: Budget,
 ): AsyncWork<Impossibility | Possibility | undefined> {
-  if (hasCheckableChain(model)) return yield* byConstruction(model, limit);
-  for (const name of candidatesFor(model)) {
-    const possible = yield* provenCandidate(model, name);
-    if (possible) return possible;
-  }
-  const found = adversaryOf(model).forging ? undefined : yield* searchWithin(model, limit);
+  const chain = checkableChain(model);
+  if (chain) return yield* byConstruction(model, chain, budget);
+  const possible = yield* provenKnown(model, budget);
+  if (possible || adversaryOf(model).forging) return possible;
+  const found = yield* budget.search(model);
   if (found?.kind === 'chain') return yield* checkedSearch(found.chain);
-  return found && (yield* provenAlgorithm(model, tableAlgorithm(found.table)));
+  return found && (yield* provenTable(found.table));
 }
 
 /**
  * Like `decideSolvability`, but only looks for a chain, which is quicker than proving an algorithm.
  */
-export async function* ruleOut(model: Model, limit: number): AsyncWork<Impossibility | undefined> {
-  if (hasCheckableChain(model)) return yield* byConstruction(model, limit);
-  const found = yield* searchWithin(model, limit);
+export async function* ruleOut(model: Model, budget: Budget): AsyncWork<Impossibility | undefined> {
+  const chain = checkableChain(model);
+  if (chain) return yield* byConstruction(model, chain, budget);
+  if (fastEnough(model).length > 0 || adversaryOf(model).forging) return undefined;
+  const found = yield* budget.search(model);
   return found?.kind === 'chain' ? yield* checkedSearch(found.chain) : undefined;
 }
 
@@ -146,41 +143,40 @@ function checkedSearch(chain: Chain): Work<Impossibility> {
   return checkedChain({ ...chain, model: forKernel(chain.model) });
 }
 
-/** Rules out the model's rounds with the textbook chain, or with one that a small search finds. */
-async function* byConstruction(model: Model, limit: number): AsyncWork<Impossibility | undefined> {
-  const kernelModel = forKernel(model);
-  const textbookModel = textbookModelFor(model)!;
-  // Validity ignores the inputs of Byzantine processes, so the ends must have no failures.
-  const maySearch = model.rounds === textbookModel.rounds && !adversaryOf(model).forging;
-  const short = maySearch && (yield* searchWithin(kernelModel, Math.min(limit, SMALL_SEARCH)));
-  const chain = short && short.kind === 'chain' ? short.chain : constructedChain(kernelModel)!;
-  return length(chain.derivation) <= MAX_LINKS
-    ? yield* checkedChain(chain)
-    : yield* checkedProof(textbookModel, chain);
-}
+/** A search of this many executions is instant, and finds a shorter chain than the textbook's. */
+const SMALL_SEARCH = 50_000;
 
-function* searchWithin(model: Model, limit: number): Work<SearchOutcome | undefined> {
-  try {
-    return yield* searchProblem(model, limit);
-  } catch (error) {
-    if (error instanceof LimitReached) return undefined;
-    throw error;
-  }
-}
-
-/** A bundled algorithm with its own number of rounds, if that is above `rounds`. */
-function* slowerAlgorithm(
+/** Rules out the model's rounds with a known chain, or with one that a small search finds. */
+async function* byConstruction(
   model: Model,
-  rounds: number,
-  last: number,
-): Work<Possibility | undefined> {
-  for (const name of candidatesFor(model)) {
-    const ownRounds = bundled.get(name)!.rounds(model.n, model.f);
-    const possible =
-      ownRounds > rounds &&
-      ownRounds <= last &&
-      (yield* provenCandidate({ ...model, rounds: ownRounds }, name));
+  known: Chain,
+  budget: Budget,
+): AsyncWork<Impossibility | undefined> {
+  const textbookModel = textbookModelFor(model);
+  // Validity ignores the inputs of Byzantine processes, so the ends must have no failures.
+  const maySearch =
+    model.rounds === (textbookModel ?? model).rounds &&
+    !adversaryOf(model).forging &&
+    knownTheorem(model) !== 'two-halves';
+  const short = maySearch && (yield* budget.search(known.model, SMALL_SEARCH));
+  const chain = short && short.kind === 'chain' ? short.chain : known;
+  return length(chain.derivation) > MAX_LINKS && hasLemmaProof(model)
+    ? yield* checkedProof(textbookModel!, chain)
+    : yield* checkedChain(chain);
+}
+
+/** The known algorithms with at most the model's number of rounds. */
+function fastEnough(model: Model): readonly KnownAlgorithm[] {
+  return knownAlgorithms(model).filter(({ rounds }) => rounds <= model.rounds);
+}
+
+function* provenKnown(model: Model, budget: Budget): Work<Possibility | undefined> {
+  for (const { name, rounds } of fastEnough(model)) {
+    if (budget.unproven.has(name)) continue;
+    const limits = budget.proofLimits({ ...model, rounds });
+    const possible = limits && (yield* provenBundled({ ...model, rounds }, name, limits));
     if (possible) return possible;
+    budget.unproven.add(name);
   }
   return undefined;
 }

@@ -14,7 +14,7 @@ export interface DecisionTable {
 }
 
 /** An algorithm, and an ES module that has the same code. */
-export interface WrittenAlgorithm {
+interface WrittenAlgorithm {
   readonly algorithm: Algorithm;
   readonly module: string;
 }

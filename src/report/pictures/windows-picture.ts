@@ -23,9 +23,10 @@ export function windowsPicture(proof: NamedWindows, isAccepted: boolean): Ring |
   if (alike === undefined || alike.length > MAX_ON_RING) return undefined;
   const groups = orderAroundRing(proof, alike);
   const nodeOf = new Map(groups.flatMap((group, node) => group.map((it) => [it, node] as const)));
+  const problem = proof.validity ? 'Broadcast from p0' : 'Consensus';
   const nodesOf = (all: readonly number[]) => [...new Set(all.map((it) => nodeOf.get(it)!))];
   return {
-    title: `Consensus with n=${n} processes, up to f=${f} of them Byzantine`,
+    title: `${problem} with n=${n} processes, up to f=${f} of them Byzantine`,
     nodes: groups.map((group, node) => ({
       name: processRanges(group.map((it) => doubles[it]!.process)).join(','),
       value: valueIn(proof, group[0]!),
@@ -71,10 +72,13 @@ function orderAroundRing({ doubles }: WindowProof, groups: readonly Doubles[]): 
 
 function reasonOf(proof: WindowProof, index: number): string {
   const { windows } = proof;
-  if (index === 0) return 'All correct processes have input 0, so they decide 0.';
+  const [start, contradiction] = proof.validity
+    ? ['The sender p0 has input 0, so the correct processes', ' But the sender p0 has input 1.']
+    : ['All correct processes have input 0, so they', ' But they all have input 1.'];
+  if (index === 0) return `${start} decide 0.`;
   const shared = windows[index]!.filter((it) => windows[index - 1]!.includes(it));
   const subject = `${processesIn(proof, shared)} ${plural(shared.length, 'has', 'have')}`;
-  const end = index === windows.length - 1 ? ' But they all have input 1.' : '';
+  const end = index === windows.length - 1 ? contradiction : '';
   return `${subject} the same view as in window ${index}, so the correct processes decide 0.${end}`;
 }
 

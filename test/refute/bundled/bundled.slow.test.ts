@@ -8,6 +8,7 @@ import { floodmin } from '../../../src/refute/bundled/floodmin.js';
 import type { Refutation } from '../../../src/refute/plan/refutation.js';
 import type { Request } from '../../../src/refute/plan/request.js';
 import { refute } from '../../../src/refute/refute.js';
+import { KNOWN_ALGORITHMS } from '../../../src/refute/solve/known-results.js';
 import { largest } from '../../law.js';
 import { everyLoss } from '../../oracle/every-loss.js';
 import { isBroken, run } from '../../oracle/run.js';
@@ -173,11 +174,10 @@ test('EIG with majorities survives random attacks by two Byzantine processes', (
   expect(refute(bundled.get('eig-majority')!, request).kind).toBe('not-found');
 });
 
-test('every bundled algorithm is tested here', () => {
+test('every bundled algorithm is tested here, or with the known results of solve', () => {
   const names = new Set([...WRONG, ...BYZANTINE, ...BROADCAST].map(([name]) => name));
-  expect([...bundled.keys()].sort()).toEqual(
-    [...RIGHT, ...COMMIT, 'handshake', 'random-threshold', ...names].sort(),
-  );
+  const others = [...RIGHT, ...COMMIT, 'handshake', 'random-threshold', ...KNOWN_ALGORITHMS];
+  expect(new Set(bundled.keys())).toEqual(new Set([...names, ...others]));
 });
 
 test('early-deciding FloodSet violates uniform agreement', () => {

@@ -5,11 +5,11 @@ import {
   type AlgorithmFailures,
   failureFields,
 } from '../../../src/lower-bound/failures/adversary.js';
+import { Budget } from '../../../src/refute/solve/budget.js';
 import { earliestDeadlines } from '../../../src/refute/solve/earliest.js';
-import { checkedChain, provenAlgorithm } from '../../../src/refute/solve/evidence.js';
+import { checkedChain, provenTable } from '../../../src/refute/solve/evidence.js';
 import { DEFAULT_SEARCH_LIMIT, searchShortest } from '../../../src/refute/solve/search.js';
 import { solve } from '../../../src/refute/solve/solve.js';
-import { tableAlgorithm } from '../../../src/refute/solve/table-algorithm.js';
 import { type AsyncWork, runToEnd } from '../../../src/work.js';
 import { IS_QUICK, slowTest, tried } from '../../law.js';
 
@@ -98,14 +98,14 @@ test.each(tried(QUESTIONS.filter(({ f }) => f === 1 || !IS_QUICK)))(
     }
     const least = links.length + 1;
     const { impossible, possible } = await finish(
-      solve(at(0), DEFAULT_SEARCH_LIMIT, isSolved ? undefined : least - 1),
+      solve(at(0), new Budget(DEFAULT_SEARCH_LIMIT), isSolved ? undefined : least - 1),
     );
     expect(possible?.rounds).toBe(isSolved ? least : undefined);
     if (!isSolved) return;
     expect(impossible?.rounds).toBe(least - 1);
     const found = search(least);
     if (found.kind !== 'table') throw new Error('a chain exists next to an algorithm');
-    expect(runToEnd(provenAlgorithm(at(least), tableAlgorithm(found.table)))).toBeDefined();
+    expect(runToEnd(provenTable(found.table))).toBeDefined();
   },
 );
 
@@ -128,7 +128,9 @@ slowTest.each(tried(DEADLINES))(
     'for 0, 1, … crashes are $deadline, and one algorithm meets them all',
   async ({ n, f, validity, uniform, deadline }) => {
     const model = modelOf('crash', n, f, { validity, uniform }, f + 1);
-    const { rows, together } = await finish(earliestDeadlines(model, DEFAULT_SEARCH_LIMIT));
+    const { rows, together } = await finish(
+      earliestDeadlines(model, new Budget(DEFAULT_SEARCH_LIMIT)),
+    );
     expect(rows.map(({ round }) => round)).toEqual(deadline);
     expect(together?.kind).toBe('possible');
   },
@@ -144,5 +146,5 @@ test('a decision table with one wrong entry is not proven', () => {
     ...found.table,
     decisionOf: (view: number) => (view === wrong ? 1 : decisionOf(view)),
   };
-  expect(runToEnd(provenAlgorithm(model, tableAlgorithm(table)))).toBeUndefined();
+  expect(runToEnd(provenTable(table))).toBeUndefined();
 });

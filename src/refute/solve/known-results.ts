@@ -1,0 +1,190 @@
+/*
+ * The known results for any n (docs/how-to/problems.md). A row only proposes an answer: `solve` has
+ * the kernel check each construction, and `refute` each algorithm, before it reports them.
+ */
+
+import type { AgreementProblem, Model } from '../../kernel/model/model.js';
+import { lyingProof, type NamedWindows } from '../../lower-bound/byzantine/construction.js';
+import type { Chain } from '../../lower-bound/chain/chain.js';
+import { provableRounds } from '../../lower-bound/chain/provable.js';
+import {
+  type AlgorithmFailures,
+  type AlgorithmModel,
+  failuresName,
+} from '../../lower-bound/failures/adversary.js';
+import {
+  constructedChain,
+  hasTwoHalves,
+  textbookModelFor,
+} from '../../lower-bound/problem/construction.js';
+import { bundled } from '../bundled/bundled.js';
+
+/** Why one construction rules out every number of rounds. */
+export type KnownTheorem = 'message-loss' | 'byzantine' | 'two-halves';
+
+/** A model and its problem, in the terms that the rows use. */
+interface Facts extends Pick<Model, 'n' | 'f'> {
+  readonly model: Model;
+  readonly failures: AlgorithmFailures;
+  readonly problem: 'consensus' | 'broadcast' | 'commit';
+  readonly uniform: boolean;
+}
+
+type KnownResult = { readonly applies: (facts: Facts) => boolean } & (
+  | { readonly windows: (model: Model) => NamedWindows | undefined }
+  /** With a `theorem`, there is such a chain for every number of rounds. */
+  | { readonly chain: (model: Model) => Chain | undefined; readonly theorem?: KnownTheorem }
+  | {
+      /** The name of a bundled algorithm. */
+      readonly algorithm: string;
+      /** Its number of rounds, if that is not its own. */
+      readonly rounds?: number;
+      /** The round by which it decides with e crashes, if that can be before its last round. */
+      readonly decidesBy?: (e: number, facts: Facts) => number;
+    }
+);
+
+/** Among the algorithms with the fewest rounds, the first is preferred. */
+const KNOWN_RESULTS: readonly KnownResult[] = [
+  // Fischer, Lynch and Merritt: n > 3f. Validity must apply despite a Byzantine process.
+  {
+    applies: ({ failures, model, problem }) =>
+      failures === 'byzantine' && model.problem !== undefined && problem !== 'commit',
+    windows: ({ n, f, problem }) =>
+      lyingProof({ n, f, validity: problem?.validity === 'sender' ? 'sender' : undefined }),
+  },
+  // Santoro and Widmayer, and the two generals: f ≥ n−1 lost messages per round.
+  {
+    applies: ({ model }) => provableRounds(model) === Number.POSITIVE_INFINITY,
+    chain: constructedChain,
+    theorem: 'message-loss',
+  },
+  // Uniform agreement with general omissions needs n > 2f.
+  { applies: ({ model }) => hasTwoHalves(model), chain: constructedChain, theorem: 'two-halves' },
+  // The textbook's f+1 rounds, and Keidar and Rajsbaum's e+2 rounds for uniform agreement.
+  { applies: () => true, chain: constructedChain },
+
+  { applies: (it) => isClean(it) && it.problem === 'consensus', algorithm: 'floodset', rounds: 1 },
+  { applies: (it) => isClean(it) && it.problem === 'commit', algorithm: 'commit-bit', rounds: 1 },
+  {
+    applies: (it) => isClean(it) && it.problem === 'broadcast',
+    algorithm: 'rotating-coordinator',
+    rounds: 1,
+  },
+  { applies: (it) => onlyCrashes(it) && it.problem === 'consensus', algorithm: 'floodset' },
+  { applies: (it) => onlyCrashes(it) && it.problem === 'commit', algorithm: 'commit-bit' },
+  {
+    applies: (it) =>
+      (onlyCrashes(it) || it.failures === 'send-omission') && it.problem !== 'commit',
+    algorithm: 'rotating-coordinator',
+  },
+  {
+    applies: (it) => (onlyCrashes(it) || (omits(it) && !it.uniform)) && it.problem !== 'commit',
+    algorithm: 'relay-once',
+  },
+  {
+    applies: (it) => onlyCrashes(it) && !it.uniform,
+    algorithm: 'early-count',
+    decidesBy: (e) => e + 1,
+  },
+  {
+    applies: (it) => onlyCrashes(it) && it.uniform,
+    algorithm: 'uniform-early',
+    decidesBy: (e, { f }) => (e <= f - 2 ? e + 2 : e + 1),
+  },
+  {
+    applies: (it) => omits(it) && it.n > 2 * it.f && it.problem === 'consensus',
+    algorithm: 'trusted-flooding',
+  },
+  {
+    applies: ({ failures, n, f, problem }) =>
+      failures === 'message-loss' && f <= n - 2 && problem !== 'commit',
+    algorithm: 'follow-p0',
+  },
+  { applies: (it) => hasQuorums(it) && it.problem === 'broadcast', algorithm: 'oral-messages' },
+  { applies: (it) => hasQuorums(it) && it.problem !== 'broadcast', algorithm: 'eig-majority' },
+  { applies: (it) => hasQuorums(it) && it.problem !== 'broadcast', algorithm: 'phase-king-3' },
+];
+
+/** The bundled algorithms that `solve` may write. */
+export const KNOWN_ALGORITHMS: ReadonlySet<string> = new Set(
+  KNOWN_RESULTS.flatMap((row) => ('algorithm' in row ? row.algorithm : [])),
+);
+
+function isClean({ failures }: Facts): boolean {
+  return failures === 'clean-crash';
+}
+
+function onlyCrashes({ failures }: Facts): boolean {
+  return failures === 'crash' || failures === 'one-per-round' || failures === 'clean-crash';
+}
+
+function omits({ failures }: Facts): boolean {
+  return failures.endsWith('-omission');
+}
+
+/** With two processes, agreement is trivial once one of them is Byzantine. */
+function hasQuorums({ failures, n, f }: Facts): boolean {
+  return failures === 'byzantine' && (n > 3 * f || n === 2);
+}
+
+/** The proof that no number of rounds is enough with Byzantine failures, if there is one. */
+export function knownWindows(model: Model): NamedWindows | undefined {
+  return rowsFor(model).flatMap((row) => ('windows' in row ? (row.windows(model) ?? []) : []))[0];
+}
+
+/** The theorem by which every number of rounds has a chain, if there is one. */
+export function knownTheorem(model: Model): KnownTheorem | undefined {
+  return rowsFor(model).flatMap((row) => ('theorem' in row ? row.theorem : []))[0];
+}
+
+/** A chain that rules out the model's number of rounds, for the kernel's form of the model. */
+export function knownChain(model: Model): Chain | undefined {
+  const [row] = rowsFor(model).filter((it) => 'chain' in it);
+  // The kernel's model has more chains than one with clean crashes.
+  return textbookModelFor(model) || !('adversary' in model)
+    ? row?.chain(forKernel(model))
+    : undefined;
+}
+
+/** A bundled algorithm, and the number of rounds in which it should solve a problem. */
+export interface KnownAlgorithm {
+  readonly name: string;
+  readonly rounds: number;
+}
+
+/** The algorithms that should meet the problem's deadline, those with the fewest rounds first. */
+export function knownAlgorithms(model: Model): readonly KnownAlgorithm[] {
+  const { n, f, problem } = model;
+  const facts = factsOf(model);
+  return rowsFor(model)
+    .filter((row) => 'algorithm' in row)
+    .flatMap(({ algorithm: name, rounds = bundled.get(name)!.rounds(n, f), decidesBy }) => {
+      const isInTime = (round: number, e: number): boolean =>
+        e > f || Math.min(rounds, decidesBy?.(e, facts) ?? rounds) <= round;
+      const isNeeded = decidesBy === undefined || problem?.deadline !== undefined;
+      return isNeeded && (problem?.deadline ?? []).every(isInTime) ? { name, rounds } : [];
+    })
+    .toSorted((a, b) => a.rounds - b.rounds);
+}
+
+function rowsFor(model: Model): readonly KnownResult[] {
+  const facts = factsOf(model);
+  return KNOWN_RESULTS.filter(({ applies }) => applies(facts));
+}
+
+function factsOf(model: Model): Facts {
+  const { validity, uniform = false }: Partial<AgreementProblem> = model.problem ?? {};
+  const problem =
+    validity === 'sender' ? 'broadcast' : validity === 'commit' ? validity : 'consensus';
+  return { model, n: model.n, f: model.f, failures: failuresName(model), problem, uniform };
+}
+
+/**
+ * The model in which the kernel, the trusted checker, checks a chain. The kernel's chains have
+ * neither Byzantine failures nor clean crashes, so both become ordinary crashes. That is sound
+ * because a Byzantine process can crash, and a chain for clean crashes has no other crashes.
+ */
+export function forKernel({ adversary, failures, ...model }: AlgorithmModel): Model {
+  return adversary || !failures ? model : { ...model, failures };
+}
