@@ -3,7 +3,7 @@ import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { withPlainCharacters } from '../lower-bound/chain/forgery-notation.js';
-import { parseTextbookName } from '../lower-bound/chain/named-execution.js';
+import { parseTextbookName } from '../lower-bound/chain/textbook-name.js';
 import { valueNamesOf } from '../lower-bound/problem/describe.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {

@@ -8,12 +8,14 @@ import type { Model, Path } from '../kernel/model/model.js';
 import { PackedExecution } from '../kernel/model/packed-execution.js';
 import type { ChainSink } from '../lower-bound/chain/format/result.js';
 import { ChainGrammar } from '../lower-bound/chain/format/text.js';
-import { parseExecution } from '../lower-bound/chain/notation.js';
+import { parseExecutionOrName } from '../lower-bound/chain/textbook-name.js';
 
 /** An execution in a chain, and its position. Lines and columns count from 0, as in LSP. */
 export interface ExecutionLine {
   readonly line: number;
   readonly execution: Execution;
+  /** Whether the line gives the execution's textbook name instead of its notation. */
+  readonly isNamed: boolean;
   readonly columnOf: (path: Path) => number;
 }
 
@@ -63,11 +65,12 @@ export function executionIn(
 ): ExecutionLine | undefined {
   const { text = '' } = textLine(lineOf(document, line), line) ?? {};
   const start = LINK.exec(text)?.[0].length ?? 0;
-  const notation = parseExecution(text.slice(start), start, undefined, model.first);
+  const notation = parseExecutionOrName(text.slice(start), start, model, model.first);
   if (notation.kind === 'invalid') return undefined;
   const { execution, columnOf } = notation;
   if (new PackedExecution(model).load(execution)) return undefined;
-  return { line, execution, columnOf: (path) => columnOf(path) - 1 };
+  const isNamed = !/\d/.test(text[start]!);
+  return { line, execution, isNamed, columnOf: (path) => columnOf(path) - 1 };
 }
 
 /** The nearest execution above a line. */

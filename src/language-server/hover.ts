@@ -3,6 +3,8 @@ import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { readRun } from '../events/format/read.js';
 import { describeByzantine } from '../lower-bound/byzantine/explain.js';
 import { checkWindows } from '../lower-bound/byzantine/format.js';
+import { briefExecution } from '../lower-bound/chain/notation.js';
+import { textbookNameOf } from '../lower-bound/chain/textbook-name.js';
 import { knownInputs, processView, renderProcessView } from '../report/chain/process-view.js';
 import { renderComparisons, similarityText } from '../report/chain/similarity.js';
 import { typedLink } from '../report/chain/typed-link.js';
@@ -41,8 +43,8 @@ const HOVERS = {
 } as const;
 
 /**
- * Hovering over a process shows its view. Hovering over a witness shows which processes can
- * distinguish the two executions, and how.
+ * Hovering over a process shows its view, and over a name its execution. Hovering over a witness
+ * shows which processes can distinguish the two executions, and how.
  */
 async function chainText(
   document: TextDocument,
@@ -54,6 +56,8 @@ async function chainText(
   const witness = witnessIn(document, line);
   if (witness && character <= witness.end) return linkText(document, model, line);
   const here = executionIn(document, model, line);
+  if (here?.isNamed)
+    return `${textbookNameOf(here.execution, model)} = ${briefExecution(here.execution, model.first)}`;
   const process = here && processAt(here, character);
   return process === undefined ? undefined : viewText(here!, model, process, signal);
 }

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { Walk } from '../../src/lower-bound/chain/chain.js';
 import { crashChain } from '../../src/lower-bound/chain/crash-chain.js';
-import { namedExecution, parseTextbookName } from '../../src/lower-bound/chain/named-execution.js';
+import { namedExecution } from '../../src/lower-bound/chain/named-execution.js';
+import { parseTextbookName } from '../../src/lower-bound/chain/textbook-name.js';
 import { sameview } from '../cli/sameview.js';
 
 test.each([3, 4, 6].flatMap((n) => [1, 2].map((f) => ({ n, f, rounds: f }))).slice(2))(

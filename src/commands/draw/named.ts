@@ -1,6 +1,7 @@
 import type { Chain } from '../../lower-bound/chain/chain.js';
 import type { Excerpt } from '../../lower-bound/chain/excerpt.js';
-import { namedExecution, parseTextbookName } from '../../lower-bound/chain/named-execution.js';
+import { namedExecution } from '../../lower-bound/chain/named-execution.js';
+import { parseTextbookName } from '../../lower-bound/chain/textbook-name.js';
 import { visible } from '../../text/escape.js';
 import { usageError } from '../framework/command-error.js';
 import { assertChainDrawable } from '../framework/drawable.js';

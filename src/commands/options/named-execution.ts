@@ -1,12 +1,10 @@
 import { diagnosticOf } from '../../input/diagnostic.js';
-import type { Execution } from '../../kernel/model/execution.js';
-import {
-  namedExecution,
-  parseTextbookName,
-  type TextbookName,
-} from '../../lower-bound/chain/named-execution.js';
 import { formatNumbered } from '../../lower-bound/chain/notation.js';
-import { textbook } from '../../lower-bound/chain/textbook.js';
+import {
+  executionNamed,
+  namesHint,
+  parseTextbookName,
+} from '../../lower-bound/chain/textbook-name.js';
 import { count } from '../../text/count.js';
 import { visible } from '../../text/escape.js';
 import { CommandError, usageError } from '../framework/command-error.js';
@@ -40,22 +38,14 @@ export function expandExecutionNames(
   }
   const n = processes ?? sizes.find((size) => size !== undefined);
   return texts.map((text) => {
-    const name = parseTextbookName(text);
+    const name = parseTextbookName(text, n);
     if (name === undefined) return text;
     if (n === undefined) throw usageError(`${visible(text)} requires -n`, 'add -n 4, for example');
-    const execution = executionByName(name, n);
+    const execution = executionNamed(name, { n, rounds: 1 });
     if (execution) return formatNumbered(execution, first);
     throw usageError(
       `there is no execution ${visible(text)} with n=${n}`,
-      `use α^0 to α^${n}, or α_j^i or β_j^i with i and j up to ${n - 1}`,
+      namesHint({ n, rounds: 1 }),
     );
   });
-}
-
-/** α^i exists for every n. The other names are those of the one-round chain, which needs n ≥ 3. */
-function executionByName(name: TextbookName, n: number): Execution | undefined {
-  if (n >= 3) return namedExecution(textbook({ n, f: 1, rounds: 1 }), name)?.execution;
-  const ones = name.i === 'n' ? n : name.i;
-  if (name.letter !== 'α' || name.j > 0 || ones > n) return undefined;
-  return { inputs: Array.from({ length: n }, (_, p) => Number(p < ones)), crashes: [] };
 }

@@ -3,7 +3,7 @@ import type { Execution } from '../../kernel/model/execution.js';
 import type { Model } from '../../kernel/model/model.js';
 import { PackedExecution } from '../../kernel/model/packed-execution.js';
 import type { ChainDemands } from '../../lower-bound/chain/demands.js';
-import { parseTextbookName } from '../../lower-bound/chain/named-execution.js';
+import { parseTextbookName } from '../../lower-bound/chain/textbook-name.js';
 import { parseArgument } from './execution.js';
 import { type ModelOptions, modelOf } from './model.js';
 import { expandExecutionNames } from './named-execution.js';

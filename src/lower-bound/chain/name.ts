@@ -19,11 +19,7 @@ import { type ChainHeading, fullName, heading } from './heading.js';
 /** How a chain names its executions. */
 export type ChainNaming = Pick<Chain, 'name' | 'outline'>;
 
-/**
- * The textbook names for one round: α^i; α_j^i, where the messages of p_i to the j highest-numbered
- * others are missing; β_j^i, the same with p_i proposing 1. α_0^i is written α^i, and β_0^i is
- * α^(i+1).
- */
+/** The textbook's names for one round, which `textbook-name.ts` defines. */
 export function textbookNames(n: number): ChainNaming {
   return namedBy(([turn, phase, removal]) => {
     const i = turn!.index;

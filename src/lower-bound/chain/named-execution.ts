@@ -1,30 +1,7 @@
 import { type Chain, Walk } from './chain.js';
 import { length, linksOf, partsOf } from './derivation.js';
 import type { NumberedStep } from './excerpt.js';
-
-/** An execution's textbook name: α^i, α_j^i or β_j^i. `name.ts` says what each one means. */
-export interface TextbookName {
-  readonly letter: 'α' | 'β';
-  readonly i: number | 'n';
-  readonly j: number;
-}
-
-const LETTER = /^\\?(?:(α|alpha|a)|β|beta|b)(?=[_^])/;
-const SCRIPTS = /^(?:_(\d{1,4}))?\^(\d{1,4}|n)$|^\^(\d{1,4})_(\d{1,4})$/;
-
-/** Reads a name such as `α_1^2`, `alpha_1^2`, `a_1^2`, `\alpha^{2}_{1}` or `α₁²`. */
-export function parseTextbookName(text: string): TextbookName | undefined {
-  const plain = text
-    .trim()
-    .replace(/[₀-₉]+/g, (digits) => `_${digits.normalize('NFKC')}`)
-    .replace(/[⁰¹²³⁴-⁹ⁿ]+/g, (digits) => `^${digits.normalize('NFKC')}`)
-    .replace(/[{}$]/g, '');
-  const letter = LETTER.exec(plain);
-  const scripts = letter && SCRIPTS.exec(plain.slice(letter[0].length));
-  if (!scripts) return undefined;
-  const [i, j = '0'] = [scripts[2] ?? scripts[3], scripts[1] ?? scripts[4]];
-  return { letter: letter[1] ? 'α' : 'β', i: i === 'n' ? i : Number(i), j: Number(j) };
-}
+import { formatTextbookName, type TextbookName } from './textbook-name.js';
 
 /** The execution with this name, or undefined if the chain has none. */
 export function namedExecution(chain: Chain, name: TextbookName): NumberedStep | undefined {
@@ -32,7 +9,7 @@ export function namedExecution(chain: Chain, name: TextbookName): NumberedStep |
   const { letter, j } = name;
   // β_0^i is α^(i+1).
   const i = (name.i === 'n' ? n : name.i) + (letter === 'β' && j === 0 ? 1 : 0);
-  const wanted = j === 0 ? `α^${i}` : `${letter}_${j}^${i}`;
+  const wanted = formatTextbookName(name, n);
   const turns = partsOf(chain.derivation);
   let index = i === n ? length(chain.derivation) : 0n;
   for (let turn = 0; i < n && turn < Math.min(i, turns.length); turn++)

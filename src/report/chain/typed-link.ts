@@ -1,9 +1,10 @@
 import type { Execution } from '../../kernel/model/execution.js';
+import { briefExecution, formatExecution } from '../../lower-bound/chain/notation.js';
 import {
-  briefExecution,
-  formatExecution,
-  parseExecution,
-} from '../../lower-bound/chain/notation.js';
+  type NamedModel,
+  parseExecutionOrName,
+  textbookNameOf,
+} from '../../lower-bound/chain/textbook-name.js';
 
 /** Maximum number of lines, counting comments and blank ones, that a link is looked for in. */
 const MAX_LINES = 20;
@@ -14,7 +15,7 @@ const MAX_TYPED_LENGTH = 160;
 /**
  * Names the two executions of the link that ends on `line`, as the user typed them: `p0@1:p1` and
  * `p0@1-p2` can be the same crash. An execution gets its standard notation if `lineAt` does not
- * have it on one line in plain notation.
+ * have it on one line in plain notation. A textbook name is followed by its execution.
  */
 export function typedLink(
   executions: readonly [Execution, Execution],
@@ -28,9 +29,10 @@ export function typedLink(
     .filter((text) => text !== '');
   return executions.map((execution, i) => {
     const text = typed.at(i - executions.length) ?? '';
-    return text.length <= MAX_TYPED_LENGTH && denotes(text, execution, first)
-      ? text
-      : briefExecution(execution, first);
+    if (text.length > MAX_TYPED_LENGTH || !denotes(text, execution, first))
+      return briefExecution(execution, first);
+    const name = /^\d/.test(text) ? undefined : textbookNameOf(execution, oneRound(execution));
+    return name === undefined ? text : `${name} = ${briefExecution(execution, first)}`;
   });
 }
 
@@ -44,7 +46,12 @@ function executionText(line: string): string {
 }
 
 function denotes(text: string, execution: Execution, first: number): boolean {
-  const notation = parseExecution(text, 0, execution.inputs.length, first);
+  const notation = parseExecutionOrName(text, 0, oneRound(execution), first);
   if (notation.kind === 'invalid') return false;
   return formatExecution(notation.execution) === formatExecution(execution);
+}
+
+/** A model with all the names that this execution can have. */
+function oneRound({ inputs }: Execution): NamedModel {
+  return { n: inputs.length, rounds: 1 };
 }

@@ -10,6 +10,8 @@ import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
  * SIGN matches the `@` of a crash, or the `!`, `?` or `/` of an omission.
  */
 
+const NAME_AND_LINK = /^\\?(?:[αβ]|alpha|beta)[_^][\w^]*\s*(?=~)/;
+
 /**
  * Describes a syntax error, naming the slip if it is a common one. The hint is the corrected line
  * where that is unambiguous, and `format` otherwise.
@@ -24,7 +26,9 @@ export function unexpected(
 ): Diagnostic {
   // The line uses p0 in a file that counts from p1. A corrected line would only repeat the p0.
   if (expected === FROM_ONE) return diagnosticOf('format.syntax', at, `expected ${FROM_ONE}`);
-  const mistake = syntaxHintAt(text, column - 1);
+  // After a name, the parser stops before it can see a second execution on the line.
+  const second = NAME_AND_LINK.exec(text.slice(column - 1))?.[0].length ?? 0;
+  const mistake = syntaxHintAt(text, column - 1 + second);
   const instead = corrected(text, column > 1);
   const hint = instead && `write "${instead}"`;
   if (mistake)
@@ -103,8 +107,9 @@ const AND = String.raw`(?:\s*(?:[+&/;]|and)\s*)`;
 const MISTAKES: readonly KnownMistake[] = [
   { pattern: /\/\//g, say: () => 'comments start with #, not //', write: '#' },
   {
-    pattern: /([αβγ][\^_]?[\w^]*)\s*[=:]?\s*/gu,
-    say: ([, name]) => `${name} is a name, not an execution; names belong in a # comment`,
+    pattern: /([αβγ][\^_]?[\w^]*)(?![\w^]*\s*(?:~|$))\s*[=:]?\s*/gu,
+    say: ([, name]) =>
+      `write either the name ${name} or the execution; a label goes in a # comment`,
     write: '',
   },
   // `start: 000` → `000`

@@ -15,7 +15,8 @@ import { quote } from '../../../text/json.js';
 import type { Validity } from '../../problem/problem.js';
 import { questionOf, statedProblem } from '../../problem/question.js';
 import { explainExecution, modelDiagnostic } from '../explain-execution.js';
-import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
+import { FROM_ONE, type NotationFault } from '../notation.js';
+import { namesHint, parseExecutionOrName, parseTextbookName } from '../textbook-name.js';
 import { plainNotation, wrapSeparator } from './markup.js';
 import { OutlineReader } from './outline.js';
 import {
@@ -230,15 +231,19 @@ export class ChainGrammar implements TextGrammar<ReadResult> {
     witnessName: string | undefined,
     typed: string,
   ): Stop | undefined {
-    const { first } = this.reading;
+    const [model, { first }] = [this.#model!, this.reading];
     const witness = witnessName === undefined ? undefined : Number(witnessName.slice(1)) - first;
     if (witness === -1)
       return invalid('format.syntax', { line, column: indent + 2 }, `expected ${FROM_ONE}`);
-    const notation = parseExecution(text.slice(start), start, this.#model?.n, first);
+    const notation = parseExecutionOrName(text.slice(start), start, model, first);
+    if (notation.kind === 'invalid' && parseTextbookName(text.slice(start), model.n)) {
+      const message = `this model has no execution ${quote(text.slice(start).trim())}`;
+      return invalid('format.syntax', { line, column: start + 1 }, message, namesHint(model));
+    }
     if (notation.kind === 'invalid') return this.#notationFault(notation.fault, text, line, typed);
     this.#lastExecutionAt = { line, column: start + 1 };
     this.#executionCount++;
-    this.#scanner ??= new TextScanner(this.#model!.n, first);
+    this.#scanner ??= new TextScanner(model.n, first);
     const path =
       this.#rejectedPath ?? this.sink.execution(notation.execution, witness, this.#nameOf(comment));
     this.#rejectedPath = undefined;
