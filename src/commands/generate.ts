@@ -49,6 +49,7 @@ A proof describes the whole chain in a few lines. "sameview expand" turns it int
 const EXAMPLES: readonly HelpExample[] = [
   ['Prove that 1 round is not enough with 3 processes and 1 crash', 'generate -n 3 -f 1'],
   ['Build a much shorter chain than the textbook does', 'generate -n 5 -f 2 --strategy short'],
+  ['Connect two executions', 'generate -n 3 -f 1 --between "011 p0@1" 011'],
   ['Prove the bound for atomic commit', 'generate -n 3 -f 1 --problem commit'],
   ['Write a proof with lemmas instead of a chain', 'generate -n 100 -f 98 --format proof'],
   ['Prove impossibility with a Byzantine process', 'generate -n 3 -f 1 --failures byzantine'],
@@ -70,6 +71,12 @@ export const declare: Declare = (command, context, toAction) => {
       new Option('--strategy <strategy>', 'how to build the chain')
         .choices([...STRATEGY_NAMES, 'shortest'] as const)
         .default('textbook' as const),
+    )
+    .addOption(
+      new Option(
+        '--between <executions...>',
+        'find a shortest chain between two executions, such as --between "011 p0@1" 011',
+      ).conflicts(['strategy', 'agreement', 'shard']),
     );
   withExecutions(withQuestion(baseCommand))
     .addOption(shardOption('write only shard i of k').conflicts(['from', 'count']))
@@ -79,7 +86,9 @@ export const declare: Declare = (command, context, toAction) => {
     .action(
       toAction(async (options) => ({
         outcome: 'holds',
-        document: await generate(context, options),
+        document: await (options.between
+          ? (await import('./generate/between.js')).betweenText(context, options)
+          : generate(context, options)),
       })),
     );
 };

@@ -2,6 +2,7 @@ import { createRequire } from 'node:module';
 import { basename, extname } from 'node:path';
 import { Argument } from '@commander-js/extra-typings';
 import { readableText } from '../input/bytes.js';
+import type { Model } from '../kernel/model/model.js';
 import type { Answer } from '../report/answer.js';
 import { visible, visibleLines } from '../text/escape.js';
 import { shellWord, type UserShell } from '../text/shell.js';
@@ -11,7 +12,23 @@ import type { Declare } from './framework/declaration.js';
 import { type HelpExample, withExamples } from './framework/examples.js';
 import { type Files, unwritable } from './framework/files.js';
 import { needsShell } from './framework/host.js';
+import { chainStarter } from './new/chain-starter.js';
+import {
+  chainFailuresOption,
+  faultyOption,
+  type ModelOptions,
+  modelOf,
+  processesOption,
+  roundsOption,
+  valuesOption,
+} from './options/model.js';
 import { outputOption } from './options/output.js';
+import {
+  type QuestionOptions,
+  requiredProblem,
+  withQuestion,
+  withRequiredProblem,
+} from './options/problem.js';
 
 /**
  * The starters are files in examples/. If there are several, the extension of the output file
@@ -63,7 +80,7 @@ Overwriting a file requires --force. In Windows PowerShell, use -o, because > wr
 const EXAMPLES: readonly HelpExample[] = [
   ['Start an algorithm in Python', 'new python -o mine.py'],
   ['Start an assignment', 'new assignment -o homework.json'],
-  ['Start a proof by hand', 'new chain -o mine.chain'],
+  ['Start a proof by hand', 'new chain -n 4 -f 1 -o mine.chain'],
   ['Start a run with a domino effect', 'new run -o domino.run'],
   ['Start a Paxos story', 'new story -o story.json'],
   ['Start an algorithm in Java', 'new java -o Mine.java'],
@@ -72,29 +89,42 @@ const EXAMPLES: readonly HelpExample[] = [
 ];
 
 export const declare: Declare = (command, context, toAction) => {
-  withExamples(command, EXAMPLES)
+  const baseCommand = withExamples(command, EXAMPLES)
     .description('Writes a starter file to edit into your own, and prints the command to run next.')
     .addArgument(
       new Argument('<starter>', 'what to write').choices(
         Object.keys(STARTERS) as readonly StarterName[],
       ),
     )
+    .addOption(processesOption('number of processes in a chain (default: 3)'))
+    .addOption(faultyOption('maximum number of faulty processes in a chain (default: 1)'))
+    .addOption(roundsOption())
+    .addOption(chainFailuresOption())
+    .addOption(valuesOption());
+  withQuestion(baseCommand)
     .addOption(outputOption())
     .addHelpText('after', HELP)
     .action(toAction((kind, options) => starter(context, kind, options)));
 };
 
+interface StarterOptions extends Partial<ModelOptions>, QuestionOptions {
+  readonly output: string;
+  readonly force?: true;
+}
+
 async function starter(
   { files, shell }: Context,
   kind: StarterName,
-  { output, force }: { readonly output: string; readonly force?: true },
+  options: StarterOptions,
 ): Promise<Answer> {
+  const { output, force } = options;
   const paths = STARTERS[kind];
   const path = paths.find((it) => extname(it) === extname(output)) ?? paths[0];
   const name = basename(path);
-  const text = await example(path, files).catch(() => {
-    throw needsShell('sameview new');
-  });
+  const model = modelIn(options);
+  if (model && kind !== 'chain')
+    throw usageError('the model and the problem apply only to "sameview new chain"');
+  const text = model ? chainStarter(model) : await example(path, files);
   if (output === '-') return { outcome: 'holds', document: text };
   if (extname(output) !== extname(name))
     throw usageError(
@@ -114,10 +144,23 @@ async function starter(
   };
 }
 
-/** Rejects in a browser, which does not have the examples. */
+/** The model of a chain, if the options give any part of it. */
+function modelIn(options: StarterOptions): Model | undefined {
+  const { processes, faulty, rounds, failures, values } = options;
+  const part = processes ?? faulty ?? rounds ?? failures ?? values ?? requiredProblem(options);
+  if (part === undefined) return undefined;
+  const model = modelOf({ ...options, processes: processes ?? 3, faulty: faulty ?? 1 });
+  return withRequiredProblem(model, options);
+}
+
+/** @throws CommandError in a browser, which does not have the examples */
 async function example(name: string, files: Files): Promise<string> {
-  const path = createRequire(import.meta.url).resolve(`#starters/${name}`);
-  return readableText(await files.readWhole(path));
+  try {
+    const path = createRequire(import.meta.url).resolve(`#starters/${name}`);
+    return readableText(await files.readWhole(path));
+  } catch {
+    throw needsShell('sameview new');
+  }
 }
 
 /** The first line, for a file at `path`. In the value of `--exec`, the path is quoted twice. */

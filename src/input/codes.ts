@@ -55,6 +55,7 @@ export const CODES = {
   'claim.links': 'the chain has too few or too many links',
   'chain.empty': 'the chain has no executions',
   'chain.strategy': 'the strategy cannot build a chain in this model',
+  'chain.not-connected': 'no chain connects two executions',
   'chain.too-large': 'the search for a chain exceeds the memory or time limit',
   'proof.unknown-name': 'a proof uses an undefined name',
   'proof.name-twice': 'a proof defines the same name twice',

@@ -56,8 +56,10 @@ async function chainText(
   const witness = witnessIn(document, line);
   if (witness && character <= witness.end) return linkText(document, model, line);
   const here = executionIn(document, model, line);
-  if (here?.isNamed)
-    return `${textbookNameOf(here.execution, model)} = ${briefExecution(here.execution, model.first)}`;
+  if (here?.isNamed) {
+    const { execution } = here;
+    return `${textbookNameOf(execution, model)} = ${briefExecution(execution, model.first)}`;
+  }
   const process = here && processAt(here, character);
   return process === undefined ? undefined : viewText(here!, model, process, signal);
 }

@@ -15,6 +15,7 @@ import { usageError } from '../framework/command-error.js';
 import type { Context } from '../framework/context.js';
 import type { InputFile } from '../framework/input.js';
 import { requirementsFrom } from '../options/requirements.js';
+import { withBetweenHint } from './between-hint.js';
 import { type CheckFile, type CheckOptions, poolFor } from './options.js';
 import { saveResult } from './result-file.js';
 
@@ -46,7 +47,8 @@ export const checkChain: CheckFile = async (source, options, context) => {
   if (all) return allFaultsAnswer(file, judgement, diagnostics);
   await saveResult(context, options, model, diagnostic);
   const rejected = hints === 'all' && fault.kind === 'rejected' ? fault.rejected : undefined;
-  return firstFaultAnswer({ file, diagnostic, model, links }, rejected, first);
+  const hinted = withBetweenHint(diagnostic, rejected, { model, first }, context.shell);
+  return firstFaultAnswer({ file, diagnostic: hinted, model, links }, rejected, first);
 };
 
 /**

@@ -11,8 +11,8 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Problem options:': '--problem --validity --uniform --deadline --early --property --rules',
   'Byzantine options:': '--forge --signatures',
   'Cluster options:': '--servers --leaders --slots --ballots --commands --fill --break',
-  'Chain options:': `--strategy --from generate:--count expand:--count --names --no-names --at
-    --link --strip --ends --animate`,
+  'Chain options:': `--strategy --between --from generate:--count expand:--count --names --no-names
+    --at --link --strip --ends --animate`,
   'Requirements:': '--claim check:--from --to --require-witnesses --min-links',
   'Exercise options:': `--exercises worksheet:--count grade:--count --difficulty worksheet:--seed
     grade:--seed --salt --points --partial --edition --solution`,

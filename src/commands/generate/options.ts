@@ -10,6 +10,7 @@ export const FORMATS = ['chain', 'json', 'ndjson', 'coq', 'proof', 'proof-json']
 export interface GenerateOptions extends ModelOptions, ExecutionOptions, QuestionOptions {
   readonly agreement?: number | undefined;
   readonly strategy: Strategy | 'shortest';
+  readonly between?: readonly string[] | undefined;
   readonly shard?: Shard | undefined;
   readonly format?: (typeof FORMATS)[number] | undefined;
   readonly output: string;

@@ -80,6 +80,11 @@ function failuresOptionWith<Name extends AlgorithmFailures>(names: readonly Name
   });
 }
 
+/** The `--failures` option with the choices that a chain file can state. */
+export function chainFailuresOption() {
+  return failuresOptionWith(FAILURES);
+}
+
 export function cleanCrashError(message: string): CommandError {
   return usageError(
     message,

@@ -63,7 +63,8 @@ function requiredModel(options: Partial<ModelOptions>): Partial<Model> | undefin
   return given.length === 0 ? undefined : Object.fromEntries(given);
 }
 
-function parseEndpoint(
+/** Reads an execution or its name, and checks it against the model if that is complete. */
+export function parseEndpoint(
   text: string | undefined,
   source: string,
   first: number | undefined,
@@ -71,7 +72,7 @@ function parseEndpoint(
 ): Execution | undefined {
   if (text === undefined) return undefined;
   const { n, f, rounds } = model;
-  const notation = parseTextbookName(text)
+  const notation = parseTextbookName(text, n)
     ? expandExecutionNames([text], { processes: n, first })[0]!
     : text;
   const { execution, errorAt } = parseArgument(notation, source, first);

@@ -1,0 +1,32 @@
+import type { Diagnostic } from '../../input/diagnostic.js';
+import type { Rejected } from '../../kernel/chain/verdict.js';
+import type { Model } from '../../kernel/model/model.js';
+import { formatExecution } from '../../lower-bound/chain/notation.js';
+import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
+import { shellWord, type UserShell } from '../../text/shell.js';
+import { modelArguments } from '../options/model.js';
+
+/** Whether `generate --between` searches the model within seconds. */
+function isQuickToSearch({ n, f, rounds, failures = 'crash', values = 2 }: Model): boolean {
+  const isCrash = failures === 'crash' || failures === 'one-per-round';
+  const choices = isCrash ? (n * rounds * 2 ** (n - 1)) ** Math.min(f, n) : 2 ** (n * n * rounds);
+  return values ** n * choices <= 4e6;
+}
+
+/** Adds the command that fills the gap to the hint for a link that no process is a witness of. */
+export function withBetweenHint(
+  diagnostic: Diagnostic,
+  rejected: Rejected | undefined,
+  { model, first }: { readonly model: Model; readonly first: number | undefined },
+  shell: UserShell | undefined,
+): Diagnostic {
+  // `generate` always numbers the processes from 0.
+  if (rejected === undefined || first) return diagnostic;
+  const { fault, before, execution } = rejected;
+  if (!('standings' in fault) || fault.standings.some((it) => it.witness)) return diagnostic;
+  if (!before || !execution || hasMoreWitnesses(model) || !isQuickToSearch(model))
+    return diagnostic;
+  const ends = [before, execution].map((it) => shellWord(formatExecution(it), shell)).join(' ');
+  const command = `sameview generate ${modelArguments(model)} --between ${ends}`;
+  return { ...diagnostic, hint: `${diagnostic.hint}. To search for a way, run: ${command}` };
+}

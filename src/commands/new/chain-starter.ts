@@ -1,0 +1,28 @@
+import type { Model } from '../../kernel/model/model.js';
+import { stepsFrom } from '../../lower-bound/chain/chain.js';
+import { chainWriter } from '../../lower-bound/chain/format/write.js';
+import { allPropose } from '../../lower-bound/failures/omissions.js';
+import { constructedChain } from '../../lower-bound/problem/construction.js';
+
+const EXPLANATION = `# One execution per line: an input for each process, and then the failures.
+# "~p1" says that p1 has the same view as in the previous execution.
+`;
+
+/** The beginning of a chain file: the model, and the first link of its proof if there is one. */
+export function chainStarter(model: Model): string {
+  const chain = constructedChain(model);
+  const [start, next] = chain ? stepsFrom(chain) : [];
+  const writer = chainWriter('chain');
+  writer.begin(model);
+  const header = new TextDecoder().decode(writer.take());
+  writer.execution(start?.execution ?? allPropose(model.n, 0), undefined, undefined);
+  if (next) writer.execution(next.execution, next.witness, undefined);
+  writer.end();
+  const goal = model.problem
+    ? 'validity forces the other decision'
+    : `you reach ${'1'.repeat(model.n)} without failures`;
+  const advice = chain
+    ? `# Continue until ${goal}.`
+    : '# The known proofs do not cover this model. "sameview solve" says whether it has one.';
+  return `${header}${EXPLANATION}${new TextDecoder().decode(writer.take())}${advice}\n`;
+}
