@@ -34,7 +34,9 @@ async function pngOf(page: ChromiumPage, svg: string): Promise<Uint8Array> {
 async function pdfOf(page: ChromiumPage, svg: string): Promise<Uint8Array> {
   const { width, height } = sizeOf(svg);
   const style = `@page{size:${width}px ${height}px;margin:0}body{margin:0}svg{display:block}`;
-  return printToPdf(page, `<style>${style}</style>${svg}`);
+  // The SVG's title is already escaped.
+  const [title = ''] = /<title\b.*?<\/title>/s.exec(svg) ?? [];
+  return printToPdf(page, `${title}<style>${style}</style>${svg}`);
 }
 
 async function printToPdf(page: ChromiumPage, html: string): Promise<Uint8Array> {

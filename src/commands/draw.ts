@@ -3,7 +3,7 @@ import type { ChainAnimation } from '../draw/layout/animation.js';
 import { length } from '../lower-bound/chain/derivation.js';
 import type { Excerpt } from '../lower-bound/chain/excerpt.js';
 import { withPlainCharacters } from '../lower-bound/chain/forgery-notation.js';
-import { parseTextbookName } from '../lower-bound/chain/textbook-name.js';
+import { formatTextbookName, parseTextbookName } from '../lower-bound/chain/textbook-name.js';
 import { valueNamesOf } from '../lower-bound/problem/describe.js';
 import { renderDiagnostic } from '../report/diagnostic.js';
 import {
@@ -19,7 +19,13 @@ import { visible } from '../text/escape.js';
 import { problemChain } from './chain/problem-chain.js';
 import { animationOf, assertAnimatable, assertShort, drawAnimation } from './draw/animation.js';
 import { fileExcerpt, generatedExcerpt, givenExecutions } from './draw/excerpt.js';
-import { namedExcerpt } from './draw/named.js';
+import {
+  blankIndicesIn,
+  looksLikeName,
+  namedExcerpt,
+  rangeIn,
+  selectedPart,
+} from './draw/named.js';
 import { type DrawOptions, type GivenOptions, selectionOf } from './draw/options.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
@@ -49,6 +55,11 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Draw one execution with two rounds', 'draw "0110 p0@1-p3" -r 2'],
   ['Compare two executions', 'draw "0000 p0@1-p3" "0000 p0@1:p1"'],
   ['Draw an execution of the one-round proof', 'draw "alpha_1^2" -n 4 -f 1 --messages silenced'],
+  ['Draw a family of executions', 'draw "alpha_j^1" -n 4'],
+  [
+    'Leave gaps for an assignment',
+    'draw "alpha_j^1" -n 4 --blank-executions alpha_2^1 --blank-witnesses',
+  ],
   ['Save the first eight executions of a chain', 'draw -n 4 -f 1 --strip 0..7 -o chain.svg'],
   ['Draw the proof that Byzantine agreement needs n > 3f', 'draw -n 3 -f 1 --failures byzantine'],
   ['Animate a short chain', 'draw -n 3 -f 1 --animate -o proof.svg'],
@@ -58,13 +69,13 @@ const EXAMPLES: readonly HelpExample[] = [
 export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description(
-      'Draws space-time diagrams of one execution, two executions side by side, or a chain. ' +
+      'Draws space-time diagrams of one execution, several side by side, or a chain. ' +
         'A long chain is drawn as an outline of its lemmas.',
     )
     .argument(
       '[what...]',
-      'one or two executions such as "0000 p0@1-p3", names such as alpha_1^2 (with -n), ' +
-        'or a chain file (- for standard input)',
+      'executions such as "0000 p0@1-p3", names such as alpha_1^2 or a family such as alpha_j^2 ' +
+        '(with -n), or a chain file (- for standard input)',
     )
     .addOption(processesOption('number of processes in the generated chain'))
     .addOption(faultyOption())
@@ -82,7 +93,7 @@ export const declare: Declare = (command, context, toAction) => {
         .argParser(parseBigInt)
         .conflicts('strip'),
     )
-    .option('--strip <from..to>', 'draw only this range of executions, such as 0..7')
+    .option('--strip <from..to>', 'draw only this range, such as 0..7 or alpha^1..alpha^2')
     .addOption(
       new Option('--ends', 'draw only the first and last executions, joined by ≈').conflicts([
         'at',
@@ -101,6 +112,20 @@ export const declare: Declare = (command, context, toAction) => {
     .option('--no-decisions', 'omit the forced decisions below a chain')
     .option('--no-values', 'omit the inputs')
     .option('--blank', 'draw only the process lines, for filling in by hand')
+    .addOption(
+      new Option(
+        '--blank-executions <list>',
+        'leave these executions empty: names, indices counted from 0, or ranges such as 2..4',
+      ).conflicts(['at', 'link', 'ends', 'animate']),
+    )
+    .addOption(
+      new Option('--blank-witnesses', 'leave a gap for the witness of each link').conflicts([
+        'at',
+        'link',
+        'ends',
+        'animate',
+      ]),
+    )
     .action(
       toAction(async (what, options) => {
         if (options.animate) assertAnimatable(options);
@@ -111,6 +136,11 @@ export const declare: Declare = (command, context, toAction) => {
         if ('animation' in drawn)
           return { outcome: 'holds', document: drawAnimation(drawn.animation, form), form };
         if (options.animate) throw usageError('--animate requires a chain');
+        if ((options.blankExecutions ?? options.blankWitnesses) !== undefined && !drawn.isStrip)
+          throw usageError(
+            '--blank-executions and --blank-witnesses require a row of executions',
+            'select part of a chain with --strip, or give at least three executions',
+          );
         return { outcome: 'holds', picture: () => drawn.picture, form };
       }),
     );
@@ -120,6 +150,7 @@ export const declare: Declare = (command, context, toAction) => {
 type Drawn = ({ readonly picture: Drawable } | { readonly animation: ChainAnimation }) & {
   readonly first?: number | undefined;
   readonly valueNames?: readonly string[] | undefined;
+  readonly isStrip?: boolean;
 };
 
 /**
@@ -131,12 +162,12 @@ async function draw(
   typed: readonly string[],
   { failures, ...others }: OrByzantine<DrawOptions> | GivenOptions,
 ): Promise<Drawn> {
-  const what = typed.some(isExecution) ? expandExecutionNames(typed, others) : typed;
+  const what = typed.some(isExecution) ? withNamesExpanded(typed, others) : typed;
   if (isExecution(what[0] ?? '')) {
     // A `*` outside a comment marks a forged message, which makes Byzantine failures the default.
     const isForged = what.some((text) => /^[^#]*\*/.test(withPlainCharacters(text)));
     if (failures !== 'lying' && (failures !== undefined || !isForged))
-      return drawOneOrTwo(context, givenExecutions(what, { ...others, failures }), others);
+      return drawGiven(context, givenExecutions(what, { ...others, failures }), others);
     assertTextbookAnswers(others.question, 'an execution with Byzantine failures');
     const { byzantinePicture } = await import('./draw/byzantine.js');
     return { picture: byzantinePicture(what, others), first: others.first };
@@ -157,6 +188,19 @@ async function draw(
   return processes === undefined
     ? drawFile(context, what, options)
     : drawGenerated(context, what, { ...options, processes });
+}
+
+/**
+ * Replaces each name by its execution, and keeps the name as a comment, which becomes the title.
+ */
+function withNamesExpanded(
+  typed: readonly string[],
+  options: Pick<DrawOptions, 'processes' | 'first'>,
+): readonly string[] {
+  return expandExecutionNames(typed, options).map((text, i) => {
+    const name = parseTextbookName(typed[i]!);
+    return name ? `${text} # ${formatTextbookName(name, text.search(/\D|$/))}` : text;
+  });
 }
 
 /** Draws the proof that Byzantine agreement needs n > 3f (see `byzantine.ts`). */
@@ -180,7 +224,7 @@ async function drawGenerated(
   const { processes, rounds, failures, strategy = 'textbook' } = options;
   // Names such as alpha_1^2 refer to the chain for one crash, so f defaults to 1 for them.
   const { faulty = what.length > 0 ? 1 : undefined } = options;
-  if (!what.every(parseTextbookName))
+  if (!what.every(looksLikeName))
     throw usageError(
       '-n cannot be combined with a file',
       'remove -n, which selects a generated chain',
@@ -192,16 +236,17 @@ async function drawGenerated(
   const model = withRequiredProblem(textbookModel, options);
   if (what.length > 0) {
     const named = namedExcerpt({ ...chainFor(strategy, textbookModel), model }, what, options);
-    return drawOneOrTwo(context, named, options);
+    return drawGiven(context, named, options);
   }
   const chain = model.problem
     ? await problemChain(context, model, strategy)
     : chainFor(strategy, model);
   const last = length(chain.derivation);
-  if (options.animate) assertShort((selection?.to ?? last) - (selection?.from ?? 0n));
+  const [from, to] = selection ? rangeIn(chain, selection) : [0n, last];
+  if (options.animate) assertShort(to - from);
   if (selection === undefined && !options.ends && last > MAX_STRIP_LINKS)
     return { picture: lemmasOf(chain.derivation) };
-  const { arrangement, from, to } = selection ?? { arrangement: 'strip', from: 0n, to: last };
+  const { arrangement = 'strip' } = selection ?? {};
   return drawExcerpt(context, generatedExcerpt(chain, from, to), arrangement, options);
 }
 
@@ -217,7 +262,7 @@ async function drawFile(
       'nothing to draw',
       'pass an execution such as "0000 p0@1-p3", a chain file, or -n and -f',
     );
-  if (parseTextbookName(path) && !(await exists(context.files, path)))
+  if (looksLikeName(path) && !(await exists(context.files, path)))
     throw usageError(`${visible(path)} requires -n and -f`, 'add a model, such as -n 4 -f 1');
   if (others.length > 0) throw usageError('cannot draw several files', 'draw one file at a time');
   if ((options.faulty ?? options.rounds ?? options.failures) !== undefined)
@@ -233,7 +278,10 @@ async function drawFile(
   // The reader may change `reading.first` if it finds that the file numbers processes from 1.
   reading.first = options.first ?? 0;
   const { arrangement = 'strip', from = 0n, to } = selection ?? {};
-  const excerpt = await fileExcerpt(file, from, to, arrangement === 'strip', options);
+  const excerpt =
+    typeof from === 'object' || typeof to === 'object'
+      ? selectedPart(await fileExcerpt(file, 0n, undefined, true, options), selection!)
+      : await fileExcerpt(file, from, to, arrangement === 'strip', options);
   return drawExcerpt(context, excerpt, arrangement, {
     ...options,
     first: reading.first,
@@ -245,13 +293,14 @@ function isExecution(text: string): boolean {
   return /^\d+(\s|$)/.test(text);
 }
 
-/** Draws one execution, or compares two. */
-function drawOneOrTwo(
+/** Draws one execution, compares two, or draws more as a row. */
+function drawGiven(
   context: Context,
   excerpt: Excerpt,
   options: Omit<DrawOptions, 'failures'>,
 ): Promise<Drawn> {
-  return drawExcerpt(context, excerpt, excerpt.steps.length === 1 ? 'single' : 'link', options);
+  const arrangement = (['single', 'link'] as const)[excerpt.steps.length - 1] ?? 'strip';
+  return drawExcerpt(context, excerpt, arrangement, options);
 }
 
 /**
@@ -275,6 +324,9 @@ async function drawExcerpt(
     return { picture: endsPicture(excerpt, { ...options, highlight }), ...naming };
   }
   const task = { doing: 'drawn', unit: 'executions', total: excerpt.steps.length };
-  const work = chainPicture(excerpt, arrangement, { ...options, highlight });
-  return { picture: await perform(context, task, work), ...naming };
+  const listed = options.blankExecutions;
+  const blankIndices = listed === undefined ? undefined : blankIndicesIn(excerpt, listed);
+  const work = chainPicture(excerpt, arrangement, { ...options, highlight, blankIndices });
+  const picture = await perform(context, task, work);
+  return { picture, isStrip: arrangement === 'strip', ...naming };
 }

@@ -12,7 +12,7 @@ import { parseArgument } from '../options/execution.js';
 import { inferredModel } from '../options/inferred-model.js';
 import { algorithmModelOf } from '../options/model.js';
 import { highlightedProcess } from '../options/picture.js';
-import { assertOneOrTwo } from './excerpt.js';
+import { assertNoSelection } from './excerpt.js';
 import type { DrawOptions } from './options.js';
 
 /**
@@ -23,7 +23,9 @@ export function byzantinePicture(
   texts: readonly string[],
   options: Omit<DrawOptions, 'failures'>,
 ): Picture {
-  assertOneOrTwo(texts, options);
+  assertNoSelection(options);
+  if (texts.length > 2)
+    throw usageError(`cannot draw ${texts.length} Byzantine executions`, 'pass at most two');
   if (options.ends) throw usageError('--ends requires a chain');
   const read = texts.map((text, i) => {
     const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;

@@ -86,13 +86,13 @@ function outOfRangeError(asked: bigint, last: bigint): CommandError {
 }
 
 /**
- * One or two executions from the command line, in the smallest model that contains them unless the
+ * The executions on the command line, in the smallest model that contains them unless the
  * options specify another. An execution's comment is used as its name.
  */
 export function givenExecutions(lines: readonly string[], options: GivenOptions): Excerpt {
   const parsed = lines.map((line) => textLine(line, 1));
   const texts = parsed.map((it) => it?.text ?? '');
-  assertOneOrTwo(lines, options);
+  assertNoSelection(options);
   const size = smallestModel(texts, options);
   const read = texts.map((text, i) => {
     const source = texts.length === 1 ? 'the execution' : `execution ${i + 1}`;
@@ -101,7 +101,7 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
   const model = withRequiredProblem(read[0]!.model, options);
   assertChainDrawable(model, read.length);
   if (read.some((it) => it.model.n !== model.n))
-    throw usageError('the two executions have different numbers of processes');
+    throw usageError('the executions have different numbers of processes');
   const steps = read.map(
     ({ text, execution }, i): NumberedStep => ({
       index: BigInt(i),
@@ -115,15 +115,10 @@ export function givenExecutions(lines: readonly string[], options: GivenOptions)
   return { model, steps };
 }
 
-/** @throws CommandError for too many executions, or options that select a part of a chain */
-export function assertOneOrTwo(what: readonly string[], options: SelectionOptions): void {
+/** @throws CommandError for options that select a part of a chain */
+export function assertNoSelection(options: SelectionOptions): void {
   if ((options.at ?? options.link ?? options.strip) !== undefined)
     throw usageError('--at, --link and --strip require a chain');
-  if (what.length > 2)
-    throw usageError(
-      `cannot draw ${what.length} executions`,
-      'pass at most two, or put them in a chain file',
-    );
 }
 
 /** Matches the start of a failure, such as `p0@1`, and captures its process and its round. */

@@ -1,5 +1,6 @@
 import type { Failures } from '../../kernel/model/model.js';
 import type { Strategy } from '../../lower-bound/chain/strategy.js';
+import { parseTextbookName, type TextbookName } from '../../lower-bound/chain/textbook-name.js';
 import type { Arrangement, ChainPictureOptions } from '../../report/pictures/chain-picture.js';
 import type { PictureFormat } from '../../report/pictures/render.js';
 import { usageError } from '../framework/command-error.js';
@@ -15,6 +16,7 @@ export interface DrawOptions
     PictureSize {
   readonly animate?: true | undefined;
   readonly ends?: true | undefined;
+  readonly blankExecutions?: string | undefined;
   readonly first?: number | undefined;
   readonly strategy?: Strategy | undefined;
   readonly format?: PictureFormat | undefined;
@@ -26,11 +28,14 @@ export interface GivenOptions extends Omit<DrawOptions, 'failures'> {
   readonly failures?: Failures | 'clean-crash' | undefined;
 }
 
-/** The part of a chain to draw: its executions `from` to `to`, counted from 0. */
+/** An execution of a chain: its index, counted from 0, or its name. */
+export type Position = bigint | TextbookName;
+
+/** The part of a chain to draw: its executions `from` to `to`. */
 export interface Selection {
   readonly arrangement: Arrangement;
-  readonly from: bigint;
-  readonly to: bigint;
+  readonly from: Position;
+  readonly to: Position;
 }
 
 export interface SelectionOptions {
@@ -52,13 +57,17 @@ export function selectionOf({ at, link, strip }: SelectionOptions): Selection | 
 }
 
 function parseStrip(text: string): Selection {
-  const [, first, last] = /^(\d{1,1000})\.\.(\d{1,1000})$/.exec(text) ?? [];
-  if (first === undefined || last === undefined)
+  const [from, to, ...others] = text.split('..').map(parsePosition);
+  if (from === undefined || to === undefined || others.length > 0)
     throw usageError(
       `--strip ${JSON.stringify(text)} is not a range`,
-      'write a range such as 0..7',
+      'write a range such as 0..7 or alpha^1..alpha^2',
     );
-  const [from, to] = [BigInt(first), BigInt(last)];
-  if (from > to) throw usageError(`--strip ${text} ends before it starts`);
+  if (typeof from === 'bigint' && typeof to === 'bigint' && from > to)
+    throw usageError(`--strip ${text} ends before it starts`);
   return { arrangement: 'strip', from, to };
+}
+
+export function parsePosition(text: string): Position | undefined {
+  return /^\d{1,1000}$/.test(text) ? BigInt(text) : parseTextbookName(text);
 }

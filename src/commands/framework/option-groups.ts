@@ -33,7 +33,8 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Input options:': '--first --strict',
   [DIAGRAM_OPTIONS]: `--title --no-caption --standalone --width --scale --theme --no-legend
     --process-names --first-process --value-names --highlight --lost --no-labels --no-values
-    --no-marks --blank draw:--messages run:--messages refute:--messages solve:--messages
+    --no-marks --blank --blank-executions --blank-witnesses
+    draw:--messages run:--messages refute:--messages solve:--messages
     --no-decisions story:--slots --table`,
   'Output options:': `--output --format --export --reporter --json --force --why --verbose
     --hints --all --steps --outcomes --chain --process story:--messages explore:--messages

@@ -46,18 +46,18 @@ export function graphFigure(graph: DrawnGraph, options: GraphFigureOptions = {})
 }
 
 const KEYS: readonly LegendEntry[] = [
-  { items: [dot(MIDDLE, 2.5)], words: 'facet (indistinguishable executions)' },
+  { items: [dot(MIDDLE, 2.5)], words: 'executions that no correct process can tell apart' },
   {
     items: [moved(MIDDLE, -10), moved(MIDDLE, 9, -6), moved(MIDDLE, 9, 6)].flatMap((it) => [
       spoke(MIDDLE, it),
       dot(it, 1.8),
     ]),
-    words: 'facets that share a view',
+    words: 'some process has the same view in these',
   },
 ];
 
 const CHAIN_KEY: LegendEntry = {
-  items: chainItems([moved(MIDDLE, -9), moved(MIDDLE, 9)], 3),
+  items: chainItems([moved(MIDDLE, -9), moved(MIDDLE, 9)], [MIDDLE], 3),
   words: 'a shortest chain',
 };
 
@@ -69,11 +69,17 @@ function connectedBlock(
 ): Block {
   const { layout, radius } = layOutComponent(component, room);
   const points = chain.map(({ node }) => layout.nodes[node]!);
+  const sharedViews = chain.slice(1).map(({ node }, i) => {
+    const view = component.views.findIndex(
+      (it) => it.includes(node) && it.includes(chain[i]!.node),
+    );
+    return layout.views[view]!;
+  });
   const columnWidth = room.width / Math.max(...component.distances);
   const labels = chainLabels(chain, columnWidth, room.height + LINE);
   const items = [
     ...componentItems(component, layout, radius),
-    ...chainItems(points, Math.min(4, columnWidth / 4)),
+    ...chainItems(points, sharedViews, Math.min(4, columnWidth / 4)),
     ...endItems(points[0]!, 0, decisions),
     ...endItems(points.at(-1)!, 1, decisions),
     ...labels,
@@ -137,9 +143,14 @@ function spoke(view: Point, node: Point): Item {
   return line(view, node, 'boundary');
 }
 
-function chainItems(points: readonly Point[], radius: number): readonly Item[] {
+/** Each link follows the two spokes of the view that its executions share. */
+function chainItems(
+  points: readonly Point[],
+  views: readonly Point[],
+  radius: number,
+): readonly Item[] {
   return [
-    ...points.slice(1).map((to, i) => line(points[i]!, to, 'reason')),
+    ...views.flatMap((view, i) => points.slice(i, i + 2).map((it) => line(view, it, 'reason'))),
     ...points.map((it) => dot(it, radius, 'changed')),
   ];
 }

@@ -10,7 +10,7 @@ import {
 } from '../model/picture.js';
 import { evenFlow, flow, row, space, stack, textBlock } from './arrange.js';
 import type { Block } from './figure.js';
-import { box, line, text } from './items.js';
+import { box, group, line, text } from './items.js';
 import { type ItemCache, layOut } from './layout.js';
 import { METRICS, type Metrics, type Size } from './metrics.js';
 import { implies } from './symbols.js';
@@ -46,12 +46,14 @@ const OVERHANG = 6;
 export function cellRows(picture: Picture, size: Size, limit: number): readonly Block[] {
   const { cells, isChain = false } = picture;
   const stages = stagesOf(cells);
+  const solved = cells.map((cell) => cell.solution ?? cell);
   const isCompactChain = isChain && size === 'compact';
   const shape = {
     size,
     limit,
+    isChain,
     isCompactChain,
-    slot: slotWidth(cells, size) + (isCompactChain ? 2 : 0),
+    slot: slotWidth(solved, size) + (isCompactChain ? 2 : 0),
   };
   const natural = new RowLayout(shape, METRICS[size]);
   const tight = { ...shape, slot: shape.slot - 2 * OVERHANG };
@@ -70,6 +72,7 @@ export function cellRows(picture: Picture, size: Size, limit: number): readonly 
 interface Shape {
   readonly size: Size;
   readonly limit: number;
+  readonly isChain: boolean;
   /** If so, the relation symbols are between the names, so that a row reads as a formula. */
   readonly isCompactChain: boolean;
   /** The space for a relation symbol between two diagrams. */
@@ -133,19 +136,21 @@ class RowLayout {
    */
   #cell(cell: PictureCell, startsRow: boolean, indent = 0): CellBlock {
     const { size, limit, slot, isCompactChain } = this.shape;
-    const { name, relation, diagram } = cell;
+    const { name, relation } = cell;
     const sizes = SIZES[size];
     const symbolWidth = relation ? slot : indent;
-    const omitsLabels = isCompactChain && !startsRow && hasOnlyPlainNames(cell);
-    const drawn = omitsLabels ? { ...diagram, labels: false } : diagram;
-    const panels = stack(
-      layOut(drawn, this.metrics, limit - symbolWidth, this.#cache),
-      sizes.gap,
-      'left',
-    );
+    const omitsLabels = isCompactChain && !startsRow && hasOnlyPlainNames(cell.solution ?? cell);
+    const panels = sizedBySolution(cell, ({ diagram }) => {
+      const drawn = omitsLabels ? { ...diagram, labels: false } : diagram;
+      const parts = layOut(drawn, this.metrics, limit - symbolWidth, this.#cache);
+      return stack(parts, sizes.gap, 'left');
+    });
     const headingLimit = Math.max(panels.width, 8 * sizes.name);
-    const heading = name === undefined ? [] : [textBlock(name, headingLimit, sizes.name, 'name')];
-    const foot = decisionBlock(diagram.decision, panels.width, sizes.decision);
+    const title = ({ name }: PictureCell) => textBlock(name!, headingLimit, sizes.name, 'name');
+    const heading = name === undefined ? [] : [sizedBySolution(cell, title)];
+    const foot = sizedBySolution(cell, ({ diagram }) =>
+      decisionBlock(diagram.decision, panels.width, sizes.decision),
+    );
     // A wide name or decision widens the cell, but the decision may first stick out on both sides.
     const overhang = Math.min(symbolWidth, OVERHANG, (foot.width - panels.width) / 2);
     const widest = Math.max(
@@ -168,11 +173,23 @@ class RowLayout {
 
   /** The relation symbol next to a diagram of this height. */
   #relationSymbol(relation: DrawnRelation, height: number): Block {
-    const { size, slot, isCompactChain } = this.shape;
-    if (!isCompactChain) return relationBlock(relation, size, slot, height);
-    const sign = relationBlock(relation, size, slot, SIZES[size].name);
-    return { ...sign, height: sign.height + 4 + height };
+    const { size, slot, isChain, isCompactChain } = this.shape;
+    const sign = relationBlock(relation, size, slot, isCompactChain ? SIZES[size].name : height);
+    const whole = isCompactChain ? sign.height + 4 + height : height;
+    if (!isChain || relation.kind !== 'different') return { ...sign, height: whole };
+    const width = Math.max(slot, relationWidths(relation, size).whole);
+    const band = box({ x: slot / 2 - 1, y: whole / 2 - 2 }, width - 6, whole, 3, 'change');
+    return { ...sign, height: whole, items: [band, ...sign.items] };
   }
+}
+
+/** A part of a cell. If the cell has blanks, the part takes the room that its solution needs. */
+function sizedBySolution(cell: PictureCell, partOf: (cell: PictureCell) => Block): Block {
+  const part = partOf(cell);
+  if (cell.solution === undefined) return part;
+  const { width, height } = partOf(cell.solution);
+  const at = { x: (width - part.width) / 2, y: height - part.height };
+  return { width, height, items: [group(part.items, at)] };
 }
 
 /** Whether a diagram's labels are just the process names, which a row needs only once. */

@@ -21,6 +21,8 @@ export interface PictureCell {
   readonly diagram: Diagram;
   readonly name: string | undefined;
   readonly relation: DrawnRelation | undefined;
+  /** For a cell with blanks: the completed one, which is not drawn but determines the size. */
+  readonly solution?: PictureCell | undefined;
 }
 
 /** A sequence of diagrams that wraps into rows. */

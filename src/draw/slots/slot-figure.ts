@@ -61,7 +61,7 @@ const CELL = { width: 30, height: 36 } as const;
 const CAPTION = 360;
 
 function withLegend(tables: SlotTables, body: Block): Figure {
-  const keys = flowedRows(slotLegend(tables).map(legendKey), body.width, GAP);
+  const keys = flowedRows(colourLegend(tables).map(legendKey), body.width, GAP);
   return {
     title: tables.title,
     get description() {
@@ -70,6 +70,20 @@ function withLegend(tables: SlotTables, body: Block): Figure {
     stroke: 1,
     ...padded(stack([body, ...keys], GAP, 'left'), MARGIN),
   };
+}
+
+/** The legend, with a key for each ballot's colour if the tables have several. */
+function colourLegend(all: SlotTables): readonly (readonly [SlotCell, string])[] {
+  const cells = all.tables.flatMap(({ rows }) => rows.flatMap((it) => it.cells));
+  const accepted = cells.filter((it) => it.kind === 'accepted' && it.ballot !== undefined);
+  const ballots = new Map(accepted.map(({ tint, ballot }) => [tint, ballot]));
+  const keys = [...ballots].map(
+    ([tint, ballot]) => [{ kind: 'accepted', tint }, `${all.words.accepted} @${ballot}`] as const,
+  );
+  const isFew = keys.length > 1 && keys.length <= TINTS.length;
+  return slotLegend(all).flatMap<readonly [SlotCell, string]>((key) =>
+    key[0].kind === 'accepted' && isFew ? keys : [key],
+  );
 }
 
 function legendKey([cell, words]: readonly [SlotCell, string]): Block {

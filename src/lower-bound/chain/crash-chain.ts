@@ -86,7 +86,7 @@ class Recursion {
     const hiding = this.rounds === 0 ? [] : [this.hide(i, 1, all)];
     return {
       kind: 'lemma',
-      title: `α^${i}`,
+      title: `α^${i} to α^${i + 1}`,
       length: 1n + 2n * (this.rounds === 0 ? 0n : this.#hideLength(1, this.n)),
       effect: flip.changes,
       parts: () => [...hiding, flip, ...hiding.map(reverse)],

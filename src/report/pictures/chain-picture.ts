@@ -35,7 +35,9 @@ import {
 } from '../../lower-bound/problem/deadline-witness.js';
 import type { Work } from '../../work.js';
 import { impossibility } from '../chain/conclusion.js';
+import { type Blanks, hasBlanks, withBlanks } from './blanks.js';
 import { type ChainDecisions, chainDecisions, type DecisionOptions } from './chain-decisions.js';
+import { MAX_NAME_LENGTH, shortName, stepTitle } from './step-titles.js';
 
 /*
  * Space-time diagrams of a chain. An excerpt is a sequence of consecutive executions of a chain.
@@ -47,13 +49,7 @@ import { type ChainDecisions, chainDecisions, type DecisionOptions } from './cha
 export type Arrangement = 'single' | 'link' | 'strip';
 
 /** `blank` draws only the lines, so that the executions can be filled in by hand. */
-export interface ChainPictureOptions extends PictureOptions, DecisionOptions {}
-
-/**
- * Longer names, such as lemma paths, move below the diagram and are replaced by the execution's
- * number.
- */
-const MAX_NAME_LENGTH = 20;
+export interface ChainPictureOptions extends PictureOptions, DecisionOptions, Blanks {}
 
 /** A chain with more links than this is drawn as its lemmas, unless a part of it is selected. */
 export const MAX_STRIP_LINKS = 63n;
@@ -69,7 +65,10 @@ export function* chainPicture(
   const options = { ...given, remarks: excerpt.steps.flatMap(longName) };
   const links = () => linksOf(excerpt, [], given);
   if (arrangement === 'link' && !blank) return { ...linkOf(excerpt, options), links };
-  const stepAt = (i: number): DrawnStep => ({ ...shownStep(excerpt, i, arrangement), blank });
+  const stepAt = (i: number): DrawnStep => ({
+    ...shownStep(excerpt, i, arrangement),
+    ...(blank ? { blank } : { name: titleOf(excerpt.steps[i]!, excerpt.model) }),
+  });
   if (arrangement === 'single') return single(stepAt(0), options);
   return link({ first: stepAt(0), second: stepAt(1), ...linkTo(excerpt, 1) }, options);
 }
@@ -78,31 +77,60 @@ export function* chainPicture(
 function* stripPicture(excerpt: Excerpt, options: ChainPictureOptions): Work<Picture> {
   const { blank } = options;
   const decided = chainDecisions(excerpt, options);
-  const { decisions, caption } = decided;
-  const breaks = stageBreaks(excerpt);
-  const stepAt = (i: number): DrawnStep | undefined =>
-    excerpt.steps[i] && {
-      ...withEarlyDecisions(shownStep(excerpt, i, 'strip'), excerpt, i, decisions[i]?.value),
-      blank,
-      decision: decisions[i],
-    };
-  const shown: DrawnStep[] = [];
-  const cells: PictureCell[] = [];
-  for (let step = stepAt(0); step; ) {
-    const next = stepAt(shown.length + 1);
-    cells.push(stripCell(step, shown.at(-1), next, options));
-    // Repeat the execution, without its link, to start the next row.
-    if (breaks.has(shown.length))
-      cells.push(stripCell({ ...step, relation: undefined }, undefined, next, options));
-    yield shown.push(step);
-    step = next;
+  const { decisions } = decided;
+  const steps: DrawnStep[] = [];
+  for (const i of excerpt.steps.keys()) {
+    const step = shownStep(excerpt, i, 'strip');
+    const name = blank ? step.name : stepTitle(excerpt, i);
+    // The mark of an early decision shows who the witness is.
+    const marked = hasBlanks(options)
+      ? step
+      : withEarlyDecisions(step, excerpt, i, decisions[i]?.value);
+    steps.push({ ...marked, name, blank, decision: decisions[i] });
+    yield 0;
+  }
+  const cells = yield* stripCells(steps, excerpt, options);
+  if (blank && !hasBlanks(options)) return stripOf(steps, cells, options);
+  const caption = [invalidLinkText(excerpt, steps), decided.caption].filter(Boolean).join(' ');
+  const chain = { caption: caption || undefined, isChain: true };
+  if (hasBlanks(options)) {
+    const asked = withBlanks(steps, excerpt, options);
+    const askedCells = yield* stripCells(asked, excerpt, options);
+    const sized = askedCells.map((cell, i) => ({ ...cell, solution: cells[i] }));
+    const question = stripOf(asked, sized, options);
+    return { ...question, ...chain, caption: decided.caption, description: question.title };
   }
   const links = (): readonly Picture[] => {
     const conclusion = conclusionPicture(excerpt, decided, options);
     return [...linksOf(excerpt, decisions, options), ...(conclusion ? [conclusion] : [])];
   };
-  const fullStrip = stripOf(shown, cells, options);
-  return blank ? fullStrip : { ...fullStrip, caption, isChain: true, links };
+  return { ...stripOf(steps, cells, options), ...chain, links };
+}
+
+function* stripCells(
+  steps: readonly DrawnStep[],
+  excerpt: Excerpt,
+  options: PictureOptions,
+): Work<readonly PictureCell[]> {
+  const breaks = stageBreaks(excerpt);
+  const cells: PictureCell[] = [];
+  for (const [i, step] of steps.entries()) {
+    cells.push(stripCell(step, steps[i - 1], steps[i + 1], options));
+    // Repeat the execution, without its link, to start the next row.
+    if (breaks.has(i))
+      cells.push(stripCell({ ...step, relation: undefined }, undefined, steps[i + 1], options));
+    yield i + 1;
+  }
+  return cells;
+}
+
+/** Says which link is the first invalid one, and why. */
+function invalidLinkText(excerpt: Excerpt, steps: readonly DrawnStep[]): string | undefined {
+  const i = steps.findIndex(({ relation }) => relation?.kind === 'different');
+  if (i < 0) return undefined;
+  const { witness } = linkTo(excerpt, i).relation;
+  const reason = witness === undefined ? 'it has no witness' : `p${witness} is not a witness`;
+  return `The first link with ≁ is invalid, because ${reason}.`;
 }
 
 /**
@@ -174,7 +202,7 @@ function connectedPair(
   const shown = positions.map(
     (at, i): DrawnStep => ({
       run: unfold(steps[at]!.execution, model.rounds),
-      name: nameOf(steps[at]!, 'link'),
+      name: titleOf(steps[at]!, model),
       relation: i === 0 ? undefined : { kind: 'connected', witness: undefined },
       blank: options.blank,
       // A decision that validity fixes only between the two would appear out of nowhere.
@@ -214,7 +242,7 @@ function linkOf(excerpt: Excerpt, options: PictureOptions): Picture {
     {
       model,
       executions: [first.execution, second.execution],
-      names: [nameOf(first, 'link'), nameOf(second, 'link')],
+      names: [titleOf(first, model), titleOf(second, model)],
       relation: linkTo(excerpt, 1).relation,
     },
     options,
@@ -242,6 +270,10 @@ function shownStep(excerpt: Excerpt, i: number, arrangement: Arrangement): Drawn
 function nameOf({ name, index }: NumberedStep, arrangement: Arrangement): string {
   if (name !== undefined && name.length <= MAX_NAME_LENGTH) return name;
   return arrangement === 'strip' ? String(index) : `execution ${index}`;
+}
+
+function titleOf(step: NumberedStep, model: Model): string {
+  return shortName(step, model) ?? `execution ${step.index}`;
 }
 
 function longName({ name, index }: NumberedStep): readonly string[] {

@@ -42,8 +42,8 @@ export function graphPicture(graph: SimilarityGraph): DrawnGraph {
 }
 
 function shownText({ facetCount }: SimilarityGraph, shown: number): string {
-  const all = groupedCount(facetCount, 'facet');
+  const all = groupedCount(facetCount, 'dot');
   return shown === facetCount
-    ? `All ${all} are shown.`
-    : `Of the ${all}, only the ${grouped(shown)} connected to α^0 or α^n are shown.`;
+    ? `The whole graph has ${all}.`
+    : `The whole graph has ${all}; only the ${grouped(shown)} connected to α^0 or α^n are shown.`;
 }

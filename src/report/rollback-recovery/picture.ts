@@ -27,7 +27,7 @@ export function recoveryPicture(subject: NamedRun, recovery: Recovery, steps: bo
   const [run, stages] = [withMessageLabels(subject.run), recoveryStages(subject, recovery)];
   const title = recoveryTitle(subject, recovery);
   const cells = steps
-    ? rollback(run, stages, title).cells
+    ? rollback(withCheckpointNumbers(run), stages, title).cells
     : [{ diagram: cascadeDiagram(run, stages), name: undefined, relation: undefined }];
   const events = renameProcesses(describe(run), { processes: names });
   // Rows with default names stay unnamed, so that they can be renamed like the rest of the picture.
@@ -54,6 +54,19 @@ export function withMessageLabels(run: Run): Run {
     label: `${message.control ? '*' : ''}${nameOf(run, m)}`,
   }));
   return { events: run.events, messages };
+}
+
+/** Labels every checkpoint that has no label with the number by which captions cite it. */
+function withCheckpointNumbers({ events, messages }: Run): Run {
+  const numbered = events.map((log) => {
+    let count = 0;
+    return log.map((event) => {
+      if (event.kind !== 'checkpoint') return event;
+      count++;
+      return { ...event, label: event.label ?? String(count) };
+    });
+  });
+  return { events: numbered, messages };
 }
 
 /** A stage and its description, which unlike `name` has no step number. */

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest';
+import { sameview } from '../cli/sameview.js';
+import { sharedFolder, writerIn } from '../folder.js';
+
+const write = writerIn(sharedFolder());
+const drawn = async (line: string) => (await sameview(`draw ${line} --width 300`)).stdout;
+const namesIn = (text: string) => text.match(/[αβ](?:_\d)?\^\d/g)?.join(' ');
+const fileOf = (name: string, text: string) => `'${write(name, `sameview/chain 1\n${text}\n`)}'`;
+
+const BY_HAND = fileOf(
+  'hand.chain',
+  'n=3 f=1\n000\n~p1 000 p0@1-p2\n~p2 000 p0@1\n~p1 100 p0@1\n~p2 100 p0@1-p2',
+);
+
+test.each([
+  ['alpha_j^1 -n 4', 'α^1 α_1^1 α_2^1 α_3^1'],
+  ['beta_j^1 -n 3', 'β_2^1 β_1^1 α^2'],
+  ['alpha_2^0 beta_2^0 beta_1^0 -n 3', 'α_2^0 β_2^0 β_1^0'],
+  ['-n 4 -f 1 --strip alpha_2^1..beta_3^1', 'α_2^1 α_3^1 β_3^1'],
+  [BY_HAND, 'α^0 α_1^0 α_2^0 β_2^0 β_1^0'],
+  [`${BY_HAND} --strip 1..beta_2^0`, 'α_1^0 α_2^0 β_2^0'],
+  [`${BY_HAND} --blank-executions alpha_1^0,3`, 'α^0 α_2^0 β_1^0'],
+  ['alpha_j^1 -n 4 --blank-executions 8..9', 'α^1 α_3^1'],
+])('draw %s has the titles %s', async (line, titles) => {
+  expect(namesIn(await drawn(line))).toBe(titles);
+});
+
+test('a part of a file that is selected by name keeps the decision of the links before it', async () => {
+  expect(await drawn(`${BY_HAND} --strip alpha_2^0..beta_2^0`)).toBe(
+    await drawn(`${BY_HAND} --strip 2..3`),
+  );
+});
+
+test('an execution without a name is titled by its change, unless that reveals a blank', async () => {
+  const line = '-n 4 -f 2 --strip 1..3';
+  expect(await drawn(line)).toContain('3: p0’s round-2 message to p1 is lost');
+  const asked = await drawn(`${line} --blank-executions 2`);
+  expect(asked).toContain('3: 0000 p0@2');
+  expect(asked).not.toContain('is lost');
+});
+
+async function layoutOf(line: string) {
+  const svg = (await sameview(`draw ${line} --format svg --no-legend --no-caption`)).stdout;
+  return { svg, size: /viewBox="(.*?)"/.exec(svg)![1] };
+}
+
+test.each([
+  ['-n 4 -f 1 --strip 0..7', '1..3,7'],
+  ['-n 3 -f 1', '0,5,14'],
+  ['-n 4 -f 2 --strip 2..7', '3,4'],
+])('%s has the size of its solution with the blanks %s', async (line, blanks) => {
+  const solution = await layoutOf(line);
+  const question = await layoutOf(`${line} --blank-executions ${blanks} --blank-witnesses`);
+  expect(question.size).toBe(solution.size);
+  expect(question.svg.length).toBeLessThan(solution.svg.length);
+});
+
+test('a figure does not depend on the executions and witnesses that are blank', async () => {
+  const figureWith = async (middle: string, format: string) => {
+    const file = fileOf('secret.chain', `n=3 f=1\n000\n${middle}\n~ 000 p0@1`);
+    const blanks = '--blank-executions 1 --blank-witnesses';
+    return (await sameview(`draw ${file} ${blanks} --format ${format}`)).stdout;
+  };
+  for (const format of ['text', 'svg', 'tikz', 'beamer', 'mermaid']) {
+    const one = await figureWith('~p1 000 p0@1-p2 # one', format);
+    expect(one.length).toBeGreaterThan(100);
+    expect(await figureWith('~p2 000 p0@1-p1 # one', format), format).toBe(one);
+  }
+});
+
+test('an invalid link has a band, and the caption begins with it', async () => {
+  const file = fileOf('broken.chain', 'n=3 f=1\n000\n~p1 000 p0@1-p2\n~p1 000 p0@1');
+  const bands = async (line: string) => (await layoutOf(line)).svg.match(/<rect/g)?.length ?? 0;
+  expect(await bands(file)).toBe((await bands(`${BY_HAND} --strip 0..2`)) + 1);
+  expect(await drawn(file)).toMatch(/^The .*link.* is invalid, because p1 is not a witness/m);
+});
+
+test.each([
+  ['alpha_j^i -n 4', 'give i as a number'],
+  ['alpha_j^1', 'requires -n'],
+  ['-n 4 -f 1 --strip alpha^2..alpha^1', 'ends before it starts'],
+  [`${BY_HAND} --strip alpha^0..alpha^1`, 'the chain has no execution α^1'],
+  ['alpha_j^1 -n 4 --blank-executions 2', 'the indices 7 to 10'],
+  ['alpha_j^1 -n 4 --blank-executions two', 'is not an index, a name or a range'],
+  ['-n 4 -f 2 --blank-witnesses', 'select part of a chain with --strip'],
+])('draw %s is refused with the reason', async (line, words) => {
+  expect((await sameview(`draw ${line}`)).stderr).toContain(words);
+});
