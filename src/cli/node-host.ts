@@ -26,6 +26,8 @@ export async function shellHost(io: Io, argv: readonly string[] = []): Promise<C
     stderr: await streamOf(io, io.stderr),
     showPage: async (file, how) => (await import('./show-page.js')).showPage(io, file, how),
     developerTools: developerTools(io, argv),
+    recordScenario: async (request) =>
+      (await import('./commands/scenarios/save.js')).recordScenario(io, request),
     commands: {
       scenarios: async () => ({
         declare: (await import('./commands/scenarios.js')).declareScenarios(io, stdout),

@@ -5,6 +5,7 @@ import { readableText } from '../input/bytes.js';
 import type { Model } from '../kernel/model/model.js';
 import type { Answer } from '../report/answer.js';
 import { visible, visibleLines } from '../text/escape.js';
+import { quote } from '../text/json.js';
 import { shellWord, type UserShell } from '../text/shell.js';
 import { usageError } from './framework/command-error.js';
 import type { Context } from './framework/context.js';
@@ -68,6 +69,7 @@ Starters:
   assignment                   a proof and an algorithm to hand in, for "grade"
   run                          checkpoints with a domino effect, for "recover"
   story                        a new Paxos leader that fills gaps, for "replicate"
+  scenario                     a command and its recorded result, for "scenarios"
 
 The first line of an algorithm is the command that tests it. For another language, port the Java
 or C starter: both use a line protocol on standard input and output.
@@ -81,6 +83,7 @@ const EXAMPLES: readonly HelpExample[] = [
   ['Start an algorithm in Python', 'new python -o mine.py'],
   ['Start an assignment', 'new assignment -o homework.json'],
   ['Start a proof by hand', 'new chain -n 4 -f 1 -o mine.chain'],
+  ['Record a result for CI', 'new scenario checks/bound -- check -n 3 -f 1'],
   ['Start a run with a domino effect', 'new run -o domino.run'],
   ['Start a Paxos story', 'new story -o story.json'],
   ['Start an algorithm in Java', 'new java -o Mine.java'],
@@ -92,10 +95,13 @@ export const declare: Declare = (command, context, toAction) => {
   const baseCommand = withExamples(command, EXAMPLES)
     .description('Writes a starter file to edit into your own, and prints the command to run next.')
     .addArgument(
-      new Argument('<starter>', 'what to write').choices(
-        Object.keys(STARTERS) as readonly StarterName[],
-      ),
+      new Argument('<starter>', 'what to write').choices([
+        ...(Object.keys(STARTERS) as readonly StarterName[]),
+        'scenario',
+      ] as const),
     )
+    .argument('[scenario...]', 'for a scenario: its folder, then "--" and the command to record')
+    .option('--trust', "allow a scenario's command to run code")
     .addOption(processesOption('number of processes in a chain (default: 3)'))
     .addOption(faultyOption('maximum number of faulty processes in a chain (default: 1)'))
     .addOption(roundsOption())
@@ -104,12 +110,34 @@ export const declare: Declare = (command, context, toAction) => {
   withQuestion(baseCommand)
     .addOption(outputOption())
     .addHelpText('after', HELP)
-    .action(toAction((kind, options) => starter(context, kind, options)));
+    .action(
+      toAction((kind, words, options) => {
+        if (kind === 'scenario') return scenario(context, words, options);
+        if (words.length > 0)
+          throw usageError(`unexpected argument ${quote(words[0]!)}`, 'name the file with -o');
+        return starter(context, kind, options);
+      }),
+    );
 };
 
 interface StarterOptions extends Partial<ModelOptions>, QuestionOptions {
   readonly output: string;
   readonly force?: true;
+  readonly trust?: true;
+}
+
+function scenario(
+  { recordScenario }: Context,
+  [folder, ...words]: readonly string[],
+  options: StarterOptions,
+): Promise<Answer> {
+  if (recordScenario === undefined) throw needsShell('sameview new scenario');
+  if (folder === undefined || words.length === 0 || modelIn(options) || options.output !== '-')
+    throw usageError(
+      'a scenario needs a folder, and then "--" and a command',
+      'for example: sameview new scenario checks/proof -- check proof.chain',
+    );
+  return recordScenario({ folder, words, trust: options.trust, force: options.force });
 }
 
 async function starter(

@@ -10,7 +10,13 @@ export function commandsOf(run: string): readonly (readonly string[])[] {
   for (const [word] of run.matchAll(WORDS))
     if (word === '|') commands.push([]);
     else commands.at(-1)?.push(word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
-  return commands.map((words) => (words[0] === 'sameview' ? words.slice(1) : words));
+  return commands.map(withoutProgram);
+}
+
+/** Removes `sameview` or `npx sameview` from the start of a command. */
+function withoutProgram(words: readonly string[]): readonly string[] {
+  const [program = ''] = /^(?:npx (?:--yes |-y )?)?sameview(?= |$)/.exec(words.join(' ')) ?? [];
+  return program === '' ? words : words.slice(program.split(' ').length);
 }
 
 /** The inverse of `commandsOf`. */

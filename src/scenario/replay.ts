@@ -48,6 +48,10 @@ export interface ScenarioOutcome {
   readonly printed: string;
   /** True if `printed` is needed to understand a difference. */
   readonly needsOutput?: boolean;
+  /** Missing if the commands did not finish. */
+  readonly result?: PipelineResult;
+  /** True if the scenario's file was rewritten, so that the differences are gone. */
+  readonly isUpdated?: boolean;
   readonly seconds: number;
 }
 
@@ -67,6 +71,7 @@ async function replay(
     return {
       differences: found.map((it) => it.message),
       printed: result.stdout,
+      result,
       needsOutput: found.some((it) => it.needsOutput),
       seconds: time(),
     };
@@ -99,8 +104,9 @@ export function differences(
 }
 
 function exitText(found: number | undefined, expected: number, stderr: string): string {
-  const [reason = ''] = stderr.trim().split('\n');
-  return `exit ${found}, expected ${expected}${reason === '' ? '' : `: ${reason}`}`;
+  const [reason = '', next = ''] = stderr.trim().split('\n');
+  const hint = next.replace(/^\s*hint: (.*)|.*/, (_, advice) => (advice ? ` (${advice})` : ''));
+  return `exit ${found}, expected ${expected}${reason === '' ? '' : `: ${reason}${hint}`}`;
 }
 
 function missingTexts(
@@ -114,16 +120,25 @@ function missingTexts(
 }
 
 function jsonDifferences(text: string, expected: unknown): readonly Difference[] {
+  const found = jsonIn(text);
+  return found === undefined
+    ? [{ message: 'standard output is not JSON', needsOutput: true }]
+    : dataDifferences(found, expected, '').map((message) => ({ message }));
+}
+
+/** The value in a JSON text, or undefined if the text is not JSON. */
+export function jsonIn(text: string): unknown {
   try {
-    return dataDifferences(JSON.parse(text), expected, '').map((message) => ({ message }));
+    return JSON.parse(text);
   } catch {
-    return [{ message: 'standard output is not JSON', needsOutput: true }];
+    return undefined;
   }
 }
 
 /**
  * Compares only the expected fields of objects, but all elements of arrays. Locations are JSON
- * pointers. A diagnostic code also matches the name that it had in the first release.
+ * pointers. A diagnostic code also matches the name that it had in the first release, and null
+ * matches a missing field.
  */
 function dataDifferences(found: unknown, expected: unknown, pointer: string): readonly string[] {
   if (Array.isArray(expected) && Array.isArray(found))
@@ -132,13 +147,14 @@ function dataDifferences(found: unknown, expected: unknown, pointer: string): re
     );
   if (isRecord(expected) && isRecord(found))
     return Object.keys(expected)
+      .filter((key) => expected[key] !== null || key in found)
       .filter((key) => key !== 'code' || found['earlierCode'] !== expected[key])
       .flatMap((key) => dataDifferences(found[key], expected[key], `${pointer}/${key}`));
   if (isDeepStrictEqual(found, expected)) return [];
   return [`${pointer || '/'} is ${shown(found)}, expected ${shown(expected)}`];
 }
 
-function isRecord(value: unknown): value is Record<string, unknown> {
+export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 

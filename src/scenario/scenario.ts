@@ -27,7 +27,7 @@ export const scenarioSchema = {
         json: {
           description:
             'The JSON expected on standard output. Objects may have additional fields, but ' +
-            'arrays must have exactly these elements.',
+            'arrays must have exactly these elements. A field that is null may be missing.',
         },
         stdout: {
           type: 'array',

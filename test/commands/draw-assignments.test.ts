@@ -25,13 +25,13 @@ test.each([
   expect(namesIn(await drawn(line))).toBe(titles);
 });
 
-test('a part of a file that is selected by name keeps the decision of the links before it', async () => {
+test('an excerpt that is selected by name keeps the decision of the earlier links', async () => {
   expect(await drawn(`${BY_HAND} --strip alpha_2^0..beta_2^0`)).toBe(
     await drawn(`${BY_HAND} --strip 2..3`),
   );
 });
 
-test('an execution without a name is titled by its change, unless that reveals a blank', async () => {
+test('an unnamed execution is titled by its change, unless that reveals a blank', async () => {
   const line = '-n 4 -f 2 --strip 1..3';
   expect(await drawn(line)).toContain('3: p0’s round-2 message to p1 is lost');
   const asked = await drawn(`${line} --blank-executions 2`);

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { commandsOf } from '../../src/scenario/command-line.js';
@@ -5,16 +6,21 @@ import { sameview } from '../cli/sameview.js';
 
 const PICTURES = fileURLToPath(new URL('../../docs/pictures/', import.meta.url));
 
+/** The commands in the gallery, which name their pictures. */
+const GALLERY = Array.from(
+  readFileSync(`${PICTURES}../how-to/pictures.md`, 'utf8')
+    .replace(/\\\n */g, '')
+    .matchAll(/^sameview (.*) -o (\S+\.svg)\n```\n\n!\[.*\/\2\)$/gm),
+  ([, line, name]) => [name!, `${line} --format svg`],
+);
+
+test('the gallery has the figures of the lecture', () => {
+  expect(GALLERY).toHaveLength(11);
+});
+
 test.each([
-  ['proof.svg', 'draw -n 3 -f 1 --animate --theme auto --format svg'],
+  ...GALLERY,
   ['chain.svg', 'draw -n 3 -f 1 --strip 0..5 --format svg'],
-  ['slides-n4.svg', 'draw -n 4 -f 1 --messages silenced --format svg'],
-  [
-    'neighbours.svg',
-    'draw examples/slides/general.chain --link 3 --messages silenced --format svg ' +
-      "--process-names 'p_0,…,p_{i-1},p_i,p_{i+1},…,p_{n-1}'",
-  ],
-  ['outline.svg', 'draw -n 4 -f 2 --format svg'],
   ['graph.svg', 'graph -n 3 -f 1 --format svg'],
   ['graph-disconnected.svg', 'graph -n 3 -f 1 -r 2 --format svg'],
   ['omissions.svg', "draw '0120 p0!1-p3' '0120 p3?1-p0' --format svg"],
@@ -27,16 +33,17 @@ test.each([
   ['two-halves.svg', 'draw -n 2 -f 1 --failures general-omission --uniform --format svg'],
   ['three-generals.svg', 'draw -n 3 -f 1 --failures byzantine --problem broadcast --format svg'],
   ['liars.svg', 'draw -n 3 -f 1 --failures lying --format svg'],
-  ['domino.svg', 'recover scenarios/recover-domino/domino.run --format svg'],
-  ['slots.svg', 'replicate scenarios/replicate-slides/slides.json --slots --format svg'],
   ['new-leader.svg', 'replicate scenarios/replicate-slides/slides.json --format svg'],
   ['backoff.svg', 'replicate simulate --trials 500 --format svg'],
   ['policies.svg', 'recover simulate --processes 8 --messages 1000 --seed 1 --format svg'],
-])('the picture %s is what "sameview %s" draws today (-u rewrites it)', async (name, line) => {
-  const { stdout, stderr } = await sameview(commandsOf(line)[0] ?? []);
-  expect(stderr).toBe('');
-  await expect(stdout).toMatchFileSnapshot(PICTURES + name);
-});
+])(
+  'the picture %s is what "sameview %s" draws today (npm run docs rewrites it)',
+  async (name, line) => {
+    const { stdout, stderr } = await sameview(commandsOf(line)[0] ?? []);
+    expect(stderr).toBe('');
+    await expect(stdout).toMatchFileSnapshot(PICTURES + name);
+  },
+);
 
 test('the picture counterexample.svg is what refute draws today', async () => {
   const { stdout } = await sameview('refute floodset -n 4 -f 2 -r 2 --format svg');

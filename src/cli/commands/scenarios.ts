@@ -1,4 +1,5 @@
 import { Argument } from '@commander-js/extra-typings';
+import { usageError } from '../../commands/framework/command-error.js';
 import type { Declare } from '../../commands/framework/declaration.js';
 import { type HelpExample, withExamples } from '../../commands/framework/examples.js';
 import type { Stream } from '../../commands/framework/host.js';
@@ -15,8 +16,10 @@ import { type FoundScenario, replayAll } from '../../scenario/replay.js';
 import type { Io } from '../io.js';
 import { assertNoScenario } from '../scenario-guard.js';
 import { bundledScenarios, findScenarios, MANIFEST } from './scenarios/find.js';
+import { DEFAULT_TIMEOUT, updateScenario } from './scenarios/save.js';
 
 const HELP = `
+Record a scenario with "sameview new scenario FOLDER -- COMMAND".
 A scenario can read any file that you can read.
 Run "sameview schema scenario" for the format of ${MANIFEST}.`;
 
@@ -42,36 +45,51 @@ export const declareScenarios =
           bundledScenarios,
         ),
       )
-      .option('--timeout <seconds>', 'time limit per scenario', numberBetween(1, 86_400), 120)
+      .option(
+        '--timeout <seconds>',
+        'time limit per scenario',
+        numberBetween(1, 86_400),
+        DEFAULT_TIMEOUT,
+      )
       .option('--trust', 'allow scenarios to run code and write files in their folders')
+      .option('--update', 'record the changed results in the scenarios, and show what has changed')
       .addOption(reporterOption())
       .addHelpText('after', HELP)
       .action(
-        toAction(async (paths, { timeout, trust, reporter }) => {
+        toAction(async (paths, { timeout, trust, update, reporter }) => {
           assertNoScenario(io);
+          if (update && paths.length === 0)
+            throw usageError('--update requires a folder', 'name the folder with your scenarios');
           const { found, broken } = await findScenarios(context, paths, trust);
           const liveOutput = reporter === 'human' ? stdout : undefined;
           for (const it of broken) await liveOutput?.write(brokenText(it, liveOutput.screen.style));
           // Each command leads its own process group, which Ctrl-C at a terminal does not reach.
           const release = io.holdInterrupts();
-          const replayed = await replayEach(found, timeout, io.signal, liveOutput).finally(release);
+          const options = { timeout, update, liveOutput };
+          const replayed = await replayEach(io, found, options).finally(release);
           return scenariosAnswer(replayed, broken);
         }),
       );
   };
 
+interface ReplayOptions {
+  readonly timeout: number;
+  readonly update: true | undefined;
+  readonly liveOutput: Stream | undefined;
+}
+
 /** Prints the outcomes in order, each as early as possible. */
 async function replayEach(
+  io: Io,
   scenarios: readonly FoundScenario[],
-  timeout: number,
-  signal: AbortSignal,
-  liveOutput: Stream | undefined,
+  { timeout, update, liveOutput }: ReplayOptions,
 ): Promise<readonly ReplayedScenario[]> {
   const width = Math.max(...scenarios.map((it) => it.name.length));
   const replayed: ReplayedScenario[] = [];
-  for (const [i, pending] of replayAll(scenarios, timeout, signal).entries()) {
-    const [found, outcome] = [scenarios[i]!, await pending];
-    signal.throwIfAborted();
+  for (const [i, pending] of replayAll(scenarios, timeout, io.signal).entries()) {
+    const [found, first] = [scenarios[i]!, await pending];
+    io.signal.throwIfAborted();
+    const outcome = update ? await updateScenario(io, found, first) : first;
     replayed.push({ found, outcome });
     await liveOutput?.write(scenarioText(found, outcome, width, liveOutput.screen.style));
   }

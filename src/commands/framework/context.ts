@@ -1,6 +1,7 @@
 import type { PageAssets } from '../../explorer/html.js';
 import type { Reading } from '../../input/reading.js';
 import type { CheckPool } from '../../lower-bound/chain/parallel/task.js';
+import type { Answer } from '../../report/answer.js';
 import type { Style } from '../../report/style.js';
 import type { UserShell } from '../../text/shell.js';
 import type { TaskDescription } from '../../work.js';
@@ -25,6 +26,16 @@ export interface System {
   readonly developerTools?: DeveloperTools | undefined;
   /** Absent if the host has no disk. */
   readonly scratch?: (() => Promise<ScratchSpace>) | undefined;
+  /** Absent if the host cannot start programs. */
+  readonly recordScenario?: ((request: ScenarioRequest) => Promise<Answer>) | undefined;
+}
+
+/** A command whose result is to be saved as the scenario in `folder`. */
+export interface ScenarioRequest {
+  readonly folder: string;
+  readonly words: readonly string[];
+  readonly trust?: true | undefined;
+  readonly force?: true | undefined;
 }
 
 /** Temporary folders, for running several programs side by side. */

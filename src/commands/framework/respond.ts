@@ -70,6 +70,7 @@ export function contextOf(
     ...{ files, signal, progress, holdInterrupts, pageAssets, checkPool, shell, argv },
     developerTools: host.developerTools,
     scratch: host.scratch,
+    recordScenario: host.recordScenario,
     printed: host.printed,
     stdin: () =>
       sources.record(

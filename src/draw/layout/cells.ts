@@ -178,7 +178,7 @@ class RowLayout {
     const whole = isCompactChain ? sign.height + 4 + height : height;
     if (!isChain || relation.kind !== 'different') return { ...sign, height: whole };
     const width = Math.max(slot, relationWidths(relation, size).whole);
-    const band = box({ x: slot / 2 - 1, y: whole / 2 - 2 }, width - 6, whole, 3, 'change');
+    const band = box({ x: slot / 2 - 1, y: whole / 2 - 2 }, width + 2, whole + 2, 3, 'change');
     return { ...sign, height: whole, items: [band, ...sign.items] };
   }
 }

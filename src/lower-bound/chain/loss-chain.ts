@@ -51,8 +51,8 @@ class Recursion {
     const title = `p${i} proposes 1`;
     const whole = this.#join({ title, process: i, round: 0, from: [], to: [], flip });
     const parts = whole.kind === 'lemma' ? whole.parts : () => [whole];
-    const title = `α^${i} to α^${i + 1}`;
-    return { kind: 'lemma', title, length: this.#links[0]!, effect: [flip], parts };
+    const ends = `α^${i} to α^${i + 1}`;
+    return { kind: 'lemma', title: ends, length: this.#links[0]!, effect: [flip], parts };
   }
 
   /**

@@ -50,6 +50,7 @@ function renameCell(cell: PictureCell, naming: Naming): PictureCell {
   const witness = relation?.kind === 'asked' ? undefined : relation?.witness;
   return {
     ...cell,
+    ...(cell.solution && { solution: renameCell(cell.solution, naming) }),
     diagram: renameDiagram(diagram, naming),
     name: name === undefined ? undefined : renameProcesses(name, naming),
     relation:

@@ -56,7 +56,7 @@ async function manifests(paths: readonly string[]): Promise<readonly string[]> {
 
 /** The names of the scenarios that come with the program. */
 export function bundledScenarios(): readonly string[] {
-  return readdirSync(BUNDLED);
+  return readdirSync(BUNDLED).filter((name) => name !== 'README.md');
 }
 
 async function manifestsIn(given: string): Promise<readonly string[]> {

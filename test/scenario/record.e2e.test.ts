@@ -1,0 +1,128 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { commandsOf } from '../../src/scenario/command-line.js';
+import { PROGRAM, sharedFolder } from '../folder.js';
+
+const root = sharedFolder();
+let repositories = 0;
+
+/** A new folder with a complete proof, in which commands run. */
+function repository() {
+  const cwd = join(root, String(repositories++));
+  mkdirSync(cwd);
+  const run = (line: string) => {
+    const args = [PROGRAM, ...commandsOf(line)[0]!];
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+    return { exit: status, text: stdout + stderr };
+  };
+  const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
+  const edit = (file: string, change: (text: string) => string) =>
+    writeFileSync(join(cwd, file), change(read(file)));
+  run('generate -n 3 -f 1 -o proof.chain');
+  return { cwd, run, edit, manifest: () => JSON.parse(read('checks/a/scenario.json')) };
+}
+
+const breakLink = (text: string) => text.replace('~p2 000 p0@1', '~p1 000 p0@1');
+
+test('a recorded scenario passes, and has no wording or statistics', () => {
+  const { run, manifest } = repository();
+  const { text } = run('new scenario checks/a -- npx sameview check proof.chain');
+  expect(text).toContain('exit code 0 (accepted, proves the bound)');
+  expect(manifest()).toMatchObject({ run: 'check ../../proof.chain --json' });
+  expect(Object.keys(manifest().expect.json)).toEqual(['verdict', 'claim', 'model', 'diagnostics']);
+  expect(run('scenarios checks').exit).toBe(0);
+  run('generate -n 3 -f 1 --strategy shortest -o proof.chain --force');
+  expect(run('scenarios checks').exit).toBe(0);
+});
+
+test.each([
+  ['is truncated', (it: string) => it.split('\n').slice(0, 9).join('\n'), '/claim is "similar"'],
+  ['has another f', (it: string) => it.replace('f=1', 'f=2'), '/model/f is 2'],
+  [
+    'allows more failures',
+    (it: string) => it.replace('chain 1', 'chain 2').replace('f=1', 'f=1 failures=send-omission'),
+    '/model/failures is "send-omission"',
+  ],
+])('a scenario fails if its proof %s', (_, change, words) => {
+  const { run, edit } = repository();
+  run('new scenario checks/a -- check proof.chain');
+  edit('proof.chain', change);
+  expect(run('scenarios checks')).toMatchObject({ exit: 1, text: expect.stringContaining(words) });
+});
+
+test('GitHub and JUnit reports point to the broken line of the chain', () => {
+  const { run, edit } = repository();
+  run('new scenario checks/a -- check proof.chain');
+  edit('proof.chain', breakLink);
+  expect(run('scenarios checks --reporter github').text).toMatch(/file=proof.chain,line=6\b/);
+  expect(run('scenarios checks --reporter junit').text).toContain('proof.chain:6:2');
+});
+
+test('--update records a new result, and keeps what was written by hand', () => {
+  const { run, edit, manifest } = repository();
+  run('new scenario checks/a -- check proof.chain');
+  const byHand = manifest();
+  byHand.title = 'Our proof';
+  Object.assign(byHand.expect, { stdout: ['proof.chain'] }).json.links = 15;
+  edit('checks/a/scenario.json', () => JSON.stringify(byHand));
+  edit('proof.chain', breakLink);
+  const { exit, text } = run('scenarios checks --update');
+  expect([exit, text]).toEqual([0, expect.stringContaining('/verdict is "rejected"')]);
+  expect(manifest()).toMatchObject({ title: 'Our proof', expect: { stdout: ['proof.chain'] } });
+  expect(manifest().expect.json).toMatchObject({
+    links: 1,
+    diagnostics: [{ code: 'link.view-differs', at: { line: 6 } }],
+  });
+  expect(run('scenarios checks').exit).toBe(0);
+});
+
+test.each([
+  ['a missing file', (it: string) => it.replace('../../proof', 'lost')],
+  [
+    'a text that was expected by hand',
+    (it: string) => it.replace('"exit"', '"stdout":["?"],"exit"'),
+  ],
+])('--update does not record %s', (_, change) => {
+  const { run, edit, manifest } = repository();
+  run('new scenario checks/a -- check proof.chain');
+  edit('checks/a/scenario.json', change);
+  const before = manifest();
+  expect(run('scenarios checks --update').exit).toBe(1);
+  expect(manifest()).toEqual(before);
+});
+
+test.each([
+  ["'generate -n 4 -f 1 | sameview check -'", { json: { claim: 'bound' } }],
+  ['refute floodset -n 3 -f 1 -r 1', { exit: 1, json: { verdict: 'refuted' } }],
+  ['solve -n 3 -f 1', { json: { verdict: 'solved', rounds: 2 } }],
+  ['generate -n 2 -f 1', { exit: 2, stderr: ['bound.not-provable'] }],
+  ['draw proof.chain', { exit: 0 }],
+])('the command %s is recorded and replayed', (command, expected) => {
+  const { run, manifest } = repository();
+  run(`new scenario checks/a -- ${command}`);
+  expect(manifest().expect).toMatchObject(expected);
+  expect(run('scenarios checks').exit).toBe(0);
+});
+
+test('code runs only with --trust, and both commands say so', () => {
+  const { cwd, run } = repository();
+  run('new typescript -o mine.ts');
+  const command = 'refute mine.ts -n 3 -f 1';
+  expect(run(`new scenario checks/a -- ${command}`).text).toContain('add --trust');
+  expect(existsSync(join(cwd, 'checks'))).toBe(false);
+  expect(run(`new scenario checks/a --trust -- ${command}`).text).toContain('(proven)');
+  expect(run('scenarios checks').text).toContain('add --trust');
+  expect(run('scenarios checks --trust').exit).toBe(0);
+});
+
+test.each([
+  ['new scenario checks/a', 'needs a folder'],
+  ['new scenario checks/a check -n 3 -f 1', 'and then "--"'],
+  ['new scenario checks/a -- check lost.chain', 'file.unreadable'],
+  ['new scenario checks/a -- chek proof.chain', 'usage'],
+  ['scenarios --update', 'requires a folder'],
+])('%s is refused with the reason', (line, words) => {
+  expect(repository().run(line)).toMatchObject({ exit: 2, text: expect.stringContaining(words) });
+});
