@@ -4,7 +4,10 @@ import type { Style } from '../report/style.js';
 import { count } from '../text/count.js';
 import { visible } from '../text/escape.js';
 import { causeIn } from './cause.js';
-import type { BrokenScenario, FoundScenario, ScenarioOutcome } from './replay.js';
+import type { PipelineResult } from './pipeline.js';
+import { isMishap } from './record.js';
+import { type BrokenScenario, type FoundScenario, jsonIn, type ScenarioOutcome } from './replay.js';
+import type { Scenario } from './scenario.js';
 
 /** A scenario that was replayed. */
 export interface ReplayedScenario {
@@ -16,14 +19,17 @@ export interface ReplayedScenario {
 export function scenariosAnswer(
   replayed: readonly ReplayedScenario[],
   broken: readonly BrokenScenario[],
+  isUpdating = false,
 ): Answer {
   const all = replayed.length + broken.length;
   const differing = replayed.filter(({ outcome }) => isFailure(outcome));
   const updated = replayed.filter(({ outcome }) => outcome.isUpdated).length;
+  const mayUpdate =
+    !isUpdating && differing.some(({ outcome: { result } }) => result && !isMishap(result));
   const failed = differing.length + broken.length;
   return {
     outcome: replayed.length === 0 ? 'invalid' : failed === 0 ? 'holds' : 'fails',
-    text: ({ style }) => totalText(all, failed, updated, style),
+    text: ({ style }) => totalText({ found: all, failed, updated, mayUpdate }, style),
     data: {
       scenarios: replayed.map(({ found: { name, manifest, scenario }, outcome }) => {
         const { differences, seconds, isUpdated: updated } = outcome;
@@ -69,12 +75,31 @@ export function scenarioText(
   const fails = isFailure(outcome);
   const mark = fails ? style.bad('FAIL') : isUpdated ? style.warning('new ') : style.good('ok  ');
   const time = style.faint(`(${seconds.toFixed(1)} s)`);
-  const cause = fails && result && causeIn(result, folder);
-  const reasons = cause ? [`${cause.file}:${cause.at.line}: ${cause.message}`] : [];
-  const details = [...reasons, ...differences].map((it) => `      ${visible(it)}\n`).join('');
+  const lines = isUpdated
+    ? changeLines(scenario, differences)
+    : [...(fails && result ? reasonLines(result, folder) : []), ...differences];
+  const details = lines.map((it) => `      ${visible(it)}\n`).join('');
   const shown = needsOutput && fails ? excerpt(printed) : '';
   const heading = `${mark}  ${visible(name).padEnd(width)}  ${visible(scenario.title)}`;
   return `${heading} ${time}\n${details}${shown}`;
+}
+
+/** What the command itself says about a result that is not the expected one. */
+function reasonLines(result: PipelineResult, folder: string): readonly string[] {
+  const cause = causeIn(result, folder);
+  if (cause) return [`${cause.file}:${cause.at.line}: ${cause.message}`];
+  const { claim, conclusion } = Object(jsonIn(result.stdout));
+  return claim === 'similar' ? String(conclusion).split('. ', 1) : [];
+}
+
+/** The differences of an updated scenario, whose expectation used to be that of `earlier`. */
+function changeLines(earlier: Scenario, differences: readonly string[]): readonly string[] {
+  const hadProof = Object(earlier.expect.json).claim === 'bound';
+  const losesProof = hadProof && differences.some((it) => it.startsWith('/claim '));
+  return [
+    ...differences.map((it) => it.replace(', expected ', ', was ')),
+    ...(losesProof ? ['warning: this scenario no longer requires a proof of the bound'] : []),
+  ];
 }
 
 /** Maximum number of output lines shown. */
@@ -95,10 +120,20 @@ export function brokenText({ manifest, diagnostic }: BrokenScenario, style: Styl
   return `${style.bad('FAIL')}  ${words}\n`;
 }
 
+interface Totals {
+  readonly found: number;
+  readonly failed: number;
+  readonly updated: number;
+  readonly mayUpdate: boolean;
+}
+
 /** The summary line. */
-function totalText(found: number, failed: number, updated: number, style: Style): string {
+function totalText({ found, failed, updated, mayUpdate }: Totals, style: Style): string {
   const total = count(found, 'scenario');
   const rewritten = updated > 0 ? `${style.warning('updated')}: ${updated} of ${total}\n` : '';
-  if (failed > 0) return `${rewritten}${style.bad(`${failed} of ${total} failed`)}\n`;
+  const hint = mayUpdate
+    ? `${style.hint('hint:')} to accept an intended change, add --update\n`
+    : '';
+  if (failed > 0) return `${hint}${rewritten}${style.bad(`${failed} of ${total} failed`)}\n`;
   return rewritten || `${style.good('all as expected')}: ${total}\n`;
 }

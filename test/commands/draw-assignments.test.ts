@@ -20,7 +20,7 @@ test.each([
   [BY_HAND, 'α^0 α_1^0 α_2^0 β_2^0 β_1^0'],
   [`${BY_HAND} --strip 1..beta_2^0`, 'α_1^0 α_2^0 β_2^0'],
   [`${BY_HAND} --blank-executions alpha_1^0,3`, 'α^0 α_2^0 β_1^0'],
-  ['alpha_j^1 -n 4 --blank-executions 8..9', 'α^1 α_3^1'],
+  ['alpha_j^1 -n 4 --blank-executions 1..2', 'α^1 α_3^1'],
 ])('draw %s has the titles %s', async (line, titles) => {
   expect(namesIn(await drawn(line))).toBe(titles);
 });
@@ -80,7 +80,7 @@ test.each([
   ['alpha_j^1', 'requires -n'],
   ['-n 4 -f 1 --strip alpha^2..alpha^1', 'ends before it starts'],
   [`${BY_HAND} --strip alpha^0..alpha^1`, 'the chain has no execution α^1'],
-  ['alpha_j^1 -n 4 --blank-executions 2', 'the indices 7 to 10'],
+  ['alpha_j^1 -n 4 --blank-executions 4', 'the indices 0 to 3'],
   ['alpha_j^1 -n 4 --blank-executions two', 'is not an index, a name or a range'],
   ['-n 4 -f 2 --blank-witnesses', 'select part of a chain with --strip'],
 ])('draw %s is refused with the reason', async (line, words) => {

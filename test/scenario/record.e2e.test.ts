@@ -38,7 +38,7 @@ test('a recorded scenario passes, and has no wording or statistics', () => {
 });
 
 test.each([
-  ['is truncated', (it: string) => it.split('\n').slice(0, 9).join('\n'), '/claim is "similar"'],
+  ['is truncated', (it: string) => it.split('\n').slice(0, 9).join('\n'), 'not the lower bound'],
   ['has another f', (it: string) => it.replace('f=1', 'f=2'), '/model/f is 2'],
   [
     'allows more failures',
@@ -69,7 +69,8 @@ test('--update records a new result, and keeps what was written by hand', () => 
   edit('checks/a/scenario.json', () => JSON.stringify(byHand));
   edit('proof.chain', breakLink);
   const { exit, text } = run('scenarios checks --update');
-  expect([exit, text]).toEqual([0, expect.stringContaining('/verdict is "rejected"')]);
+  expect([exit, text]).toEqual([0, expect.stringContaining('"rejected", was "accepted"')]);
+  expect(text).toContain('no longer requires a proof');
   expect(manifest()).toMatchObject({ title: 'Our proof', expect: { stdout: ['proof.chain'] } });
   expect(manifest().expect.json).toMatchObject({
     links: 1,

@@ -67,7 +67,7 @@ export const declareScenarios =
           const release = io.holdInterrupts();
           const options = { timeout, update, liveOutput };
           const replayed = await replayEach(io, found, options).finally(release);
-          return scenariosAnswer(replayed, broken);
+          return scenariosAnswer(replayed, broken, update);
         }),
       );
   };

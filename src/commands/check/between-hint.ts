@@ -28,5 +28,8 @@ export function withBetweenHint(
     return diagnostic;
   const ends = [before, execution].map((it) => shellWord(formatExecution(it), shell)).join(' ');
   const command = `sameview generate ${modelArguments(model)} --between ${ends}`;
-  return { ...diagnostic, hint: `${diagnostic.hint}. To search for a way, run: ${command}` };
+  return {
+    ...diagnostic,
+    hint: `${diagnostic.hint}. To find links to paste here, run: ${command}`,
+  };
 }

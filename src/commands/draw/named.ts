@@ -39,9 +39,9 @@ export function namedExcerpt(
   const members = texts.flatMap((text) => familyMembers(text, model.n));
   assertNoSelection(options);
   assertChainDrawable(model, members.length);
-  const steps = members.map((text) => {
+  const steps = members.map((text, i) => {
     const name = parseTextbookName(text, model.n);
-    if (name) return stepNamed(chain, name);
+    if (name) return { ...stepNamed(chain, name), index: BigInt(i) };
     throw usageError(
       `${quote(text)} is not the name of an execution`,
       'give i as a number, as in alpha_2^1, or alpha_j^1 for every j',

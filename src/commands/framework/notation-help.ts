@@ -24,4 +24,7 @@ A chain file has a header, the model, and one execution per line:
   ~ 000 p0@1         # the witness is optional
 In output, ~ joins similar executions, and ≈ joins the two ends of a chain.
 α^i is the failure-free execution in which the first i processes have input 1.
+With one round, α_j^i is α^i without the messages of p_i to the j highest-numbered others, and
+β_j^i is the same with input 1 for p_i. Chain files and commands accept these names, also as
+alpha_1^0, and "sameview generate --between A B" finds the links between two executions.
 `;

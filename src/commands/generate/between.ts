@@ -1,8 +1,11 @@
 import { diagnosticOf } from '../../input/diagnostic.js';
 import type { Model } from '../../kernel/model/model.js';
-import type { Chain } from '../../lower-bound/chain/chain.js';
-import { numberedChain } from '../../lower-bound/chain/changes-between.js';
+import type { Chain, Step } from '../../lower-bound/chain/chain.js';
+import { chainFromSteps } from '../../lower-bound/chain/changes-between.js';
+import { children, title } from '../../lower-bound/chain/derivation.js';
+import { heading } from '../../lower-bound/chain/heading.js';
 import { briefExecution } from '../../lower-bound/chain/notation.js';
+import { textbookNameOf } from '../../lower-bound/chain/textbook-name.js';
 import { describeModel } from '../../lower-bound/chain/variant.js';
 import { hasMoreWitnesses } from '../../lower-bound/problem/deadline-witness.js';
 import { shortestBetween } from '../../lower-bound/similarity-graph/between.js';
@@ -58,10 +61,22 @@ async function chainBetween(
       diagnosticOf('chain.too-large', undefined, message, 'use fewer processes or rounds'),
     );
   }
-  if (steps) return numberedChain(model, steps);
+  if (steps) return namedChain(model, steps);
   const ends = `${briefExecution(from!)} to ${briefExecution(to!)}`;
   const message = `no chain connects ${ends} for ${size}`;
   throw new CommandError(
     diagnosticOf('chain.not-connected', undefined, message, 'allow more failures or fewer rounds'),
   );
+}
+
+/** A chain that calls each execution by its textbook name, or else by what its link changes. */
+function namedChain(model: Model, steps: readonly Step[]): Chain {
+  const chain = chainFromSteps(model, steps);
+  const changes = ['start', ...children(chain.derivation).map(title)];
+  const names = steps.map((it, i) => textbookNameOf(it.execution, model) ?? changes[i]!);
+  return {
+    ...chain,
+    name: ([root]) => names[root!.index + 1]!,
+    outline: ([root], link) => heading(names[link ? root!.index + 1 : 0]!),
+  };
 }

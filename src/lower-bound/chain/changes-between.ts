@@ -59,12 +59,6 @@ export function chainFromSteps(model: Model, steps: readonly Step[]): Chain {
   return { model, start, derivation, ...LEMMA_NAMES };
 }
 
-/** Like `chainFromSteps` for ends other than α^0 and α^n. The executions are only numbered. */
-export function numberedChain(model: Model, steps: readonly Step[]): Chain {
-  const { outline: _, ...chain } = chainFromSteps(model, steps);
-  return { ...chain, name: ([root]) => String(root!.index + 1) };
-}
-
 function linkTo({ execution, witness }: Step, before: Step): Link {
   if (witness === undefined) throw new RangeError('a link has a witness');
   return { kind: 'link', changes: changesBetween(before.execution, execution), witness };

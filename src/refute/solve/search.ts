@@ -13,7 +13,7 @@
 
 import type { Model } from '../../kernel/model/model.js';
 import type { Chain, Step } from '../../lower-bound/chain/chain.js';
-import { numberedChain } from '../../lower-bound/chain/changes-between.js';
+import { chainFromSteps } from '../../lower-bound/chain/changes-between.js';
 import type { Work } from '../../work.js';
 import { ExecutionTable, NO_VIEW } from './execution-table.js';
 import type { DecisionTable } from './table-algorithm.js';
@@ -55,7 +55,7 @@ function* search(model: Model, limit: number, isLastRoundQuiet: boolean): Work<S
         if (due.has(it)) visit(it, p);
   });
   const steps = yield* connect(table, due, bound);
-  if (steps) return { kind: 'chain', chain: numberedChain(model, steps) };
+  if (steps) return { kind: 'chain', chain: numbered(chainFromSteps(model, steps)) };
   const decisionOf = (view: number) => (due.has(view) ? Number(!due.isUsed(view)) : undefined);
   return { kind: 'table', table: { model, views: table.views, decisionOf } };
 }
@@ -94,6 +94,11 @@ function* connect(
     }
     return steps.reverse();
   }
+}
+
+/** The ends need not be α^0 and α^n, so the executions are only numbered. */
+function numbered({ outline: _, ...chain }: Chain): Chain {
+  return { ...chain, name: ([root]) => String(root!.index + 1) };
 }
 
 type ViewsIn = (execution: number, visit: (view: number, process: number) => void) => void;

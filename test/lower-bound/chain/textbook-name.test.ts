@@ -75,6 +75,8 @@ test.each([
   ['n=4 f=2\nα^0\n~ α_1^0', /no execution "α_1\^0".*need one round/s],
   ['n=2 f=1 failures=message-loss\nα_1^0', /need one round and a process that may crash/],
   ['n=4 f=1\nα^0 ~ α_1^0', /each execution needs its own line/],
+  ['n=4 f=1\nα^0\n...', /cannot skip executions.*delete this line/s],
+  ['n=4 f=1\nα^0\nn=4 f=1', /delete this line/],
   ['n=4 f=1\nα^0 = 0000', /either the name α\^0 or the execution/],
 ])('the chain %j gets an explanation', async (text, words) => {
   const { stdout, stderr, exit } = await checked(text);

@@ -60,8 +60,9 @@ export function notALink(text: string, at: Position, typed = text): Diagnostic {
   const [line, found] = [text.trim(), quote(typed.trim())];
   const mistake = syntaxHintAt(text, at.column - 1)?.message;
   const fixed = corrected(line, true) ?? corrected(`~${line}`, true);
-  // A line is probably prose if it has a word before its first digit.
-  if (fixed === undefined && /^(?!p\d)\P{N}*\p{L}{2}/iu.test(line)) {
+  // A line is probably prose if it has a word before its first digit. A second model line and an
+  // ellipsis are no links either.
+  if (fixed === undefined && /^(?:(?!p\d)\P{N}*\p{L}{2}|n\s*=|\.\.\.$|…$)/iu.test(line)) {
     const hint = 'delete this line, or start it with # to make it a comment';
     return diagnosticOf('format.syntax', at, mistake ?? `expected a link, found ${found}`, hint);
   }
@@ -111,6 +112,10 @@ const MISTAKES: readonly KnownMistake[] = [
     say: ([, name]) =>
       `write either the name ${name} or the execution; a label goes in a # comment`,
     write: '',
+  },
+  {
+    pattern: /(?<=^\s*(?:~(?:p\d+)?\s*)?)(?:\.\.\.|…)\s*$/g,
+    say: () => 'a chain cannot skip executions; each one needs its own line',
   },
   // `start: 000` → `000`
   { pattern: /^\s*[a-z][^~=:@]*[=:]\s*/gi, write: '' },
