@@ -4,7 +4,7 @@ import type { PipelineResult } from './pipeline.js';
 import { isRecord, jsonIn } from './replay.js';
 
 /** An error that a scenario's command found in one of its input files. */
-export interface Cause {
+export interface InputError {
   readonly file: string;
   readonly at: Position;
   readonly message: string;
@@ -13,7 +13,10 @@ export interface Cause {
 const LOCATED = /^([^\s<].*?):(\d+):(\d+): ([a-z]+\.[a-z-]+: .*)/m;
 
 /** The first error with a position in a JSON or text report. `folder` is where the command ran. */
-export function causeIn({ stdout, stderr }: PipelineResult, folder: string): Cause | undefined {
+export function causeIn(
+  { stdout, stderr }: PipelineResult,
+  folder: string,
+): InputError | undefined {
   const report = jsonIn(stdout);
   const text = isRecord(report) ? linesOf(report).join('\n') : stdout;
   const [, file, line, column, message] = LOCATED.exec(`${text}\n${stderr}`) ?? [];

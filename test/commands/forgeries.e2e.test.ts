@@ -178,11 +178,11 @@ describe('--signatures', () => {
     expect(stderr).toMatch(/algorithm.unsigned.*\{ signer: p, value \}/s);
   });
 
-  test('a counterexample suggests a forgotten --signatures or --validity sender', async () => {
+  test('a counterexample suggests a forgotten --signatures or --problem broadcast', async () => {
     const notesOf = async (algorithm: string, flags: string, n: number) =>
       String((await data(algorithm, flags, `-n ${n} -f 1`)).notes);
     expect(await notesOf('dolev-strong', '--validity sender', 3)).toContain('use --signatures');
-    expect(await notesOf('oral-messages', '', 4)).toContain('use --validity sender');
+    expect(await notesOf('oral-messages', '', 4)).toContain('use --problem broadcast');
     expect(await notesOf('phase-king', '', 4)).not.toContain(' use --');
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { sameview } from '../../src/cli/index.js';
 import { law, slowTest } from '../law.js';
 
+const IN_MEMORY = { files: {} };
 const textOf = (bytes: Uint8Array | undefined) => Buffer.from(bytes ?? []).toString();
 
 /** Each way to state a problem, and its name in a verdict, which Byzantine failures can change. */
@@ -79,7 +80,7 @@ law([sizes, fc.nat(2), anyProblem, deadline, failures, fc.constantFrom('a.chain'
   'check accepts what solve writes, with the printed command and with the same options',
   async (size, rounds, options, by, kind, file) => {
     const question = `${size} -r ${rounds} --failures ${kind} ${options}${by}`;
-    const solved = await sameview(`solve ${question} --chain ${file} --limit 20000`);
+    const solved = await sameview(`solve ${question} --chain ${file} --limit 20000`, IN_MEMORY);
     if (solved.written[file] === undefined) return void expect(solved.exit, question).not.toBe(1);
     const files = { [file]: textOf(solved.written[file]) };
     const [, printed] = /^Verify the lower bound: sameview (.*)/m.exec(solved.stdout)!;
@@ -94,7 +95,7 @@ law([sizes, fc.nat(2), anyProblem, deadline, failures, fc.constantFrom('a.chain'
 
 describe('solve --chain', () => {
   const saved = async (options: string, file = 'a.chain') => {
-    const { stdout, written } = await sameview(`solve ${options} --chain ${file}`);
+    const { stdout, written } = await sameview(`solve ${options} --chain ${file}`, IN_MEMORY);
     const text = textOf(written[file]);
     const check = (line: string) => sameview(`check ${file} ${line}`, { files: { [file]: text } });
     return { stdout, text, check };
@@ -135,7 +136,10 @@ describe('solve --chain', () => {
 });
 
 test('solve refuses to write its JavaScript algorithm to a Python file', async () => {
-  const { exit, stderr, written } = await sameview('solve -n 3 -f 1 --algorithm upper.py');
+  const { exit, stderr, written } = await sameview(
+    'solve -n 3 -f 1 --algorithm upper.py',
+    IN_MEMORY,
+  );
   expect([exit, written]).toEqual([2, {}]);
   expect(stderr).toContain('JavaScript, not Python');
 });
@@ -215,7 +219,7 @@ describe('atomic commit', () => {
 test('--value-names applies to the reasons in a figure, also in solve', async () => {
   const options = '-n 3 -f 1 --validity commit --value-names no,yes';
   expect((await sameview(`draw ${options}`)).stdout).toContain('an input is no');
-  const { written } = await sameview(`solve ${options} -o a.svg --title Votes`);
+  const { written } = await sameview(`solve ${options} -o a.svg --title Votes`, IN_MEMORY);
   expect(textOf(written['a.svg'])).toMatch(/Votes.*an input is no/s);
 });
 

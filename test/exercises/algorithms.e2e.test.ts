@@ -395,11 +395,11 @@ test('files in a Canvas download that differ only in their suffix are alternativ
     'in/cem_13_905_flood-3.mjs': right,
   });
   expect(data.students.map((it: Graded) => it.submissions[0])).toMatchObject([
-    { points: 6, graded: 'flood.mjs' },
+    { points: 6, file: expect.stringContaining('flood.mjs') },
     {
       points: null,
       diagnostics: [{ message: expect.stringContaining('"flood-2.mjs" does better') }, {}],
     },
-    { points: 6, graded: 'flood-3.mjs' },
+    { points: 6, file: expect.stringContaining('flood-3.mjs') },
   ]);
 });

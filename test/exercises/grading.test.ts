@@ -124,7 +124,12 @@ test.each([
 
 /** Grades files by an assignment with these parts. */
 function assigned(files: FileTree, ...changes: readonly object[]) {
-  const parts = changes.map((it) => ({ name: 'a', model: { n: 3, f: 1, rounds: 1 }, ...it }));
+  const parts = changes.map((it) => ({
+    name: 'a',
+    model: { n: 3, f: 1, rounds: 1 },
+    claim: 'similar',
+    ...it,
+  }));
   const sheet = JSON.stringify({ format: 'sameview/assignment', version: 1, title: 'A', parts });
   return graded({ ...files, sheet }, 'grade sheet in --format csv');
 }

@@ -15,7 +15,7 @@ import { usageError } from '../framework/command-error.js';
 import { assertChainDrawable } from '../framework/drawable.js';
 import { itemsOf } from '../options/list.js';
 import { assertNoSelection } from './excerpt.js';
-import { type Position, parsePosition, type Selection, type SelectionOptions } from './options.js';
+import { type ChainPlace, parsePlace, type Selection, type SelectionOptions } from './options.js';
 
 /* Finds the executions that the arguments and options of `draw` give by name. */
 
@@ -84,7 +84,7 @@ export function selectedPart(whole: Excerpt, selection: Selection): Excerpt {
 
 function rangeOf(
   selection: Selection,
-  indexOf: (position: Position) => bigint,
+  indexOf: (position: ChainPlace) => bigint,
 ): readonly [bigint, bigint] {
   const [from, to] = [indexOf(selection.from), indexOf(selection.to)];
   if (from > to) throw usageError('--strip ends before it starts');
@@ -94,7 +94,7 @@ function rangeOf(
 /** The indices of the executions in the list of `--blank-executions`. */
 export function blankIndicesIn(excerpt: Excerpt, listed: string): ReadonlySet<bigint> {
   const indices = itemsOf(listed).flatMap((item) => {
-    const ends = item.split('..').map(parsePosition);
+    const ends = item.split('..').map(parsePlace);
     if (ends.length > 2 || ends.includes(undefined))
       throw usageError(
         `--blank-executions: ${quote(item)} is not an index, a name or a range`,
@@ -110,7 +110,7 @@ export function blankIndicesIn(excerpt: Excerpt, listed: string): ReadonlySet<bi
 }
 
 /** @throws CommandError if the excerpt, which messages call `where`, has no such execution */
-function indexIn({ model, steps }: Excerpt, position: Position, where: string): bigint {
+function indexIn({ model, steps }: Excerpt, position: ChainPlace, where: string): bigint {
   const wanted = typeof position === 'bigint' ? position : formatTextbookName(position, model.n);
   const step = steps.find(
     ({ index, execution }) => index === wanted || textbookNameOf(execution, model) === wanted,

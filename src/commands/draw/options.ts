@@ -29,13 +29,13 @@ export interface GivenOptions extends Omit<DrawOptions, 'failures'> {
 }
 
 /** An execution of a chain: its index, counted from 0, or its name. */
-export type Position = bigint | TextbookName;
+export type ChainPlace = bigint | TextbookName;
 
 /** The part of a chain to draw: its executions `from` to `to`. */
 export interface Selection {
   readonly arrangement: Arrangement;
-  readonly from: Position;
-  readonly to: Position;
+  readonly from: ChainPlace;
+  readonly to: ChainPlace;
 }
 
 export interface SelectionOptions {
@@ -57,7 +57,7 @@ export function selectionOf({ at, link, strip }: SelectionOptions): Selection | 
 }
 
 function parseStrip(text: string): Selection {
-  const [from, to, ...others] = text.split('..').map(parsePosition);
+  const [from, to, ...others] = text.split('..').map(parsePlace);
   if (from === undefined || to === undefined || others.length > 0)
     throw usageError(
       `--strip ${JSON.stringify(text)} is not a range`,
@@ -68,6 +68,6 @@ function parseStrip(text: string): Selection {
   return { arrangement: 'strip', from, to };
 }
 
-export function parsePosition(text: string): Position | undefined {
+export function parsePlace(text: string): ChainPlace | undefined {
   return /^\d{1,1000}$/.test(text) ? BigInt(text) : parseTextbookName(text);
 }

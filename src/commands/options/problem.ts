@@ -11,8 +11,8 @@ import {
   contradictionIn,
   isPlainConsensus,
   PROBLEM_NAMES,
+  type ProblemQuestion,
   problemOptions,
-  type Question,
   type QuestionFields,
   questionOf,
   statedProblem,
@@ -30,7 +30,7 @@ import { withOptions } from './with-options.js';
 
 /** The parsed options of a command that can be asked about a problem. */
 export interface QuestionOptions {
-  readonly question: Question;
+  readonly question: ProblemQuestion;
 }
 
 const FOR_CHAINS = 'The default is weak, or proposed with --uniform or --deadline';
@@ -76,8 +76,10 @@ function validityOption(aboutDefault: string): Option {
 }
 
 /** @throws CommandError if an option contradicts `--problem` */
-function questionIn(options: QuestionFields): Question {
-  const contradiction = contradictionIn(options);
+function questionIn(options: QuestionFields): ProblemQuestion {
+  // In `draw`, `values` is the flag --no-values.
+  const values = typeof options.values === 'number' ? options.values : undefined;
+  const contradiction = contradictionIn({ ...options, values });
   if (contradiction === undefined) return questionOf(options);
   const { field, required } = contradiction;
   throw usageError(
@@ -130,7 +132,7 @@ export function modelWithProblem<M extends Model>(
  * The textbook's theorem needs only weak validity, so it holds for every kind of plain consensus.
  * @throws CommandError for any other problem, because `what` has only that theorem
  */
-export function assertTextbookAnswers(question: Question, what: string): void {
+export function assertTextbookAnswers(question: ProblemQuestion, what: string): void {
   if (!isPlainConsensus(question.problem)) throw unanswered(question, what);
 }
 
@@ -138,7 +140,7 @@ export function assertTextbookAnswers(question: Question, what: string): void {
  * The validity of the proof for n ≤ 3f that answers the question: undefined for consensus.
  * @throws CommandError if validity does not apply in executions with Byzantine processes
  */
-export function windowsValidity({ problem: { validity } }: Question): 'sender' | undefined {
+export function windowsValidity({ problem: { validity } }: ProblemQuestion): 'sender' | undefined {
   if (validity === 'sender') return validity;
   if (validity === 'proposed' || validity === 'unanimous') return undefined;
   throw usageError(
@@ -148,19 +150,19 @@ export function windowsValidity({ problem: { validity } }: Question): 'sender' |
 }
 
 /** @throws CommandError unless the question is k-set agreement with its usual validity */
-export function assertSimplicesAnswer(question: Question): void {
+export function assertSimplicesAnswer(question: ProblemQuestion): void {
   const { name, problem, stated } = question;
   if (name || (stated.validity ?? 'proposed') !== 'proposed' || !isPlainConsensus(problem))
     throw unanswered(question, 'a proof for k-set agreement');
 }
 
-export function unanswered(question: Question, what: string): CommandError {
+export function unanswered(question: ProblemQuestion, what: string): CommandError {
   const options = problemOptions(question).join(' ');
   return usageError(`${options} cannot be used with ${what}`, 'remove one of them');
 }
 
 /** @throws CommandError if a file states another problem than the options */
-export function assertSameProblem({ problem }: Model, question: Question): void {
+export function assertSameProblem({ problem }: Model, question: ProblemQuestion): void {
   const asked = statedProblem(question);
   const inFile = problemFields(problem ?? { validity: 'weak' }).join(' ');
   if (asked && inFile !== problemFields(asked).join(' '))

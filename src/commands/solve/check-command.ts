@@ -1,7 +1,7 @@
 import type { Model } from '../../kernel/model/model.js';
 import { failuresName } from '../../lower-bound/failures/adversary.js';
 import { problemName } from '../../lower-bound/problem/describe.js';
-import { problemOptions, type Question } from '../../lower-bound/problem/question.js';
+import { type ProblemQuestion, problemOptions } from '../../lower-bound/problem/question.js';
 import type { Impossibility } from '../../refute/solve/evidence.js';
 import { modelPhrase } from '../../report/chain/conclusion.js';
 import { commandLine } from '../framework/command-line.js';
@@ -16,7 +16,7 @@ export function checkCommandWords(
   file: string,
   impossible: Impossibility,
   model: Model,
-  question: Question,
+  question: ProblemQuestion,
 ): readonly string[] {
   const path = file.replace(/^-/, './-');
   const argv = ['check', path, ...checkOptions(impossible, model, question)];
@@ -26,7 +26,11 @@ export function checkCommandWords(
   ];
 }
 
-function checkOptions(impossible: Impossibility, model: Model, question: Question): string[] {
+function checkOptions(
+  impossible: Impossibility,
+  model: Model,
+  question: ProblemQuestion,
+): string[] {
   if (impossible.by === 'proof') return [...sizeOptions(impossible.model), '--claim', 'bound'];
   const failures = failuresName(model);
   const kind = failures === 'crash' || failures === 'clean-crash' ? [] : ['--failures', failures];
@@ -41,7 +45,7 @@ function sizeOptions({ n, f, rounds }: Model): string[] {
 }
 
 /** `--early` finds the deadline itself, and `check` has a weaker default validity than `solve`. */
-function problemOf({ problem }: Model, { name, stated }: Question): string[] {
+function problemOf({ problem }: Model, { name, stated }: ProblemQuestion): string[] {
   const isDefault = stated.validity === undefined && problem !== undefined;
   const isImplied = problem?.uniform || problem?.deadline;
   return problemOptions({

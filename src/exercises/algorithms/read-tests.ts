@@ -3,7 +3,7 @@ import type { Located } from '../../input/located.js';
 import { deadlineFault, modelFault, type Path } from '../../kernel/model/model.js';
 import { explainModelFault } from '../../lower-bound/chain/explain-execution.js';
 import { isByzantine } from '../../lower-bound/failures/adversary.js';
-import type { ProblemName, Question } from '../../lower-bound/problem/question.js';
+import type { ProblemName, ProblemQuestion } from '../../lower-bound/problem/question.js';
 import { isStandardProperty } from '../../refute/algorithm/selected-properties.js';
 import type { RunSetting } from '../../refute/algorithm/setting.js';
 import { modelWith } from '../../refute/algorithm/setting-model.js';
@@ -72,7 +72,7 @@ function conflictIn(
   return field && [field, `"${field}" ${words}`];
 }
 
-function testOf({ problem: _name, ...data }: TestData, question: Question): AlgorithmTest {
+function testOf({ problem: _name, ...data }: TestData, question: ProblemQuestion): AlgorithmTest {
   const { method, limit, seed, maxRounds, weight = 1, accept = [], ...others } = data;
   const { timeout = 10, totalTimeout = 120, memory = 1024, ...setting } = others;
   const search: Method | undefined =

@@ -3,7 +3,7 @@ import type { Located } from '../../input/located.js';
 import type { Path } from '../../kernel/model/model.js';
 import {
   contradictionIn,
-  type Question,
+  type ProblemQuestion,
   type QuestionFields,
   questionOf,
 } from '../../lower-bound/problem/question.js';
@@ -13,7 +13,7 @@ export function readQuestion(
   fields: QuestionFields,
   json: Located,
   path: Path,
-): Question | Invalid {
+): ProblemQuestion | Invalid {
   const contradiction = contradictionIn(fields);
   if (contradiction === undefined) return questionOf(fields);
   const { field, required } = contradiction;

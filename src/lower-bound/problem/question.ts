@@ -26,7 +26,7 @@ export interface QuestionFields extends ProblemChoice {
   readonly values?: number | undefined;
 }
 
-export interface Question {
+export interface ProblemQuestion {
   readonly isByzantine: boolean;
   /** The whole problem. Whatever was not stated is as in consensus. */
   readonly problem: AgreementProblem;
@@ -44,7 +44,7 @@ export interface Contradiction {
 }
 
 /** Completes the stated parts. Use `contradictionIn` first if the fields can include a name. */
-export function questionOf(fields: QuestionFields): Question {
+export function questionOf(fields: QuestionFields): ProblemQuestion {
   const { problem: name, deadline } = fields;
   const isByzantine = hasByzantineFailures(fields);
   const named = name && namedProblem(name, isByzantine);
@@ -73,7 +73,7 @@ export function contradictionIn(fields: QuestionFields): Contradiction | undefin
 }
 
 /** The problem, or undefined if no part of it was stated. */
-export function statedProblem({ problem, stated }: Question): AgreementProblem | undefined {
+export function statedProblem({ problem, stated }: ProblemQuestion): AgreementProblem | undefined {
   return (stated.validity ?? problem.uniform ?? problem.deadline) ? problem : undefined;
 }
 
@@ -88,7 +88,10 @@ export function consensusValidity(isByzantine: boolean): Validity {
 }
 
 /** The options that state a problem again, as they were typed. */
-export function problemOptions({ name, stated }: Pick<Question, 'name' | 'stated'>): string[] {
+export function problemOptions({
+  name,
+  stated,
+}: Pick<ProblemQuestion, 'name' | 'stated'>): string[] {
   const named: ProblemChoice | undefined = name && NAMED_PROBLEMS[name];
   const { validity, uniform, deadline } = stated;
   return [

@@ -20,7 +20,7 @@ import {
   valueNamesOf,
   whyForced,
 } from '../../lower-bound/problem/describe.js';
-import { type Question, statedProblem } from '../../lower-bound/problem/question.js';
+import { type ProblemQuestion, statedProblem } from '../../lower-bound/problem/question.js';
 import { capitalize } from '../../text/capitalize.js';
 import { count } from '../../text/count.js';
 import { exactNumber } from '../../text/json.js';
@@ -33,7 +33,7 @@ import { exactNumber } from '../../text/json.js';
 export type ProvenChain = (Accepted | AcceptedLong | Merged | ProofAccepted) & {
   readonly shard?: Shard | undefined;
   /** The verdict is about this question, even if the chain has a weaker model or problem. */
-  readonly question?: Question | undefined;
+  readonly question?: ProblemQuestion | undefined;
 };
 
 /** The verdict on an accepted chain or proof in two sentences: what is valid, and what follows. */

@@ -2,7 +2,7 @@ import { commandOf } from '../../isolation/load/modules.js';
 import type { Execution } from '../../kernel/model/execution.js';
 import { formatExecution, formatNumbered } from '../../lower-bound/chain/notation.js';
 import { type AlgorithmModel, isByzantine } from '../../lower-bound/failures/adversary.js';
-import { problemOptions, type Question } from '../../lower-bound/problem/question.js';
+import { type ProblemQuestion, problemOptions } from '../../lower-bound/problem/question.js';
 import { CONSENSUS, nameOfProperty } from '../../refute/algorithm/property.js';
 import {
   type ForEachOption,
@@ -47,7 +47,7 @@ interface RunFlags {
   readonly python?: string | undefined;
   readonly rules?: string | undefined;
   /** Has the name that the user gave the problem, if any. */
-  readonly question?: Pick<Question, 'name'> | undefined;
+  readonly question?: Pick<ProblemQuestion, 'name'> | undefined;
   /** Whether the command reads the execution from standard input. */
   readonly isPiped?: boolean | undefined;
   readonly isTraced?: boolean | undefined;
@@ -79,7 +79,7 @@ export function runCommand(
 /** Each option as it is typed, or false if it has its default value. */
 function optionWords(
   setting: FullSetting,
-  problem: Question['name'],
+  problem: ProblemQuestion['name'],
   shell: UserShell | undefined,
 ): ForEachOption<string | false> {
   const { f, rounds, failures = 'crash', properties = [], agreement = 1, coin } = setting;
