@@ -114,7 +114,10 @@ export const declare: Declare = (command, context, toAction) => {
       toAction((kind, words, options) => {
         if (kind === 'scenario') return scenario(context, words, options);
         if (words.length > 0)
-          throw usageError(`unexpected argument ${quote(words[0]!)}`, 'name the file with -o');
+          throw usageError(
+            `unexpected argument ${quote(words[0]!)}`,
+            `try: sameview new ${kind} -o ${visible(shellWord(words[0]!, context.shell))}`,
+          );
         return starter(context, kind, options);
       }),
     );

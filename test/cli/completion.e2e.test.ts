@@ -16,6 +16,8 @@ const WORLD = {
   cwd: folder,
   env: { ...process.env, PATH: `${folder}${delimiter}${process.env['PATH']}`, HOME: folder },
   encoding: 'utf8',
+  // Zsh would wait forever for a completion that does not come.
+  timeout: 120_000,
 } as const;
 
 /** What is typed before Tab is pressed, and the line afterwards. */
@@ -23,7 +25,7 @@ const COMPLETED = [
   ['sameview check --requ', 'sameview check --require-witnesses'],
   ['sameview generate --format nd', 'sameview generate --format ndjson'],
   ['sameview generate --format=nd', 'sameview generate --format=ndjson'],
-  ['sameview refute early', 'sameview refute early-floodset'],
+  ['sameview refute early-f', 'sameview refute early-floodset'],
   ['sameview scenarios drawn-o', 'sameview scenarios drawn-omission'],
   ['sameview recover zig', 'sameview recover zigzag'],
   ['sameview check home', 'sameview check homework/'],

@@ -31,8 +31,7 @@ test.each([
   ['graph -n 3 -f 1 --format=dot', 'graph -n 3 -f 1 --export dot'],
   ['graph -n 3 -f 1 --format json', 'graph -n 3 -f 1 --json'],
   ['new --python', 'new python'],
-  ['solve broadcast -n 3 -f 1', 'solve --validity sender -n 3 -f 1'],
-  ['solve -n 3 -f 1 --problem commit', 'solve -n 3 -f 1 --validity commit'],
+  ['solve broadcast -n 3 -f 1', 'solve --problem broadcast -n 3 -f 1'],
   ['run floodset 011 -f 1 --step', 'run floodset 011 -f 1 --trace'],
   ['paxos gaps -o a.svg', 'new story -o story.json'],
   ['recover domino', 'new run -o domino.run'],
@@ -61,7 +60,7 @@ test('after a command, -v means --why or is an error, and never prints the versi
 
 describe('if an option was probably forgotten, a hint follows the verdict', () => {
   test.each([
-    ['refute dolev-strong -n 4 -f 1', '--validity sender', 0],
+    ['refute dolev-strong -n 4 -f 1', '--problem broadcast', 0],
     ['refute floodset -n 3 -f 1 --rules rules.mjs', '--property never', 1],
   ])('%s', async (line, added, exit) => {
     const { stdout } = await run(line);

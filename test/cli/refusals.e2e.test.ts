@@ -78,7 +78,7 @@ const REFUSED: Readonly<Record<string, readonly (readonly [options: string, reas
   draw: [
     ['', 'nothing to draw'],
     ['000 0000', 'different numbers of processes'],
-    ['000 000 000', 'cannot draw 3 executions'],
+    ['000 000 000 --failures byzantine', 'cannot draw 3 Byzantine executions'],
     ['000 --at 1', '--at, --link and --strip require a chain'],
     ["'000 p0'", 'format.syntax'],
     ["'000 p0@2' -r 1", 'execution.round-range'],

@@ -198,7 +198,7 @@ describe('the figure of a graph', () => {
       expect(await sameview(`graph -n 3 -f 1 -o '${file}'${rest}`)).toMatchObject({ exit: 0 });
       return readFileSync(file, 'utf8');
     };
-    expect(await written('')).toMatch(/^<svg .*has 8 links\. All 92 facets are shown/s);
+    expect(await written('')).toMatch(/^<svg .*has 8 links\. The whole graph has 92 dots/s);
     expect(await written(' --export dot')).toMatch(/^graph "similarity/);
     expect(JSON.parse(await written(' --json')).shortest).toBe(8);
   });
@@ -207,7 +207,7 @@ describe('the figure of a graph', () => {
     const { stdout } = await sameview('graph -n 3 -f 2 --format svg');
     expect(textsOf(stdout)).toEqual(expect.arrayContaining(['α0', 'αn', 'no chain']));
     expect(textsOf(stdout)).not.toContain('a shortest chain');
-    expect(stdout).toContain('Of the 410 facets, only the 44 connected to');
+    expect(stdout).toContain('has 410 dots; only the 44 connected to');
   });
 
   test('respects diagram options such as --no-caption and --value-names', async () => {

@@ -52,6 +52,7 @@ testMessages(
  * test/cli/formats.e2e.test.ts.
  */
 const ELSEWHERE: readonly Code[] = [
+  'chain.not-connected',
   'usage',
   'file.unreadable',
   'file.unwritable',

@@ -20,7 +20,7 @@ const GROUPS: Readonly<Record<string, string>> = {
     '--roster --authors --variants --split --feedback --overrides --gradebook --single',
   'Page options:': 'worksheet:--title grade:--title --course --date --language --paper --hide-seed',
   'Algorithm options:': `--algorithm --run --coin --list --assume-stateless
-    --exec --python grade:--trust --timeout --memory`,
+    --exec --python grade:--trust new:--trust --timeout --memory`,
   'Recovery options:': '--crash --logged',
   'Search options:': `--exhaustive --random --limit --symmetry --no-symmetry --eccentricity
     --shrink --smallest --accept-unproven --unconditional`,

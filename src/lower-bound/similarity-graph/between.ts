@@ -8,7 +8,7 @@ import { executionWith } from './outline.js';
 import { distancesFrom, shortestPath, similarityGraph } from './similarity-graph.js';
 
 /** The limit on the states of a round. This many take about a gigabyte. */
-export const BETWEEN_LIMIT = 4_000_000;
+const BETWEEN_LIMIT = 4_000_000;
 
 /**
  * Finds a shortest chain of at least one link between two executions of a model, or returns

@@ -21,4 +21,5 @@ export const commitBit: Algorithm<State, Value> = {
     return { n, bit: Number(round === 1 ? ones === n : ones > 0) };
   },
   decide: ({ bit }) => bit,
+  showState: ({ bit }) => `bit ${bit}`,
 };

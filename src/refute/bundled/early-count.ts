@@ -22,6 +22,8 @@ export const earlyCount: Algorithm<State, Value> = {
   send: ({ bit }) => bit,
   // A process that hears from no other one is the only correct process.
   decide: ({ bit, heard }) => (heard === 'decided' || heard === 0 ? bit : undefined),
+  showState: ({ bit, heard }) =>
+    `bit ${bit}, ${typeof heard === 'number' ? `heard ${heard}` : heard}`,
 };
 
 function rulesFor(validity?: string): Pick<Algorithm<State, Value>, 'init' | 'receive'> {

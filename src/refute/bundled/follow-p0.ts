@@ -18,4 +18,5 @@ export const followP0: Algorithm<Value | 'unknown', Value> = {
   send: (value) => (value === 'unknown' ? undefined : value),
   receive: (value, _round, inbox) => inbox[0]?.message ?? value,
   decide: (value) => (value === 'unknown' ? undefined : value),
+  showState: (value) => String(value),
 };

@@ -18,6 +18,7 @@ export const relayOnce: Algorithm<State, 0> = {
     return inbox.length > 0 ? 'new 0' : 'no 0';
   },
   decide: (state) => (state === 'no 0' ? 1 : 0),
+  showState: (state) => state,
   // In a broadcast, only the input of p0 counts.
   forProblem: ({ validity }: ProblemParameters) => ({
     init: (p: number, _n: number, _f: number, input: number) =>

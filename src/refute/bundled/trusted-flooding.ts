@@ -29,4 +29,6 @@ export const trustedFlooding: Algorithm<State, Value> = {
     return { bit, needed: state.needed, trusted: heard.map(({ from }) => from) };
   },
   decide: (state) => (state === 'gave up' ? undefined : state.bit),
+  showState: (state) =>
+    state === 'gave up' ? state : `bit ${state.bit}, trusts ${state.trusted.length} others`,
 };

@@ -24,6 +24,8 @@ export const uniformEarly: Algorithm<State, Value> = {
   send: ({ bit }) => bit,
   // A process that hears from no other one is the only correct process.
   decide: ({ bit, heard }) => (heard === 'decided' || heard === 0 ? bit : undefined),
+  showState: ({ bit, heard }) =>
+    `bit ${bit}, ${typeof heard === 'number' ? `heard ${heard}` : heard}`,
 };
 
 function rulesFor(validity?: string): Pick<Algorithm<State, Value>, 'init' | 'receive'> {

@@ -13,6 +13,9 @@ export const NO_VIEW = -1;
 /** The table has 2^n input vectors, and a cache of n·2^n views. */
 const MAX_PROCESSES = 12;
 
+/** This many steps are listed despite a small limit, so that the size can be estimated. */
+const FEW_STEPS = 5000;
+
 /** The limit was reached. `estimate` is the number of executions if later rounds grow as fast. */
 export class TooManyExecutions extends LimitReached {
   constructor(readonly estimate: number) {
@@ -65,7 +68,7 @@ export class ExecutionTable {
     if (n > MAX_PROCESSES) throw new LimitReached();
     // Each step is taken with all inputs of the correct processes.
     const inputs = 2 ** Math.max(0, n - model.f);
-    this.#steps = new RoundSteps(model, isLastRoundQuiet, limit / inputs);
+    this.#steps = new RoundSteps(model, isLastRoundQuiet, Math.max(FEW_STEPS, limit / inputs));
     this.views = new Rows(n + 1);
     for (let view = 0; view < 2 * n; view++)
       this.#numberOfView(new Int32Array(n + 1).fill(NO_VIEW).with(n, view), 0);

@@ -68,7 +68,7 @@ const KNOWN_RESULTS: readonly KnownResult[] = [
   { applies: (it) => isClean(it) && it.problem === 'commit', algorithm: 'commit-bit', rounds: 1 },
   {
     applies: (it) => isClean(it) && it.problem === 'broadcast',
-    algorithm: 'rotating-coordinator',
+    algorithm: 'relay-once',
     rounds: 1,
   },
   { applies: (it) => onlyCrashes(it) && it.problem === 'consensus', algorithm: 'floodset' },

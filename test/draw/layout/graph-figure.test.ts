@@ -30,7 +30,13 @@ test.each(MODELS)(
     const dots = items.filter(({ item }) => item.kind === 'dot' && item.emphasis === 'plain');
     const places = new Set(dots.map(({ at }) => `${at.x} ${at.y}`));
     expect(places.size).toBe(Number(own.facets) * (shortest === undefined ? 2 : 1));
-    expect(items.filter(({ item }) => item.role === 'reason')).toHaveLength(shortest ?? 0);
+    // Each link is drawn over the two spokes of its view.
+    const linesOf = (role: string) =>
+      items.flatMap(({ item }) =>
+        item.kind === 'line' && item.role === role ? JSON.stringify([item.from, item.to]) : [],
+      );
+    expect(linesOf('reason')).toHaveLength(2 * (shortest ?? 0));
+    expect(linesOf('boundary')).toEqual(expect.arrayContaining(linesOf('reason')));
     const isInside = ({ x, y }: Point) => x > 0 && x < figure.width && y > 0 && y < figure.height;
     expect(items.filter(({ at }) => !isInside(at))).toEqual([]);
   },

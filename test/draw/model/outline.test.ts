@@ -24,6 +24,6 @@ test.each([
       ...(i === 0 ? [] : [`lose p${silenced[i - 1]}→p${p} in round ${i}`]),
       `silence p${p} from round ${i + 1}`,
     ]);
-    expect(expanded).toEqual(['α^0', ...recursion]);
+    expect(expanded).toEqual(['α^0 to α^1', ...recursion]);
   },
 );

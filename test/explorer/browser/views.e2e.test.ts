@@ -20,7 +20,7 @@ describe('the detail tabs of a link', () => {
     expect(await visit.count('.view-trees li.same')).toBeGreaterThan(20);
     expect(await visit.violations()).toEqual([]);
     await visit.click('Length', 'tab');
-    await page.getByTitle('α^2: 37 links').click();
+    await page.getByTitle('α^2 to α^3: 37 links').click();
     expect(await visit.title()).toBe('Link 75');
     expect(await visit.violations()).toEqual([]);
   });

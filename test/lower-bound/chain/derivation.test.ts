@@ -240,7 +240,7 @@ test('a derivation’s title is its lemma’s name, or the change that its only 
   const [turn] = children(textbook({ n: 4, f: 2, rounds: 2 }).derivation);
   const [silence, flip, undo] = children(turn!);
   expect([turn, silence, flip, undo].map((it) => title(it!))).toEqual([
-    'α^0',
+    'α^0 to α^1',
     'silence p0 from round 1',
     'p0 proposes 1',
     'restore p0 from round 1',

@@ -15,6 +15,7 @@ test.each(algorithms)('the listed command for $name gives the verdict $verdict',
   const lines = stdout.trimEnd().split('\n');
   expect(lines[0]).toMatch(new RegExp(`^${it.verdict}: `));
   expect(stdout).not.toMatch(/^ {2}sameview refute/m);
+  const details = lines.filter((line) => !line.startsWith('The problem is'));
   if (it.verdict === 'proven')
-    expect(lines.length).toBeLessThanOrEqual(it.command.includes('byzantine') ? 8 : 4);
+    expect(details.length).toBeLessThanOrEqual(it.command.includes('byzantine') ? 8 : 4);
 });

@@ -139,10 +139,10 @@ export const TEXT: readonly Case[] = [
     ${PAGE}
     0O0
   `,
-  invalid('format.syntax', '4:1', 'a textbook name stands for the execution')`
+  invalid('format.syntax', '5:5', 'a textbook name is out of range')`
     ${PAGE}
     α^0
-    ~p1 α_1^0
+    ~p1 α_9^0
   `,
   invalid('format.syntax', '5:9', 'an editor made the first letter a capital')`
     ${PAGE}

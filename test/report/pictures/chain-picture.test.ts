@@ -87,10 +87,12 @@ describe('the decisions that a chain’s diagram shows as forced', () => {
       const from = skipped % walk.length;
       const read = await readExcerpt([file], BigInt(from), undefined, 99, true);
       if (read.kind !== 'excerpt') throw new Error(read.kind);
-      const { cells, caption = '' } = runToEnd(chainPicture(read.excerpt, 'strip'));
+      const steps = read.excerpt.steps.map((step) => ({ ...step, name: `#${step.index}` }));
+      const { cells, caption = '' } = runToEnd(chainPicture({ ...read.excerpt, steps }, 'strip'));
       const truth = walk.map((_, at) => (at < from ? undefined : expected(model, walk, at)));
       expect(new Set(cells.map(({ name }) => name)).size).toBe(walk.length - from);
-      for (const { name, diagram } of cells) expect(diagram.decision).toEqual(truth[Number(name)]);
+      for (const { name, diagram } of cells)
+        expect(diagram.decision).toEqual(truth[Number(name!.slice(1))]);
       expect(caption.includes('no algorithm')).toBe(truth.some((it) => it?.required));
     },
   );

@@ -3,6 +3,7 @@ import { quote } from '../../../text/json.js';
 import { lookalikeIn, withoutLookalikes } from '../../../text/lookalike.js';
 import { FAILURE_SIGN as SIGN } from '../../failures/omissions.js';
 import { FROM_ONE, type NotationFault, parseExecution } from '../notation.js';
+import { parseTextbookName } from '../textbook-name.js';
 
 /*
  * Hints for mistyped lines of a chain. A valid link is `~p1 0000 p0@1-p2,p3`: the witness, the
@@ -59,7 +60,9 @@ function roundHint(text: string, offset: number): string | undefined {
 export function notALink(text: string, at: Position, typed = text): Diagnostic {
   const [line, found] = [text.trim(), quote(typed.trim())];
   const mistake = syntaxHintAt(text, at.column - 1)?.message;
-  const fixed = corrected(line, true) ?? corrected(`~${line}`, true);
+  const fixed = parseTextbookName(line)
+    ? line
+    : (corrected(line, true) ?? corrected(`~${line}`, true));
   // A line is probably prose if it has a word before its first digit. A second model line and an
   // ellipsis are no links either.
   if (fixed === undefined && /^(?:(?!p\d)\P{N}*\p{L}{2}|n\s*=|\.\.\.$|…$)/iu.test(line)) {
