@@ -1,4 +1,4 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { type BuildOptions, build } from 'esbuild';
 import { algorithmSources } from './algorithm-sources.js';
 import { commonChunk } from './common-chunk.js';
@@ -88,6 +88,13 @@ export async function buildCode(): Promise<void> {
       lineLimit: 200,
     }),
   ]);
+  // publint would take the code templates in Sucrase for exports of the file that package.json
+  // names.
+  renameSync('dist/isolation/node/type-stripper.cjs', 'dist/isolation/node/sucrase.cjs');
+  writeFileSync(
+    'dist/isolation/node/type-stripper.cjs',
+    "module.exports = require('./sucrase.cjs');\n",
+  );
   writeFileSync('dist/licenses.txt', licensesIn(builds.map(({ metafile }) => metafile)));
   writeFileSync('dist/algorithm-sources.json', JSON.stringify(algorithmSources()));
   writeFileSync('dist/build.json', JSON.stringify(origin()));
