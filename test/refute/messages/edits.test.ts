@@ -33,3 +33,19 @@ test('a record that has gained an integer key keeps each value under its own key
   const record = termOf({ kind: 'vote' }).withEntryOf(termOf({ 2: 0 }), 0);
   expect(record.withParts([termOf('veto'), termOf(1)]).message).toEqual({ kind: 'veto', 2: 1 });
 });
+
+test('an edit replaces one part of a message by a part of another', () => {
+  const sent = [
+    { kind: 'vote', value: 0 },
+    { kind: 'veto', value: 1 },
+  ].map(termOf);
+  const model = { n: 3, f: 1, rounds: 1 };
+  const edits = new MessageEdits([sent], { model, isSigned: false, damages: false });
+  const replaced = [...edits.of(sent[0]!, 1)].filter(({ kind }) => kind === 'replaced');
+  expect(replaced.map(({ term }) => term.message)).toEqual(
+    expect.arrayContaining([
+      { kind: 'veto', value: 0 },
+      { kind: 'vote', value: 1 },
+    ]),
+  );
+});
