@@ -3,6 +3,8 @@
 
 # Programs that do not come from Debian are kept here. Delete the folder to update them.
 TOOLS=${XDG_CACHE_HOME:-$HOME/.cache}/sameview-ci
+# Root runs some tests as another user, who cannot read its home folder.
+[ "$(id -u)" != 0 ] || TOOLS=/var/cache/sameview-ci
 
 # can_install MANAGER: whether this is CI, and it has that package manager.
 can_install() { [ "${CI:-}" = true ] && command -v "$1" >/dev/null; }
