@@ -117,3 +117,15 @@ function mutant(random: Random): WindowProof {
   for (let left = 1 + random.below(3); left > 0; left--) random.pick(changes)!();
   return proof;
 }
+
+test('a proof for a broadcast needs a correct sender with the right input at both ends', () => {
+  const proof = lyingProof({ n: 3, f: 1, validity: 'sender' })!;
+  const faultWith = (windows: WindowProof['windows']) => windowProofFault({ ...proof, windows });
+  expect(faultWith(proof.windows)).toBe(undefined);
+  expect(faultWith(proof.windows.slice(1))).toEqual({
+    code: 'window.no-sender',
+    index: 0,
+    value: 0,
+  });
+  expect(faultWith(proof.windows.toReversed())).toMatchObject({ code: 'window.end', index: 0 });
+});
