@@ -12,7 +12,8 @@ export function parseQuickly(bytes: Uint8Array, limit: number, colons?: number):
   if (text === undefined) return undefined;
   try {
     const value: unknown = JSON.parse(text);
-    const keys = keysIn(value);
+    const keys = keysIn(value, text.includes('\\'));
+    if (keys === undefined) return undefined;
     return keys !== colons && hasDuplicateKey(bytes, keys) ? undefined : value;
   } catch {
     return undefined;
@@ -27,17 +28,25 @@ function hasDuplicateKey(bytes: Uint8Array, keys: number): boolean {
   return colonsIn(bytes) !== keys && colonsOutsideOfStrings(bytes) !== keys;
 }
 
-/** Counts the keys in a value, including nested ones. */
-function keysIn(value: unknown): number {
+/**
+ * Counts the keys in a value, including nested ones. Returns undefined if a key has a backslash,
+ * because `JSON.parse` in Node 24.16 can return such a key in place of an escaped one.
+ */
+function keysIn(value: unknown, hasEscapes: boolean): number | undefined {
   let count = 0;
   const rest = [value];
   while (rest.length > 0) {
     const next = rest.pop();
     if (typeof next !== 'object') continue;
+    if (hasEscapes && hasBackslashKey(next)) return undefined;
     if (Array.isArray(next)) for (const item of next) rest.push(item);
     else count += takeFields(next as Readonly<Record<string, unknown>>, rest);
   }
   return count;
+}
+
+function hasBackslashKey(value: object | null): boolean {
+  return !Array.isArray(value) && Object.keys(value ?? {}).some((key) => key.includes('\\'));
 }
 
 /** Queues the fields that may contain keys themselves, and returns the number of fields. */

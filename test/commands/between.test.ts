@@ -73,7 +73,7 @@ test.each([
   ['-n 3 -f 1 --between 0000 111', 'execution.inputs-length'],
   ['-n 3 -f 1 --uniform --between 000 111', 'uniform agreement'],
   ['-n 30 -f 1 --between alpha^0 alpha^1', 'chain.too-large'],
-])('generate %s is refused with the reason', async (options, words) => {
+])('generate %s is rejected with the reason', async (options, words) => {
   expect((await sameview(`generate ${options}`)).stderr).toContain(words);
 });
 

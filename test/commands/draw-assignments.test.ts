@@ -83,6 +83,6 @@ test.each([
   ['alpha_j^1 -n 4 --blank-executions 4', 'the indices 0 to 3'],
   ['alpha_j^1 -n 4 --blank-executions two', 'is not an index, a name or a range'],
   ['-n 4 -f 2 --blank-witnesses', 'select part of a chain with --strip'],
-])('draw %s is refused with the reason', async (line, words) => {
+])('draw %s is rejected with the reason', async (line, words) => {
   expect((await sameview(`draw ${line}`)).stderr).toContain(words);
 });

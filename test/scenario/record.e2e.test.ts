@@ -124,6 +124,6 @@ test.each([
   ['new scenario checks/a -- check lost.chain', 'file.unreadable'],
   ['new scenario checks/a -- chek proof.chain', 'usage'],
   ['scenarios --update', 'requires a folder'],
-])('%s is refused with the reason', (line, words) => {
+])('%s is rejected with the reason', (line, words) => {
   expect(repository().run(line)).toMatchObject({ exit: 2, text: expect.stringContaining(words) });
 });
