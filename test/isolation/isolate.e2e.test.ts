@@ -1,6 +1,5 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
@@ -15,6 +14,7 @@ import { refute } from '../../src/refute/refute.js';
 import { largest } from '../law.js';
 import { x } from '../notation.js';
 import { byProof, exhaustive } from '../refute/request.js';
+import { isRunning } from './is-running.js';
 
 const MODULES = fileURLToPath(new URL('modules', import.meta.url));
 const LIMITS: Limits = { timeout: 20_000, memory: 1024 };
@@ -163,15 +163,6 @@ test('a replay rejects an execution that the model does not allow', async () => 
 });
 
 /** An ended process keeps its number until its parent asks how it ended. */
-function isRunning(id: number): boolean {
-  try {
-    process.kill(id, 0);
-    return !/^\d+ \(.*\) Z/.test(readFileSync(`/proc/${id}/stat`, 'utf8'));
-  } catch {
-    return false;
-  }
-}
-
 async function answerTo(reference: string): Promise<string> {
   return wordsOf(await refuteIsolated(reference, MODULES, byProof(3, 1), LIMITS));
 }

@@ -47,6 +47,9 @@ const YOUNG_GENERATION_MIB = 192;
 /** Memory for the thread itself, in MiB. */
 const THREAD_OVERHEAD_MIB = 64;
 
+/** The errors from writing to a pipe whose other end is closed. */
+const PARENT_GONE: readonly unknown[] = ['EPIPE', 'ECONNRESET', 'EOF'];
+
 /** Transpiled sources, cached for the next thread because transpiling dominates start-up. */
 const translations: Translations = new Map();
 
@@ -76,9 +79,11 @@ async function serve({ task, timeout, memory }: HostInput): Promise<void> {
   const sendReport = (report: HostReport) => {
     try {
       writeSync(REPORT_FD, hostLine(report));
-    } catch {
-      // The algorithm closed the pipe, so no report can be sent any more.
-      process.kill(process.pid, 'SIGTERM');
+    } catch (error) {
+      // A failed report can be the first sign that the parent has exited.
+      if (PARENT_GONE.includes((error as NodeJS.ErrnoException).code)) killAll();
+      // Otherwise the algorithm closed the pipe. The parent would take SIGKILL for lack of memory.
+      else process.kill(process.pid, 'SIGTERM');
     }
   };
   const limits: Limits = {
